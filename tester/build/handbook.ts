@@ -6,7 +6,6 @@ import { join, posix } from "node:path";
 import hljs from "highlight.js/lib/common";
 import MarkdownIt from "markdown-it";
 import { writeWholeFile, type FolderContents } from "../base/index";
-import { anchorOf } from "./doc-page";
 import type { FoundSection } from "../playground/index";
 import { escape } from "../report/index";
 
@@ -121,4 +120,12 @@ export function writeHandbook(readings: FolderContents, site: string, pages: rea
   // A script rather than JSON, because a page opened from a file: URL can't fetch data.
   const sections = JSON.stringify(pages.flatMap(sectionsOf));
   writeWholeFile(join(site, SEARCH_DATA), `var raftlabSections=${sections};`);
+}
+
+/** Returns the anchor that GitHub generates for a heading. */
+export function anchorOf(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}\s_-]/gu, "")
+    .replaceAll(" ", "-");
 }

@@ -3,7 +3,7 @@
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { pagesOf } from "../build/doc-page";
+import { pagesOf } from "./docs/links.fixture";
 import { kitRoot } from "../base/kit-root";
 
 const root = kitRoot();

@@ -4,7 +4,8 @@
  */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { faultsIn, type FaultKind } from "../engine/faults/fault-kind";
+import { faultsIn } from "../engine/faults/fault-counts.fixture";
+import type { FaultKind } from "../engine/faults/fault-kind";
 import type { Role } from "../submission/compiler/compile";
 import { compile } from "./gate/compile";
 import { kitRoot } from "../base/kit-root";

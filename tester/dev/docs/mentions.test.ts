@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { kitRoot } from "../../base/kit-root";
-import { pagesOf } from "../../build/doc-page";
+import { pagesOf } from "./links.fixture";
 import { program } from "../../cli";
 import { commandsIn, pathsIn, shortPathsIn, unknownWords } from "./mentions";
 

@@ -4,7 +4,7 @@ import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { KitCopy } from "./kit-copy";
-import { pagesOf } from "../../build/doc-page";
+import { pagesOf } from "./links.fixture";
 import { IS_LONG, sampleOf } from "../sample.fixture";
 import { isShown, shellBlocksOf } from "./shell-block";
 

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
-import { pagesOf } from "../../build/doc-page";
+import { pagesOf } from "./links.fixture";
 import { commandsElsewhere, isShown, shellBlocksOf } from "./shell-block";
 
 const read = (page: string): string => readFileSync(join(kitRoot(), page), "utf8");

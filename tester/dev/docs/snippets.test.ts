@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as ts from "typescript";
 import { kitRoot } from "../../base/kit-root";
-import { pagesOf } from "../../build/doc-page";
+import { pagesOf } from "./links.fixture";
 import { DEMANDING } from "../../engine/realm/lone-server.fixture";
 import { MemoryTree } from "../../submission/memory-tree";
 import { Sources } from "../../submission/sources";

@@ -1,5 +1,6 @@
 import { FAULT_VERBS, type FaultVerb, type EventData, type TraceEvent } from "../trace/event";
-import { FAULT_KINDS, faultsIn } from "./fault-kind";
+import { faultsIn } from "./fault-counts.fixture";
+import { FAULT_KINDS } from "./fault-kind";
 
 /** Counts the faults in these events, which are 1 ms apart unless `afterUs` is given. */
 function count(...given: (EventData & { afterUs?: number })[]): object {

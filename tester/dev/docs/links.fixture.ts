@@ -1,6 +1,7 @@
 /** Parses documentation pages for their headings and links, and finds the pages that source files cite. */
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { anchorOf } from "../../build/handbook";
 
 const PLACES = ["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", "docs", "labs"];
 
@@ -11,14 +12,6 @@ export function pagesOf(root: string): string[] {
       ? [place]
       : readdirSync(join(root, place), { recursive: true, encoding: "utf8" }).map((name) => `${place}/${name}`),
   ).filter((page) => page.endsWith(".md"));
-}
-
-/** Returns the anchor that GitHub generates for a heading. */
-export function anchorOf(heading: string): string {
-  return heading
-    .toLowerCase()
-    .replace(/[^\p{L}\p{N}\s_-]/gu, "")
-    .replaceAll(" ", "-");
 }
 
 function anchorsOf(text: string): string[] {

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { sourcesUnder } from "../dev/import-rules";
-import { kitRoot } from "../base/kit-root";
-import { citationsIn, deadLinks, linksOf, pagesOf } from "./doc-page";
+import { sourcesUnder } from "../import-rules";
+import { kitRoot } from "../../base/kit-root";
+import { citationsIn, deadLinks, linksOf, pagesOf } from "./links.fixture";
 
 const root = kitRoot();
 const read = (file: string): string => readFileSync(join(root, file), "utf8");
@@ -16,7 +16,7 @@ test("sources cite pages and sections that exist", () => {
   const files = own.flatMap((folder) => sourcesUnder(root, folder));
   // Skip this file, which mentions nonexistent pages, and ignore pages in `hidden/`, which other tests create.
   const dead = files
-    .filter((file) => file !== "tester/build/doc-page.test.ts")
+    .filter((file) => file !== "tester/dev/docs/links.test.ts")
     .flatMap((file) => deadLinks(root, citationsIn(read(file))).map((end) => `${file}: ${end}`));
   expect(dead.filter((end) => !end.includes("/hidden/"))).toEqual([]);
 });
