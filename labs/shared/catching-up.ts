@@ -6,14 +6,14 @@ import { smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "./compaction";
 export type Absence = "disconnect" | "crash";
 
 /**
- * MIT's snapshot test. In each of four rounds, one server is down or disconnected while the others commit past a
- * snapshot. In the second round, that server is the leader. It must then catch up from the snapshot and the entries
+ * MIT's snapshot test. In each round, one server is down or disconnected while the others commit past a
+ * snapshot. In every third round, that server is the leader. It must then catch up from the snapshot and the entries
  * after it.
  */
-export async function catchingUp(stage: ScenarioContext, absence: Absence): Promise<void> {
+export async function catchingUp(stage: ScenarioContext, absence: Absence, rounds = 4): Promise<void> {
   const { cluster, demands } = stage;
   await demands.agree("set p");
-  for (let round = 0; round < 4; round++) {
+  for (let round = 0; round < rounds; round++) {
     const leader = await demands.leader();
     const victim = round % 3 === 1 ? leader : cluster.dice.pick(cluster.except(leader));
     cluster[absence](victim);
