@@ -30,7 +30,12 @@ function adding(text: string, call: string): GoChange[] {
 withGo("an instrumented build makes the same run, and reports its values and waits", () =>
   inScratchFolder(async (folder) => {
     const awkward = readFileSync(join(__dirname, "awkward", "awkward.go"), "utf8");
-    writeForm(adding(awkward, 'awkward(make(chan int), "text")'), folder);
+    const operands = `
+func reached() bool { return false }
+func skipped() bool { return true }
+func operands(n int) bool { return n < 0 && skipped() || reached() || n > 0 || skipped() }
+`;
+    writeForm(adding(awkward + operands, 'func() { operands(1); awkward(make(chan int), "text") }()'), folder);
     const run = async (isInstrumented: boolean) => {
       const compiled = await compileIn({ kind: "none" }, folder, "raft", { isInstrumented });
       if (!compiled.ok) throw new Error(JSON.stringify(compiled.problems));
@@ -56,6 +61,8 @@ withGo("an instrumented build makes the same run, and reports its values and wai
         expect.stringMatching(/\.Call\(.*: \+reply 1$/),
       ]),
     );
+    expect(said).toContain("reached: ");
+    expect(said).not.toContain("skipped: ");
     expect(said.filter((each) => each.startsWith("range ch: ")).at(-1)).toMatch(/: -/);
   }),
 );
@@ -77,5 +84,10 @@ withGo.each([
     const { scenarios } = await runSuite({ ...options, inspects: "failed" });
     const { site, stuck } = codeContextOf(withRunReport(scenarios[0]));
     expect([site?.file, site?.line, stuck]).toEqual(["raft/added.go", line, [expect.stringMatching(sentence)]]);
+    // The twin may stop before the run does.
+    const states = scenarios[0].states!.map((state, i, all) =>
+      i < 0.9 * all.length ? state : { ...state, ran: undefined },
+    );
+    expect(codeContextOf(withRunReport({ ...scenarios[0], states })).stuck).toEqual(stuck);
   }),
 );

@@ -31,14 +31,20 @@ interface LockHolder {
 /** Returns the line that keeps a lock of one of these nodes at event `n`, with sentences about it. */
 export function keptLock(run: Recording, nodes: readonly NodeId[], n: number): Hit | undefined {
   if (!languageOfFile(run.code.probes?.[0]?.file ?? "")?.hasThreads) return undefined;
-  for (const node of nodes) {
-    const period = new Period(run, node, 0, n);
-    const holds = period.life.some(({ kind }) => kind === "crash") ? [] : holdsIn(period);
-    const oldest = holds.find(({ atUs }) => run.events[n].atUs - atUs >= KEPT_US);
-    const hit = oldest && keeperOf(period, lastInChain(oldest, holds));
-    if (hit !== undefined) return hit;
-  }
-  return undefined;
+  return nodes.flatMap((node) => keptLockOf(run, node, n) ?? []).at(0);
+}
+
+/** If the recording ends early, a lock that it shows as kept still is, unless the node has spoken or crashed since. */
+function keptLockOf(run: Recording, node: NodeId, n: number): Hit | undefined {
+  const turn = run.lastTurn(node, n);
+  if (turn === undefined) return undefined;
+  const period = new Period(run, node, 0, Math.min(n, turn.effects.at(-1)?.n ?? turn.n));
+  const later = run.events.slice(period.to + 1, n + 1).filter((event) => serverOf(event) === node);
+  const hasSpoken = later.some(({ kind }) => kind === "send" || kind === "answer");
+  const holds = hasSpoken || [...period.life, ...later].some(({ kind }) => kind === "crash") ? [] : holdsIn(period);
+  const keptUntilUs = run.events[later.some((each) => run.lines.turnAt(each.n)?.isLost) ? period.to : n].atUs;
+  const oldest = holds.find(({ atUs }) => keptUntilUs - atUs >= KEPT_US);
+  return oldest && keeperOf(period, lastInChain(oldest, holds));
 }
 
 function holdsIn(period: Period): LockHolder[] {

@@ -39,9 +39,10 @@ func Read[T any](probe int32, value T) T {
 	return value
 }
 
-// Step reports a probe that has no value.
-func Step(probe int32) {
+// Step reports a probe that has no value. It returns true, so that it can be part of a condition.
+func Step(probe int32) bool {
 	tell(read, probe, nil)
+	return true
 }
 
 // Wait precedes an operation that may block.

@@ -3,23 +3,40 @@ package rewrite
 import (
 	"fmt"
 	"go/ast"
+	"go/token"
 	"go/types"
 )
 
 // steps makes a statement report its calls, the fields that it sets and its writes. A plain assignment reports afterward, with
-// its value. Everything else reports before the statement, because not every expression can be wrapped in a call. So a call
-// reports even if && or || then skips it.
+// its value. Everything else reports before the statement, because not every expression can be wrapped in a call. The right
+// operand of && or || reports only if it is reached.
 func (n *noter) steps(statement ast.Stmt, within *Branch) {
 	n.within = within
-	before := func(kind string, node ast.Node) {
+	n.stepsIn(statement, statement, func(kind string, node ast.Node) {
 		n.file.insert(statement.Pos(), fmt.Sprintf("raftlabProbe.Step(%d);", n.addProbe(kind, node, nil)))
+	})
+}
+
+// beforeOperand turns b into (Step(7) == true && b). The comparison is untyped, so it fits any boolean type.
+func (n *noter) beforeOperand(operand ast.Expr) func(string, ast.Node) {
+	return func(kind string, node ast.Node) {
+		n.file.wrap(operand, fmt.Sprintf("(raftlabProbe.Step(%d) == true && ", n.addProbe(kind, node, nil)), ")")
 	}
-	ast.Inspect(statement, func(node ast.Node) bool {
+}
+
+func (n *noter) stepsIn(statement ast.Stmt, root ast.Node, before func(string, ast.Node)) {
+	ast.Inspect(root, func(node ast.Node) bool {
 		switch node := node.(type) {
 		case *ast.BlockStmt:
 			return false
 		case *ast.IfStmt:
 			return node == unlabeled(statement)
+		case *ast.BinaryExpr:
+			if node.Op == token.LAND || node.Op == token.LOR {
+				n.stepsIn(statement, node.X, before)
+				n.stepsIn(statement, node.Y, n.beforeOperand(node.Y))
+				return false
+			}
 		case *ast.CallExpr:
 			n.callStep(node, before)
 		case *ast.KeyValueExpr:
