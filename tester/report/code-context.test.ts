@@ -13,8 +13,8 @@ test("the screen has the test, the mistake, the events with the prints, and the 
   );
 });
 
-test("if no action is recognized, the frame shows how the turn began, and a given file gets no frame", async () => {
-  expect(codeContextOf(await inspected(FORGETFUL.replaceAll("this.term", "this.x"))).site?.note).toBe("this line ran");
+test("the term is found under any name, and a given file gets no frame", async () => {
+  expect(codeContextOf(await inspected(FORGETFUL.replaceAll("this.term", "this.x"))).site?.line).toBe(22);
   const result = await inspected(FORGETFUL);
   expect(codeContextOf({ ...result, code: { ...result.code, texts: {} } }).site).toBeUndefined();
 });

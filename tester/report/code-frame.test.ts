@@ -66,5 +66,5 @@ test("a second frame shows a likely place elsewhere, but not an unlikely one", (
   const frames = codeFrames(LONG, [other(0.9)], OPTIONS, 14);
   expect([frames.length, frames.filter((row) => row.includes("^")).length]).toEqual([14, 1]);
   expect(frames.join("\n")).toMatch(/in ring[^]*> 15[^]*in bell[^]*> 42/);
-  expect(codeFrames(LONG, [other(0.4)], OPTIONS, 14)).toEqual(codeFrame(LONG, OPTIONS, 14));
+  expect(codeFrames(LONG, [other(0.02)], OPTIONS, 14)).toEqual(codeFrame(LONG, OPTIONS, 14));
 });

@@ -1,8 +1,8 @@
 /** Formats code frames: consecutive lines of one function, with a marker and a note under one of them. */
 import { codeFrameColumns } from "@babel/code-frame";
-import { cutShown, line, shownLine, type Shown } from "../base/index";
-import { languageOfFile } from "../submission/index";
-import { secondFrame, windowsOf } from "./frame-windows";
+import { cutShown, line, shownLine, type Shown } from "../base/text/shown";
+import { languageOfFile } from "../submission/languages";
+import { chooseFrames, windowsOf } from "./frame-windows";
 import { CODE_MAX, pathIn } from "./source-lines";
 import { columnsOf, cutTo, wrapped } from "./terminal/fitted";
 import type { Paint } from "./terminal/paint";
@@ -36,7 +36,7 @@ function headingOf(site: Site, { impl, width }: FrameOptions): Shown[] {
   return clipped([columnsOf(whole) > width ? short : whole], 2, width);
 }
 
-/** A second frame has no row for a marker, so its heading says how a condition came out. */
+/** A further frame has no row for a marker, so its heading says how a condition came out. */
 function secondHeading(site: Site, { width }: FrameOptions): Shown[] {
   const outcome = site.isOfCondition ? line`: ${shownLine(site.note!)}` : "";
   return [cutTo(line`  Or: ${placeText(site, shownLine(site.file))}${outcome}`, width)];
@@ -60,15 +60,14 @@ export function codeFrame(
   return [];
 }
 
-/** Frames a site. If another one is nearly as likely, a second frame shows that too, without a marker. */
+/** Frames a site. If others are nearly as likely, further frames show those too, without a marker. */
 export function codeFrames(site: Site, others: readonly Site[], options: FrameOptions, rows = FRAME_ROWS): Shown[] {
   const room = Math.min(rows, FRAME_ROWS);
   // A frame has a heading and a marker, and usually a row of values.
-  const [other, lines = 0] = secondFrame(site, others, room - (site.values?.length ? 3 : 2)) ?? [];
-  const second =
-    other === undefined
-      ? []
-      : codeFrame({ ...other, note: undefined }, options, lines + 1, secondHeading(other, options));
+  const [, ...more] = chooseFrames([site, ...others], room - (site.values?.length ? 3 : 2));
+  const second = more.flatMap(({ site: other, first, last }) =>
+    codeFrame({ ...other, note: undefined }, options, last - first + 2, secondHeading(other, options)),
+  );
   const first = codeFrame(site, options, room - second.length);
   return first.length === 0 ? codeFrame(site, options, room) : [...first, ...second];
 }

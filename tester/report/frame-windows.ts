@@ -5,9 +5,10 @@ import type { Site } from "../explain";
 /** The most lines of one window. */
 const LINES_MAX = 19;
 /** A window with fewer lines says too little, unless its function is shorter still. */
-const LINES_MIN = 4;
+const LINES_MIN = 3;
 /** The share of a suspect's weight that reaches the next line, and the share that a line without code keeps. */
-const [NEIGHBOR_SHARE, EMPTY_SHARE] = [0.8, 0.3];
+const [NEIGHBOR_SHARE, EMPTY_SHARE] = [0.65, 0.3];
+const FRAMES_MAX = 3;
 
 export interface LineWindow {
   first: number;
@@ -18,18 +19,15 @@ export interface LineWindow {
 
 /**
  * Returns the suspicion on each of some lines. A mistake is often beside a suspect line rather than on it, or is a line
- * that is missing there. So each suspect shares its weight with its neighbors, and a short function has fewer of them.
+ * that is missing there. So each suspect shares its weight with its neighbors.
  */
 function weightsOf({ weights, within, source }: Site, lines: readonly number[]): number[] {
   const own = weights.filter(([at]) => at >= within.first && at <= within.last);
-  const shares = own.map(([at, weight]) => {
-    const near = lines.map(
-      (line) => (/\w/.test(source[line - 1]) ? 1 : EMPTY_SHARE) * NEIGHBOR_SHARE ** Math.abs(line - at),
-    );
-    const total = Math.sqrt(sumBy(near, Number));
-    return near.map((each) => (weight ** 2 * each) / total);
-  });
-  return lines.map((_, i) => Math.max(0, ...shares.map((each) => each[i])));
+  return lines.map(
+    (line) =>
+      (/\w/.test(source[line - 1]) ? 1 : EMPTY_SHARE) *
+      sumBy(own, ([at, weight]) => weight * (at === line ? 2 : NEIGHBOR_SHARE ** Math.abs(line - at))),
+  );
 }
 
 /** Returns the most suspect window of each length around a site's line, within its function. The shortest is first. */
@@ -46,23 +44,29 @@ export function windowsOf(site: Site): LineWindow[] {
   );
 }
 
+/** A site, and the lines of its frame. */
+type Framed = LineWindow & { site: Site };
+
 /**
- * Returns another site and its number of lines, if two short windows hold more suspicion than one long one.
+ * Returns the frames that hold the most suspicion together. The first site always has the first.
  *
- * @param lines the lines that a single frame would have. A second frame takes one of them for its heading.
+ * @param lines the lines that a single frame would have. Each further frame takes one of them for its heading.
  */
-export function secondFrame(site: Site, others: readonly Site[], lines: number): [Site, number] | undefined {
-  const own = windowsOf(site);
-  const ownOf = (length: number): LineWindow => own[Math.max(1, Math.min(length, own.length)) - 1];
-  const pairs = others.flatMap((other) =>
-    windowsOf(other).flatMap((second, more, all) => {
-      const left = lines - 2 - more;
-      const first = ownOf(left);
-      const isApart = other.file !== site.file || second.last < first.first || second.first > first.last;
-      const areLong = left >= Math.min(LINES_MIN, own.length) && more + 1 >= Math.min(LINES_MIN, all.length);
-      return isApart && areLong ? { other, length: more + 1, weight: first.weight + second.weight } : [];
-    }),
+export function chooseFrames(sites: readonly Site[], lines: number): Framed[] {
+  const choices = sites.map((site) =>
+    windowsOf(site)
+      .map((window) => ({ ...window, site }))
+      .filter((_, more, all) => more + 1 >= Math.min(LINES_MIN, all.length)),
   );
-  const [best] = pairs.filter(({ weight }) => weight > ownOf(lines).weight).sort((a, b) => b.weight - a.weight);
-  return best && [best.other, best.length];
+  const weightOf = (frames: readonly Framed[]): number => sumBy(frames, ({ weight }) => weight);
+  const areApart = (a: Framed, b: Framed): boolean =>
+    a.site.file !== b.site.file || a.last < b.first || a.first > b.last;
+  const extend = (chosen: Framed[], next: number, left: number): Framed[] => {
+    const open = chosen.length === 0 ? choices[0] : chosen.length < FRAMES_MAX ? choices.slice(next).flat() : [];
+    return open
+      .filter((each) => each.last - each.first < left && chosen.every((other) => areApart(each, other)))
+      .map((each) => extend([...chosen, each], sites.indexOf(each.site) + 1, left - (each.last - each.first + 2)))
+      .reduce((best, each) => (weightOf(each) > weightOf(best) ? each : best), chosen);
+  };
+  return extend([], 0, lines);
 }

@@ -26,7 +26,10 @@ async function stuck(test: string, ...changes: Change[]) {
       .replace(/\d+\.\d{3} s/g, "T")
       .replace(/\.ts:\d+/g, ".ts"),
     line: site!.source[site!.line - 1],
-    next: others!.map((other) => other.source[other.line - 1]).at(0),
+    next: others!
+      .map((other) => other.source[other.line - 1])
+      .slice(0, 2)
+      .join(),
     values: site!.values!.map(({ text, value }) => `${text} = ${value}`),
   };
 }

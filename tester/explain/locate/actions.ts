@@ -4,6 +4,7 @@
  */
 import type { Probe } from "../../engine/index";
 import { builtField, changedField, pathOf } from "../replay/names";
+import { setsTimer } from "../stuck/timers";
 import type { Part, StatePart, Vocabulary } from "./vocabulary";
 
 /** The methods of the interface and of the standard library. */
@@ -16,7 +17,7 @@ export const METHODS = {
   encode: /^(stringify|encode)$/i,
   decode: /^(parse|decode)$/i,
   random: /^(random|int\d*n?|float64)$/i,
-  timer: /^(setTimeout|setInterval|clearTimeout|AfterFunc|Reset)$/,
+  rearm: /^(clearTimeout|Reset)$/,
 };
 
 /** A way to recognize a kind of step. If a program has no probe that passes the first filter, the next one applies. */
@@ -37,9 +38,11 @@ export function reads(part: Part): Action {
 
 export function calls(method: keyof typeof METHODS): Action {
   const isCall = (probe: Probe): boolean => probe.kind === "call" && METHODS[method].test(pathOf(probe).at(-1) ?? "");
-  return [(probe) => isCall(probe) && (method === "timer" || pathOf(probe).length > 1)];
+  return [(probe) => isCall(probe) && (method === "rearm" || pathOf(probe).length > 1)];
 }
 
+/** Setting, clearing or resetting a timer. */
+export const TIMERS: Action = [(probe, names) => setsTimer(probe) || calls("rearm")[0](probe, names)];
 export const TESTS: Action = [(probe) => probe.kind === "test"];
 export const CHANGES: Action = [(probe) => changedField(probe) !== undefined];
 /** A call alone, such as that of a lock, shows nothing. */

@@ -2,8 +2,9 @@
 import { REPORTS_MAX, type Probe } from "../../engine/index";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/index";
 import type { Variant } from "../diagnosis";
-import { causesOf, chooserOf, conditionsOf, deciderOf, inputsOf, useOf } from "../replay/flow";
+import { chooserOf, conditionsOf, deciderOf, inputsOf, useOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
+import { isDecisive } from "../replay/names";
 import type { Step } from "../replay/probed";
 import { endOf, type Hit, type Recording } from "../replay/recording";
 import { changes, reads, type Action } from "./actions";
@@ -55,6 +56,25 @@ export class Lead {
   /** The lead at the end of the run. */
   get atEnd(): Lead {
     return this.at(this.run.events.length - 1);
+  }
+
+  /** The condition or change that is most specific to the turn. Any program has one, whatever its names. */
+  get focus(): Step | undefined {
+    const { run } = this;
+    const steps = this.steps([isDecisive]).reverse();
+    return this.fitting(steps.sort((a, b) => run.rarityOf(b) - run.rarityOf(a)).at(0));
+  }
+
+  /** The lead at the node's last earlier turn that ran some code for the first time in the run. */
+  get novel(): Lead {
+    const { lines, spectrum } = this.run;
+    let turn = this.turn?.previous;
+    while (
+      turn !== undefined &&
+      lines.branchesOf(turn).every((branch) => spectrum.ageOf(branch, turn!.n - 1) < Infinity)
+    )
+      turn = turn.previous;
+    return this.at(turn?.n);
   }
 
   is(...variants: Variant[]): boolean {
@@ -162,11 +182,6 @@ export class Lead {
 
   deciderOf(step: Step | undefined): Step | undefined {
     return deciderOf(this.run, step);
-  }
-
-  /** Returns a step, and the two rarest writes elsewhere that it depends on. */
-  withCauses(step: Hit | undefined): Hits {
-    return step === undefined ? [] : [step, ...causesOf(this.run, step).slice(0, 2)];
   }
 }
 

@@ -5,12 +5,11 @@ import { protocolIn } from "../../protocols/index";
 import { absentServers } from "../absent-servers";
 import type { Broken, Fact, Observation } from "../diagnosis";
 import { isAboutProgress } from "../ranking";
-import { causesOf, validatorOf } from "../replay/flow";
+import { withCauses } from "../replay/flow";
 import type { Hit, Recording } from "../replay/recording";
 import type { RunReport } from "../run-report";
 import { firstBlocked, isDeadlock, lastStall } from "../stuck/held-threads";
 import { keptLock } from "../stuck/locks";
-import { ANYTHING } from "./actions";
 import { Lead, type Hits, type Locator } from "./lead";
 import { PROGRESS_LEADS } from "./progress-leads";
 import { LAW_LEADS, RULE_LEADS } from "./raft-leads";
@@ -67,7 +66,8 @@ class Search {
 
   private follow(locator: Locator | undefined, { nodes = [], at, ...more }: Omit<Observation, "text">): Hit[] {
     const { n, writeAt } = this.violation;
-    return present(locator?.(new Lead(this.run, { ...more, nodes, at: at ?? [n], writeAt })) ?? []);
+    const lead = new Lead(this.run, { ...more, nodes, at: at ?? [n], writeAt });
+    return present([...(locator?.(lead) ?? []), lead.focus, lead.earlier.focus]);
   }
 
   /** Returns the facts that have a lead, in the order of the leads. */
@@ -84,13 +84,11 @@ class Search {
     return [...(fact === undefined ? [] : this.follow(SERVICE_FACT_LEADS[fact.kind], fact)), ...broken];
   }
 
-  /** Without a better lead, shows how the turn began in which a rule was certainly broken. */
-  private whereBroken({ rule, variant, servers: nodes, n, ranAt = [n], isHint }: Broken): Hit[] {
-    const hits = this.follow(BY_RULE.get(rule), { variant, nodes, at: ranAt });
-    return hits.length > 0 || isHint ? hits : this.follow((lead) => [lead.first(ANYTHING)], { nodes, at: [n] });
+  private whereBroken({ rule, variant, servers: nodes, n, ranAt = [n] }: Broken): Hit[] {
+    return this.follow(BY_RULE.get(rule), { variant, nodes, at: ranAt });
   }
 
-  /** Marks where the stack ends, the earlier writes whose values went wrong there, and the check that let them in. */
+  /** Marks where the stack ends, and what made the values there go wrong. */
   private whereThrown(): Hit[] {
     const { run, violation } = this;
     const turn = run.lines.turnAt(violation.n);
@@ -105,9 +103,8 @@ class Search {
     const caller = hits.find(({ probe }) => !run.outline.isInShortFunction(probe)) ?? hits.at(1);
     const hit = (isMissing ? caller : undefined) ?? hits.at(0);
     if (hit === undefined) return [];
-    const causes = causesOf(run, hit).slice(0, 2);
-    const checks = [hit, ...causes].flatMap((step) => validatorOf(run, step) ?? []);
-    return present([hit, checks.at(0), ...causes]);
+    const [, check, ...causes] = withCauses(run, hit);
+    return present([hit, check, new Lead(run, { nodes: [], at: [violation.n] }).novel.focus, ...causes]);
   }
 
   /** Follows the most telling fact about progress. It says only what the recording shows. */

@@ -2,16 +2,16 @@
 import type { Probe } from "../../engine/index";
 import { chooserOf, conditionsOf } from "../replay/flow";
 import { timerOf } from "../stuck/timers";
-import { ANYTHING, APPENDS, APPLIES, ASKS_FOR_VOTES, builds, calls, changes, reads, TESTS } from "./actions";
+import { ANYTHING, APPENDS, APPLIES, ASKS_FOR_VOTES, builds, calls, changes, reads, TESTS, TIMERS } from "./actions";
 import type { Hits, Lead, Locator } from "./lead";
-import { messageOf, periodFrom, timerResets, verdict, waitOfRequest, whyNot, whyNotHere } from "./questions";
+import { messageOf, periodFrom, timerResets, waitOfRequest, whyNot, whyNotHere } from "./questions";
 import { compacts, restores, unsaved, wins, wrongSnapshot } from "./raft-leads";
 
 /** A timer that nothing has set again is the fault of the code that should have set it. */
 function silent(lead: Lead): Hits {
   const [blockers, role] = [whyNot(lead, ASKS_FOR_VOTES), lead.last(changes("role"))];
   const cleared = lead.back("disarm");
-  const reset = lead.is("timer-cleared") ? lead.deciderOf(cleared.final(calls("timer"))) : undefined;
+  const reset = lead.is("timer-cleared") ? lead.deciderOf(cleared.final(TIMERS)) : undefined;
   const message = reset && messageOf(lead, reset.turn);
   if (reset) return [{ ...reset, says: message && `The last time was for ${message}.` }, ...blockers];
   if (blockers.some(({ kind }) => kind !== "lapse" && kind !== "signal")) return [...blockers, role];
@@ -28,15 +28,16 @@ function heardLeader(lead: Lead): Hits {
   return [whyNotHere(heard, resets, 1), heard.final(changes("role")), heard.check("previous"), heard.first(TESTS)];
 }
 
-/** If nothing stands in the way, then nothing asks for another round: neither the last round, nor the election. */
+/** If nothing stands in the way, then the last round didn't ask for another. */
 function noHeartbeat(lead: Lead): Hits {
-  const round = lead.earlier.turn?.trigger?.kind === "fire" ? lead.earlier.first(ANYTHING) : undefined;
-  return [...whyNot(lead, APPENDS), round ?? lead.deciderOf(lead.last(APPENDS)), lead.last(changes("role"))];
+  const { earlier } = lead;
+  const round = earlier.turn?.trigger?.kind === "fire" ? earlier.first(ANYTHING) : undefined;
+  return [...whyNot(lead, APPENDS), round ?? lead.deciderOf(lead.last(APPENDS))];
 }
 
 const timeouts: Locator = (lead) => [lead.last(calls("random")), lead.last(timerResets(lead))];
 
-const refusedVote: Locator = (lead) => [verdict(lead), lead.check("lastLog"), lead.last(changes("term"))];
+const refusedVote: Locator = (lead) => [lead.check("lastLog") ?? lead.focus, lead.last(changes("term"))];
 
 /** The lead's nodes are a follower that keeps rejecting entries, and its leader. */
 function refused(lead: Lead): Hits {
@@ -45,19 +46,19 @@ function refused(lead: Lead): Hits {
   const request = leader.last(builds("previous"));
   if (lead.is("impossible-entry")) return [request];
   if (lead.is("had-entry-at-boot")) return restores(lead);
-  if (lead.is("has-entry", "other-term")) return [verdict(lead), request];
-  if (lead.is("lost-snapshot")) return [verdict(lead.backToMessage("deliver", "included")), ...compacts(lead)];
+  if (lead.is("has-entry", "other-term")) return [lead.focus, request];
+  if (lead.is("lost-snapshot")) return [lead.backToMessage("deliver", "included").focus, ...compacts(lead)];
   const reply = leader.back("return", ({ from }) => from === follower);
-  const step = reply.first(changes("next")) ?? whyNotHere(reply, changes("next")) ?? reply.final(TESTS);
+  const step = reply.first(changes("next")) ?? whyNotHere(reply, changes("next")) ?? reply.focus;
   const lost = unsaved(lead.back("crash"), "log").filter((hit) => hit?.note !== undefined);
-  return lead.is("same-hint") ? [verdict(lead), step, request] : [...lost, step, verdict(lead), request];
+  return lead.is("same-hint") ? [lead.focus, step, request] : [...lost, step, lead.focus, request];
 }
 
 /** The leader's record of its follower is suspect only if it hasn't reached the index that was confirmed. */
 function notCommitted(lead: Lead): Hits {
   if (lead.is("commit-announced") || lead.first(changes("commit"))) return notApplied(lead);
   const match = lead.final(changes("match"));
-  if (match === undefined) return [whyNotHere(lead, changes("match")), lead.first(changes("next")), lead.final(TESTS)];
+  if (match === undefined) return [whyNotHere(lead, changes("match")), lead.first(changes("next"))];
   const count = whyNotHere(lead, changes("commit")) ?? whyNot(lead, changes("commit"), periodFrom(lead, lead.n)).at(0);
   const written = Number(match.result || NaN);
   if (written >= lead.subject.index!) return [count ?? match];

@@ -9,7 +9,7 @@ import { blockerOf, callChain, distinctTurns } from "../stuck/blocker";
 import { conditionBefore } from "../stuck/conditions";
 import { Period } from "../stuck/period";
 import { blockerAt, waitBefore, type Blocker } from "../stuck/waits";
-import { builds, calls, changes, TESTS, type Action } from "./actions";
+import { changes, TIMERS, type Action } from "./actions";
 import type { Lead } from "./lead";
 import { STATE_NAMES, type StatePart } from "./vocabulary";
 
@@ -21,12 +21,6 @@ export function periodOf({ run, subject: { nodes, at } }: Lead): Period {
 /** Returns the period of the lead's first node, from an event to the end of the run. */
 export function periodFrom({ run, subject }: Lead, n: number): Period {
   return new Period(run, subject.nodes[0], n, run.events.length - 1);
-}
-
-/** Returns the decision that led to a handler's yes or no. */
-export function verdict(lead: Lead): Step | undefined {
-  const said = lead.final(builds("verdict")) ?? lead.final([({ kind }) => kind === "field"]);
-  return lead.guardOf(said) ?? said ?? lead.final(TESTS);
 }
 
 /** Returns the condition that kept the lead's turn from taking an action, at most `depth` calls above it. */
@@ -68,8 +62,7 @@ function stuckFlag(period: Period, blocker: Blocker, peer: NodeId | undefined): 
 
 /** Returns the fields behind some steps that aren't part of Figure 2's state, such as a deadline. */
 function ownFieldsBehind({ run, names }: Lead, steps: readonly Step[]): string[] {
-  const parts = Object.keys(STATE_NAMES) as StatePart[];
-  return fieldsBehind(run, steps).filter((field) => !parts.some((part) => names.has(part, field)));
+  return names.without(fieldsBehind(run, steps), ...(Object.keys(STATE_NAMES) as StatePart[]));
 }
 
 /** If messages keep changing a field that a condition depends on, returns the call that last did so. */
@@ -107,8 +100,7 @@ export function timerResets(lead: Lead): Action {
   const guards = [campaign, callerOf(run, campaign)].flatMap((step) => lead.guardOf(step) ?? []);
   const fields = ownFieldsBehind(lead, guards);
   return [
-    (probe, names) =>
-      (fields.includes(changedField(probe)!) && !run.isRoutine(probe)) || calls("timer")[0](probe, names),
+    (probe, names) => (fields.includes(changedField(probe)!) && !run.isRoutine(probe)) || TIMERS[0](probe, names),
   ];
 }
 

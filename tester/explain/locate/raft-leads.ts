@@ -1,12 +1,12 @@
-/** Says which steps to suspect for each rule and law of Raft. */
 import { fieldsOf } from "../../engine/trace/index";
+/** Says which steps to suspect for the rules and laws of Raft, where the focus of the event's turn isn't enough. */
 import type { RuleName } from "../raft/rule";
-import { callerOf, conditionsOf, inputsOf, readsOf } from "../replay/flow";
+import { callerOf, conditionsOf, inputsOf, readsOf, withCauses } from "../replay/flow";
 import type { Step } from "../replay/probed";
 import { timerOf } from "../stuck/timers";
 import { ANYTHING, APPENDS, APPLIES, builds, calls, changes, CHANGES, reads, TESTS } from "./actions";
 import type { Hits, Lead, Locator } from "./lead";
-import { timerResets, verdict, whyNotHere } from "./questions";
+import { timerResets, whyNotHere } from "./questions";
 import type { StatePart } from "./vocabulary";
 
 /** Returns the middle one of the writes with which a function takes over what a decoder has read. */
@@ -38,10 +38,7 @@ export const compacts: Locator = (lead) => [lead.last(changes("base")), lead.las
 const commits: Locator = (lead) =>
   lead.probesOf(changes("commit")).length > 0 ? lead.lastChange("commit") : [callerOf(lead.run, lead.last(APPLIES))];
 
-const stores: Locator = (lead) => [
-  lead.first(changes("log")) ?? whyNotHere(lead, changes("log")),
-  lead.check("previous"),
-];
+const stores: Locator = (lead) => [lead.first(changes("log")) ?? whyNotHere(lead, changes("log"))];
 
 /** Suspects the count of the votes. If the last one was asked for in another term, the checks before it come first. */
 export function wins(lead: Lead): Hits {
@@ -118,7 +115,6 @@ export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
   "one-vote-a-term": secondVote,
   "vote-kept-in-its-term": clearsVote,
   "vote-survives-a-crash": restores,
-  "vote-for-up-to-date-logs": (lead) => [lead.check("lastLog"), verdict(lead)],
   "no-vote-unasked": (lead) => [lead.last(changes("term"))],
   "request-vote-tells-the-own-log": (lead) => [lead.last(builds("lastLog"))],
   "majority-elects": wins,
@@ -126,7 +122,7 @@ export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
     lead.first(changes("term")) ?? whyNotHere(lead, changes("term")),
     lead.first(TESTS),
   ],
-  "lower-term-refused": (lead) => [lead.check("term"), verdict(lead)],
+  "lower-term-refused": (lead) => [lead.check("term")],
   "terms-only-grow": (lead) => {
     if (lead.turn?.trigger?.kind === "boot") return restores(lead);
     return lead.is("unsaved-term") ? notSaved(lead) : lead.lastChange("term");
@@ -143,10 +139,9 @@ export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
     lead.last(changes("base"), ({ turn }) => turn.previous !== undefined),
     lead.last(builds("entries")),
   ],
-  "previous-entry-checked": (lead) => [previousCheck(lead), lead.check("previous"), verdict(lead)],
-  "refusal-changes-nothing": (lead) => [verdict(lead), lead.first(changes("log"))],
+  "previous-entry-checked": (lead) => [previousCheck(lead), lead.check("previous")],
   "conflicts-removed": stores,
-  "matching-entries-kept": (lead) => [lead.to(lead.last(changes("log"))).first(changes("log"))],
+  "matching-entries-kept": stores,
   "entries-stored-as-sent": stores,
   "one-entry-a-command": stores,
   "commit-to-the-last-new-entry": commits,
@@ -155,19 +150,12 @@ export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
   "match-index-is-acknowledged": (lead) => lead.lastChange("match"),
   "applied-as-sent": (lead) => [lead.last(changes("log")), lead.last(APPLIES)],
   "command-stays-as-taken": (lead) => [lead.last(changes("log"))],
-  "applied-once-in-order": (lead) => lead.withCauses(lead.last(APPLIES)),
-  "start-keeps-its-word": (lead) => [lead.first(changes("log")), lead.final(ANYTHING)],
+  "applied-once-in-order": (lead) => withCauses(lead.run, lead.last(APPLIES)),
   "saved-before-answered": notSaved,
   "restored-as-saved": restores,
-  "old-snapshots-ignored": (lead) => [
-    lead.guardOf(lead.deciderOf(lead.last(changes("base")))),
-    lead.first(TESTS),
-    ...compacts(lead),
-  ],
   "snapshot-replaces-its-prefix": compacts,
   "positions-count-the-snapshot": (lead) => [lead.first(builds("included")), lead.first(APPLIES), ...compacts(lead)],
   "snapshot-saved-with-its-state": (lead) => [...compacts(lead), lead.last(calls("save"))],
-  "requests-are-answered": (lead) => [lead.final(ANYTHING)],
 };
 
 /** A server that has compacted nothing since its boot still has the snapshot that it restored, or failed to. */
@@ -180,8 +168,8 @@ export function wrongSnapshot(lead: Lead): Hits {
 export const LAW_LEADS: Record<string, Locator> = {
   "elected-by-a-majority": wins,
   "one-leader-a-term": (lead) => wins(lead.on().back("state")),
-  leader: (lead) => [verdict(lead.on().back("deliver"))],
-  "same-term": (lead) => [lead.back("deliver").first(TESTS)],
+  leader: (lead) => [lead.on().back("deliver").focus],
+  "same-term": (lead) => [lead.back("deliver").focus],
   submission: (lead) => (lead.turn?.trigger?.kind === "boot" ? restores(lead) : []),
   "snapshots-cover-what-was-applied": wrongSnapshot,
   // If two servers apply different commands, one of them has usually lost an entry.
@@ -189,6 +177,6 @@ export const LAW_LEADS: Record<string, Locator> = {
     lead.subject.nodes.map((node) =>
       lead.on(node).last(changes("log"), ({ turn }) => turn.trigger?.kind === "deliver"),
     ),
-  "start-keeps-its-promise": (lead) => [lead.back("start").first(changes("log")), lead.back("start").first(ANYTHING)],
+  "start-keeps-its-promise": (lead) => [lead.back("start").focus],
   "committed-by-a-majority": (lead) => [...commits(lead), lead.last(reads("leaderCommit"))],
 };

@@ -30,15 +30,6 @@ function inService({ run }: Lead, action: Action): Action {
   return action.map((filter) => (probe, names) => !isRafts(probe) && filter(probe, names));
 }
 
-/** Reading one of the fields that the service changed in a step's turn. */
-function readsChanged(lead: Lead, step: Step | undefined): (probe: Probe) => boolean {
-  const fields = lead
-    .to(step)
-    .steps(inService(lead, CHANGES))
-    .map(({ probe }) => changedField(probe));
-  return (probe) => probe.kind === "read" && pathOf(probe).some((name, i) => i > 0 && fields.includes(name));
-}
-
 /** Whether a command, or a list of values, has the key and the value of a write. */
 function isIn({ key, value }: EventOf<"invoke">, texts: string | string[]): boolean {
   return !!value && [key, value].every((text) => texts.includes(JSON.stringify(text)));
@@ -60,8 +51,14 @@ function lastStore(lead: Lead, isAny = false): Step | undefined {
 
 /** Returns the condition that looked a request up in a table before it let a step run. */
 function duplicateCheck(lead: Lead, store: Step | undefined): Step | undefined {
-  const isChanged = readsChanged(lead, store);
-  const isLookup = ({ probe }: Step): boolean => isChanged(probe) && /[[(]/.test(probe.text);
+  const changed = lead
+    .to(store)
+    .steps(inService(lead, CHANGES))
+    .map(({ probe }) => changedField(probe));
+  const isLookup = ({ probe }: Step): boolean =>
+    pathOf(probe)
+      .slice(1)
+      .some((name) => changed.includes(name)) && /[[(]/.test(probe.text);
   return conditionsOf(lead.run, store).find((test) => inputsOf(lead.run, test).some(isLookup));
 }
 
@@ -86,20 +83,13 @@ const snapshots: Locator = (lead) => {
   return [restoredBy(lead, lead.last(decodes) ?? all.last(decodes)), all.last(inService(lead, calls("encode")))];
 };
 
-/** Returns the turn's first use of a field in which the service notes a request that waits. */
-function waiterLookup(lead: Lead): Step | undefined {
-  return lead.first(inService(lead, [readsChanged(lead, lead.last(inService(lead, calls("start"))))]));
-}
-
 /** A reply comes from the code that wakes a request, unless the request's handler decides after it is woken. */
 function replies(lead: Lead): Hits {
   const { outline } = lead.run;
   const start = lead.last(inService(lead, calls("start")));
   const isInHandler = ({ probe }: Step): boolean =>
     outline.around(probe).at(-1) === outline.around(start?.probe ?? {}).at(-1);
-  const lookup = lead.is("on-apply") ? waiterLookup(lead) : undefined;
-  const next = lead.steps(inService(lead, TESTS)).find(({ position }) => position > (lookup?.position ?? Infinity));
-  return [lead.steps(ANYTHING).findLast(isInHandler), next ?? lookup, lead.final(inService(lead, ANYTHING)), start];
+  return [lead.steps(ANYTHING).findLast(isInHandler), lead.final(inService(lead, ANYTHING)), start];
 }
 
 /** Suspects what the clerk decided when its last request ended. */
@@ -128,7 +118,7 @@ export const SERVICE_RULE_LEADS: Partial<Record<RuleName, Locator>> = {
 };
 
 const takesSnapshot: Locator = (lead) => [
-  ...lead.withCauses(lead.last(inService(lead, calls("snapshot")))),
+  lead.last(inService(lead, calls("snapshot"))),
   lead.last(inService(lead, TESTS)),
 ];
 
@@ -188,7 +178,6 @@ function unwoken(applied: Lead): Hits {
 const unanswered: Locator = (lead) => [
   ...unwoken(lead.at(lead.subject.at.at(2))),
   waitOfRequest(lead),
-  waiterLookup(lead),
   lead.final(inService(lead, TESTS)),
   lead.earlier.first(calls("start")) ?? lead.earlier.final(inService(lead, ANYTHING)),
 ];

@@ -1,6 +1,5 @@
 /** The place in a submission that a code frame shows. */
 import type { Branch, Code } from "../../engine/index";
-import { LINE_BREAK } from "../replay/lines-that-ran";
 import type { ProbedValue } from "../replay/probed";
 import { conditionNote } from "../replay/ran-line";
 import type { Hit, Recording } from "../replay/recording";
@@ -31,8 +30,8 @@ export interface Site {
   values?: readonly ProbedValue[] | undefined;
 }
 
-/** The least suspicion that earns a frame. */
-const WEIGHT_MIN = 0.4;
+/** The most suspects that may get a frame. */
+const SITES_MAX = 8;
 /** The lines on each side that a frame may show outside of a function. */
 const MARGIN = 3;
 
@@ -49,14 +48,14 @@ function lastLines(branches: readonly Branch[]): number[] {
 /**
  * Finds the innermost named function around a line. Returns undefined if the file may not be quoted.
  */
-function placeAt({ branches = [], texts = {} }: Code, file: string, line: number): SiteLine | undefined {
-  if (!Object.hasOwn(texts, file)) return undefined;
+function placeAt({ code: { branches = [] }, outline }: Recording, file: string, line: number): SiteLine | undefined {
+  const source = outline.texts.get(file);
+  if (source === undefined) return undefined;
   const lasts = lastLines(branches);
   const around = branches
     .map((branch, i) => ({ ...branch, last: lasts[i] }))
     .filter((each) => each.kind === "function" && each.file === file && each.line <= line && line <= each.last);
   const own = around.findLast(({ name }) => name !== undefined) ?? around.at(0);
-  const source = texts[file].split(LINE_BREAK);
   if (own === undefined)
     return {
       file,
@@ -72,17 +71,15 @@ function placeAt({ branches = [], texts = {} }: Code, file: string, line: number
 
 /** Returns a site for each suspect that is worth a frame, and may be shown. */
 export function sitesOf(run: Recording, suspects: readonly Suspect[]): Site[] {
-  return suspects
-    .filter(({ weight }) => weight >= WEIGHT_MIN)
-    .flatMap(({ hit }) => {
-      const { turn, probe, column } = hit;
-      const place = placeAt(run.code, probe.file, probe.line);
-      const own = suspects.filter((each) => each.hit.probe.file === probe.file);
-      const weights = own.map((each) => [each.hit.probe.line, each.weight] as const);
-      const when = `on ${run.nameOf(turn.server)} at ${run.timeOf(turn)}`;
-      const values = run.lines.valuesOf(turn, probe, run.lines.executionOf(hit));
-      return place === undefined ? [] : { ...place, n: turn.n, weights, when, column, values, ...noteOf(run, hit) };
-    });
+  return suspects.slice(0, SITES_MAX).flatMap(({ hit }) => {
+    const { turn, probe, column } = hit;
+    const place = placeAt(run, probe.file, probe.line);
+    const own = suspects.filter((each) => each.hit.probe.file === probe.file);
+    const weights = own.map((each) => [each.hit.probe.line, each.weight] as const);
+    const when = `on ${run.nameOf(turn.server)} at ${run.timeOf(turn)}`;
+    const values = run.lines.valuesOf(turn, probe, run.lines.executionOf(hit));
+    return place === undefined ? [] : { ...place, n: turn.n, weights, when, column, values, ...noteOf(run, hit) };
+  });
 }
 
 function noteOf(run: Recording, hit: Hit): Pick<Site, "note" | "isOfCondition"> {

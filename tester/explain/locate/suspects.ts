@@ -1,9 +1,9 @@
 /**
- * Spreads suspicion from the steps that a lead names to the steps that they depend on. It weakens with each link, and
- * most across turns.
+ * Spreads suspicion from the steps that a lead names, and from the rest of their turns, to the steps that they depend
+ * on. It weakens with each link. In the end, each line is weighed by how specific it is to the failure.
  */
-import { callerOf, conditionsOf, deciderOf, readsOf, sourceOf } from "../replay/flow";
-import { changedField, pathOf } from "../replay/names";
+import { callerOf, conditionsOf, readsOf, sourceOf } from "../replay/flow";
+import { changedField, isDecisive } from "../replay/names";
 import type { Step } from "../replay/probed";
 import type { Hit, Recording } from "../replay/recording";
 
@@ -15,70 +15,70 @@ export interface Suspect {
 /** The share of a step's suspicion that passes to each kind of step. The result hardly depends on the exact numbers. */
 const SHARES = {
   /** The step that a lead names after this one. */
-  next: 0.7,
-  /** The source of a value from a variable or a call, and that of one from a field. */
-  local: 0.6,
-  field: 0.25,
+  next: 0.35,
+  /** The conditions and changes in the turn of a named step, if they are specific to it. */
+  turn: 0.05,
+  /** The source of a value in the same turn, and in an earlier one. */
+  local: 0.25,
+  earlier: 0.07,
   /** The source of the last operand of `&&` or `||`, which decides the result. */
-  deciding: 0.75,
+  deciding: 0.7,
   /** The nearest condition, and each one further out. */
-  guard: 0.55,
-  outer: 0.85,
-  /** The call of a helper, and that of any other function. */
-  user: 0.6,
-  caller: 0.35,
-  /** What is left for code that runs all the time. A mistake there would have shown everywhere. */
-  common: 0.3,
+  guard: 0.1,
+  outer: 0.5,
+  caller: 0.08,
+  /** The least that a named step, or what decided the first one, keeps even in code that runs all the time. */
+  named: 0.8,
 };
 
-const WEIGHT_MIN = 0.15;
-/** A function that more places call is common code. */
-const CALLS_MAX = 3;
+const WEIGHT_MIN = 0.002;
+/** The extra weight of code that has just run for the first time. It halves after this many new paths. */
+const [NOVELTY, NOVELTY_PATHS] = [4, 3];
+/** A change of the state is more often wrong, or lacks a neighbor, than another step. */
+const CHANGE_WEIGHT = 1.6;
 
 type Link = [step: Step | undefined, share: number];
 
-function sourcesOf(run: Recording, read: Step, isLast: boolean): Link[] {
-  const source = sourceOf(run, read);
-  if (source === undefined) return [];
-  const { probe } = source;
-  const isField = probe.kind === "field" || changedField(probe) !== undefined;
-  const decides = isLast && (read.result === "true" || read.result === "false");
-  const share = isField ? SHARES.field : decides ? SHARES.deciding : SHARES.local;
-  // A counter also depends on the value that it started from.
-  const isCount = probe.kind === "write" && source.result === "" && readsOf(run, source).length === 0;
-  const others = run.outline.named(pathOf(probe)[0], (each) => each.kind === "write" && each.text === probe.text);
-  const start = isCount ? run.lastBefore(source, others, (each) => each.probe !== probe) : undefined;
-  return [source, start].map((step) => [step, share]);
-}
-
 function linksOf(run: Recording, step: Step): Link[] {
-  const isHelper = run.outline.isInShortFunction(step.probe) || deciderOf(run, step) !== step;
-  return [
-    ...readsOf(run, step).flatMap((read, i, all) => sourcesOf(run, read, i === all.length - 1)),
-    ...conditionsOf(run, step).map((guard, i): Link => [guard, SHARES.guard * SHARES.outer ** i]),
-    [callerOf(run, step), isHelper ? SHARES.user : SHARES.caller],
-  ];
+  const sources = readsOf(run, step).map((read, i, all): Link => {
+    const source = sourceOf(run, read);
+    const decides = i === all.length - 1 && (read.result === "true" || read.result === "false");
+    return [source, source?.turn !== read.turn ? SHARES.earlier : decides ? SHARES.deciding : SHARES.local];
+  });
+  const guards = conditionsOf(run, step).map((guard, i): Link => [guard, SHARES.guard * SHARES.outer ** i]);
+  return [...sources, ...guards, [callerOf(run, step), SHARES.caller]];
 }
 
-function isCommon(run: Recording, { probe }: Step): boolean {
-  const host = run.outline.hostOf(probe);
-  return host !== undefined && (run.outline.callersOf(host).length > CALLS_MAX || run.isRoutine(probe));
+/** Returns how likely a step is to be the mistake behind event `n`, before anything points to it. */
+function priorOf({ outline, spectrum }: Recording, { probe }: Step, n: number): number {
+  const around = outline.around(probe);
+  const novelty = 1 + NOVELTY / (1 + spectrum.ageOf(around.at(0), n) / NOVELTY_PATHS);
+  return spectrum.rarityOf(around.at(-1)) * novelty * (changedField(probe) === undefined ? 1 : CHANGE_WEIGHT);
 }
 
-/** Returns the most suspect step of each line, the most suspect first. That is the first of the hits. */
+function keyOf({ probe }: Step): string {
+  return `${probe.file}:${probe.line}`;
+}
+
+/** Returns the most suspect step of each line: the first of the hits, and then the others by weight. */
 export function spreadSuspicion(run: Recording, hits: readonly Hit[]): Suspect[] {
+  const named = hits.filter((hit, i) => hits.findIndex((each) => keyOf(each) === keyOf(hit)) === i);
+  const open = named.flatMap((hit, i): Suspect[] => {
+    const steps = run.lines.stepsOf(hit.turn).filter(({ probe }) => isDecisive(probe));
+    const rest = steps.map((step) => ({ hit: step, weight: SHARES.next ** i * SHARES.turn * run.rarityOf(step) }));
+    return [{ hit, weight: SHARES.next ** i }, ...rest.reverse()];
+  });
+  const n = Math.max(...hits.map(({ turn }) => turn.effects.at(-1)?.n ?? turn.n));
   const lines = new Map<string, Suspect>();
-  const keyOf = ({ probe }: Hit): string => `${probe.file}:${probe.line}`;
-  const open = [...new Set(hits.map(keyOf))].map((key, i) => ({
-    hit: hits.find((hit) => keyOf(hit) === key)!,
-    weight: SHARES.next ** i,
-  }));
   while (open.length > 0) {
     const { hit, weight } = open.sort((a, b) => b.weight - a.weight).shift()!;
+    if (weight < WEIGHT_MIN) break;
     if (lines.has(keyOf(hit))) continue;
-    lines.set(keyOf(hit), { hit, weight: weight * (!hits.includes(hit) && isCommon(run, hit) ? SHARES.common : 1) });
+    const prior = Math.max(priorOf(run, hit, n), named.includes(hit) || weight >= SHARES.deciding ? SHARES.named : 0);
+    lines.set(keyOf(hit), { hit, weight: weight * prior });
     for (const [step, share] of linksOf(run, hit))
-      if (step !== undefined && weight * share >= WEIGHT_MIN) open.push({ hit: step, weight: weight * share });
+      if (step !== undefined) open.push({ hit: step, weight: weight * share });
   }
-  return [...lines.values()].sort((a, b) => b.weight - a.weight);
+  const all = [...lines.values()];
+  return [...all.splice(0, 1), ...all.sort((a, b) => b.weight - a.weight)];
 }

@@ -5,11 +5,10 @@
 import { groupBy } from "../../base/index";
 import type { Probe } from "../../engine/index";
 import { fieldsOf, type EventOf, type TraceEvent } from "../../engine/trace/index";
-import { conditionsOf, fieldsBehind, readsOf } from "../replay/flow";
+import { fieldsBehind, fieldsIn, inputsOf, readsOf } from "../replay/flow";
 import { builtField, changedField } from "../replay/names";
-import type { ProbeFilter } from "../replay/outline";
 import type { Step } from "../replay/probed";
-import { endOf, type Recording } from "../replay/recording";
+import { type Recording } from "../replay/recording";
 
 /** The usual names of the fields of a server's state. */
 export const STATE_NAMES = {
@@ -36,10 +35,8 @@ export const MESSAGE_NAMES = {
 export type StatePart = keyof typeof STATE_NAMES;
 export type Part = StatePart | keyof typeof MESSAGE_NAMES;
 
-/** What a request depends on, besides the next index. */
-const OTHER_PARTS = ["term", "role", "log", "base", "commit"] as const;
 /** A few turns or messages of a kind are enough to tell their fields. */
-const SAMPLE = 12;
+const SAMPLE = 20;
 /** The fields of one new object stand at most this many lines apart. */
 const LINES_APART = 2;
 
@@ -49,11 +46,20 @@ function hasList(message: Message): boolean {
   return Object.values(message).some(Array.isArray);
 }
 
+function byFrequency(names: readonly string[]): string[] {
+  return [...groupBy(names, String).values()].sort((a, b) => b.length - a.length).map(([name]) => name);
+}
+
 export class Vocabulary {
   private readonly known = new Map<Part, ReadonlySet<string>>();
 
   private readonly learn: Partial<Record<Part, () => string[]>> = {
-    term: () => this.fieldSetBy("state", ({ result }, { term }) => result === `${term}` && term > 0),
+    term: () => this.reported((read, { term }) => read.result === `${term}`).slice(0, 1),
+    role: () =>
+      this.without(
+        this.reported((_, { isLeader }) => isLeader),
+        "term",
+      ).slice(0, 1),
     vote: () =>
       this.fieldSetBy(
         "deliver",
@@ -61,23 +67,44 @@ export class Vocabulary {
           from > 0 &&
           step.result === `${from}` &&
           readsOf(this.run, step).length === 1 &&
-          !this.sets("term", step) &&
-          !this.sets("commit", step),
+          !this.sets(step, "term", "commit"),
       ),
-    role: () => this.fieldSetBy("state", ({ result }, { isLeader }) => isLeader && result.startsWith('"')),
-    log: () =>
-      [...this.namesOf("entries")]
-        .filter((name) => this.run.outline.writersOf(name).length > 0)
-        .concat(this.fieldSetBy("start", ({ result }) => result === "")),
-    base: () => this.fieldSetBy("snapshot", ({ result }, { index }) => result === `${index}`),
+    log: () => {
+      const sent = [...this.namesOf("entries")].filter((name) => this.run.outline.writersOf(name).length > 0);
+      return sent.length > 0 ? sent : this.fieldSetBy("start", ({ result }) => result === "");
+    },
+    base: () =>
+      this.fieldSetBy(
+        "snapshot",
+        (step, { index }) =>
+          [step, ...readsOf(this.run, step)]
+            .slice(0, 2)
+            .some(({ result }) => result === `${index}` || result.includes(`: ${index},`)) &&
+          step.probe.kind === "write" &&
+          !this.sets(step, "log"),
+      ),
+    // The commit index is the one that a request carries as it is. Figure 2 lists it last.
     commit: () =>
-      this.fieldSetBy("apply", (step, { index }) => step.result === `${index}` && this.feeds(step, this.isApply)),
-    match: () =>
-      this.fieldSetBy("return", (step) => this.feeds(step, (probe) => this.has("commit", changedField(probe)))),
+      this.without(
+        fieldsIn(
+          this.run,
+          this.request().flatMap((step) => readsOf(this.run, step)),
+        ),
+        "term",
+        "log",
+      ).slice(-1),
     next: () => {
-      const fields = this.fieldsBehindHeartbeat().filter((field) => !OTHER_PARTS.some((part) => this.has(part, field)));
+      const fields = this.without(fieldsBehind(this.run, this.request()), "term", "log", "base", "commit");
       return this.fieldSetBy("return", ({ probe }) => fields.includes(changedField(probe)!));
     },
+    match: () =>
+      this.fieldSetBy(
+        "return",
+        (step, { call }) =>
+          /^[1-9]\d{0,3}$/.test(step.result) &&
+          this.run.requestOf(call)!.args.includes("[") &&
+          !this.sets(step, "term", "role", "next", "commit"),
+      ),
     lastLog: () => this.fieldsOnlyIn((_, i) => i === 0),
     previous: () => this.fieldsOnlyIn(hasList),
     included: () => this.fieldsOnlyIn((message, i) => i > 0 && !hasList(message)),
@@ -116,26 +143,42 @@ export class Vocabulary {
     return builtField(probe)?.toLowerCase() === "command" && !this.run.outline.probes.some(isTerm);
   };
 
-  /** Returns the fields of the state from which a heartbeat computes its previous entry. */
-  private fieldsBehindHeartbeat(): string[] {
+  /** Returns the fields that `getState` reads in the turns that change its result, among the reads that fit. */
+  private reported(fits: (read: Step, event: EventOf<"state">) => boolean): string[] {
     const { run } = this;
-    const rounds = run.events.flatMap((event) => (event.kind === "send" && run.lines.turnAt(event.n)) || []);
-    const isBuild = ({ probe }: Step): boolean => this.has("previous", builtField(probe));
-    const round = rounds.find((turn) => turn.trigger?.kind === "fire" && run.lines.stepsOf(turn).some(isBuild));
-    return round === undefined ? [] : fieldsBehind(run, run.lines.stepsOf(round).filter(isBuild));
+    const isReport = ({ probe }: Step): boolean => run.outline.hostOf(probe)?.name?.toLowerCase() === "getstate";
+    const reads = this.sample("state").map(([event, steps]) =>
+      steps
+        .filter(isReport)
+        .flatMap((step) => inputsOf(run, step))
+        .filter((read) => fits(read, event)),
+    );
+    return byFrequency(reads.flatMap((each) => fieldsIn(run, each)));
   }
 
-  private sets(part: Part, { probe }: Step): boolean {
-    return this.has(part, changedField(probe));
+  /** Returns the steps that built the first AppendEntries. */
+  private request(): Step[] {
+    const builds = this.sample("send").map(([, steps]) =>
+      steps.filter(({ probe }) => this.has("previous", builtField(probe))),
+    );
+    return builds.find(({ length }) => length > 0) ?? [];
   }
 
-  /** Whether the last of some steps depends on the field that `write` changes, unless every step does. */
-  private feeds(write: Step, isTarget: ProbeFilter): boolean {
-    const { run } = this;
-    const target = run.lastBefore(endOf(write.turn), run.outline.find(isTarget));
-    if (target === undefined || isTarget(write.probe) || this.sets("term", write) || this.sets("role", write))
-      return false;
-    return fieldsBehind(run, [target, ...conditionsOf(run, target).slice(0, 3)]).includes(changedField(write.probe)!);
+  private sets({ probe }: Step, ...parts: Part[]): boolean {
+    return parts.some((part) => this.has(part, changedField(probe)));
+  }
+
+  /** Drops the fields that play one of some parts. */
+  without(fields: readonly string[], ...parts: Part[]): string[] {
+    return fields.filter((field) => !parts.some((part) => this.has(part, field)));
+  }
+
+  /** Returns an event of a kind for each of the first paths that have one, with the steps of its turn. */
+  private sample<Kind extends TraceEvent["kind"]>(kind: Kind): [EventOf<Kind>, Step[]][] {
+    const { lines, events } = this.run;
+    const own = events.filter((event) => event.kind === kind && lines.turnAt(event.n)) as EventOf<Kind>[];
+    const byPath = new Map(own.map((event) => [lines.turnAt(event.n)!.ran, event]));
+    return [...byPath.values()].slice(0, SAMPLE).map((event) => [event, lines.stepsOf(lines.turnAt(event.n)!)]);
   }
 
   /** Returns the field that the turns with an event of a kind most often change first, among the changes that fit. */
@@ -143,15 +186,11 @@ export class Vocabulary {
     kind: Kind,
     fits: (step: Step, event: EventOf<Kind>) => boolean,
   ): string[] {
-    const { run } = this;
-    const events = run.events.filter((event) => event.kind === kind && run.lines.turnAt(event.n)) as EventOf<Kind>[];
-    const byPath = new Map(events.map((event) => [run.lines.turnAt(event.n)!.ran, event]));
-    const names = [...byPath.values()].slice(0, SAMPLE).flatMap((event) => {
-      const isChange = (step: Step): boolean => changedField(step.probe) !== undefined && !run.isRoutine(step.probe);
-      const step = run.lines.stepsOf(run.lines.turnAt(event.n)!).find((each) => isChange(each) && fits(each, event));
-      return step === undefined ? [] : changedField(step.probe)!;
-    });
-    return [...groupBy(names, String).values()].sort((a, b) => b.length - a.length).at(0) ?? [];
+    const isChange = ({ probe }: Step): boolean => changedField(probe) !== undefined && !this.run.isRoutine(probe);
+    const changes = this.sample(kind).flatMap(
+      ([event, steps]) => steps.find((step) => isChange(step) && fits(step, event)) ?? [],
+    );
+    return byFrequency(changes.map(({ probe }) => changedField(probe)!)).slice(0, 1);
   }
 
   /** Returns one request or reply between servers of each shape. */

@@ -1,4 +1,4 @@
-import { callerOf, causesOf, chooserOf, conditionsOf, deciderOf, readsOf, sourceOf, useOf, validatorOf } from "./flow";
+import { callerOf, chooserOf, conditionsOf, deciderOf, readsOf, sourceOf, useOf, withCauses } from "./flow";
 import { inspected } from "./lines.fixture";
 import type { Step } from "./probed";
 import { Recording } from "./recording";
@@ -74,9 +74,9 @@ test("the conditions of a step include an early return, and those of its caller"
 });
 
 test("a step leads to the writes of earlier turns, and to the first check of its message", () => {
-  const sum = step("write", "this.sum");
-  expect(causesOf(run, sum).map(lineOf)).toContain("this.marks[1] = 7;");
-  expect(lineOf(validatorOf(run, sum))).toBe("if (args.upTo < 0) return;");
+  const [, check, ...causes] = withCauses(run, step("write", "this.sum")).map(lineOf);
+  expect(causes).toContain("this.marks[1] = 7;");
+  expect(check).toBe("if (args.upTo < 0) return;");
 });
 
 test("an argument leads forward to its use", () => {

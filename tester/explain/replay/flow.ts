@@ -60,11 +60,11 @@ export function sourceOf(run: Recording, read: Step): Step | undefined {
   if (callee !== host && callee?.name === path.at(-1)) return previous;
   const setsVariable = (probe: Probe): boolean =>
     probe.kind !== "field" && targetOf(probe).length === 1 && [host, undefined].includes(outline.hostOf(probe));
-  const isParameter = path.length === 1 && host !== undefined && outline.textAt(host).split(/\W+/).includes(path[0]);
+  const isParameter = host !== undefined && outline.textAt(host).split(/\W+/).includes(path[0]);
   return (
     writerOf(run, read) ??
     run.lastBefore(read, outline.named(path[0], setsVariable)) ??
-    (isParameter ? callerOf(run, read) : undefined)
+    (isParameter ? callerOf(run, read) : run.lastBefore(read, outline.writersOf(path[0])))
   );
 }
 
@@ -92,34 +92,44 @@ export function inputsOf(run: Recording, step: Step): Step[] {
   return [...inputs];
 }
 
-/** Returns the fields of a server's state from which the values of some steps were computed. */
-export function fieldsBehind(run: Recording, steps: readonly Step[]): string[] {
-  const paths = steps.flatMap((step) => inputsOf(run, step)).map(({ probe }) => pathOf(probe));
-  return [...new Set(paths.flatMap(([root, ...fields]) => (isMessage(root) ? [] : fields)))];
+/** Returns the fields of a server's state that some reads name, in order. */
+export function fieldsIn({ outline }: Recording, reads: readonly Step[]): string[] {
+  const paths = reads.map(({ probe }) => pathOf(probe)).filter(([root]) => !isMessage(root));
+  return [...new Set(paths.flatMap((path) => path.findLast((name) => outline.writersOf(name).length > 0) ?? []))];
 }
 
-/** Returns the last assignments elsewhere to the fields that a step and its condition depend on, the rarest first. */
-export function causesOf(run: Recording, step: Step): Step[] {
-  const { outline } = run;
-  const isElsewhere = ({ probe, turn }: Step): boolean =>
-    turn.previous !== undefined &&
-    !run.isRoutine(probe) &&
-    (turn !== step.turn || outline.hostOf(probe) !== outline.hostOf(step.probe));
-  const turnsOf = ({ probe }: Step): number => run.lines.countOf(outline.around(probe).at(0));
-  const assignments = (field: string): Probe[] => outline.writersOf(field).filter(({ kind }) => kind === "write");
-  return fieldsBehind(run, [step, ...guardsOf(run, step).slice(0, 1)])
-    .flatMap((field) => run.lastBefore(step, assignments(field), isElsewhere) ?? [])
-    .sort((a, b) => turnsOf(a) - turnsOf(b) || b.turn.n - a.turn.n);
+/** Returns the fields of a server's state from which the values of some steps were computed. */
+export function fieldsBehind(run: Recording, steps: readonly Step[]): string[] {
+  return fieldsIn(
+    run,
+    steps.flatMap((step) => inputsOf(run, step)),
+  );
 }
 
 /** Returns the outermost condition that checked a message's field before a step used that field. */
-export function validatorOf(run: Recording, step: Step): Step | undefined {
+function validatorOf(run: Recording, step: Step): Step | undefined {
   const fieldsOf = (each: Step): string[] =>
     inputsOf(run, each).flatMap(({ probe }) =>
       isMessage(pathOf(probe)[0]) && pathOf(probe).length > 1 ? probe.text : [],
     );
   const used = fieldsOf(step);
   return conditionsOf(run, step).findLast((test) => fieldsOf(test).some((field) => used.includes(field)));
+}
+
+/** Returns a step, the check that let its values in, and the two rarest writes elsewhere that it depends on. */
+export function withCauses(run: Recording, step: Step | undefined): (Step | undefined)[] {
+  if (step === undefined) return [];
+  const { outline } = run;
+  const isElsewhere = ({ probe, turn }: Step): boolean =>
+    probe.kind === "write" &&
+    turn.previous !== undefined &&
+    (turn !== step.turn || outline.hostOf(probe) !== outline.hostOf(step.probe));
+  const causes = fieldsBehind(run, [step, ...guardsOf(run, step).slice(0, 1)])
+    .flatMap((field) => run.lastBefore(step, outline.writersOf(field), isElsewhere) ?? [])
+    .sort((a, b) => run.rarityOf(b) - run.rarityOf(a) || b.turn.n - a.turn.n)
+    .slice(0, 2);
+  const checks = [step, ...causes].flatMap((each) => validatorOf(run, each) ?? []);
+  return [step, checks.at(0), ...causes];
 }
 
 /** Returns the step that chose the number of a write. A function that stores its argument leaves that to its caller. */

@@ -4,6 +4,7 @@
 import type { Branch, Code, Probe } from "../../engine/index";
 import { placeIn, type Inspected, type NodeId, type TraceEvent } from "../../engine/trace/index";
 import { loggedTurns, type LoggedTurn } from "./logged-turns";
+import { Outline } from "./outline";
 import { executionsOf, reportsIn, valuesIn, type ProbedValue, type Step } from "./probed";
 import { isSameFunction, type ListedLine } from "./ran-line";
 
@@ -27,9 +28,6 @@ export type SourceLine = Pick<RanLine, "file" | "line">;
 
 const RARE_MAX = 3;
 
-/** Matches the same line breaks that source maps count. */
-export const LINE_BREAK = /\r\n?|[\n\u2028\u2029]/;
-
 /** Matches a line with no content of its own, such as `} else {`. */
 const BARE = /^\W*(else|try|do|finally|catch\s*(\(\w*\))?)?\W*$/;
 
@@ -41,10 +39,9 @@ interface Tested {
 }
 
 export class RunLines {
+  readonly outline: Outline;
   private readonly turns: ReadonlyMap<number, LoggedTurn>;
   private readonly branches: readonly Branch[];
-  private readonly probes: readonly Probe[];
-  private readonly texts: ReadonlyMap<string, string[]>;
   /** The number of turns in which each branch ran. */
   private readonly counts = new Map<Branch, number>();
   /** The branches of the outermost condition on each line, keyed by `file:line`. */
@@ -56,11 +53,10 @@ export class RunLines {
   private readonly steps = new Map<LoggedTurn, Step[]>();
 
   constructor(events: readonly TraceEvent[], states: readonly Inspected[], code: Code) {
-    const { branches = [], probes = [], texts = {} } = code;
-    this.probes = probes;
+    const { branches = [] } = code;
+    this.outline = new Outline(code);
     this.turns = loggedTurns(events, states);
     this.branches = branches;
-    this.texts = new Map(Object.entries(texts).map(([file, text]) => [file, text.split(LINE_BREAK)]));
     this.statements = new Set(branches.flatMap(({ file, lines }) => lines.map((line) => `${file}:${line}`)));
     const times = new Map<string, number>();
     for (const { ran = "" } of states) times.set(ran, (times.get(ran) ?? 0) + 1);
@@ -103,7 +99,12 @@ export class RunLines {
     if (!this.steps.has(turn))
       this.steps.set(
         turn,
-        reportsIn(turn.probed, this.probes).map(({ probe, result }, position) => ({ probe, result, turn, position })),
+        reportsIn(turn.probed, this.outline.probes).map(({ probe, result }, position) => ({
+          probe,
+          result,
+          turn,
+          position,
+        })),
       );
     return this.steps.get(turn)!;
   }
@@ -132,7 +133,7 @@ export class RunLines {
    * Returns the values that a line read in a turn: by default, the last time that it ran, or the time that it threw.
    */
   valuesOf(turn: LoggedTurn, place: SourceLine, execution = this.lastExecution(turn, place)): ProbedValue[] {
-    const source = this.texts.get(place.file)?.slice(place.line - 1, this.lastLineOf(place)) ?? [];
+    const source = this.outline.texts.get(place.file)?.slice(place.line - 1, this.lastLineOf(place)) ?? [];
     return valuesIn(execution ?? [], source.join("\n"), turn.atUs);
   }
 
@@ -152,7 +153,7 @@ export class RunLines {
 
   /** Returns the last of the further indented lines that continue a line. */
   private lastLineOf({ file, line }: SourceLine): number {
-    const source = this.texts.get(file) ?? [];
+    const source = this.outline.texts.get(file) ?? [];
     const indentOf = (number: number): number => source[number - 1]?.search(/\S/) ?? -1;
     const continues = (next: number): boolean =>
       !this.statements.has(`${file}:${next}`) && indentOf(next) > indentOf(line);
@@ -163,7 +164,7 @@ export class RunLines {
 
   /** Returns the branches listed in `ran`, except those in files that must not be quoted. */
   private quotableIn(ran: string): Branch[] {
-    return this.branchesOf({ ran }).filter(({ file }) => this.texts.has(file));
+    return this.branchesOf({ ran }).filter(({ file }) => this.outline.texts.has(file));
   }
 
   /** Returns the number of turns in which a branch ran. */
@@ -173,13 +174,13 @@ export class RunLines {
 
   private listed(path: readonly Branch[]): RanLine[] {
     const ran = new Set(path);
-    const active = new Set(path.map((branch) => this.functionOf(branch)));
+    const active = new Set(path.map((branch) => this.outline.functionOf(branch)));
     const lines = new Map<string, RanLine>();
     const tested = new Map<RanLine, Tested>();
     const add = (branch: Branch, line: number, within: Branch): void => {
       const { file } = branch;
       const place = `${file}:${line}`;
-      const text = this.texts.get(file)![line - 1] ?? "";
+      const text = this.outline.textAt({ file, line });
       if (lines.has(place) || BARE.test(text)) return;
       const isHead = line === within.line && within.lines.length > 0 && /[{(]\s*$/.test(text);
       const part = isHead ? "head" : this.statements.has(place) ? undefined : "continuation";
@@ -189,7 +190,7 @@ export class RunLines {
       if (test !== undefined) tested.set(lines.get(place)!, test);
     };
     for (const branch of path) {
-      const within = this.hostOf(branch, active);
+      const within = this.listedUnder(branch, active);
       // Add the condition's line too. After an await, a loop's condition may run in a later turn than the code before
       // the loop.
       const decided = branch.kind === "block" || branch.kind === "no else" ? [branch.decidedAt] : [];
@@ -211,20 +212,13 @@ export class RunLines {
     return { outcome, turns: this.countOf(taken), otherTurns: this.countOf(other) };
   }
 
-  /** Returns the function that contains a branch, or the branch itself if it is outside any function. */
-  private functionOf(branch: Branch): Branch {
-    return branch.kind === "function" || branch.within === undefined
-      ? branch
-      : this.functionOf(this.branches[branch.within]);
-  }
-
   /**
    * Returns the function to list a branch under. A callback is listed under its enclosing function, if that also ran.
    */
-  private hostOf(branch: Branch, active: ReadonlySet<Branch>): Branch {
-    const own = this.functionOf(branch);
-    const outer = own.within === undefined ? undefined : this.functionOf(this.branches[own.within]);
-    return own.name === undefined && outer !== undefined && active.has(outer) ? this.hostOf(outer, active) : own;
+  private listedUnder(branch: Branch, active: ReadonlySet<Branch>): Branch {
+    const own = this.outline.functionOf(branch);
+    const outer = own.name === undefined ? this.outline.around(own).at(-1) : undefined;
+    return outer !== undefined && active.has(outer) ? this.listedUnder(outer, active) : own;
   }
 }
 

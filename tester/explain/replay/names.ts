@@ -27,7 +27,8 @@ export function isMessage(variable: string): boolean {
 
 /** Returns the path of what a probe changes, which is empty if it changes nothing. */
 export function targetOf(probe: Probe): string[] {
-  const path = pathOf(probe);
+  // A destructuring sets variables, each of which stands for the field of its name.
+  const path = probe.text.startsWith("{") ? [] : pathOf(probe);
   if (probe.kind === "write" || probe.kind === "field") return path;
   return probe.kind === "call" && MUTATOR.test(path.at(-1) ?? "") ? path.slice(0, -1) : [];
 }
@@ -36,6 +37,11 @@ export function targetOf(probe: Probe): string[] {
 export function changedField(probe: Probe): string | undefined {
   const target = targetOf(probe);
   return target.length > 1 && !isMessage(target[0]) ? target.at(-1) : undefined;
+}
+
+/** Whether a probe decides something, or changes the state. Any other step only passes values on. */
+export function isDecisive(probe: Probe): boolean {
+  return probe.kind === "test" || changedField(probe) !== undefined;
 }
 
 /** Returns the name of the field that a probe sets in a message, or in any other new object. */

@@ -1,10 +1,13 @@
 /** A program's structure, as its branches and probes show it: what encloses a step, and what calls a function. */
 import { groupBy } from "../../base/index";
 import type { Branch, Code, Probe } from "../../engine/index";
-import { LINE_BREAK, type SourceLine } from "./lines-that-ran";
 import { changedField, pathOf } from "./names";
+import type { ListedLine } from "./ran-line";
 
 export type ProbeFilter = (probe: Probe) => boolean;
+
+/** Matches the same line breaks that source maps count. */
+export const LINE_BREAK = /\r\n?|[\n\u2028\u2029]/;
 
 const SHORT_LINES = 4;
 const LOOP = /^[\s}]*(\w+: )?(for|while|do)\b/;
@@ -12,7 +15,7 @@ const LOOP = /^[\s}]*(\w+: )?(for|while|do)\b/;
 export class Outline {
   readonly probes: readonly Probe[];
   private readonly branches: readonly Branch[];
-  private readonly texts: ReadonlyMap<string, string[]>;
+  readonly texts: ReadonlyMap<string, string[]>;
   private readonly byFunction: ReadonlyMap<Branch, Branch[]>;
   private readonly byName: ReadonlyMap<string, [string, Probe][]>;
   private readonly numbers: ReadonlyMap<Probe, number>;
@@ -41,7 +44,7 @@ export class Outline {
     return this.named(field, (probe) => changedField(probe) === field);
   }
 
-  textAt({ file, line }: SourceLine): string {
+  textAt({ file, line }: Pick<ListedLine, "file" | "line">): string {
     return this.texts.get(file)?.[line - 1] ?? "";
   }
 

@@ -1,20 +1,13 @@
 /** An inspected run as a sequence of steps: each read, write, call, test and wait of the submission. */
 import { groupBy } from "../../base/index";
 import type { Branch, Code, Probe } from "../../engine/index";
-import {
-  nameOf,
-  secondsOf,
-  serverOf,
-  type EventOf,
-  type Inspected,
-  type NodeId,
-  type TraceEvent,
 } from "../../engine/trace/index";
 import { RunLines, type SourceLine } from "./lines-that-ran";
 import type { LoggedTurn } from "./logged-turns";
 import { pathOf } from "./names";
-import { Outline } from "./outline";
+import type { Outline } from "./outline";
 import type { Step } from "./probed";
+import { Spectrum } from "./spectrum";
 
 /** A step that a frame may mark. */
 export interface Hit extends Step {
@@ -33,8 +26,7 @@ const ROUTINE_SHARE = 0.6;
 export class Recording {
   readonly lines: RunLines;
   readonly outline: Outline;
-  /** The functions that are part of most paths through the program. */
-  private readonly routines: ReadonlySet<Branch>;
+  readonly spectrum: Spectrum;
   private requests: ReadonlyMap<number, EventOf<"send">> | undefined;
 
   constructor(
@@ -43,10 +35,8 @@ export class Recording {
     readonly code: Code,
   ) {
     this.lines = new RunLines(events, states, code);
-    this.outline = new Outline(code);
-    const paths = [...new Set(states.map(({ ran = "" }) => ran))].map((ran) => this.lines.branchesOf({ ran }));
-    const uses = groupBy(paths.flat(), (branch) => branch);
-    this.routines = new Set(paths.flat().filter((branch) => uses.get(branch)!.length > ROUTINE_SHARE * paths.length));
+    this.outline = this.lines.outline;
+    this.spectrum = new Spectrum(this.lines, states);
   }
 
   /**
@@ -57,7 +47,16 @@ export class Recording {
     const { outline, lines } = this;
     const isFlag = probe.kind === "test" && pathOf(probe).length > 1 && /^!?[\w.#]+(\(\))?$/.test(probe.text);
     const isConstant = isFlag && outline.selectedBy(probe).some((branch) => lines.countOf(branch) === 0);
-    return isConstant || this.routines.has(outline.around(probe).at(-1)!);
+    return isConstant || this.spectrum.shareOf(outline.around(probe).at(-1)) > ROUTINE_SHARE;
+  }
+
+  /** Returns how specific a step is to its turn. For a condition, that depends on its outcome. */
+  rarityOf({ probe, result }: Step): number {
+    const taken =
+      probe.kind === "test"
+        ? this.outline.selectedBy(probe).find(({ test }) => `${test!.isTrue}` === result)
+        : undefined;
+    return this.spectrum.rarityOf(taken ?? this.outline.around(probe).at(0));
   }
 
   /** Returns the last recorded event on the node, of the kind and from the peer of event `n`. That is usually `n`. */

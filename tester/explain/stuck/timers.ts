@@ -7,7 +7,7 @@ import { placeOf, type Recording } from "../replay/recording";
 import { Period } from "./period";
 import { blockerAt, endsTimer, type Blocker } from "./waits";
 
-function setsTimer(probe: Probe): boolean {
+export function setsTimer(probe: Probe): boolean {
   return probe.kind === "call" && /^(setTimeout|setInterval|AfterFunc)$/.test(pathOf(probe).at(-1) ?? "");
 }
 
