@@ -1,7 +1,7 @@
 /**
  * Finds which of the submission's lines ran during a given event, using the branches logged during an inspected run.
  */
-import type { Branch, Code, Probe } from "../../engine/index";
+import type { Branch, Code } from "../../engine/index";
 import { placeIn, type Inspected, type NodeId, type TraceEvent } from "../../engine/trace/index";
 import { loggedTurns, type LoggedTurn } from "./logged-turns";
 import { Outline } from "./outline";

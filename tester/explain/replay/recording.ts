@@ -1,6 +1,13 @@
 /** An inspected run as a sequence of steps: each read, write, call, test and wait of the submission. */
-import { groupBy } from "../../base/index";
-import type { Branch, Code, Probe } from "../../engine/index";
+import type { Code, Probe } from "../../engine/index";
+import {
+  nameOf,
+  secondsOf,
+  serverOf,
+  type EventOf,
+  type Inspected,
+  type NodeId,
+  type TraceEvent,
 } from "../../engine/trace/index";
 import { RunLines, type SourceLine } from "./lines-that-ran";
 import type { LoggedTurn } from "./logged-turns";

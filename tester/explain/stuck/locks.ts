@@ -1,6 +1,6 @@
 /** Explains a server whose threads wait for a lock that is never released: who took it, and what kept it. */
 import type { Probe } from "../../engine/index";
-import { secondsOf, THREAD, type NodeId } from "../../engine/trace/index";
+import { secondsOf, serverOf, THREAD, type NodeId } from "../../engine/trace/index";
 import { languageOfFile } from "../../submission/index";
 import type { SourceLine } from "../replay/lines-that-ran";
 import type { LoggedTurn } from "../replay/logged-turns";
