@@ -1,6 +1,6 @@
 /** The entry of `base/`: errors, text for people, and files. */
 export { Checkpoint } from "./checkpoint";
-export { deferred } from "./deferred";
+export { defer } from "./deferred";
 export { GAP_ADVICE, GivenUp, KitFault, KitGap, MachineFault, THROW_HIDDEN_ERRORS, throwsHiddenErrors } from "./fault";
 export { firstFrom } from "./first-from";
 export { groupBy, indexBy } from "./group-by";
@@ -13,7 +13,7 @@ export { mistakeAt, mistakeIn } from "./mistake";
 export { BUILT, builtPath, OUTPUTS, outputsOf, packagesFor, SITE, SITE_PARTS, type OutputName } from "./outputs";
 export { packageFolder } from "./packages";
 export { cpuMs } from "./platform/cpu-clock";
-export { deflated } from "./platform/deflate";
+export { deflate } from "./platform/deflate";
 export { endOfEvent } from "./platform/end-of-event";
 export { writeTexts } from "./platform/files";
 export { inScratchFolder } from "./platform/scratch-folder";
@@ -26,7 +26,7 @@ export { utf8Bytes } from "./platform/utf8";
 export { readAt, readPart } from "./read-part";
 export { isWithin, realPath } from "./real-path";
 export { sumBy } from "./sum";
-export { abridged } from "./text/abridged";
+export { abridge } from "./text/abridged";
 export { base64Of, bytesOf } from "./text/base64";
 export { ChangingText, type TextChange } from "./text/changing-text";
 export { counted } from "./text/counted";

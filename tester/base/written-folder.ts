@@ -75,7 +75,7 @@ class Update {
   }
 
   /** Returns the sorted paths of the files that the user has changed. */
-  changed(): string[] {
+  listChanged(): string[] {
     const paths = new Set([...this.before.keys(), ...this.contents.keys()]);
     return [...paths].filter((path) => !this.isReplaceable(path, path)).sort();
   }
@@ -84,7 +84,7 @@ class Update {
   write(): KeptFile[] {
     const obsolete = [...this.before.keys()].filter((path) => !this.contents.has(path));
     for (const path of obsolete) if (this.isReplaceable(path, path)) this.remove(path);
-    const changed = this.changed();
+    const changed = this.listChanged();
     for (const [path, bytes] of this.contents) if (!changed.includes(path)) this.writeFile(path, bytes);
     const kept = changed.map((path) => this.keep(path));
     this.writeFile(SUMS, Buffer.from(sumsOf(this.contents)));
@@ -158,7 +158,7 @@ export function writeFolder(folder: string, contents: FolderContents, options: {
   checkFree(folder, options);
   writeTyped(folder, () => {
     const update = new Update(folder, contents);
-    const changed = update.changed();
+    const changed = update.listChanged();
     if (changed.length > 0)
       throw new UsageError(
         `Nothing was written, because files were changed in ${folder}: ${few(changed, NAMED_MAX).join(", ")}. Move them, or choose another folder.`,

@@ -52,7 +52,7 @@ function replace({ path, contents }: OutputFile): void {
  * @throws Error if an output can't be built
  * @throws UsageError if a file in labs/ can't be added to its lab part
  */
-export async function bundled(
+export async function bundleInMemory(
   kit: string,
   names: readonly OutputName[],
   more: BuildOptions = {},
@@ -88,9 +88,9 @@ export function shippedPath(name: string): string {
   return name === LICENSES ? name : `${BUILT}/${name}`;
 }
 
-/** Builds these outputs and writes them to the kit's build folder. Throws the same errors as {@link bundled}. */
+/** Builds these outputs and writes them to the kit's build folder. Throws the same errors as {@link bundleInMemory}. */
 export async function buildOutputs(kit: string, names: readonly OutputName[], more: BuildOptions = {}): Promise<void> {
-  (await bundled(kit, names, more)).forEach(replace);
+  (await bundleInMemory(kit, names, more)).forEach(replace);
 }
 
 /** Bundles a module of a package into one self-contained CommonJS file. */

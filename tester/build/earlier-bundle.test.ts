@@ -1,7 +1,7 @@
 import { strToU8, zipSync } from "fflate";
 import { droppedOptions } from "./earlier-bundle";
 
-function zipped(files: Record<string, string>): Uint8Array {
+function zipFiles(files: Record<string, string>): Uint8Array {
   return zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])));
 }
 
@@ -16,7 +16,8 @@ test.each([
   [{ "autograder.py": 'options = ["--labs", "2a"]' }, { "autograder.py": 'options = ["--labs", "2b"]' }, ["--labs 2a"]],
   [{ [SCRIPT]: "options=('--labs' '2a' '--seeds' '3')" }, { [SCRIPT]: "options=('--labs' '2a')" }, ["--seeds 3"]],
 ])("replacing %j with %j drops %j", (earlier, bundle, dropped) =>
-  expect(droppedOptions(zipped(earlier), zipped(bundle))).toEqual(dropped),
+  expect(droppedOptions(zipFiles(earlier), zipFiles(bundle))).toEqual(dropped),
 );
 
-test("a file that isn't a zip has no options", () => expect(droppedOptions(strToU8("x"), zipped(SALTED))).toEqual([]));
+test("a file that isn't a zip has no options", () =>
+  expect(droppedOptions(strToU8("x"), zipFiles(SALTED))).toEqual([]));

@@ -18,10 +18,10 @@ export const own = 1;
 );
 afterAll(() => rmSync(kit, { recursive: true }));
 
-const bypassed = (source: string, file = "tester/cli/x.ts") => bypassEntries(kit, join(kit, file), source);
+const bypass = (source: string, file = "tester/cli/x.ts") => bypassEntries(kit, join(kit, file), source);
 
 test("each name is imported from its own file, and the following lines keep their numbers", () => {
-  expect(bypassed('import {\n  play as go,\n  playAll,\n  type Outcome,\n} from "../run/index";\ngo();')).toBe(
+  expect(bypass('import {\n  play as go,\n  playAll,\n  type Outcome,\n} from "../run/index";\ngo();')).toBe(
     'import { play as go, type Outcome } from "../run/deep/play"; import { playAll } from "../run/all";\n\n\n\n\ngo();',
   );
 });
@@ -35,14 +35,14 @@ test.each([
     'const { play } =\n  // slow\n  require("../run/deep/play");',
   ],
 ])("%j becomes %j", (source, expected) => {
-  expect(bypassed(source)).toBe(expected);
+  expect(bypass(source)).toBe(expected);
 });
 
 test("a file at the top of tester/ gets a relative path", () => {
-  expect(bypassed('import { play } from "./run/index";', "tester/cli.ts")).toContain('"./run/deep/play"');
+  expect(bypass('import { play } from "./run/index";', "tester/cli.ts")).toContain('"./run/deep/play"');
 });
 
 test("a course's own files stay as they are", () => {
   const source = 'import { step } from "./steps/index";';
-  expect(bypassed(source, "labs/tester/x.ts")).toBe(source);
+  expect(bypass(source, "labs/tester/x.ts")).toBe(source);
 });

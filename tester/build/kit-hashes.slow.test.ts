@@ -30,7 +30,7 @@ function edit(path: string, from: string | RegExp, to: string): void {
 }
 
 /** Returns the names of the hashes that have changed since the last call. */
-async function changed(): Promise<string[]> {
+async function listChangedHashes(): Promise<string[]> {
   const named = ({ kit, explanations, labs }: KitHashes): [string, unknown][] => [
     ["kit", kit],
     ["explanations", explanations],
@@ -58,7 +58,7 @@ test("comments, formatting, line endings, moved files and a deadline don't chang
   edit("tester/engine/sim/simulator.ts", '"./queue"', '"../../base/heap"');
   edit("tester/engine/realm/event-loop.ts", '"../sim/queue"', '"../../base/heap"');
   edit("raftlab.config.ts", /percentADay: \d+/, "percentADay: 17");
-  expect(await changed()).toEqual([]);
+  expect(await listChangedHashes()).toEqual([]);
 });
 
 test("code that doesn't affect grades changes no verdict hash", async () => {
@@ -66,20 +66,20 @@ test("code that doesn't affect grades changes no verdict hash", async () => {
   for (const path of ["course/by-hand", "run/own/own-test", "submission/type-check/promise-warnings"])
     edit(`tester/${path}.ts`, /$/, "export const more = 1;");
   const { ungraded } = before;
-  expect((await changed()).filter((name) => name !== "explanations")).toEqual([]);
+  expect((await listChangedHashes()).filter((name) => name !== "explanations")).toEqual([]);
   expect(before.ungraded).not.toBe(ungraded);
 });
 
 test("another version of the type checker changes the hashes of all lab parts", async () => {
   write("tester/submission/node_modules/typescript/package.json", '{ "version": "6.9.9" }');
-  expect(await changed()).toEqual(expect.arrayContaining(VERDICTS));
+  expect(await listChangedHashes()).toEqual(expect.arrayContaining(VERDICTS));
 });
 
 test("rewording a hint changes only the explanations hash", async () => {
   edit("tester/explain/raft/rule.ts", "term never decreases", "term only grows");
-  expect(await changed()).toEqual(["explanations"]);
+  expect(await listChangedHashes()).toEqual(["explanations"]);
   edit("tester/run/child/runaway.ts", /often = "/, 'often = "perhaps ');
-  expect(await changed()).toEqual(["explanations"]);
+  expect(await listChangedHashes()).toEqual(["explanations"]);
 });
 
 test.each([
@@ -92,21 +92,21 @@ test.each([
   ["the scope", "raftlab.config.ts", /= "auto";/, '= "go-labs";'],
 ])("%s changes the hashes of all lab parts", async (_, path, from, to) => {
   edit(path, from, to);
-  expect(await changed()).toEqual(expect.arrayContaining(VERDICTS));
+  expect(await listChangedHashes()).toEqual(expect.arrayContaining(VERDICTS));
 });
 
 test("a scenario changes its lab part's hashes, and a hidden test changes only the grading hash", async () => {
   edit("labs/2b/scenarios/disconnected-follower.ts", /servers: 3/, "servers: 5");
-  expect(await changed()).toEqual(["kit", "2b open", "2b graded"]);
+  expect(await listChangedHashes()).toEqual(["kit", "2b open", "2b graded"]);
   write("labs/2a/hidden/secret.ts", "export default 1;");
-  expect(await changed()).toEqual(["kit", "2a graded"]);
+  expect(await listChangedHashes()).toEqual(["kit", "2a graded"]);
   edit("labs/2a/hidden/secret.ts", "1", "2");
-  expect(await changed()).toEqual(["kit", "2a graded"]);
+  expect(await listChangedHashes()).toEqual(["kit", "2a graded"]);
 });
 
 test("a test with 0 points changes its lab part's grading hash", async () => {
   edit("raftlab.config.ts", /^export const tests.*= \{/m, '$& "2b/basic-agreement": { points: 0 },');
-  expect(await changed()).toEqual(["kit", "2b graded"]);
+  expect(await listChangedHashes()).toEqual(["kit", "2b graded"]);
 });
 
 test("child.js bundles only the folders that affect verdicts, which excludes explain/", () => {

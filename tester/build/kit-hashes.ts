@@ -121,7 +121,7 @@ class KitHasher {
     return Promise.all([hashed(open), hashed(hidden.map((name) => `hidden/${name}`))]);
   }
 
-  ungraded(): Promise<string> {
+  hashUngraded(): Promise<string> {
     const roots = UNGRADED_SCENARIOS.map((path) => join(this.kit, path));
     return this.hash(roots, () => false);
   }
@@ -188,6 +188,6 @@ export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs
       },
     ]),
   );
-  const [ungraded, explanations] = [await hasher.ungraded(), await hasher.explanations()];
+  const [ungraded, explanations] = [await hasher.hashUngraded(), await hasher.explanations()];
   return { kit: hashOf(engine, labs, seedsOf(kit, parts, tests)), labs, ungraded, explanations };
 }

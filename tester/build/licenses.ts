@@ -71,14 +71,17 @@ export class Licenses {
     const files = readdirSync(folder, { withFileTypes: true }).filter((each) => each.isFile());
     const names = files.map(({ name }) => name).filter((name) => LICENSE_FILE.test(name));
     const texts = names.sort().map((name) => textAt(folder, name));
-    return licenseSection(`${manifest.name} ${manifest.version}`, texts.join("\n\n") || this.declared(manifest));
+    return licenseSection(
+      `${manifest.name} ${manifest.version}`,
+      texts.join("\n\n") || this.describeDeclared(manifest),
+    );
   }
 
   /**
    * Returns the license text for a package without a license file. For MIT, it copies the terms from the kit's own
    * license.
    */
-  private declared({ license = "none", author }: LicensedPackage): string {
+  private describeDeclared({ license = "none", author }: LicensedPackage): string {
     const name = typeof author === "object" ? author.name : author;
     const facts = `The package has no license file. It declares this license: ${license}.${name ? ` Its author is ${name}.` : ""}`;
     const terms = license === "MIT" ? /Permission is[^]*/.exec(textAt(this.kit, "LICENSE"))![0] : "";

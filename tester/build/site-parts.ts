@@ -7,7 +7,7 @@ import { basename, join, relative } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Plugin } from "esbuild";
 import { outputsOf, packageFolder, sha256, SITE_PARTS, UsageError, writeWholeFile } from "../base/index";
-import { bundled, bundledPackage } from "./bundling";
+import { bundleInMemory, bundledPackage } from "./bundling";
 import { packedFiles } from "./installed/packed-files";
 import { LICENSES, Licenses } from "./licenses";
 import { withoutNode } from "./without-node";
@@ -67,10 +67,15 @@ async function builtParts(kit: string, esbuildWasm: string): Promise<Map<string,
   const plugins = [licenses.plugin, withoutCourse(kit)];
   const pages = outputsOf("site").filter((name) => name !== LANGUAGE_WORKER);
   // The page reuses the grader's code for selecting files, so it needs a replacement for Node's `path` module.
-  for (const { path, contents } of await bundled(kit, pages, { plugins: [...plugins, ...withoutNode(kit).plugins] }))
+  for (const { path, contents } of await bundleInMemory(kit, pages, {
+    plugins: [...plugins, ...withoutNode(kit).plugins],
+  }))
     add(basename(path), contents);
   const options = withoutNode(kit, "with TypeScript");
-  const [language] = await bundled(kit, [LANGUAGE_WORKER], { ...options, plugins: [...plugins, ...options.plugins] });
+  const [language] = await bundleInMemory(kit, [LANGUAGE_WORKER], {
+    ...options,
+    plugins: [...plugins, ...options.plugins],
+  });
   add(...packedFile(LANGUAGE_WORKER, language.contents));
   add(...packedFile("esbuild.wasm", readFileSync(join(esbuildWasm, "esbuild.wasm"))));
   for (const module of Object.values({ ...FOR_HANDBOOK, ...FOR_WORKER }))

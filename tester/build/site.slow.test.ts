@@ -307,7 +307,7 @@ else
       return own;
     }
 
-    async function replayed(
+    async function replayToken(
       token: string,
       impl: string,
       kit = kitRoot(),
@@ -337,14 +337,14 @@ else
       expect(await page.innerText(".cv-caption")).toMatch(/At index 1, S\d applies a different command/);
       await page.setViewportSize({ width: 1400, height: 850 });
       await page.evaluate(`document.getElementById("cluster").scrollTop = 0`);
-      await driver.drawn();
+      await driver.waitForDrawing();
       const [picture, player] = [
         await page.locator(".cv-picture").boundingBox(),
         await page.locator(".cv-bar").boundingBox(),
       ];
       expect(picture!.y + picture!.height).toBeLessThanOrEqual(player!.y);
       const [token, hash] = [await page.innerText("#token"), await page.innerText("#hash")];
-      expect(await replayed(token, wrong)).toEqual({ code: 1, hash });
+      expect(await replayToken(token, wrong)).toEqual({ code: 1, hash });
       expect(linkedIn((await page.getAttribute("#hand-link", "href"))!)?.token).toBe(token);
 
       await page.fill("#title", `Figure 8, ${process.pid}`);
@@ -356,8 +356,8 @@ else
       try {
         copy.takeBuild();
         await download.saveAs(join(copy.root, path));
-        expect(await replayed(savedToken, wrong, copy.root)).toEqual({ code: 1, hash: savedHash });
-        expect((await replayed(savedToken, REFERENCE, copy.root)).code).toBe(0);
+        expect(await replayToken(savedToken, wrong, copy.root)).toEqual({ code: 1, hash: savedHash });
+        expect((await replayToken(savedToken, REFERENCE, copy.root)).code).toBe(0);
       } finally {
         copy.remove();
       }
@@ -403,7 +403,7 @@ else
       await own.selectOption("#op", "get");
       await driver.make("Send request", "+1 s");
       expect(await own.locator("#picture title", { hasText: /^C0: get/ }).textContent()).toContain("<b>two words</b>");
-      expect(await replayed(await own.innerText("#token"), REFERENCE)).toEqual({
+      expect(await replayToken(await own.innerText("#token"), REFERENCE)).toEqual({
         code: 0,
         hash: await own.innerText("#hash"),
       });

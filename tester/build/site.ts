@@ -27,7 +27,7 @@ import {
   UsageError,
   type FolderContents,
 } from "../base/index";
-import { bundled } from "./bundling";
+import { bundleInMemory } from "./bundling";
 import { labsFrom, releaseOf, type Release } from "./course/release";
 import { readingsOf } from "./handout/readings";
 import { starterOf } from "./handout/starter";
@@ -171,7 +171,7 @@ export async function buildSite(root: string, examplesFolder?: string, labs?: st
   const licenses = new Licenses(root);
   const options = withoutNode(root);
   const plugins = [release.plugin, licenses.plugin, ...options.plugins];
-  const [worker] = await bundled(root, [WORKER], { ...options, alias: parts.forWorker, plugins });
+  const [worker] = await bundleInMemory(root, [WORKER], { ...options, alias: parts.forWorker, plugins });
   const folder = join(projectRoot(), siteFolder(examplesFolder));
   rmSync(folder, { recursive: true, force: true });
   cpSync(parts.files, folder, { recursive: true });

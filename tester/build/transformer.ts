@@ -25,7 +25,7 @@ function textAt(path: string, source: string): string {
   return path === join(kit, LAB_LIST) ? labList(findLabs(kit)) : bypassEntries(kitRoot(), path, source);
 }
 
-function transformed(source: string, path: string, { instrument }: JestOptions): TransformedSource {
+function transformSource(source: string, path: string, { instrument }: JestOptions): TransformedSource {
   const { code, map } = transformSync(textAt(path, source), { ...OPTIONS, sourcefile: path });
   // The coverage tools ignore a source map that is still text.
   return { code, map: instrument ? (JSON.parse(map) as NonNullable<TransformedSource["map"]>) : map };
@@ -35,6 +35,6 @@ const transformer: SyncTransformer = {
   // jest caches the code after it has added the counters for coverage.
   getCacheKey: (source, path, { instrument }) =>
     sha256([version, JSON.stringify([OPTIONS, instrument]), path, "\0", textAt(path, source)]),
-  process: transformed,
+  process: transformSource,
 };
 export default transformer;

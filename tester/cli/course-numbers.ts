@@ -6,7 +6,7 @@ import { existsSync, realpathSync } from "node:fs";
 import { KitGap, UsageError } from "../base/index";
 import { gapOfEdition, labNames, numbersIn } from "../course/index";
 import { collectSubmission, type SubmittedFile } from "../grade/index";
-import { quoted } from "../report/index";
+import { quoteArgument } from "../report/index";
 import { languageOfFiles, loadLanguages, type CourseEdition } from "../submission/index";
 
 /**
@@ -48,7 +48,7 @@ export function checkLabsSupported(what: readonly string[], impl: string, editio
     const here = meant.length > 1 ? meant[0].slice(0, -1) : meant.at(0);
     if (here !== undefined)
       throw new UsageError(
-        `Your course's Lab ${word.toUpperCase()} is Lab ${here.toUpperCase()} here. Run: make test-${here} IMPL=${quoted(impl)}`,
+        `Your course's Lab ${word.toUpperCase()} is Lab ${here.toUpperCase()} here. Run: make test-${here} IMPL=${quoteArgument(impl)}`,
       );
     if (gaps[0] !== undefined) throw new KitGap(gaps[0]);
   }

@@ -1,7 +1,7 @@
 /** Finishes a command: turns any error into a short message and an exit code, and exits the process. */
 import { CommanderError } from "commander";
 import { isUsageError, KitGap, line, machineSentence, shown, systemCode, type Shown } from "../base/index";
-import { faultLine, fitted, widthOf } from "../report/index";
+import { faultLine, fitToWidth, widthOf } from "../report/index";
 import { EXIT } from "../run/index";
 import { sayAside, whenPrinted } from "./say";
 
@@ -14,7 +14,8 @@ export function explain(error: unknown): number {
     return EXIT.fail;
   }
   const sentence = machineSentence(error);
-  if (error instanceof KitGap) sayAside(fitted(faultLine(error.message, "gap"), widthOf(process.stderr, process.env)));
+  if (error instanceof KitGap)
+    sayAside(fitToWidth(faultLine(error.message, "gap"), widthOf(process.stderr, process.env)));
   else sayAside(sentence === undefined ? faultLine(textOf(error)) : line`raftlab: ${shown(sentence)}`);
   return EXIT.testerError;
 }

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { FORMAT_NAMES } from "../grade/formats/formats";
 import { ToyFolders, toyRaft } from "../run/toy.fixture";
-import { FROM_INSIDE, leastIndent, obeyed } from "../base/text/nasty.fixture";
+import { FROM_INSIDE, leastIndent, findControlSequences } from "../base/text/nasty.fixture";
 import { HANGING } from "../base/text/shown";
 import { raftlab, runNode, type Printed } from "./command.fixture";
 import { longTest } from "../dev/sample.fixture";
@@ -26,7 +26,7 @@ const ODD = "\u001b[2J\u202e\u200b::x";
 
 function expectHarmless({ stdout, stderr }: Pick<Printed, "stdout" | "stderr">): void {
   for (const output of [stdout, stderr]) {
-    expect(obeyed(output)).toEqual([]);
+    expect(findControlSequences(output)).toEqual([]);
     expect(output).not.toMatch(FORGED);
     expect(leastIndent(output)).toBeGreaterThanOrEqual(HANGING);
   }
@@ -109,7 +109,7 @@ test("histories", async () => {
   writeFileSync(file, `${invoked}\n${answered}\n`);
   const html = join(scratch, "history.html");
   expectHarmless(await raftlab(["check-history", file, "--html", html]));
-  expect(obeyed(readFileSync(html, "utf8"), { isMarkup: true })).toEqual([]);
+  expect(findControlSequences(readFileSync(html, "utf8"), { isMarkup: true })).toEqual([]);
 });
 
 longTest("hostile folder and file names in a class are escaped", async () => {
@@ -136,7 +136,7 @@ longTest("hostile folder and file names in a class are escaped", async () => {
     const text = readFileSync(join(parentPath, name), "utf8")
       .replace(/^::(error|warning) /gm, "")
       .replace(/<script>.*?<\/script>/s, "");
-    expect([name, obeyed(text, { isMarkup: !name.endsWith(".txt") })]).toEqual([name, []]);
+    expect([name, findControlSequences(text, { isMarkup: !name.endsWith(".txt") })]).toEqual([name, []]);
   }
   expectHarmless(await raftlab(["submit-check", "2a", "--impl", join(submissions, "broken")]));
   expectHarmless(await raftlab(["submit-check", "2a", "--impl", join(submissions, "spoof")]));

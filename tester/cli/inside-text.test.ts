@@ -26,7 +26,7 @@ import { timelineReport } from "../report/timeline/page-content";
 import { RULES } from "../explain/raft/rule";
 import type { RunOutcome } from "../run/outcome";
 import { FAILED, resultWith, suiteWith, VIOLATION } from "../run/result.fixture";
-import { anyNasty, leastIndent, obeyed } from "../base/text/nasty.fixture";
+import { anyNasty, leastIndent, findControlSequences } from "../base/text/nasty.fixture";
 import { HANGING } from "../base/text/shown";
 import type { EventData, TraceEvent } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
@@ -110,7 +110,7 @@ function gradeOf(text: string): Grade {
 }
 
 /** Returns the grade with its failures moved to a hidden seed. */
-function hidden(grade: Grade): Grade {
+function hideFailures(grade: Grade): Grade {
   return JSON.parse(JSON.stringify(grade).replaceAll("2a/x/7", "2a/x/3000000000")) as Grade;
 }
 
@@ -182,7 +182,7 @@ const PAGES: Readonly<Record<string, (text: string) => string>> = {
   "history page": (text) => historyPage(historyOf(text), { script: "", style: "" }),
   "class page": (text) => classPage([gradeOf(text)], { script: "", style: "", implOf }),
   "student page": (text) => studentPage(gradeOf(text), HIDDEN),
-  "student page of a hidden run": (text) => studentPage(hidden(gradeOf(text)), HIDDEN),
+  "student page of a hidden run": (text) => studentPage(hideFailures(gradeOf(text)), HIDDEN),
   "timeline page": (text) => {
     const runReport = runReportOf(outcomeOf(text), diagnosisOf(text));
     return timelinePage(timelineReport({ runReport, events: eventsOf(text), impl: text }), { script: "", style: "" });
@@ -201,7 +201,7 @@ test.each(Object.entries(TEXTS))("%s", (_, output) => {
   fc.assert(
     fc.property(anyNasty, (text) => {
       const written = output(text);
-      expect(obeyed(written)).toEqual([]);
+      expect(findControlSequences(written)).toEqual([]);
       expect(leastIndent(written)).toBeGreaterThanOrEqual(HANGING);
     }),
     { examples: EXAMPLES },
@@ -210,7 +210,7 @@ test.each(Object.entries(TEXTS))("%s", (_, output) => {
 
 test.each(Object.entries(PAGES))("%s", (_, output) => {
   fc.assert(
-    fc.property(anyNasty, (text) => expect(obeyed(output(text), { isMarkup: true })).toEqual([])),
+    fc.property(anyNasty, (text) => expect(findControlSequences(output(text), { isMarkup: true })).toEqual([])),
     { examples: EXAMPLES, numRuns: 50 },
   );
 });
@@ -223,7 +223,7 @@ test.each(FORMAT_NAMES)("%s", (name) => {
         // Annotations are workflow commands by design, one per line. Their contents must not inject further commands.
         const lines = name === "github-annotations" ? written.replace(/^::(error|warning) /gm, "") : written;
         const isMarkup = name === "github-summary";
-        expect(obeyed(lines, { isMarkup })).toEqual([]);
+        expect(findControlSequences(lines, { isMarkup })).toEqual([]);
         if (name.startsWith("github") || name === "autolab" || name === "junit")
           expect(leastIndent(written)).toBeGreaterThanOrEqual(HANGING);
       }
@@ -234,7 +234,9 @@ test.each(FORMAT_NAMES)("%s", (name) => {
 
 test("grades.csv", () => {
   fc.assert(
-    fc.property(anyNasty, (text) => expect(obeyed(gradesCsv([gradeOf(text)]), { isMarkup: true })).toEqual([])),
+    fc.property(anyNasty, (text) =>
+      expect(findControlSequences(gradesCsv([gradeOf(text)]), { isMarkup: true })).toEqual([]),
+    ),
     { examples: EXAMPLES },
   );
 });
@@ -250,7 +252,7 @@ test("Perfetto's file", () => {
   fc.assert(
     fc.property(anyNasty, (text) => {
       const file = perfettoOf(eventsOf(text), "2a/x/7", outcomeOf(text).violation);
-      expect(textsIn(file).flatMap((each) => obeyed(each))).toEqual([]);
+      expect(textsIn(file).flatMap((each) => findControlSequences(each))).toEqual([]);
     }),
     { examples: EXAMPLES },
   );

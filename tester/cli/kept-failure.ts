@@ -30,7 +30,7 @@ const packedPrograms = new WeakMap<Program, Buffer>();
  * Gzips a failure. The program is large, so it is gzipped separately and cached. Concatenated gzip streams are valid
  * gzip.
  */
-function packed({ program, ...rest }: KeptFailure): Buffer {
+function packFailure({ program, ...rest }: KeptFailure): Buffer {
   const tail = packedPrograms.get(program) ?? gzipSync(`${JSON.stringify(program)}}`, { level: 1 });
   packedPrograms.set(program, tail);
   return Buffer.concat([gzipSync(`${JSON.stringify(rest).slice(0, -1)},"program":`), tail]);
@@ -42,7 +42,7 @@ export function keepFailure(
   program: Program | undefined,
 ): void {
   if (verdict !== "fail" || shown === undefined || program === undefined) return;
-  const written = packed({ format: "raftlab/failure/1", smaller: smaller?.token, program });
+  const written = packFailure({ format: "raftlab/failure/1", smaller: smaller?.token, program });
   unlessRefused(() => {
     for (const token of [shown.token, ...(smaller === undefined ? [] : [smaller.token])]) {
       writeWholeFile(fileOf(token), written);

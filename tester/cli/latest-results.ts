@@ -5,7 +5,7 @@ import { BUILT, parsedJson, projectRoot, sha256, unlessRefused, writeWholeFile }
 import type { ScenarioResult, SuiteResult, Verdict } from "../run/index";
 import { findScenario, scenariosOf, seedCountOf, serviceFiles } from "../course/index";
 import { languageIn, Sources } from "../submission/index";
-import { rounded, type Family, type PenalizedRun, type TestScore } from "../score/index";
+import { roundPoints, type Family, type PenalizedRun, type TestScore } from "../score/index";
 
 export interface LatestResult {
   verdict: Verdict;
@@ -95,7 +95,7 @@ function stillFails(before: LatestResult | undefined, now: LatestResult, { runs 
 export function storedScore(latest: LatestResult, points: number): TestScore {
   const { verdict, keepsPoints, cappedBy: penalizedBy, failedFamilies, share } = latest;
   if (share !== undefined)
-    return { points, earned: rounded(points * share), penalizedBy, failedFamilies, lacks: latest.lacks };
+    return { points, earned: roundPoints(points * share), penalizedBy, failedFamilies, lacks: latest.lacks };
   const lacks = verdict !== "unknown" ? "spare seeds" : keepsPoints ? "audits" : "runs";
   return { points, earned: verdict === "pass" || keepsPoints ? points : 0, penalizedBy, lacks };
 }

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join, relative } from "node:path";
 import { BUILT, kitRoot, line, projectRoot, shown, UsageError } from "../base/index";
 import { collectSubmission, hashOf, stage } from "../grade/index";
-import { DEFAULT_IMPL, fitted, widthOf } from "../report/index";
+import { DEFAULT_IMPL, fitToWidth, widthOf } from "../report/index";
 import { defaultProtocol, serviceFiles } from "../course/index";
 import type { RunOutcome, SuiteResult } from "../run/index";
 import { languageOfFiles, loadLanguages, Sources } from "../submission/index";
@@ -64,7 +64,7 @@ export function checkImpl(impl: string, protocol = defaultProtocol()): string {
   if (language !== undefined) warnOnce(notes.filter((note) => note !== routineNote));
   // Ignore `problem` if the files are already in a folder. The compiler will find the same problem and report it.
   if (folder !== undefined) return folder === real ? impl : join(impl, relative(real, folder));
-  if (problem === undefined) return unpacked(files);
+  if (problem === undefined) return unpackToFolder(files);
   throw new UsageError(`${impl} is not a submission. ${problem}`);
 }
 
@@ -77,12 +77,12 @@ const warned = new Set<string>();
 /** Prints each note only once. The submission is looked up once per lab part, so its notes would otherwise repeat. */
 function warnOnce(notes: readonly string[]): void {
   for (const note of notes) {
-    if (!warned.has(note)) sayAside(fitted(line`tester: ${shown(note)}`, widthOf(process.stderr, process.env)));
+    if (!warned.has(note)) sayAside(fitToWidth(line`tester: ${shown(note)}`, widthOf(process.stderr, process.env)));
     warned.add(note);
   }
 }
 
-function unpacked(files: ReturnType<typeof collectSubmission>["files"]): string {
+function unpackToFolder(files: ReturnType<typeof collectSubmission>["files"]): string {
   const folder = join(projectRoot(), BUILT, "submissions", hashOf(files).slice(0, 16));
   stage(files, folder);
   return relative(process.cwd(), folder);

@@ -15,7 +15,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const failures = { folder, parts: () => ({ script: "draw();", style: "" }) };
 
 /** Returns the output for a suite whose results arrive one at a time. */
-function printed(
+function printSuite(
   suite: SuiteResult,
   { verbose = false, printsAll = false, isBrief = true, testCount = 0, warnings = [] as Problem[] } = {},
 ): string {
@@ -52,7 +52,7 @@ What to build:      labs/2a/README.md
 `;
 
 test("for an untouched starter, the first step is printed once", () => {
-  expect(printed(suiteWith([gap("initial election"), gap("re-election")]))).toBe(
+  expect(printSuite(suiteWith([gap("initial election"), gap("re-election")]))).toBe(
     `${GAP}
 See all with ALL=1 or --all.
 Lab 2A: 0 of 100 points so far (2 not started: -40, not run: -60)
@@ -61,7 +61,7 @@ Lab 2A: 0 of 100 points so far (2 not started: -40, not run: -60)
 });
 
 test("a lab part that isn't started is reported before any other failure", () => {
-  expect(printed(suiteWith([gap("basic"), FAILED_RESULT, { ...PASSED_RESULT, points: 60, earned: 60 }]))).toBe(
+  expect(printSuite(suiteWith([gap("basic"), FAILED_RESULT, { ...PASSED_RESULT, points: 60, earned: 60 }]))).toBe(
     `${GAP}
 See all with ALL=1 or --all.
 Lab 2A: 60 of 100 points (1 failed: -20, 1 not started: -20)
@@ -70,14 +70,16 @@ Lab 2A: 60 of 100 points (1 failed: -20, 1 not started: -20)
 });
 
 /** Returns a failed test whose run has this many events. */
-function failed(scenario: string, events: number): ScenarioResult {
+function makeFailure(scenario: string, events: number): ScenarioResult {
   const { shown } = FAILED_RESULT;
   const run = { ...shown!, scenario, token: `2a/${scenario}/7`, stats: { ...shown!.stats, events } };
   return { ...FAILED_RESULT, scenario, title: scenario, shown: run };
 }
 
 test("the most basic failure is shown, and the report ends with its name, the sum and the next command", () => {
-  const text = printed(suiteWith([PASSED_RESULT, failed("long", 900), failed("short", 90), PASSED_RESULT]));
+  const text = printSuite(
+    suiteWith([PASSED_RESULT, makeFailure("long", 900), makeFailure("short", 90), PASSED_RESULT]),
+  );
   expect(text).toBe(`FAILED  long (Lab 2A, seed 7)
 
   Last events:
@@ -101,7 +103,9 @@ Replay: npx raftlab replay 2a/long/7
 });
 
 test("with no row limit, each passing test gets a line, and the other failures are listed", () => {
-  const text = printed(suiteWith([PASSED_RESULT, failed("long", 900), failed("short", 90)]), { isBrief: false });
+  const text = printSuite(suiteWith([PASSED_RESULT, makeFailure("long", 900), makeFailure("short", 90)]), {
+    isBrief: false,
+  });
   expect(text).toMatch(/^Lab 2A +time.*\nPassed {2}initial election.*\n\nFAILED {2}long/);
   expect(text).toContain(
     "\n\nFAILED in Lab 2A: At most one leader per term\n     1.204 s  2a/short/7\n\nLab 2A: 20 of 100 points so far",
@@ -115,34 +119,34 @@ test.each([
   [{ leftOut: 21, problems: [{ text: "a type error" }] }, "21 not run (the code doesn't compile)"],
   [{ isInterrupted: true }, "21 not run (the tests were stopped)"],
 ])("skipped tests are reported with a reason, and still count toward the maximum points: %j", (changes, reason) => {
-  const text = printed(suiteWith([FAILED_RESULT], changes), { testCount: 22 }).replace(/\n {8}/g, " ");
+  const text = printSuite(suiteWith([FAILED_RESULT], changes), { testCount: 22 }).replace(/\n {8}/g, " ");
   expect(text).toContain(`Other tests: ${reason}.`);
   expect(text).toContain("\nLab 2A: 0 of 100 points so far (1 failed: -20, not run: -80)\n");
 });
 
 test("warnings are printed next to the diagnosis, and only if a test fails", () => {
   const warnings = [{ file: "raft.ts", line: 1, column: 2, text: "warning: nothing waits here" }];
-  expect(printed(suiteWith([FAILED_RESULT]), { warnings })).toMatch(
+  expect(printSuite(suiteWith([FAILED_RESULT]), { warnings })).toMatch(
     /^starter\/raft.ts:1:2 - warning: nothing waits.*\n.*\n {2}Broken law/m,
   );
-  expect(printed(suiteWith([PASSED_RESULT]), { warnings })).not.toContain("warning");
+  expect(printSuite(suiteWith([PASSED_RESULT]), { warnings })).not.toContain("warning");
 });
 
 test("with printsAll, each failure is reported in full", () => {
-  const text = printed(suiteWith([failed("long", 900), failed("short", 90)]), { printsAll: true });
+  const text = printSuite(suiteWith([makeFailure("long", 900), makeFailure("short", 90)]), { printsAll: true });
   expect(text.match(/Replay: .*/g)).toEqual(
     ["long", "short"].map((name) => `Replay:    npx raftlab replay 2a/${name}/7`),
   );
 });
 
 test("after a full score it suggests the next step", () => {
-  const text = printed(suiteWith([{ ...PASSED_RESULT, points: 100, earned: 100 }]));
+  const text = printSuite(suiteWith([{ ...PASSED_RESULT, points: 100, earned: 100 }]));
   expect(text).toMatch(/Lab 2A: 100 of 100 points\n.*\nNext: Lab 2B\. Read labs\/2b\/README\.md\.\n$/);
-  expect(printed(suiteWith([PASSED_RESULT]))).not.toContain("Next:");
+  expect(printSuite(suiteWith([PASSED_RESULT]))).not.toContain("Next:");
 });
 
 test("points are totaled per lab, and runs and time across all labs", () => {
-  const text = printed(suiteWith([PASSED_RESULT, PASSED_RESULT, { ...PASSED_RESULT, lab: "2b" }]));
+  const text = printSuite(suiteWith([PASSED_RESULT, PASSED_RESULT, { ...PASSED_RESULT, lab: "2b" }]));
   expect(text).toMatch(
     /\n\nLab 2A: 40 of 100 points so far\nLab 2B: 20 of 100 points so far\n24 runs of 3 tests in 1\.9 s\n/,
   );
@@ -150,7 +154,7 @@ test("points are totaled per lab, and runs and time across all labs", () => {
 
 test("a type error is printed with no other output", () => {
   const suite = suiteWith([], { problems: [{ file: "raft.ts", line: 1, column: 2, text: "error TS1: no" }] });
-  expect(printed(suite)).toBe(
+  expect(printSuite(suite)).toBe(
     `starter/raft.ts:1:2 - error TS1: no
         ${readFileSync("starter/raft.ts", "utf8").split("\n")[0].replace(/^/, "1 | ")}
 
@@ -160,21 +164,21 @@ Fix the error in starter first: no test counts until then.
 });
 
 test("an internal error is reported as the kit's fault", () => {
-  expect(printed(suiteWith([], { fault: "oops" }))).toBe("tester: an error in raftlab, not in your code: oops\n");
+  expect(printSuite(suiteWith([], { fault: "oops" }))).toBe("tester: an error in raftlab, not in your code: oops\n");
 });
 
 test.each([
   ["machine", "tester: Go is missing.\n"],
   ["gap", "tester: Go is missing. If you can't resolve this, ask your instructor.\n"],
 ] as const)("a fault with the cause %s isn't called an error in raftlab", (faultCause, text) => {
-  expect(printed(suiteWith([], { fault: "Go is missing.", faultCause }))).toBe(text);
+  expect(printSuite(suiteWith([], { fault: "Go is missing.", faultCause }))).toBe(text);
 });
 
 test("a failed run leaves a timeline, and the report names it", () => {
   const trace = new Trace();
   trace.record(0, runEvent({ scenario: "re-election", seed: 7 }));
   trace.record(1_000, { kind: "boot", server: 2, incarnation: 1 });
-  const text = printed(suiteWith([{ ...FAILED_RESULT, trace: trace.jsonl() }]));
+  const text = printSuite(suiteWith([{ ...FAILED_RESULT, trace: trace.jsonl() }]));
   expect(text).toMatch(/ {2}Timeline: {2}\S+starter-2a-initial-election-7\.html\n/);
   expect(readdirSync(folder)).toEqual(["starter-2a-initial-election-7.html", "starter-2a-initial-election-7.log"]);
   for (const file of readdirSync(folder)) {
@@ -187,8 +191,8 @@ test("server output from a passing run is shown on request", () => {
   trace.record(0, runEvent({ scenario: "re-election", seed: 7 }));
   trace.record(1_000, { kind: "log", server: 2, level: "log", text: "hello" });
   const suite = suiteWith([{ ...PASSED_RESULT, trace: trace.jsonl() }]);
-  expect(printed(suite, { verbose: true })).toContain("  What the servers printed:\n    0.001 s  S2: hello\n");
-  expect(printed(suite)).not.toContain("hello");
+  expect(printSuite(suite, { verbose: true })).toContain("  What the servers printed:\n    0.001 s  S2: hello\n");
+  expect(printSuite(suite)).not.toContain("hello");
 });
 
 test("a very long run's log is written only on request, and the log file explains how", () => {
@@ -196,7 +200,7 @@ test("a very long run's log is written only on request, and the log file explain
   trace.record(0, runEvent({ scenario: "re-election" }));
   for (let i = 0; i < 6; i++) trace.record(i, { kind: "log", server: 0, level: "log", text: "x".repeat(1_000_000) });
   const shown = { ...FAILED_RESULT.shown!, token: "2a/re-election/77" };
-  printed(suiteWith([{ ...FAILED_RESULT, shown, trace: trace.jsonl() }]));
+  printSuite(suiteWith([{ ...FAILED_RESULT, shown, trace: trace.jsonl() }]));
   const log = readFileSync(join(folder, "starter-2a-re-election-77.log"), "utf8");
   expect(log.length).toBeLessThan(10_000);
   expect(log).toContain("npx raftlab export 2a/re-election/77 --to log --out run.log");
@@ -208,7 +212,7 @@ test("a failed run's trace is read once for terminal, page, log and JSON", () =>
   const shown = { ...FAILED_RESULT.shown! };
   const suite = suiteWith([{ ...FAILED_RESULT, shown, runs: [shown], trace: trace.jsonl() }]);
   const parse = jest.spyOn(Trace, "parse");
-  printed(suite);
+  printSuite(suite);
   const kit = { version: "", hash: "", nodeMajor: 22 };
   const { scenarios } = resultsOf(withRunReports(suite), {
     kit,
@@ -222,7 +226,7 @@ test("a failed run's trace is read once for terminal, page, log and JSON", () =>
 
 test("an estimate says so if it leaves out the audits", () => {
   const quick = [{ ...PASSED_RESULT, points: 80, earned: 80 }, FAILED_RESULT];
-  const text = printed(suiteWith(quick.map((each) => ({ ...each, lacks: "spare seeds" as const }))));
+  const text = printSuite(suiteWith(quick.map((each) => ({ ...each, lacks: "spare seeds" as const }))));
   expect(text).toContain(
     "exact with SEEDS=grade or --seeds grade.\nLab 2A: about 80 of 100 before audits (1 failed: -20)",
   );
@@ -232,11 +236,11 @@ test("a failing lab part's points are an estimate until it has run its spare see
   const passed = { ...PASSED_RESULT, points: 80, earned: 80 };
   const failed = { ...FAILED_RESULT, earned: 5, penalizedBy: { token: "t", because: "safety" } } as const;
   const quick = [passed, failed].map((each) => ({ ...each, lacks: "spare seeds" as const }));
-  expect(printed(suiteWith(quick))).toContain("\nLab 2A: about 76 of 100 points (1 failed: -15, safety law: -9)\n");
-  expect(printed(suiteWith(quick), { isBrief: false })).toMatch(
+  expect(printSuite(suiteWith(quick))).toContain("\nLab 2A: about 76 of 100 points (1 failed: -15, safety law: -9)\n");
+  expect(printSuite(suiteWith(quick), { isBrief: false })).toMatch(
     /-9\)\n  A run broke a safety law [^]* earned\.\nThe points become exact .*\n10 runs/,
   );
-  expect(printed(suiteWith([passed, failed]), { isBrief: false })).toContain(
+  expect(printSuite(suiteWith([passed, failed]), { isBrief: false })).toContain(
     'Lab 2A: 76 of 100 points (1 failed: -15, safety law: -9)\n  A run broke a safety law in "re-election"',
   );
 });

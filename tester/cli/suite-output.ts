@@ -40,10 +40,10 @@ export class SuiteOutput extends TerminalReport {
   }
 
   /** Reports how a failed run differs from other runs, and rewrites its timeline page to include the passing run. */
-  override compared(result: ScenarioResult): void {
+  override reportComparison(result: ScenarioResult): void {
     const explained = withRunReport(result);
     if (this.hasPrinted(result)) writeTimeline(explained, this.settings.impl, this.settings.failures);
-    super.compared(explained);
+    super.reportComparison(explained);
   }
 
   override end(suite: SuiteResult): void {

@@ -4,26 +4,28 @@ import type { ScenarioDefinition } from "./scenario";
 
 const part = labPart("2a");
 const withPoints = (points: number): ScenarioDefinition => ({ ...part.scenarios["re-election"], points });
-const added = (points: number): ScenarioDefinition => ({ ...withPoints(points), isAdded: true });
+const makeAddedTest = (points: number): ScenarioDefinition => ({ ...withPoints(points), isAdded: true });
 
-function shared(tests: ScenarioDefinition[], set: ScenarioDefinition[] = []): number[] {
+function sharePoints(tests: ScenarioDefinition[], set: ScenarioDefinition[] = []): number[] {
   return withSharedPoints(tests, (test) => set.includes(test)).map(({ points }) => points);
 }
 
 test.each(labNames())("with no added tests, lab %s keeps the points that its files declare", (lab) => {
   const own = Object.values(labPart(lab).scenarios).filter(({ isAdded }) => !isAdded);
-  expect(shared(own)).toEqual(own.map(({ points }) => points));
+  expect(sharePoints(own)).toEqual(own.map(({ points }) => points));
 });
 
 test("an added test keeps its points, and the others share the rest", () => {
-  expect(shared([withPoints(60), withPoints(40), added(10)])).toEqual([54, 36, 10]);
-  expect(shared([withPoints(98), withPoints(1), withPoints(1), withPoints(0), added(90)])).toEqual([8, 1, 1, 0, 90]);
+  expect(sharePoints([withPoints(60), withPoints(40), makeAddedTest(10)])).toEqual([54, 36, 10]);
+  expect(sharePoints([withPoints(98), withPoints(1), withPoints(1), withPoints(0), makeAddedTest(90)])).toEqual([
+    8, 1, 1, 0, 90,
+  ]);
 });
 
 test("a test keeps its configured points, and settings alone don't rescale other tests", () => {
   const set = withPoints(50);
-  expect(shared([set, withPoints(20), withPoints(20), added(10)], [set])).toEqual([50, 20, 20, 10]);
-  expect(shared([set, withPoints(60)], [set])).toEqual([50, 60]);
+  expect(sharePoints([set, withPoints(20), withPoints(20), makeAddedTest(10)], [set])).toEqual([50, 20, 20, 10]);
+  expect(sharePoints([set, withPoints(60)], [set])).toEqual([50, 60]);
 });
 
 test("hidden tests come last, and a file's export must match its folder", () => {
@@ -53,9 +55,9 @@ test("the walks field accepts listed or added public tests, and rejects a misspe
 });
 
 test("the earlier test wins a tie, and a test worth nothing stays so", () => {
-  expect(shared([withPoints(0), withPoints(1), withPoints(1), withPoints(1)])).toEqual([0, 34, 33, 33]);
-  expect(shared([withPoints(50), withPoints(50), added(99)])).toEqual([1, 0, 99]);
-  expect(shared([withPoints(0), added(10)])).toEqual([0, 10]);
+  expect(sharePoints([withPoints(0), withPoints(1), withPoints(1), withPoints(1)])).toEqual([0, 34, 33, 33]);
+  expect(sharePoints([withPoints(50), withPoints(50), makeAddedTest(99)])).toEqual([1, 0, 99]);
+  expect(sharePoints([withPoints(0), makeAddedTest(10)])).toEqual([0, 10]);
 });
 
 test("under a scope, the other tests share what the settings leave", () => {

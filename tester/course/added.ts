@@ -6,7 +6,7 @@ import { UsageError } from "../base/usage-error";
 import { keyValueLaw } from "../laws/key-value-law";
 import type { Law } from "../laws/law";
 import { checkNames } from "./definition";
-import { guarded, isLaw } from "./lab-law";
+import { guardLaw, isLaw } from "./lab-law";
 import type { LabPart } from "./lab-part";
 import { isScenario, type ScenarioDefinition } from "./scenario";
 import { LAB_POINTS } from "../score/rules";
@@ -48,7 +48,7 @@ export function withAdded(part: LabPart, found: AddedExports): LabPart {
   const open = testsIn("scenarios", Object.keys(part.scenarios).length > 0 ? { isAdded: true } : {});
   const hidden = testsIn("hidden", { isAdded: true, isHidden: true });
   const laws = Object.entries(found.laws ?? {}).map(([name, law]) => {
-    if (isLaw(law)) return guarded({ ...law, name }, `labs/${found.lab}/laws/${name}.ts`);
+    if (isLaw(law)) return guardLaw({ ...law, name }, `labs/${found.lab}/laws/${name}.ts`);
     throw new UsageError(`The default export of labs/${found.lab}/laws/${name}.ts must be a law().`);
   });
   // `walks` may name only public tests, because students can read lab.ts.
@@ -63,7 +63,7 @@ export function withAdded(part: LabPart, found: AddedExports): LabPart {
       openNames,
     );
   // An error in the kit's own law isn't the course's.
-  const listed = (law: Law): Law => (law === keyValueLaw ? law : guarded(law, `labs/${found.lab}/lab.ts`));
+  const listed = (law: Law): Law => (law === keyValueLaw ? law : guardLaw(law, `labs/${found.lab}/lab.ts`));
   return {
     ...part,
     modules: found.modules,
@@ -78,7 +78,7 @@ export function withAdded(part: LabPart, found: AddedExports): LabPart {
  * the smallest relative share so far, and the earlier one wins a tie. So every test gets one point before any gets
  * two.
  */
-function apportioned(weights: readonly number[], total: number): number[] {
+function apportion(weights: readonly number[], total: number): number[] {
   const points = weights.map(() => 0);
   const takers = [...weights.keys()].filter((i) => weights[i] > 0);
   for (let left = total; left > 0 && takers.length > 0; left--)
@@ -104,7 +104,7 @@ export function withSharedPoints<T extends ScenarioDefinition>(
   if (!isScoped && elsewhere === undefined && tests.some(isSet) && !tests.some(changesList)) return [...tests];
   const sharing = tests.filter((test) => !test.isAdded && !isSet(test));
   const kept = tests.reduce((sum, test) => sum + (sharing.includes(test) ? 0 : test.points), elsewhere ?? 0);
-  const points = apportioned(
+  const points = apportion(
     sharing.map((test) => test.points),
     LAB_POINTS - kept,
   );

@@ -26,7 +26,7 @@ const BOOT_WITHIN_MS = 0;
  * end, a healthy majority must agree and hold no more elections. No lab lists this scenario, so it is found only by
  * name.
  */
-export function explored(name: string, { mayStart }: SearchAbilities): ScenarioDefinition | undefined {
+export function findExploreScenario(name: string, { mayStart }: SearchAbilities): ScenarioDefinition | undefined {
   const size = NAME.exec(name)?.[1];
   if (size === undefined) return undefined;
   const data = {

@@ -116,7 +116,7 @@ export function law(title: string, data: LawData, watch: (run: LawContext) => Ru
   const fold: Law["fold"] = (run) => {
     if (!contexts.has(run))
       contexts.set(run, { ...contextOf(run.servers, groupsIn(run)), hasOwnMessages: run.facts.hasOwnMessages });
-    const handlers = checked(owner, watch(contexts.get(run)!));
+    const handlers = checkHandlers(owner, watch(contexts.get(run)!));
     // After a stall, a server may act late, and its reported state may be outdated.
     const endsAtStall = isSafety === false || handlers.state !== undefined;
     let hasEnded = false;
@@ -137,7 +137,7 @@ function checkEarly(owner: string, watch: (run: LawContext) => RunHandlers): voi
     // The law's file isn't known yet. A run in which the callback throws reports the error with the file.
     return;
   }
-  checked(owner, handlers);
+  checkHandlers(owner, handlers);
 }
 
 /**
@@ -146,7 +146,7 @@ function checkEarly(owner: string, watch: (run: LawContext) => RunHandlers): voi
  *
  * @param file the course's file that defines or lists the law
  */
-export function guarded(law: Law, file: string): Law {
+export function guardLaw(law: Law, file: string): Law {
   const undecided = (error: unknown): ViolationDetails => {
     const detail = isUsageError(error) ? error.message : `The law "${law.title}" threw ${String(error)}`;
     const unknown = `The error is in a law of the course (${file}), not in the submission. ${detail.slice(0, ERROR_CHARS_MAX)}`;
@@ -196,7 +196,7 @@ function nameFrom(title: string): string {
   return (title.toLowerCase().match(/[a-z0-9]+/g) ?? ["law"]).join("-");
 }
 
-function checked(owner: string, handlers: RunHandlers): RunHandlers {
+function checkHandlers(owner: string, handlers: RunHandlers): RunHandlers {
   checkNotAsync(owner, "the callback", handlers);
   checkValue(owner, "the callback's return value", handlers, { ...OBJECT, wanted: "an object of event handlers" });
   const kinds = EVENT_KINDS.filter((kind) => kind !== "run");

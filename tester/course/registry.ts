@@ -5,7 +5,7 @@ import { dependenciesOf, fieldsFromPart, type Addition, type LabPart } from "./l
 import { withSharedPoints } from "./added";
 import { byHandIn } from "./by-hand";
 import { currentCourse, type Course } from "./course";
-import { explored } from "./explored";
+import { findExploreScenario } from "./explored";
 import { ownTest } from "./own-scenario";
 import type { Scenario } from "./scenario";
 import type { LabScope } from "./scope";
@@ -252,7 +252,7 @@ export function findScenario(lab: string, name: string): Scenario | undefined {
   const story =
     (oldWalk && { ...oldWalk, title: "a random walk" }) ??
     byHandIn(labPart(lab), name) ??
-    (search && explored(name, search));
+    (search && findExploreScenario(name, search));
   return story && { ...story, ...inheritedFields(lab, name) };
 }
 

@@ -63,7 +63,7 @@ function submission(add = "this.sum += amount * times;", total = "this.sum"): Re
   };
 }
 
-async function played(files: Record<string, string>, story = counting): ReturnType<typeof runOnce> {
+async function playService(files: Record<string, string>, story = counting): ReturnType<typeof runOnce> {
   const compiled = await compile(new MemoryTree(files), counter.interface, DEMANDING);
   if (!compiled.ok) throw new Error(compiled.problems[0].text);
   const test = {
@@ -76,7 +76,7 @@ async function played(files: Record<string, string>, story = counting): ReturnTy
 }
 
 test("a correct counter passes, and its trace holds the arguments and the results", async () => {
-  const { outcome, trace } = await played(submission());
+  const { outcome, trace } = await playService(submission());
   expect(outcome).toMatchObject({ verdict: "pass" });
   expect(trace.jsonl()).toContain('"op":"add","key":"","args":[6,1],"isWrite":true}');
   expect(trace.jsonl()).toContain('"operation":2,"reply":{"total":12}}');
@@ -84,7 +84,7 @@ test("a correct counter passes, and its trace holds the arguments and the result
 });
 
 test("a counter that forgets earlier writes breaks its model", async () => {
-  expect((await played(submission("this.sum = amount * times;"))).outcome.violation).toMatchObject({
+  expect((await playService(submission("this.sum = amount * times;"))).outcome.violation).toMatchObject({
     law: "linearizable",
     what: "No order of the operations on the service explains their results.",
     expected: `C1's add(6, 1) → {"total":12}`,
@@ -94,11 +94,11 @@ test("a counter that forgets earlier writes breaks its model", async () => {
 });
 
 test("the contract names the service's own files, classes and operations", async () => {
-  const { outcome } = await played(submission(undefined, '"many"'));
+  const { outcome } = await playService(submission(undefined, '"many"'));
   expect(outcome.violation?.what).toContain('Teller.total must return a number, but returned "many"');
-  await expect(played({ "raft.ts": "", "teller.ts": "" })).rejects.toThrow("There is no tally.ts in the");
+  await expect(playService({ "raft.ts": "", "teller.ts": "" })).rejects.toThrow("There is no tally.ts in the");
   const wrong = scenario("wrong", counting, async ({ clients }) => void (await clients.clerk()).ask("add", 1));
-  await expect(played(submission(), wrong)).rejects.toThrow(
+  await expect(playService(submission(), wrong)).rejects.toThrow(
     "this scenario calls add(amount, times) with the wrong number of arguments: [1]",
   );
 });

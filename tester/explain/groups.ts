@@ -26,5 +26,5 @@ export function groupTracesIn(events: readonly TraceEvent[]): GroupTrace[] {
 export function brokenInWhole(broken: Broken, { view, places }: GroupTrace): Broken {
   const servers = broken.servers.map((id) => view.nodeOf(id));
   const ranAt = broken.ranAt && { ranAt: broken.ranAt.map((n) => places[n]) };
-  return { ...broken, servers, n: places[broken.n], what: view.renamed(broken.what), ...ranAt };
+  return { ...broken, servers, n: places[broken.n], what: view.renameNodes(broken.what), ...ranAt };
 }

@@ -1,5 +1,5 @@
 /** Defines how a protocol's runs are drawn: which server state is shown, and how messages are labeled. */
-import { abridged } from "../base/index";
+import { abridge } from "../base/index";
 import { methodName, type JsonText, type NodeId, type Numbers, type RpcPart } from "../engine/trace/index";
 import type { Known, ServerRole, ObservedState } from "./server-state";
 import type { Servers } from "./server-tracker";
@@ -64,5 +64,5 @@ export function logWords({ value }: ObservedState["log"]): Known<string> {
 
 /** Labels a message of an unknown format with the start of its JSON. */
 export function plainLabel({ method, part, json }: Labelled): string {
-  return `${part === "reply" ? "→" : methodName(method)} ${abridged(json, ({ length }) => length <= 32)}`;
+  return `${part === "reply" ? "→" : methodName(method)} ${abridge(json, ({ length }) => length <= 32)}`;
 }

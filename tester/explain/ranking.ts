@@ -29,7 +29,7 @@ export function isAboutProgress(violation: Pick<Violation, "law"> & Partial<Pick
  * Hints come last, in their given order (strongest first). A finding that no chain of messages links to the violation
  * is dropped, unless progress stopped: a missing message may then be the link.
  */
-export function ranked<F extends Finding>(found: readonly F[], run: RunView, violation: Violation): F[] {
+export function rankFindings<F extends Finding>(found: readonly F[], run: RunView, violation: Violation): F[] {
   const past = causalPast(run, violation);
   const rank = ({ isHint, servers, n }: Finding): number => {
     if (isHint === true) return 2;

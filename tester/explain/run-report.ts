@@ -97,7 +97,7 @@ function failureOf(run: RunOutcome, found: Violation, diagnosis: Diagnosis | und
     layer: shown(diagnosis?.layer ?? ""),
     before: diagnosis?.isStoryWhole ? [] : before,
     logs,
-    ...explained(found, origin, diagnosis, run.stats.servers),
+    ...readDiagnosis(found, origin, diagnosis, run.stats.servers),
     often: found.often === "" || origin?.isNews === true ? line`` : line`Often: ${shown(found.often)}`,
     ...(run.stalls && { facts: run.stalls.map(shown), often: line`` }),
     ...(run.stalls && origin === undefined && { rule: line`` }),
@@ -137,7 +137,7 @@ const FACTS_MAX = 3;
 type Explained = Pick<Failure, "rule" | "facts" | "story" | "waiting" | "hidden" | "readAgain">;
 
 /** Returns the fields of a failure that come from the diagnosis. */
-function explained(
+function readDiagnosis(
   { law }: Violation,
   origin: FirstBrokenRule | undefined,
   diagnosis: Diagnosis | undefined,

@@ -38,7 +38,7 @@ export interface ObservedState {
   log: Known<Log>;
 }
 
-export const inferred = <T>(value: T): Known<T> => ({ value, isInferred: true });
+export const markInferred = <T>(value: T): Known<T> => ({ value, isInferred: true });
 
 /** The state of a server before its first boot. */
 export const BLANK_STATE: ObservedState = {

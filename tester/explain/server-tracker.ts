@@ -3,7 +3,7 @@
  * more.
  */
 import { fieldsOf, type Fault, type Inspected, type NodeId, type TraceEvent } from "../engine/trace/index";
-import { inferred, type ObservedState } from "./server-state";
+import { markInferred, type ObservedState } from "./server-state";
 import { Links } from "../engine/index";
 
 export class Servers<S extends ObservedState = ObservedState> {
@@ -33,19 +33,22 @@ export class Servers<S extends ObservedState = ObservedState> {
       case "boot":
         return this.boot(id, event.incarnation);
       case "crash":
-        return this.known(id, { isUp: false, isPaused: false });
+        return this.changeSharedFields(id, { isUp: false, isPaused: false });
       case "pause":
-        return this.known(id, { isPaused: true });
+        return this.changeSharedFields(id, { isPaused: true });
       case "resume":
-        return this.known(id, { isPaused: false });
+        return this.changeSharedFields(id, { isPaused: false });
       case "state": {
         const { term, isLeader } = event;
-        const role = isLeader ? ({ value: "leader" } as const) : inferred("follower" as const);
-        return this.known(id, { term: { value: term }, role });
+        const role = isLeader ? ({ value: "leader" } as const) : markInferred("follower" as const);
+        return this.changeSharedFields(id, { term: { value: term }, role });
       }
       case "apply":
       case "applySnapshot":
-        return this.known(id, { lastApplied: { value: event.index }, commitIndex: inferred(event.index) });
+        return this.changeSharedFields(id, {
+          lastApplied: { value: event.index },
+          commitIndex: markInferred(event.index),
+        });
       default:
         return;
     }
@@ -59,7 +62,7 @@ export class Servers<S extends ObservedState = ObservedState> {
   protected tell(_id: NodeId, _told: { [name: string]: unknown }): void {}
 
   /** Updates the fields that all protocols share. */
-  private known(id: NodeId, change: Partial<ObservedState>): void {
+  private changeSharedFields(id: NodeId, change: Partial<ObservedState>): void {
     this.change(id, change as Partial<S>);
   }
 
@@ -77,7 +80,7 @@ export class Servers<S extends ObservedState = ObservedState> {
         (others, other) => !own.includes(other) && !links.isDisconnected(other) && others.length >= own.length,
       );
       const isCut = isWorseOff || links.isDisconnected(id);
-      if (this.states[id].isCut !== isCut) this.known(id, { isCut });
+      if (this.states[id].isCut !== isCut) this.changeSharedFields(id, { isCut });
     }
   }
 }

@@ -1,6 +1,6 @@
-import { folded } from "./story";
+import { foldRepeats } from "./story";
 
 test("a run of equal lines becomes its first line, with a count", () => {
   const lines = ["a", "b", "b", "b", "a"].map((text, n) => ({ n, atUs: n, text }));
-  expect(folded(lines).map(({ n, text }) => `${n} ${text}`)).toEqual(["0 a", "1 b (3 times)", "4 a"]);
+  expect(foldRepeats(lines).map(({ n, text }) => `${n} ${text}`)).toEqual(["0 a", "1 b (3 times)", "4 a"]);
 });

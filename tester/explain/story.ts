@@ -35,7 +35,7 @@ export function storyOf(
 }
 
 /** Collapses consecutive identical lines into the first one, with a count. */
-export function folded(lines: readonly StoryLine[]): StoryLine[] {
+export function foldRepeats(lines: readonly StoryLine[]): StoryLine[] {
   return lines.flatMap((line, i) => {
     if (line.text === lines[i - 1]?.text) return [];
     let times = 1;
@@ -126,7 +126,7 @@ class StoryBuilder {
       return line === undefined ? [] : [{ n, weight, line }];
     });
     const kept = candidates.sort((a, b) => a.weight - b.weight || b.n - a.n).slice(0, LINES_MAX);
-    return folded(
+    return foldRepeats(
       kept.sort((a, b) => a.n - b.n).map(({ n, line }) => ({ n, atUs: this.run.events[n].atUs, text: line })),
     );
   }

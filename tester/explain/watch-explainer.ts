@@ -8,7 +8,7 @@ import { majorityIn } from "../protocols/index";
 import type { Explainer, Rule, ServerWait } from "./diagnosis";
 import { brokenFrom, type Finding, type Findings } from "./finding";
 import { messageFacts } from "./message-facts";
-import { isAboutProgress, ranked } from "./ranking";
+import { isAboutProgress, rankFindings } from "./ranking";
 import { RunView } from "./run-view";
 import { storyOf } from "./story";
 import { sentForeignSnapshot } from "./foreign-snapshot";
@@ -63,7 +63,7 @@ export function watchExplainer<Name extends string, Watch extends Watching<Name>
     diagnose(events, violation) {
       const [run, watch] = [new RunView(events), watchOf(events)];
       const found = [...watch.findings.all, ...hintsOf(run, violation, watch)];
-      const broken = ranked(found, run, violation);
+      const broken = rankFindings(found, run, violation);
       const waiting = (isAboutProgress(violation) ? run.ids : []).map((server) => {
         const life = lastLifeOf(server, run);
         const standing = life.change?.kind === "crash" ? { text: "down" } : protocol.standing(life);

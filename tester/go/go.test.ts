@@ -4,7 +4,7 @@ import { takeFiles } from "../submission/take";
 
 const RAFT = 'package raft\nimport "6.824/labrpc"\n';
 
-function taken(files: Record<string, string>): string[] {
+function listTaken(files: Record<string, string>): string[] {
   const tree = new MemoryTree(files);
   return takeFiles(tree, placeOf(tree, "raft").folder).files.map(({ name }) => name);
 }
@@ -23,7 +23,7 @@ test("collects the student's packages from a course repository, without its test
     "src/labrpc/labrpc.go": "package labrpc",
     "src/mr/worker.go": "package mr",
   };
-  expect(taken(files)).toEqual([
+  expect(listTaken(files)).toEqual([
     "debug/debug.go",
     "go.mod",
     "kvraft/server.go",
@@ -35,11 +35,11 @@ test("collects the student's packages from a course repository, without its test
 
 test("collecting the files a second time keeps their names", () => {
   for (const names of [["raft/raft.go"], ["go.mod", "raft1/raft.go"], ["kvraft/server.go", "raft/raft.go"]])
-    expect(taken(Object.fromEntries(names.map((name) => [name, RAFT])))).toEqual(names);
+    expect(listTaken(Object.fromEntries(names.map((name) => [name, RAFT])))).toEqual(names);
 });
 
 test("loose files are placed in their packages' folders", () => {
-  expect(taken({ "raft.go": RAFT, "server.go": "package kvraft" })).toEqual(["kvraft/server.go", "raft/raft.go"]);
+  expect(listTaken({ "raft.go": RAFT, "server.go": "package kvraft" })).toEqual(["kvraft/server.go", "raft/raft.go"]);
 });
 
 test("a store is taken from another assignment's tree, but not from a backup", () => {
@@ -47,13 +47,13 @@ test("a store is taken from another assignment's tree, but not from a backup", (
     "a4/src/raft/raft.go": RAFT,
     [`${tree}/src/kvraft/server.go`]: "package raftkv",
   });
-  expect(taken(repository("a5"))).toEqual(["kvraft/server.go", "raft/raft.go"]);
-  expect(taken(repository("backup"))).toEqual(["raft/raft.go"]);
-  expect(taken({ "raft.go": RAFT, "server.go": "package raftkv" })).toEqual(["kvraft/server.go", "raft/raft.go"]);
+  expect(listTaken(repository("a5"))).toEqual(["kvraft/server.go", "raft/raft.go"]);
+  expect(listTaken(repository("backup"))).toEqual(["raft/raft.go"]);
+  expect(listTaken({ "raft.go": RAFT, "server.go": "package raftkv" })).toEqual(["kvraft/server.go", "raft/raft.go"]);
 });
 
 test("TypeScript takes precedence over Go", () => {
-  expect(taken({ "raft.ts": "", "old/raft.go": RAFT })).toEqual(["raft.ts"]);
+  expect(listTaken({ "raft.ts": "", "old/raft.go": RAFT })).toEqual(["raft.ts"]);
 });
 
 test("imports outside the submission aren't followed", () => {
@@ -62,5 +62,5 @@ test("imports outside the submission aren't followed", () => {
     "in/raft/raft.go": 'package raft\nimport "../../out"',
     "out/out.go": "package out",
   };
-  expect(taken(files)).toEqual(["go.mod", "raft/raft.go"]);
+  expect(listTaken(files)).toEqual(["go.mod", "raft/raft.go"]);
 });

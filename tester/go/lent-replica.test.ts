@@ -22,7 +22,7 @@ let root: string;
 beforeEach(() => (root = mkdtempSync(join(tmpdir(), "lent-"))));
 afterEach(() => rmSync(root, { recursive: true }));
 
-function written(files: Record<string, string>): string {
+function writeFolder(files: Record<string, string>): string {
   const folder = mkdtempSync(join(root, "in-"));
   stage(
     Object.entries(files).map(([name, text]) => ({ name, text })),
@@ -33,8 +33,8 @@ function written(files: Record<string, string>): string {
 
 const lentReplicaOf = (path: string) => replicaFrom(path, { labs: [{ lab: "4b" }] } as unknown as GradingPlan);
 
-function candidate(files: Record<string, string>, lender = written(LENDER)) {
-  return candidateOf("ada", written(files), mkdtempSync(join(root, "out-")), undefined, lentReplicaOf(lender));
+function candidate(files: Record<string, string>, lender = writeFolder(LENDER)) {
+  return candidateOf("ada", writeFolder(files), mkdtempSync(join(root, "out-")), undefined, lentReplicaOf(lender));
 }
 
 test.each([
@@ -55,7 +55,7 @@ test("a student can't mark their own Raft as lent", () => {
 });
 
 test("a submission in another language or edition keeps its own Raft, and the instructor gets a note", () => {
-  const typeScript = join(written({ "raft.ts": "export class Raft {}" }), "raft.ts");
+  const typeScript = join(writeFolder({ "raft.ts": "export class Raft {}" }), "raft.ts");
   const all = [candidate({ "raft.ts": "" }), candidate(OLDER), candidate(SERVICE, typeScript)];
   expect(all.flatMap(({ impl }) => filesIn(impl)).filter(({ text }) => isLent(text))).toEqual([]);
   const notes: string[] = [];
@@ -82,5 +82,5 @@ test.each([
   [{ "raft.go": "package raft" }, "no Make function"],
   [{ "raft.go": RAFT.replace("tester1", "debug") }, 'imports "6.5840/debug"'],
 ])("--replica rejects %j", (files, words) => {
-  expect(() => lentReplicaOf(written(files))).toThrow(words);
+  expect(() => lentReplicaOf(writeFolder(files))).toThrow(words);
 });

@@ -213,7 +213,7 @@ class Planner {
     const name = own.length === 0 ? "tester" : own[0].package || "raft";
     const [isRaft, hasPersister] = [folder === this.raft, folder === this.persisterFolder];
     const files: PlannedFile[] = [
-      ...own.map((file) => this.submitted(file)),
+      ...own.map((file) => this.planSubmittedFile(file)),
       { name: `${folder}/${ADDED}`, text: glueOf({ name, hasPersister }), origin: "kit" },
       ...this.timeZones(folder, name),
       ...this.courseFiles({ folder, name }),
@@ -270,15 +270,15 @@ class Planner {
     return [{ ...this.course.persister(into, /\breturn clone\(/.test(own.text)), replaces }];
   }
 
-  private submitted({ name, text, directives, imports }: GoOutline): PlannedFile {
+  private planSubmittedFile({ name, text, directives, imports }: GoOutline): PlannedFile {
     for (const { text: directive, line } of directives.filter((each) => REFUSED.test(each.text)))
       this.plan.problems.push({ file: name, line, text: `uses ${directive}, which isn't allowed in a submission` });
-    const paths = imports.map((each): [string, string] => [each.text, this.resolved(name, each)]);
+    const paths = imports.map((each): [string, string] => [each.text, this.resolveImport(name, each)]);
     return { name, text, origin: "submission", imports: Object.fromEntries(paths) };
   }
 
   /** Adds an imported package to the plan, and returns its path in the build. */
-  private resolved(file: string, { text: path, line }: Mention): string {
+  private resolveImport(file: string, { text: path, line }: Mention): string {
     const imported = importedBy(path, posix.dirname(file), moduleIn(this.goMod));
     if (imported.kind === "stand-in" && imported.name === TESTER_FOLDER) {
       this.addPackage(this.besideRaft(TESTER_FOLDER));

@@ -12,7 +12,7 @@ const NAMED_MAX = 10;
 const FUNCTION = /\bfunc\s+(?!MakePersister)([A-Z]\w*)/g;
 const METHOD = /\bfunc\s*\((?![^()]*Persister\))[^()]*\)\s*([A-Z]\w*)\s*\(/g;
 
-function named({ raft }: SkeletonClues, ...patterns: RegExp[]): string[] {
+function findNames({ raft }: SkeletonClues, ...patterns: RegExp[]): string[] {
   return [...new Set(patterns.flatMap((pattern) => [...raft.matchAll(pattern)].map(([, name]) => name)))];
 }
 
@@ -21,8 +21,8 @@ function named({ raft }: SkeletonClues, ...patterns: RegExp[]): string[] {
  * `DPrintf`, has no skeleton at all.
  */
 export function hasRaft(clues: SkeletonClues): boolean {
-  const hasConstructor = named(clues, FUNCTION).some((name) => /^(Make|New)/.test(name));
-  return hasConstructor || named(clues, METHOD).some((name) => name !== "String");
+  const hasConstructor = findNames(clues, FUNCTION).some((name) => /^(Make|New)/.test(name));
+  return hasConstructor || findNames(clues, METHOD).some((name) => name !== "String");
 }
 
 /** Returns the skeleton's names that the submission lacks. */
@@ -48,7 +48,7 @@ export function missingNames({ names, rpc = "labrpc" }: Skeleton, clues: Skeleto
 /** @param difference how the submission differs from the closest skeleton, as a clause */
 export function unknownSkeleton({ title, names }: Skeleton, clues: SkeletonClues, difference: string): string {
   return (
-    `raftlab doesn't know this code's skeleton, so there is no grade. Its Raft has ${few(named(clues, FUNCTION, METHOD), NAMED_MAX, "more").join(", ")}. ` +
+    `raftlab doesn't know this code's skeleton, so there is no grade. Its Raft has ${few(findNames(clues, FUNCTION, METHOD), NAMED_MAX, "more").join(", ")}. ` +
     `The closest skeleton is that of ${title}, with ${names.make}, ${names.start}, GetState and ${names.message}, but ${difference}. ` +
     "An instructor can add a skeleton: see docs/extending/a-go-skeleton.md in raftlab's manual."
   );

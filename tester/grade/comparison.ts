@@ -16,7 +16,7 @@ export interface ChangedTotal {
 
 /** Returns the changed totals in the order of `after`, followed by the submissions that were removed. */
 export function compare(before: readonly Grade[], after: readonly Grade[]): ChangedTotal[] {
-  return paired(before, after).flatMap(({ submission, was, is }) =>
+  return pairGrades(before, after).flatMap(({ submission, was, is }) =>
     totalOf(was) === totalOf(is)
       ? []
       : [{ submission, before: totalOf(was), after: totalOf(is), because: reasonsOf(was, is) }],
@@ -30,7 +30,7 @@ interface Pair {
 }
 
 /** Pairs the grades by name, or else by their students, because some platforms give each attempt a new name. */
-export function paired(before: readonly Grade[], after: readonly Grade[]): Pair[] {
+export function pairGrades(before: readonly Grade[], after: readonly Grade[]): Pair[] {
   const [old, now] = [before, after].map((grades) => indexBy(grades, "submission"));
   const gone = new Set(before.filter(({ submission }) => !now.has(submission)));
   const pairs: Pair[] = [];

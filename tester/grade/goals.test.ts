@@ -6,7 +6,7 @@ import { failedOnHiddenSeed, forStudents } from "./hidden";
 import { withoutNames } from "./pages/reports";
 import { goalsSection } from "./pages/sections/left-out-section";
 import { planHash, planLabs, type SeedPlan } from "./plan";
-import { played, type PlayedEnding } from "./played.fixture";
+import { playLab, type PlayedEnding } from "./played.fixture";
 import { gradesFileSchema } from "./result";
 
 const TEST = { lab: "2a", name: "duel", title: "a duel", points: 10, goals: ["election"] };
@@ -14,9 +14,9 @@ const SALTED = { key: Buffer.from("a key") };
 const WITHHELD = { ...SALTED, runsPublicSeed: true };
 const [HIT, MISS] = ["reaches its goal", "misses its goal"] as const;
 
-function graded(seeds: SeedPlan, endings: PlayedEnding[]) {
+function gradeEndings(seeds: SeedPlan, endings: PlayedEnding[]) {
   const [plan] = planLabs([TEST], seeds, { credit: "all", safetyCap: 80 });
-  const lab = played(plan, (_, position) => endings[position]);
+  const lab = playLab(plan, (_, position) => endings[position]);
   const grade = gradeWith([lab], { submission: "<ada>" });
   expect(planMismatch(lab, plan)).toBeUndefined();
   gradesFileSchema.parse({ format: "raftlab/grades/1", grades: [grade] });
@@ -36,21 +36,21 @@ test.each<[string, SeedPlan, PlayedEnding[], number]>([
   ["only the public run has reached it at first", WITHHELD, [HIT, MISS, HIT], 10],
   ["the public run fails", WITHHELD, ["slow"], 0],
 ])("a test takes exactly the runs that its goal needs: %s", (_, seeds, endings, earned) => {
-  expect(graded(seeds, endings).result).toMatchObject({ seedsRun: endings.length, earned });
+  expect(gradeEndings(seeds, endings).result).toMatchObject({ seedsRun: endings.length, earned });
 });
 
 test("a retry that runs out of time leaves the test undecided", () => {
-  expect(graded({}, [MISS, "missing"]).result).toMatchObject({ verdict: "unknown", earned: 0 });
+  expect(gradeEndings({}, [MISS, "missing"]).result).toMatchObject({ verdict: "unknown", earned: 0 });
 });
 
 test("after a hidden failure, the student gets the public run if that fails too", () => {
-  expect(graded(SALTED, ["slow", "slow"]).result.failure!.token).toBe("2a/duel/1");
-  expect(failedOnHiddenSeed(graded(SALTED, ["slow", HIT]).result)).toBe(true);
+  expect(gradeEndings(SALTED, ["slow", "slow"]).result.failure!.token).toBe("2a/duel/1");
+  expect(failedOnHiddenSeed(gradeEndings(SALTED, ["slow", HIT]).result)).toBe(true);
 });
 
 test("a withheld result shows the public run, whatever the hidden one did", () => {
   for (const hidden of [HIT, "slow"] as const)
-    expect(itemsOf(graded(WITHHELD, [HIT, hidden]).grade)[0].open).toMatchObject({ status: "passed" });
+    expect(itemsOf(gradeEndings(WITHHELD, [HIT, hidden]).grade)[0].open).toMatchObject({ status: "passed" });
 });
 
 test.each([
@@ -59,7 +59,7 @@ test.each([
   ["a test without goals", { ...TEST, goals: [] }, {}, "all", 20],
   ["partial credit", TEST, {}, "fraction", 4],
 ] as const)("with %s, all seeds run", (_, test, seeds, credit, count) => {
-  expect(played(planLabs([test], seeds, { credit })[0], () => HIT).tests[0].seedsRun).toBe(count);
+  expect(playLab(planLabs([test], seeds, { credit })[0], () => HIT).tests[0].seedsRun).toBe(count);
 });
 
 test("plans with the same seeds but other runs have other hashes", () => {
@@ -68,12 +68,12 @@ test("plans with the same seeds but other runs have other hashes", () => {
 });
 
 test("the class report lists a goal only if no run reached it", () => {
-  expect(goalsSection([graded({}, [MISS, HIT]).grade])).toBe("");
-  expect(goalsSection([graded({}, [MISS, MISS, MISS, MISS]).grade])).toMatch(/2a\/duel.*a duel.*&#60;ada&#62;/);
+  expect(goalsSection([gradeEndings({}, [MISS, HIT]).grade])).toBe("");
+  expect(goalsSection([gradeEndings({}, [MISS, MISS, MISS, MISS]).grade])).toMatch(/2a\/duel.*a duel.*&#60;ada&#62;/);
 });
 
 test("students don't learn what hidden runs missed or warned of", () => {
-  const [open, hidden] = [{}, SALTED].map((seeds) => graded(seeds, [MISS, MISS, MISS, MISS]));
+  const [open, hidden] = [{}, SALTED].map((seeds) => gradeEndings(seeds, [MISS, MISS, MISS, MISS]));
   hidden.result.warnings = [1, 7_654_321].map((seed) => ({
     file: "a.go",
     line: 1,

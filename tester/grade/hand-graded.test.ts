@@ -1,5 +1,5 @@
 import { compare } from "./comparison";
-import { adjusted } from "./folder/adjustments-file";
+import { applyAdjustments } from "./folder/adjustments-file";
 import { gradesCsv } from "./formats/grades-csv";
 import { gradeOf, labWith, testWith } from "./grade.fixture";
 import { withHandGrades } from "./hand-graded";
@@ -15,7 +15,10 @@ const OPEN: GradesFile = {
 };
 
 function after(file: GradesFile, kind: Adjustment["kind"], points: number): GradesFile {
-  return withHandGrades({ ...file, grades: adjusted(file.grades, new Map([["ada", [{ kind, points, reason: "" }]]])) });
+  return withHandGrades({
+    ...file,
+    grades: applyAdjustments(file.grades, new Map([["ada", [{ kind, points, reason: "" }]]])),
+  });
 }
 
 function outcomeOf({ grades: [grade], ledger }: GradesFile): unknown[] {

@@ -36,7 +36,7 @@ export function withHandGrades(file: GradesFile): GradesFile {
     if (hasTotal) return { ...grade, labs: labs.map((lab) => (lab.isUnsupported ? byHand(lab) : lab)) };
     if (!labs.some(isHandGraded)) return grade;
     changes.set(submission, { state: "open", reason: WITHDRAWN });
-    return { ...grade, labs: labs.map((lab) => (isHandGraded(lab) ? reopened(lab) : lab)) };
+    return { ...grade, labs: labs.map((lab) => (isHandGraded(lab) ? reopenLab(lab) : lab)) };
   });
   const ledger = file.ledger?.map((row) =>
     row.state === "open" || row.state === "graded" ? { ...row, ...changes.get(row.submission) } : row,
@@ -48,6 +48,6 @@ function byHand({ isOpen, openKind, isUnsupported, isInDoubt, ...lab }: LabGrade
   return { ...lab, status: "rejected", because: BY_HAND };
 }
 
-function reopened(lab: LabGrade): LabGrade {
+function reopenLab(lab: LabGrade): LabGrade {
   return { ...lab, status: "fault", because: WITHDRAWN, isOpen: true };
 }

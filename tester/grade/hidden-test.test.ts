@@ -1,4 +1,4 @@
-import { classFiles, FORMAT_NAMES, formatted, contextFor } from "./formats/formats";
+import { classFiles, FORMAT_NAMES, formatGrade, contextFor } from "./formats/formats";
 import type { Visibility } from "./formats/gradescope";
 import { faultGrade, gradeSoFar } from "./execute/unit";
 import { FAILED_TEST, gradeWith, labWith, testWith } from "./grade.fixture";
@@ -58,7 +58,7 @@ test.each(FORMAT_NAMES)("%s reveals nothing about a hidden test, even with --sho
 
 test("Gradescope shows its points when --hidden-tests says, and the public tests at once", () => {
   const previewed = { ...grade, preview: [labWith(tests.slice(0, 1))] };
-  const results = (when: Visibility): unknown => JSON.parse(formatted("gradescope", previewed, context(when)));
+  const results = (when: Visibility): unknown => JSON.parse(formatGrade("gradescope", previewed, context(when)));
   const hidden = { name: "2A: hidden test 1", score: 0, max_score: 5 };
   expect(results("visible")).toMatchObject({ score: 95, tests: [{}, { ...hidden, visibility: "visible" }, {}] });
   expect(results("after_due_date")).toMatchObject({

@@ -93,7 +93,7 @@ export function hiddenTitle({ tests }: LabGrade, test: TestGrade): string {
  * Copies only the listed fields, so that a new field can't leak. The placeholder name contains `_`, unlike any real
  * test's.
  */
-function masked(lab: LabGrade, test: TestGrade): TestGrade {
+function maskTest(lab: LabGrade, test: TestGrade): TestGrade {
   const { points, earned, verdict } = test;
   const title = hiddenTitle(lab, test);
   const seeds = { seedsPlanned: 0, seedsRun: 0, seedsPassed: 0 };
@@ -106,7 +106,7 @@ export function isMasked({ hidden, hash }: TestGrade): boolean {
 
 /** Returns a lab part as the student may see it. A fault's message is replaced, because it may quote a hidden test. */
 export function labWithoutHiddenTests(lab: LabGrade): LabGrade {
-  const tests = lab.tests.map((test) => (test.hidden ? masked(lab, test) : test));
+  const tests = lab.tests.map((test) => (test.hidden ? maskTest(lab, test) : test));
   if (lab.isOpen) return { ...lab, because: "Your instructor has to look at this submission before it gets a grade." };
   return { ...lab, tests, ...(lab.status === "fault" && lab.hasHiddenTests && { because: FAULT }) };
 }

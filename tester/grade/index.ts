@@ -12,7 +12,7 @@ export { exportsOf, exportsOfSource, MAPPED } from "./course-code";
 export { runControl } from "./execute/control";
 export { graderKit, type GraderKit } from "./execute/grader-kit";
 export { GradeJournal } from "./execute/journal";
-export { installed } from "./execute/language-versions";
+export { findInstalled } from "./execute/language-versions";
 export { LocalExecutor } from "./execute/local";
 export { queueAddress } from "./execute/queue/redis";
 export { work } from "./execute/queue/worker";
@@ -55,7 +55,7 @@ export {
 export { handleOf } from "./roster/match/spellings";
 export { rosterFrom } from "./roster/roster-options";
 export { Roster } from "./roster/roster";
-export { lateRuleFrom, pinned, withSettings, type Defaults } from "./rules";
+export { lateRuleFrom, pinDeadline, withSettings, type Defaults } from "./rules";
 export { newSalt, saltFrom } from "./salt";
 export { courseSettings, isWeighted, objectionToSettings, objectionToShape, type Settings } from "./settings";
 export { sheetOf, totalInWords } from "./sheet";

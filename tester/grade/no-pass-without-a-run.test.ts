@@ -1,7 +1,7 @@
 /** For every plan and format, an output says "passed" only if the runs took place and passed. */
 import fc from "fast-check";
 import { planFrom } from "./class/plan-options";
-import { FORMAT_NAMES, formatted, type FormatContext } from "./formats/formats";
+import { FORMAT_NAMES, formatGrade, type FormatContext } from "./formats/formats";
 import { VISIBILITIES } from "./formats/gradescope";
 import { gradesCsv } from "./formats/grades-csv";
 import { gradeWith, labWith, testWith } from "./grade.fixture";
@@ -9,7 +9,7 @@ import { withoutHiddenTests } from "./hidden";
 import { noListener } from "./listener";
 import { studentPage } from "./pages/student-page";
 import { planLabs, type LabPlan } from "./plan";
-import { played, type PlayedEnding } from "./played.fixture";
+import { playLab, type PlayedEnding } from "./played.fixture";
 import { doneSchema, type Grade } from "./result";
 import { sheetOf } from "./sheet";
 
@@ -60,25 +60,25 @@ const DENIALS = /Not passed|nor passed|"passed": false|\b0 of \d+( tests?)? pass
 
 function outputsOf(grade: Grade, context: FormatContext): string[] {
   const page = studentPage(withoutHiddenTests(grade), { style: "", showHidden: false, timelineOf: () => undefined });
-  return [...FORMAT_NAMES.map((name) => formatted(name, grade, context)), gradesCsv([grade]), page];
+  return [...FORMAT_NAMES.map((name) => formatGrade(name, grade, context)), gradesCsv([grade]), page];
 }
 
 test("a program that passes no run is never shown as passed", () => {
   const anyLateness = fc.constantFrom(undefined, { days: 1, percent: 10 });
   fc.assert(
     fc.property(anyPlan, anyBadEndings, anyContext, anyLateness, (plan, endings, context, lateness) => {
-      const grade = gradeWith([played(plan, (test, seed) => endings[test * 4 + seed])], { lateness });
+      const grade = gradeWith([playLab(plan, (test, seed) => endings[test * 4 + seed])], { lateness });
       expect(sheetOf(grade).earned).toBe(0);
       for (const text of outputsOf(grade, context)) expect(text.replace(DENIALS, "")).not.toMatch(/passed|✓/i);
-      expect(formatted("junit", grade, context)).not.toMatch(/<testcase [^>]*\/>/);
+      expect(formatGrade("junit", grade, context)).not.toMatch(/<testcase [^>]*\/>/);
     }),
     { numRuns: 300 },
   );
 });
 
 function seenAtOnce(plan: LabPlan, endings: readonly PlayedEnding[]): { status: string }[] {
-  const grade = gradeWith([played(plan, (_, seed) => endings[seed])]);
-  const { tests } = JSON.parse(formatted("gradescope", grade, contextWith({ hidden: HIDDEN })));
+  const grade = gradeWith([playLab(plan, (_, seed) => endings[seed])]);
+  const { tests } = JSON.parse(formatGrade("gradescope", grade, contextWith({ hidden: HIDDEN })));
   return tests.filter(({ visibility }: { visibility: string }) => visibility === "visible");
 }
 
@@ -129,6 +129,6 @@ test.each<[PlayedEnding[], "all" | "fraction", string]>([
   [["audit fails", "missing"], "all", "unknown"],
   [["unknown", "slow"], "all", "fail"],
 ])("a test has no verdict if its points depend on a run without one: %j, %s", (endings, credit, verdict) => {
-  const { tests } = played(planOf([false], { count: 2 }, credit, 80), (_, seed) => endings[seed]);
+  const { tests } = playLab(planOf([false], { count: 2 }, credit, 80), (_, seed) => endings[seed]);
   expect(tests[0].verdict).toBe(verdict);
 });

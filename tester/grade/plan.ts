@@ -15,7 +15,7 @@ import {
   type SeedSchedule,
 } from "../course/index";
 import type { PlannedScenario } from "../run/index";
-import { rounded, type PartRules } from "../score/index";
+import { roundPoints, type PartRules } from "../score/index";
 import { groupBy, sumBy } from "../base/index";
 import { loadLanguages, type ByLanguage } from "../submission/index";
 import type { Candidate } from "./candidate/candidate";
@@ -67,7 +67,9 @@ const PREREQUISITE_SHARE = 0.5;
  * block them.
  */
 export function shareOfPrerequisite({ points, earned, tests }: Prerequisite, { safetyCap }: PartRules): number {
-  return points === 0 ? 1 : (safetyCap === "scale" ? rounded(sumBy(tests, (test) => test.earned)) : earned) / points;
+  return points === 0
+    ? 1
+    : (safetyCap === "scale" ? roundPoints(sumBy(tests, (test) => test.earned)) : earned) / points;
 }
 
 /**

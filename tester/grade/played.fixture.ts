@@ -29,7 +29,7 @@ function outcomeOf({ lab, name: scenario }: PlannedTest, seed: number, ending: k
 }
 
 /** @param endingOf returns the outcome of each run, given the test's index, and the seed's position and value */
-export function played(
+export function playLab(
   plan: LabPlan,
   endingOf: (test: number, position: number, seed: number) => PlayedEnding,
 ): LabGrade {

@@ -21,7 +21,7 @@ import {
   type LabGrade,
 } from "./result";
 import { hasAllPoints, sheetOf } from "./sheet";
-import { rounded } from "../score/rounded";
+import { roundPoints } from "../score/rounded";
 
 const part = (lab: string, earned: number) => labWith([], { lab, points: 100, earned });
 const lateness = { days: 1, percent: 10 };
@@ -42,7 +42,7 @@ test("a total that the instructor sets isn't reduced for lateness", () => {
 });
 
 test("points are rounded to the nearest hundredth", () => {
-  expect([rounded(1 / 3), rounded(2 / 3)]).toEqual([0.33, 0.67]);
+  expect([roundPoints(1 / 3), roundPoints(2 / 3)]).toEqual([0.33, 0.67]);
   expect(sheetOf({ labs: [part("2a", 50)], worth: { "2a": 100 / 3 } })).toMatchObject({ earned: 16.67, points: 33.33 });
 });
 

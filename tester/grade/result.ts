@@ -7,7 +7,7 @@ import { sumBy } from "../base/index";
 import { deductionSchema, problemSchema, thoroughnessSchema, violationSchema } from "../report/index";
 import { provenanceSchema } from "./provenance";
 import { studentSchema } from "./student";
-import { FAMILIES, rounded, type Adjustment, type Lateness } from "../score/index";
+import { FAMILIES, roundPoints, type Adjustment, type Lateness } from "../score/index";
 import { OPEN_KINDS } from "./candidate/candidate";
 import { EXIT } from "../run/index";
 
@@ -120,7 +120,7 @@ function objectionToTest({
   if (verdict === "pass" && seedsPassed === 0) return "it is marked as passed, but has no runs";
   if (verdict === "pass" && (earned !== points || seedsPassed !== seedsPlanned))
     return "it is marked as passed, but didn't earn all its points or pass all its seeds";
-  if (earned > rounded((points * seedsPassed) / seedsPlanned)) return "it has more points than its seeds earned";
+  if (earned > roundPoints((points * seedsPassed) / seedsPlanned)) return "it has more points than its seeds earned";
   return undefined;
 }
 
@@ -174,7 +174,7 @@ function objectionToLab({ status, points, earned, cap = points, deductions, test
   if (points !== sumBy(tests, (test) => test.points)) return `its maximum of ${points} points doesn't match its tests`;
   const ofTests = sumBy(tests, (test) => test.earned);
   const left = Math.min(cap, ofTests - sumBy(deductions ?? [], (each) => each.points));
-  return rounded(earned) === rounded(left) ? undefined : `its ${earned} points don't match its tests`;
+  return roundPoints(earned) === roundPoints(left) ? undefined : `its ${earned} points don't match its tests`;
 }
 
 const labSchema = plainLabSchema.superRefine((lab, context) => addIssue(objectionToLab(lab), context));

@@ -44,7 +44,7 @@ export function lateRuleFrom({ due, latePenalty = 0, graceMinutes, dateOrder }: 
 }
 
 /** Returns the rules in a form that means the same on every machine. Without a deadline, they have no penalty. */
-export function pinned<T extends Rules>(rules: T, dueMs: number | undefined, zone: Zone, timeZone: string): T {
+export function pinDeadline<T extends Rules>(rules: T, dueMs: number | undefined, zone: Zone, timeZone: string): T {
   if (dueMs !== undefined) return { ...rules, due: instantOf(dueMs, zone), timeZone };
   const { latePenalty: _, graceMinutes: __, ...others } = rules;
   return others as T;

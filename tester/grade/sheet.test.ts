@@ -2,13 +2,13 @@
 import fc from "fast-check";
 import { compare } from "./comparison";
 import { planMismatch } from "./execute/journal";
-import { formatted, type FormatContext } from "./formats/formats";
+import { formatGrade, type FormatContext } from "./formats/formats";
 import { gradesCsv } from "./formats/grades-csv";
 import { gradeWith } from "./grade.fixture";
 import { forStudents } from "./hidden";
 import { studentPage } from "./pages/student-page";
 import { planLabs, type LabPlan } from "./plan";
-import { played, type PlayedEnding } from "./played.fixture";
+import { playLab, type PlayedEnding } from "./played.fixture";
 import { doneSchema, type LabGrade } from "./result";
 import { deductionsInWords, keepsPoints, sheetLines, sheetOf } from "./sheet";
 import type { Credit } from "../score/rules";
@@ -26,7 +26,7 @@ const PLAN = planOf("all", 80);
 type Endings = Record<number, PlayedEnding[]>;
 
 function gradeOf(endings: Endings, plan = PLAN): LabGrade {
-  return played(plan, (test, seed) => endings[test]?.[seed] ?? "pass");
+  return playLab(plan, (test, seed) => endings[test]?.[seed] ?? "pass");
 }
 
 const ALL_AUDITS: Endings = Object.fromEntries(POINTS.map((_, i) => [i, ["audit fails"]]));
@@ -85,7 +85,7 @@ const PAGE = { style: "", showHidden: false, timelineOf: () => undefined };
 test("every output that shows the points also mentions the cap", () => {
   const grade = gradeWith([gradeOf({ 0: ["unsafe"] })]);
   const formats = (["gradescope", "classroom50", "prairielearn", "autolab", "junit", "github-summary"] as const).map(
-    (name) => formatted(name, grade, CONTEXT),
+    (name) => formatGrade(name, grade, CONTEXT),
   );
   const [{ because }] = compare([gradeWith([gradeOf({ 0: ["slow"] })])], [grade]);
   for (const text of [...formats, gradesCsv([grade]), studentPage(grade, PAGE), because.join()])

@@ -86,7 +86,7 @@ export function sheetLines(grade: Counted, sheet: GradeSheet = sheetOf(grade)): 
   const isOneStep = parts.length === 1 && parts[0].weight === 1 && corrections.length === 0;
   return [
     ...parts.flatMap((part, i) => partLines(part, grade.labs[i])),
-    ...(certainty === "missing" ? [] : corrections.map(({ reason, points }) => `${reason} (${signed(points)})`)),
+    ...(certainty === "missing" ? [] : corrections.map(({ reason, points }) => `${reason} (${formatSigned(points)})`)),
     ...(isOneStep && certainty === parts[0].certainty ? [] : [`Total: ${totalInWords(grade, sheet)}`]),
   ];
 }
@@ -109,6 +109,6 @@ function amountOf({ earned, points, certainty }: Pick<GradeSheet, "earned" | "po
   return `${certainty === "bound" ? "at least " : ""}${earned} of ${points} points`;
 }
 
-function signed(points: number): string {
+function formatSigned(points: number): string {
   return points < 0 ? `−${-points}` : points > 0 ? `+${points}` : "0";
 }

@@ -28,7 +28,7 @@ class Ends {
   }
 
   /** Returns the string in quotes. A long string has an ellipsis in the middle. */
-  spelled(): string {
+  quote(): string {
     if (this.length <= KEPT) return JSON.stringify(this.head);
     return `${JSON.stringify(this.head).slice(0, -1)}…${JSON.stringify(this.tail).slice(1)}`;
   }
@@ -36,7 +36,7 @@ class Ends {
 
 /** Formats the value of a get or a put. A long string is reduced to its two ends. */
 export function heldEnds(state: string): string {
-  return state.startsWith(TEXT_MARK) ? new Ends(state.slice(TEXT_MARK.length)).spelled() : spellHeld(state);
+  return state.startsWith(TEXT_MARK) ? new Ends(state.slice(TEXT_MARK.length)).quote() : spellHeld(state);
 }
 
 export function holdsAtFirst({ name, model }: ParsedHistory): string {
@@ -55,14 +55,14 @@ export function holdsAfter(history: ParsedHistory, order: readonly AnyOperation[
 
 function keyHolds(inputs: readonly KeyValueInput[]): string[] {
   let ends = new Ends("");
-  let shown = ends.spelled();
+  let shown = ends.quote();
   return inputs.map(({ op, value }) => {
     if (op === "put") {
       ends = new Ends(textHeld(value) ?? "");
       shown = shorten(heldEnds(value), SHOWN_MAX);
     } else if (op === "append") {
       ends.append(value);
-      shown = shorten(ends.spelled(), SHOWN_MAX);
+      shown = shorten(ends.quote(), SHOWN_MAX);
     }
     return shown;
   });

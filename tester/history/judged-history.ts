@@ -5,7 +5,7 @@ import type { HistoryReport, PageOperation } from "./report/history-report";
 import { shorten } from "./report/words";
 import { secondsOf } from "../engine/trace/index";
 import { heldEnds, holdsAfter, holdsAtFirst, SHOWN_MAX } from "./held-words";
-import { judge, violated, type AnyOperation, type JudgedPart } from "./judged-part";
+import { judge, rankViolations, type AnyOperation, type JudgedPart } from "./judged-part";
 
 /** The maximum length of an operation's description, so that a long reply isn't held in memory a second time. */
 const DESCRIPTION_MAX = 10_000;
@@ -76,7 +76,7 @@ function conclusionOfViolation(
 const ALL_FAILED = "Every operation failed, so the history says nothing about what the store holds.";
 
 function conclusionOf(history: ParsedHistory, parts: readonly JudgedPart[]): Conclusion {
-  const bad = violated(parts);
+  const bad = rankViolations(parts);
   if (bad.length > 0) return conclusionOfViolation(history, bad, parts);
   const open = parts.find(({ verdict }) => verdict.kind === "unknown");
   if (open?.verdict.kind === "unknown") {
@@ -102,7 +102,7 @@ export function judgedHistory(file: string, history: ParsedHistory, budget: Chec
   const operations = parts.flatMap((part, i) => bars(history, part, i)).sort((a, b) => a.from - b.from);
   const said = conclusionOf(history, parts);
   const [firstBad] =
-    said.verdict === "not" ? violated(parts) : parts.filter(({ verdict }) => verdict.kind === said.verdict);
+    said.verdict === "not" ? rankViolations(parts) : parts.filter(({ verdict }) => verdict.kind === said.verdict);
   return {
     file,
     model: history.name,

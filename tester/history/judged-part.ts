@@ -93,7 +93,7 @@ function anomalyIn({ name, clock }: ParsedHistory, operations: readonly AnyOpera
  * Returns the keys or registers that aren't linearizable: those with a named anomaly first, then by the size of the
  * counterexample, then by name.
  */
-export function violated(parts: readonly JudgedPart[]): JudgedPart[] {
+export function rankViolations(parts: readonly JudgedPart[]): JudgedPart[] {
   const rank = ({ anomaly }: JudgedPart) => (anomaly === undefined ? 1 : 0);
   const size = ({ verdict }: JudgedPart) => (verdict.kind === "not" ? verdict.smallest.length : 0);
   const bad = parts.filter(({ verdict }) => verdict.kind === "not");

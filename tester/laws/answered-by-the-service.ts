@@ -41,7 +41,7 @@ function onAnswer(
 ): ViolationDetails | undefined {
   const { server: clerk, value } = invoke;
   const words = `${nameOf(clerk, servers)}'s ${formatCall(invoke, brief)}`;
-  const reached = before.reached(clerk, clerk, epoch);
+  const reached = before.listReached(clerk, clerk, epoch);
   const found = (what: string, expected: string): ViolationDetails => {
     return { servers: [clerk], what, expected, got: reachedText(reached, servers) };
   };

@@ -60,6 +60,6 @@ export const committedByAMajority: Law = {
 
 /** Returns the servers that have received the command, as far as the applying server can know. */
 function storedBy({ server }: EventOf<"apply">, starts: readonly Start[], before: HappenedBefore): NodeId[] {
-  if (starts.length === 1) return before.reached(server, starts[0].server, starts[0].epoch);
-  return [...new Set(starts.flatMap((start) => before.reached(server, start.server, start.epoch)))];
+  if (starts.length === 1) return before.listReached(server, starts[0].server, starts[0].epoch);
+  return [...new Set(starts.flatMap((start) => before.listReached(server, start.server, start.epoch)))];
 }

@@ -161,7 +161,7 @@ export class HappenedBefore {
    * Returns the servers that, as far as `observer` can know, have heard of `origin`'s epoch. `observer` may be one of
    * them.
    */
-  reached(observer: NodeId, origin: NodeId, epoch: number): NodeId[] {
+  listReached(observer: NodeId, origin: NodeId, epoch: number): NodeId[] {
     const { clock, rows } = this.knower(observer);
     const reached: NodeId[] = [];
     for (let server = 0; server < this.run.servers; server++) {

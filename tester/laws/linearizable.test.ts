@@ -19,12 +19,12 @@ const ok = (clerk: number, operation: number, value?: string): TimedEventData =>
   ...(value === undefined ? {} : { value }),
 });
 const UNMET: TimedEventData = { kind: "unmet", demand: "leader", servers: [], expected: "", got: "" };
-const judged = (...events: TimedEventData[]) => violationIn(events, [linearizable]);
+const judgeEvents = (...events: TimedEventData[]) => violationIn(events, [linearizable]);
 
 const APPENDED = [invoke(0, 1, "append", "a"), ok(0, 1), invoke(1, 2, "append", "b"), ok(1, 2)];
 
 test("a lost append is reported at the get that reveals it, with what each clerk saw", () => {
-  expect(judged(...APPENDED, invoke(2, 3, "get"), ok(2, 3, "a"), END)).toEqual({
+  expect(judgeEvents(...APPENDED, invoke(2, 3, "get"), ok(2, 3, "a"), END)).toEqual({
     law: "linearizable",
     writeAt: 6,
     title: "Every operation takes effect once, at one instant",
@@ -44,7 +44,7 @@ test("a lost append is reported at the get that reveals it, with what each clerk
 test("a violation that only the search finds is reported with a few operations", () => {
   const both = [invoke(0, 1, "append", "a"), invoke(1, 2, "append", "b")];
   const seen = [invoke(2, 3, "get"), ok(2, 3, "ab"), invoke(3, 4, "get"), ok(3, 4, "ba")];
-  const violation = judged(...both, invoke(4, 5, "put", "z", "other"), ...seen, END)!;
+  const violation = judgeEvents(...both, invoke(4, 5, "put", "z", "other"), ...seen, END)!;
   expect(violation).toMatchObject({
     what: `No order of the operations on "k" explains what 2 gets saw.`,
     expected: "an order in which each operation takes effect between its call and its return",
@@ -63,23 +63,23 @@ test("a long list of evidence keeps only the last operations", () => {
   const letters = [..."abcdefghijklmnop"];
   letters.forEach((letter, i) => events.push(invoke(0, i, "append", letter), ok(0, i)));
   const swapped = `ba${letters.slice(2).join("")}`;
-  const { evidence } = judged(...events, invoke(1, 99, "get"), ok(1, 99, swapped), END)!;
+  const { evidence } = judgeEvents(...events, invoke(1, 99, "get"), ok(1, 99, swapped), END)!;
   expect(evidence![0]).toBe("5 earlier operations on the same key, then:");
   expect(evidence).toHaveLength(13);
   expect(evidence!.at(-1)).toBe(`3.300 s to 3.400 s      C1  get("k") → "${swapped}"`);
 });
 
 test("correct histories pass, whether or not a pending operation took effect", () => {
-  expect(judged(...APPENDED, invoke(2, 3, "get"), ok(2, 3, "ab"), END)).toBeUndefined();
+  expect(judgeEvents(...APPENDED, invoke(2, 3, "get"), ok(2, 3, "ab"), END)).toBeUndefined();
   const open = [...APPENDED, invoke(0, 3, "append", "c")];
-  expect(judged(...open, invoke(2, 4, "get"), ok(2, 4, "abc"), END)).toBeUndefined();
-  expect(judged(...open, invoke(2, 4, "get"), ok(2, 4, "ab"), END)).toBeUndefined();
+  expect(judgeEvents(...open, invoke(2, 4, "get"), ok(2, 4, "abc"), END)).toBeUndefined();
+  expect(judgeEvents(...open, invoke(2, 4, "get"), ok(2, 4, "ab"), END)).toBeUndefined();
 });
 
 test("the history is checked only when the run ends, including on an unmet demand", () => {
   const wrong = [...APPENDED, invoke(2, 3, "get"), ok(2, 3, "")];
-  expect(judged(...wrong)).toBeUndefined();
-  expect(judged(...wrong, UNMET)?.law).toBe("linearizable");
+  expect(judgeEvents(...wrong)).toBeUndefined();
+  expect(judgeEvents(...wrong, UNMET)?.law).toBe("linearizable");
 });
 
 test("the verdict is unknown if the search gives up, but an unmet demand still fails the run", () => {
@@ -107,7 +107,7 @@ test("a failure is dated at the last result that it lists, and names each clerk 
     invoke(2, 3, "get"),
     ok(2, 3, "ba"),
   ];
-  expect(judged(...events, END)).toMatchObject({
+  expect(judgeEvents(...events, END)).toMatchObject({
     what: `No order of the operations on "k" explains what a get saw.`,
     atUs: 600_000,
     servers: [3, 5],
@@ -116,7 +116,9 @@ test("a failure is dated at the last result that it lists, and names each clerk 
 
 test("a value from another key counts as unwritten, and a long one is cut in the middle", () => {
   const long = "a".repeat(60) + "z".repeat(60);
-  expect(judged(invoke(0, 1, "put", long, "other"), ok(0, 1), invoke(0, 2, "get"), ok(0, 2, long), END)).toMatchObject({
+  expect(
+    judgeEvents(invoke(0, 1, "put", long, "other"), ok(0, 1), invoke(0, 2, "get"), ok(0, 2, long), END),
+  ).toMatchObject({
     what: expect.stringContaining("nobody wrote"),
     writeAt: undefined,
     evidence: [expect.stringMatching(/get\("k"\) → "a{28} … z{56}"$/)],
@@ -124,5 +126,5 @@ test("a value from another key counts as unwritten, and a long one is cut in the
 });
 
 test("an unmet demand is no violation of this law", () => {
-  expect(judged(...APPENDED, UNMET)).toBeUndefined();
+  expect(judgeEvents(...APPENDED, UNMET)).toBeUndefined();
 });

@@ -60,7 +60,7 @@ export function linearizabilityLaw<Input>(judging: Judging<Input>): Law & { ofte
         if (event.kind === "invoke") seen.invoke(event);
         else if (event.kind === "ok") seen.ok(event);
         else if (event.kind === "end") return seen.judge();
-        else if (event.kind === "unmet") return known(seen.judge());
+        else if (event.kind === "unmet") return dropUnknown(seen.judge());
         return undefined;
       };
     },
@@ -68,7 +68,7 @@ export function linearizabilityLaw<Input>(judging: Judging<Input>): Law & { ofte
 }
 
 /** Drops an unknown verdict, because an unmet demand fails the run even if the history can't be checked. */
-function known(finding: ViolationDetails | undefined): ViolationDetails | undefined {
+function dropUnknown(finding: ViolationDetails | undefined): ViolationDetails | undefined {
   return finding?.unknown === undefined ? finding : undefined;
 }
 

@@ -1,6 +1,6 @@
 import { canonical } from "../engine/trace/canonical";
 import { nameOf, secondsOf, type EventOf } from "../engine/trace/event";
-import { contrasted } from "../engine/trace/brief";
+import { truncateToDifference } from "../engine/trace/brief";
 import type { Law } from "./law";
 
 /** State Machine Safety (Raft §5.4.3, Figure 3): no two servers apply different commands at the same index. */
@@ -20,7 +20,7 @@ export const sameCommandSameIndex: Law = {
       const [earlierText, text] = [canonical(earlier.command), canonical(command)];
       if (earlierText === text) return undefined;
       const [a, b] = [earlier.server === server ? "it" : nameOf(earlier.server, servers), nameOf(server, servers)];
-      const [expected, got] = contrasted(earlierText, text);
+      const [expected, got] = truncateToDifference(earlierText, text);
       return {
         servers: [earlier.server, server],
         what: `At index ${index}, ${b} applies a different command than ${a} did at ${secondsOf(earlier.atUs)}.`,

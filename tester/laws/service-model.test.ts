@@ -16,17 +16,17 @@ const end = (clerk: number, result: Json): TimedEventData => ({
   operation: clerk,
   reply: JSON.stringify(result),
 });
-const judged = (events: TimedEventData[], more: Partial<ServiceModel<number>> = {}) =>
+const judgeEvents = (events: TimedEventData[], more: Partial<ServiceModel<number>> = {}) =>
   violationIn([...events, END], [linearizableAs({ ...COUNTER, ...more })]);
 
 test("only operations that overlap may take effect out of order", () => {
-  expect(judged([begin(0), begin(1), end(0, 2), end(1, 1)])).toBeUndefined();
-  expect(judged([begin(0), end(0, 2), begin(1), end(1, 1)])?.law).toBe("linearizable");
+  expect(judgeEvents([begin(0), begin(1), end(0, 2), end(1, 1)])).toBeUndefined();
+  expect(judgeEvents([begin(0), end(0, 2), begin(1), end(1, 1)])?.law).toBe("linearizable");
 });
 
 test("a failure lists the valid order, and compares the next results with the model's", () => {
   const valid = [begin(0, "reset"), end(0, null), begin(1), end(1, 1)];
-  expect(judged([...valid, begin(2), begin(3), end(3, 8), end(2, 7)])).toMatchObject({
+  expect(judgeEvents([...valid, begin(2), begin(3), end(3, 8), end(2, 7)])).toMatchObject({
     what: "No order of the operations on the service explains their results.",
     expected: `C3's next("a") → 2 or C2's next("a") → 2`,
     got: `C3's next("a") → 8 and C2's next("a") → 7`,
@@ -41,27 +41,29 @@ test("a failure lists the valid order, and compares the next results with the mo
 
 test("each part has its own state", () => {
   const withResult = (result: number) =>
-    judged([begin(0), end(0, 1), begin(1, "next", "b"), end(1, result)], { partOf: (_, [key]) => key as string });
+    judgeEvents([begin(0), end(0, 1), begin(1, "next", "b"), end(1, result)], { partOf: (_, [key]) => key as string });
   expect(withResult(1)).toBeUndefined();
   expect(withResult(2)?.what).toContain('operations on "b"');
 });
 
 test("an operation with an uncertain result takes effect once or never", () => {
   const withResult = (result: number) =>
-    judged([begin(0), end(0, "maybe"), begin(1), end(1, result)], { isUncertain: (each) => each === "maybe" });
+    judgeEvents([begin(0), end(0, "maybe"), begin(1), end(1, result)], { isUncertain: (each) => each === "maybe" });
   expect([withResult(1), withResult(2)]).toEqual([undefined, undefined]);
   expect(withResult(3)?.evidence?.[0]).toMatch(/no answer +C0 {2}next\("a"\)$/);
 });
 
 test("results are compared regardless of key order", () => {
   expect(
-    judged([begin(0), end(0, { c: 3, a: 1, b: 2 })], { step: (state) => ({ state, result: { b: 2, c: 3, a: 1 } }) }),
+    judgeEvents([begin(0), end(0, { c: 3, a: 1, b: 2 })], {
+      step: (state) => ({ state, result: { b: 2, c: 3, a: 1 } }),
+    }),
   ).toBeUndefined();
 });
 
 test("a failure reuses the steps of the search", () => {
   const step = jest.fn(COUNTER.step);
-  judged([begin(0), end(0, 2)], { step });
+  judgeEvents([begin(0), end(0, 2)], { step });
   expect(step).toHaveBeenCalledTimes(1);
 });
 
@@ -75,18 +77,18 @@ test("a step that returns no state is an error of the model", () => {
 
 test("the model's step gets the initial state, the operation and its arguments", () => {
   const step = jest.fn(COUNTER.step);
-  expect(judged([begin(0), end(0, 8)], { initial: 7, step })).toBeUndefined();
+  expect(judgeEvents([begin(0), end(0, 8)], { initial: 7, step })).toBeUndefined();
   expect(step).toHaveBeenCalledWith(7, "next", ["a"]);
 });
 
 test("whether a result is uncertain may depend on the operation", () => {
-  expect(judged([begin(0), end(0, 9)], { isUncertain: (_, op) => op === "next" })).toBeUndefined();
+  expect(judgeEvents([begin(0), end(0, 9)], { isUncertain: (_, op) => op === "next" })).toBeUndefined();
 });
 
 test("a counter may not return the same number twice", () => {
-  expect(judged([begin(0), end(0, 1), begin(1), end(1, 1)])?.law).toBe("linearizable");
+  expect(judgeEvents([begin(0), end(0, 1), begin(1), end(1, 1)])?.law).toBe("linearizable");
 });
 
 test("an operation's part may depend on its name", () => {
-  expect(judged([begin(0), end(0, 1), begin(1, "other"), end(1, 1)], { partOf: (op) => op })).toBeUndefined();
+  expect(judgeEvents([begin(0), end(0, 1), begin(1, "other"), end(1, 1)], { partOf: (op) => op })).toBeUndefined();
 });

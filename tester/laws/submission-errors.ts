@@ -34,13 +34,13 @@ export const submissionErrors: Law = {
       const verb = how === "throw" ? THREW : how === "rejection" ? REJECTED : "";
       const colon = verb === "" && speaker === name && code !== "no-such-method" ? ": " : " ";
       const what = todo === undefined ? `${speaker}${colon}${verb}${text}` : text.replace(/^Todo: /, "");
-      return { servers: [event.server], what, expected: "", got: "", frames: shortened(frames), todo };
+      return { servers: [event.server], what, expected: "", got: "", frames: collapseRepeats(frames), todo };
     };
   },
 };
 
 /** Collapses consecutive identical stack frames. */
-function shortened(frames: readonly string[]): string[] {
+function collapseRepeats(frames: readonly string[]): string[] {
   const isRepeated = (i: number): boolean => frames[i] === frames[i + 1];
   return frames.flatMap((frame, i) => {
     if (i > 0 && frames[i - 1] === frame) return [];

@@ -4,8 +4,8 @@
  */
 import type { Effect, EventIn } from "../engine/index";
 import { brief, type EventData, type NodeId, type TraceEvent } from "../engine/trace/index";
-import { condensed } from "../report/index";
-import { opened, type FromNode } from "./frame";
+import { condense } from "../report/index";
+import { openEnvelope, type FromNode } from "./frame";
 
 /**
  * This many of the latest events are always kept. An older event is kept only if it still affects what the page shows.
@@ -38,12 +38,12 @@ export class EventFeed {
     if (event.kind === "boot") this.timers.delete(event.server);
     this.events.push({ n: this.count++, atUs: this.nowUs(), ...event });
     if (this.count - this.wholeFrom < 2 * WHOLE) return;
-    this.events = condensed(this.events, WHOLE);
+    this.events = condense(this.events, WHOLE);
     this.wholeFrom = this.count - WHOLE;
   }
 
   addEnveloped(event: EventData): void {
-    const content = (text: string): string => (text.length > MESSAGE_MAX ? "{}" : opened(text).json);
+    const content = (text: string): string => (text.length > MESSAGE_MAX ? "{}" : openEnvelope(text).json);
     if (event.kind === "send") this.add({ ...event, args: content(event.args) });
     else if (event.kind === "answer") this.add({ ...event, reply: content(event.reply) });
     else this.add(event);

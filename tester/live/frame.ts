@@ -61,7 +61,7 @@ export function inEnvelope({ call, sentAtUs, json }: Envelope): string {
   return `${call} ${sentAtUs} ${json}`;
 }
 
-export function opened(text: string): Envelope {
+export function openEnvelope(text: string): Envelope {
   const [call, sentAtUs] = text.split(" ", 2);
   return { call, sentAtUs: Number(sentAtUs), json: text.slice(call.length + sentAtUs.length + 2) };
 }

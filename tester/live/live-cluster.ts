@@ -94,7 +94,7 @@ export class LiveCluster {
       writeFileSync(join(data, "program.json"), JSON.stringify(program));
       writeFileSync(join(data, "facts.json"), JSON.stringify(facts));
     });
-    const lastUs = Math.max(0, ...recordsIn(data).map((file) => this.completed(dirname(file))));
+    const lastUs = Math.max(0, ...recordsIn(data).map((file) => this.completeRecord(dirname(file))));
     const originUs = steadyUs() - lastUs - 1;
     this.clock = new WallClock(originUs);
     const secret = randomBytes(16).toString("hex");
@@ -139,7 +139,7 @@ export class LiveCluster {
    * Updates an exited process's record to show which saves reached its disk. Returns the time of the record's last
    * line.
    */
-  private completed(folder: string): number {
+  private completeRecord(folder: string): number {
     const file = join(folder, "record.jsonl");
     // For a remote server we have only a copy of the record. `raftlab live host` finalizes the original on that
     // machine.
@@ -203,7 +203,7 @@ export class LiveCluster {
     void started.gone.then((how) => {
       this.end(id);
       Object.assign(server, DOWN);
-      this.clock.see(this.completed(this.folderOf(id)));
+      this.clock.see(this.completeRecord(this.folderOf(id)));
       this.options.gone(id, how);
     });
     if (this.processes.get(`S${id}`) !== started) return;

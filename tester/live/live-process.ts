@@ -3,7 +3,7 @@ import { mkdirSync } from "node:fs";
 import type { Socket } from "node:net";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
-import { deferred, kitRoot, system } from "../base/index";
+import { defer, kitRoot, system } from "../base/index";
 import { limitsOf, MEMORY_LIMIT_MB } from "../run/index";
 import { endInWords, launchOf, liveCommand, ProcessGroup, type ProcessEnd } from "../run/sandbox/index";
 import { SECRET, type ToNode } from "./frame";
@@ -46,7 +46,7 @@ export class LiveProcess implements ServerProcess {
   private readonly group: ProcessGroup;
   private socket: Socket | undefined;
   private printed = "";
-  private readonly joining = deferred<void>();
+  private readonly joining = defer<void>();
   /** Resolves when the process has connected to the switchboard. */
   readonly joined = this.joining.promise;
   readonly gone: Promise<string>;

@@ -6,7 +6,7 @@ import { loopback, networkNamed } from "./networks";
 const folder = mkdtempSync(join(tmpdir(), "networks-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function written(text: string | Buffer): string {
+function writeNetwork(text: string | Buffer): string {
   const file = join(folder, "net.json");
   writeFileSync(file, text);
   return file;
@@ -14,7 +14,7 @@ function written(text: string | Buffer): string {
 
 test("a network file sets defaults for all links and overrides for individual ones", () => {
   const text = '{"delayMs": [20, 60], "losePercent": 1.5, "links": {"S0 S1": {"delayMs": [200, 250]}}}';
-  const { minUs, maxUs, losePpm, links } = networkNamed(written(text));
+  const { minUs, maxUs, losePpm, links } = networkNamed(writeNetwork(text));
   expect({ minUs, maxUs, losePpm }).toEqual({ minUs: 20_000, maxUs: 60_000, losePpm: 15_000 });
   expect(links!["0>1"]).toMatchObject({ minUs: 200_000, maxUs: 250_000, losePpm: 15_000 });
   expect(networkNamed("reliable")).toBe(loopback);
@@ -26,14 +26,14 @@ test.each([
   ['{"loss": 1}', "loss"],
   ['{"links": {"S0": {}}}', 'write each link in the form "S0 S1"'],
 ])("%s is rejected with an error message", (text, sentence) => {
-  expect(() => networkNamed(written(text))).toThrow(sentence);
+  expect(() => networkNamed(writeNetwork(text))).toThrow(sentence);
 });
 
 test.each(["utf8", "utf16le"] as const)("a file in %s with a byte order mark is read like any other", (encoding) => {
   const bytes = Buffer.from('\uFEFF{\r\n  "losePercent": 2\r\n}\r\n', encoding);
-  expect(networkNamed(written(bytes)).losePpm).toBe(20_000);
+  expect(networkNamed(writeNetwork(bytes)).losePpm).toBe(20_000);
 });
 
 test("a file larger than 1 MB is rejected", () => {
-  expect(() => networkNamed(written("{}".padEnd(2 ** 20 + 1)))).toThrow("is too large: the limit is 1 MB.");
+  expect(() => networkNamed(writeNetwork("{}".padEnd(2 ** 20 + 1)))).toThrow("is too large: the limit is 1 MB.");
 });

@@ -41,7 +41,7 @@ const networkSchema = linkSchema.extend({
     .optional(),
 });
 
-function changed(before: NetworkProfile, facts: LinkFacts): NetworkProfile {
+function changeProfile(before: NetworkProfile, facts: LinkFacts): NetworkProfile {
   const ppm = (share: number | undefined, old: number): number => (share === undefined ? old : share * 10_000);
   const [minMs, maxMs] = facts.delayMs ?? [before.minUs / 1_000, before.maxUs / 1_000];
   return {
@@ -70,10 +70,10 @@ function networkIn(file: string): NetworkProfile {
     throw new UsageError(`${file} doesn't describe a network: ${[...path, ""].join(": ")}${message}`);
   }
   const { links = {}, ...all } = read.data;
-  const profile = { ...changed(loopback, all), name: file };
+  const profile = { ...changeProfile(loopback, all), name: file };
   const own = Object.entries(links).map(([link, facts]) => {
     const [, from, to] = LINK.exec(link)!;
-    return [`${from}>${to}`, changed(profile, facts)] as const;
+    return [`${from}>${to}`, changeProfile(profile, facts)] as const;
   });
   return { ...profile, links: Object.fromEntries(own) };
 }

@@ -140,7 +140,7 @@ export class RealHost implements Hosting {
       const [, index, command] = effect;
       server.applied = index;
       server.commands.set(index, command);
-      this.options.stateMachine?.applied(server, index, command);
+      this.options.stateMachine?.recordApply(server, index, command);
     }
   }
 }

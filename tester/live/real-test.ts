@@ -1,6 +1,6 @@
 /** Runs a test on real processes, and judges its runs. */
 import { rmSync } from "node:fs";
-import { judged, type RunOutcome, type ScenarioResult } from "../run/index";
+import { judgeRuns, type RunOutcome, type ScenarioResult } from "../run/index";
 import { judgeRecord, resultOfRecord } from "./record/judged-record";
 import { runReal, type RealRun } from "./real-run";
 
@@ -13,21 +13,22 @@ export async function testReal(run: RealRun): Promise<ScenarioResult> {
   for (let tries = 1; ; tries++) {
     const scenarioError = await runReal(run);
     const result = resultOfRecord(file, judgeRecord(file));
-    const checked = result.verdict === "pass" && scenarioError !== undefined ? doubted(result, scenarioError) : result;
+    const checked =
+      result.verdict === "pass" && scenarioError !== undefined ? markUnknown(result, scenarioError) : result;
     if (checked.verdict === "unknown" && tries < TRIES && !signal.aborted) continue;
     if (checked.verdict === "pass") rmSync(file);
     return checked;
   }
 }
 
-function doubted(result: ScenarioResult, reason: string): ScenarioResult {
+function markUnknown(result: ScenarioResult, reason: string): ScenarioResult {
   const outcome: RunOutcome = { ...result.runs[0], verdict: "unknown", reason };
   return { ...result, verdict: "unknown", runs: [outcome], shown: outcome };
 }
 
 /** Combines the results of several seeds into one. It shows the first run with the worst verdict. */
 export function together(results: readonly ScenarioResult[]): ScenarioResult {
-  const all = judged(
+  const all = judgeRuns(
     results.flatMap(({ runs }) => runs),
     results.length,
   );

@@ -1,7 +1,7 @@
 /** The network of a live cluster. Every message between processes passes through it, and may be delayed or dropped. */
 import { Calls, type Effect, type EventIn, type NetworkProfile, type Nodes, type Randomness } from "../engine/index";
 import { Edits, type EventData, type NodeId } from "../engine/trace/index";
-import { opened, inEnvelope, type FromNode, type ToNode } from "./frame";
+import { openEnvelope, inEnvelope, type FromNode, type ToNode } from "./frame";
 import type { WallClock } from "./node/wall-clock";
 
 /** The switchboard's connection to a node that is up. */
@@ -70,7 +70,7 @@ export class Switchboard implements Nodes {
   }
 
   request(node: NodeId, request: number, method: string, text: string): void {
-    const { call, sentAtUs, json } = opened(text);
+    const { call, sentAtUs, json } = openEnvelope(text);
     this.give(node, ["request", request, method, json], { call, sentAtUs });
   }
 
@@ -79,7 +79,7 @@ export class Switchboard implements Nodes {
     const own = calls.get(call)!;
     calls.delete(call);
     if (text === undefined) return this.give(node, ["noreply", own]);
-    const { sentAtUs, json } = opened(text);
+    const { sentAtUs, json } = openEnvelope(text);
     this.give(node, ["reply", own, json], { sentAtUs });
   }
 

@@ -41,14 +41,14 @@ export function majorityIn(events: readonly TraceEvent[]): Majority {
 export function lawsOf({ laws, lawWords, words }: Protocol, ofLab: readonly Law[] = []): readonly Law[] {
   const all = lawsWith(laws, ofLab);
   if (lawWords === undefined) return all;
-  return all.map((law) => worded(law, lawWords, words?.numbers ?? RAFT_NUMBERS));
+  return all.map((law) => rewordLaw(law, lawWords, words?.numbers ?? RAFT_NUMBERS));
 }
 
 /**
  * Rewords a law for a protocol. The `demands` law reports each demand under its own name, so each is reworded
  * separately.
  */
-function worded(law: Law, words: WordsOfLaws, numbers: Numbers): Law {
+function rewordLaw(law: Law, words: WordsOfLaws, numbers: Numbers): Law {
   const own = law === demands ? undefined : words[law.name];
   // Don't touch a law that the protocol has no wording for, because its messages may quote the submission.
   if (law !== demands && own === undefined) return law;

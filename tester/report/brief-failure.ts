@@ -10,7 +10,7 @@ import {
   causeLines,
   codeSection,
   factsOf,
-  indented,
+  indentLines,
   sharedParts,
   stormLines,
   textPart,
@@ -18,7 +18,7 @@ import {
   type FailureOptions,
 } from "./failure";
 import { printsPart, storyPart } from "./brief-story";
-import { clipped, rowsOf, shared, type ReportPart } from "./terminal/rows";
+import { clipToRows, rowsOf, shareRows, type ReportPart } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
 import { testNote } from "./test-note";
 
@@ -26,7 +26,7 @@ const EMPTY = line``;
 
 /** Like {@link textPart}, but keeps the last of `lines`, and clips the others instead. */
 function textWithEnding(lines: readonly Shown[], width: number): ReportPart {
-  const ending = clipped(lines.slice(-1), Infinity, width);
+  const ending = clipToRows(lines.slice(-1), Infinity, width);
   return (rows) => [...textPart(lines.slice(0, -1), width)(rows - ending.length), ...ending];
 }
 
@@ -36,25 +36,28 @@ function lawPart(
   options: FailureOptions,
 ): { law: ReportPart; leastRows: number } {
   const { paint, width = WIDTH } = options;
-  const heading = clipped([line`  Broken law: ${title}, ${place}`], 3, width);
+  const heading = clipToRows([line`  Broken law: ${title}, ${place}`], 3, width);
   const { what, frames, compared } = violationLines(violation, options);
   const [ownLine, callers] = [frames.slice(0, 2), frames.slice(2)];
   const law: ReportPart = (rows) => {
     const room = rows - 1 - heading.length;
     // Clip a long message, so that the student's source line still fits.
-    const own = clipped(ownLine, room - 1, width);
+    const own = clipToRows(ownLine, room - 1, width);
     const isDropped = room < 2 && own.length === 0 && rowsOf([what], width) > room;
-    const seen = isDropped ? [] : [...clipped([what], room - own.length, width), ...own];
-    const details = clipped(compared, Infinity, width);
+    const seen = isDropped ? [] : [...clipToRows([what], room - own.length, width), ...own];
+    const details = clipToRows(compared, Infinity, width);
     const comparison = seen.length + details.length <= room ? details : [];
-    const stack = clipped(callers, room - seen.length - comparison.length, width);
+    const stack = clipToRows(callers, room - seen.length - comparison.length, width);
     return [EMPTY, ...heading.map(paint.strong), ...seen, ...stack, ...comparison];
   };
-  return { law, leastRows: 1 + heading.length + clipped([what], 3, width).length + clipped(ownLine, 7, width).length };
+  return {
+    law,
+    leastRows: 1 + heading.length + clipToRows([what], 3, width).length + clipToRows(ownLine, 7, width).length,
+  };
 }
 
 /** Removes a section's blank line, so that it continues the section before it. */
-function attached(part: ReportPart): ReportPart {
+function attachToPrevious(part: ReportPart): ReportPart {
   return (rows) => part(rows + 1).slice(1);
 }
 
@@ -66,15 +69,15 @@ function explanationParts(
 ): Record<"best" | "law" | "rule" | "facts", ReportPart> & { lawRows: number; isLong: boolean } {
   const { width = WIDTH } = options;
   const { source, sentences } = bestSentences({ run, failure }, options.codeContext);
-  const otherFacts = indented(factsOf(failure, options).filter((fact) => !sentences.includes(fact)));
+  const otherFacts = indentLines(factsOf(failure, options).filter((fact) => !sentences.includes(fact)));
   const facts = textPart([...otherFacts, ...stormLines(failure, options)], width);
   const { law, leastRows: lawRows } = lawPart(failure, options);
   const parts = { law, rule: textPart(causeLines(failure), width), facts, lawRows, isLong: source === "stalls" };
   if (source === "law" || source === "rule") return { ...parts, best: parts[source], [source]: () => [] };
   const best =
     source === "stalls"
-      ? textWithEnding(indented(sentences), width)
-      : textPart(indented([joined(sentences, " ")]), width);
+      ? textWithEnding(indentLines(sentences), width)
+      : textPart(indentLines([joined(sentences, " ")]), width);
   return { ...parts, best };
 }
 
@@ -116,7 +119,7 @@ export function briefBackground(
   if (failure === undefined) return [...commands];
   const { width = WIDTH } = options;
   const { law, lawRows, rule, facts } = explanationParts(run, failure, options);
-  const test = attached(textPart(indented([testNote(run), auditNote(run)]), width));
+  const test = attachToPrevious(textPart(indentLines([testNote(run), auditNote(run)]), width));
   const [story, prints] = [storyPart(failure, options), printsPart(failure, options)];
   const unexplained = failure.facts.length > 0 ? { ...failure, waiting: [] } : failure;
   const { evidence, waiting, hidden, advice } = sharedParts(unexplained, options);
@@ -137,5 +140,5 @@ export function briefBackground(
     [story, 10],
     ...parts.map((part) => [part, rows] as const),
   ] as const;
-  return shared(parts, claims, rows, width);
+  return shareRows(parts, claims, rows, width);
 }

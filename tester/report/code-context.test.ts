@@ -1,11 +1,11 @@
-import { FORGETFUL, inspected } from "../explain/replay/lines.fixture";
+import { FORGETFUL, inspectLines } from "../explain/replay/lines.fixture";
 import { conditionNote } from "../explain/replay/ran-line";
 import { briefBackground, briefEnding } from "./brief-failure";
 import { codeContextOf } from "./code-context";
 import { paintFor } from "./terminal/paint";
 
 test("the screen has the test, the mistake, the events with the prints, and the line that did it", async () => {
-  const result = await inspected(FORGETFUL.replace("this.forgot = true", 'console.log("oops")'));
+  const result = await inspectLines(FORGETFUL.replace("this.forgot = true", 'console.log("oops")'));
   const options = { impl: "starter", paint: paintFor(false), codeContext: codeContextOf(result) };
   expect(briefBackground(result.runReport!, options, 20).join("\n")).toMatch(/initial-election\.ts[^]*S\d: oops/);
   expect(briefEnding(result.runReport!, options, 20).join("\n")).toMatch(
@@ -14,13 +14,13 @@ test("the screen has the test, the mistake, the events with the prints, and the 
 });
 
 test("the term is found under any name, and a given file gets no frame", async () => {
-  expect(codeContextOf(await inspected(FORGETFUL.replaceAll("this.term", "this.x"))).site?.line).toBe(22);
-  const result = await inspected(FORGETFUL);
+  expect(codeContextOf(await inspectLines(FORGETFUL.replaceAll("this.term", "this.x"))).site?.line).toBe(22);
+  const result = await inspectLines(FORGETFUL);
   expect(codeContextOf({ ...result, code: { ...result.code, texts: {} } }).site).toBeUndefined();
 });
 
 test("if the search for a line throws, a user is told so in place of the frame, and the kit's own suites fail", async () => {
-  const result = await inspected(FORGETFUL);
+  const result = await inspectLines(FORGETFUL);
   const branches = result.code.branches!.map((branch) => ({ ...branch, kind: "block" as const, within: -1 }));
   const broken = { ...result, code: { ...result.code, branches } };
   expect(() => codeContextOf(broken)).toThrow();
@@ -33,20 +33,20 @@ test("if the search for a line throws, a user is told so in place of the frame, 
 test("a line that throws late in a long loop shows no value of an earlier pass", async () => {
   const members =
     "begin() {\nconst rows = Array(30).fill({ x: 7 });\nfor (let i = 0; ; i++) {\nthis.x = rows[i].x;\n}\n}";
-  expect(codeContextOf(await inspected(members)).site!.values).toEqual([{ text: "i", value: "30" }]);
+  expect(codeContextOf(await inspectLines(members)).site!.values).toEqual([{ text: "i", value: "30" }]);
 });
 
 test("an error in a one-line accessor is framed at its caller", async () => {
   const members =
     "begin() {\nsetTimeout(() => this.ring(), 9);\n}\nring() {\nthis.at(1);\n}\nat(i) { return [][i].x; }";
-  expect(codeContextOf(await inspected(members)).site).toMatchObject({
+  expect(codeContextOf(await inspectLines(members)).site).toMatchObject({
     line: 17,
     within: { name: "ring", first: 16, last: 18 },
   });
 });
 
 test("the frame doesn't depend on a finding's wording", async () => {
-  const result = await inspected(FORGETFUL);
+  const result = await inspectLines(FORGETFUL);
   const { site } = codeContextOf(result);
   result.runReport!.diagnosis!.broken[0].what = "a crash, a vote and a snapshot";
   expect(codeContextOf({ ...result, code: { ...result.code } }).site).toEqual({ ...site, line: 22 });
@@ -58,7 +58,7 @@ test("an outcome isn't attributed to the first line of a longer condition", () =
 });
 
 test("what servers print after the violation is left out", async () => {
-  const result = await inspected(
+  const result = await inspectLines(
     'begin() {\nconsole.log("early");\nsetTimeout(() => { console.log("late"); this.missing(); }, 500);\n}',
   );
   result.runReport!.run.violation!.atUs = 400_000;
@@ -66,7 +66,7 @@ test("what servers print after the violation is left out", async () => {
 });
 
 test("in another language, a warning is the kit's, and isn't shown as the program's output", async () => {
-  const result = await inspected(
+  const result = await inspectLines(
     'begin() {\nconsole.warn("early");\nsetTimeout(() => { console.log("late"); this.missing(); }, 500);\n}',
   );
   result.runReport!.run.violation!.atUs = 400_000;

@@ -4,9 +4,9 @@ import { cutShown, line, shownLine, type Shown } from "../base/text/shown";
 import { languageOfFile } from "../submission/languages";
 import { chooseFrames, windowsOf } from "./frame-windows";
 import { CODE_MAX, pathIn } from "./source-lines";
-import { columnsOf, cutTo, wrapped } from "./terminal/fitted";
+import { columnsOf, cutTo, wrapLine } from "./terminal/fitted";
 import type { Paint } from "./terminal/paint";
-import { clipped } from "./terminal/rows";
+import { clipToRows } from "./terminal/rows";
 import type { Site } from "../explain";
 
 /** The maximum height of a frame, including its heading. */
@@ -33,7 +33,7 @@ function headingOf(site: Site, { impl, width }: FrameOptions): Shown[] {
   const [whole, short] = [pathIn(impl, site.file), shownLine(site.file)].map(
     (path) => line`  ${placeText(site, path)}`,
   );
-  return clipped([columnsOf(whole) > width ? short : whole], 2, width);
+  return clipToRows([columnsOf(whole) > width ? short : whole], 2, width);
 }
 
 /** A further frame has no row for a marker, so its heading says how a condition came out. */
@@ -72,7 +72,7 @@ export function codeFrames(site: Site, others: readonly Site[], options: FrameOp
   return first.length === 0 ? codeFrame(site, options, room) : [...first, ...second];
 }
 
-function escaped(code: string): Shown {
+function escapeCode(code: string): Shown {
   return shownLine(code.replaceAll("\t", "  "));
 }
 
@@ -82,7 +82,7 @@ function spanIn(
   { file, source, line: marked, column, isOfCondition }: Site,
 ): [start: number, end: number] {
   if (column !== undefined) {
-    const start = Math.min(escaped(source[marked - 1].slice(0, column - 1)).length, text.length - 1);
+    const start = Math.min(escapeCode(source[marked - 1].slice(0, column - 1)).length, text.length - 1);
     return [start, start + 1];
   }
   const inOtherLanguage = isOfCondition ? languageOfFile(file)?.syntax.conditionIn(text) : undefined;
@@ -102,7 +102,7 @@ function rowsFrom(
   last: number,
   { width, paint, reach }: FrameOptions & { reach: number },
 ): Shown[] {
-  const texts = site.source.slice(first - 1, last).map((text) => cutShown(escaped(text.trimEnd()), CODE_MAX));
+  const texts = site.source.slice(first - 1, last).map((text) => cutShown(escapeCode(text.trimEnd()), CODE_MAX));
   const indent = Math.min(...texts.filter(Boolean).map((text) => text.search(/\S/)));
   const at = site.line - first;
   const [start, end] = spanIn(texts[at], site).map((offset) => ({ line: site.line, column: offset - indent + 1 }));
@@ -114,19 +114,19 @@ function rowsFrom(
   // Wrapping may create text that CI reads as a command. Escaping that widens the row, so cut it again.
   const safe = (row: string): Shown => cutTo(shownLine(row), width);
   return rows.flatMap((row, i) => {
-    const pieces = Math.abs(i - at) <= reach ? folded(row, width) : [row];
+    const pieces = Math.abs(i - at) <= reach ? wrapRow(row, width) : [row];
     if (i !== at) return pieces.map(safe);
     const under =
-      site.note === undefined ? [] : annotated(pieces.length > 1 ? markerUnder(pieces) : marker, site, width);
+      site.note === undefined ? [] : annotate(pieces.length > 1 ? markerUnder(pieces) : marker, site, width);
     return [...pieces.map(safe).map(paint.strong), ...under.map(safe).map(paint.bad)];
   });
 }
 
 /** Wraps a long row. Its later rows have a gutter without a number. */
-function folded(row: string, width: number): string[] {
+function wrapRow(row: string, width: number): string[] {
   const bar = row.indexOf("|");
   const indent = Math.min(bar + 1 + row.slice(bar + 1).search(/\S|$/) + 4, Math.floor(width / 2));
-  return wrapped(row, width, indent).map((piece, i) =>
+  return wrapLine(row, width, indent).map((piece, i) =>
     i === 0 ? piece : `${" ".repeat(bar)}|${piece.slice(bar + 1)}`,
   );
 }
@@ -138,19 +138,19 @@ function markerUnder(pieces: readonly string[]): string {
 }
 
 /** Returns the marker with its note and the values. Values that don't fit beside the marker get a row of their own. */
-function annotated(marker: string, { note = "", values = [] }: Site, width: number): string[] {
-  const texts = values.slice(0, VALUES_MAX).map(({ text, value }) => escaped(`${text} = ${value}`) as string);
+function annotate(marker: string, { note = "", values = [] }: Site, width: number): string[] {
+  const texts = values.slice(0, VALUES_MAX).map(({ text, value }) => escapeCode(`${text} = ${value}`) as string);
   const whole = `${marker} ${note}: ${texts.join(", ")}`;
   if (texts.length > 0 && columnsOf(whole) <= width) return [whole];
   const margin = marker.slice(0, Math.min(marker.indexOf("^"), marker.indexOf("|") + VALUES_INDENT));
   const rows = texts.map((_, i) => margin + texts.slice(0, i + 1).join(", "));
-  return [noted(marker, note, width), ...rows.filter((row, i) => i === 0 || columnsOf(row) <= width).slice(-1)];
+  return [addNote(marker, note, width), ...rows.filter((row, i) => i === 0 || columnsOf(row) <= width).slice(-1)];
 }
 
 /**
  * Puts the note after the marker, which shrinks to make room. If that isn't enough, the note goes before the marker.
  */
-function noted(marker: string, note: string, width: number): string {
+function addNote(marker: string, note: string, width: number): string {
   const [start, room] = [marker.indexOf("^"), width - note.length - 1];
   if (start < room) return `${marker.slice(0, room)} ${note}`;
   return `${marker.slice(0, Math.max(marker.indexOf("|") + 2, start - note.length - 1))}${note} ${marker.slice(start)}`;

@@ -1,5 +1,5 @@
 import type { Contrast } from "../run/index";
-import { fitted } from "./terminal/fitted";
+import { fitToWidth } from "./terminal/fitted";
 import { cutShown, line, shown, type Shown } from "../base/index";
 import { secondsOf } from "../engine/trace/index";
 import { replayCommand } from "./run-commands";
@@ -11,7 +11,7 @@ const TEXT_MAX = 240;
 /** Describes the most similar passing run, and the point where it diverges from the failing run. */
 export function contrastLines({ token, without, parting }: Contrast, impl: string, width = WIDTH): Shown[] {
   const lines = [line`  Passes:    ${replayCommand(token, impl)}`];
-  const add = (text: Shown) => lines.push(fitted(line`             ${cutShown(text, TEXT_MAX)}`, width));
+  const add = (text: Shown) => lines.push(fitToWidth(line`             ${cutShown(text, TEXT_MAX)}`, width));
   if (without !== undefined) add(line`the same run without "${shown(without)}"`);
   if (parting === undefined) return lines;
   const { atUs, what, here, there } = parting;

@@ -8,7 +8,7 @@ import { timelineReport } from "./timeline/page-content";
 import { paintFor } from "./terminal/paint";
 import { shown } from "../base/text/shown";
 import { RULES } from "../explain/raft/rule";
-import { FORGETFUL, inspected } from "../explain/replay/lines.fixture";
+import { FORGETFUL, inspectLines } from "../explain/replay/lines.fixture";
 import { codeContextOf } from "./code-context";
 import { FAILED, outcomeWith, VIOLATION } from "../run/result.fixture";
 
@@ -195,7 +195,7 @@ test.each([
 });
 
 test("a full report repeats its best sentence below the code, where a small terminal still shows it", async () => {
-  const found = await inspected(FORGETFUL);
+  const found = await inspectLines(FORGETFUL);
   const text = failureText(found.runReport!, { ...plain, width: Infinity, codeContext: codeContextOf(found) });
   const [above, sentence] = text.split(/\n\n {2}In short: (.+)\.\n/);
   expect(above).toMatch(/> \d+ \|/);

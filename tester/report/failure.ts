@@ -1,6 +1,6 @@
 /** Formats a failed run for the terminal. */
 import type { Contrast, Smaller } from "../run/index";
-import { fitted } from "./terminal/fitted";
+import { fitToWidth } from "./terminal/fitted";
 import { counted, cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/index";
 import { secondsOf } from "../engine/trace/index";
 import type { Failure, RunReport } from "../explain/index";
@@ -11,7 +11,7 @@ import { auditNote } from "./audit-note";
 import { bestSentences } from "./best-sentence";
 import { contrastLines } from "./contrast";
 import type { Paint } from "./terminal/paint";
-import { clipped, rowsOf, type ReportPart } from "./terminal/rows";
+import { clipToRows, rowsOf, type ReportPart } from "./terminal/rows";
 import { quotedFrom, withPaths } from "./source-lines";
 import { WIDTH } from "./terminal/width";
 
@@ -39,15 +39,15 @@ const REMINDER_ROWS = 4;
 const EMPTY = line``;
 
 export function itemLine(text: Shown, width: number): Shown {
-  return fitted(line`    ${cutShown(text, LINE_MAX)}`, width);
+  return fitToWidth(line`    ${cutShown(text, LINE_MAX)}`, width);
 }
 
 /** Returns a section that shows a blank line, and then as many of `lines` as fit. */
 export function textPart(lines: readonly Shown[], width: number): ReportPart {
-  return (rows) => (lines.length === 0 || rows < 2 ? [] : [EMPTY, ...clipped(lines, rows - 1, width)]);
+  return (rows) => (lines.length === 0 || rows < 2 ? [] : [EMPTY, ...clipToRows(lines, rows - 1, width)]);
 }
 
-export function indented(lines: readonly (Shown | undefined)[]): Shown[] {
+export function indentLines(lines: readonly (Shown | undefined)[]): Shown[] {
   return lines.flatMap((each) => (each ? [line`  ${each}`] : []));
 }
 
@@ -121,13 +121,13 @@ export function logSection(logs: readonly string[], paint: Paint, width = WIDTH,
 
 /** Returns a blank line followed by the "Often:" and "Read:" lines, or nothing if both are empty. */
 export function adviceSection({ often, readAgain }: Pick<Failure, "often" | "readAgain">, width = Infinity) {
-  return textPart(indented([often, readAgain]), width)(Infinity);
+  return textPart(indentLines([often, readAgain]), width)(Infinity);
 }
 
 /** Returns the first broken (or suspected) rule, and the event that shows it. */
 export function causeLines({ rule, origin }: Failure): Shown[] {
   const event = origin?.isNews === true ? [line`    ${origin.at}  ${origin.what}.`] : [];
-  return [...indented([rule]), ...event];
+  return [...indentLines([rule]), ...event];
 }
 
 /** Returns the facts of the trace, after those that say who is stuck where. */
@@ -147,7 +147,9 @@ export function codeSection(
 ): Shown[] {
   const { site, others = [], error } = codeContext;
   const missing = error === undefined ? [] : [line`  No code frame, because of an error in raftlab: ${error}`];
-  const lines = site ? codeFrames(site, others, { impl, paint, width }, rows - 1) : clipped(missing, rows - 1, width);
+  const lines = site
+    ? codeFrames(site, others, { impl, paint, width }, rows - 1)
+    : clipToRows(missing, rows - 1, width);
   return lines.length === 0 ? [] : [EMPTY, ...lines];
 }
 
@@ -165,8 +167,8 @@ function failureLines(run: RunReport["run"], failure: Failure, options: FailureO
   const parts: ReportPart[] = [
     textPart([what, ...frames, ...compared], width),
     textPart(stormLines(failure, options), width),
-    textPart(indented([auditNote(run)]), width),
-    textPart([...causeLines(failure), ...indented(factsOf(failure, options))], width),
+    textPart(indentLines([auditNote(run)]), width),
+    textPart([...causeLines(failure), ...indentLines(factsOf(failure, options))], width),
     // This list can be long, so it comes after the first broken rule.
     evidence,
     listPart(...storyOf(failure), paint, width),
@@ -177,7 +179,10 @@ function failureLines(run: RunReport["run"], failure: Failure, options: FailureO
     () => textPart(reminderLines(run, failure, options), width)(REMINDER_ROWS),
     advice,
   ];
-  const heading = [paint.strong(fitted(line`  ${failure.title}`, width)), fitted(line`    ${failure.place}`, width)];
+  const heading = [
+    paint.strong(fitToWidth(line`  ${failure.title}`, width)),
+    fitToWidth(line`    ${failure.place}`, width),
+  ];
   return [EMPTY, ...heading, ...parts.flatMap((part) => part(Infinity))];
 }
 

@@ -3,7 +3,7 @@ export { lcovOf } from "./branches/lcov";
 export { sourceBranches } from "./branches/source-branches";
 export { unrunText } from "./branches/unrun";
 export { briefBackground, briefEnding } from "./brief-failure";
-export { condensed } from "./cluster-view/condensed";
+export { condense } from "./cluster-view/condensed";
 export { Film } from "./cluster-view/film";
 export { momentOf, type Cursor, type Moment, type ServerLook } from "./cluster-view/moment";
 export type { PlayerStep } from "./cluster-view/player";
@@ -12,7 +12,7 @@ export { codeContextOf, type CodeContext } from "./code-context";
 export { codeSection, failureText, itemLine, logSection, replayLine } from "./failure";
 export { labScore, type LabScore } from "./lab-scores";
 export { logText, type LogLayout } from "./log";
-export { documentOf, escape, escapeLines, isolated, table, type PageParts } from "./markup";
+export { documentOf, escape, escapeLines, isolate, table, type PageParts } from "./markup";
 export { outlineOf, outlineText } from "./outline";
 export { pageParts } from "./page-parts";
 export { perfettoOf } from "./perfetto";
@@ -24,14 +24,14 @@ export {
   exportCommand,
   FAILURES,
   linkCommand,
-  quoted,
+  quoteArgument,
   replayCommand,
   TOKEN_FILE,
   tokenFile,
 } from "./run-commands";
 export { runWarnings } from "./run-warnings";
 export { faultLine } from "./terminal/fault-text";
-export { fitted, hung } from "./terminal/fitted";
+export { fitToWidth, wrapHanging } from "./terminal/fitted";
 export { marksText } from "./terminal/marks";
 export { notStartedText, type ReachedGap } from "./terminal/not-started";
 export { isColoured, paintFor, topicPaint, type Paint } from "./terminal/paint";

@@ -21,7 +21,7 @@ import {
   trimmed,
   type Shown,
 } from "../base/index";
-import { wrapped } from "./terminal/fitted";
+import { wrapLine } from "./terminal/fitted";
 import { TOPIC_NAMES, topicOf, type Topic } from "./topics";
 
 /** The width of a server's column when the terminal's width is unknown. Longer text wraps. */
@@ -47,7 +47,7 @@ const CONTINUATION_INDENT = 2;
 function wrap(text: Shown, width: number): Shown[] {
   const [first, ...others] = linesOf(text);
   const further = others.map((each) => line`${blanks(CONTINUATION_INDENT)}${each}`);
-  const lines = [first, ...further].flatMap((each) => wrapped(each, width, CONTINUATION_INDENT) as Shown[]);
+  const lines = [first, ...further].flatMap((each) => wrapLine(each, width, CONTINUATION_INDENT) as Shown[]);
   if (lines.length <= LINES_MAX) return lines;
   return [...lines.slice(0, LINES_MAX - 1), cutShown(line`${lines[LINES_MAX - 1]}…`, width)];
 }
@@ -100,7 +100,7 @@ export function logText(events: readonly TraceEvent[], verdict: readonly string[
     const node = "server" in event ? event.server : "from" in event ? event.from : ALL;
     const description = shown(describer.line(event));
     const placed =
-      column === undefined ? listed(node, names, description, layout.width!) : inColumn(node, description, column);
+      column === undefined ? placeInList(node, names, description, layout.width!) : inColumn(node, description, column);
     placed.forEach(({ indent, text }, i) => {
       const when = i === 0 ? instant(event.atUs) : blanks(TIME_WIDTH);
       lines.push(text.length === 0 ? when : line`${when}${blanks(indent)}${painted(text)}`);
@@ -116,7 +116,7 @@ function blanks(count: number): Shown {
 type Placed = { indent: number; text: Shown }[];
 
 /** Lays out an event after its server's name, for a log without columns. */
-function listed(node: NodeId, names: readonly Shown[], text: Shown, width: number): Placed {
+function placeInList(node: NodeId, names: readonly Shown[], text: Shown, width: number): Placed {
   if (node === ALL) return inColumn(node, text, width);
   // Escape each piece again, because a wrapped piece may start with text that CI reads as a command.
   const pieces = wrap(text, width - TIME_WIDTH - NAME).map((each) => trimmed(shownLine(each)));

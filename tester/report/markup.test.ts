@@ -4,7 +4,7 @@ import { shown } from "../base/text/shown";
 import { documentOf, escape } from "./markup";
 
 /** Decodes the character references that {@link escape} writes, as a browser would. */
-function decoded(markup: string): string {
+function decodeReferences(markup: string): string {
   return markup.replace(/&#(\d+);/g, (_, code: string) => String.fromCharCode(Number(code)));
 }
 
@@ -20,7 +20,7 @@ test("escaped text has no markup delimiters and decodes to its display form", ()
   fc.assert(
     fc.property(texts, (text) => {
       expect(escape(text)).not.toMatch(/[<>"']/);
-      expect(decoded(escape(text))).toBe(shown(text));
+      expect(decodeReferences(escape(text))).toBe(shown(text));
     }),
   );
 });

@@ -27,7 +27,7 @@ export function escapeLines(text: string): string {
 }
 
 /** Escapes untrusted text and isolates it, so that right-to-left characters can't reorder the text around it. */
-export function isolated(text: string): string {
+export function isolate(text: string): string {
   return `<bdi>${escape(text)}</bdi>`;
 }
 
@@ -50,7 +50,7 @@ function entities(text: string): string {
 }
 
 /** Returns JSON that is safe inside a script element, because it can't contain a closing tag. */
-function embedded(value: unknown): string {
+function embedJson(value: unknown): string {
   return JSON.stringify(value).replace(/</g, "\\u003c");
 }
 
@@ -78,7 +78,7 @@ ${style}</style>
 </head>
 <body>
 ${body}
-${data === undefined ? "" : `<script type="application/json" id="data">${embedded(data)}</script>\n`}${
+${data === undefined ? "" : `<script type="application/json" id="data">${embedJson(data)}</script>\n`}${
     code === undefined ? "" : `<script>${code}</script>\n`
   }</body>
 </html>

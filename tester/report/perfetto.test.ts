@@ -43,7 +43,7 @@ function fileOf(story: [number, EventData][]): PerfettoFile {
   return perfettoOf(trace.events, "3a/x/7");
 }
 
-function named(file: PerfettoFile, ph: TraceRecord["ph"]): [string, number | undefined, number | undefined][] {
+function listRecords(file: PerfettoFile, ph: TraceRecord["ph"]): [string, number | undefined, number | undefined][] {
   return file.traceEvents.filter((each) => each.ph === ph).map(({ name, ts, dur }) => [name, ts, dur]);
 }
 
@@ -53,31 +53,31 @@ test("an exported run conforms to the trace format", () => {
 
 test("exports leader terms, outages, events, arrows, operations and waiting handlers", () => {
   const file = fileOf(STORY);
-  const slices = named(file, "X");
+  const slices = listRecords(file, "X");
   expect(slices).toContainEqual(["leader of term 1", 1_700, 3_300]);
   expect(slices).toContainEqual(["term 1", 10, 1_690]);
   expect(slices).toContainEqual(["paused", 3_000, 100]);
   expect(slices).toContainEqual(["down", 5_000, 1_000]);
   expect(slices).toContainEqual(["<- S0 requestVote #1", 900, 50]);
   expect(slices).toContainEqual(["after the pause", 3_100, 100]);
-  expect(named(file, "s").map(([name, ts]) => [name, ts])).toEqual([
+  expect(listRecords(file, "s").map(([name, ts]) => [name, ts])).toEqual([
     ["requestVote", 10],
     ["requestVote", 10],
     ["reply to requestVote", 950],
     ["get", 2_000],
     ["reply to get", 3_100],
   ]);
-  expect(named(file, "b").map(([name, ts]) => [name, ts])).toEqual([
+  expect(listRecords(file, "b").map(([name, ts]) => [name, ts])).toEqual([
     ['get("a")', 2_000],
     ["get", 2_500],
     ['put("a", "b")', 4_000],
   ]);
-  expect(named(file, "e").map(([name, ts]) => [name, ts])).toEqual([
+  expect(listRecords(file, "e").map(([name, ts]) => [name, ts])).toEqual([
     ["get", 3_100],
     ['get("a")', 3_900],
     ['put("a", "b")', 6_000],
   ]);
-  expect(named(file, "i").map(([name]) => name)).toEqual([
+  expect(listRecords(file, "i").map(([name]) => name)).toEqual([
     "x reply to requestVote #1 to S0: late",
     "pause",
     "resume",

@@ -77,7 +77,7 @@ interface Departure {
   method: string;
 }
 
-function parsed(json: JsonText): unknown {
+function parseIfJson(json: JsonText): unknown {
   return parseJson(json) ?? json;
 }
 
@@ -111,7 +111,7 @@ class TraceWriter {
       if (event.n === violation?.n) this.instant(TESTER, "violation", violation.law, event.atUs, "g", violation.what);
     }
     this.close(events.at(-1)?.atUs ?? 0);
-    return this.ordered();
+    return this.sortRecords();
   }
 
   private instant(pid: number, cat: string, name: string, ts: number, s: "g" | "p" | "t", what?: string): void {
@@ -216,7 +216,7 @@ class TraceWriter {
     if (event.kind === "send") {
       const method = methodName(event.method);
       this.requests.set(event.call, { node, atUs, method });
-      this.slices.get(node)!.args![`#${event.call}`] = parsed(event.args);
+      this.slices.get(node)!.args![`#${event.call}`] = parseIfJson(event.args);
     } else if (event.kind === "deliver") {
       const request = this.requests.get(event.call);
       this.flow(request, node, atUs);
@@ -226,7 +226,7 @@ class TraceWriter {
       const handler = this.handlers.get(event.call)?.shift();
       const method = `reply to ${this.describer.method(event.call)}`;
       this.replies.set(event.call, { node, atUs, method });
-      this.slices.get(node)!.args![`reply #${event.call}`] = parsed(event.reply);
+      this.slices.get(node)!.args![`reply #${event.call}`] = parseIfJson(event.reply);
       if (handler !== undefined && atUs > handler.atUs)
         this.async(node, "handler", handler.method, handler.atUs, atUs, {});
     } else if (event.kind === "return") this.flow(this.replies.get(event.call), node, atUs);
@@ -271,7 +271,7 @@ class TraceWriter {
   }
 
   /** Sorts the records by time. Slices come first among records with the same time, so that arrows can bind to them. */
-  private ordered(): TraceRecord[] {
+  private sortRecords(): TraceRecord[] {
     const rank = ({ ph }: TraceRecord): number => (ph === "X" ? 0 : ph === "e" ? 2 : 1);
     const sorted = this.records.sort((a, b) => a.ts! - b.ts! || rank(a) - rank(b));
     fitSlices(sorted);

@@ -1,10 +1,10 @@
 /** Formats the problems that keep a submission from being tested: type errors, forbidden imports and missing files. */
 import type { Problem } from "../run/index";
 import { pathIn, quotedLine } from "./source-lines";
-import { fitted } from "./terminal/fitted";
+import { fitToWidth } from "./terminal/fitted";
 import { line as words, paragraph, shown, shownLine, type Shown } from "../base/index";
 import type { Paint } from "./terminal/paint";
-import { clipped, rowsOf } from "./terminal/rows";
+import { clipToRows, rowsOf } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
 
 /**
@@ -12,10 +12,10 @@ import { WIDTH } from "./terminal/width";
  */
 export function problemLine({ file, line, column, text }: Problem): Shown {
   if (file === undefined || line === undefined) return shown(text);
-  return words`${shownLine(file)}(${line},${column ?? 1}): ${ranked(text)}`;
+  return words`${shownLine(file)}(${line},${column ?? 1}): ${addSeverity(text)}`;
 }
 
-function ranked(text: string): Shown {
+function addSeverity(text: string): Shown {
   return /^(error|warning)\b/.test(text) ? shown(text) : words`error: ${shown(text)}`;
 }
 
@@ -25,13 +25,13 @@ function ranked(text: string): Shown {
 export function clickableLine({ file, line, column = 1, text }: Problem, impl?: string): Shown {
   if (file === undefined || line === undefined) return shown(text);
   const path = impl === undefined ? shownLine(file) : pathIn(impl, file);
-  return words`${path}:${line}:${column} - ${ranked(text)}`;
+  return words`${path}:${line}:${column} - ${addSeverity(text)}`;
 }
 
 function problemLines(problem: Problem, impl: string, width: number): Shown[] {
   const { file, line } = problem;
   const quoted = file === undefined || line === undefined ? [] : quotedLine(impl, file, line, width);
-  return [fitted(clickableLine(problem, impl), width), ...quoted];
+  return [fitToWidth(clickableLine(problem, impl), width), ...quoted];
 }
 
 /** Formats as many problems as fit in `rows`, followed by a count of the rest. */
@@ -43,7 +43,7 @@ export function problemsText(
   rows = Infinity,
 ): Shown {
   const them = problems.length === 1 ? "error" : "errors";
-  const closing = clipped(
+  const closing = clipToRows(
     [words`Fix the ${them} in ${shownLine(impl)} first: no test counts until then.`],
     Math.floor(rows / 4),
     width,
@@ -55,7 +55,7 @@ export function problemsText(
   const fitting = all.filter((lines, i) => (used += rowsOf(lines, width)) <= room || i === 0);
   const left = all.length - fitting.length;
   const rest = left === 0 ? [] : [words`… and ${left} more. See all with ALL=1 or --all.`];
-  return paragraph([...clipped(fitting.flat(), room, width), ...rest, words``, ...closing.map(paint.bad)]);
+  return paragraph([...clipToRows(fitting.flat(), room, width), ...rest, words``, ...closing.map(paint.bad)]);
 }
 
 export function warningsText(warnings: readonly Problem[], impl: string, width = WIDTH): Shown {

@@ -9,7 +9,7 @@ function isStarter(impl: string): boolean {
 }
 
 /** Quotes a command-line argument if necessary, in a way that works in every shell, including on Windows. */
-export function quoted(word: string): Shown {
+export function quoteArgument(word: string): Shown {
   return /^[\w./\\:@+,=-]+$/.test(word) ? shownLine(word) : line`"${shownLine(word)}"`;
 }
 
@@ -58,6 +58,6 @@ export function testCommand(token: string, impl: string): Shown {
 }
 
 function runCommand(name: "replay" | "link" | "export" | "test", what: string, impl: string): Shown {
-  const command = line`npx raftlab ${name} ${quoted(tokenFile(what) ?? what)}`;
-  return isStarter(impl) ? command : line`${command} --impl ${quoted(impl)}`;
+  const command = line`npx raftlab ${name} ${quoteArgument(tokenFile(what) ?? what)}`;
+  return isStarter(impl) ? command : line`${command} --impl ${quoteArgument(impl)}`;
 }

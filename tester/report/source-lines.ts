@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { cutShown, decodeText, dressed, line, paragraph, shownLine, trimmed, type Shown } from "../base/index";
 import { isLent, languageOfFile } from "../submission/index";
-import { cutTo, wrapped } from "./terminal/fitted";
+import { cutTo, wrapLine } from "./terminal/fitted";
 
 /** A longer source line is cut, so that generated code can't fill the screen. */
 export const CODE_MAX = 240;
@@ -53,7 +53,7 @@ export function sourceLine(impl: string, file: string, number: number): Shown[] 
 /** Wraps a line of code to `width` columns. Later rows start at `column`. */
 function codeRows(code: Shown, width: number, column: number): Shown[] {
   // A wrapped row may start with text that CI reads as a command. Escaping that widens the row, so cut it again.
-  return wrapped(cutShown(code, CODE_MAX), width, column).map((row) => cutTo(shownLine(row), width));
+  return wrapLine(cutShown(code, CODE_MAX), width, column).map((row) => cutTo(shownLine(row), width));
 }
 
 export function quotedLine(impl: string, file: string, number: number, width: number): Shown[] {

@@ -53,10 +53,10 @@ export function breachesOfFormat(text: string): string[] {
   const misshapen = results.flatMap((each, i) => (each.success ? [] : [`event ${i}: ${z.prettifyError(each.error)}`]));
   if (misshapen.length > 0) return misshapen;
   const records = results.map((each) => each.data!);
-  return [...metadataFirst(records), ...named(records), ...inOrder(records), ...nested(records)].concat(
+  return [...metadataFirst(records), ...checkNames(records), ...inOrder(records), ...checkNesting(records)].concat(
     pairs(records, "b", "e"),
     pairs(records, "s", "f"),
-    bound(records),
+    checkArrows(records),
   );
 }
 
@@ -72,7 +72,7 @@ function metadataFirst(records: readonly ValidRecord[]): string[] {
 }
 
 /** Checks that every process and thread has exactly one name, and that each thread belongs to one process. */
-function named(records: readonly ValidRecord[]): string[] {
+function checkNames(records: readonly ValidRecord[]): string[] {
   const processes = new Map<number, number>();
   const threads = new Map<number, number>();
   for (const { name, pid, tid } of ofPhase(records, "M")) {
@@ -98,7 +98,7 @@ function inOrder(records: readonly ValidRecord[]): string[] {
 }
 
 /** Checks that any two slices of a thread are either nested or disjoint. */
-function nested(records: readonly ValidRecord[]): string[] {
+function checkNesting(records: readonly ValidRecord[]): string[] {
   const stacks = new Map<number, number[]>();
   const slices = ofPhase(records, "X").sort((a, b) => a.ts - b.ts || b.dur - a.dur);
   return slices.flatMap(({ name, tid, ts, dur }) => {
@@ -126,7 +126,7 @@ function pairs(records: readonly ValidRecord[], first: "b" | "s", second: "e" | 
 }
 
 /** Checks that both ends of each arrow are inside a slice that they can bind to. */
-function bound(records: readonly ValidRecord[]): string[] {
+function checkArrows(records: readonly ValidRecord[]): string[] {
   const slices = new Map<number, { ts: number; end: number }[]>();
   return records.flatMap((each) => {
     if (each.ph === "X")

@@ -17,15 +17,15 @@ export class BranchLog implements Bootable {
   constructor(private readonly loaded: Bootable) {
     this.program = loaded.program;
     const { sharedRealm } = loaded;
-    this.sharedRealm = sharedRealm && (() => this.watched(sharedRealm(true)));
+    this.sharedRealm = sharedRealm && (() => this.watch(sharedRealm(true)));
     this.firstUs = (loaded.program.branches ?? []).map(() => NEVER);
   }
 
   realm(isInspected?: boolean): Mailbox {
-    return this.watched(this.loaded.realm(isInspected));
+    return this.watch(this.loaded.realm(isInspected));
   }
 
-  private watched(realm: Mailbox): Mailbox {
+  private watch(realm: Mailbox): Mailbox {
     this.realms.add(realm);
     const { ended } = realm;
     // Collect a realm's branches as soon as it ends, so that its memory is freed as in any other run.

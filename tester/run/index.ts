@@ -74,4 +74,4 @@ export { runSuite, WarmProcesses } from "./suite-in-children";
 export type { Comparer, SuiteListener, SuiteOptions } from "./suite/options";
 export { faultText, runSuiteWith } from "./suite/suite";
 export { thoroughnessOf, thoroughnessOfTests, unseenText, type Thoroughness } from "./thoroughness";
-export { exitCodeOf, judged, verdictOf, verdictOfLawResult } from "./verdict";
+export { exitCodeOf, judgeRuns, verdictOf, verdictOfLawResult } from "./verdict";

@@ -27,7 +27,7 @@ const MEMBERS = `
   }
   getState() { return { term: this.currentTerm, isLeader: false }; }`;
 
-async function played(states?: Inspected[]): ReturnType<typeof runOnce> {
+async function playElection(states?: Inspected[]): ReturnType<typeof runOnce> {
   const program = new LoadedProgram(await programOf({ "raft.ts": raftWith(MEMBERS) }));
   const scenario = findScenario("2a", "re-election")!;
   return runOnce(program, scenario, 3, "", { states });
@@ -35,7 +35,7 @@ async function played(states?: Inspected[]): ReturnType<typeof runOnce> {
 
 test("inspecting a run doesn't change its trace, and each state is attached to its event", async () => {
   const states: Inspected[] = [];
-  const [plain, inspected] = [await played(), await played(states)];
+  const [plain, inspected] = [await playElection(), await playElection(states)];
   expect(plain.trace.events.length).toBeGreaterThan(500);
   expect(firstDifference(plain.trace, inspected.trace)).toBeUndefined();
   expect(inspected.outcome.traceHash).toBe(plain.outcome.traceHash);

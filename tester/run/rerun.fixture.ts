@@ -43,7 +43,11 @@ interface ResultsJson {
 const PRINTED_MAX_BYTES = 64 * 1_048_576;
 
 /** Runs a raftlab command that writes a file, and returns the file's contents regardless of the verdict. */
-function written(option: string, args: readonly string[], { node, environment, kit }: RunEnvironment): Promise<string> {
+function runAndReadFile(
+  option: string,
+  args: readonly string[],
+  { node, environment, kit }: RunEnvironment,
+): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), "raftlab-"));
   const file = join(folder, "written");
   const root = kit ?? kitRoot();
@@ -69,7 +73,7 @@ function written(option: string, args: readonly string[], { node, environment, k
 /** Returns the exact trace of one run. */
 export function traceOf(impl: string, token: string, environment: RunEnvironment = {}): Promise<string> {
   const inProcess = environment.isInProcess ? ["--in-process"] : [];
-  return written("--trace", ["replay", token, "--impl", impl, ...inProcess], environment);
+  return runAndReadFile("--trace", ["replay", token, "--impl", impl, ...inProcess], environment);
 }
 
 /** The hashes of a set of runs. */
@@ -86,7 +90,7 @@ export async function hashesOf(runSet: RunSet, environment: RunEnvironment = {})
   const sandbox = environment.sandbox ?? "none";
   const how = ["--jobs", jobs, "--sandbox", sandbox, "--keep-going", "--no-shrink"];
   const args = ["test", ...scenarios, "--impl", impl, "--seeds", seeds, ...how];
-  const { kit, scenarios: ran } = JSON.parse(await written("--json", args, environment)) as ResultsJson;
+  const { kit, scenarios: ran } = JSON.parse(await runAndReadFile("--json", args, environment)) as ResultsJson;
   const runs = ran.flatMap((each) => each.runs);
   return { kit: kit.hash, traces: new Map(runs.map(({ token, traceHash }) => [token, traceHash])) };
 }

@@ -9,7 +9,7 @@ import { scenario, type Scenario } from "../course/scenario";
 import { firstDifference, Trace } from "../engine/trace/trace";
 import { runOnce } from "./run";
 
-const loaded = async (members: string, top = ""): Promise<LoadedProgram> =>
+const loadRaft = async (members: string, top = ""): Promise<LoadedProgram> =>
   new LoadedProgram(await programOf({ "raft.ts": raftWith(members, top) }));
 
 /** Not Raft, but it uses the clock, random numbers, timers, RPCs and the disk, and logs what it does. */
@@ -42,7 +42,7 @@ const lossy = (): Scenario => ({
 });
 
 test("a run's outcome includes its marks, and a missed mark changes neither verdict nor trace", async () => {
-  const program = await loaded("");
+  const program = await loadRaft("");
   const missing = story(async ({ cluster }) => void (await cluster.reach("a leader", () => false, 50)));
   const waiting = story(({ cluster }) => cluster.waitUpTo(50, () => false));
   const { outcome } = await runOnce(program, missing, 1, "");
@@ -51,7 +51,7 @@ test("a run's outcome includes its marks, and a missed mark changes neither verd
 });
 
 test("the same seed gives an identical trace, and another seed gives a different one", async () => {
-  const program = await loaded(TALKATIVE);
+  const program = await loadRaft(TALKATIVE);
   const [one, again, other] = [
     await runOnce(program, lossy(), 4, ""),
     await runOnce(program, lossy(), 4, ""),
@@ -66,16 +66,16 @@ test("the same seed gives an identical trace, and another seed gives a different
 });
 
 test("runs in the same process don't affect each other", async () => {
-  const program = await loaded(TALKATIVE);
+  const program = await loadRaft(TALKATIVE);
   const alone = await runOnce(program, lossy(), 1, "");
-  const between = await runOnce(await loaded(TALKATIVE, "console.log('another program');"), lossy(), 1, "");
+  const between = await runOnce(await loadRaft(TALKATIVE, "console.log('another program');"), lossy(), 1, "");
   expect(between.outcome.traceHash).not.toBe(alone.outcome.traceHash);
   expect((await runOnce(program, lossy(), 1, "")).outcome.traceHash).toBe(alone.outcome.traceHash);
 });
 
 test("a trace starts with the run's parameters and finishes with an end event", async () => {
   const { trace, outcome } = await runOnce(
-    await loaded(""),
+    await loadRaft(""),
     story(async () => {}),
     7,
     "f1",
@@ -102,8 +102,8 @@ test("a trace starts with the run's parameters and finishes with an end event", 
 
 describe("a leak of the host's clock", () => {
   /** Returns a trace. With `leaks`, the 40th effect that the cluster collects includes the real time. */
-  async function traced(leaks: boolean): Promise<Trace> {
-    const program = await loaded(TALKATIVE);
+  async function recordTrace(leaks: boolean): Promise<Trace> {
+    const program = await loadRaft(TALKATIVE);
     const trace = new Trace();
     let collected = 0;
     const realm = (): Mailbox => {
@@ -136,7 +136,7 @@ describe("a leak of the host's clock", () => {
   }
 
   test("is found, and the first event that differs is named", async () => {
-    const [one, other] = [await traced(true), await traced(true)];
+    const [one, other] = [await recordTrace(true), await recordTrace(true)];
     const difference = firstDifference(one, other)!;
     expect(one.events[difference.n]).toMatchObject({ kind: "log", text: expect.stringMatching(/^\d+$/) });
     expect(difference.a).toContain('"kind":"log"');
@@ -145,7 +145,7 @@ describe("a leak of the host's clock", () => {
   });
 
   test("is not reported for a run without a leak", async () => {
-    expect(firstDifference(await traced(false), await traced(false))).toBeUndefined();
+    expect(firstDifference(await recordTrace(false), await recordTrace(false))).toBeUndefined();
   });
 });
 
@@ -153,7 +153,7 @@ describe("the verdict", () => {
   test("is fail if a law is broken, and nothing is recorded after the violation", async () => {
     const members = "getState() { return { term: 1, isLeader: true }; }";
     const { outcome, trace } = await runOnce(
-      await loaded(members),
+      await loadRaft(members),
       story(({ cluster }) => cluster.sleep(1_000)),
       1,
       "",
@@ -164,7 +164,12 @@ describe("the verdict", () => {
   });
 
   test("is not-started for an unimplemented stub", async () => {
-    const { outcome } = await runOnce(await loaded("begin() { raftlab.todo('2a', 'the election'); }"), lossy(), 1, "");
+    const { outcome } = await runOnce(
+      await loadRaft("begin() { raftlab.todo('2a', 'the election'); }"),
+      lossy(),
+      1,
+      "",
+    );
     expect(outcome).toMatchObject({ verdict: "not-started", violation: { todo: { lab: "2a", what: "the election" } } });
   });
 
@@ -179,15 +184,15 @@ describe("the verdict", () => {
         setTimeout(() => (this.leads = false), 500);
       }
       getState() { return { term: 1, isLeader: this.leads === true }; }`;
-    const { outcome } = await runOnce(await loaded(members), findScenario("2a", "initial-election")!, 1, "");
+    const { outcome } = await runOnce(await loadRaft(members), findScenario("2a", "initial-election")!, 1, "");
     expect(outcome).toMatchObject({ verdict: "fail", violation: { law: "leader", servers: [0, 1, 2] } });
   });
 
   test("is not given if the scenario throws or never ends, which is an error in the kit", async () => {
     const broken = story(() => Promise.reject(new Error("wrong scenario")));
-    await expect(runOnce(await loaded(""), broken, 1, "")).rejects.toThrow("wrong scenario");
+    await expect(runOnce(await loadRaft(""), broken, 1, "")).rejects.toThrow("wrong scenario");
     const endless = story(({ cluster }) => cluster.sleep(4_000_000));
-    await expect(runOnce(await loaded(""), endless, 1, "")).rejects.toThrow(
+    await expect(runOnce(await loadRaft(""), endless, 1, "")).rejects.toThrow(
       "doesn't end within an hour of virtual time",
     );
   });
@@ -196,7 +201,7 @@ describe("the verdict", () => {
     const slow = story(async ({ cluster }) => {
       for (let i = 0; i < 1_000; i++) await cluster.waitUpTo(5_000, () => false);
     });
-    const { outcome } = await runOnce(await loaded(""), slow, 1, "");
+    const { outcome } = await runOnce(await loadRaft(""), slow, 1, "");
     expect(outcome).toMatchObject({ verdict: "fail", violation: { law: "end", atUs: 3_600_000_000 } });
   });
 
@@ -204,7 +209,7 @@ describe("the verdict", () => {
     const members =
       "begin() { console.log('hello from', this.me); setTimeout(() => { throw new TypeError('oh'); }, 200); }";
     const { outcome } = await runOnce(
-      await loaded(members),
+      await loadRaft(members),
       story(({ cluster }) => cluster.sleep(1_000)),
       1,
       "",

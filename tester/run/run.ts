@@ -115,7 +115,7 @@ export async function runOnce(
     scenario: name,
     seed,
     edits,
-    ...endingOf(reworded(violation, trace, language), trace, cluster, isHunt),
+    ...endingOf(reword(violation, trace, language), trace, cluster, isHunt),
     logs: outputBefore(violation, trace, cluster, language),
     ...languageOfFailure(violation, language),
     ...(isUnsafe(violation, scenario, protocol) && { breaksSafety: true }),
@@ -187,7 +187,7 @@ function isUnsafe(violation: LawResult | undefined, { laws }: Scenario, protocol
   return verdictOfLawResult(violation) === "fail" && breaksSafety(violation!, lawsOf(protocolOf(protocol), laws));
 }
 
-function reworded(violation: LawResult | undefined, { events }: Trace, language?: Language): LawResult | undefined {
+function reword(violation: LawResult | undefined, { events }: Trace, language?: Language): LawResult | undefined {
   return violation && language ? language.reword(violation, events) : violation;
 }
 
@@ -231,7 +231,7 @@ function endingOf(
 ): Pick<RunOutcome, "verdict" | "violation" | "reason" | "story" | "stuckClerk"> {
   return {
     verdict: verdictOfLawResult(violation),
-    violation: shownViolation(located(violation, trace, cluster), isHunt),
+    violation: shownViolation(addSourceLines(violation, trace, cluster), isHunt),
     reason: violation?.unknown,
     story: violation === undefined ? [] : storyOf(trace, violation, cluster.size),
     stuckClerk: violation && stuckClerk(trace.events)?.text,
@@ -239,7 +239,11 @@ function endingOf(
 }
 
 /** Adds the responsible source lines to a violation that reports too many timers, calls or events. */
-function located(violation: LawResult | undefined, { events }: Trace, cluster: ClusterEngine): LawResult | undefined {
+function addSourceLines(
+  violation: LawResult | undefined,
+  { events }: Trace,
+  cluster: ClusterEngine,
+): LawResult | undefined {
   const event = violation && events[violation.n];
   if (event?.kind !== "overrun" || !["timers", "calls", "events"].includes(event.budget)) return violation;
   return { ...violation!, frames: cluster.busyFrames(event.server) };

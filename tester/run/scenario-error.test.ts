@@ -1,5 +1,5 @@
 import { scenario, type ScenarioContext } from "../course/scenario";
-import { LoneCluster, planned, silent, state, type Behaviour } from "../engine/cluster/lone-cluster.fixture";
+import { LoneCluster, followPlans, silent, state, type Behaviour } from "../engine/cluster/lone-cluster.fixture";
 import { reliable } from "../engine/net/profile";
 import { play } from "./play";
 import { COMES_TO_ITS_END } from "./scenario-error";
@@ -19,7 +19,7 @@ async function lastStep(behaviour: Behaviour, body: Body, forgets?: string): Pro
   return lone.events("step").at(-1)?.text;
 }
 
-const leading = planned({ 0: [[1, state(1, true)]] });
+const leading = followPlans({ 0: [[1, state(1, true)]] });
 
 test("a scenario ends early if it relies on a situation that the program didn't reach", async () => {
   const step = await lastStep(silent, async ({ cluster }) => {

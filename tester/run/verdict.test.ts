@@ -1,5 +1,5 @@
 import { FAILED, FAILED_RESULT, outcomeWith, PASSED_RESULT, suiteWith, VIOLATION } from "./result.fixture";
-import { exitCodeOf, judged, verdictOfLawResult, worstVerdict } from "./verdict";
+import { exitCodeOf, judgeRuns, verdictOfLawResult, worstVerdict } from "./verdict";
 
 test("a scenario gets the worst verdict of its runs", () => {
   expect(worstVerdict(["pass", "unknown", "not-started", "fail"])).toBe("fail");
@@ -28,8 +28,8 @@ test("a run passes only without a violation, and an undecided law is no failure"
 
 test("a test passes only if every planned run was made", () => {
   const runs = [outcomeWith(), outcomeWith({ seed: 2 })];
-  expect(judged(runs, 2)).toEqual({ verdict: "pass", runs });
-  expect(judged(runs, 3)).toEqual({ verdict: "unknown", runs });
-  expect(judged([FAILED], 3)).toEqual({ verdict: "fail", runs: [FAILED] });
-  expect(judged([], 0).verdict).toBe("unknown");
+  expect(judgeRuns(runs, 2)).toEqual({ verdict: "pass", runs });
+  expect(judgeRuns(runs, 3)).toEqual({ verdict: "unknown", runs });
+  expect(judgeRuns([FAILED], 3)).toEqual({ verdict: "fail", runs: [FAILED] });
+  expect(judgeRuns([], 0).verdict).toBe("unknown");
 });

@@ -18,7 +18,7 @@ export function worstVerdict(verdicts: readonly Verdict[]): Verdict {
 }
 
 /** Judges a test by its runs. It passes only if all planned runs were executed, and there is at least one. */
-export function judged(runs: RunOutcome[], planned: number): Judged {
+export function judgeRuns(runs: RunOutcome[], planned: number): Judged {
   const worst = worstVerdict(runs.map(({ verdict }) => verdict));
   if (worst !== "pass") return { verdict: worst, runs };
   const [first, ...rest] = runs;

@@ -1,4 +1,4 @@
-import { adjustmentInWords, corrected, type Adjustment } from "./corrections";
+import { adjustmentInWords, applyCorrections, type Adjustment } from "./corrections";
 
 const add = (points: number, reason = ""): Adjustment => ({ kind: "add", points, reason });
 const total = (points: number, reason = ""): Adjustment => ({ kind: "total", points, reason });
@@ -13,7 +13,7 @@ test.each([
   ["a higher total", [total(95)], 95],
   ["a total of 0", [total(0)], 0],
 ])("90 points, adjusted by %s", (_, adjustments, expected) => {
-  const { total: earned, corrections } = corrected(90, { adjustments });
+  const { total: earned, corrections } = applyCorrections(90, { adjustments });
   expect([earned, corrections.reduce((sum, { points }) => sum + points, 90)]).toEqual([expected, expected]);
 });
 
@@ -28,7 +28,7 @@ test.each([
 });
 
 test("lateness comes before the adjustments, and each has its own line", () => {
-  expect(corrected(69.6, { lateness: { days: 1, percent: 10 }, adjustments: [add(5, "bonus")] })).toEqual({
+  expect(applyCorrections(69.6, { lateness: { days: 1, percent: 10 }, adjustments: [add(5, "bonus")] })).toEqual({
     total: expect.closeTo(67.64),
     corrections: [
       { kind: "lateness", points: -6.96, reason: "The submission was 1 day late, which costs 10% of its points." },

@@ -1,5 +1,5 @@
 /** The changes to a total that don't come from the tests: a late penalty, and the instructor's adjustments. */
-import { rounded } from "./rounded";
+import { roundPoints } from "./rounded";
 
 export interface Lateness {
   /** The days after the student's individual deadline, rounded up. Absent if the time is unknown. */
@@ -35,14 +35,14 @@ export interface Circumstances {
  * Applies the late penalty, and then the adjustments. The total may exceed the maximum, but is never negative. It isn't
  * rounded, but the corrections are, so that they add up to the change of the rounded total.
  */
-export function corrected(
+export function applyCorrections(
   subtotal: number,
   { lateness, adjustments = [] }: Circumstances,
 ): { total: number; corrections: Correction[] } {
   const corrections: Correction[] = [];
   let total = subtotal;
   const change = (kind: Correction["kind"], to: number, reason: string): void => {
-    corrections.push({ kind, points: rounded(rounded(to) - rounded(total)), reason });
+    corrections.push({ kind, points: roundPoints(roundPoints(to) - roundPoints(total)), reason });
     total = to;
   };
   if (lateness?.percent) change("lateness", total * (1 - lateness.percent / 100), latenessInWords(lateness));

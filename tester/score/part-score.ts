@@ -1,7 +1,7 @@
 /** The second step of a score sheet: from the points of a lab part's tests to its score. */
 import { sumBy } from "../base/sum";
 import type { Deduction, NamedTestScore } from "./deduction";
-import { rounded } from "./rounded";
+import { roundPoints } from "./rounded";
 import type { PartRules } from "./rules";
 import { PERCENT_LEFT_MIN, scaleDeductions } from "./scale";
 import type { PenalizedRun, TestScore } from "./test-score";
@@ -29,20 +29,21 @@ type Charged = Pick<PartScore, "deductions" | "cap" | "atLeast">;
  */
 export function scorePart(tests: readonly NamedTestScore[], { safetyCap }: PartRules, pointsElsewhere = 0): PartScore {
   const points = sumBy(tests, (test) => test.points);
-  const charged = safetyCap === "scale" ? scaled(tests) : capped(tests, safetyCap, points + pointsElsewhere);
-  const earned = rounded(earnedBy(tests) - sumBy(charged.deductions, (each) => each.points));
+  const charged =
+    safetyCap === "scale" ? chargeByScale(tests) : chargeByCap(tests, safetyCap, points + pointsElsewhere);
+  const earned = roundPoints(earnedBy(tests) - sumBy(charged.deductions, (each) => each.points));
   return { points, earned, ...charged };
 }
 
 function earnedBy(tests: readonly TestScore[]): number {
-  return rounded(sumBy(tests, (test) => test.earned));
+  return roundPoints(sumBy(tests, (test) => test.earned));
 }
 
 function lack(tests: readonly TestScore[], what: TestScore["lacks"]): boolean {
   return tests.some((test) => test.points > 0 && test.lacks === what);
 }
 
-function capped(tests: readonly NamedTestScore[], safetyCap: number | undefined, allPoints: number): Charged {
+function chargeByCap(tests: readonly NamedTestScore[], safetyCap: number | undefined, allPoints: number): Charged {
   const limit = Math.floor((allPoints * (safetyCap ?? 100)) / 100);
   const isCapped = safetyCap !== undefined && tests.some(({ penalizedBy }) => penalizedBy !== undefined);
   const least = Math.min(earnedBy(tests), limit);
@@ -56,7 +57,7 @@ function capped(tests: readonly NamedTestScore[], safetyCap: number | undefined,
 }
 
 /** Spare seeds can move a test's points either way, so a test that lacks anything adds nothing to the bound. */
-function scaled(tests: readonly NamedTestScore[]): Charged {
+function chargeByScale(tests: readonly NamedTestScore[]): Charged {
   const hasFailed = tests.some(({ points, earned, penalizedBy }) => earned < points || penalizedBy !== undefined);
   const isFinal = !lack(tests, "runs") && !lack(tests, "audits") && !(hasFailed && lack(tests, "spare seeds"));
   if (isFinal) return { deductions: scaleDeductions(tests) };
@@ -112,5 +113,5 @@ export function capDeductions(tests: readonly NamedTestScore[], earned: number):
   const why = first === undefined ? "a hidden test failed" : `${whyCapped(first.penalizedBy!)}${where}`;
   const reason = `The tests earned ${tested} points, but the score is capped at ${earned} because ${why}.`;
   const names = causes.flatMap(({ scenario }) => scenario ?? []);
-  return [{ name: "safety cap", points: rounded(tested - earned), reason, tests: names }];
+  return [{ name: "safety cap", points: roundPoints(tested - earned), reason, tests: names }];
 }

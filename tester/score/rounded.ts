@@ -1,5 +1,5 @@
 /** Rounds points to two decimals. */
-export function rounded(points: number): number {
+export function roundPoints(points: number): number {
   return Math.round(points * 100) / 100;
 }
 
@@ -7,8 +7,8 @@ export function rounded(points: number): number {
 export function roundedTogether(points: readonly number[]): number[] {
   let sum = 0;
   return points.map((each) => {
-    const before = rounded(sum);
+    const before = roundPoints(sum);
     sum += each;
-    return rounded(rounded(sum) - before);
+    return roundPoints(roundPoints(sum) - before);
   });
 }

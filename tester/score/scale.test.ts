@@ -14,7 +14,7 @@ const unsafe = (points: number): NamedTestScore => ({
   earned: 0,
   penalizedBy: { token: "t", because: "safety" },
 });
-const audited = (points: number, ...failedFamilies: Family[]): NamedTestScore => ({
+const makeAudited = (points: number, ...failedFamilies: Family[]): NamedTestScore => ({
   ...earning(points),
   penalizedBy: { token: "t", because: "follow-up" },
   failedFamilies,
@@ -26,9 +26,9 @@ test.each([
   ["the tenth is deducted once", [earning(92), unsafe(4), unsafe(4)], 82],
   ["the smallest loss costs a whole point", [earning(98), earning(1.92, 2)], 99],
   ["a low score is scaled too", [earning(50), unsafe(50)], 45],
-  ["a family costs 2%, however many tests show it", [audited(50, "crashes"), audited(50, "crashes")], 98],
-  ["each family costs 2%", [audited(50, "crashes", "outages"), audited(50, "delays")], 94],
-  ["families and safety add up", [audited(80, ...FAMILIES), unsafe(20)], 57],
+  ["a family costs 2%, however many tests show it", [makeAudited(50, "crashes"), makeAudited(50, "crashes")], 98],
+  ["each family costs 2%", [makeAudited(50, "crashes", "outages"), makeAudited(50, "delays")], 94],
+  ["families and safety add up", [makeAudited(80, ...FAMILIES), unsafe(20)], 57],
   ["a program that does nothing earns nothing", [unsafe(100)], 0],
 ])("%s", (_, tests, earned) => {
   const score = scorePart(tests, SCALE);
@@ -37,7 +37,7 @@ test.each([
 });
 
 test("a deduction gives its arithmetic, and names no hidden test and none of its families", () => {
-  const open = { ...audited(60, "crashes"), scenario: "churn", title: "churn" };
+  const open = { ...makeAudited(60, "crashes"), scenario: "churn", title: "churn" };
   const hidden = { ...unsafe(40), failedFamilies: ["crashes", "delays"] as Family[], scenario: "x", title: "x" };
   expect(scorePart([{ ...hidden, hidden: true }, open], SCALE).deductions).toEqual([
     {
@@ -57,7 +57,7 @@ test("a deduction gives its arithmetic, and names no hidden test and none of its
 });
 
 test("a failed walk is called a walk, although its family keeps the stored name", () => {
-  const walked = { ...audited(100, "random faults"), scenario: "churn", title: "churn" };
+  const walked = { ...makeAudited(100, "random faults"), scenario: "churn", title: "churn" };
   expect(scorePart([walked], SCALE).deductions).toMatchObject([
     { name: "random faults", reason: expect.stringMatching(/^A walk failed in "churn"/) },
   ]);
@@ -65,7 +65,7 @@ test("a failed walk is called a walk, although its family keeps the stored name"
 
 test("a score without spare seeds is final only if nothing failed", () => {
   const quick = (test: NamedTestScore): NamedTestScore => ({ ...test, lacks: "spare seeds" });
-  const bounds = [earning(4), earning(0, 4), audited(4, "delays")].map(
+  const bounds = [earning(4), earning(0, 4), makeAudited(4, "delays")].map(
     (last) => scorePart([earning(96), last].map(quick), SCALE).atLeast,
   );
   expect(bounds).toEqual([undefined, 0, 0]);
@@ -73,13 +73,13 @@ test("a score without spare seeds is final only if nothing failed", () => {
 });
 
 test("a quick command skips audits once a test has lost points", () => {
-  const known = [[audited(19, "crashes")], [earning(0, 2)], [unsafe(1)]];
+  const known = [[makeAudited(19, "crashes")], [earning(0, 2)], [unsafe(1)]];
   expect(known.map((tests) => areAuditsMoot(tests, SCALE, 100 - tests[0].points))).toEqual([false, true, true]);
 });
 
 test("an estimate is the same whether or not the skippable audits ran", () => {
   const lasts: NamedTestScore[] = [
-    { ...audited(96, "crashes"), lacks: "spare seeds" },
+    { ...makeAudited(96, "crashes"), lacks: "spare seeds" },
     { ...earning(96), lacks: "audits" },
   ];
   expect(lasts.map((last) => scorePart([unsafe(4), last], SCALE).earned)).toEqual([86, 86]);

@@ -5,7 +5,7 @@
 import { sumBy } from "../base/sum";
 import type { Deduction, NamedTestScore } from "./deduction";
 import { FAMILIES, UNCHECKED, WALKS } from "./families";
-import { rounded } from "./rounded";
+import { roundPoints } from "./rounded";
 import type { TestScore } from "./test-score";
 
 const SAFETY_PERCENT = 10;
@@ -52,10 +52,10 @@ export const PERCENT_LEFT_MIN = 100 - sumBy(CHARGES, ({ name, percent }) => (nam
 
 /** Charges that only hidden tests caused become one deduction, which gives only their sum. */
 export function scaleDeductions(tests: readonly NamedTestScore[]): Deduction[] {
-  const tested = rounded(sumBy(tests, (test) => test.earned));
+  const tested = roundPoints(sumBy(tests, (test) => test.earned));
   const deduction = (name: string, what: string, percent: number, causes: readonly NamedTestScore[]): Deduction => ({
     name,
-    points: rounded((tested * percent) / 100),
+    points: roundPoints((tested * percent) / 100),
     reason: `${what}, which costs ${percent}% of the ${tested} points that the tests earned.`,
     tests: causes.flatMap(({ scenario }) => scenario ?? []),
   });
@@ -67,7 +67,7 @@ export function scaleDeductions(tests: readonly NamedTestScore[]): Deduction[] {
     else deductions.push(deduction(name, `${what}${placeOf(causes[0])}`, percent, causes));
   }
   deductions.push(deduction("hidden tests", "A hidden test failed", hiddenPercent, []));
-  const left = rounded(tested - sumBy(deductions, ({ points }) => points));
+  const left = roundPoints(tested - sumBy(deductions, ({ points }) => points));
   return [...deductions, roundingDown(left)].filter(({ points }) => points > 0);
 }
 
@@ -76,7 +76,7 @@ export function scaleDeductions(tests: readonly NamedTestScore[]): Deduction[] {
  */
 function roundingDown(score: number): Deduction {
   const reason = `The score of ${score} is rounded down to whole points.`;
-  return { name: ROUNDING, points: rounded(score - Math.floor(score)), reason, tests: [] };
+  return { name: ROUNDING, points: roundPoints(score - Math.floor(score)), reason, tests: [] };
 }
 
 /** Rounding is a line of the sum, but no fault of the program. */

@@ -3,9 +3,9 @@
  * here.
  */
 import { sumBy } from "../base/sum";
-import { corrected, type Circumstances, type Correction } from "./corrections";
+import { applyCorrections, type Circumstances, type Correction } from "./corrections";
 import type { Deduction, NamedTestScore, PartScore } from "./part-score";
-import { rounded, roundedTogether } from "./rounded";
+import { roundPoints, roundedTogether } from "./rounded";
 import { LAB_POINTS } from "./rules";
 
 /**
@@ -63,15 +63,15 @@ export function scoreSheet<Test extends NamedTestScore>(
   const [earned, points] = (["earned", "points"] as const).map((of) => parts.map((part) => part[of] * part.weight));
   const [shownEarned, shownPoints] = [roundedTogether(earned), roundedTogether(points)];
   const [subtotal, most] = [sumBy(earned, Number), sumBy(points, Number)];
-  const { total, corrections } = corrected(subtotal, results);
+  const { total, corrections } = applyCorrections(subtotal, results);
   // An instructor who sets a total sees only the rounded maximum.
-  const outOf = results.adjustments?.some(({ kind }) => kind === "total") ? rounded(most) : most;
+  const outOf = results.adjustments?.some(({ kind }) => kind === "total") ? roundPoints(most) : most;
   return {
     parts: parts.map((part, i) => ({ ...part, weighted: { points: shownPoints[i], earned: shownEarned[i] } })),
-    subtotal: rounded(subtotal),
+    subtotal: roundPoints(subtotal),
     corrections,
-    earned: rounded(total),
-    points: rounded(most),
+    earned: roundPoints(total),
+    points: roundPoints(most),
     share: outOf === 0 ? 0 : withoutNoise(total) / withoutNoise(outOf),
     certainty: results.isMissing ? "missing" : leastCertain(parts),
   };
@@ -81,13 +81,13 @@ function partSheetOf<Test extends NamedTestScore>(
   { lab, tests, points, earned, deductions, atLeast, isMissing }: PartResult<Test>,
   weight: number,
 ): Omit<PartSheet<Test>, "weighted"> {
-  const atRisk = rounded(earned - (atLeast ?? earned));
+  const atRisk = roundPoints(earned - (atLeast ?? earned));
   const reason = "These points count only if the runs that are still missing pass.";
   return {
     lab,
     tests,
     points,
-    tested: rounded(sumBy(tests, (test) => test.earned)),
+    tested: roundPoints(sumBy(tests, (test) => test.earned)),
     deductions: [...deductions, ...(atRisk > 0 ? [{ name: "missing runs", points: atRisk, reason, tests: [] }] : [])],
     earned: atLeast ?? earned,
     certainty: isMissing ? "missing" : atLeast === undefined ? "final" : "bound",

@@ -1,6 +1,6 @@
 /** The first step of a score sheet: from a test's runs to its points. */
 import { FAMILIES, type Family } from "./families";
-import { rounded } from "./rounded";
+import { roundPoints } from "./rounded";
 import { givesShares, type PartRules } from "./rules";
 import { costsTest, isFailedFollowUp, type ScoredRun } from "./run";
 
@@ -58,7 +58,7 @@ export function earnedBySeeds(
   rules: PartRules,
 ): number {
   if (seedsPassed === 0 || (!givesShares(rules) && seedsPassed < seedsPlanned)) return 0;
-  return rounded((points * seedsPassed) / seedsPlanned);
+  return roundPoints((points * seedsPassed) / seedsPlanned);
 }
 
 function chargesIn(

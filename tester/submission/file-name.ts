@@ -24,7 +24,7 @@ export function isSimple(name: string): boolean {
 }
 
 /** Normalizes a name for comparison. Windows and macOS ignore case, and macOS also ignores how accents are encoded. */
-export function folded(name: string): string {
+export function foldName(name: string): string {
   return name.normalize("NFC").toLowerCase();
 }
 

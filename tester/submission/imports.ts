@@ -2,7 +2,7 @@
  * Resolves imports to files. The compiler, the type check and the selection of a submission's files all use these
  * rules.
  */
-import { folded } from "./file-name";
+import { foldName } from "./file-name";
 
 /** Returns the files whose paths match this one, ignoring case. Paths are relative to the submission. */
 export type Lookup = (path: string) => readonly string[];
@@ -74,8 +74,8 @@ export function meantBy(path: string, wanted: LookupPurpose, lookup: Lookup): Re
 
 /** Returns a lookup over these files. No two of their names may differ only in case. */
 export function lookupAmong(files: readonly { name: string }[]): Lookup {
-  const names = new Map(files.map(({ name }) => [folded(name), [name]]));
-  return (path) => names.get(folded(path)) ?? [];
+  const names = new Map(files.map(({ name }) => [foldName(name), [name]]));
+  return (path) => names.get(foldName(path)) ?? [];
 }
 
 /** Matches a quoted path that starts with `./` or `../`, or is just `.` or `..`. */

@@ -10,7 +10,7 @@ export { versionDifference } from "./course-version";
 export { pathOnDisk } from "./disk-name";
 export {
   archiveEnding,
-  folded,
+  foldName,
   isDocument,
   isDraft,
   isPortable,

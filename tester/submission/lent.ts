@@ -2,7 +2,7 @@
  * A lent file is one that the grader puts into a submission in place of the student's own. Its source must never be
  * shown. It starts with a marker, so that every process and machine that receives the files can recognize it.
  */
-import { folded } from "./file-name";
+import { foldName } from "./file-name";
 import type { SubmittedFile } from "./taken";
 
 /** The marker shares the file's first line, so that line numbers don't change. */
@@ -51,7 +51,7 @@ export function asOwn(file: SubmittedFile): SubmittedFile {
 
 /** Returns the files with `lent` in place of the file of that name, sorted by name. */
 export function withLent(files: readonly SubmittedFile[], lent: LentFile): SubmittedFile[] {
-  const others = files.filter(({ name }) => folded(name) !== lent.name);
+  const others = files.filter(({ name }) => foldName(name) !== lent.name);
   const head = `${MARK}/* public: ${lent.members.join(",")} */ `;
   const marked = { name: lent.name, text: head + lent.text.replace(/^\ufeff/, "") };
   return [...others, marked].sort((a, b) => (a.name < b.name ? -1 : 1));
@@ -60,7 +60,7 @@ export function withLent(files: readonly SubmittedFile[], lent: LentFile): Submi
 /** Wraps a function that the service assigns to a field, so that it doesn't receive the course's object as `this`. */
 const UNBOUND = 'typeof value === "function" ? (...args) => value(...args) : value';
 
-function forwarded(member: string): string {
+function forwardMember(member: string): string {
   const [, modifier = "", name, call] = /^(static )?([\w$]+)(\(\))?$/.exec(member) ?? [];
   if (name === undefined) return "";
   const inner = `${modifier === "" ? "this.#inner" : "Inner"}.${name}`;
@@ -81,6 +81,6 @@ export * from ${from};
 export class ${className} {
   #inner;
   constructor(...args) { this.#inner = new Inner(...args); }
-  ${members.split(",").map(forwarded).join("\n")}
+  ${members.split(",").map(forwardMember).join("\n")}
 }`;
 }

@@ -1,5 +1,5 @@
 /** Lists the contents of a submission lazily. A subfolder is listed only when an import refers to it. */
-import { folded, isSystemFile } from "./file-name";
+import { foldName, isSystemFile } from "./file-name";
 import { IMPORTABLE } from "./imports";
 import { itemsOf, Refusal, type TreeItem, type Path, type Tree } from "./tree";
 
@@ -40,14 +40,14 @@ export class Listing {
    * Returns the items with this name, ignoring case. It skips node_modules, since packages aren't the student's own
    * files.
    */
-  named(name: string): readonly ListedItem[] {
-    const steps = folded(name).split("/");
+  findByName(name: string): readonly ListedItem[] {
+    const steps = foldName(name).split("/");
     for (let depth = 1; depth < steps.length; depth++) {
       const items = this.known.get(steps.slice(0, depth).join("/"));
       if (items === undefined || steps[depth - 1] === "node_modules") return [];
       for (const item of items) this.open(item);
     }
-    return this.known.get(folded(name)) ?? [];
+    return this.known.get(foldName(name)) ?? [];
   }
 
   private open(item: ListedItem): void {
@@ -61,7 +61,8 @@ export class Listing {
   private list(above: string, folder: Path): ListedItem[] {
     const items = itemsOf(this.tree, folder).filter(({ name }) => !isSystemFile(name));
     const listed = items.map((item) => ({ name: nameOf(above, item), kind: item.kind, path: [...folder, item.name] }));
-    for (const item of listed) this.known.set(folded(item.name), [...(this.known.get(folded(item.name)) ?? []), item]);
+    for (const item of listed)
+      this.known.set(foldName(item.name), [...(this.known.get(foldName(item.name)) ?? []), item]);
     return listed;
   }
 }

@@ -3,7 +3,7 @@
  * folder.
  */
 import { few } from "../base/text/few";
-import { archiveEnding, folded, isSystemFile, OWN_FOLDER, showName } from "./file-name";
+import { archiveEnding, foldName, isSystemFile, OWN_FOLDER, showName } from "./file-name";
 import { languageOfFile, loadLanguages } from "./languages";
 import { surveyOf } from "./survey";
 import { isEntryFile, isMainFile, takeFiles } from "./take";
@@ -20,7 +20,7 @@ const BACKUP = /(^|[-_. ])(old|bak|backups?)$/i;
 const WRAPPINGS_MAX = 4;
 
 function folderNamed(items: readonly TreeItem[], wanted: string): string | undefined {
-  const found = items.filter(({ name, kind }) => kind === "folder" && folded(name) === wanted);
+  const found = items.filter(({ name, kind }) => kind === "folder" && foldName(name) === wanted);
   return (found.find(({ name }) => name === wanted) ?? found.at(0))?.name;
 }
 
@@ -40,7 +40,7 @@ function starterOf(
   const steps = own === undefined ? [name] : [name, own];
   const starter = [...folder, ...steps];
   const isEntry = ({ kind, name }: TreeItem): boolean =>
-    kind === "file" ? isEntryFile(name) : folders.includes(folded(name));
+    kind === "file" ? isEntryFile(name) : folders.includes(foldName(name));
   if (!itemsOf(tree, starter).some(isEntry)) return undefined;
   const where = `${steps.join("/")}/`;
   const note = `The submission is a copy of the handout. The grader uses only the files in ${where}, and runs its own tester.`;
@@ -61,7 +61,7 @@ function onlyCodeIn(items: readonly TreeItem[]): TreeItem | undefined {
   const mayHoldCode = ({ name, kind }: TreeItem): boolean =>
     kind !== "file" ||
     /\.ts$/i.test(name) ||
-    languageOfFile(folded(name)) !== undefined ||
+    languageOfFile(foldName(name)) !== undefined ||
     archiveEnding(name) !== undefined;
   const [only, ...others] = items.filter((item) => !isHidden(item.name) && mayHoldCode(item));
   return others.length === 0 ? only : undefined;
@@ -79,7 +79,7 @@ export function placeOf(tree: Tree, protocol: string, entries: readonly string[]
   try {
     const place = placeOfTypeScript(tree, protocol, entries);
     if (itemsOf(tree, place.folder).some(({ name }) => isEntryFile(name))) return place;
-    return placeOfOther(tree) ?? searched(tree, place, protocol, entries);
+    return placeOfOther(tree) ?? searchFolders(tree, place, protocol, entries);
   } catch (error) {
     // A package in another language may contain thousands of log files.
     const place = error instanceof Refusal ? placeOfOther(tree) : undefined;
@@ -98,7 +98,7 @@ function preferring<T>(items: readonly T[], isBetter: (item: T) => boolean): rea
  */
 function foldersWithCode(tree: Tree, entries: readonly string[]): readonly Path[] {
   const found = surveyOf(tree).files.flatMap((file) => {
-    const depth = entries.includes(folded(file.slice(-2).join("/"))) ? 2 : Number(isEntryFile(file.at(-1)!));
+    const depth = entries.includes(foldName(file.slice(-2).join("/"))) ? 2 : Number(isEntryFile(file.at(-1)!));
     return depth === 0 ? [] : [{ folder: file.slice(0, -depth), isMain: isMainFile(file.at(-1)!) }];
   });
   const outermost: Path[] = [];
@@ -111,7 +111,12 @@ function foldersWithCode(tree: Tree, entries: readonly string[]): readonly Path[
  * Returns the one folder with code, or `usual` if that has a service or there is no code. Identical folders count as
  * one.
  */
-function searched(tree: Tree, usual: SourceLocation, protocol: string, entries: readonly string[]): SourceLocation {
+function searchFolders(
+  tree: Tree,
+  usual: SourceLocation,
+  protocol: string,
+  entries: readonly string[],
+): SourceLocation {
   const filesIn = (folder: Path): unknown[] => takeFiles(tree, folder, undefined, entries).files;
   const found = filesIn(usual.folder).length > 0 ? [] : foldersWithCode(tree, entries);
   if (found.length === 0) return usual;
@@ -143,7 +148,7 @@ function placeOfTypeScript(tree: Tree, protocol: string, entries: readonly strin
     if (starter !== undefined) return starter;
     const only = onlyCodeIn(items);
     if (only?.kind !== "folder" || wrappings === WRAPPINGS_MAX) return place;
-    const isOwn = ({ name }: TreeItem): boolean => entries.includes(folded(`${only.name}/${name}`));
+    const isOwn = ({ name }: TreeItem): boolean => entries.includes(foldName(`${only.name}/${name}`));
     if (itemsOf(tree, [...place.folder, only.name]).some(isOwn)) return place;
     place = {
       folder: [...place.folder, only.name],

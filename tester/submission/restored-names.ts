@@ -3,7 +3,7 @@
  * `raft.ts.txt`.
  */
 import { groupBy } from "../base/group-by";
-import { folded, showName } from "./file-name";
+import { foldName, showName } from "./file-name";
 import { specifiersIn } from "./imports";
 import { textAt } from "./source-text";
 import { isEntryFile, isMainFile } from "./take";
@@ -15,7 +15,7 @@ export function originalName(name: string): string {
   const plain = name.replace(/(?:[ _+]?\(\d+\)(?:-\d+)?){0,3}(\.(?:ts|go))(?:(?: ?\(\d+\)|-\d+)?\.txt)?$/i, "$1");
   // A bare number may be part of a helper's name, as in `figure-8.ts`.
   const main = plain.replace(/([- ]\d+|( -)? copy( \d+)?)(?=\.\w+$)/i, "");
-  return isMainFile(main) ? folded(main) : plain;
+  return isMainFile(main) ? foldName(main) : plain;
 }
 
 /** A tree in which a needed file has its original name, if no other file of its folder can be meant. */
@@ -32,14 +32,14 @@ export class RestoredNames implements Tree {
 
   list(folder: Path, max: number): TreeItem[] {
     const items = this.tree.list(folder, max);
-    const versions = groupBy(items, ({ name }) => folded(originalName(name)));
+    const versions = groupBy(items, ({ name }) => foldName(originalName(name)));
     let imports: string | undefined;
     const isImported = (name: string): boolean =>
       (imports ??= this.importsIn(folder, items)).includes(`./${name.replace(/\.ts$/, "")}`);
     return items.map((item) => {
       const name = originalName(item.name);
       if (name === item.name || isEntryFile(item.name) || item.kind !== "file") return item;
-      if (versions.get(folded(name))!.length > 1 || isImported(item.name)) return item;
+      if (versions.get(foldName(name))!.length > 1 || isImported(item.name)) return item;
       if (!isMainFile(name) && !isEntryFile(name) && !isImported(name)) return item;
       this.actual.set([...folder, name].join("/"), item.name);
       return { ...item, name };

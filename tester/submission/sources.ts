@@ -1,5 +1,5 @@
 /** A submission as the compiler and the type check see it: only the files that take.ts selects. */
-import { folded } from "./file-name";
+import { foldName } from "./file-name";
 import { FolderTree } from "./folder-tree";
 import { lookupAmong, meantBy, type Lookup, type LookupPurpose } from "./imports";
 import { languageOfFiles } from "./languages";
@@ -28,12 +28,12 @@ export class Sources {
   }
 
   /** Returns the file with this name, ignoring case. */
-  named(name: string): SubmittedFile | undefined {
-    return this.files.find((file) => folded(file.name) === folded(name));
+  findByName(name: string): SubmittedFile | undefined {
+    return this.files.find((file) => foldName(file.name) === foldName(name));
   }
 
   /** Returns the name of the file that an import refers to, given the import's `ownPath`. */
-  imported(path: string, wanted: LookupPurpose): string | undefined {
+  resolveImport(path: string, wanted: LookupPurpose): string | undefined {
     return meantBy(path, wanted, this.lookup).files.at(0);
   }
 }

@@ -3,7 +3,7 @@ import { placeOf } from "./place";
 import { FILE_BYTES_MAX } from "./source-text";
 import { FILES_MAX, takeFiles, type Taken } from "./take";
 
-function taken(files: Record<string, string | Uint8Array>): Taken {
+function takeFrom(files: Record<string, string | Uint8Array>): Taken {
   return takeFiles(new MemoryTree(files));
 }
 
@@ -20,16 +20,16 @@ test.each([
   ["UTF-16 without a mark", Buffer.from(TEXT, "utf16le")],
   ["UTF-16 with its bytes the other way", Buffer.from(`\ufeff${TEXT}`, "utf16le").swap16()],
 ])("a file in %s is the same as in UTF-8", (_, bytes) => {
-  expect(taken({ "raft.ts": bytes })).toEqual({ files: [{ name: "raft.ts", text: TEXT }], ignored: [], notes: [] });
+  expect(takeFrom({ "raft.ts": bytes })).toEqual({ files: [{ name: "raft.ts", text: TEXT }], ignored: [], notes: [] });
 });
 
 test("a file that exceeds the size limit after conversion to UTF-8 is rejected immediately", () => {
   const bytes = Buffer.alloc(FILE_BYTES_MAX, 0xe4);
-  expect(taken({ "raft.ts": bytes }).problem).toBe("raft.ts can't be used: larger than 256 KiB.");
+  expect(takeFrom({ "raft.ts": bytes }).problem).toBe("raft.ts can't be used: larger than 256 KiB.");
 });
 
 test("files in subfolders are collected only if lab files import them, directly or indirectly", () => {
-  const submission = taken({
+  const submission = takeFrom({
     "raft.ts": `import "./util";`,
     "util/index.ts": `export * from './deep/timer.js'; import "../raft";`,
     "util/deep/timer.ts": `import data from "../../data/times.json";`,
@@ -51,13 +51,13 @@ test("files in subfolders are collected only if lab files import them, directly 
 });
 
 test("collecting an already collected submission gives the same files", () => {
-  const { files } = taken({ "RAFT.TS": `import "./Lib/größe";`, "lib/gro\u0308ße.ts": IN_1252 });
+  const { files } = takeFrom({ "RAFT.TS": `import "./Lib/größe";`, "lib/gro\u0308ße.ts": IN_1252 });
   expect(files.map(({ name }) => name)).toEqual(["RAFT.ts", "lib/größe.ts"]);
-  expect(taken(Object.fromEntries(files.map(({ name, text }) => [name, text]))).files).toEqual(files);
+  expect(takeFrom(Object.fromEntries(files.map(({ name, text }) => [name, text]))).files).toEqual(files);
 });
 
 test("a file name in the wrong case is accepted with a note", () => {
-  expect(taken({ "Raft.ts": `import "./util/Log";`, "Util/log.ts": "" }).notes).toEqual([
+  expect(takeFrom({ "Raft.ts": `import "./util/Log";`, "Util/log.ts": "" }).notes).toEqual([
     "Raft.ts is treated as raft.ts.",
     "Raft.ts imports ./util/Log, which is treated as Util/log.ts: the names differ only in case.",
   ]);
@@ -65,17 +65,19 @@ test("a file name in the wrong case is accepted with a note", () => {
 
 test("if two file names differ only in case, an import must match one exactly", () => {
   const two = { "lib/log.ts": "", "lib/Log.ts": "" };
-  expect(namesOf(taken({ ...two, "raft.ts": `import "./lib/Log";` }))).toEqual(["lib/Log.ts", "raft.ts"]);
-  expect(taken({ ...two, "raft.ts": `import "./lib/LOG";` }).problem).toMatch(/^lib\/Log\.ts and lib\/log\.ts differ/);
+  expect(namesOf(takeFrom({ ...two, "raft.ts": `import "./lib/Log";` }))).toEqual(["lib/Log.ts", "raft.ts"]);
+  expect(takeFrom({ ...two, "raft.ts": `import "./lib/LOG";` }).problem).toMatch(
+    /^lib\/Log\.ts and lib\/log\.ts differ/,
+  );
 });
 
 test("folders whose names differ only in case are rejected", () => {
   const files = { "raft.ts": `import "./lib/a"; import "./Lib/b";`, "lib/a.ts": "", "Lib/b.ts": "" };
-  expect(taken(files).problem).toBe("Lib and lib differ only in case: rename one of them.");
+  expect(takeFrom(files).problem).toBe("Lib and lib differ only in case: rename one of them.");
 });
 
 test("a note explains why an imported file is skipped, and packages are never collected", () => {
-  const submission = taken({
+  const submission = takeFrom({
     "raft.ts": `import "./aux"; import "./big.json"; import "./node_modules/x";`,
     "aux.ts": "",
     "big.json": " ".repeat(FILE_BYTES_MAX + 1),
@@ -95,11 +97,11 @@ test.each([
   const folders = Array.from({ length: count }, (_, i) => `f${i}`);
   const files = Object.fromEntries(folders.map((folder) => [`${folder}/${file}`, ""]));
   const imports = folders.map((folder) => `import "./${folder}";`).join("\n");
-  expect(taken({ ...files, "raft.ts": imports }).problem).toMatch(problem);
+  expect(takeFrom({ ...files, "raft.ts": imports }).problem).toMatch(problem);
 });
 
 test("a test next to raft.ts is ignored, and my-tests/ isn't mistaken for the submission", () => {
-  const found = taken({ "raft.ts": "", "raft.test.ts": `import "@jest/globals";` });
+  const found = takeFrom({ "raft.ts": "", "raft.test.ts": `import "@jest/globals";` });
   expect([namesOf(found), found.ignored]).toEqual([["raft.ts"], ["raft.test.ts (a test: only jest runs it)"]]);
   expect(placeOf(new MemoryTree({ "lab/raft.ts": "", "my-tests/3a/server.ts": "" }), "raft").folder).toEqual(["lab"]);
 });

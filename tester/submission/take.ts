@@ -3,7 +3,7 @@
  * files import from subfolders. The tests, `submit-check`, the playground and the grader all see exactly these files. A
  * folder without an entry file may hold a submission in another language, which has its own rules.
  */
-import { archiveEnding, folded, isPortable, isSimple, isTestFile, showName } from "./file-name";
+import { archiveEnding, foldName, isPortable, isSimple, isTestFile, showName } from "./file-name";
 import { IMPORTABLE, meantBy, ownPath, specifiersIn } from "./imports";
 import { LANGUAGES } from "./language-list";
 import { languageOfFiles, loadLanguages } from "./languages";
@@ -22,12 +22,12 @@ const ENTRY_FILES: readonly string[] = ["raft.ts", "replica.ts", "server.ts", "c
 const NAMED_MAX = 3;
 
 export function isEntryFile(name: string): boolean {
-  return ENTRY_FILES.includes(folded(name));
+  return ENTRY_FILES.includes(foldName(name));
 }
 
 /** Whether a file holds the replica, in any language. */
 export function isMainFile(name: string): boolean {
-  return ["raft.ts", "replica.ts", ...LANGUAGES.map(({ entryFile }) => entryFile)].includes(folded(name));
+  return ["raft.ts", "replica.ts", ...LANGUAGES.map(({ entryFile }) => entryFile)].includes(foldName(name));
 }
 
 const NOT_TYPESCRIPT = "not a .ts file";
@@ -76,7 +76,9 @@ class FileSelector {
 
   all(): Taken {
     const { top } = this.listing;
-    const entries = top.filter(({ name }) => isEntryFile(name) || [this.main, ...this.entries].includes(folded(name)));
+    const entries = top.filter(
+      ({ name }) => isEntryFile(name) || [this.main, ...this.entries].includes(foldName(name)),
+    );
     for (const name of new Set(this.entries)) if (name.includes("/")) entries.push(...this.below(name));
     if (entries.length === 0) return this.inOtherLanguage() ?? this.nothing();
     for (const entry of entries) this.takeEntry(entry);
@@ -88,7 +90,7 @@ class FileSelector {
     checkCollisions(files);
     return {
       files,
-      ignored: this.ignored(),
+      ignored: this.listIgnored(),
       notes: [...this.notes],
       ...(this.refusals.size > 0 && { refusals: [...this.refusals] }),
     };
@@ -103,7 +105,7 @@ class FileSelector {
 
   /** Adds an entry file in a subfolder. If it can't be used, only the labs that need it fail. */
   private below(name: string): ListedItem[] {
-    return this.listing.named(name).filter((item) => this.take(item));
+    return this.listing.findByName(name).filter((item) => this.take(item));
   }
 
   private takeEntry(entry: ListedItem): void {
@@ -111,12 +113,13 @@ class FileSelector {
     if (!this.take(entry))
       throw new Refusal(`${name} can't be used: ${kind === "folder" ? "it is a folder" : this.refused.get(entry)}.`);
     this.loaded.add(entry);
-    if (name !== folded(name)) this.notes.add(`${name} is treated as ${folded(name)}.`);
+    if (name !== foldName(name)) this.notes.add(`${name} is treated as ${foldName(name)}.`);
   }
 
   private takeImportsOf(importer: ListedItem): void {
     if (importer.name.endsWith(".json")) return;
-    const filesNamed = (name: string): ListedItem[] => this.listing.named(name).filter(({ kind }) => kind !== "folder");
+    const filesNamed = (name: string): ListedItem[] =>
+      this.listing.findByName(name).filter(({ kind }) => kind !== "folder");
     for (const specifier of specifiersIn(this.texts.get(importer)!)) {
       const path = ownPath(importer.name, specifier);
       if (path === undefined) continue;
@@ -169,7 +172,7 @@ class FileSelector {
   }
 
   /** Lists the ignored files with their reasons, apart from those whose reason is `except`. */
-  private ignored(except?: string): string[] {
+  private listIgnored(except?: string): string[] {
     const left = this.listing.leaves.filter((item) => !this.texts.has(item)).sort(byName);
     return left.flatMap((item) => {
       const why = this.refused.get(item) ?? whyNot(item) ?? whyUnused(item.name);
@@ -191,10 +194,10 @@ class FileSelector {
    * Returns the result for a folder without an entry file. The message lists the files that the student may have meant.
    */
   private nothing(): Taken {
-    const ignored = this.ignored();
+    const ignored = this.listIgnored();
     const other = this.main === "raft.ts" ? this.missingInOtherLanguage() : undefined;
     if (other !== undefined) return { files: [], ignored, notes: [], problem: other };
-    const meant = this.ignored(NOT_TYPESCRIPT);
+    const meant = this.listIgnored(NOT_TYPESCRIPT);
     const more = meant.length > NAMED_MAX ? `, and ${meant.length - NAMED_MAX} more` : "";
     const hint = meant.length === 0 ? "" : ` Ignored: ${meant.slice(0, NAMED_MAX).join(", ")}${more}.`;
     return {
@@ -214,10 +217,10 @@ function checkCollisions(files: readonly SubmittedFile[]): void {
   const folders = files.flatMap(({ name }) => [...name.matchAll(/\//g)].map(({ index }) => name.slice(0, index)));
   const seen = new Map<string, string>();
   for (const name of [...new Set(folders), ...files.map((file) => file.name)]) {
-    const other = seen.get(folded(name));
+    const other = seen.get(foldName(name));
     if (other !== undefined)
       throw new Refusal(`${showName(other)} and ${showName(name)} differ only in case: rename one of them.`);
-    seen.set(folded(name), name);
+    seen.set(foldName(name), name);
   }
 }
 

@@ -37,7 +37,7 @@ export class TarTree implements Tree {
   /** @throws Refusal if the file isn't a tarball, is damaged, or exceeds a limit */
   constructor(file: Bytes) {
     try {
-      this.index = new ArchiveIndex("tarball", entriesOf(unpacked(file)));
+      this.index = new ArchiveIndex("tarball", entriesOf(unpackTarball(file)));
       this.strays = this.index.strays;
     } finally {
       file.close();
@@ -64,7 +64,7 @@ function exceeds(limit: string): Refusal {
   return new Refusal(`The tarball exceeds the limit of ${limit}: submit only your own files.`);
 }
 
-function damaged(): Refusal {
+function makeDamageError(): Refusal {
   return new Refusal("The tarball can't be read: it is damaged or incomplete.", "Create a new one.");
 }
 
@@ -72,7 +72,7 @@ export function isGzip(start: Uint8Array): boolean {
   return start[0] === 0x1f && start[1] === 0x8b;
 }
 
-function unpacked(file: Bytes): Buffer {
+function unpackTarball(file: Bytes): Buffer {
   const limit = `${TAR_BYTES_MAX / MIB} MiB unpacked`;
   if (file.size > TAR_BYTES_MAX) throw exceeds(limit);
   const bytes = file.read(0, file.size);
@@ -80,7 +80,7 @@ function unpacked(file: Bytes): Buffer {
   try {
     return gunzipSync(bytes, { maxOutputLength: TAR_BYTES_MAX });
   } catch (error) {
-    throw (error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE" ? exceeds(limit) : damaged();
+    throw (error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE" ? exceeds(limit) : makeDamageError();
   }
 }
 
@@ -88,7 +88,7 @@ function headerAt(tar: Buffer, at: number): Header {
   try {
     return new Header(tar, at);
   } catch {
-    throw damaged();
+    throw makeDamageError();
   }
 }
 
@@ -120,7 +120,7 @@ function* recordsOf(tar: Buffer): Generator<TarRecord> {
     if (nullBlock) return;
     if (count === HEADERS_MAX) throw exceeds(`${HEADERS_MAX} entries`);
     const body = tar.subarray(at + BLOCK_BYTES, at + BLOCK_BYTES + size);
-    if (!cksumValid || body.length !== size) throw damaged();
+    if (!cksumValid || body.length !== size) throw makeDamageError();
     yield { type, path: nameAt(tar, at, path), linkpath: nameAt(tar, at + LINK_NAME_AT, linkpath), body };
     at += BLOCK_BYTES * (1 + Math.ceil(size / BLOCK_BYTES));
   }

@@ -51,7 +51,7 @@ const CP437 = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒ
 /** The byte for ß in code page 437. */
 const SHARP_S = 225;
 
-function broken(what: string): Refusal {
+function makeZipError(what: string): Refusal {
   return new Refusal(`The zip file can't be read: ${what}.`, "Create a new zip.");
 }
 
@@ -75,7 +75,7 @@ interface End {
 export function zipEntries(zip: Bytes): ZipEntry[] {
   const narrow = endOf(zip);
   const { count, listBytes, offset, at } = wideEndOf(zip, narrow.at) ?? narrow;
-  if (offset + listBytes !== at) throw broken("its table of contents is in the wrong place");
+  if (offset + listBytes !== at) throw makeZipError("its table of contents is in the wrong place");
   if (listBytes > LIST_BYTES_MAX)
     throw new Refusal(
       `The zip's table of contents exceeds the limit of ${LIST_BYTES_MAX / 1_048_576} MiB: submit only your own files.`,
@@ -93,7 +93,7 @@ function endOf(zip: Bytes): End {
     const [listBytes, offset] = [tail.getUint32(at + 12, true), tail.getUint32(at + 16, true)];
     return { count: tail.getUint16(at + 10, true), listBytes, offset, at: from + at };
   }
-  throw broken("its table of contents is missing");
+  throw makeZipError("its table of contents is missing");
 }
 
 /** Returns the zip64 end record, or undefined if there is none. Some tools write one even for small zips. */
@@ -103,7 +103,7 @@ function wideEndOf(zip: Bytes, narrowAt: number): End | undefined {
   if (locator.getUint32(0, true) !== LOCATOR_SIGNATURE) return undefined;
   const at = wideAt(locator, 8);
   const end = at + WIDE_END_BYTES <= narrowAt ? viewOf(zip.read(at, WIDE_END_BYTES)) : undefined;
-  if (end?.getUint32(0, true) !== WIDE_END_SIGNATURE) throw broken("its table of contents is in the wrong place");
+  if (end?.getUint32(0, true) !== WIDE_END_SIGNATURE) throw makeZipError("its table of contents is in the wrong place");
   return { count: wideAt(end, 32), listBytes: wideAt(end, 40), offset: wideAt(end, 48), at };
 }
 
@@ -113,15 +113,15 @@ function entriesIn(list: Uint8Array, count: number): ZipEntry[] {
   while (entries.length < count) {
     const head = viewOf(list.subarray(at, at + ENTRY_BYTES));
     if (head.byteLength < ENTRY_BYTES || head.getUint32(0, true) !== ENTRY_SIGNATURE)
-      throw broken("its table of contents is damaged");
+      throw makeZipError("its table of contents is damaged");
     const nameEnd = at + ENTRY_BYTES + head.getUint16(28, true);
     const extraEnd = nameEnd + head.getUint16(30, true);
     const next = extraEnd + head.getUint16(32, true);
-    if (next > list.length) throw broken("its table of contents is damaged");
+    if (next > list.length) throw makeZipError("its table of contents is damaged");
     entries.push(entryOf(head, list.subarray(at + ENTRY_BYTES, nameEnd), list.subarray(nameEnd, extraEnd)));
     at = next;
   }
-  if (at !== list.length) throw broken("its table of contents is longer than its declared size");
+  if (at !== list.length) throw makeZipError("its table of contents is longer than its declared size");
   return entries;
 }
 

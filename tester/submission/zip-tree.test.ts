@@ -23,14 +23,14 @@ function zipOf(files: Record<string, string | Uint8Array>, level: 0 | 6 = 6): Bu
 }
 
 /** Returns the submission that is read from a zip file with these bytes. */
-function collected(zip: Uint8Array): Submission {
+function collectZip(zip: Uint8Array): Submission {
   const file = join(scratch, `${++made}.zip`);
   writeFileSync(file, zip);
   return collectSubmission(file);
 }
 
 /** Overwrites bytes in the entry's central directory record. `at` is relative to the record's signature. */
-function patched(zip: Buffer, at: number, ...bytes: number[]): Buffer {
+function patchDirectory(zip: Buffer, at: number, ...bytes: number[]): Buffer {
   const copy = Buffer.from(zip);
   const line = copy.indexOf(Buffer.from([0x50, 0x4b, 1, 2]));
   copy.set(bytes, line + at);
@@ -94,7 +94,7 @@ test("a zip and a folder of the same content are the same submission", () => {
   fc.assert(
     fc.property(anyTree, (tree) => {
       const folder = asFolder(tree);
-      const submission = collected(asZip(tree));
+      const submission = collectZip(asZip(tree));
       expect(submission).toEqual({ ...collectSubmission(folder), folder: undefined });
       seen.taken += submission.files.length > 0 ? 1 : 0;
       seen.starters += submission.notes.some((note) => note.includes("a copy of the handout")) ? 1 : 0;
@@ -147,7 +147,7 @@ test("only the files in starter/ are collected from a zip of the handout", () =>
     "raftlab-main/tester/cli.ts": "bad",
     "raftlab-main/raft.ts": "x",
   };
-  expect(collected(zipOf(files))).toMatchObject({
+  expect(collectZip(zipOf(files))).toMatchObject({
     files: [{ name: "raft.ts", text: "r" }],
     notes: [
       "The submitted files are in the folder raftlab-main.",
@@ -158,8 +158,8 @@ test("only the files in starter/ are collected from a zip of the handout", () =>
 });
 
 test("reads stored and deflated entries, with or without a leading ./", () => {
-  expect(collected(zipOf({ "raft.ts": "stored" }, 0)).files).toEqual([{ name: "raft.ts", text: "stored" }]);
-  expect(collected(zipOf({ "./raft.ts": "dot" })).files).toEqual([{ name: "raft.ts", text: "dot" }]);
+  expect(collectZip(zipOf({ "raft.ts": "stored" }, 0)).files).toEqual([{ name: "raft.ts", text: "stored" }]);
+  expect(collectZip(zipOf({ "./raft.ts": "dot" })).files).toEqual([{ name: "raft.ts", text: "dot" }]);
 });
 
 /** Converts a zip of one file to zip64, with every possible number in a wide field. */
@@ -187,12 +187,12 @@ describe("zip64", () => {
   const zip = asZip64(zipOf({ "raft.ts": text }));
 
   test("is read like any zip", () => {
-    expect(collected(zip)).toEqual({ files: [{ name: "raft.ts", text }], ignored: [], notes: [] });
+    expect(collectZip(zip)).toEqual({ files: [{ name: "raft.ts", text }], ignored: [], notes: [] });
   });
 
   test("gives an error message or the original text if any one byte is corrupted", () => {
     for (let at = 0; at < zip.length; at++) {
-      const { files, problem } = collected(Buffer.from(zip).fill(0xff, at, at + 1));
+      const { files, problem } = collectZip(Buffer.from(zip).fill(0xff, at, at + 1));
       expect(problem === undefined ? files[0].text : text).toBe(text);
     }
   });
@@ -215,7 +215,7 @@ describe("unsafe and unusual entry names", () => {
     ["C:\\raft.ts", "C:\\raft.ts (an absolute path)"],
   ])("%s is skipped and listed as ignored", (name, said) => {
     const before = readdirSync(scratch).length;
-    expect(collected(zipOf({ [name]: "evil", "server.ts": "s" }))).toEqual({
+    expect(collectZip(zipOf({ [name]: "evil", "server.ts": "s" }))).toEqual({
       files: [{ name: "server.ts", text: "s" }],
       ignored: [said],
       notes: [],
@@ -224,22 +224,22 @@ describe("unsafe and unusual entry names", () => {
   });
 
   test("backslashes, as written by Windows PowerShell, are treated as slashes", () => {
-    expect(collected(zipOf({ "ada\\starter\\raft.ts": "r" })).files).toEqual([{ name: "raft.ts", text: "r" }]);
-    expect(collected(zipOf({ "a\\raft.ts": "1", "a/raft.ts": "2" })).problem).toContain(
+    expect(collectZip(zipOf({ "ada\\starter\\raft.ts": "r" })).files).toEqual([{ name: "raft.ts", text: "r" }]);
+    expect(collectZip(zipOf({ "a\\raft.ts": "1", "a/raft.ts": "2" })).problem).toContain(
       "The zip contains a/raft.ts twice",
     );
   });
 
   test("only 20 of thousands of unsafe names are listed", () => {
     const many = Object.fromEntries(Array.from({ length: 3_000 }, (_, i) => [`../${i}.ts`, ""]));
-    const { ignored } = collected(zipOf({ ...many, "raft.ts": "" }));
+    const { ignored } = collectZip(zipOf({ ...many, "raft.ts": "" }));
     expect(ignored).toHaveLength(21);
     expect(ignored[20]).toBe("and 2980 more such names");
   });
 
   test("names in code page 437, as written by Windows, are decoded", () => {
     const zip = zipOf({ "raft.ts": 'import "./größe";', "gr__e.ts": "", "a_b.ts": "" }).toString("latin1");
-    const { files, ignored } = collected(
+    const { files, ignored } = collectZip(
       Buffer.from(zip.replaceAll("r__e.", "r\x94\xe1e.").replaceAll("a_b.", "a\xf0b."), "latin1"),
     );
     expect(files.map(({ name }) => name)).toEqual(["größe.ts", "raft.ts"]);
@@ -249,7 +249,7 @@ describe("unsafe and unusual entry names", () => {
   test("__proto__ is treated like any other name", () => {
     const zip = zipOf({ "pr0totype/raft.ts": "r", "pr0totype/x.ts": "x" });
     const named = Buffer.from(zip.toString("latin1").replaceAll("pr0totype", "__proto__"), "latin1");
-    expect(collected(named)).toMatchObject({ files: [{ name: "raft.ts" }, { name: "x.ts" }] });
+    expect(collectZip(named)).toMatchObject({ files: [{ name: "raft.ts" }, { name: "x.ts" }] });
     expect(({} as Record<string, unknown>)["x.ts"]).toBeUndefined();
   });
 });
@@ -259,27 +259,27 @@ describe("symlinks and duplicates", () => {
 
   test("symlinks are not followed", () => {
     const zip = zipSync({ "raft.ts": link("/etc/passwd") });
-    expect(collected(zip).problem).toBe("raft.ts can't be used: a link, and links are not followed.");
-    expect(collected(zipSync({ starter: link("/etc"), "raft.ts": bytesOf("r") })).ignored).toEqual([
+    expect(collectZip(zip).problem).toBe("raft.ts can't be used: a link, and links are not followed.");
+    expect(collectZip(zipSync({ starter: link("/etc"), "raft.ts": bytesOf("r") })).ignored).toEqual([
       "starter (a link, and links are not followed)",
     ]);
   });
 
   test("a symlink with a file beneath it is rejected", () => {
-    expect(collected(zipSync({ starter: link("/etc"), "starter/raft.ts": bytesOf("r") })).problem).toBe(
+    expect(collectZip(zipSync({ starter: link("/etc"), "starter/raft.ts": bytesOf("r") })).problem).toBe(
       "The zip contains starter twice, so it is unclear which one counts. Create a new zip.",
     );
   });
 
   test("a file that was added twice counts once", () => {
-    expect(collected(zipOf({ "raft.ts": "r", "./raft.ts": "r" })).files).toEqual([{ name: "raft.ts", text: "r" }]);
+    expect(collectZip(zipOf({ "raft.ts": "r", "./raft.ts": "r" })).files).toEqual([{ name: "raft.ts", text: "r" }]);
   });
 
   test("two different entries with the same name are rejected", () => {
     const zip = zipOf({ "raft.ts": "one", "rafT.ts": "two" });
     const doubled = Buffer.from(zip.toString("latin1").replaceAll("rafT.ts", "raft.ts"), "latin1");
-    expect(collected(doubled).problem).toContain("The zip contains raft.ts twice");
-    expect(collected(zipOf({ "raft.ts": "one", "./raft.ts": "two" })).problem).toContain(
+    expect(collectZip(doubled).problem).toContain("The zip contains raft.ts twice");
+    expect(collectZip(zipOf({ "raft.ts": "one", "./raft.ts": "two" })).problem).toContain(
       "The zip contains raft.ts twice",
     );
   });
@@ -292,21 +292,21 @@ describe("bombs", () => {
   const damaged = "raft.ts can't be used: it is damaged: create a new zip.";
 
   test("that declare their real size are rejected without unpacking", () => {
-    expect(collected(BOMB).problem).toBe(large);
+    expect(collectZip(BOMB).problem).toBe(large);
     // Unpacking would fail, because the compressed data is truncated.
-    const cutShort = patched(BOMB, 20, ...Buffer.from(new Uint32Array([100]).buffer));
-    expect(collected(cutShort).problem).toBe(large);
+    const cutShort = patchDirectory(BOMB, 20, ...Buffer.from(new Uint32Array([100]).buffer));
+    expect(collectZip(cutShort).problem).toBe(large);
   });
 
   test("that understate their size are rejected as damaged", () => {
-    const liar = patched(BOMB, SIZE, 0, 4, 0, 0);
-    expect(collected(liar).problem).toBe(damaged);
+    const liar = patchDirectory(BOMB, SIZE, 0, 4, 0, 0);
+    expect(collectZip(liar).problem).toBe(damaged);
     const packed = [...Buffer.from(new Uint32Array([100]).buffer)];
-    expect(collected(patched(liar, 20, ...packed)).problem).toBe(damaged);
+    expect(collectZip(patchDirectory(liar, 20, ...packed)).problem).toBe(damaged);
   });
 
   test("in unused files are ignored", () => {
-    expect(collected(zipOf({ "raft.ts": "r", "data.bin": LARGE, "lib/x.ts": LARGE }))).toMatchObject({
+    expect(collectZip(zipOf({ "raft.ts": "r", "data.bin": LARGE, "lib/x.ts": LARGE }))).toMatchObject({
       files: [{ name: "raft.ts" }],
       ignored: ["data.bin (not a .ts file)", "lib/ (a folder that nothing imports from)"],
     });
@@ -314,31 +314,35 @@ describe("bombs", () => {
 
   test("of names", () => {
     const many = Object.fromEntries(Array.from({ length: NAMES_MAX }, (_, i) => [`f${i}.md`, ""]));
-    expect(collected(zipOf({ ...many, "raft.ts": "" })).problem).toMatch(
+    expect(collectZip(zipOf({ ...many, "raft.ts": "" })).problem).toMatch(
       /^A folder of the submission has more than 1000 files/,
     );
     const below = Object.fromEntries(Object.keys(many).map((name) => [`node_modules/x/${name}`, ""]));
-    expect(collected(zipOf({ ...below, "raft.ts": "" })).files).toHaveLength(1);
+    expect(collectZip(zipOf({ ...below, "raft.ts": "" })).files).toHaveLength(1);
   });
 
   test("made of deeply nested folders are ignored", () => {
     const deep = Object.fromEntries(Array.from({ length: 10 }, (_, i) => [`${"a/".repeat(30_000)}${i}`, ""]));
-    expect(collected(zipOf({ ...deep, "raft.ts": "r" })).files).toHaveLength(1);
+    expect(collectZip(zipOf({ ...deep, "raft.ts": "r" })).files).toHaveLength(1);
   });
 });
 
 describe("broken ones", () => {
   const zip = zipOf({ "raft.ts": "export class Raft {}".repeat(20) });
-  const problemOf = (bytes: Uint8Array) => collected(bytes).problem;
+  const problemOf = (bytes: Uint8Array) => collectZip(bytes).problem;
 
   test.each([
-    ["encrypted", patched(zip, FLAGS, 1), "raft.ts can't be used: it is encrypted: create the zip without a password."],
+    [
+      "encrypted",
+      patchDirectory(zip, FLAGS, 1),
+      "raft.ts can't be used: it is encrypted: create the zip without a password.",
+    ],
     [
       "LZMA",
-      patched(zip, METHOD, 14),
+      patchDirectory(zip, METHOD, 14),
       "raft.ts can't be used: it uses an unsupported compression method (14): create a standard zip.",
     ],
-    ["another checksum", patched(zip, CRC, 1, 2), "raft.ts can't be used: it is damaged: create a new zip."],
+    ["another checksum", patchDirectory(zip, CRC, 1, 2), "raft.ts can't be used: it is damaged: create a new zip."],
     ["empty", Buffer.alloc(0), "The zip file can't be read: its table of contents is missing. Create a new zip."],
     [
       "a RAR",
@@ -357,7 +361,7 @@ describe("broken ones", () => {
     ],
     [
       "one entry more",
-      patched(zip, 0, 1),
+      patchDirectory(zip, 0, 1),
       "The zip file can't be read: its table of contents is damaged. Create a new zip.",
     ],
   ])("%s: gives an error message", (_, bytes, sentence) => expect(problemOf(bytes)).toBe(sentence));
@@ -370,7 +374,7 @@ describe("broken ones", () => {
         (changes, cut) => {
           const copy = Buffer.from(zip.subarray(0, zip.length - (cut > 20 ? cut : 0)));
           for (const [at, byte] of changes) if (at < copy.length) copy[at] = byte;
-          const { files, problem } = collected(copy);
+          const { files, problem } = collectZip(copy);
           expect(problem !== undefined || files.every(({ text }) => /^(export class Raft \{\})+$/.test(text))).toBe(
             true,
           );

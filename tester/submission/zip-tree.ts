@@ -55,8 +55,8 @@ export class ZipTree implements Tree {
     if (entry?.kind !== "file") throw new Unreadable("not a file");
     if (entry.isEncrypted) throw new Unreadable("it is encrypted: create the zip without a password");
     if (entry.bytes > maxBytes) throw tooLarge(maxBytes);
-    const bytes = unpacked(this.packed(entry), entry);
-    if (bytes.length !== entry.bytes || crc32(bytes) !== entry.crc) throw damaged();
+    const bytes = unpackEntry(this.readPacked(entry), entry);
+    if (bytes.length !== entry.bytes || crc32(bytes) !== entry.crc) throw makeDamageError();
     return bytes;
   }
 
@@ -64,10 +64,10 @@ export class ZipTree implements Tree {
     this.zip.close();
   }
 
-  private packed(entry: ZipEntry): Uint8Array {
-    if (entry.packedBytes > entry.bytes * 1.01 + PACKING_MAX || entry.offset > this.zip.size) throw damaged();
+  private readPacked(entry: ZipEntry): Uint8Array {
+    if (entry.packedBytes > entry.bytes * 1.01 + PACKING_MAX || entry.offset > this.zip.size) throw makeDamageError();
     const header = viewOf(this.zip.read(entry.offset, HEADER_BYTES));
-    if (header.byteLength < HEADER_BYTES || header.getUint32(0, true) !== HEADER_SIGNATURE) throw damaged();
+    if (header.byteLength < HEADER_BYTES || header.getUint32(0, true) !== HEADER_SIGNATURE) throw makeDamageError();
     const begin = entry.offset + HEADER_BYTES + header.getUint16(26, true) + header.getUint16(28, true);
     return this.zip.read(begin, entry.packedBytes);
   }
@@ -77,23 +77,23 @@ function kindOf({ mode }: ZipEntry): TreeItem["kind"] {
   return KINDS[mode & KIND_MASK] ?? "other";
 }
 
-function damaged(): Unreadable {
+function makeDamageError(): Unreadable {
   return new Unreadable("it is damaged: create a new zip");
 }
 
-function unpacked(packed: Uint8Array, { method, bytes }: ZipEntry): Uint8Array {
+function unpackEntry(packed: Uint8Array, { method, bytes }: ZipEntry): Uint8Array {
   if (method === STORED) return packed;
   if (method !== DEFLATED)
     throw new Unreadable(`it uses an unsupported compression method (${method}): create a standard zip`);
   try {
-    return inflated(packed, bytes);
+    return inflateExactly(packed, bytes);
   } catch {
-    throw damaged();
+    throw makeDamageError();
   }
 }
 
 /** @throws Error if the data is damaged, or as soon as it inflates to more than `length` bytes */
-function inflated(packed: Uint8Array, length: number): Uint8Array {
+function inflateExactly(packed: Uint8Array, length: number): Uint8Array {
   const bytes = new Uint8Array(length);
   let filled = 0;
   const inflate = new Inflate((part) => {

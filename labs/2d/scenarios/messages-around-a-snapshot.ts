@@ -80,8 +80,8 @@ export default scenario(
       restart,
       withoutSender,
       lostAnswers,
-      lost("the first piece is lost three times", pieces, 3),
-      lost("the last piece is lost", snapshots, 1),
+      losePiece("the first piece is lost three times", pieces, 3),
+      losePiece("the last piece is lost", snapshots, 1),
       lateAnswer,
       restartAfter,
     ]);
@@ -220,7 +220,7 @@ const lostAnswers: Trouble = async (stage, leader, absent) => {
 };
 
 /** Drops `tries` attempts to send the first or the last piece. Other messages get through. */
-function lost(mark: string, which: typeof pieces, tries: number): Trouble {
+function losePiece(mark: string, which: typeof pieces, tries: number): Trouble {
   return async (stage, leader, absent) => {
     const { cluster } = stage;
     cluster.reconnect(absent);

@@ -58,7 +58,7 @@ export const withAbsentStore = scenario(
     void store.beginPut(store.clerk, key, 2);
     void store.begin(store.controller, "query");
     await storeAway(store);
-    await store.answered(clerk, store.clerk, store.controller);
+    await store.awaitAnswers(clerk, store.clerk, store.controller);
     await store.readAll();
   },
 );
@@ -74,10 +74,10 @@ async function moveAwayAndBack(stage: ScenarioContext): Promise<{ store: Deploym
   await untilSeen(cluster, "G1 rejects the clerk's request", replies, STEER_MS);
   cluster.cut(clerk.id, store.storeServer);
   cluster.release(installs);
-  await store.answered(store.controller);
+  await store.awaitAnswers(store.controller);
   await store.write(key);
   await store.change(store.moving({ [shard]: "G1" }));
   cluster.heal();
-  await store.answered(clerk);
+  await store.awaitAnswers(clerk);
   return { store, shard, clerk };
 }

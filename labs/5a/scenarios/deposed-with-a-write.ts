@@ -37,7 +37,7 @@ export default scenario(
     cluster.partition([leader], followers);
     await cluster.reach("a follower becomes leader", () => cluster.claimant(followers) !== undefined, STEER_MS);
     cluster.heal();
-    await store.answered(store.clerk);
+    await store.awaitAnswers(store.clerk);
     for (const verb of VERBS) await leaderAwayAt(store, verb, shard, "deposed");
     await store.readAll();
   },

@@ -48,7 +48,7 @@ export default scenario(
     await store.read(keyIn(other));
     await cluster.sleep(300);
     cluster.release(installs);
-    await store.answered(store.controller, reader, writer);
+    await store.awaitAnswers(store.controller, reader, writer);
     await laggardMissesChange(store, shard, other);
   },
 );

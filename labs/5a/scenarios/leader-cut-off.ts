@@ -40,7 +40,7 @@ export default scenario(
     await store.write(key);
     void store.begin(reader, "get", key);
     void store.beginPut(writer, key, 1);
-    await store.answered(reader, writer);
+    await store.awaitAnswers(reader, writer);
     cluster.heal();
     for (const verb of VERBS) await leaderAwayAt(store, verb, shard, "moved");
     await eachServerAway(store, shard);

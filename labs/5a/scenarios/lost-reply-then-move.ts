@@ -36,7 +36,7 @@ async function ownerLeaves(store: Deployment, key: string, writer: Clerk): Promi
   await store.change(store.among("G1"));
   store.switchOff("G2");
   cluster.heal();
-  await store.answered(...clerks);
+  await store.awaitAnswers(...clerks);
 }
 
 /**
@@ -77,9 +77,9 @@ export default scenario(
       if (hearsWrongGroup) await untilSeen(cluster, "the old owner rejects the retry", refusals, STEER_MS);
       refusals.close();
       cluster.release(installs);
-      await store.answered(store.controller);
+      await store.awaitAnswers(store.controller);
       cluster.reconnect(clerk.id);
-      await store.answered(clerk);
+      await store.awaitAnswers(clerk);
 
       cluster.step("the same clerk sends a put that fails for certain");
       await store.read(key, clerk);

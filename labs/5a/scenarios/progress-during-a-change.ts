@@ -26,7 +26,7 @@ export default scenario(
     }
     await store.ask(await stage.clients.other("controller"), "query");
     await store.switchOn("G3");
-    await store.answered(store.controller);
+    await store.awaitAnswers(store.controller);
     await store.readAll();
   },
 );

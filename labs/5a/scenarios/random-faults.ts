@@ -45,7 +45,7 @@ export default scenario(
         cluster.heal();
         cluster.callOffCrashes();
         await store.switchOn(...store.names);
-        await store.answered(store.controller);
+        await store.awaitAnswers(store.controller);
       }
     });
   },
@@ -63,6 +63,6 @@ async function walkDuringAMove(
     const group = dice.pick([store.config, next]).shards[shards[1]];
     store.beginChange(next);
     await walk(store.servers(group));
-    await store.answered(store.controller);
+    await store.awaitAnswers(store.controller);
   });
 }

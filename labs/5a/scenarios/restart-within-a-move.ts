@@ -40,7 +40,7 @@ export default scenario(
       await cluster.reach("a follower saves the move request", () => followers.some((id) => !cluster.isUp(id)), 1_000);
       cluster.callOffCrashes();
       await store.restart(group);
-      await store.answered(store.controller);
+      await store.awaitAnswers(store.controller);
       await store.write(keyIn(shard));
     }
     const clerks: [Clerk, Clerk] = [await stage.clients.clerk(), store.clerk];

@@ -39,7 +39,7 @@ export default scenario(
       const isHeld = (method: string): boolean => hold.caught.some((each) => each.method === method);
       await cluster.reach("a freeze and a put are held", () => order.every(isHeld), STEER_MS);
       cluster.release(hold, (caught) => order.flatMap((method) => caught.filter((each) => each.method === method)));
-      await store.answered(store.clerk, store.controller);
+      await store.awaitAnswers(store.clerk, store.controller);
     }
     await store.readAll();
   },

@@ -36,7 +36,7 @@ export default scenario(
       await hangingChange(store, store.among(...members), "G1");
       await cluster.sleep(Math.min(DOWN_MS, awayMs(cluster)));
       await store.switchOn("G1");
-      await store.answered(store.controller);
+      await store.awaitAnswers(store.controller);
       await store.readAll();
     }
     for (const verb of VERBS) await groupAwayAt(store, verb, SOME_SHARDS[0]);

@@ -19,7 +19,7 @@ export default scenario(
     const store = await Deployment.start(stage, SOME_SHARDS);
     const old = await overtakenJoin(store);
     stage.cluster.reconnect(old.id);
-    await store.answered(old);
+    await store.awaitAnswers(old);
     await store.readAll();
   },
 );

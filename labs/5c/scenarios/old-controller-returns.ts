@@ -33,7 +33,7 @@ export default scenario(
     await store.change(store.among("G1"));
     store.switchOff("G2");
     cluster.reconnect(old.id);
-    await store.answered(old);
+    await store.awaitAnswers(old);
     for (const verb of ["freeze", "delete"] as const) {
       await store.switchOn("G2");
       await store.change(store.moving({ [SOME_SHARDS[0]]: "G2" }));
@@ -44,7 +44,7 @@ export default scenario(
       await store.newController();
       store.switchOff("G2");
       cluster.reconnect(old.id);
-      await store.answered(old);
+      await store.awaitAnswers(old);
     }
     await store.readAll();
   },

@@ -35,7 +35,7 @@ export default scenario(
       releaseShuffled(cluster, claims);
       await cluster.sleep(IN_FLIGHT_MS);
       replies?.drop();
-      await store.answered(...both);
+      await store.awaitAnswers(...both);
       for (const key of store.keys) await store.write(key);
     }
     if (cluster.hasOwnMessages) await changeOnceMore(store, shards);

@@ -31,7 +31,7 @@ function isOvertaken(run: RunView, put: ClientRpc, after: number, before: number
 type OnRetry = (run: RunView, put: ClientRpc, retry: ClientRpc) => boolean;
 
 /** Returns the goal that a put of `op` is retried after its request, or its OK reply, was lost. */
-function retried(name: string, op: string, lost: ClientRpc["lost"], also: OnRetry = () => true): Goal {
+function retryGoal(name: string, op: string, lost: ClientRpc["lost"], also: OnRetry = () => true): Goal {
   return goal(name, (run) =>
     putsIn(run)
       .filter((put) => put.operation.op === op && put.lost === lost && (lost === "request" || statusOf(put) === "OK"))
@@ -48,32 +48,32 @@ const inLaterTerm: OnRetry = (run, put, retry) =>
   run.stateAt(retry.to, retry.delivered).term > run.stateAt(put.to, put.delivered).term;
 
 export function replyIsLost(op: string): Goal {
-  return retried(`a write succeeds during ${op}, but its reply is lost`, op, "reply");
+  return retryGoal(`a write succeeds during ${op}, but its reply is lost`, op, "reply");
 }
 
 export function requestIsLost(op: string): Goal {
-  return retried(`a write request is lost during ${op}`, op, "request");
+  return retryGoal(`a write request is lost during ${op}`, op, "request");
 }
 
 export function rivalWritesFirst(op: string, lost: "request" | "reply"): Goal {
-  return retried(`a ${lost} is lost during ${op}, and another client writes before the retry`, op, lost, afterRival);
+  return retryGoal(`a ${lost} is lost during ${op}, and another client writes before the retry`, op, lost, afterRival);
 }
 
-export const retryMeetsNewLeader = retried(
+export const retryMeetsNewLeader = retryGoal(
   "a put's reply is lost, and a later leader gets the retry",
   "put",
   "reply",
   inLaterTerm,
 );
 
-export const retryMeetsRestart = retried(
+export const retryMeetsRestart = retryGoal(
   "a put's reply is lost, and a restarted server gets the retry",
   "put",
   "reply",
   (run, put, retry) => run.between("boot", retry.to, put.answered, retry.delivered).length > 0,
 );
 
-export const retryMeetsNewOwner = retried(
+export const retryMeetsNewOwner = retryGoal(
   "a put's reply is lost, and another group gets the retry",
   "put",
   "reply",

@@ -72,7 +72,7 @@ export async function groupAwayAt(
     }
     await groupsAway(store, group);
   }
-  await store.answered(store.controller, ...(clerks ?? []));
+  await store.awaitAnswers(store.controller, ...(clerks ?? []));
 }
 
 /**
@@ -88,7 +88,7 @@ export async function recoveryWaitsAtEachStep(store: Deployment, shard: number):
     if (store.stage.cluster.mark("the recovery gets to the chosen step", request !== undefined))
       await groupsAway(store, groups[i]);
   }
-  await store.answered(store.controller);
+  await store.awaitAnswers(store.controller);
 }
 
 /**
@@ -130,7 +130,7 @@ export async function storeAwayAtEachRequest(store: Deployment, op: string, ...a
     known.add(request.text);
     await storeAway(store);
   }
-  await store.answered(controller);
+  await store.awaitAnswers(controller);
 }
 
 /**
@@ -153,10 +153,10 @@ export async function leaderAwayAt(
       [leader],
       store.servers(group).filter((id) => id !== leader),
     );
-    await (until === "deposed" ? store.leader(group) : store.answered(store.controller));
+    await (until === "deposed" ? store.leader(group) : store.awaitAnswers(store.controller));
     cluster.heal();
   }
-  await store.answered(store.controller);
+  await store.awaitAnswers(store.controller);
   await store.write(keyIn(shard));
 }
 

@@ -45,7 +45,7 @@ export function textOf(config: unknown): string {
 }
 
 /** Parses the value that is stored under {@link CONFIG_KEY}. Returns undefined if it isn't JSON. */
-export function parsed(value: unknown): Partial<Config> | undefined {
+export function parseConfig(value: unknown): Partial<Config> | undefined {
   try {
     return (JSON.parse(value as string) as Partial<Config> | null) ?? undefined;
   } catch {

@@ -17,7 +17,7 @@ import {
   describeOwners,
   FIRST_GROUP,
   keyIn,
-  parsed,
+  parseConfig,
   shardOf,
   shardsOf,
   type Config,
@@ -104,7 +104,7 @@ export class Deployment {
     if (stage.cluster.hasOwnMessages) store.observer = await stage.clients.other("controller");
     void store.begin(store.controller, "initConfig", store.moving({}));
     await meanwhile?.(store);
-    await store.answered(store.controller);
+    await store.awaitAnswers(store.controller);
     // Create the clerk only now, because its constructor may read the configuration.
     store.clerk = await stage.clients.clerk();
     for (const shard of shards) await store.write(keyIn(shard));
@@ -168,7 +168,7 @@ export class Deployment {
    * Checks that the clients' operations complete in time. Each step of a move and each completed operation resets the
    * time limit.
    */
-  answered(...clients: Clerk[]): Promise<void> {
+  awaitAnswers(...clients: Clerk[]): Promise<void> {
     const answered = this.demandAnswers(clients);
     return this.observer === undefined ? answered : answered.then(() => this.observe(this.observer!));
   }
@@ -192,7 +192,7 @@ export class Deployment {
   /** Starts an operation, and checks that it completes in time. */
   async ask<Result = Json>(client: Clerk, op: string, ...args: Json[]): Promise<Result> {
     const result = this.begin<Result>(client, op, ...args);
-    await this.answered(client);
+    await this.awaitAnswers(client);
     return result;
   }
 
@@ -202,7 +202,7 @@ export class Deployment {
     const end = (): boolean => (isDone = true);
     task.then(end, end);
     while (!isDone) {
-      await this.answered(...clients);
+      await this.awaitAnswers(...clients);
       await this.stage.cluster.waitUpTo(10, () => isDone);
     }
     await task;
@@ -239,7 +239,7 @@ export class Deployment {
   async write(key: string, sizeBytes = 0): Promise<void> {
     const version = this.keys.has(key) ? await this.readVersion(key) : 0;
     const put = this.beginPut(this.clerk, key, version, sizeBytes);
-    await this.answered(this.clerk);
+    await this.awaitAnswers(this.clerk);
     await put;
   }
 
@@ -333,7 +333,7 @@ export class Deployment {
     if (bodyOf(reply).status !== "OK") return;
     const { key, value, shard, num } = bodyOf(request);
     if (request.method.endsWith("Shard")) this.steps.add(JSON.stringify([request.method, shard, num]));
-    const config = request.method === "Store.put" && key === CONFIG_KEY ? parsed(value) : undefined;
+    const config = request.method === "Store.put" && key === CONFIG_KEY ? parseConfig(value) : undefined;
     if (config?.num === this.config.num + 1 && Array.isArray(config.shards))
       this.config = { num: config.num, shards: config.shards, groups: config.groups! };
   }

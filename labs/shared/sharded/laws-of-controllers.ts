@@ -10,7 +10,7 @@ const configOf = ({ args }: Operation): Config => args[0] as Config;
 
 /** Returns the shards whose owner differs between `config` and the previous published configuration. */
 function movedBy(moves: Moves, config: Config): number[] {
-  const old = moves.published(config.num - 1);
+  const old = moves.findPublished(config.num - 1);
   return old === undefined ? [] : ALL_SHARDS.filter((shard) => old.shards[shard] !== config.shards[shard]);
 }
 
@@ -35,7 +35,7 @@ export const oneConfigPerNumber = lawOnMessages(
   (history) => {
     const moves = movesIn(history);
     const fits = (config: Config, { verb, shard, num, group }: Step): boolean => {
-      const [from, to] = [moves.published(num - 1)?.shards[shard], config.shards[shard]];
+      const [from, to] = [moves.findPublished(num - 1)?.shards[shard], config.shards[shard]];
       return from !== undefined && from !== to && group === (verb === "install" ? to : from);
     };
     /** The distinct steps so far, by configuration number. */
@@ -60,7 +60,7 @@ export const oneConfigPerNumber = lawOnMessages(
           .map(configOf)
           .filter((config) => fits(config, step));
         if (fitting.length === 0) return needless(history, step);
-        const published = moves.published(step.num);
+        const published = moves.findPublished(step.num);
         if (published !== undefined && !fits(published, step))
           return moves.about(
             step.shard,
@@ -85,7 +85,7 @@ export const oneConfigPerNumber = lawOnMessages(
 
 function needless(history: History, step: Step): LawFinding {
   const moves = movesIn(history);
-  const owner = moves.published(step.num - 1)?.shards[step.shard];
+  const owner = moves.findPublished(step.num - 1)?.shards[step.shard];
   const got =
     owner === undefined
       ? `configuration ${step.num - 1} isn't published`
@@ -188,19 +188,19 @@ class Returns {
 
   judge(operation: Operation): LawFinding | undefined {
     const owed = operation.op === "initController" ? this.begunBefore(operation) : configOf(operation).num;
-    const latest = this.moves.published();
+    const latest = this.moves.findPublished();
     const returns = `${this.history.run.nameOf(operation.client)}'s ${operation.op} returned`;
     if ((latest?.num ?? 0) < owed && !this.hasRival(operation))
-      return this.unpublished(`${returns}, but configuration ${owed} isn't published.`, operation);
+      return this.reportUnpublished(`${returns}, but configuration ${owed} isn't published.`, operation);
     if (latest === undefined || !this.isAlone(operation)) return undefined;
     const shard = movedBy(this.moves, latest).find((each) => !this.isDeleted(each, latest.num));
     if (shard === undefined) return undefined;
-    const owner = this.moves.published(latest.num - 1)!.shards[shard];
+    const owner = this.moves.findPublished(latest.num - 1)!.shards[shard];
     const what = `${returns}, but ${owner} hasn't deleted shard ${shard}, which it lost in configuration ${latest.num}.`;
     return this.moves.about(shard, { what });
   }
 
-  private unpublished(what: string, { calls }: Operation): LawFinding {
+  private reportUnpublished(what: string, { calls }: Operation): LawFinding {
     const lastCalls = this.history.linesOfCalls(calls).slice(-3);
     const evidence = this.history.evidence([...lastCalls, ...storeLines(this.history)]);
     return { what, ...evidence };

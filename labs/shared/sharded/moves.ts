@@ -2,7 +2,7 @@
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { showResult, type Answer, type Call, type History, type Line, type Operation } from "../versioned/history";
 import type { KeyLocator } from "../versioned/laws";
-import { ALL_SHARDS, CONFIG_KEY, parsed, shardOf, textOf, type Config } from "./config";
+import { ALL_SHARDS, CONFIG_KEY, parseConfig, shardOf, textOf, type Config } from "./config";
 
 export type Verb = "freeze" | "install" | "delete";
 
@@ -102,7 +102,7 @@ export class Moves {
    * Returns the published configuration with number `num`, or the latest one. The cast is safe, because a law has
    * checked it.
    */
-  published(num?: number): Config | undefined {
+  findPublished(num?: number): Config | undefined {
     const all = this.publications.map(({ config }) => config as Config | undefined);
     return num === undefined ? all.at(-1) : all.find((config) => config?.num === num);
   }
@@ -171,7 +171,8 @@ export class Moves {
       }
       if (this.history.run.hasOwnMessages) continue;
       if (method === "ShardServer.put") listAt(this.puts, shardOf(args.key as string)).push(call);
-      if (method === "Store.put" && args.key === CONFIG_KEY) this.configPuts.push({ config: parsed(args.value), call });
+      if (method === "Store.put" && args.key === CONFIG_KEY)
+        this.configPuts.push({ config: parseConfig(args.value), call });
     }
     return this;
   }
@@ -198,7 +199,7 @@ function lastQueried({ operations }: History): Config | undefined {
 
 export const locateKey: KeyLocator = (history, key) => {
   const moves = movesIn(history);
-  const [shard, config] = [shardOf(key), history.run.hasOwnMessages ? lastQueried(history) : moves.published()];
+  const [shard, config] = [shardOf(key), history.run.hasOwnMessages ? lastQueried(history) : moves.findPublished()];
   const which = history.run.hasOwnMessages ? "the last queried configuration" : "configuration";
   const owner = config === undefined ? "" : `, which ${which} ${config.num} gives to ${config.shards[shard]}`;
   return { sentence: ` The key is in shard ${shard}${owner}.`, lines: moves.story(shard) };

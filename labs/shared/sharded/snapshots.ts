@@ -49,7 +49,7 @@ export async function retriesAfterSnapshots(store: Deployment): Promise<void> {
       await askAgain(store, owner, get);
       cluster.reconnect(store.controller.id);
     }
-    await store.answered(store.controller);
+    await store.awaitAnswers(store.controller);
     await store.write(keyIn(shard));
   }
 }

@@ -62,7 +62,7 @@ export async function outage(store: Deployment, group: string): Promise<void> {
   for (const key of [...store.keys].filter((each) => !isTheirs(each))) await store.read(key);
   await clients.unanswered([waiting], 300);
   await store.switchOn(group);
-  await store.answered(waiting);
+  await store.awaitAnswers(waiting);
 }
 
 /** All groups join one by one. Then they leave one by one, and each is shut down as soon as it has left. */
@@ -216,7 +216,7 @@ export async function interruptedChanges(
       await store.change(store.shuffling([cluster.dice.pick(shards)]));
       if (!comesBack) continue;
       cluster.reconnect(old.id);
-      await store.answered(old);
+      await store.awaitAnswers(old);
     }
   });
 }
@@ -238,7 +238,7 @@ export async function crashAfterMessage(
     return last < 0 ? undefined : last + 1;
   });
   begin();
-  await store.answered(client);
+  await store.awaitAnswers(client);
   left = Infinity;
   await untilArrived(store);
   return !cluster.isUp(client.id);
@@ -279,7 +279,7 @@ export async function pausedAtEachMessage(
     }
     cluster.release(hold);
     sent.close();
-    await store.answered(old);
+    await store.awaitAnswers(old);
     await store.write(keyIn(shard));
     if (!isPaused) break;
   }
@@ -337,5 +337,5 @@ export async function losingWrites(store: Deployment, controllers: readonly Cler
     // Wait for the released reply to arrive, or the next hold would catch it again.
     if (isSpared) await cluster.sleep(IN_FLIGHT_MS);
   }
-  await store.answered(...controllers);
+  await store.awaitAnswers(...controllers);
 }

@@ -18,16 +18,16 @@ export function isPut(
 
 /** Holds the client's puts before they reach a server. `begin` must make the client send one. */
 export function holdRequest(cluster: Cluster, { id }: Clerk, begin: () => unknown): Promise<Hold> {
-  return caught(cluster, cluster.hold({ from: id, where: (request) => isPut(cluster, request) }), begin);
+  return catchMessage(cluster, cluster.hold({ from: id, where: (request) => isPut(cluster, request) }), begin);
 }
 
 /** Holds the replies to the client's puts, except for ErrWrongLeader. `begin` must make the client send a put. */
 export function holdReply(cluster: Cluster, { id }: Clerk, begin: () => unknown): Promise<Hold> {
   const where = (reply: Message): boolean => isPut(cluster, reply) && !reply.text.includes("ErrWrongLeader");
-  return caught(cluster, cluster.hold({ to: id, where }), begin);
+  return catchMessage(cluster, cluster.hold({ to: id, where }), begin);
 }
 
-async function caught(cluster: Cluster, hold: Hold, begin: () => unknown): Promise<Hold> {
+async function catchMessage(cluster: Cluster, hold: Hold, begin: () => unknown): Promise<Hold> {
   begin();
   await untilHeld(cluster, "a put or its reply is held", hold, STEER_MS);
   return hold;

@@ -100,7 +100,7 @@ function showOutcome({ answers, delivered }: Call): string {
 }
 
 /** Groups items by key. The groups are ordered by the position of their last item. */
-function grouped<Item>(items: readonly Item[], keyOf: (item: Item) => string): Item[][] {
+function groupItems<Item>(items: readonly Item[], keyOf: (item: Item) => string): Item[][] {
   const groups = new Map<string, Item[]>();
   for (const item of items) {
     const key = keyOf(item);
@@ -112,7 +112,7 @@ function grouped<Item>(items: readonly Item[], keyOf: (item: Item) => string): I
   return [...groups.values()];
 }
 
-function repeated(line: Line, times: number): Line {
+function addRepeatCount(line: Line, times: number): Line {
   return times === 1 ? line : { ...line, text: `${line.text} (${times} times)` };
 }
 
@@ -161,10 +161,10 @@ export class History {
   linesOfCalls(calls: readonly Call[]): Line[] {
     const keyOf = (call: Call): string =>
       JSON.stringify([call.client, showRequest(call), call.args.value, showOutcome(call)]);
-    return grouped(calls, keyOf).map((same) => {
+    return groupItems(calls, keyOf).map((same) => {
       const servers = [...new Set(same.map(({ to }) => to))].sort((a, b) => a - b);
       const last = same.filter(({ isReturned }) => isReturned).at(-1) ?? same.at(-1)!;
-      return repeated(this.lineOfCall(last, servers), same.length);
+      return addRepeatCount(this.lineOfCall(last, servers), same.length);
     });
   }
 
@@ -179,8 +179,8 @@ export class History {
     const others = inOrder(lines.filter(({ n }) => !sure.some((each) => each.n === n)));
     // Don't merge identical lines from before and after a kept line, because they mean different things on either side
     // of it.
-    const groups = grouped(others, ({ n, text }) => `${sure.findIndex((each) => each.n > n)} ${text}`);
-    const folded = groups.map((same) => repeated(same.at(-1)!, same.length));
+    const groups = groupItems(others, ({ n, text }) => `${sure.findIndex((each) => each.n > n)} ${text}`);
+    const folded = groups.map((same) => addRepeatCount(same.at(-1)!, same.length));
     const shown = inOrder([...sure, ...folded.slice(Math.max(0, folded.length + sure.length - LINES_MAX))]);
     const evidence = shown.map(({ atUs, text }) => `${(atUs / 1e6).toFixed(3)} s  ${text}`);
     return { evidence, evidenceAt: shown.map(({ n }) => n) };

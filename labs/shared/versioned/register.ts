@@ -41,8 +41,8 @@ export class Register {
 
   end(operation: Operation): Contradiction | undefined {
     if (operation.op === "get") return this.read(operation);
-    if (operation.result === "OK") return this.written(operation);
-    return isRefused(operation) ? this.refused(operation) : undefined;
+    if (operation.result === "OK") return this.checkWrite(operation);
+    return isRefused(operation) ? this.checkRefusal(operation) : undefined;
   }
 
   private read(get: Operation): Contradiction | undefined {
@@ -63,19 +63,19 @@ export class Register {
       };
     }
     const put = same.find((each) => !isRefused(each));
-    if (put !== undefined) return this.made(seen, put, get, shows);
+    if (put !== undefined) return this.recordVersion(seen, put, get, shows);
     const what = `${shows}, but the put of that value had returned ${showResult(same[0].result)}.`;
     return { what, expected: "a rejected put has no effect", witnesses: same };
   }
 
-  private written(put: Operation): Contradiction | undefined {
+  private checkWrite(put: Operation): Contradiction | undefined {
     const version = versionOf(put);
     if (version < this.floors.get(put)!) return this.behind(put, "returned OK");
-    return this.made(version + 1, put, put, "returned OK");
+    return this.recordVersion(version + 1, put, put, "returned OK");
   }
 
   /** Records that `put` created `version`, as `shownBy` proves. Returns a contradiction if that is impossible. */
-  private made(version: number, put: Operation, shownBy: Operation, shows: string): Contradiction | undefined {
+  private recordVersion(version: number, put: Operation, shownBy: Operation, shows: string): Contradiction | undefined {
     const known = this.writers.get(version);
     if (known !== undefined && valueOf(known.put) === valueOf(put) && known.put.result !== "OK")
       return void this.writers.set(version, { put, shownBy });
@@ -93,7 +93,7 @@ export class Register {
     return undefined;
   }
 
-  private refused(put: Operation): Contradiction | undefined {
+  private checkRefusal(put: Operation): Contradiction | undefined {
     const [version, floor] = [versionOf(put), this.floors.get(put)!];
     const returned = `returned ${showResult(put.result)}`;
     const known = this.writers.get(version + 1);

@@ -4,7 +4,7 @@ import { join } from "node:path";
 
 const root = join(__dirname, "..", "..", "..");
 const inGit = existsSync(join(root, ".git")) ? test : test.skip;
-const tracked = (): string[] =>
+const listTracked = (): string[] =>
   execFileSync("git", ["ls-files", "-z"], { cwd: root, encoding: "utf8" }).split("\0").filter(Boolean);
 
 const REFUSED_BY_WINDOWS = /(^|\/)(con|prn|aux|nul|com\d|lpt\d)(\.|\/|$)|[<>:"\\|?*]|[. ](\/|$)/i;
@@ -15,13 +15,13 @@ test("detects file names that are invalid on Windows", () => {
 });
 
 inGit("Windows and macOS can check out every file", () => {
-  const paths = tracked();
+  const paths = listTracked();
   expect(paths.filter((path) => REFUSED_BY_WINDOWS.test(path))).toEqual([]);
   expect(new Set(paths.map((path) => path.toLowerCase())).size).toBe(paths.length);
 });
 
 inGit("one file of the product asks which system it runs on", () => {
-  const product = tracked().filter(
+  const product = listTracked().filter(
     (path) => /^(tester|labs)\/.*\.ts$/.test(path) && !/\.(test|fixture)\.ts$/.test(path),
   );
   const asking = product.filter((path) =>

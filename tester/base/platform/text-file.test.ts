@@ -7,19 +7,24 @@ import { FileError, readTextFile } from "./text-file";
 const folder = mkdtempSync(join(tmpdir(), "raftlab-text-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function saved(content: string | Buffer): string {
+function saveFile(content: string | Buffer): string {
   const path = join(folder, "file");
   writeFileSync(path, content);
   return path;
 }
 
 test("a file is decoded, up to exactly its limit", () => {
-  expect(readTextFile(saved(Buffer.from([0x80, 0x0d, 0x0a])), 3)).toEqual({ text: "€\r\n", encoding: "windows-1252" });
+  expect(readTextFile(saveFile(Buffer.from([0x80, 0x0d, 0x0a])), 3)).toEqual({
+    text: "€\r\n",
+    encoding: "windows-1252",
+  });
 });
 
 test("oversized files, binary files and non-files are rejected with a one-line error", () => {
-  expect(() => readTextFile(saved("x".repeat(2_049)), 2_048)).toThrow(/file is too large: the limit is 2 KB\.$/);
-  expect(() => readTextFile(saved("PK\x03\x04\0\0\0"), 99)).toThrow(/file isn't a text file: save it as UTF-8 text\.$/);
+  expect(() => readTextFile(saveFile("x".repeat(2_049)), 2_048)).toThrow(/file is too large: the limit is 2 KB\.$/);
+  expect(() => readTextFile(saveFile("PK\x03\x04\0\0\0"), 99)).toThrow(
+    /file isn't a text file: save it as UTF-8 text\.$/,
+  );
   expect(() => readTextFile(join(folder, "none"), 99)).toThrow(/none can't be read: there is no such file\.$/);
   expect(() => readTextFile(folder, 99)).toThrow(/can't be read: it is a folder\.$/);
 });

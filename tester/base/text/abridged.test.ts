@@ -1,4 +1,4 @@
-import { abridged } from "./abridged";
+import { abridge } from "./abridged";
 
 test.each([
   ["heartbeat t1", 12, "heartbeat t1"],
@@ -8,5 +8,5 @@ test.each([
   ['put("k2", "v 1, or 2", 0)', 8, "put(…)"],
   ['move({"to":[1,2],"from":[3,4]})', 22, 'move({"to":[1,2],…})'],
 ])("%s abridged to %i characters is %s", (text, most, form) => {
-  expect(abridged(text, ({ length }) => length <= most)).toBe(form);
+  expect(abridge(text, ({ length }) => length <= most)).toBe(form);
 });

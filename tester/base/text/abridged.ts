@@ -9,7 +9,7 @@ const CLOSERS: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}"
  * Shortens a text as little as possible so that it fits. An ellipsis replaces whole words or values, and brackets are
  * closed: `put("k", …)`. Returns "…" if not even the first word fits.
  */
-export function abridged(text: string, fits: (form: string) => boolean): string {
+export function abridge(text: string, fits: (form: string) => boolean): string {
   if (fits(text)) return text;
   let [longest, closers] = ["…", ""];
   for (const { 0: token, index } of text.matchAll(TOKEN)) {

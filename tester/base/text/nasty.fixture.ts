@@ -81,7 +81,7 @@ export const anyNasty: fc.Arbitrary<string> = fc
  * Lists the CI commands and invisible characters in an output. The list is empty for safe output. Color codes are
  * allowed.
  */
-export function obeyed(output: string, { isMarkup = false } = {}): string[] {
+export function findControlSequences(output: string, { isMarkup = false } = {}): string[] {
   const bare = output.replace(/\u001b\[\d+m/g, "");
   const unseen = bare.match(
     /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u00ad\u061c\u200b-\u200f\u2028-\u202e\u2060-\u206f\u2800\u3164\ufeff\ufffe\uffff]/g,

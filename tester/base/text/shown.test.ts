@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { displayed } from "./displayed";
-import { anyNasty, leastIndent, NASTY, obeyed } from "./nasty.fixture";
+import { anyNasty, leastIndent, NASTY, findControlSequences } from "./nasty.fixture";
 import { cutShown, HANGING, line, linesOf, paragraph, shown, shownLine, shownLines } from "./shown";
 
 test.each([
@@ -31,7 +31,8 @@ test.each(["S0 threw TypeError: x is not a function", "שלום", "مرحبا", 
 test("control and invisible characters are always escaped, and continuation lines are indented", () => {
   fc.assert(
     fc.property(anyNasty, (text) => {
-      for (const output of [shown(text), shownLine(text), shownLines(text)]) expect(obeyed(output)).toEqual([]);
+      for (const output of [shown(text), shownLine(text), shownLines(text)])
+        expect(findControlSequences(output)).toEqual([]);
       expect(shownLine(text)).not.toContain("\n");
       for (const each of shown(text).split("\n").slice(1)) expect(each).toMatch(/^( {8}|$)/);
     }),
@@ -70,7 +71,7 @@ test("truncation doesn't split a surrogate pair", () => {
 
 test("joined fragments can't form a CI workflow command", () => {
   expect(paragraph([line`${shown(":")}${shown(":error::x")}`])).toBe("\\u003a:error::x");
-  expect(obeyed(paragraph(["ab:", ":error::x"].map(shown)))).toEqual([]);
+  expect(findControlSequences(paragraph(["ab:", ":error::x"].map(shown)))).toEqual([]);
 });
 
 test("nested strings and keys are escaped, while type tags and a message's layout are kept", () => {

@@ -6,7 +6,7 @@ import { basename } from "node:path";
 import { outputsOf, packagesFor, projectRoot } from "../../base/index";
 import { kitVersion } from "../../run/index";
 import { DECLARATIONS } from "../../submission/index";
-import { bundled, shippedPath } from "../bundling";
+import { bundleInMemory, shippedPath } from "../bundling";
 import type { Release } from "../course/release";
 import { insideFiles } from "../inside-files";
 import { readUnixText } from "../read-text";
@@ -20,7 +20,12 @@ const AUTOGRADER = "docs/instructors/recipes/classroom50-autograder.py";
 export async function publicImageFiles(release: Release): Promise<Map<string, Buffer>> {
   const textOf = (path: string): string => readUnixText(release.root, path);
   // Build again, because the kit's own build includes all lab parts and the hidden tests.
-  const built = await bundled(release.root, outputsOf("gradescope"), { plugins: [release.plugin] }, release.parts);
+  const built = await bundleInMemory(
+    release.root,
+    outputsOf("gradescope"),
+    { plugins: [release.plugin] },
+    release.parts,
+  );
   const runtime = runtimeManifests(kitVersion(), packagesFor("gradescope"), kitLock(release.root));
   const kit = [
     ...built.map(({ path, text }) => [shippedPath(basename(path)), text]),

@@ -48,7 +48,7 @@ function isDefinition(source: LabSource, sources: LabSources): boolean {
   return isExporting && [...closureOf([source], sources)].some((each) => each.callsDefiner());
 }
 
-function unloaded(source: LabSource, sources: LabSources): Unused[] {
+function reportUnloaded(source: LabSource, sources: LabSources): Unused[] {
   const isDefined = isDefinition(source, sources);
   if (!isDefined && !source.callsDefiner()) return [];
   const reason = isDefined ? reasonFor(source, sources) : ", because no test imports it.";
@@ -76,7 +76,7 @@ export function isLikeHidden(name: string): boolean {
 /**
  * Reports a file in a misspelled `hidden/` folder. Notes and pictures in such a folder would be handed out to students.
  */
-function exposed(path: string): Unused[] {
+function reportExposed(path: string): Unused[] {
   const [, lab, ...folders] = path.split("/").slice(0, -1);
   if (folders[0]?.toLowerCase() === "hidden" || !folders.some(isLikeHidden)) return [];
   return [
@@ -97,8 +97,8 @@ export function unusedAmong(files: readonly string[], sources: LabSources, roots
   const ofSuites = [...closureOf(suites, sources)].filter((each) => each.isSuite() || each.path.includes(".fixture."));
   const others = [...sources.values()].filter((source) => !loaded.has(source) && !ofSuites.includes(source));
   return [
-    ...others.flatMap((source) => unloaded(source, sources)),
+    ...others.flatMap((source) => reportUnloaded(source, sources)),
     ...[...loaded].flatMap((source) => leftOver(source, [...loaded])),
-    ...files.filter((path) => !loaded.has(sources.get(path)!)).flatMap(exposed),
+    ...files.filter((path) => !loaded.has(sources.get(path)!)).flatMap(reportExposed),
   ];
 }

@@ -7,7 +7,7 @@ import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { jsonFile, outputsOf, packagesFor } from "../../base/index";
 import { DECLARATIONS } from "../../submission/index";
-import { bundled, shippedPath } from "../bundling";
+import { bundleInMemory, shippedPath } from "../bundling";
 import type { Release } from "../course/release";
 import { insideFiles } from "../inside-files";
 import { LAUNCHER } from "../lab-scripts";
@@ -31,7 +31,7 @@ export async function testerPackageOf(release: Release): Promise<TesterPackage> 
   const exports = { ".": all["."], "./package.json": "./package.json" };
   const manifest = { name: "raftlab", version, description: DESCRIPTION, license, engines, bin, exports, dependencies };
   // Build again, because the kit's own build includes all lab parts and the hidden tests.
-  const built = await bundled(root, outputsOf("package"), { plugins: [release.plugin] }, release.parts);
+  const built = await bundleInMemory(root, outputsOf("package"), { plugins: [release.plugin] }, release.parts);
   const copied = ["LICENSE", LAUNCHER, ...DECLARATIONS, ...insideFiles(root)];
   const bytes = packageTarball([
     ["package.json", jsonFile(manifest)],

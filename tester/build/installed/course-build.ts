@@ -14,7 +14,7 @@ import {
   SETTINGS_FILE,
 } from "../../base/index";
 import { exportsOf, exportsOfSource, MAPPED, objectionToShape } from "../../grade/index";
-import { buildOutputs, bundled } from "../bundling";
+import { buildOutputs, bundleInMemory } from "../bundling";
 import { mistakeInSettings } from "./whole-settings";
 
 /** Entry points that a course's kit doesn't need, because it neither runs jest nor builds another course. */
@@ -57,7 +57,7 @@ function checkTypes(draft: string, sources: readonly string[]): void {
 
 async function build([draft, course, ...sources]: readonly string[]): Promise<void> {
   refuse(course, objectionToShape(exportsOfSource(draft, SETTINGS_FILE)));
-  const [{ text }] = await bundled(draft, ["course-check.js"], MAPPED);
+  const [{ text }] = await bundleInMemory(draft, ["course-check.js"], MAPPED);
   checkTypes(draft, sources);
   refuse(course, exportsOf(text, draft).objection as string | undefined);
   const names = outputsOf("kit").filter((name) => !NOT_NEEDED.test(OUTPUTS[name].entry));

@@ -51,7 +51,7 @@ function shell(cwd: string, command: string, more: NodeJS.ProcessEnv = {}): stri
 }
 
 /** Runs the command that is installed in a folder. */
-function installed(folder: string, args: string, cwd = folder) {
+function runInstalled(folder: string, args: string, cwd = folder) {
   return runNode([join(folder, "node_modules/raftlab", LAUNCHER), ...args.split(" ")], { cwd });
 }
 
@@ -128,7 +128,7 @@ describe.each(SOURCES)("with the package from %s", (source, specOf) => {
     takeOver(tools);
     rmSync(join(tools, "node_modules", "raftlab"), { recursive: true, force: true });
     shell(tools, `npm install ${specOf()}`);
-    expect(await installed(tools, `init ../${basename(course)}`)).toMatchObject(PASSED);
+    expect(await runInstalled(tools, `init ../${basename(course)}`)).toMatchObject(PASSED);
     const spec = manifestIn(tools).dependencies!.raftlab.replace(/^file:\.\./, "file:vendor");
     expect(manifestIn(course).dependencies).toEqual({ raftlab: spec });
     takeOver(course);
@@ -143,7 +143,7 @@ describe.each(SOURCES)("with the package from %s", (source, specOf) => {
 
   test("the 2A handout includes the course's law but not its hidden test", async () => {
     const out = join(top, `${source}-handout`);
-    expect(await installed(course, `handout ${out} --labs 2a`, join(course, "labs"))).toMatchObject(PASSED);
+    expect(await runInstalled(course, `handout ${out} --labs 2a`, join(course, "labs"))).toMatchObject(PASSED);
     const files = readdirSync(out).flatMap((name) => filesAt(out, name));
     expect(files).toEqual(expect.arrayContaining([law.path, "labs/2a/README.md", "package-lock.json", ".gitignore"]));
     expect(files).not.toContain("labs/2b/README.md");
@@ -153,7 +153,7 @@ describe.each(SOURCES)("with the package from %s", (source, specOf) => {
   test("three submissions get their grades, and the hidden test counts", async () => {
     const little = "--labs 2a --seeds 1 --timelines none --jobs 1";
     rmSync(join(course, "grades", "grades.json"), { force: true });
-    const graded = await installed(course, `grade ${submissions} --out grades ${little}`);
+    const graded = await runInstalled(course, `grade ${submissions} --out grades ${little}`);
     expect(graded).toMatchObject(PASSED);
     const { grades, provenance } = JSON.parse(textOf(course, "grades", "grades.json")) as WrittenGrades;
     const earned = Object.fromEntries(grades.map(({ submission, labs }) => [submission, labs[0].earned]));
@@ -173,7 +173,7 @@ describe("in a course", () => {
     const later = new Date("2100-01-01");
     for (const folder of [course, join(course, ".raftlab", "kits", before[0])])
       utimesSync(join(folder, "raftlab.config.ts"), later, later);
-    expect(await installed(course, `bundle gradescope ${join(top, "grader.zip")} --labs 2a`)).toMatchObject(PASSED);
+    expect(await runInstalled(course, `bundle gradescope ${join(top, "grader.zip")} --labs 2a`)).toMatchObject(PASSED);
     expect(kits()).toEqual(before);
   });
 
@@ -197,7 +197,7 @@ describe("in a course", () => {
   test("the grader for Classroom 50 has no hidden test, and gives the points of the handout", async () => {
     // Unpack the Docker image's files inside the course, so that the grader finds the course's packages.
     const [zip, image] = [join(top, "public.zip"), join(course, "image")];
-    expect(await installed(course, `bundle classroom50 ${zip} --labs 2a --seeds 1`)).toMatchObject(PASSED);
+    expect(await runInstalled(course, `bundle classroom50 ${zip} --labs 2a --seeds 1`)).toMatchObject(PASSED);
     const files = Object.entries(unzipSync(readFileSync(zip))).map(([name, bytes]) => [name, strFromU8(bytes)]);
     expect(files.filter(([, text]) => text.includes(hiddenName)).map(([name]) => name)).toEqual([]);
     folderWith(Object.fromEntries(files) as Record<string, string>, image);
@@ -210,7 +210,7 @@ describe("in a course", () => {
   test("the site builds without its packages, and has the law and licenses but not the hidden test", async () => {
     const packages = ["codemirror", "esbuild-wasm", "markdown-it", "highlight.js", "minisearch"];
     expect(packages.filter((name) => existsSync(join(course, "node_modules", name)))).toEqual([]);
-    expect(await installed(course, "site --labs 2a")).toMatchObject(PASSED);
+    expect(await runInstalled(course, "site --labs 2a")).toMatchObject(PASSED);
     const site = join(course, SITE);
     const worker = gunzipSync(readFileSync(join(site, "playground-worker.js.packed"))).toString();
     expect([basename(law.path, ".ts"), hiddenName].map((name) => worker.includes(name))).toEqual([true, false]);
@@ -222,7 +222,7 @@ describe("in a course", () => {
 
   test("a command warns about a test outside labs/", async () => {
     folderWith({ "hidden/lost.ts": hidden.text }, course);
-    const { code, stderr } = await installed(course, "list 2a");
+    const { code, stderr } = await runInstalled(course, "list 2a");
     rmSync(join(course, "hidden"), { recursive: true });
     expect({ code, stderr }).toEqual({
       code: 0,
@@ -231,7 +231,7 @@ describe("in a course", () => {
   });
 
   test("raftlab mutants points to a clone of the repository", async () => {
-    expect((await installed(course, "mutants")).stderr).toContain("a clone of raftlab's repository");
+    expect((await runInstalled(course, "mutants")).stderr).toContain("a clone of raftlab's repository");
   });
 
   extraTest("the manual's commands upgrade a course, and its handout keeps its lab parts", async () => {
@@ -255,7 +255,7 @@ describe("in a course", () => {
       { "labs/2a/hidden/wrong.ts": '\nimport { nothing } from "raftlab/kit";\nexport default nothing;\n' },
       course,
     );
-    const { code, stderr } = await installed(course, `grade ${submissions} --out none`);
+    const { code, stderr } = await runInstalled(course, `grade ${submissions} --out none`);
     expect(stderr).toMatch(/^raftlab: labs\/2a\/hidden\/wrong\.ts:2: No matching export/);
     expect({ code, isGraded: existsSync(join(course, "none")) }).toEqual({ code: 1, isGraded: false });
   });
@@ -270,7 +270,7 @@ extraTest(
     mkdirSync(join(course, "node_modules"));
     symlinkSync(kitRoot(), join(course, "node_modules", "raftlab"), "junction");
     const out = join(top, "linked-handout");
-    expect(await installed(course, `handout ${out}`)).toMatchObject(PASSED);
+    expect(await runInstalled(course, `handout ${out}`)).toMatchObject(PASSED);
     const tester = gunzipSync(readFileSync(join(out, `raftlab-${manifestIn(kitRoot()).version}.tgz`))).toString();
     expect(tester).toContain("\n// node_modules/zod/");
     expect(tester.match(/\.\.\/[^"\n]*node_modules\/[^"\n]*/g)).toBeNull();

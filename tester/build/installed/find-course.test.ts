@@ -19,13 +19,13 @@ const top = folderWith({
   "spaces/fall/raftlab.config.ts": "",
 });
 
-function found(kit: string, program: string, cwd: string): string | undefined {
+function findFrom(kit: string, program: string, cwd: string): string | undefined {
   return findCourse({ kit: join(top, kit), program: join(top, program), cwd: join(top, cwd) });
 }
 
 /** Returns the course that is found by the command installed in `folder`. */
 function foundBy(folder: string, cwd: string): string | undefined {
-  return found(`${folder}/node_modules/raftlab`, `${folder}/node_modules/.bin/raftlab`, cwd);
+  return findFrom(`${folder}/node_modules/raftlab`, `${folder}/node_modules/.bin/raftlab`, cwd);
 }
 
 test.each(["course", "course/labs/2a", "course/handout", "course/class/mallory", "."])(
@@ -37,7 +37,7 @@ test.each([
   ["Windows' shim", "course/node_modules/raftlab", "course/node_modules/raftlab/.raftlab/cli.js"],
   ["a script", "course/node_modules/raftlab", "course/tools/report.js"],
   ["a linked checkout", "checkout", "course/node_modules/.bin/raftlab"],
-])("%s finds its course", (_, kit, program) => expect(found(kit, program, ".")).toBe(join(top, "course")));
+])("%s finds its course", (_, kit, program) => expect(findFrom(kit, program, ".")).toBe(join(top, "course")));
 
 test("a folder without settings is a course with the defaults", () => {
   expect(foundBy("bare", "bare")).toBe(join(top, "bare"));
@@ -46,16 +46,16 @@ test("a folder without settings is a course with the defaults", () => {
 test("a workspace is a course", () => expect(foundBy("spaces", "spaces/fall")).toBe(join(top, "spaces", "fall")));
 
 test("a checkout is its own course, also through npx's link", () => {
-  expect(found("checkout", "checkout/.raftlab/cli.js", "checkout")).toBeUndefined();
-  expect(found("checkout", "bare/node_modules/.bin/raftlab", "checkout")).toBeUndefined();
+  expect(findFrom("checkout", "checkout/.raftlab/cli.js", "checkout")).toBeUndefined();
+  expect(findFrom("checkout", "bare/node_modules/.bin/raftlab", "checkout")).toBeUndefined();
 });
 
 test("a different raftlab install stops with an error inside a course", () => {
   const sentence = "is a course with its own raftlab: run npm install there, and then use npx raftlab.";
-  expect(() => found("checkout", "checkout/.raftlab/cli.js", "course")).toThrow(sentence);
+  expect(() => findFrom("checkout", "checkout/.raftlab/cli.js", "course")).toThrow(sentence);
   expect(() => foundBy("bare", "course/class/mallory")).toThrow(sentence);
 });
 
 test("a global raftlab asks for a course", () => {
-  expect(() => found("lib/node_modules/raftlab", "bin/raftlab", ".")).toThrow("This folder is not part of a course");
+  expect(() => findFrom("lib/node_modules/raftlab", "bin/raftlab", ".")).toThrow("This folder is not part of a course");
 });

@@ -11,7 +11,7 @@ import { packedFiles } from "./packed-files";
 const FOLDER = "vendor";
 
 /** Returns the name and the bytes of the tarball that `npm pack` would create from a checkout. */
-function packed(checkout: string): [name: string, bytes: Buffer] {
+function packCheckout(checkout: string): [name: string, bytes: Buffer] {
   const { name, version } = manifestIn(checkout);
   if (name !== "raftlab") throw new UsageError(`${checkout} is not a raftlab checkout.`);
   if (!existsSync(join(checkout, builtPath("course-kit.js"))))
@@ -35,6 +35,6 @@ export function vendoredKit(spec: string, from: string): { spec: string; files: 
   if (path === undefined) return { spec, files: [] };
   if (!existsSync(path))
     throw new UsageError(`${path} doesn't exist. --kit accepts a tarball, a checkout or a git URL.`);
-  const [name, bytes] = statSync(path).isDirectory() ? packed(path) : [basename(path), readFileSync(path)];
+  const [name, bytes] = statSync(path).isDirectory() ? packCheckout(path) : [basename(path), readFileSync(path)];
   return { spec: `file:${FOLDER}/${name}`, files: [[`${FOLDER}/${name}`, bytes]] };
 }

@@ -20,11 +20,13 @@ function isGroup(value: unknown): value is Values {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
-function completed(given: unknown, defaults: unknown, path = ""): unknown {
+function fillInDefaults(given: unknown, defaults: unknown, path = ""): unknown {
   if (given === undefined) return defaults;
   if (!GROUPS.includes(path) || !isGroup(given) || !isGroup(defaults)) return given;
   const names = Object.keys({ ...defaults, ...given });
-  return Object.fromEntries(names.map((name) => [name, completed(given[name], defaults[name], `${path}.${name}`)]));
+  return Object.fromEntries(
+    names.map((name) => [name, fillInDefaults(given[name], defaults[name], `${path}.${name}`)]),
+  );
 }
 
 /** Returns an error for the settings file. Its line is found by searching the file for each of `words` in turn. */
@@ -72,5 +74,5 @@ export function wholeSettings(kit: string, course: string, note?: (text: string)
     note?.(
       `This course seems to be from raftlab ${release}, so it keeps that release's defaults.${caution} To confirm, add this line to ${SETTINGS_FILE}: export const defaults = "${release}";`,
     );
-  return settingsText(completed(given, settings) as Settings);
+  return settingsText(fillInDefaults(given, settings) as Settings);
 }

@@ -42,7 +42,7 @@ function results(): {
 }
 
 /** Writes a submission and grades it. */
-async function graded(text: string): Promise<{ code: number; said: string }> {
+async function gradeText(text: string): Promise<{ code: number; said: string }> {
   rmSync(join(ROOT, "submission"), { recursive: true, force: true });
   mkdirSync(join(ROOT, "submission"));
   writeFileSync(join(ROOT, "submission", "raft.ts"), text);
@@ -71,7 +71,7 @@ test("the bundle installs and grades when unpacked elsewhere", async () => {
   expect(await bash(join(ROOT, "source", "setup.sh"))).toMatchObject({ code: 0 });
   expect(statSync(join(ROOT, "source", "salt")).mode & 0o777).toBe(0o600);
 
-  expect(await graded(toyRaft(""))).toMatchObject({ code: 0 });
+  expect(await gradeText(toyRaft(""))).toMatchObject({ code: 0 });
   const text = readFileSync(RESULTS, "utf8");
   expect(validatorOf(schema)(text)).toEqual([]);
   expect(text).not.toContain(SALT);
@@ -84,7 +84,7 @@ test("the bundle installs and grades when unpacked elsewhere", async () => {
 }, 300_000);
 
 test("compile errors are reported, and no partial file is left behind", async () => {
-  expect(await graded(`export const x: number = "text";`)).toMatchObject({ code: 0 });
+  expect(await gradeText(`export const x: number = "text";`)).toMatchObject({ code: 0 });
   expect(readFileSync(RESULTS, "utf8")).toContain("error TS2322");
   expect(readdirSync(join(ROOT, "results"))).toEqual(["results.json"]);
 }, 120_000);

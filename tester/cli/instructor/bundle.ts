@@ -25,7 +25,7 @@ import {
   machineZoneName,
   namesWith,
   noteOlderDefaults,
-  pinned,
+  pinDeadline,
   planFrom,
   replicaFrom,
   tellList,
@@ -80,7 +80,7 @@ const PLATFORMS = {
 function ruleArguments(options: BundleFlags, plan: GradingPlan, platform: Platform): string[] {
   const timeZone = options.timeZone ?? machineZoneName();
   const zone = zoneNamed(timeZone);
-  const rules = pinned(choicesIn(options, namesWith("rule")), lateRuleFrom(options, zone).dueMs, zone, timeZone);
+  const rules = pinDeadline(choicesIn(options, namesWith("rule")), lateRuleFrom(options, zone).dueMs, zone, timeZone);
   const { routesAgree } = currentCourse();
   const isLateLeftOut = Boolean(rules.latePenalty) && platform.hasTime && !options.isPenaltyTyped && !routesAgree;
   const leftOut = [

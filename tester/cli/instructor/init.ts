@@ -3,7 +3,7 @@ import { existsSync, lstatSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
 import { kitRoot, line, makeFolder, projectRoot, shownLine, UsageError } from "../../base/index";
 import { manifestIn, newCourse, ownerOf, pathOfSpec, vendoredKit, wantedBy } from "../../build/index";
-import { quoted } from "../../report/index";
+import { quoteArgument } from "../../report/index";
 import { EXIT } from "../../run/index";
 import type { Scope } from "../../settings";
 import { loadLanguages } from "../../submission/index";
@@ -56,6 +56,6 @@ export function init(folder: string, options: InitOptions): number {
   }
   say(line`Wrote a course to ${shownLine(folder)}:`);
   for (const path of files.keys()) say(line`  ${shownLine(path)}`);
-  say(line`\nNext:\n  cd ${quoted(folder)}\n  ${shownLine(install)}\n  npx raftlab list`);
+  say(line`\nNext:\n  cd ${quoteArgument(folder)}\n  ${shownLine(install)}\n  npx raftlab list`);
   return EXIT.pass;
 }

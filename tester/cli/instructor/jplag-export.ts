@@ -6,7 +6,7 @@ import { kitRoot, line, shown, UsageError, writeFolder } from "../../base/index"
 import { EXIT } from "../../run/index";
 import { say, sayAside } from "../say";
 import { printer } from "./grade/printer";
-import { quoted } from "../../report/index";
+import { quoteArgument } from "../../report/index";
 
 /** The folder that JPlag compares. It must hold one folder per submission and nothing else. */
 const ROOT = "submissions";
@@ -39,7 +39,9 @@ function readableIn(submissions: string): JplagSubmission[] {
 }
 
 function printCommand(out: string, language: string, suffix: string, count: number): void {
-  const [root, base, result] = [ROOT + suffix, BASE, `result${suffix}`].map((folder) => quoted(join(out, folder)));
+  const [root, base, result] = [ROOT + suffix, BASE, `result${suffix}`].map((folder) =>
+    quoteArgument(join(out, folder)),
+  );
   if (count < 2) return say(line`  ${root} has the only submission in its language, so there is nothing to compare.`);
   const baseCode = language === TYPESCRIPT ? line` -bc ${base}` : "";
   say(line`  java -jar jplag.jar -l ${shown(language)}${baseCode} -r ${result} --mode run ${root}`);

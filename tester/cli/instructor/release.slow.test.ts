@@ -53,7 +53,7 @@ beforeAll(async () => {
   await buildOutputs(folderWith(ADDED, kit), outputsOf("kit"));
 });
 
-function unpacked(file: string): string {
+function readUnpacked(file: string): string {
   const bytes = readFileSync(file);
   return (/\.(tgz|packed)$/.test(file) ? gunzipSync(bytes) : bytes).toString("latin1");
 }
@@ -62,7 +62,7 @@ function unpacked(file: string): string {
 function leaksIn(folder: string, paths = ["."]): string[] {
   const files = paths.flatMap((path) => filesAt(folder, path));
   expect(files.length).toBeGreaterThan(0);
-  return files.filter((file) => CANARY.test(file + unpacked(join(folder, file))));
+  return files.filter((file) => CANARY.test(file + readUnpacked(join(folder, file))));
 }
 
 function deadLinks(page: string): string[] {
@@ -153,6 +153,6 @@ longTest("the site has neither the hidden test nor later labs", async () => {
   const site = join(kit, SITE);
   expect(leaksIn(site)).toEqual([]);
   expect(filesAt(site, "labs").filter((path) => !path.startsWith("labs/2a/"))).toEqual([]);
-  const worker = unpacked(join(site, "playground-worker.js.packed"));
+  const worker = readUnpacked(join(site, "playground-worker.js.packed"));
   expect(["our-own", "snapshot-rpc"].filter((name) => worker.includes(name))).toEqual(["our-own"]);
 });

@@ -13,11 +13,11 @@ import { currentCourse, useCourse } from "../../course/course";
 import { shareOf } from "../../dev/sample.fixture";
 import { LocalExecutor } from "../../grade/execute/local";
 import { QueueExecutor } from "../../grade/execute/queue/executor";
-import { NO_COST, ungraded } from "../../grade/execute/unit";
+import { NO_COST, makeUngraded } from "../../grade/execute/unit";
 import { folderWith, put } from "../../grade/folder/files.fixture";
 import { formatOf } from "../../grade/formats/formats";
 import type { LabPlan } from "../../grade/plan";
-import { played } from "../../grade/played.fixture";
+import { playLab } from "../../grade/played.fixture";
 import { newSalt } from "../../grade/salt";
 import { courseSettings } from "../../grade/settings";
 import { printer } from "./grade/printer";
@@ -73,9 +73,9 @@ async function execute(_: unknown, sent: LabPlan) {
   const { mishap } = drawn;
   executed++;
   if ((mishap === "fault" || mishap === "rejected") && plan.lab === drawn.labs.at(-1))
-    return { result: ungraded(plan, mishap, "It went wrong."), cost: NO_COST };
+    return { result: makeUngraded(plan, mishap, "It went wrong."), cost: NO_COST };
   return {
-    result: played(plan, (i, _, seed) => endingOf(drawn, `${plan.lab}/${plan.tests[i].name}`, seed)),
+    result: playLab(plan, (i, _, seed) => endingOf(drawn, `${plan.lab}/${plan.tests[i].name}`, seed)),
     cost: NO_COST,
   };
 }

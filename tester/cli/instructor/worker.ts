@@ -1,4 +1,4 @@
-import { graderKit, installed, LocalExecutor, queueAddress, work } from "../../grade/index";
+import { graderKit, findInstalled, LocalExecutor, queueAddress, work } from "../../grade/index";
 import { EXIT } from "../../run/index";
 import { shown, shownLine } from "../../base/index";
 import { loadLanguages } from "../../submission/index";
@@ -12,7 +12,7 @@ export async function worker({ queue, ...asked }: ResourceOptions & { queue: str
   const { confinement, notice } = confined;
   if (notice !== undefined) say(shown(notice));
   await work(queueAddress(queue, process.env.RAFTLAB_QUEUE_PASSWORD), {
-    kit: graderKit(await Promise.all(loadLanguages().map(installed))),
+    kit: graderKit(await Promise.all(loadLanguages().map(findInstalled))),
     atOnce,
     executorFor: (signal) => new LocalExecutor({ jobs: 1, timeoutMs, confinement, signal }),
     signal: interruptSignal(),

@@ -15,7 +15,7 @@ interface JestCli {
 }
 
 /** Returns the words without `=`, so that a value always follows its option. */
-function separated(words: readonly string[]): string[] {
+function separateValues(words: readonly string[]): string[] {
   return words.flatMap((word) => /^(--[^=]+)=(.*)$/.exec(word)?.slice(1) ?? word);
 }
 
@@ -41,7 +41,7 @@ function optionsOfJest(folder: string): (flag: string) => boolean {
  * @throws UsageError if the call has an option of jest, but jest can't take the whole call
  */
 export function jestCall(test: Command, words: readonly string[]): string[] | undefined {
-  const all = separated(words).filter((word) => word !== VARIABLES);
+  const all = separateValues(words).filter((word) => word !== VARIABLES);
   const flags = all.filter((word) => word.startsWith("-"));
   const foreign = all.filter((word, i) => word.startsWith("-") && !isOwn(test, word, all[i + 1]));
   const folder = foreign.length === 0 ? undefined : packageFolder("jest", projectRoot());

@@ -32,13 +32,13 @@ interface RunInputs {
   edits: string;
 }
 
-function named(test: string): RunInputs {
+function resolveName(test: string): RunInputs {
   const isName = parseToken(test) === undefined && parseToken(`${test}/1`) !== undefined;
   const { run, scenario } = chooseRun(isName ? `${test}/1` : test);
   return { ...run, scenario };
 }
 
-function given(test: ScenarioDefinition, part: string | LabPart = lab({ title: "a script" })): RunInputs {
+function resolveScenario(test: ScenarioDefinition, part: string | LabPart = lab({ title: "a script" })): RunInputs {
   checkValue("run", "the test", test, { wanted: "a token, a test's name or a scenario", fits: isScenario });
   if (typeof part === "string") checkLab(part);
   const [name, own] = typeof part === "string" ? [part, labPart(part)] : [SCRIPT, part];
@@ -69,7 +69,7 @@ const oneAtATime = pLimit(1);
 export const runInTurn: Library["run"] = (submission, test, seed, part) => {
   if (typeof test === "string" && part !== undefined)
     throw new UsageError(`"${test}" names its own lab part, so leave out the fourth argument of run.`);
-  const asked = typeof test === "string" ? named(test) : given(test, part);
+  const asked = typeof test === "string" ? resolveName(test) : resolveScenario(test, part);
   asked.seed = seed ?? asked.seed;
   checkValue("run", "the submission", submission, {
     wanted: "the path of a folder",

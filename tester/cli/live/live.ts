@@ -1,9 +1,9 @@
 /** `raftlab live`: runs the submission as real processes until Ctrl-C. */
-import { counted, deferred, line, paragraph, shown, shownLine, UsageError, type Shown } from "../../base/index";
+import { counted, defer, line, paragraph, shown, shownLine, UsageError, type Shown } from "../../base/index";
 import type { LawResult } from "../../laws/index";
 import { breachText, Guard, networkNamed, PageHandler, Session, type HttpHandler } from "../../live/index";
 import { thrownOf, type Effect, type Program } from "../../engine/index";
-import { fitted, widthOf } from "../../report/index";
+import { fitToWidth, widthOf } from "../../report/index";
 import { EXIT } from "../../run/index";
 import { labNames, labPart } from "../../course/index";
 import { nameOf, secondsOf, type NodeId, type Thrown } from "../../engine/trace/index";
@@ -26,7 +26,7 @@ export async function live(asked: LiveAsked): Promise<number> {
   await prepare(data, asked, program, facts);
   const remote = await remoteServers(asked, data, program);
   let isOver = false;
-  const { promise, resolve: end } = deferred<Thrown | undefined>();
+  const { promise, resolve: end } = defer<Thrown | undefined>();
   const ended = promise.finally(() => (isOver = true));
   interruptSignal().addEventListener("abort", () => end(undefined));
   const paint = paintOfOutput();
@@ -50,7 +50,7 @@ export async function live(asked: LiveAsked): Promise<number> {
   const page = new PageHandler(session);
   let gap: Thrown | undefined;
   try {
-    const opened = await started(session, port, [page.handle, pictureHandler(session, asked.impl)]);
+    const opened = await startSession(session, port, [page.handle, pictureHandler(session, asked.impl)]);
     // If a server hit a `todo` while booting, `isOver` is already set.
     if (!isOver) {
       say(greeting(session, program, opened));
@@ -69,7 +69,7 @@ export async function live(asked: LiveAsked): Promise<number> {
 
 function violationText(breach: LawResult): Shown {
   return paragraph([
-    fitted(shown(breachText(breach)), widthOf(process.stdout, process.env)),
+    fitToWidth(shown(breachText(breach)), widthOf(process.stdout, process.env)),
     line`To see why, run this in another terminal:`,
     line`  npx raftlab live record live.jsonl`,
     line`  npx raftlab replay live.jsonl`,
@@ -83,7 +83,7 @@ function gapText({ text, frames, todo }: Thrown): string {
   return `${text.replace(/^Todo: /, "Not written yet: ")} (${place.trim()}).${other}`;
 }
 
-async function started(session: Session, port: number, handlers: readonly HttpHandler[]): Promise<number> {
+async function startSession(session: Session, port: number, handlers: readonly HttpHandler[]): Promise<number> {
   try {
     return await session.start(port, handlers);
   } catch (error) {

@@ -19,7 +19,7 @@ import { firstGapIn } from "./unwritten";
 
 export type StudentOutput = Pick<
   SuiteOutput,
-  "problems" | "warnings" | "progress" | "early" | "scenario" | "endPart" | "compared"
+  "problems" | "warnings" | "progress" | "early" | "scenario" | "endPart" | "reportComparison"
 > &
   Partial<Pick<SuiteOutput, "firstToFix">>;
 
@@ -108,6 +108,6 @@ function listenerFor(
       output.scenario(result);
       if (endsPart(result) && !signal?.aborted) output.endPart();
     }),
-    compared: keeping((result) => output.compared(result)),
+    compared: keeping((result) => output.reportComparison(result)),
   };
 }

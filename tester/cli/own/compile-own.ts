@@ -24,7 +24,7 @@ function discardHooks(node: Node): Insertion[] {
  * Instruments code to detect a missing `await` or an endless loop. Line numbers don't change, so the source map stays
  * valid.
  */
-function instrumented(code: string): string {
+function instrumentScript(code: string): string {
   const treeOf = (text: string): Node => parse(text, { ecmaVersion: 2022 });
   const seen = withInsertions(code, discardHooks(treeOf(code))).text;
   const counted = withInsertions(seen, stepCounts(treeOf(seen), seen, STEPS)).text;
@@ -57,7 +57,7 @@ export function compileOwn(root: string, file: string): OwnScript {
       tsconfigRaw: {},
     });
     const [code, map] = [".js", ".map"].map((ending) => outputFiles.find(({ path }) => path.endsWith(ending))!.text);
-    return { file, code: instrumented(code), map };
+    return { file, code: instrumentScript(code), map };
   } catch (error) {
     throw mistakeIn(error);
   }

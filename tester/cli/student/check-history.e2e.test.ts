@@ -179,7 +179,7 @@ test("deeply nested values are rejected with an error message", async () => {
 });
 
 /** Returns a single-key history as EDN. */
-function written(clients: number, operations: number): string[] {
+function writeHistory(clients: number, operations: number): string[] {
   const history = simulate(keyValueWorkload(1), { seed: 1, clients, operations, openPpm: 0, flawPpm: 0 });
   const lines: string[] = [];
   for (const { client, input, output, invokedAt, returnedAt } of history) {
@@ -192,7 +192,7 @@ function written(clients: number, operations: number): string[] {
 }
 
 longTest("100,000 operations on one key, one of them wrong, get a verdict", () => {
-  const lines = written(10, 100_000);
+  const lines = writeHistory(10, 100_000);
   const last = lines.findIndex((line, i) => i > 199_000 && line.includes(":get") && line.includes(":ok"));
   lines[last] = lines[last].replace(/:value .*/, ':value "never written"}');
   const { status, stdout } = judgedWithin(320, file(lines));
@@ -202,7 +202,7 @@ longTest("100,000 operations on one key, one of them wrong, get a verdict", () =
 });
 
 longTest("a correct history of over 100,000 operations passes, but isn't rendered", async () => {
-  const lines = written(10, 100_001);
+  const lines = writeHistory(10, 100_001);
   const html = join(scratch, "large.html");
   const { code, stdout } = await raftlab(["check-history", file(lines), "--html", html]);
   expect(code).toBe(0);

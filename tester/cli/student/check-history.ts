@@ -25,7 +25,7 @@ import {
   type ParsedHistory,
 } from "../../history/index";
 import { BUDGET } from "../../laws/linearizability/index";
-import { pageParts, quoted } from "../../report/index";
+import { pageParts, quoteArgument } from "../../report/index";
 import { EXIT } from "../../run/index";
 import { writeAsked, writeJson } from "../output";
 import { paintOfOutput, print, sayAside } from "../say";
@@ -86,11 +86,13 @@ function historyIn(file: string, name: string, model: ModelName | "auto"): Parse
     if (error instanceof FileError) return error;
     throw error;
   }
-  return parsed(bytes, model, () => sayAside(line`${shownLine(name)} is not UTF-8, so it is read as Windows-1252.`));
+  return parseBytes(bytes, model, () =>
+    sayAside(line`${shownLine(name)} is not UTF-8, so it is read as Windows-1252.`),
+  );
 }
 
 /** @param onGuess called if the encoding had to be guessed */
-function parsed(bytes: Uint8Array, model: ModelName | "auto", onGuess?: () => void): ParsedHistory {
+function parseBytes(bytes: Uint8Array, model: ModelName | "auto", onGuess?: () => void): ParsedHistory {
   const { encoding, pieces } = decodeInPieces(bytes);
   if (encoding === "windows-1252") onGuess?.();
   const reader = new HistoryReader(model);
@@ -146,7 +148,7 @@ function uncheckedResults(file: string, sentences: string[], history?: ParsedHis
 /** Checks a history for a script, without printing. @throws FileError if the file can't be read */
 export function historyResults(file: string | Uint8Array, model: string, steps = BUDGET.steps): HistoryResults {
   const [name, bytes] = typeof file === "string" ? [file, readFileUpTo(file, FILE_MOST)] : ["the history", file];
-  const history = parsed(bytes, modelOf(model));
+  const history = parseBytes(bytes, modelOf(model));
   const reasons = problemsIn(name, history);
   if (reasons.length > 0) return uncheckedResults(name, reasons, history);
   return resultsOf(judgedHistory(name, history, { ...BUDGET, steps }));
@@ -189,5 +191,5 @@ function isDrawable({ data: { operations } }: HistoryReport): boolean {
 }
 
 function pictureOf(file: string, { html }: CheckHistoryOptions): string {
-  return html ?? `npx raftlab check-history ${file === "-" ? "FILE" : quoted(file)} --html history.html`;
+  return html ?? `npx raftlab check-history ${file === "-" ? "FILE" : quoteArgument(file)} --html history.html`;
 }

@@ -1,5 +1,5 @@
 /** `raftlab list`: lists the tests with their points and seeds. */
-import { DEFAULT_IMPL, fitted, hung, labTitle } from "../../report/index";
+import { DEFAULT_IMPL, fitToWidth, wrapHanging, labTitle } from "../../report/index";
 import {
   allLabsAbout,
   chooseScenarios,
@@ -42,7 +42,7 @@ function table(scenarios: readonly ListedScenario[], width: number): Shown[] {
   const row = (name: Shown, values: Shown, title: Shown): Shown => {
     const isLong = name.length > column;
     const before = line`${padded(isLong ? line`` : name, column)}${values}  `;
-    const rest = hung(line`${before}${title}`, width, before.length);
+    const rest = wrapHanging(line`${before}${title}`, width, before.length);
     return isLong ? paragraph([name, rest]) : rest;
   };
   const rows = scenarios.map((each) => {
@@ -68,7 +68,7 @@ export function list(what: readonly string[], impl = DEFAULT_IMPL): number {
     const isWhole = scenariosOf(lab).every((each) => own.includes(each));
     for (const each of table([...new Set([...own, ...(isWhole ? testsBeyond(lab) : [])])], width)) say(each);
   }
-  say(fitted(line`\n${LEGEND}`, width));
-  if (edition !== undefined && what.length === 0) say(fitted(line`\n${shown(edition.untaken)}`, width));
+  say(fitToWidth(line`\n${LEGEND}`, width));
+  if (edition !== undefined && what.length === 0) say(fitToWidth(line`\n${shown(edition.untaken)}`, width));
   return 0;
 }

@@ -27,7 +27,7 @@ import {
   scenariosOf,
 } from "../../course/index";
 import {
-  fitted,
+  fitToWidth,
   hiddenLines,
   HOW_TO_BE_EXACT,
   labName,
@@ -165,6 +165,11 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
   });
   const hidden = rows.flatMap(({ lab }) => hiddenLines(lab, pointsElsewhere(lab)));
   const estimates = rows.some(({ doubt }) => doubt === "about") ? [HOW_TO_BE_EXACT] : [];
-  say(fitted(paragraph([...lines, line``, ...hidden, ...estimates, nextLine(rows, asked, numbersIn(edition))]), width));
+  say(
+    fitToWidth(
+      paragraph([...lines, line``, ...hidden, ...estimates, nextLine(rows, asked, numbersIn(edition))]),
+      width,
+    ),
+  );
   return EXIT.pass;
 }

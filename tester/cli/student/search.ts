@@ -1,6 +1,6 @@
 /** `raftlab search`: searches for failures for a given duration, resuming the previous search. */
 import { counted, line, paragraph, shownLine, shownLines, UsageError, type Shown } from "../../base/index";
-import { fitted, progressOn, replayCommand } from "../../report/index";
+import { fitToWidth, progressOn, replayCommand } from "../../report/index";
 import { chooseJobs, EXIT, unseenText } from "../../run/index";
 import { protocolFor } from "../choose";
 import { chooseScenarios } from "../../course/index";
@@ -54,7 +54,7 @@ export async function search(names: readonly string[], options: SearchOptions): 
 
 function suspicionText({ words, source, what, token }: Suspicion, impl: string): Shown {
   const rule = line`A run passed, but seems to contain a mistake (${shownLine(source)}): ${shownLine(words)}`;
-  const description = fitted(paragraph([rule, line`  ${shownLine(what)}`]), widthOfOutput());
+  const description = fitToWidth(paragraph([rule, line`  ${shownLine(what)}`]), widthOfOutput());
   return line`${description}\n  ${replayCommand(token, impl)}\n`;
 }
 

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { counted, few, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/index";
-import { clickableLine, fitted, labName, type Paint } from "../../report/index";
+import { clickableLine, fitToWidth, labName, type Paint } from "../../report/index";
 import { EXIT, type Problem } from "../../run/index";
 import { labNames, partsNamed } from "../../course/index";
 import { checkSubmission, chooseProtocol, labsFor, protocolOfParts } from "../choose";
@@ -106,7 +106,7 @@ export async function submitCheck(names: readonly string[], options: SubmitCheck
   const impl = checkSubmission(starterFor(options.impl, protocol ?? protocolOfParts(labs)));
   const acceptance = await acceptanceOf(impl, labs, protocol);
   const text = textOf(acceptance, impl, paintOfOutput());
-  print(fitted(text, widthOfOutput()));
+  print(fitToWidth(text, widthOfOutput()));
   if (options.json !== undefined) writeJson(options.json, jsonOf(acceptance));
   return acceptance.parts.every(({ isGradable }) => isGradable) ? EXIT.pass : EXIT.fail;
 }

@@ -31,14 +31,14 @@ export function follow(root: string, recipe: readonly RecipeStep[]): void {
   for (const { verb, file, block } of recipe) {
     const path = join(root, file);
     mkdirSync(dirname(path), { recursive: true });
-    if (verb === "Change") writeFileSync(path, changed(readFileSync(path, "utf8"), block));
+    if (verb === "Change") writeFileSync(path, applyDiff(readFileSync(path, "utf8"), block));
     else if (existsSync(path)) throw new Error(`${file} already exists`);
     else writeFileSync(path, block);
   }
 }
 
 /** Applies a diff. Added lines go after the last matched line, or at the top of the file if none has matched yet. */
-function changed(text: string, diff: string): string {
+function applyDiff(text: string, diff: string): string {
   const lines = text.split("\n");
   let at = 0;
   for (const each of diff.trimEnd().split("\n")) {

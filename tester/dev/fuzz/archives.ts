@@ -7,7 +7,7 @@ import { say } from "../../cli/say";
 import { candidateOf, stagedFiles } from "../../grade/candidate/candidates";
 import { displayed, line, shown } from "../../base/index";
 import type { Boundary } from "./boundary";
-import { anyEdits, anyTrickyText, mangled, type TextEdit } from "./mangle";
+import { anyEdits, anyTrickyText, mangle, type TextEdit } from "./mangle";
 
 interface ArchiveCase {
   isZip: boolean;
@@ -64,7 +64,7 @@ export const archives: Boundary<ArchiveCase> = {
   }),
   judge({ isZip, entries, edits }, folder) {
     const path = join(folder, isZip ? "ada.zip" : "ada");
-    if (isZip) writeFileSync(path, Buffer.from(mangled(zipOf(entries).toString("latin1"), edits), "latin1"));
+    if (isZip) writeFileSync(path, Buffer.from(mangle(zipOf(entries).toString("latin1"), edits), "latin1"));
     else makeTree(path, entries);
     const candidate = candidateOf("ada", path, join(folder, "staged"));
     if (candidate.fault !== undefined) throw new Error(candidate.fault);

@@ -4,7 +4,7 @@ import type fc from "fast-check";
 import { explain } from "../../cli/ending";
 import { inScratchFolder } from "../../base/index";
 import { EXIT } from "../../run/index";
-import { obeyed } from "../../base/text/nasty.fixture";
+import { findControlSequences } from "../../base/text/nasty.fixture";
 
 /** A boundary is a place where the kit reads untrusted input. */
 export interface Boundary<Case = never> {
@@ -67,7 +67,7 @@ async function judgeIn<Case>(folder: string, boundary: Boundary<Case>, input: Ca
       isFault = explain(error) === EXIT.testerError && (error as Error).name !== "MachineFault";
     }
   });
-  const [unfit] = obeyed(output);
+  const [unfit] = findControlSequences(output);
   if (isFault) return { output, finding: "it exits with code 3" };
   if (KIT_STACK.test(output)) return { output, finding: "it prints a stack trace of the kit" };
   return unfit === undefined ? { output } : { output, finding: `${JSON.stringify(unfit)} is printed unescaped` };

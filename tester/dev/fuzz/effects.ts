@@ -4,7 +4,7 @@
 import fc from "fast-check";
 import type { Mailbox, Realm, WireField } from "../../engine/index";
 import type { Boundary } from "./boundary";
-import { anyEdits, anyTrickyText, mangled, type TextEdit } from "./mangle";
+import { anyEdits, anyTrickyText, mangle, type TextEdit } from "./mangle";
 import { play, SHORT } from "./play";
 
 interface EffectCase {
@@ -62,7 +62,7 @@ function forgedRealm(realm: Mailbox, isNow: () => boolean, { forged, edits }: Ef
     collect: () => {
       const effects = realm.collect();
       if (!isNow()) return effects;
-      return (realm as Realm).readJson(mangled(JSON.stringify([...effects, ...forged]), edits));
+      return (realm as Realm).readJson(mangle(JSON.stringify([...effects, ...forged]), edits));
     },
   };
 }

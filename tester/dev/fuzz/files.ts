@@ -15,7 +15,7 @@ import { resultsOf } from "../../report/results";
 import { FAILED, FAILED_RESULT, suiteWith } from "../../run/result.fixture";
 import { InvalidMessage, positionReportFrom } from "../../run/index";
 import type { Boundary } from "./boundary";
-import { anyEdits, mangled, type TextEdit } from "./mangle";
+import { anyEdits, mangle, type TextEdit } from "./mangle";
 import { messageOf, read } from "./play";
 import { noListener } from "../../grade/listener";
 import { withRunReports } from "../../explain/explain";
@@ -107,6 +107,6 @@ export const files: Boundary<FileCase> = {
   }),
   async judge({ what, edits }, folder) {
     const { text, read } = READERS[what];
-    await read(mangled(await text(), edits), folder);
+    await read(mangle(await text(), edits), folder);
   },
 };

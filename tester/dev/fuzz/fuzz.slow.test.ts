@@ -3,7 +3,7 @@ import { BOUNDARIES, Draws } from "./boundaries";
 import { judge, type Boundary } from "./boundary";
 import { CASES_FD, CaseProcess } from "./case-process";
 import { keptCases } from "./corpus";
-import { mangled, type TextEdit } from "./mangle";
+import { mangle, type TextEdit } from "./mangle";
 import { say } from "../../cli/say";
 import { UsageError } from "../../base/usage-error";
 import { MachineFault } from "../../base/fault";
@@ -75,5 +75,5 @@ test.each<[Partial<TextEdit>, string]>([
   [{ unit: "line", cut: 0, put: 999_999 }, "let b;\nlet a = 10;\nlet b;\n"],
 ])("the edit %j produces the expected text", (edit, after) => {
   const whole = { unit: "character", at: 270_000, cut: 0, put: "", times: 1, ...edit } as const;
-  expect(mangled("let a = 10;\nlet b;\n", [whole])).toBe(after);
+  expect(mangle("let a = 10;\nlet b;\n", [whole])).toBe(after);
 });

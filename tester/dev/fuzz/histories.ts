@@ -4,7 +4,7 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { checkHistory } from "../../cli/student/check-history";
 import type { Boundary } from "./boundary";
-import { anyEdits, mangled, type TextEdit } from "./mangle";
+import { anyEdits, mangle, type TextEdit } from "./mangle";
 
 interface HistoryCase {
   model: string;
@@ -46,7 +46,7 @@ export const histories: Boundary<HistoryCase> = {
   }),
   judge({ model, lines, edits, isDrawn }, folder) {
     const file = join(folder, "history");
-    writeFileSync(file, mangled(`${lines.join("\n")}\n`, edits));
+    writeFileSync(file, mangle(`${lines.join("\n")}\n`, edits));
     checkHistory(file, {
       model,
       budget: "100000",

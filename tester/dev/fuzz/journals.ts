@@ -12,7 +12,7 @@ import type { Unit } from "../../grade/result";
 import { FAILED_TEST, labWith, REJECTED_LAB, testWith } from "../../grade/grade.fixture";
 import { line } from "../../base/index";
 import type { Boundary } from "./boundary";
-import { anyEdits, mangled, type TextEdit } from "./mangle";
+import { anyEdits, mangle, type TextEdit } from "./mangle";
 
 interface JournalCase {
   whose: "grade" | "explore";
@@ -74,7 +74,7 @@ export const journals: Boundary<JournalCase> = {
   judge({ whose, edits }, folder) {
     const file = join(folder, "journal.jsonl");
     const whole = LINES[whose].map((each) => `${JSON.stringify(each)}\n`).join("");
-    writeFileSync(file, mangled(whole, edits));
+    writeFileSync(file, mangle(whole, edits));
     checkResumes(whose, file);
   },
 };

@@ -92,7 +92,7 @@ function endOf(text: string, unit: TextEdit["unit"], begin: number, count: numbe
   return at;
 }
 
-export function mangled(text: string, edits: readonly TextEdit[]): string {
+export function mangle(text: string, edits: readonly TextEdit[]): string {
   return edits.reduce((before, { unit, at, cut, put, times }) => {
     const begin = startOf(before, unit, at);
     let come = put;

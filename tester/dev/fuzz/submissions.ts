@@ -11,7 +11,7 @@ import { compileIn, runSuite } from "../../run/index";
 import { UNCONFINED } from "../../run/sandbox/index";
 import { LONE } from "../../run/toy.fixture";
 import type { Boundary } from "./boundary";
-import { anyEdits, mangled, type TextEdit } from "./mangle";
+import { anyEdits, mangle, type TextEdit } from "./mangle";
 import { report } from "./play";
 
 /** A case stores the edits but never the source, so that the corpus can't leak a correct solution. */
@@ -35,12 +35,12 @@ const cases: fc.Arbitrary<SubmissionCase> = fc.record({
  * Corrupts a submission and stages it as the grader does. Returns the staged folder, or undefined if the grader rejects
  * it.
  */
-function staged({ base, file, edits, encoding, mark }: SubmissionCase, folder: string): string | undefined {
+function stageCorrupted({ base, file, edits, encoding, mark }: SubmissionCase, folder: string): string | undefined {
   const [source, submitted, impl] = [join(kitRoot(), base), join(folder, "ada"), join(folder, "staged")];
   cpSync(existsSync(source) ? source : join(kitRoot(), "starter"), submitted, { recursive: true });
   const path = join(submitted, file);
   const text = existsSync(path) ? readFileSync(path, "utf8") : "";
-  writeFileSync(path, Buffer.from(mark + mangled(text, edits), encoding));
+  writeFileSync(path, Buffer.from(mark + mangle(text, edits), encoding));
   const { problem, fault } = candidateOf("ada", submitted, impl);
   if (fault !== undefined) throw new Error(fault);
   if (problem === undefined) return impl;
@@ -53,7 +53,7 @@ export const sources: Boundary<SubmissionCase> = {
   weight: 1,
   cases,
   async judge(input, folder) {
-    const impl = staged(input, folder);
+    const impl = stageCorrupted(input, folder);
     if (impl === undefined) return;
     const compiled = await compileIn({ kind: "none" }, impl, input.file === "raft.ts" ? "raft" : "kv");
     print(compiled.ok ? shown(compiled.program.hash) : problemsText(compiled.problems, impl, paintFor(false)));
@@ -65,7 +65,7 @@ export const submissions: Boundary<SubmissionCase> = {
   weight: 0.05,
   cases,
   async judge(input, folder) {
-    const impl = staged(input, folder);
+    const impl = stageCorrupted(input, folder);
     if (impl === undefined) return;
     const seeds = { kind: "range", first: 1, last: 1 } as const;
     const rest = { base: 1, jobs: 1, keepGoing: false, confinement: UNCONFINED };

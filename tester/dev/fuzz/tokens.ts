@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { chooseRun } from "../../cli/choose";
 import type { Boundary } from "./boundary";
-import { anyEdits, mangled } from "./mangle";
+import { anyEdits, mangle } from "./mangle";
 import { play, SHORT } from "./play";
 
 const number = fc
@@ -46,8 +46,6 @@ export const tokens: Boundary<string> = {
   weight: 4,
   cases: fc
     .tuple(fc.constantFrom(...SHORT), number, fc.array(anyPart, { maxLength: 5 }), fc.oneof(fc.constant([]), anyEdits))
-    .map(([test, seed, parts, edits]) =>
-      mangled(`${test}/${seed}${parts.length > 0 ? "+" : ""}${parts.join()}`, edits),
-    ),
+    .map(([test, seed, parts, edits]) => mangle(`${test}/${seed}${parts.length > 0 ? "+" : ""}${parts.join()}`, edits)),
   judge: (token, folder) => play(chooseRun(token).run, folder),
 };

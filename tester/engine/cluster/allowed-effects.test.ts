@@ -5,7 +5,7 @@ import type { ClusterEngine } from "./cluster";
 import {
   apply,
   LoneCluster,
-  planned,
+  followPlans,
   started,
   state,
   type Behaviour,
@@ -30,12 +30,12 @@ function causedBy(lone: LoneCluster, cause: TraceEvent | undefined): object[] {
 }
 
 const log: EffectFields = ["log", "log", "and goes on"];
-const logged = (server: number): object => ({ kind: "log", server, level: "log", text: "and goes on" });
+const makeLogEvent = (server: number): object => ({ kind: "log", server, level: "log", text: "and goes on" });
 
 describe("a server", () => {
   /** Makes S0 forge effects 200 ms after its boot, and then print a line. Returns what was recorded for that event. */
   async function forge(...effects: EffectFields[]): Promise<{ caused: object[]; lone: LoneCluster }> {
-    const lone = new LoneCluster(planned({ 0: [[200, ...effects, log]] }));
+    const lone = new LoneCluster(followPlans({ 0: [[200, ...effects, log]] }));
     await lone.play(async (cluster) => {
       await cluster.sleep(8_000);
       expect(cluster.server(0)).toMatchObject({ isUp: true, term: 0, isLeader: false, applied: 0 });
@@ -55,7 +55,7 @@ describe("a server", () => {
     ["ends an operation", ["done", 1, "v"], "does something that only a clerk can do"],
   ])("that %s is reported, and the effect is dropped", async (_, effect, violation) => {
     const { caused, lone } = await forge(effect);
-    expect(caused).toEqual([refusal(0, violation), logged(0)]);
+    expect(caused).toEqual([refusal(0, violation), makeLogEvent(0)]);
     expect(lone.events("fire")).toHaveLength(1);
     expect(lone.cluster.rpcs).toBe(0);
     expect(lone.heard.map(({ kind }) => kind)).toEqual(["boot", "boot", "boot", "fire"]);
@@ -64,7 +64,7 @@ describe("a server", () => {
   test.each([5, 4])("that numbers its calls 5 and %i is reported, and only the first is sent", async (again) => {
     const { caused, lone } = await forge(["send", 5, 1, "Raft.x", '"first"'], ["send", again, 2, "Raft.x", '"second"']);
     const sent = { kind: "send", server: 0, to: 1, call: 1, method: "Raft.x", args: '"first"' };
-    expect(caused).toEqual([sent, refusal(0, "reuses a call number"), logged(0)]);
+    expect(caused).toEqual([sent, refusal(0, "reuses a call number"), makeLogEvent(0)]);
     expect(lone.heardBy(1, "request")).toHaveLength(1);
     expect(lone.heardBy(2, "request")).toEqual([]);
     expect(lone.heardBy(0, "noreply").map(({ fields }) => fields)).toEqual([["5"]]);
@@ -73,14 +73,14 @@ describe("a server", () => {
   test("that reuses a pending timer's number is reported, and the first timer fires on time", async () => {
     const { caused, lone } = await forge(["arm", 2, 90_000], ["arm", 2, 1_000]);
     const armed = { kind: "arm", server: 0, timer: 2, delayUs: 90_000 };
-    expect(caused).toEqual([armed, refusal(0, "reuses a timer number"), logged(0)]);
+    expect(caused).toEqual([armed, refusal(0, "reuses a timer number"), makeLogEvent(0)]);
     const [forging, due, ...others] = lone.events("fire");
     expect(others).toEqual([]);
     expect(due.atUs - forging.atUs).toBeGreaterThanOrEqual(90_000);
   });
 
   test("that returns twice from one start() is reported, and the first result counts", async () => {
-    const behaviour = planned({}, () => [started(1, 0, false), started(7, 7), log]);
+    const behaviour = followPlans({}, () => [started(1, 0, false), started(7, 7), log]);
     const lone = new LoneCluster(behaviour, { servers: 1 });
     await lone.play(async (cluster) => {
       expect(await cluster.start(0, "c")).toEqual({ index: 1, term: 0, isLeader: false });
@@ -89,12 +89,12 @@ describe("a server", () => {
     expect(causedBy(lone, lone.events("start")[0])).toEqual([
       first,
       refusal(0, "returns from one start() twice"),
-      logged(0),
+      makeLogEvent(0),
     ]);
   });
 
   test("that returns from start() in a later event is reported, and the result is ignored", async () => {
-    const behaviour = planned({ 0: [[400, started(7, 7)]] }, () => [started(1, 0, false)]);
+    const behaviour = followPlans({ 0: [[400, started(7, 7)]] }, () => [started(1, 0, false)]);
     const lone = new LoneCluster(behaviour, { servers: 1 });
     await lone.play(async (cluster) => {
       expect(await cluster.start(0, "c")).toEqual({ index: 1, term: 0, isLeader: false });
@@ -118,7 +118,7 @@ describe("the reply to a request", () => {
     story: (cluster: ClusterEngine) => Promise<void> = async () => {},
   ): Promise<LoneCluster> {
     const behaviour: Behaviour = (boot) => {
-      const plan = planned({ 2: [[200, ["send", 1, 1, "Raft.x", "null"]]], ...plansOf(later) })(boot);
+      const plan = followPlans({ 2: [[200, ["send", 1, 1, "Raft.x", "null"]]], ...plansOf(later) })(boot);
       return (event) => (event.kind === "request" ? handle(Number(event.fields[0])) : plan(event));
     };
     const lone = new LoneCluster(behaviour);

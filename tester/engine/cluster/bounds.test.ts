@@ -2,7 +2,7 @@
 import { unreliable } from "../net/profile";
 import * as bounds from "./bounds";
 import { Demands } from "./demands";
-import { asIfReal, planned, playExactly, started, type LoneOptions } from "./lone-cluster.fixture";
+import { asIfReal, followPlans, playExactly, started, type LoneOptions } from "./lone-cluster.fixture";
 
 test("the bounds are the documented ones", () => {
   expect({ ...bounds }).toMatchObject({
@@ -36,7 +36,7 @@ describe.each<[string, () => LoneOptions, number, number]>([
     ["agree", agreeMs, (demands) => demands.agree("x")],
     ["applied", agreeMs, (demands) => demands.applied(1)],
   ])("%s fails at exactly %i ms", async (_, limitMs, demand) => {
-    const accepting = planned({}, () => [started(1, 1)]);
+    const accepting = followPlans({}, () => [started(1, 1)]);
     const lone = await playExactly(
       accepting,
       (cluster) => cluster.start(0, "x").then(() => demand(new Demands(cluster))),

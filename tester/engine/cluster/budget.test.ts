@@ -2,7 +2,7 @@ import type { EventData } from "../trace/event";
 import { Budget, type BudgetName } from "./budget";
 import {
   echoing,
-  planned,
+  followPlans,
   playExactly,
   state,
   type Behaviour,
@@ -49,7 +49,7 @@ test.each([
   [{}, 1, 5],
   [{ limitsPrints: true } as const, 0, 0],
 ])("a realm with the traits %j is charged for its own work", async (mailbox, logs, logBytes) => {
-  const caller = planned({ 0: [[1, ["send", 1, 1, "Raft.x", "123"], ["log", "log", "hello"]]] });
+  const caller = followPlans({ 0: [[1, ["send", 1, 1, "Raft.x", "123"], ["log", "log", "hello"]]] });
   const behaviour: Behaviour = (boot) => (boot.me === 0 ? caller : echoing)(boot);
   const begins = jest.spyOn(Budget.prototype, "beginSecond");
   const budgets = begins.mock.contexts as Budget[];
@@ -76,7 +76,7 @@ test.each<[Plans, boolean, string[]]>([
   [{ 0: saves(150), 1: saves(151) }, true, ["volume"]],
   [{ 0: saves(150), 1: saves(151) }, false, []],
 ])("the budgets of 0.6 count a server's terms and all servers' saves (case %#)", async (plans, hasRanges, overruns) => {
-  const lone = await playExactly(planned(plans), (cluster) => cluster.sleep(200), { hasRanges });
+  const lone = await playExactly(followPlans(plans), (cluster) => cluster.sleep(200), { hasRanges });
   expect(lone.events("overrun").map(({ budget }) => budget)).toEqual(overruns);
 });
 
@@ -88,6 +88,6 @@ test("under a heavy load, prints beyond the budget are dropped until the next se
       [1_001, line],
     ],
   } as Plans;
-  const lone = await playExactly(planned(plans), (cluster) => cluster.sleep(1_100), { dropsExcessPrints: true });
+  const lone = await playExactly(followPlans(plans), (cluster) => cluster.sleep(1_100), { dropsExcessPrints: true });
   expect([lone.events("overrun").length, lone.events("log").length]).toEqual([0, 4_001]);
 });

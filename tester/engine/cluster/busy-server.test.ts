@@ -1,4 +1,4 @@
-import { LoneCluster, planned, playExactly } from "./lone-cluster.fixture";
+import { LoneCluster, followPlans, playExactly } from "./lone-cluster.fixture";
 import { stormIn } from "./busy-server";
 
 test.each([
@@ -10,7 +10,7 @@ test.each([
   async (role, atMs, storm) => {
     const timers = Array.from({ length: 500 }, (_, i) => ["arm", i + 2, 9_000_000]);
     const { cluster } = await playExactly(
-      planned({ 1: [[2_000, ...timers]] }),
+      followPlans({ 1: [[2_000, ...timers]] }),
       async (cluster) => {
         await cluster.sleep(atMs);
         await cluster.start(0, "x");

@@ -5,7 +5,7 @@ import { Demands } from "./demands";
 import {
   apply,
   asIfReal,
-  planned,
+  followPlans,
   playExactly,
   silent,
   skippableSteps,
@@ -172,7 +172,7 @@ test.each<[string, number, () => LoneOptions]>([
   ["real processes", 38_500, asIfReal],
 ])("with %s, all clerks must be answered within %i ms", async (_, withinMs, options) => {
   const lone = await play(
-    planned({ 0: [[1, apply(2, "a")]] }),
+    followPlans({ 0: [[1, apply(2, "a")]] }),
     async (clients, cluster) => {
       cluster.disconnect(...cluster.except(0, 1, 2));
       for (const clerk of (await clients.several(3)).slice(1)) void clerk.get("k");

@@ -9,7 +9,7 @@ import {
   asIfReal,
   echoing,
   LoneCluster,
-  planned,
+  followPlans,
   playExactly,
   silent,
   started,
@@ -84,7 +84,7 @@ test("an edit skips one fault, and the others keep their numbers", async () => {
 test("an edit that delivers a lost message doesn't affect other calls", async () => {
   const calls = async (edits: string): Promise<string[]> => {
     const lone = new LoneCluster(
-      planned({ 0: [[150, ...Array.from({ length: 40 }, (_, i) => ["send", i + 1, 1, "Raft.x", "1"])]] }),
+      followPlans({ 0: [[150, ...Array.from({ length: 40 }, (_, i) => ["send", i + 1, 1, "Raft.x", "1"])]] }),
       {
         network: unreliable,
         edits,
@@ -158,7 +158,7 @@ test("generated commands are unique within a run, and can be padded", () => {
 
 test("size, majority, name, except and claimant describe the cluster", async () => {
   const lone = new LoneCluster(
-    planned({ 0: [[1, state(3, true)]], 1: [[1, state(4, true)]], 2: [[1, state(9, false)]] }),
+    followPlans({ 0: [[1, state(3, true)]], 1: [[1, state(4, true)]], 2: [[1, state(9, false)]] }),
     { servers: 5 },
   );
   await lone.play(async (cluster) => {
@@ -190,7 +190,7 @@ test("crash, restart, pause and resume are idempotent", async () => {
 });
 
 /** Runs a scenario on one server whose Raft class has these members. Returns what the server printed. */
-async function printed(members: string, story: (cluster: ClusterEngine) => Promise<void>): Promise<string[]> {
+async function collectPrints(members: string, story: (cluster: ClusterEngine) => Promise<void>): Promise<string[]> {
   const program = new LoadedProgram(await programOf({ "raft.ts": raftWith(members) }));
   const trace = new Trace();
   const cluster: ClusterEngine = new ClusterEngine({
@@ -217,7 +217,7 @@ test("after a restart, a real submission reads the state that it saved before a 
       this.persister.save("lost");
     }
     kill() { console.log("killed"); }`;
-  const lines = await printed(members, async (cluster) => {
+  const lines = await collectPrints(members, async (cluster) => {
     // Only two effects of each boot happen: the print and the first save.
     cluster.crashWithin(0, () => 2);
     await cluster.sleep(200);
@@ -233,7 +233,7 @@ test("after a restart, a real submission reads the state that it saved before a 
 
 test("when a paused real submission resumes, its interval fires once and Date has jumped", async () => {
   const members = `begin() { setInterval(() => console.log("tick", Date.now() - Date.UTC(2020, 0)), 100); }`;
-  const lines = await printed(members, async (cluster) => {
+  const lines = await collectPrints(members, async (cluster) => {
     await cluster.sleep(150);
     cluster.pause(0);
     await cluster.sleep(1_000);
@@ -247,7 +247,7 @@ test("when a paused real submission resumes, its interval fires once and Date ha
 });
 
 test("a miss lasts until time passes or something succeeds", async () => {
-  await playExactly(planned({ 0: [[5, state(1, true)]] }), async (cluster) => {
+  await playExactly(followPlans({ 0: [[5, state(1, true)]] }), async (cluster) => {
     expect([cluster.claimant(), cluster.hasJustMissed]).toEqual([undefined, true]);
     await cluster.sleep(6);
     expect(cluster.hasJustMissed).toBe(false);
@@ -258,7 +258,7 @@ test("a miss lasts until time passes or something succeeds", async () => {
 });
 
 test("the claimant is the first leader of the highest term", async () => {
-  const leaders = planned({ 0: [[1, state(2, true)]], 1: [[1, state(2, true)]], 2: [[1, state(1, true)]] });
+  const leaders = followPlans({ 0: [[1, state(2, true)]], 1: [[1, state(2, true)]], 2: [[1, state(1, true)]] });
   expect((await playExactly(leaders, (cluster) => cluster.sleep(2))).cluster.claimant()).toBe(0);
 });
 
@@ -273,7 +273,7 @@ test("a server reaches a majority only through two-way links to running servers"
 });
 
 test("a candidate may have votes despite an older leader, but not for a term that it began alone", async () => {
-  const plans = planned({
+  const plans = followPlans({
     0: [[1, state(1, true)]],
     1: [[1, state(2, false)]],
     2: [
@@ -291,7 +291,7 @@ test("a candidate may have votes despite an older leader, but not for a term tha
 });
 
 test("abandoning a scenario drops its held messages and its planned crashes", async () => {
-  const lone = await playExactly(planned({ 0: [[1, ["send", 1, 1, "Raft.x", "123"]]] }), async (cluster) => {
+  const lone = await playExactly(followPlans({ 0: [[1, ["send", 1, 1, "Raft.x", "123"]]] }), async (cluster) => {
     cluster.release(cluster.hold({}));
     cluster.hold({});
     cluster.crashWithin(1, () => 0);
@@ -345,7 +345,7 @@ test("the cluster knows whether students design the messages", () => {
 });
 
 test("without the tester's service, there are no snapshots to give or to read", async () => {
-  const behaviour = planned({}, () => [["applySnapshot", 1, 1, "s"], apply(2, "b"), started(2, 1)]);
+  const behaviour = followPlans({}, () => [["applySnapshot", 1, 1, "s"], apply(2, "b"), started(2, 1)]);
   const lone = await playExactly(behaviour, (cluster) => cluster.start(0, "b").then(() => cluster.snapshot(0)));
   expect([lone.events("snapshot"), lone.cluster.commandAt(0, 1)]).toEqual([[], undefined]);
 });

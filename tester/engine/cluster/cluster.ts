@@ -516,7 +516,7 @@ export class ClusterEngine implements Cluster {
     if (!this.server(id).isRunning) return Promise.resolve(undefined);
     if (this.server(id).realm?.mayWait) return this.startAndWait(id, command);
     return this.asEvent(async () => {
-      return this.noted(
+      return this.noteStart(
         id,
         command,
         this.server(id).isRunning ? await this.host.start(id, JSON.stringify(command)) : undefined,
@@ -546,11 +546,11 @@ export class ClusterEngine implements Cluster {
         this.accepted++;
         return undefined;
       }
-      if (own !== undefined || !isOver) return this.noted(id, command, own?.answer);
+      if (own !== undefined || !isOver) return this.noteStart(id, command, own?.answer);
     }
   }
 
-  private noted(server: NodeId, command: unknown, started: Started | undefined): Started | undefined {
+  private noteStart(server: NodeId, command: unknown, started: Started | undefined): Started | undefined {
     if (started?.isLeader === true) {
       this.accepted++;
       this.taken.push({ ...started, server, command });

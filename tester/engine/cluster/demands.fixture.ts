@@ -2,7 +2,7 @@
 import type { EventOf } from "../trace/event";
 import type { ClusterEngine } from "./cluster";
 import { Demands } from "./demands";
-import { planned, playExactly, type EffectFields, type LoneOptions, type Plans } from "./lone-cluster.fixture";
+import { followPlans, playExactly, type EffectFields, type LoneOptions, type Plans } from "./lone-cluster.fixture";
 
 export type DemandStory = (demands: Demands, cluster: ClusterEngine) => unknown;
 
@@ -18,7 +18,7 @@ export async function unmet(
 ): Promise<Omit<EventOf<"unmet">, "n" | "atUs" | "kind"> | undefined> {
   let failure: unknown;
   const lone = await playExactly(
-    planned(plans, onStart),
+    followPlans(plans, onStart),
     async (cluster) => {
       try {
         await story(new Demands(cluster), cluster);

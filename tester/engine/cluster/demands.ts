@@ -219,7 +219,7 @@ export class Demands {
       const found = agreed();
       if (found !== undefined) return found.index;
     }
-    return this.disagreed(members, command, needed, attempts, limitMs);
+    return this.failAgreement(members, command, needed, attempts, limitMs);
   }
 
   /**
@@ -453,7 +453,7 @@ export class Demands {
     return members.filter((id) => this.cluster.hasApplied(id, index, wanted));
   }
 
-  private disagreed(
+  private failAgreement(
     members: readonly NodeId[],
     command: unknown,
     needed: number,

@@ -1,4 +1,12 @@
-import { apply, planned, playExactly, started, state, type Behaviour, type LoneCluster } from "./lone-cluster.fixture";
+import {
+  apply,
+  followPlans,
+  playExactly,
+  started,
+  state,
+  type Behaviour,
+  type LoneCluster,
+} from "./lone-cluster.fixture";
 import { crashesAfter, durableStateOf } from "./durable-state";
 
 /**
@@ -87,7 +95,7 @@ test.each([
   "a power cut after %i of three effects crashes the running servers, an interrupted one first",
   async (kept, expected) => {
     const lone = await playExactly(
-      planned({ 2: [[5, apply(1, "a"), apply(2, "b"), apply(3, "c")]] }),
+      followPlans({ 2: [[5, apply(1, "a"), apply(2, "b"), apply(3, "c")]] }),
       async (cluster) => {
         await cluster.clerk();
         for (const id of [0, 3]) cluster.crash(id);
@@ -107,7 +115,7 @@ test.each([
 
 test("a power cut keeps the highest index ever applied, and tells calls, operations and clerks apart", async () => {
   const lone = await playExactly(
-    planned({ 0: [[1, apply(2, "b"), apply(1, "a"), ["send", 1, 1, "Raft.x", "1"]]] }),
+    followPlans({ 0: [[1, apply(2, "b"), apply(1, "a"), ["send", 1, 1, "Raft.x", "1"]]] }),
     async (cluster) => {
       for (let i = 0; i < 2; i++) await cluster.clerk();
       await cluster.sleep(9);

@@ -1,5 +1,12 @@
 /** Tests the effect of each edit in a token, and that the rest of the run is unchanged. */
-import { LoneCluster, planned, playExactly, silent, type Behaviour, type EffectFields } from "./lone-cluster.fixture";
+import {
+  LoneCluster,
+  followPlans,
+  playExactly,
+  silent,
+  type Behaviour,
+  type EffectFields,
+} from "./lone-cluster.fixture";
 
 /** S0 sends S1 three requests, 10 ms apart, and S1 replies. Every server saves when it boots. */
 const behaviour: Behaviour =
@@ -19,7 +26,7 @@ async function play(edits: string): Promise<LoneCluster> {
 }
 
 /** Returns the requests that S1 handled, in order. */
-const handled = (lone: LoneCluster): string =>
+const listHandled = (lone: LoneCluster): string =>
   lone
     .heardBy(1, "request")
     .map(({ fields }) => fields[2])
@@ -27,7 +34,7 @@ const handled = (lone: LoneCluster): string =>
 
 test("dropping a message fails its call and doesn't change when other messages arrive", async () => {
   const [plain, edited] = [await play(""), await play("l0-1.1")];
-  expect([handled(plain), handled(edited)]).toEqual(["1 2 3", "1 3"]);
+  expect([listHandled(plain), listHandled(edited)]).toEqual(["1 2 3", "1 3"]);
   const instants = (lone: LoneCluster): number[] => lone.events("deliver").map(({ atUs }) => atUs);
   expect(instants(edited)).toEqual([instants(plain)[0], instants(plain)[2]]);
   expect(edited.events("noreply")).toHaveLength(1);
@@ -35,13 +42,13 @@ test("dropping a message fails its call and doesn't change when other messages a
 
 test("when a reply is dropped, the request is still handled", async () => {
   const lone = await play("l1-0.0");
-  expect(handled(lone)).toBe("1 2 3");
+  expect(listHandled(lone)).toBe("1 2 3");
   expect(lone.events("return")).toHaveLength(2);
 });
 
 test("an edit can delay a message past later ones or duplicate it", async () => {
-  expect(handled(await play("h0-1.0"))).toBe("2 3 1");
-  expect(handled(await play("d0-1.1"))).toBe("1 2 3 2");
+  expect(listHandled(await play("h0-1.0"))).toBe("2 3 1");
+  expect(listHandled(await play("d0-1.1"))).toBe("1 2 3 2");
 });
 
 test("an edit crashes a server before a given effect, and the server restarts automatically", async () => {
@@ -49,7 +56,7 @@ test("an edit crashes a server before a given effect, and the server restarts au
   expect(lone.events("crash", 0)).toMatchObject([{ kept: 0, cut: 1 }]);
   expect(lone.events("boot", 0)).toHaveLength(2);
   expect(lone.events("boot", 0)[1].atUs - lone.events("crash", 0)[0].atUs).toBe(50_000);
-  expect(handled(lone)).toBe("1 2 3");
+  expect(listHandled(lone)).toBe("1 2 3");
   const first = await play("x0.1");
   expect(first.events("save", 0)).toHaveLength(1);
   expect((await play("x0.1,x0.1")).events("crash", 0)).toHaveLength(2);
@@ -65,7 +72,7 @@ test.each([
   ["raft", 0],
   ["kv", 99_000],
 ])("an early timer moves its server's clock, and in the role %s moves the others by %i µs", async (role, othersUs) => {
-  const lone = await playExactly(planned({ 0: [[100]], 1: [[5]] }), (cluster) => cluster.sleep(9), {
+  const lone = await playExactly(followPlans({ 0: [[100]], 1: [[5]] }), (cluster) => cluster.sleep(9), {
     role,
     edits: "e0.1",
   });
@@ -75,7 +82,7 @@ test.each([
 
 test("a timer that is cleared at once doesn't move the clock", async () => {
   const lone = await playExactly(
-    planned({ 0: [[1, ["arm", 2, 9_000], ["disarm", 2]]] }),
+    followPlans({ 0: [[1, ["arm", 2, 9_000], ["disarm", 2]]] }),
     (cluster) => cluster.sleep(9),
     { edits: "e0.2" },
   );
@@ -121,7 +128,7 @@ test("a redraw changes the scenario's choices from its fault on", () => {
 
 test("a slow service and a server that is down share the jump of the clocks", async () => {
   const lone = await playExactly(
-    planned({ 0: [[100]] }),
+    followPlans({ 0: [[100]] }),
     async (cluster) => {
       cluster.slowDown(0, 5);
       cluster.crash(1);

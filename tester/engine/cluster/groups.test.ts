@@ -4,7 +4,7 @@ import { COUNTER } from "./counter.fixture";
 import { Demands } from "./demands";
 import { Groups } from "./groups";
 import { layoutOf } from "./layout";
-import { LoneCluster, planned, playExactly, silent, state, type Plans } from "./lone-cluster.fixture";
+import { LoneCluster, followPlans, playExactly, silent, state, type Plans } from "./lone-cluster.fixture";
 
 const SETTING = {
   servers: 7,
@@ -20,7 +20,7 @@ const SETTING = {
 /** Runs a scenario in which a clerk has begun an operation. Clerks follow the plan of server −1. */
 function play(plans: Plans, story: (groups: Groups, cluster: ClusterEngine, clerk: Clerk) => unknown, edits = "") {
   return playExactly(
-    planned(plans),
+    followPlans(plans),
     async (cluster) => {
       const clerk = await cluster.clerk();
       void clerk.get("k");

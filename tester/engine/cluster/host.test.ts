@@ -5,7 +5,7 @@ import {
   apply,
   echoing,
   LoneCluster,
-  planned,
+  followPlans,
   playExactly,
   silent,
   started,
@@ -56,7 +56,7 @@ test("effects run in order and are traced, and the host tracks what a server rep
     ["save", "é", "snap"],
     state(3, true),
   ];
-  const lone = new LoneCluster(planned({ 0: [[1, ...effects]] }), { servers: 1 });
+  const lone = new LoneCluster(followPlans({ 0: [[1, ...effects]] }), { servers: 1 });
   await lone.play(async (cluster) => {
     await cluster.sleep(10);
     expect(cluster.server(0)).toMatchObject({
@@ -80,7 +80,7 @@ test("effects run in order and are traced, and the host tracks what a server rep
 });
 
 test("start is a separate event and returns the server's result", async () => {
-  const lone = new LoneCluster(planned({}, () => [["save", "x", undefined], started(4, 2)]));
+  const lone = new LoneCluster(followPlans({}, () => [["save", "x", undefined], started(4, 2)]));
   await lone.play(async (cluster) => {
     expect(await cluster.start(1, { a: 1 })).toEqual({ index: 4, term: 2, isLeader: true });
   });
@@ -90,7 +90,7 @@ test("start is a separate event and returns the server's result", async () => {
 });
 
 test("start returns undefined if the server is down, is paused or crashes during the call", async () => {
-  const lone = new LoneCluster(planned({}, () => [["save", "x", undefined], started(1, 1)]));
+  const lone = new LoneCluster(followPlans({}, () => [["save", "x", undefined], started(1, 1)]));
   await lone.play(async (cluster) => {
     cluster.crash(0);
     cluster.pause(1);
@@ -117,7 +117,7 @@ describe("crash", () => {
     let boots = 0;
     return (boot) => {
       if (boot.me === 1) return echoing(boot);
-      return (boots++ === 0 ? planned({ 0: [[200, ...EFFECTS]] }) : silent)(boot);
+      return (boots++ === 0 ? followPlans({ 0: [[200, ...EFFECTS]] }) : silent)(boot);
     };
   };
 
@@ -148,7 +148,7 @@ describe("crash", () => {
   });
 
   test("never calls kill, and cancels the server's timers", async () => {
-    const lone = new LoneCluster(planned({ 0: [[500, ["log", "log", "never"]]] }));
+    const lone = new LoneCluster(followPlans({ 0: [[500, ["log", "log", "never"]]] }));
     await lone.play(async (cluster) => {
       cluster.crash(0);
       cluster.restart(0);
@@ -163,7 +163,7 @@ describe("crash", () => {
   });
 
   test("is planned once: the next incarnation doesn't crash by itself", async () => {
-    const lone = new LoneCluster(planned({ 0: [[10, ["log", "log", "fired"]]] }), { servers: 1 });
+    const lone = new LoneCluster(followPlans({ 0: [[10, ["log", "log", "fired"]]] }), { servers: 1 });
     await lone.play(async (cluster) => {
       cluster.crash(0);
       cluster.restart(0);
@@ -177,7 +177,7 @@ describe("crash", () => {
   });
 
   test("a timer from before the crash never fires a new timer with the same id", async () => {
-    const lone = new LoneCluster(planned({ 0: [[500, ["log", "log", "fired"]]] }), { servers: 1 });
+    const lone = new LoneCluster(followPlans({ 0: [[500, ["log", "log", "fired"]]] }), { servers: 1 });
     await lone.play(async (cluster) => {
       await cluster.sleep(300);
       cluster.crash(0);
@@ -203,7 +203,7 @@ describe("crash", () => {
 
   test("a call to a server that crashes while handling it settles, and the restarted server serves calls", async () => {
     const behaviour: Behaviour = ({ me }) =>
-      me === 1 ? () => [] : planned({ 0: [[200, ["send", 1, 1, "Raft.x", "1"]]] })({ me } as never);
+      me === 1 ? () => [] : followPlans({ 0: [[200, ["send", 1, 1, "Raft.x", "1"]]] })({ me } as never);
     const lone = new LoneCluster(behaviour, { servers: 2 });
     await lone.play(async (cluster) => {
       await cluster.until(() => lone.heardBy(1, "request").length > 0, 1_000);
@@ -224,7 +224,7 @@ describe("pause", () => {
    */
   const behaviour: Behaviour = (boot) => {
     if (boot.me === 0)
-      return planned({
+      return followPlans({
         0: [
           [
             200,
@@ -245,7 +245,7 @@ describe("pause", () => {
         : [];
   };
 
-  async function played(forMs: number): Promise<LoneCluster> {
+  async function playPause(forMs: number): Promise<LoneCluster> {
     const lone = new LoneCluster(behaviour);
     await lone.play(async (cluster) => {
       await cluster.until(() => lone.events("send", 0).length > 0, 1_000);
@@ -266,7 +266,7 @@ describe("pause", () => {
       .map(({ kind, fields }) => (kind === "request" ? kind : `${kind} ${fields[0]}`));
 
   test("resume immediately delivers messages in arrival order, then fires overdue timers by due time", async () => {
-    const lone = await played(100);
+    const lone = await playPause(100);
     const arrived = lone.trace.events.filter(({ kind }) => kind === "return" || kind === "deliver");
     const order = arrived
       .filter((event) => "server" in event && event.server === 0)
@@ -282,12 +282,12 @@ describe("pause", () => {
   });
 
   test("calls still time out, and the timeout is delivered with the messages on resume", async () => {
-    const lone = await played(7_500);
+    const lone = await playPause(7_500);
     expect(heardAfter(lone)).toEqual([expect.any(String), expect.any(String), "noreply 1", "fire 9", "fire 8"]);
   });
 
   test("a timer that isn't due yet keeps its due time", async () => {
-    const lone = await played(20);
+    const lone = await playPause(20);
     const [sent] = lone.events("send", 0);
     const [nine, eight] = lone.events("fire", 0).slice(-2);
     expect([nine.timer, eight.timer]).toEqual([9, 8]);
@@ -348,7 +348,7 @@ test("kill is called on running servers as an event", async () => {
 });
 
 describe("a turn that only sets a timer", () => {
-  const polling = planned({ 0: [[200, ["arm", 2, 10_000]]] });
+  const polling = followPlans({ 0: [[200, ["arm", 2, 10_000]]] });
   const kindsAfterFire = (lone: LoneCluster): string[] =>
     lone.trace.events.slice(lone.events("fire")[0].n).map(({ kind }) => kind);
 
@@ -368,7 +368,7 @@ describe("a turn that only sets a timer", () => {
   });
 
   test("can't reuse a timer id", async () => {
-    const lone = new LoneCluster(planned({ 0: [[200, ["arm", 1, 10_000]]] }), { servers: 1 });
+    const lone = new LoneCluster(followPlans({ 0: [[200, ["arm", 1, 10_000]]] }), { servers: 1 });
     await lone.play((cluster) => cluster.sleep(400));
     expect(kindsAfterFire(lone)).toEqual(["fire", "throw"]);
   });
@@ -395,7 +395,7 @@ test.each([
 
 test("a request is lost at a server that is down, and one that a paused server holds dies with it", async () => {
   const lone = await playExactly(
-    planned({ 0: [[1, ["send", 1, 1, "Raft.x", "1"], ["send", 2, 2, "Raft.x", "1"]]] }),
+    followPlans({ 0: [[1, ["send", 1, 1, "Raft.x", "1"], ["send", 2, 2, "Raft.x", "1"]]] }),
     async (cluster) => {
       cluster.pause(1);
       cluster.crash(2);
@@ -419,7 +419,7 @@ describe("the event loop", () => {
       .map(({ kind, nowUs }) => `${kind} ${nowUs}`);
 
   test("finishes an interrupted round before it reads the messages of a pause", async () => {
-    const lone = await playExactly(planned({ 0: [[1, state(1, false)], [1], [2]], 1: CALLS }), async (cluster) => {
+    const lone = await playExactly(followPlans({ 0: [[1, state(1, false)], [1], [2]], 1: CALLS }), async (cluster) => {
       await cluster.until(() => cluster.server(0).term === 1, 9);
       cluster.pause(0);
       await cluster.sleep(4);
@@ -430,7 +430,7 @@ describe("the event loop", () => {
   });
 
   test("goes on with a round that has woken the scenario", async () => {
-    const lone = await playExactly(planned({ 0: [[1, state(1, false)], [1]] }), (cluster) =>
+    const lone = await playExactly(followPlans({ 0: [[1, state(1, false)], [1]] }), (cluster) =>
       cluster.until(() => cluster.server(0).term === 1, 9).then(() => cluster.sleep(1)),
     );
     expect(heard(lone)).toEqual(["fire 1000", "fire 1000"]);
@@ -444,7 +444,7 @@ describe("the event loop", () => {
         return kind === "fire" && Number(fields[0]) < 3 ? [["arm", Number(fields[0]) + 1, 0]] : [];
       };
     const lone = await playExactly(
-      (boot) => (boot.me === 0 ? chain : planned({ 1: CALLS }))(boot),
+      (boot) => (boot.me === 0 ? chain : followPlans({ 1: CALLS }))(boot),
       (cluster) => cluster.sleep(9),
     );
     expect(heard(lone)).toEqual(["fire 2500", "fire 2500", "request 3000", "fire 3000"]);
@@ -454,12 +454,12 @@ describe("the event loop", () => {
     [{}, [1, 2]],
     [{ hasOwnTimers: true } as const, [2, 1]],
   ])("of a realm with the traits %j orders timers of 1.75 and 1.25 ms as %j", async (mailbox, order) => {
-    const lone = await playExactly(planned({ 0: [[1.75], [1.25]] }), (cluster) => cluster.sleep(9), { mailbox });
+    const lone = await playExactly(followPlans({ 0: [[1.75], [1.25]] }), (cluster) => cluster.sleep(9), { mailbox });
     expect(lone.events("fire").map(({ timer }) => timer)).toEqual(order);
   });
 
   test("makes a realm's own timers late too", async () => {
-    const lone = await playExactly(planned({ 0: [[5]] }), (cluster) => cluster.sleep(9), {
+    const lone = await playExactly(followPlans({ 0: [[5]] }), (cluster) => cluster.sleep(9), {
       mailbox: { hasOwnTimers: true },
       isPunctual: undefined,
     });
@@ -468,7 +468,7 @@ describe("the event loop", () => {
 });
 
 test("nothing happens after the run has ended in the middle of a turn", async () => {
-  const lone = await playExactly(planned({ 0: [[1, apply(1, "a")], [1]] }), (cluster) => {
+  const lone = await playExactly(followPlans({ 0: [[1, apply(1, "a")], [1]] }), (cluster) => {
     cluster.crashWithin(0, () => {
       cluster.unmet("own", [], "", "");
       return 1;
@@ -479,7 +479,7 @@ test("nothing happens after the run has ended in the middle of a turn", async ()
 });
 
 test("a crash plan sees only turns with effects, and keeps no more effects than there are", async () => {
-  const lone = await playExactly(planned({ 0: [[1], [2, apply(1, "a")]] }), (cluster) => {
+  const lone = await playExactly(followPlans({ 0: [[1], [2, apply(1, "a")]] }), (cluster) => {
     cluster.crashWithin(0, () => 9);
     return cluster.sleep(9);
   });
@@ -488,7 +488,7 @@ test("a crash plan sees only turns with effects, and keeps no more effects than 
 
 test("the watchdog learns of the latest turn", async () => {
   const watch = { server: -1, atUs: -1 };
-  await playExactly(planned({ 1: [[5]] }), (cluster) => cluster.sleep(9), { watch });
+  await playExactly(followPlans({ 1: [[5]] }), (cluster) => cluster.sleep(9), { watch });
   expect(watch).toEqual({ server: 1, atUs: 5_000 });
 });
 
@@ -502,7 +502,7 @@ test.each([
 ])("an inspection follows each turn, also one that ends in a crash: %#", async (mailbox, seen, ran) => {
   const inspected = jest.fn();
   await playExactly(
-    planned({ 0: [[1, apply(1, "a")]] }),
+    followPlans({ 0: [[1, apply(1, "a")]] }),
     (cluster) => {
       cluster.crashWithin(0, () => 0);
       return cluster.sleep(9);
@@ -529,7 +529,7 @@ test("a turn's effects are collected after its microtasks, even if the turn begi
 });
 
 test("a save reports its own snapshot, measured in UTF-8 bytes", async () => {
-  const saves = planned({ 1: [[1, ["save", "a", "€"], ["save", "b", undefined]]] });
+  const saves = followPlans({ 1: [[1, ["save", "a", "€"], ["save", "b", undefined]]] });
   const lone = await playExactly(saves, (cluster) => cluster.sleep(9));
   expect(lone.events("save", 1).map(({ snapshot, snapshotBytes }) => [snapshot, snapshotBytes])).toEqual([
     ["€", 3],
@@ -538,7 +538,7 @@ test("a save reports its own snapshot, measured in UTF-8 bytes", async () => {
 });
 
 test("a second pause doesn't deliver the messages of the first one again", async () => {
-  const lone = await playExactly(planned({ 0: [[1, ["send", 1, 1, "Raft.x", "1"]]] }), async (cluster) => {
+  const lone = await playExactly(followPlans({ 0: [[1, ["send", 1, 1, "Raft.x", "1"]]] }), async (cluster) => {
     for (let i = 0; i < 2; i++) {
       cluster.pause(1);
       await cluster.sleep(5);
@@ -552,7 +552,7 @@ test("a second pause doesn't deliver the messages of the first one again", async
 
 test("a call fails within the wait for an unreachable server if its handler crashes", async () => {
   const lone = await playExactly(
-    planned({ 0: [[1, ["send", 1, 1, "Raft.x", "1"]]] }),
+    followPlans({ 0: [[1, ["send", 1, 1, "Raft.x", "1"]]] }),
     async (cluster) => {
       await cluster.sleep(5);
       cluster.crash(1);

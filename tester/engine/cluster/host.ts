@@ -444,11 +444,11 @@ export class Host implements Nodes {
       case "applySnapshot":
         return this.applySnapshot(server, effect[1], effect[2], effect[3]);
       case "started":
-        return this.started(id, { index: effect[1], term: effect[2], isLeader: effect[3] });
+        return this.recordStart(id, { index: effect[1], term: effect[2], isLeader: effect[3] });
       case "state":
         return this.state(server, effect[1], effect[2]);
       case "done":
-        return this.done(id, effect[1], effect[2]);
+        return this.completeOperation(id, effect[1], effect[2]);
       case "log":
         return this.log(process, effect[1], effect[2]);
       case "throw":
@@ -467,7 +467,7 @@ export class Host implements Nodes {
     record({ kind: "log", server: id, level, text });
   }
 
-  private started(id: NodeId, started: Started): void {
+  private recordStart(id: NodeId, started: Started): void {
     const server = this.servers[id];
     const { starting } = server;
     if (starting !== undefined) starting.answer = { ...started, term: starting.term ?? started.term };
@@ -483,7 +483,7 @@ export class Host implements Nodes {
     if (hasRanges && isNewTerm) this.budgets[server.id].terms.spend(1, sim.nowUs);
   }
 
-  private done(clerk: NodeId, operation: number, value: string | undefined): void {
+  private completeOperation(clerk: NodeId, operation: number, value: string | undefined): void {
     const { isInJson, answered } = this.operations.get(operation)!;
     this.options.record({ kind: "ok", server: clerk, operation, ...answerOf(isInJson, value) });
     answered(value);
@@ -536,7 +536,7 @@ export class Host implements Nodes {
 
   private save(server: Server, state: string, saved: string | undefined): void {
     server.disk.save(state, saved);
-    const snapshot = saved && (this.options.stateMachine?.unwrapped(saved) ?? saved);
+    const snapshot = saved && (this.options.stateMachine?.unwrap(saved) ?? saved);
     if (server.isLeader) server.uncommitted++;
     this.addVolume(server.id, state.length + (saved?.length ?? 0));
     this.options.record({
@@ -555,11 +555,11 @@ export class Host implements Nodes {
     server.uncommitted = 0;
     server.commands.set(index, command);
     this.options.record({ kind: "apply", server: server.id, index, command });
-    this.options.stateMachine?.applied(server, index, command);
+    this.options.stateMachine?.recordApply(server, index, command);
   }
 
   private applySnapshot(server: Server, index: number, term: number, delivered: string): void {
-    const snapshot = this.options.stateMachine?.unwrapped(delivered) ?? delivered;
+    const snapshot = this.options.stateMachine?.unwrap(delivered) ?? delivered;
     server.applied = server.restored = index;
     server.uncommitted = 0;
     this.options.record({ kind: "applySnapshot", server: server.id, index, term, snapshot });

@@ -169,7 +169,7 @@ export type ScriptedEffects = readonly (readonly [afterMs: number, ...effects: E
 export type Plans = { [server: NodeId]: ScriptedEffects };
 
 /** Returns servers that follow their plans, and handle commands with `onStart`. */
-export function planned(plans: Plans, onStart: (command: string) => EffectFields[] = () => []): Behaviour {
+export function followPlans(plans: Plans, onStart: (command: string) => EffectFields[] = () => []): Behaviour {
   return ({ me }) => {
     const plan = plans[me] ?? [];
     return ({ kind, fields }) => {

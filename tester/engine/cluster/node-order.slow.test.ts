@@ -56,7 +56,7 @@ const anySchedule: fc.Arbitrary<OrderSchedule> = fc.record({
   pause: fc.option(fc.record({ after: fc.nat(40), forMs: fc.nat(25) }), { freq: 2 }),
 });
 
-async function simulated(
+async function simulateRun(
   loaded: Bootable,
   program: ProgramStep[],
   { seed, edits, pause }: OrderSchedule,
@@ -92,7 +92,7 @@ test("2,000 programs show no order that Node forbids, even with pauses and early
   const loaded = new LoadedProgram(await programOf({ "raft.ts": raftWith(IN_REALM, INTERPRETER) }));
   let entries = 0;
   const followsNode = fc.asyncProperty(anyProgram, anySchedule, async (program, schedule) => {
-    const history = await simulated(loaded, program, schedule);
+    const history = await simulateRun(loaded, program, schedule);
     entries += history.length;
     expect(forbiddenIn(history)).toBeUndefined();
   });

@@ -1,5 +1,5 @@
 import { operationWithinMs } from "./clients";
-import { apply, planned, playExactly, state } from "./lone-cluster.fixture";
+import { apply, followPlans, playExactly, state } from "./lone-cluster.fixture";
 
 const upTo = (index: number) => [[1, ...Array.from({ length: index }, (_, i) => apply(i + 1, i))]] as const;
 
@@ -10,7 +10,7 @@ test.each([
   ["the log is short", [4, 4, 4], [0, 1, 2], true, 17_000 + 4 * 250],
   ["the course has older defaults", [800, 800, 800], [0, 1, 2], false, 17_000 + 800 * 250],
 ])("the limit for an answer, if %s", async (_, applied, members, hasRanges, limitMs) => {
-  const { cluster } = await playExactly(planned({ ...applied.map(upTo) }), (each) => each.sleep(5), { hasRanges });
+  const { cluster } = await playExactly(followPlans({ ...applied.map(upTo) }), (each) => each.sleep(5), { hasRanges });
   expect(operationWithinMs(cluster, cluster.servers, members)).toBe(limitMs);
 });
 
@@ -23,6 +23,6 @@ test("a server counts its saves as a leader since it last applied an entry", asy
     ],
     1: [[1, save]],
   } as const;
-  const { cluster } = await playExactly(planned(plans as never), (each) => each.sleep(5));
+  const { cluster } = await playExactly(followPlans(plans as never), (each) => each.sleep(5));
   expect([0, 1].map((id) => cluster.server(id).uncommitted)).toEqual([2, 0]);
 });

@@ -1,10 +1,10 @@
 /** Tests that the cluster doesn't require what a protocol doesn't guarantee. */
 import type { ClusterEngine } from "./cluster";
 import { Demands, PreconditionError } from "./demands";
-import { apply, LoneCluster, planned, playExactly } from "./lone-cluster.fixture";
+import { apply, LoneCluster, followPlans, playExactly } from "./lone-cluster.fixture";
 
 /** Each server applies one entry, 100 ms after each boot. */
-const applying = planned({ 0: [[100, apply(1, "x")]], 1: [[100, apply(1, "x")]], 2: [[100, apply(1, "x")]] });
+const applying = followPlans({ 0: [[100, apply(1, "x")]], 1: [[100, apply(1, "x")]], 2: [[100, apply(1, "x")]] });
 
 async function crashes(
   forgets: string | undefined,
@@ -48,7 +48,7 @@ test("edits crash no more servers than can safely lose their state", async () =>
 });
 
 test("with rotating leaders, the election bound allows one timeout per server that may be down", async () => {
-  const lone = new LoneCluster(planned({}), { differences: { takesTurns: "by design" }, servers: 5 });
+  const lone = new LoneCluster(followPlans({}), { differences: { takesTurns: "by design" }, servers: 5 });
   await lone.play((cluster) => new Demands(cluster).leader().then(() => undefined));
   expect(lone.events("unmet")[0]).toMatchObject({ expected: "a leader within 15000 ms" });
 });

@@ -1,7 +1,7 @@
 /** Tests both ends of each random delay. The ranges come from docs/students/interface.md. */
 import { Priorities } from "../net/priorities";
 import { Stream } from "../sim/random";
-import { apply, LoneCluster, planned } from "./lone-cluster.fixture";
+import { apply, LoneCluster, followPlans } from "./lone-cluster.fixture";
 
 /** Runs `work` while each random integer is at one end of its range. */
 function atExtreme<T>(extreme: (low: number, high: number) => number, work: () => Promise<T>): Promise<T> {
@@ -24,7 +24,7 @@ test.each([
     },
   ],
 ])("at the %p, the delays in µs are %j", async (extreme, expected) => {
-  const plans = planned({ 0: [[1, apply(1, "a"), ["send", 1, 1, "Raft.x", "1"], ["send", 2, 2, "Raft.x", "1"]]] });
+  const plans = followPlans({ 0: [[1, apply(1, "a"), ["send", 1, 1, "Raft.x", "1"], ["send", 2, 2, "Raft.x", "1"]]] });
   const lone = new LoneCluster(plans, { unreachableMaxMs: 99, snapshotEvery: 1 });
   await atExtreme(extreme, () =>
     lone.play(async (cluster) => {

@@ -3,7 +3,7 @@ import {
   apply,
   asIfReal,
   LoneCluster,
-  planned,
+  followPlans,
   playExactly,
   silent,
   started,
@@ -30,7 +30,7 @@ function recovering(afterMs?: number): Behaviour {
 }
 
 /** Restarts S1, and then tries to crash S2. */
-async function restarted(behaviour: Behaviour, options: LoneOptions = {}, before?: (cluster: ClusterEngine) => void) {
+async function playRestart(behaviour: Behaviour, options: LoneOptions = {}, before?: (cluster: ClusterEngine) => void) {
   const lone = new LoneCluster(behaviour, { ...options, differences: { forgets: "in this test" } });
   await lone.play(async (cluster) => {
     before?.(cluster);
@@ -42,14 +42,14 @@ async function restarted(behaviour: Behaviour, options: LoneOptions = {}, before
 }
 
 test("the next server crashes only after a slow one has shown its recovery", async () => {
-  const { crashes, unmet } = await restarted(recovering(9_000));
+  const { crashes, unmet } = await playRestart(recovering(9_000));
   expect(unmet).toEqual([]);
   expect(crashes.map(({ server }) => server)).toEqual([1, 2]);
   expect(crashes[1].atUs - crashes[0].atUs).toBeGreaterThanOrEqual(9_000_000);
 });
 
 test("a server that never recovers gets a verdict of its own", async () => {
-  const { crashes, unmet } = await restarted(recovering());
+  const { crashes, unmet } = await playRestart(recovering());
   expect(crashes).toHaveLength(1);
   expect(unmet).toMatchObject([
     {
@@ -61,12 +61,12 @@ test("a server that never recovers gets a verdict of its own", async () => {
 });
 
 test("if the other servers have no leader, they are blamed instead of the recovering server", async () => {
-  const { unmet } = await restarted(silent);
+  const { unmet } = await playRestart(silent);
   expect(unmet).toMatchObject([{ demand: "leader", servers: [0, 2], got: "none, so S1 can't recover" }]);
 });
 
 test("under a service, a server with nothing to apply counts as recovered after the time limit", async () => {
-  const { crashes, unmet } = await restarted(recovering(), { role: "kv" });
+  const { crashes, unmet } = await playRestart(recovering(), { role: "kv" });
   expect(unmet).toEqual([]);
   expect(crashes[1].atUs - crashes[0].atUs).toBeGreaterThan(10_000_000);
 });
@@ -80,7 +80,7 @@ test.each([true, false])(
       const effects = [apply(1, "x"), ...(hasOne ? [["save", "state", "snapshot"]] : []), state(0, me === 0)];
       return ({ kind }) => (kind === "boot" && isFirstLife ? effects : []);
     };
-    const { unmet } = await restarted(behaviour, { role: "kv" });
+    const { unmet } = await playRestart(behaviour, { role: "kv" });
     expect(unmet).toHaveLength(hasOne ? 0 : 1);
   },
 );
@@ -95,7 +95,7 @@ test.each<[string, (cluster: ClusterEngine) => void]>([
   ["links differ", (cluster) => cluster.become({ ...cluster.network.profile, links: {} })],
   ["it is cut off", (cluster) => cluster.disconnect(1)],
 ])("a server isn't required to recover, and doesn't count as recovered, while %s", async (_, before) => {
-  const { crashes, unmet } = await restarted(recovering(), {}, before);
+  const { crashes, unmet } = await playRestart(recovering(), {}, before);
   expect([crashes.length, unmet.length]).toEqual([1, 0]);
 });
 
@@ -110,10 +110,10 @@ describe("the wait for a recovery", () => {
   }
 
   /** Restarts S1 at 10 ms. A leader accepts a command at index 2. */
-  async function waited({ plans, again = [], meanwhile, options }: Case): Promise<[string, number]> {
+  async function measureWait({ plans, again = [], meanwhile, options }: Case): Promise<[string, number]> {
     let current = plans;
     const lone = await playExactly(
-      (boot) => planned(current, () => [started(2, 0)])(boot),
+      (boot) => followPlans(current, () => [started(2, 0)])(boot),
       async (cluster) => {
         await cluster.sleep(10);
         current = { 1: again };
@@ -212,7 +212,7 @@ describe("the wait for a recovery", () => {
       2_000,
     ],
   ])("%s", async (_, situation, outcome, afterMs) => {
-    expect(await waited(situation)).toEqual([outcome, afterMs]);
+    expect(await measureWait(situation)).toEqual([outcome, afterMs]);
   });
 });
 

@@ -60,7 +60,7 @@ export class Snapshotter {
    * Returns the last index that a snapshot covers. Throws for an unknown snapshot, which a law should have rejected.
    */
   indexOf(snapshot: string): number {
-    const index = this.indices.get(this.unwrapped(snapshot));
+    const index = this.indices.get(this.unwrap(snapshot));
     if (index === undefined) throw new Error(`${JSON.stringify(snapshot)} isn't a snapshot that the tester made`);
     return index;
   }
@@ -69,7 +69,7 @@ export class Snapshotter {
    * Returns the service's snapshot inside what a Raft saved or delivered, as text or in base64. Without one, returns
    * `text`.
    */
-  unwrapped(text: string): string {
+  unwrap(text: string): string {
     if (!this.mayBeWrapped || this.indices.has(text)) return text;
     const decoded = (text.match(BASE64) ?? []).map((digits) =>
       atob(digits.length % 4 === 1 ? digits.slice(0, -1) : digits),
@@ -82,7 +82,7 @@ export class Snapshotter {
     return this.log[index - 1];
   }
 
-  applied(server: Server, index: number, command: JsonText): void {
+  recordApply(server: Server, index: number, command: JsonText): void {
     if (this.log.length === index - 1) this.log.push(command);
     const { host } = this;
     if (server.slowUntilUs > host.nowUs()) return this.giveLateSnapshot(server, index);
@@ -117,7 +117,7 @@ export class Snapshotter {
     for (let i = this.digests.length; i <= index; i++) {
       this.digests.push(digestOf(`${this.digests[i - 1]} ${this.log[i - 1]}`));
     }
-    const text = filled(`entries 1 to ${index}: ${this.digests[index]}`, this.bytes + this.growthUpTo(index));
+    const text = padWithCopies(`entries 1 to ${index}: ${this.digests[index]}`, this.bytes + this.growthUpTo(index));
     this.indices.set(text, index);
     return text;
   }
@@ -128,7 +128,7 @@ export class Snapshotter {
 }
 
 /** Pads `text` to `bytes` with numbered copies of itself, so that no two chunks of the result are equal. */
-function filled(text: string, bytes: number): string {
+function padWithCopies(text: string, bytes: number): string {
   const parts = [text];
   for (let length = text.length; length < bytes; length += parts.at(-1)!.length)
     parts.push(`, ${parts.length}. ${text}`);

@@ -1,10 +1,10 @@
 /** Tests how the tester calls `start`, including one that blocks, as it may in Go. */
-import { planned, playExactly, started, type ScriptedEffects } from "./lone-cluster.fixture";
+import { followPlans, playExactly, started, type ScriptedEffects } from "./lone-cluster.fixture";
 
 const MAY_WAIT = { mailbox: { mayWait: true } } as const;
 
 describe.each([{}, MAY_WAIT])("with the options %j", (options) => {
-  const acceptsOdd = planned({}, (command) => [started(5, 2, Number(command) % 2 === 1)]);
+  const acceptsOdd = followPlans({}, (command) => [started(5, 2, Number(command) % 2 === 1)]);
 
   test("only an accepted command counts, and a rejected one is a miss", async () => {
     await playExactly(
@@ -47,7 +47,7 @@ test.each<[string, ScriptedEffects, (number | undefined)[], number[], number]>([
   ["are given up after 3 s", [], [undefined, undefined], [0], 3_000],
 ])("blocked calls %s", async (_, plan, indexes, calledAtUs, endsAtMs) => {
   const lone = await playExactly(
-    planned({ 0: plan }),
+    followPlans({ 0: plan }),
     async (cluster) => {
       const results = await Promise.all([cluster.start(0, "a"), cluster.start(0, "b")]);
       expect([results.map((result) => result?.index), cluster.nowMs]).toEqual([indexes, endsAtMs]);

@@ -1,9 +1,9 @@
-import { LoneCluster, planned, silent, state } from "./lone-cluster.fixture";
+import { LoneCluster, followPlans, silent, state } from "./lone-cluster.fixture";
 import { MARK_CHARS_MAX, MARKS_MAX, marksOfRuns } from "./marks";
 import type { Cluster } from "./verbs";
 
 /** S0 becomes leader after 200 ms. It calls S1 after 150, 250 and 350 ms. */
-const busy = planned({
+const busy = followPlans({
   0: [
     [150, ["send", 1, 1, "Raft.x", "1"]],
     [200, state(1, true)],
@@ -12,7 +12,7 @@ const busy = planned({
   ],
 });
 
-async function played(story: (cluster: Cluster) => Promise<void> | void): Promise<LoneCluster> {
+async function playBusy(story: (cluster: Cluster) => Promise<void> | void): Promise<LoneCluster> {
   const lone = new LoneCluster(busy);
   await lone.play(story);
   return lone;
@@ -20,11 +20,11 @@ async function played(story: (cluster: Cluster) => Promise<void> | void): Promis
 
 test("reach counts hits and misses, and produces the same trace as plain waits", async () => {
   const answers: boolean[] = [];
-  const marked = await played(async (cluster) => {
+  const marked = await playBusy(async (cluster) => {
     for (const ms of [10, 500, 0]) answers.push(await cluster.reach("S0 leads", () => cluster.server(0).isLeader, ms));
     answers.push(cluster.mark("S1 leads", cluster.server(1).isLeader));
   });
-  const unmarked = await played(async (cluster) => {
+  const unmarked = await playBusy(async (cluster) => {
     for (const ms of [10, 500, 0]) await cluster.waitUpTo(ms, () => cluster.server(0).isLeader);
   });
   expect(answers).toEqual([false, true, true, false]);
@@ -38,7 +38,7 @@ test("reach counts hits and misses, and produces the same trace as plain waits",
 
 test("branches waiting for the same event resume in the order they started, whichever verb they use", async () => {
   const order: string[] = [];
-  await played(async (cluster) => {
+  await playBusy(async (cluster) => {
     const leads = (): boolean => cluster.server(0).isLeader;
     await Promise.all([
       cluster.reach("S0 leads", leads, 500).then(() => order.push("first")),
@@ -50,14 +50,14 @@ test("branches waiting for the same event resume in the order they started, whic
 });
 
 test("excess marks and overlong names are truncated without affecting the run", async () => {
-  const { cluster } = await played((cluster) => {
+  const { cluster } = await playBusy((cluster) => {
     for (let i = 0; i < 2 * MARKS_MAX; i++) cluster.mark(`${i}`.padEnd(2 * MARK_CHARS_MAX, "."), true);
   });
   expect(cluster.marks.all.map(({ name }) => name.length)).toEqual(Array(MARKS_MAX).fill(MARK_CHARS_MAX));
 });
 
 test("a closed hold passes later messages, a dropped hold loses its messages, and a closed capture stops", async () => {
-  const lone = await played(async (cluster) => {
+  const lone = await playBusy(async (cluster) => {
     const [hold, sent] = [cluster.hold({ from: 0 }), cluster.capture({ from: 0 })];
     await cluster.waitUpTo(500, () => hold.caught.length > 0);
     hold.close();
@@ -72,7 +72,7 @@ test("a closed hold passes later messages, a dropped hold loses its messages, an
 });
 
 test("deliverAgain delivers once or repeatedly, and marks it as a miss if there is nothing to deliver", async () => {
-  const lone = await played(async (cluster) => {
+  const lone = await playBusy(async (cluster) => {
     const { seen } = cluster.capture({ from: 0 });
     await cluster.deliverAgain(seen, { thenWaitMs: 1 });
     await cluster.waitUpTo(500, () => seen.length > 0);

@@ -132,7 +132,7 @@ test("with noOps, indexes are free, and only the tester's commands count as comm
 
 describe("a minority that has most of the votes must make progress", () => {
   /** S0 has three votes, and only S0 and S1 are connected. */
-  function weighted(servers: number, demand: DemandStory, plans: Plans = {}) {
+  function playWeighted(servers: number, demand: DemandStory, plans: Plans = {}) {
     const story: DemandStory = (demands, cluster) => {
       cluster.disconnect(...cluster.except(0, 1));
       return demand(demands, cluster);
@@ -148,20 +148,23 @@ describe("a minority that has most of the votes must make progress", () => {
     [4, "half of the cluster", true],
     [5, "S0, S1", undefined],
   ])("among %i servers, it is called %s", async (servers, name, isTie) => {
-    expect(await weighted(servers, (demands) => demands.noLeader([0], 9))).toMatchObject({
+    expect(await playWeighted(servers, (demands) => demands.noLeader([0], 9))).toMatchObject({
       expected: `a leader of ${name} within 5000 ms`,
       isTie,
     });
-    expect(await weighted(servers, (demands) => demands.notApplied([], 9))).toMatchObject({
+    expect(await playWeighted(servers, (demands) => demands.notApplied([], 9))).toMatchObject({
       expected: `S0, S1 apply "by ${name} 1" within 10000 ms`,
       isTie,
     });
-    expect(await weighted(servers, (demands) => demands.noLeader([2], 9))).toBeUndefined();
+    expect(await playWeighted(servers, (demands) => demands.noLeader([2], 9))).toBeUndefined();
   });
 
   test("a failure isn't due to a tie if one server has applied the command", async () => {
     const story: DemandStory = (demands) => demands.agree("a", { command: "a", by: "majority" });
-    expect(await weighted(4, story, { 0: [...APPLIES, ...LEADS] })).toMatchObject({ servers: [1], isTie: undefined });
-    expect(await weighted(4, story, { 0: [...APPLIES, ...LEADS], 1: APPLIES })).toBeUndefined();
+    expect(await playWeighted(4, story, { 0: [...APPLIES, ...LEADS] })).toMatchObject({
+      servers: [1],
+      isTie: undefined,
+    });
+    expect(await playWeighted(4, story, { 0: [...APPLIES, ...LEADS], 1: APPLIES })).toBeUndefined();
   });
 });

@@ -1,8 +1,8 @@
-import { LoneCluster, planned, playExactly, silent } from "../cluster/lone-cluster.fixture";
+import { LoneCluster, followPlans, playExactly, silent } from "../cluster/lone-cluster.fixture";
 import { blackouts } from "./blackout";
 
 test("after a blackout, every server has crashed once and restarted", async () => {
-  const lone = new LoneCluster(planned({}), { seed: 7, servers: 3 });
+  const lone = new LoneCluster(followPlans({}), { seed: 7, servers: 3 });
   let owing: number[] | undefined;
   await lone.play(async (cluster) => {
     await blackouts(cluster, 2);

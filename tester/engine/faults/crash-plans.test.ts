@@ -1,4 +1,4 @@
-import { LoneCluster, planned, type EffectFields } from "../cluster/lone-cluster.fixture";
+import { LoneCluster, followPlans, type EffectFields } from "../cluster/lone-cluster.fixture";
 import type { Effect as RealmEffect } from "../cluster/process";
 import { Randomness } from "../sim/random";
 import {
@@ -82,7 +82,7 @@ test("a save before the crash is on disk, and later effects are dropped", async 
     ["send", 1, 1, "Raft.x", "null"],
   ];
   const after = async (plan: typeof beforeSave): Promise<[string | undefined, number]> => {
-    const lone = new LoneCluster(planned({ 0: [[150, ...effects]] }));
+    const lone = new LoneCluster(followPlans({ 0: [[150, ...effects]] }));
     await lone.play(async (cluster) => {
       cluster.crashWithin(0, plan);
       await cluster.sleep(300);

@@ -1,11 +1,11 @@
-import { LoneCluster, planned } from "../cluster/lone-cluster.fixture";
+import { LoneCluster, followPlans } from "../cluster/lone-cluster.fixture";
 import { repartition } from "./repartition";
 
 const faults = ({ trace }: LoneCluster): string[] =>
   trace.events.flatMap((event) => (event.kind === "fault" ? [event.text] : []));
 
 test("each round partitions the servers and the given clerks in two, and all links reopen at the end", async () => {
-  const lone = new LoneCluster(planned({}), { seed: 7, servers: 5 });
+  const lone = new LoneCluster(followPlans({}), { seed: 7, servers: 5 });
   let tookMs = 0;
   let owing: number[] | undefined;
   await lone.play(async (cluster) => {

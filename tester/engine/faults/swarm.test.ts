@@ -1,4 +1,4 @@
-import { LoneCluster, planned, state } from "../cluster/lone-cluster.fixture";
+import { LoneCluster, followPlans, state } from "../cluster/lone-cluster.fixture";
 import { swarm, type SwarmOptions } from "./swarm";
 
 /** Runs a swarm of twelve faults on five servers. One server claims to be leader, but accepts no commands. */
@@ -7,7 +7,7 @@ async function faults(
   { commands = false, crashes }: Partial<SwarmOptions> = {},
   edits = "",
 ): Promise<{ verbs: string[]; lone: LoneCluster }> {
-  const lone = new LoneCluster(planned({ 1: [[1, state(1, true)]] }), { seed, servers: 5, edits });
+  const lone = new LoneCluster(followPlans({ 1: [[1, state(1, true)]] }), { seed, servers: 5, edits });
   let owing: number[] | undefined;
   let everyoneIsUp = false;
   await lone.play(async (cluster) => {

@@ -30,16 +30,16 @@ const effect: fc.Arbitrary<Effect> = fc.oneof(
   fc.tuple(fc.constant("done" as const), index, fc.option(text, { nil: undefined })),
 );
 
-function checked(raw: readonly unknown[]): Effect[] {
+function checkEffects(raw: readonly unknown[]): Effect[] {
   return new EffectChecker("Raft").check(raw, raw.length);
 }
 
 test("valid effects are copied whatever their strings contain, even after a JSON round trip", () => {
   fc.assert(
     fc.property(fc.array(effect, { maxLength: 8 }), (effects) => {
-      expect(checked(effects)).toEqual(effects);
-      expect(checked(effects).some((copy, i) => copy === effects[i])).toBe(false);
-      expect(checked(JSON.parse(JSON.stringify(effects)) as unknown[])).toEqual(effects);
+      expect(checkEffects(effects)).toEqual(effects);
+      expect(checkEffects(effects).some((copy, i) => copy === effects[i])).toBe(false);
+      expect(checkEffects(JSON.parse(JSON.stringify(effects)) as unknown[])).toEqual(effects);
     }),
     { seed: 1, numRuns: 500 },
   );
@@ -50,7 +50,9 @@ test("an object in any field is rejected without running its code", () => {
   fc.assert(
     fc.property(effect, fc.nat(), (valid, at) => {
       const spoiled = valid.map((field, i) => (i === at % valid.length ? hostile : field));
-      expect(checked([spoiled])).toEqual([misuse(expect.stringMatching(/^its requests to the tester /) as string)]);
+      expect(checkEffects([spoiled])).toEqual([
+        misuse(expect.stringMatching(/^its requests to the tester /) as string),
+      ]);
     }),
     { seed: 1, numRuns: 500 },
   );
@@ -83,7 +85,7 @@ test.each<[unknown, string]>([
   [["send", 1, 0, "Raft.\u001b[2J", "1"], "call a method with an invalid name"],
   [["send", 1, 0, "Foo.a", "1"], "call a method with an invalid name"],
 ])("%j: its requests to the tester %s", (raw, fault) => {
-  expect(checked([raw])).toEqual([misuse(`its requests to the tester ${fault}`)]);
+  expect(checkEffects([raw])).toEqual([misuse(`its requests to the tester ${fault}`)]);
 });
 
 test("the list of effects is cut off when their total size exceeds the limit", () => {

@@ -53,7 +53,7 @@ function json(field: unknown): string {
 }
 
 /** Reads the output of `JSON.stringify`, which is valid. Only a long one can be nested too deeply. */
-function stringified(field: unknown): string {
+function readStringified(field: unknown): string {
   return text(field).length > 2 * JSON_DEPTH_MAX ? json(field) : text(field);
 }
 
@@ -76,7 +76,7 @@ const HOWS: readonly ThrownHow[] = [
   "start-index",
 ];
 
-function thrown(raw: readonly unknown[]): Effect {
+function readThrow(raw: readonly unknown[]): Effect {
   const how = oneOf(raw[1], HOWS, "kind of error");
   const [said, frames] = [text(raw[2]), text(raw[3])];
   if (said.length > 2 * THROWN_TEXT_MAX) throw new Malformed("contain an error whose message is too long");
@@ -99,7 +99,7 @@ export class EffectChecker {
     private readonly servers: readonly string[] | "any" = [USUAL_SERVER],
     isFrozen = false,
   ) {
-    this.json = isFrozen ? stringified : json;
+    this.json = isFrozen ? readStringified : json;
   }
 
   /**
@@ -153,7 +153,7 @@ export class EffectChecker {
       case "log":
         return ["log", oneOf(raw[1], LEVELS, "level"), text(raw[2])];
       case "throw":
-        return thrown(raw);
+        return readThrow(raw);
       case "done":
         return ["done", integer(raw[1], 1), optional(raw[2])];
       default:

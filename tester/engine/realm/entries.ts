@@ -108,10 +108,12 @@ export function entriesOf(role: RoleInterface, { file }: ReplicaClass): readonly
 }
 
 /** Returns a role without the optional classes whose files a submission lacks. */
-export function presentPart(role: RoleInterface, files: { named(file: string): unknown }): RoleInterface {
+export function presentPart(role: RoleInterface, files: { findByName(file: string): unknown }): RoleInterface {
   if (role === "raft") return role;
   const present = <Class extends ExportedClass>(classes: Readonly<Record<string, Class>> = {}): Record<string, Class> =>
-    Object.fromEntries(Object.entries(classes).filter(([, { file, isOptional }]) => !isOptional || files.named(file)));
+    Object.fromEntries(
+      Object.entries(classes).filter(([, { file, isOptional }]) => !isOptional || files.findByName(file)),
+    );
   return { ...role, otherServers: present(role.otherServers), otherClients: present(role.otherClients) };
 }
 

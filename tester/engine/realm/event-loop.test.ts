@@ -2,7 +2,7 @@ import { Simulator } from "../sim/simulator";
 import { EventLoop } from "./event-loop";
 
 /** A loop with a host that notes each firing as `timer@µs`, and then calls the timer's entry in `callbacks`. */
-function hosted() {
+function makeHostedLoop() {
   const sim = new Simulator();
   const fired: string[] = [];
   const callbacks: Record<number, () => unknown> = {};
@@ -16,7 +16,7 @@ function hosted() {
 }
 
 /** A loop with a host that is paused, so the test calls `next` itself. */
-function paused() {
+function makePausedLoop() {
   const sim = new Simulator();
   return { sim, loop: new EventLoop(sim, () => {}) };
 }
@@ -32,7 +32,7 @@ test.each([
   ["no timer fires before its fraction has passed", "500,1100,0 500,1900,50", "1@2400 2@2400"],
   ["immediates take no time, and keep their order", "0,1000,0 0,0,900 0,0,100", "2@0 3@0 1@1000"],
 ])("%s", async (_, timers, expected) => {
-  const { sim, loop, run } = hosted();
+  const { sim, loop, run } = makeHostedLoop();
   for (const [i, timer] of timers.split(" ").entries()) {
     const [atUs, delayUs, lateUs] = timer.split(",").map(Number);
     sim.at(atUs, () => loop.set(i + 1, delayUs, lateUs));
@@ -41,7 +41,7 @@ test.each([
 });
 
 test("exact timers are ordered by their fractions too", async () => {
-  const { loop, run } = hosted();
+  const { loop, run } = makeHostedLoop();
   loop.setExact(1, 1_900);
   loop.setExact(2, 1_100);
   expect(await run()).toBe("2@1100 1@1900");
@@ -49,7 +49,7 @@ test("exact timers are ordered by their fractions too", async () => {
 
 describe("an immediate", () => {
   test("that a timer sets follows the timers that expired with it", async () => {
-    const { loop, callbacks, run } = hosted();
+    const { loop, callbacks, run } = makeHostedLoop();
     loop.set(1, 1_000);
     loop.set(2, 1_000);
     callbacks[1] = () => loop.set(3, 0, 500);
@@ -57,7 +57,7 @@ describe("an immediate", () => {
   });
 
   test("that an immediate sets lets time pass", async () => {
-    const { loop, callbacks, run } = hosted();
+    const { loop, callbacks, run } = makeHostedLoop();
     loop.set(1, 0);
     loop.set(2, 0);
     callbacks[1] = () => loop.set(3, 0, 500);
@@ -66,7 +66,7 @@ describe("an immediate", () => {
   });
 
   test("stops waiting at the next input or timer", async () => {
-    const { sim, loop, callbacks, run } = hosted();
+    const { sim, loop, callbacks, run } = makeHostedLoop();
     loop.set(1, 1_000);
     loop.set(2, 0);
     callbacks[2] = () => loop.set(3, 0);
@@ -77,7 +77,7 @@ describe("an immediate", () => {
   });
 
   test("that an input sets precedes overdue timers, which precede the next round's immediates", async () => {
-    const { sim, loop } = paused();
+    const { sim, loop } = makePausedLoop();
     loop.set(1, 2_000);
     loop.set(2, 1_000);
     await sim.run();
@@ -92,7 +92,7 @@ describe("an immediate", () => {
 
 describe("clearing", () => {
   test.each([0, 1_000])("works once, before or during a phase, with a delay of %i µs", async (us) => {
-    const { loop, callbacks, run } = hosted();
+    const { loop, callbacks, run } = makeHostedLoop();
     for (const timer of [1, 2, 3, 4]) loop.set(timer, us);
     expect([loop.clear(1), loop.clear(1), loop.clear(9), loop.size]).toEqual([true, false, false, 3]);
     callbacks[2] = () => loop.clear(3);
@@ -101,7 +101,7 @@ describe("clearing", () => {
   });
 
   test("frees a timer that waited for the cleared one", async () => {
-    const { sim, loop, run } = hosted();
+    const { sim, loop, run } = makeHostedLoop();
     loop.set(1, 1_000, 900);
     sim.at(100, () => loop.set(2, 1_000));
     sim.at(1_500, () => void loop.clear(1));
@@ -109,7 +109,7 @@ describe("clearing", () => {
   });
 
   test("leaves nothing for the next timer to inherit", async () => {
-    const { sim, loop, run } = hosted();
+    const { sim, loop, run } = makeHostedLoop();
     for (const timer of [1, 3]) loop.set(timer, 1_000, 900);
     for (const timer of [1, 3]) loop.clear(timer);
     loop.set(2, 1_000, 100);
@@ -117,7 +117,7 @@ describe("clearing", () => {
   });
 
   test("everything leaves nothing scheduled", async () => {
-    const { sim, loop } = paused();
+    const { sim, loop } = makePausedLoop();
     loop.set(1, 0);
     loop.set(2, 0);
     loop.next();
@@ -131,7 +131,7 @@ describe("clearing", () => {
 });
 
 test("a round lasts from its first timer to its last immediate", async () => {
-  const { sim, loop } = paused();
+  const { sim, loop } = makePausedLoop();
   for (const timer of [1, 2, 3]) loop.set(timer, 1_000);
   loop.clear(3);
   await sim.run();
@@ -151,7 +151,7 @@ test("a round lasts from its first timer to its last immediate", async () => {
 
 describe("skipping time", () => {
   test("keeps old and new timers in order", async () => {
-    const { loop, run } = hosted();
+    const { loop, run } = makeHostedLoop();
     loop.set(1, 10_000, 5);
     loop.set(2, 2_000);
     expect([loop.idleUs, loop.leftUs(1), loop.leftUs(9)]).toEqual([2_000, 10_005, undefined]);
@@ -162,7 +162,7 @@ describe("skipping time", () => {
   });
 
   test("leaves an overdue timer overdue", async () => {
-    const { sim, loop } = paused();
+    const { sim, loop } = makePausedLoop();
     loop.set(1, 1_000);
     sim.at(5_000, () => loop.skip(100));
     sim.at(5_000, () => sim.stop());
@@ -172,7 +172,7 @@ describe("skipping time", () => {
 });
 
 test("an immediate that an input sets runs at once, even after another immediate", async () => {
-  const { sim, loop, run } = hosted();
+  const { sim, loop, run } = makeHostedLoop();
   loop.set(1, 0);
   sim.at(200, () => {
     loop.beforeInput();
@@ -182,14 +182,14 @@ test("an immediate that an input sets runs at once, even after another immediate
 });
 
 test("a timer that is brought forward leaves no alarm at its old time", async () => {
-  const { sim, loop, run } = hosted();
+  const { sim, loop, run } = makeHostedLoop();
   loop.set(1, 9_000);
   loop.skip(7_000);
   expect([await run(), sim.nowUs]).toEqual(["1@2000", 2_000]);
 });
 
 test("a whole millisecond counts for the order", async () => {
-  const { loop, run } = hosted();
+  const { loop, run } = makeHostedLoop();
   loop.set(1, 2_000);
   loop.set(2, 1_999);
   expect(await run()).toBe("2@1999 1@2000");

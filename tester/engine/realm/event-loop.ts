@@ -85,7 +85,7 @@ export class EventLoop {
    */
   beforeInput(): void {
     this.isAfterImmediate = false;
-    this.immediatesAlarm &&= this.moved(this.immediatesAlarm, this.clock.nowUs);
+    this.immediatesAlarm &&= this.reschedule(this.immediatesAlarm, this.clock.nowUs);
   }
 
   /** Takes the timer or immediate that runs now, if there is one. */
@@ -125,8 +125,8 @@ export class EventLoop {
   /** Brings everything forward, as if `us` had passed. */
   skip(us: number): void {
     this.skippedUs += us;
-    for (const batch of this.batches.values()) batch.alarm = this.moved(batch.alarm, batch.alarm.atUs - us);
-    this.immediatesAlarm &&= this.moved(this.immediatesAlarm, this.immediatesAlarm.atUs - us);
+    for (const batch of this.batches.values()) batch.alarm = this.reschedule(batch.alarm, batch.alarm.atUs - us);
+    this.immediatesAlarm &&= this.reschedule(this.immediatesAlarm, this.immediatesAlarm.atUs - us);
   }
 
   private enqueue(timer: number, orderUs: number, delayUs: number, lateUs: number): void {
@@ -141,7 +141,7 @@ export class EventLoop {
     } else {
       batch.timers.push(timer);
       batch.uncleared++;
-      if (batch.alarm.atUs < nowUs + delayUs) batch.alarm = this.moved(batch.alarm, nowUs + delayUs);
+      if (batch.alarm.atUs < nowUs + delayUs) batch.alarm = this.reschedule(batch.alarm, nowUs + delayUs);
     }
     this.pending.set(timer, batch);
   }
@@ -185,7 +185,7 @@ export class EventLoop {
     return this.clock.at(this.clock.nowUs + delayUs, this.wake);
   }
 
-  private moved(alarm: Scheduled, atUs: number): Scheduled {
+  private reschedule(alarm: Scheduled, atUs: number): Scheduled {
     if (hasRung(alarm)) return alarm;
     this.clock.cancel(alarm);
     return this.wakeAfter(Math.max(0, atUs - this.clock.nowUs));

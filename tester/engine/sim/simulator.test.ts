@@ -2,14 +2,14 @@ import { endEventNow } from "../../base/platform/end-of-event";
 import { Simulator } from "./simulator";
 
 /** Returns a simulator, and a factory for actions that record their name and time. */
-function noted(): { sim: Simulator; done: string[]; note: (name: string) => () => void } {
+function makeNotingSimulator(): { sim: Simulator; done: string[]; note: (name: string) => () => void } {
   const sim = new Simulator();
   const done: string[] = [];
   return { sim, done, note: (name) => () => void done.push(`${name} ${sim.nowUs}`) };
 }
 
 test("the clock jumps from event to event, ties in the order of scheduling", async () => {
-  const { sim, done, note } = noted();
+  const { sim, done, note } = makeNotingSimulator();
   sim.at(5, () => void sim.after(25, note("d")));
   sim.at(10, note("a"));
   sim.at(20, note("b"));
@@ -19,7 +19,7 @@ test("the clock jumps from event to event, ties in the order of scheduling", asy
 });
 
 test("an action scheduled for the current time runs after those already scheduled for that time", async () => {
-  const { sim, done, note } = noted();
+  const { sim, done, note } = makeNotingSimulator();
   sim.at(5, () => void sim.after(0, note("new")));
   sim.at(5, note("old"));
   await sim.run();
@@ -27,7 +27,7 @@ test("an action scheduled for the current time runs after those already schedule
 });
 
 test("a canceled action doesn't run or advance the clock", async () => {
-  const { sim, done, note } = noted();
+  const { sim, done, note } = makeNotingSimulator();
   const late = sim.at(99, note("late"));
   sim.at(1, () => sim.cancel(late));
   await sim.run();
@@ -49,7 +49,7 @@ test.each([-1, 4, 4.5, NaN, Infinity, 2 ** 60])(
 );
 
 test("an action that returns a promise ends before the next begins", async () => {
-  const { sim, done, note } = noted();
+  const { sim, done, note } = makeNotingSimulator();
   sim.at(1, async () => {
     note("begins")();
     await new Promise((resolve) => setImmediate(resolve));
@@ -61,7 +61,7 @@ test("an action that returns a promise ends before the next begins", async () =>
 });
 
 test("stop ends the run before the next event, and an action's error ends it too", async () => {
-  const { sim, done, note } = noted();
+  const { sim, done, note } = makeNotingSimulator();
   sim.at(1, () => sim.stop());
   sim.at(1, note("never"));
   await sim.run();
@@ -88,7 +88,7 @@ test("an action can drain microtasks synchronously, even after an async action, 
 });
 
 test("a long run yields after 256 events", async () => {
-  const { sim, done, note } = noted();
+  const { sim, done, note } = makeNotingSimulator();
   sim.at(1, () => queueMicrotask(note("yields")));
   for (let atUs = 2; atUs <= 300; atUs++) sim.at(atUs, () => undefined);
   await sim.run();

@@ -1,11 +1,11 @@
-import { contrasted } from "./brief";
+import { truncateToDifference } from "./brief";
 
 test("two long strings are truncated so that their first difference is visible", () => {
   const text = (end: string): string => `{"client":"${"a".repeat(60)}","value":"${end}"}`;
-  const [a, b] = contrasted(text("one"), text("two"));
+  const [a, b] = truncateToDifference(text("one"), text("two"));
   expect([a, b].map((each) => each.length <= 60)).toEqual([true, true]);
   expect([a, b]).toEqual([expect.stringContaining("one"), expect.stringContaining("two")]);
-  const [short, long] = contrasted("a".repeat(80), `${"a".repeat(80)}, and more`);
+  const [short, long] = truncateToDifference("a".repeat(80), `${"a".repeat(80)}, and more`);
   expect([short, long.endsWith(", and more")]).toEqual([`…${"a".repeat(20)}`, true]);
-  expect(contrasted("same start, one", "same start, two")).toEqual(["same start, one", "same start, two"]);
+  expect(truncateToDifference("same start, one", "same start, two")).toEqual(["same start, one", "same start, two"]);
 });

@@ -4,7 +4,7 @@ export function brief(text: string, most = 60): string {
 }
 
 /** Truncates two different strings so that their first difference stays visible. */
-export function contrasted(a: string, b: string, most = 60): [string, string] {
+export function truncateToDifference(a: string, b: string, most = 60): [string, string] {
   let same = 0;
   while (same < a.length && a[same] === b[same]) same++;
   const isSeen = same < most - 15;

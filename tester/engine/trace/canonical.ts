@@ -8,7 +8,7 @@ const RECENT_CHARS_MAX = 500_000;
 /** Returns the JSON with all object keys sorted. Two values are deeply equal if and only if their results are equal. */
 export function canonical(json: JsonText): string {
   if (!json.includes("{")) return json;
-  return recent.get(json) ?? remember(json, JSON.stringify(sorted(JSON.parse(json))));
+  return recent.get(json) ?? remember(json, JSON.stringify(sortKeys(JSON.parse(json))));
 }
 
 function remember(json: JsonText, text: string): string {
@@ -25,9 +25,9 @@ export function canonicalOf(value: unknown): JsonText {
   return canonical(JSON.stringify(value));
 }
 
-function sorted(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(sorted);
+function sortKeys(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(sortKeys);
   if (value === null || typeof value !== "object") return value;
   const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));
-  return Object.fromEntries(entries.map(([key, member]) => [key, sorted(member)]));
+  return Object.fromEntries(entries.map(([key, member]) => [key, sortKeys(member)]));
 }

@@ -49,7 +49,7 @@ export class GroupView {
   }
 
   /** Replaces this view's node names in `sentence` with the names that the nodes have in the run. */
-  renamed(sentence: string): string {
+  renameNodes(sentence: string): string {
     return sentence.replace(NAME, (text, letter?: string, number?: string) => {
       const node =
         letter === undefined ? undefined : this.nodes[Number(number) + (letter === "C" ? this.run.servers : 0)];

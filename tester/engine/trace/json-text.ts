@@ -23,9 +23,9 @@ const SCALAR = String.raw`${STRING}|-?(?:0|[1-9]\d*)|true|false|null`;
  * Returns a pattern for JSON nested up to `levels` deep. A member is followed by a comma and another member, or by a
  * bracket.
  */
-function nested(levels: number): string {
+function buildNestedPattern(levels: number): string {
   if (levels === 0) return `(?:${SCALAR})`;
-  const member = nested(levels - 1);
+  const member = buildNestedPattern(levels - 1);
   return String.raw`(?:${SCALAR}|\{(?:${STRING}:${member}(?:,(?=")|(?=\})))*\}|\[(?:${member}(?:,(?!\])|(?=\])))*\])`;
 }
 
@@ -33,7 +33,7 @@ function nested(levels: number): string {
  * A fast path for typical messages, which are short and shallow and contain no spaces, fractions or `\u`. Each
  * character matches only one branch of the pattern, so matching takes linear time.
  */
-const USUAL = new RegExp(`^${nested(4)}$`);
+const USUAL = new RegExp(`^${buildNestedPattern(4)}$`);
 const USUAL_LENGTH_MAX = 20_000;
 
 /** The text being scanned, and the current position in it. */

@@ -80,10 +80,12 @@ function moveIn(text: string): Move | undefined {
     return typeof client === "string" ? { kind: "clerk", client } : undefined;
   }
   if (/^q\d{1,6}\./.test(text)) return askIn(text.slice(1).split("."));
-  return /^[a-z]\d{1,6}(\.\d{1,6})*$/.test(text) ? numbered(text[0], text.slice(1).split(".").map(Number)) : undefined;
+  return /^[a-z]\d{1,6}(\.\d{1,6})*$/.test(text)
+    ? parseNumberedMove(text[0], text.slice(1).split(".").map(Number))
+    : undefined;
 }
 
-function numbered(letter: string, [first, ...more]: readonly number[]): Move | undefined {
+function parseNumberedMove(letter: string, [first, ...more]: readonly number[]): Move | undefined {
   const kindIn = <Kind extends string>(letters: Readonly<Record<Kind, string>>, count: number): Kind | undefined =>
     (Object.keys(letters) as Kind[]).find((kind) => letters[kind] === letter && more.length + 1 === count);
   const [atNode, atHeld] = [kindIn(AT_NODE, 1), kindIn(AT_HELD, 1)];

@@ -13,7 +13,7 @@ const flag: Fits = (value) => typeof value === "boolean";
 const count: Fits = (value) => Number.isSafeInteger(value) && (value as number) >= 0;
 const serial: Fits = (value) => count(value) && value !== 0;
 /** A count, or −1 if the server didn't return an integer. */
-const answered: Fits = (value) => value === -1 || count(value);
+const isCountOrNone: Fits = (value) => value === -1 || count(value);
 const node: Fits = (value) => count(value) && (value as number) <= NODE_MAX;
 const optional =
   (fits: Fits): Fits =>
@@ -37,7 +37,7 @@ function fieldsFit(value: unknown, fields: Readonly<Record<string, Fits>>): bool
 
 const part = oneOf("request", "reply");
 const message = { call: serial, part, from: node, to: node };
-const thrown: Fits = (value) =>
+const isThrown: Fits = (value) =>
   fieldsFit(value, {
     how: oneOf("throw", "rejection", "misuse", "contract", "todo", "endless", "busy-wait"),
     text,
@@ -96,7 +96,7 @@ const FIELDS: { readonly [K in EventData["kind"]]: Readonly<Record<string, Fits>
     server: node,
     ...Object.fromEntries(parametersOf(method).map(([name, type]) => [name, ARGUMENTS[type]])),
   })),
-  started: { server: node, index: answered, term: answered, isLeader: flag },
+  started: { server: node, index: isCountOrNone, term: isCountOrNone, isLeader: flag },
   apply: { server: node, index: serial, command: text },
   applySnapshot: { server: node, index: serial, term: count, snapshot: text },
   save: {
@@ -109,7 +109,7 @@ const FIELDS: { readonly [K in EventData["kind"]]: Readonly<Record<string, Fits>
   },
   state: { server: node, term: count, isLeader: flag },
   log: { server: node, level: text, text },
-  throw: { server: node, error: thrown },
+  throw: { server: node, error: isThrown },
   invoke: {
     server: node,
     operation: serial,

@@ -5,7 +5,7 @@ import { timerOf } from "../stuck/timers";
 import { ANYTHING, APPENDS, APPLIES, ASKS_FOR_VOTES, builds, calls, changes, reads, TESTS, TIMERS } from "./actions";
 import type { Hits, Lead, Locator } from "./lead";
 import { messageOf, periodFrom, timerResets, waitOfRequest, whyNot, whyNotHere } from "./questions";
-import { compacts, restores, unsaved, wins, wrongSnapshot } from "./raft-leads";
+import { compacts, restores, locateUnsaved, wins, wrongSnapshot } from "./raft-leads";
 
 /** A timer that nothing has set again is the fault of the code that should have set it. */
 function silent(lead: Lead): Hits {
@@ -40,7 +40,7 @@ const timeouts: Locator = (lead) => [lead.last(calls("random")), lead.last(timer
 const refusedVote: Locator = (lead) => [lead.check("lastLog") ?? lead.focus, lead.last(changes("term"))];
 
 /** The lead's nodes are a follower that keeps rejecting entries, and its leader. */
-function refused(lead: Lead): Hits {
+function locateRefusal(lead: Lead): Hits {
   const [follower, id] = lead.subject.nodes;
   const leader = lead.on(id).atEnd;
   const request = leader.last(builds("previous"));
@@ -50,7 +50,7 @@ function refused(lead: Lead): Hits {
   if (lead.is("lost-snapshot")) return [lead.backToMessage("deliver", "included").focus, ...compacts(lead)];
   const reply = leader.back("return", ({ from }) => from === follower);
   const step = reply.first(changes("next")) ?? whyNotHere(reply, changes("next")) ?? reply.focus;
-  const lost = unsaved(lead.back("crash"), "log").filter((hit) => hit?.note !== undefined);
+  const lost = locateUnsaved(lead.back("crash"), "log").filter((hit) => hit?.note !== undefined);
   return lead.is("same-hint") ? [lead.focus, step, request] : [...lost, step, lead.focus, request];
 }
 
@@ -80,7 +80,7 @@ function notApplied(lead: Lead): Hits {
   return [...blockers, lead.atEnd.last(APPLIES), commit];
 }
 
-const offered: Locator = (lead) => [lead.last(builds("entries")), ...lead.lastChange("next").slice(0, 1)];
+const locateOffer: Locator = (lead) => [lead.last(builds("entries")), ...lead.lastChange("next").slice(0, 1)];
 
 /** Suspects how the leader took the reply to its snapshot, and why it chose to send another. */
 function sameSnapshot(lead: Lead): Hits {
@@ -121,10 +121,10 @@ export const PROGRESS_LEADS: Record<string, Locator> = {
   "steps-down": (lead) => [lead.deciderOf(lead.first(changes("role")))],
   "start-refuses": (lead) => [lead.back("start").final(TESTS)],
   "no-reply": (lead) => [waitOfRequest(lead)],
-  refusals: refused,
+  refusals: locateRefusal,
   "same-snapshot": sameSnapshot,
-  "not-sent": offered,
-  "not-offered": offered,
+  "not-sent": locateOffer,
+  "not-offered": locateOffer,
   "not-committed": notCommitted,
   // A server without peers must commit when it accepts a command.
   alone: (lead) => [

@@ -78,7 +78,7 @@ function secondVote(lead: Lead): Hits {
 }
 
 /** A change that wasn't saved points to the change. If a save followed, it points to the list of what to save. */
-export function unsaved(lead: Lead, part: StatePart): Hits {
+export function locateUnsaved(lead: Lead, part: StatePart): Hits {
   const [change, encoder] = [lead.last(changes(part)), lead.last(calls("encode"))];
   if (change === undefined) return [encoder];
   const isSaved = change.turn.effects.some(({ kind }) => kind === "save" || kind === "crash");
@@ -91,8 +91,8 @@ export function unsaved(lead: Lead, part: StatePart): Hits {
 }
 
 function notSaved(lead: Lead): Hits {
-  if (lead.is("unsaved-vote")) return unsaved(lead, "vote");
-  return unsaved(lead, lead.is("unsaved-term") ? "term" : lead.is("unsaved-snapshot") ? "base" : "log");
+  if (lead.is("unsaved-vote")) return locateUnsaved(lead, "vote");
+  return locateUnsaved(lead, lead.is("unsaved-term") ? "term" : lead.is("unsaved-snapshot") ? "base" : "log");
 }
 
 /** The record of a follower is wrong if it reaches an index that wasn't confirmed. Otherwise the count is. */

@@ -71,7 +71,7 @@ function executedTwice(lead: Lead): Hits {
 }
 
 /** The lead's event applies a write that had no effect, so the server or the clerk took it for a duplicate. */
-function skipped(lead: Lead): Hits {
+function locateSkippedWrite(lead: Lead): Hits {
   const check = duplicateCheck(lead, lastStore(lead, true));
   const own = lead.first([(probe) => probe === check?.probe]) ?? (check && { ...check, position: -1 });
   const invoke = lead.on().back("invoke", (write) => lead.event?.kind === "apply" && isIn(write, lead.event.command));
@@ -136,7 +136,7 @@ export const SERVICE_FACT_LEADS: Record<string, Locator> = {
     return [clerk === other ? undefined : id, numbering(lead), lead.last(calls("send"))];
   },
   "not-in-snapshot": (lead) => snapshots(lead).reverse(),
-  "write-applied": skipped,
+  "write-applied": locateSkippedWrite,
   "last-snapshot": takesSnapshot,
   "largest-field": (lead) => [snapshots(lead)[1], lead.last(inService(lead, CHANGES))],
 };
@@ -161,7 +161,7 @@ function wakingPath({ events, lines }: Recording): Branch[] {
 }
 
 /** Finds where the apply of the lead's event left the path that wakes a request's handler. */
-function unwoken(applied: Lead): Hits {
+function locateMissedWakeUp(applied: Lead): Hits {
   const { run, turn } = applied;
   if (turn === undefined) return [];
   const own = applied.probesOf(inService(applied, [() => true]));
@@ -175,8 +175,8 @@ function unwoken(applied: Lead): Hits {
 }
 
 /** The lead's events are the request's end, its arrival, and the apply of its entry if there was one. */
-const unanswered: Locator = (lead) => [
-  ...unwoken(lead.at(lead.subject.at.at(2))),
+const locateMissingReply: Locator = (lead) => [
+  ...locateMissedWakeUp(lead.at(lead.subject.at.at(2))),
   waitOfRequest(lead),
   lead.final(inService(lead, TESTS)),
   lead.earlier.first(calls("start")) ?? lead.earlier.final(inService(lead, ANYTHING)),
@@ -200,9 +200,9 @@ function sentByTimer({ run, turn, earlier }: Lead): Hits {
 
 /** The leads by kind of fact. The first kind that a run has decides. */
 export const OPERATION_LEADS: Record<string, Locator> = {
-  "request-waits": unanswered,
+  "request-waits": locateMissingReply,
   "client-silent": silentClerk,
-  "leader-refuses": unanswered,
+  "leader-refuses": locateMissingReply,
   "reply-not-taken": retries,
   "no-leader-asked": retries,
   "stuck-meanwhile": retries,

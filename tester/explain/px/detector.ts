@@ -240,7 +240,7 @@ export class PaxosWatch {
 
   private return(event: EventOf<"return">): void {
     const call = this.calls.get(event.call);
-    if (call?.request.kind === "accept") return this.accepted(event, call, call.request);
+    if (call?.request.kind === "accept") return this.checkAccept(event, call, call.request);
     const promise = call?.answers.find((each) => each.promise !== undefined)?.promise;
     if (call?.request.kind !== "prepare" || promise === undefined) return;
     const seen = this.seen[event.server];
@@ -250,7 +250,7 @@ export class PaxosWatch {
       candidacy.hear(event.from, promise, call.answers.length === 1);
   }
 
-  private accepted(
+  private checkAccept(
     { from }: EventOf<"return">,
     call: PaxosCall,
     { ballot, proposals }: PaxosRequest & { kind: "accept" },

@@ -7,7 +7,7 @@ import { detectorsFor } from "./detectors/detectors";
 import type { Broken, Explanation } from "../diagnosis";
 import { brokenFrom, Findings } from "../finding";
 import { hiddenIn } from "./unreadable-parts";
-import { COMMAND_DEMANDS, isAboutProgress, ranked } from "../ranking";
+import { COMMAND_DEMANDS, isAboutProgress, rankFindings } from "../ranking";
 import { messageWordsIn } from "./message-words";
 import { comparable, hasOwnIndices, OWN_INDICES } from "./own-indices";
 import { originsOf } from "./origins";
@@ -28,7 +28,7 @@ export function diagnose(events: readonly TraceEvent[], violation: Violation): E
   );
   const isOfElections = mayBeElectionTiming(events, violation);
   const likely = isOfElections ? found : found.filter(({ rule }) => rule !== ELECTION_TIMING_RULE);
-  const broken = ranked(likely, world, violation);
+  const broken = rankFindings(likely, world, violation);
   // A lack of progress may have several causes, so we report its facts even if one cause is certain.
   const isCause = broken.some(({ isHint }) => isHint !== true);
   const facts = isCause && !isAboutProgress(violation) ? [] : factsOf(world, violation, isRenumbered);

@@ -5,7 +5,7 @@
 import { fieldsOf, type EventOf, type JsonText, type NodeId, type TraceEvent } from "../../engine/trace/index";
 import {
   BLANK_STATE,
-  inferred,
+  markInferred,
   type ObservedEntry,
   type Known,
   type Log,
@@ -92,12 +92,12 @@ class RaftServers extends Servers<ObservedRaftState> {
       case "answer":
         return this.answer(id, event);
       case "started":
-        return this.started(id, event);
+        return this.recordStart(id, event);
       case "apply":
-        return this.applied(id, event.index);
+        return this.recordApply(id, event.index);
       case "applySnapshot":
         this.asides[id].hasSnapshot = true;
-        return this.applied(id, event.index);
+        return this.recordApply(id, event.index);
       case "snapshot":
         this.asides[id].hasSnapshot = true;
         return;
@@ -118,11 +118,11 @@ class RaftServers extends Servers<ObservedRaftState> {
       ...BLANK,
       isUp: true,
       isCut,
-      role: inferred<ServerRole>("follower"),
-      votedFor: isFirst ? inferred(null) : asInferred(votedFor),
-      log: isFirst ? inferred({ first: 1, length: 0, entries: [] }) : asInferred(log),
-      commitIndex: hasSnapshot ? {} : inferred(0),
-      lastApplied: hasSnapshot ? {} : inferred(0),
+      role: markInferred<ServerRole>("follower"),
+      votedFor: isFirst ? markInferred(null) : asInferred(votedFor),
+      log: isFirst ? markInferred({ first: 1, length: 0, entries: [] }) : asInferred(log),
+      commitIndex: hasSnapshot ? {} : markInferred(0),
+      lastApplied: hasSnapshot ? {} : markInferred(0),
     };
   }
 
@@ -133,10 +133,10 @@ class RaftServers extends Servers<ObservedRaftState> {
     const isCandidate = hasVoted && vote.candidate === id && before.value !== "leader";
     const role: ServerRole = isLeader ? "leader" : isCandidate ? "candidate" : "follower";
     this.change(id, { term: { value: term } });
-    if (roleIn(fields) === undefined) this.change(id, { role: isLeader ? { value: role } : inferred(role) });
+    if (roleIn(fields) === undefined) this.change(id, { role: isLeader ? { value: role } : markInferred(role) });
     const isFree = earlier.value !== undefined && term > earlier.value && !hasVoted;
     if (!("votedFor" in fields)) {
-      const known = hasVoted ? inferred(vote.candidate) : isFree ? inferred(null) : votedFor;
+      const known = hasVoted ? markInferred(vote.candidate) : isFree ? markInferred(null) : votedFor;
       this.change(id, { votedFor: known });
     }
   }
@@ -146,7 +146,7 @@ class RaftServers extends Servers<ObservedRaftState> {
     this.asides[id].vote = { term, candidate };
     const { term: own } = this.states[id];
     if (own.value === term && !("votedFor" in this.asides[id].fields)) {
-      this.change(id, { votedFor: inferred(candidate) });
+      this.change(id, { votedFor: markInferred(candidate) });
     }
   }
 
@@ -154,7 +154,7 @@ class RaftServers extends Servers<ObservedRaftState> {
     if (/^Raft\.requestVote$/i.test(method) && args.candidateId === id) {
       this.votes(id, args.term, id);
       if (roleIn(this.asides[id].fields) === undefined && this.states[id].role.value !== "leader") {
-        this.change(id, { role: inferred<ServerRole>("candidate") });
+        this.change(id, { role: markInferred<ServerRole>("candidate") });
       }
     }
     if (!/^Raft\.appendEntries$/i.test(method)) return;
@@ -171,22 +171,22 @@ class RaftServers extends Servers<ObservedRaftState> {
       const args = paperFieldsOf(request.args);
       return this.votes(id, args.term, args.candidateId);
     }
-    if (said.success === true) this.accepted(id, paperFieldsOf(request.args));
+    if (said.success === true) this.recordAccepted(id, paperFieldsOf(request.args));
   }
 
   /** Records that a follower accepted these entries (Figure 2, AppendEntries 3 to 5). */
-  private accepted(id: NodeId, { prevLogIndex, entries, leaderCommit }: Fields): void {
+  private recordAccepted(id: NodeId, { prevLogIndex, entries, leaderCommit }: Fields): void {
     const previous = integer(prevLogIndex);
     if (previous === undefined || !Array.isArray(entries)) return;
     const { role } = this.states[id];
-    if (role.isInferred && role.value === "candidate") this.change(id, { role: inferred<ServerRole>("follower") });
+    if (role.isInferred && role.value === "candidate") this.change(id, { role: markInferred<ServerRole>("follower") });
     const last = previous + entries.length;
     const commit = integer(leaderCommit);
     if (commit !== undefined) this.commits(id, Math.min(commit, last));
     this.holds(id, previous + 1, entries.map(entryOf));
   }
 
-  private started(id: NodeId, { index, term, isLeader }: EventOf<"started">): void {
+  private recordStart(id: NodeId, { index, term, isLeader }: EventOf<"started">): void {
     if (isLeader) this.holds(id, index, [{ term, command: "" }]);
   }
 
@@ -196,18 +196,18 @@ class RaftServers extends Servers<ObservedRaftState> {
   private holds(id: NodeId, from: number, entries: readonly ObservedEntry[]): void {
     const { value: log, isInferred } = this.states[id].log;
     if (!isInferred || log === undefined || this.asides[id].savedLog !== undefined) return;
-    if (from > log.first + log.length) this.change(id, { log: inferred(grown(undefined, from, entries)) });
-    else if (entries.length > 0) this.change(id, { log: inferred(overwritten(log, from, entries)) });
+    if (from > log.first + log.length) this.change(id, { log: markInferred(growLog(undefined, from, entries)) });
+    else if (entries.length > 0) this.change(id, { log: markInferred(overwriteLog(log, from, entries)) });
   }
 
   /** Records that the commit index is at least `index`. */
   private commits(id: NodeId, index: number | undefined): void {
     if (index === undefined || "commitIndex" in this.asides[id].fields) return;
     const { commitIndex } = this.states[id];
-    this.change(id, { commitIndex: inferred(Math.max(index, commitIndex.value ?? 0)) });
+    this.change(id, { commitIndex: markInferred(Math.max(index, commitIndex.value ?? 0)) });
   }
 
-  private applied(id: NodeId, index: number): void {
+  private recordApply(id: NodeId, index: number): void {
     if (!("lastApplied" in this.asides[id].fields)) this.change(id, { lastApplied: { value: index } });
     this.commits(id, index);
   }
@@ -217,10 +217,10 @@ class RaftServers extends Servers<ObservedRaftState> {
     const { fields } = this.asides[id];
     if ("votedFor" in fields && "log" in fields) return;
     const saved = fieldsOf(state);
-    if (!("votedFor" in fields) && "votedFor" in saved) this.change(id, { votedFor: inferred(voteIn(saved)) });
+    if (!("votedFor" in fields) && "votedFor" in saved) this.change(id, { votedFor: markInferred(voteIn(saved)) });
     if ("log" in fields || this.asides[id].savedLog !== undefined || !Array.isArray(saved.log)) return;
     const log = this.logOf(id, saved, saved.log.map(entryOf));
-    this.change(id, { log: log === undefined ? {} : inferred(log) });
+    this.change(id, { log: log === undefined ? {} : markInferred(log) });
   }
 
   protected override tell(id: NodeId, inspected: Fields): void {
@@ -257,10 +257,10 @@ class RaftServers extends Servers<ObservedRaftState> {
     }
     if (inspected.savedLog !== undefined) {
       const { base, kept, later } = inspected.savedLog as SavedLogChange;
-      aside.savedLog = grown(aside.savedLog, base + 1, [...(aside.savedLog?.entries.slice(0, kept) ?? []), ...later]);
+      aside.savedLog = growLog(aside.savedLog, base + 1, [...(aside.savedLog?.entries.slice(0, kept) ?? []), ...later]);
     }
     const isOwnUnknown = own.value === undefined || own.isInferred === true;
-    return isOwnUnknown && aside.savedLog !== undefined ? inferred(aside.savedLog) : own;
+    return isOwnUnknown && aside.savedLog !== undefined ? markInferred(aside.savedLog) : own;
   }
 
   /** Builds a log from entries. Returns undefined if the index of the first entry is unknown. */
@@ -268,18 +268,18 @@ class RaftServers extends Servers<ObservedRaftState> {
     const aside = this.asides[id];
     const { value: before } = this.states[id].log;
     const index = entries[0]?.index;
-    if (index !== undefined && index > 0) return grown(before, index, entries);
+    if (index !== undefined && index > 0) return growLog(before, index, entries);
     if (entries.length > 0) aside.hasDummy ??= !entries[0].term;
     else aside.hasDummy ??= false;
     const name = SNAPSHOT_INDEX.find((each) => integer(fields[each]) !== undefined);
     if (name === undefined && aside.hasSnapshot) return undefined;
     const covered = name === undefined ? 0 : Math.max(0, fields[name] as number);
-    return grown(before, covered + 1, entries.slice(aside.hasDummy ? 1 : 0));
+    return growLog(before, covered + 1, entries.slice(aside.hasDummy ? 1 : 0));
   }
 }
 
 function asInferred<T>({ value }: Known<T>): Known<T> {
-  return value === undefined ? {} : inferred(value);
+  return value === undefined ? {} : markInferred(value);
 }
 
 function newBookkeeping(): Bookkeeping {
@@ -287,7 +287,7 @@ function newBookkeeping(): Bookkeeping {
 }
 
 /** Returns a log with these entries. If they extend `before`, the two logs share one array. */
-function grown(before: Log | undefined, first: number, entries: readonly ObservedEntry[]): Log {
+function growLog(before: Log | undefined, first: number, entries: readonly ObservedEntry[]): Log {
   const { length } = entries;
   if (before?.first !== first || before.length > length || before.entries.length !== before.length) {
     return { first, length, entries: [...entries] };
@@ -304,14 +304,14 @@ function grown(before: Log | undefined, first: number, entries: readonly Observe
  * Returns the log with the entries in `later` written from index `from` on. If one conflicts, the rest of the log is
  * dropped.
  */
-function overwritten(log: Log, from: number, later: readonly ObservedEntry[]): Log {
+function overwriteLog(log: Log, from: number, later: readonly ObservedEntry[]): Log {
   const entries = log.entries.slice(0, log.length);
   const before = entries.slice(0, Math.max(0, from - log.first));
   const beyond = entries.slice(before.length);
   const fits = later.slice(Math.max(0, log.first - from));
   const conflicts = fits.some((entry, i) => beyond[i] !== undefined && beyond[i].term !== entry.term);
   const kept = conflicts ? [] : beyond.slice(fits.length);
-  return grown(log, log.first, [...before, ...fits, ...kept]);
+  return growLog(log, log.first, [...before, ...fits, ...kept]);
 }
 
 export const raftServers = (servers: number): Servers<ObservedRaftState> => new RaftServers(servers);

@@ -41,7 +41,7 @@ function waitingOf(server: Seen, world: World): ServerWait {
   if (!isUp) return { server: id, sinceUs: sinceLast("crash"), text: "is down" };
   const now = `now in term ${term}, applied up to index ${appliedBy(server)}`;
   if (isLeader) {
-    const background = `applied up to index ${appliedBy(server)}${unanswered(server, world)}`;
+    const background = `applied up to index ${appliedBy(server)}${listSilentPeers(server, world)}`;
     return { server: id, sinceUs: sinceLast("state"), text: `leads term ${term}`, background };
   }
   const heard = lastAppend(world, id);
@@ -80,7 +80,7 @@ function lastVote(world: World, { id, incarnation }: Seen): { atUs: number; term
 }
 
 /** Lists the peers that haven't replied to the leader's last request. */
-function unanswered({ id, incarnation }: Seen, world: World): string {
+function listSilentPeers({ id, incarnation }: Seen, world: World): string {
   const open = new Map<NodeId, boolean>();
   for (const { send, isSettled, incarnation: life } of world.calls.values()) {
     if (send.server === id && life === incarnation && send.to !== id) open.set(send.to, isSettled !== true);

@@ -1,5 +1,5 @@
 import { callerOf, chooserOf, conditionsOf, deciderOf, readsOf, sourceOf, useOf, withCauses } from "./flow";
-import { inspected } from "./lines.fixture";
+import { inspectLines } from "./lines.fixture";
 import type { Step } from "./probed";
 import { Recording } from "./recording";
 
@@ -41,7 +41,7 @@ let run: Recording;
 let steps: Step[];
 
 beforeAll(async () => {
-  const { events, states, code, runReport } = await inspected(MEMBERS);
+  const { events, states, code, runReport } = await inspectLines(MEMBERS);
   run = new Recording(events, states, code);
   steps = run.lines.stepsOf(run.lines.turnAt(runReport!.run.violation!.n)!);
 });
@@ -100,7 +100,7 @@ test("no write is named across a gap in the recording", () => {
 test("a step late in a long loop doesn't get the condition of an earlier pass", async () => {
   const members =
     "begin() {\nfor (let i = 0; i < 30; i++) {\nif (i % 7 === 0) {\nthis.kept = i;\n}\n}\nthis.missing();\n}";
-  const { events, states, code, runReport } = await inspected(members);
+  const { events, states, code, runReport } = await inspectLines(members);
   const long = new Recording(events, states, code);
   const writes = long.lines
     .stepsOf(long.lines.turnAt(runReport!.run.violation!.n)!)

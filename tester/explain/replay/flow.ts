@@ -63,7 +63,7 @@ export function sourceOf(run: Recording, read: Step): Step | undefined {
   const isParameter = host !== undefined && outline.textAt(host).split(/\W+/).includes(path[0]);
   return (
     writerOf(run, read) ??
-    run.lastBefore(read, outline.named(path[0], setsVariable)) ??
+    run.lastBefore(read, outline.findProbes(path[0], setsVariable)) ??
     (isParameter ? callerOf(run, read) : run.lastBefore(read, outline.writersOf(path[0])))
   );
 }
@@ -73,7 +73,7 @@ export function writerOf(run: Recording, read: Step): Step | undefined {
   const path = pathOf(read.probe);
   for (const name of path.slice(1).reverse()) {
     const assigned = isMessage(path[0]) ? [] : run.outline.writersOf(name);
-    const writes = assigned.length > 0 ? assigned : run.outline.named(name, (probe) => builtField(probe) === name);
+    const writes = assigned.length > 0 ? assigned : run.outline.findProbes(name, (probe) => builtField(probe) === name);
     // An element of an array, or a field of one of many objects, is recognized by its value.
     const agrees = ({ result }: Step): boolean => name !== path.at(-1) || result === "" || result === read.result;
     const writer = run.lastBefore(read, writes, agrees);

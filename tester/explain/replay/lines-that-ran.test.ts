@@ -5,24 +5,24 @@ import { withLent } from "../../submission/lent";
 import { listingsOf } from "../../report/timeline/listings";
 import { linesOfFailure } from "./failure-lines";
 import { RunLines, type RanLine } from "./lines-that-ran";
-import { inspected, FORGETFUL } from "./lines.fixture";
+import { inspectLines, FORGETFUL } from "./lines.fixture";
 import { loggedTurns } from "./logged-turns";
 
-const described = ({ outcome, rare, text }: RanLine): string =>
+const describeLine = ({ outcome, rare, text }: RanLine): string =>
   `${outcome ?? ""}${rare ? "*" : ""} ${text.trim()}`.trimStart();
 
 const WAIT = "await raftlab.sleep(10);";
 
 /** Runs `body` when a server boots. Returns the body's lines that ran in each of that server's first turns. */
 async function turnsOf(...body: string[]): Promise<string[][]> {
-  const { events, states, code } = await inspected(
+  const { events, states, code } = await inspectLines(
     `${body.includes(WAIT) ? "async " : ""}begin() {\n${body.join("\n")}\n}`,
   );
   const run = new RunLines(events, states, code);
   const { server } = events.find((event) => event.kind === "boot")!;
   const own = events.filter((event) => (event.kind === "boot" || event.kind === "fire") && event.server === server);
   const isInBody = ({ line }: RanLine): boolean => line > 13 && line <= 13 + body.length;
-  return own.slice(0, 3).map(({ n }) => run.linesOf(run.turnAt(n)!).filter(isInBody).map(described));
+  return own.slice(0, 3).map(({ n }) => run.linesOf(run.turnAt(n)!).filter(isInBody).map(describeLine));
 }
 
 test("the code after an await belongs to the event in which it resumes", async () => {
@@ -68,9 +68,9 @@ test("a statement is shown with all its lines, and a condition with all its outc
 });
 
 test("a definite finding shows the lines of its turn and marks the rare outcome", async () => {
-  const [event, ...others] = linesOfFailure(await inspected(FORGETFUL));
+  const [event, ...others] = linesOfFailure(await inspectLines(FORGETFUL));
   expect(others).toEqual([]);
-  expect(event.lines.filter(({ within }) => within.name === "tick").map(described)).toEqual([
+  expect(event.lines.filter(({ within }) => within.name === "tick").map(describeLine)).toEqual([
     "tick() {",
     "this.ticks++;",
     "false if (this.ticks < 0) return;",
@@ -81,14 +81,14 @@ test("a definite finding shows the lines of its turn and marks the rare outcome"
 });
 
 test("a finding selects the turns to show; a hint or a stuck run shows no lines", async () => {
-  const result = await inspected(FORGETFUL);
+  const result = await inspectLines(FORGETFUL);
   const [broken] = result.runReport!.diagnosis!.broken;
   const boot = result.events.find(({ kind }) => kind === "boot")!;
   broken.ranAt = [boot.n, broken.n, broken.n];
   expect(linesOfFailure(result).map(({ n }) => n)).toEqual([boot.n, broken.n]);
   result.runReport!.failure!.origin!.isCertain = false;
   expect(linesOfFailure(result)).toEqual([]);
-  const idle = await inspected("");
+  const idle = await inspectLines("");
   expect([idle.runReport!.run.verdict, linesOfFailure(idle)]).toEqual(["fail", []]);
 });
 
@@ -103,14 +103,14 @@ test.each([
   ["a given file", { "raft.ts": `/** This file is given. */ ${raftWith(FORGETFUL)}` }],
   ["a hunt", { [HUNT_FILE]: "" }],
 ])("%s shows no code in the terminal or on the page", async (_, files) => {
-  const result = await inspected(FORGETFUL, files);
+  const result = await inspectLines(FORGETFUL, files);
   expect(result.code.texts).toEqual({});
   expect(linesOfFailure(result)).toEqual([]);
   expect(listingsOf(result.events, result.states, result.code, 0)).toBeUndefined();
 });
 
 test("a page stores each list of lines once and marks no line that never ran", async () => {
-  const { events, states, code } = await inspected(FORGETFUL);
+  const { events, states, code } = await inspectLines(FORGETFUL);
   const { files, lines, lists, ofEvents } = listingsOf(events, states, code, 1)!;
   const texts = lines.map(({ file, line }) => files[file][line - 1].trim());
   expect([lists.length, ofEvents.length]).toEqual([4, events.length - 1]);

@@ -90,7 +90,7 @@ export class RunLines {
   /** Returns the lines that ran in a turn. Turns that ran the same code share one cached list. */
   linesOf({ ran, frames }: LoggedTurn): RanLine[] {
     const key = `${ran} ${frames.join()}`;
-    if (!this.known.has(key)) this.known.set(key, beforeThrow(this.listed(this.quotableIn(ran)), frames));
+    if (!this.known.has(key)) this.known.set(key, beforeThrow(this.listLines(this.quotableIn(ran)), frames));
     return this.known.get(key)!;
   }
 
@@ -172,7 +172,7 @@ export class RunLines {
     return (branch && this.counts.get(branch)) ?? 0;
   }
 
-  private listed(path: readonly Branch[]): RanLine[] {
+  private listLines(path: readonly Branch[]): RanLine[] {
     const ran = new Set(path);
     const active = new Set(path.map((branch) => this.outline.functionOf(branch)));
     const lines = new Map<string, RanLine>();
@@ -184,7 +184,7 @@ export class RunLines {
       if (lines.has(place) || BARE.test(text)) return;
       const isHead = line === within.line && within.lines.length > 0 && /[{(]\s*$/.test(text);
       const part = isHead ? "head" : this.statements.has(place) ? undefined : "continuation";
-      const test = this.tested(place, ran);
+      const test = this.findTested(place, ran);
       const { name } = within;
       lines.set(place, { file, line, text, outcome: test?.outcome, within: { line: within.line, name }, part });
       if (test !== undefined) tested.set(lines.get(place)!, test);
@@ -200,7 +200,7 @@ export class RunLines {
     return inReadingOrder([...lines.values()]);
   }
 
-  private tested(place: string, ran: ReadonlySet<Branch>): Tested | undefined {
+  private findTested(place: string, ran: ReadonlySet<Branch>): Tested | undefined {
     const branches = this.tests.get(place);
     if (branches === undefined) return undefined;
     const [taken, other] = [...branches].sort(

@@ -34,7 +34,7 @@ type InspectedLines = Pick<ExplainedResult, "runReport" | "trace"> & {
 };
 
 /** Runs the initial-election test on a Raft class with these members. `files` adds files or replaces raft.ts. */
-export async function inspected(members: string, files: Record<string, string> = {}): Promise<InspectedLines> {
+export async function inspectLines(members: string, files: Record<string, string> = {}): Promise<InspectedLines> {
   const code = await programOf({ "raft.ts": raftWith(members), ...files });
   const states: Inspected[] = [];
   const scenario = findScenario("2a", "initial-election")!;

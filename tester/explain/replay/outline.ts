@@ -35,13 +35,13 @@ export class Outline {
   }
 
   /** Returns the probes whose expression has a name outside of its brackets, and that pass a filter. */
-  named(name: string | undefined, filter: ProbeFilter): Probe[] {
+  findProbes(name: string | undefined, filter: ProbeFilter): Probe[] {
     return (this.byName.get(name ?? "") ?? []).map(([, probe]) => probe).filter(filter);
   }
 
   /** Returns the probes that change a field of a server's state. */
   writersOf(field: string | undefined): Probe[] {
-    return this.named(field, (probe) => changedField(probe) === field);
+    return this.findProbes(field, (probe) => changedField(probe) === field);
   }
 
   textAt({ file, line }: Pick<ListedLine, "file" | "line">): string {
@@ -107,10 +107,10 @@ export class Outline {
   /** Returns the calls of a function, or else the places that pass it on. A callback has the place where it stands. */
   callersOf({ name, file, line, within }: Branch): Probe[] {
     if (name === undefined) return within === undefined ? [] : [{ kind: "call", file, line, within, text: "" }];
-    const calls = this.named(name, (probe) => probe.kind === "call" && pathOf(probe).at(-1) === name);
+    const calls = this.findProbes(name, (probe) => probe.kind === "call" && pathOf(probe).at(-1) === name);
     // A method of a field, such as `this.queue.push`, counts only if nothing else has that name.
     const direct = calls.filter((probe) => pathOf(probe).length <= 2);
     if (calls.length > 0) return direct.length > 0 ? direct : calls;
-    return this.named(name, ({ kind }) => kind === "read" || kind === "call");
+    return this.findProbes(name, ({ kind }) => kind === "read" || kind === "call");
   }
 }

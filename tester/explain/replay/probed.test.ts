@@ -2,11 +2,11 @@ import { findScenario } from "../../course/registry";
 import { LoadedProgram } from "../../engine/realm/realm";
 import { runOnce } from "../../run/run";
 import { RunLines } from "./lines-that-ran";
-import { inspected } from "./lines.fixture";
+import { inspectLines } from "./lines.fixture";
 
 /** Runs `body` once in a timer, and returns the values of the line that is marked with `// here`. */
 async function valuesOf(body: string, members = "") {
-  const { events, states, code, runReport } = await inspected(
+  const { events, states, code, runReport } = await inspectLines(
     `begin() { setTimeout(() => this.go(), 1); }\n${members}\nasync go() { try {\n${body}\n} catch (error) { console.log(error.stack); } }`,
   );
   const plain = await runOnce(new LoadedProgram(code), findScenario("2a", "initial-election")!, 1, "");
@@ -33,7 +33,7 @@ test("a line that throws reports what it had read", async () => {
 });
 
 test("a line that ran again after it threw reports the execution that threw", async () => {
-  const { events, states, code } = await inspected(
+  const { events, states, code } = await inspectLines(
     "begin() { for (const i of [-1, 0]) try { this.at(i); } catch {} }\nat(i) { const log = [{ term: 1 }];\nreturn log[i].term; }",
   );
   const lines = new RunLines(events, states, code);

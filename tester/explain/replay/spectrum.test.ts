@@ -1,8 +1,8 @@
-import { FORGETFUL, inspected } from "./lines.fixture";
+import { FORGETFUL, inspectLines } from "./lines.fixture";
 import { Recording } from "./recording";
 
 test("code that only the failing turn ran is rarer and newer than the code around it", async () => {
-  const { events, states, code, runReport } = await inspected(FORGETFUL);
+  const { events, states, code, runReport } = await inspectLines(FORGETFUL);
   const { outline, spectrum } = new Recording(events, states, code);
   const [forgot, tick] = outline.around(outline.writersOf("forgot")[0]).filter(({ kind }) => kind !== "rest");
   const { n } = runReport!.run.violation!;

@@ -8,7 +8,7 @@ import { protocolIn } from "../../protocols/index";
 import type { Explanation, StoryLine } from "../diagnosis";
 import { diagnose } from "../explainers";
 import { stopFacts } from "../stop-facts";
-import { folded } from "../story";
+import { foldRepeats } from "../story";
 import { serviceFacts } from "./facts";
 import { restoreWords, SERVICE_RULES } from "./hints";
 import { diagnoseLayers, hasLayers, isAboutReplicas } from "./layers";
@@ -50,7 +50,7 @@ function storyOf(run: ServiceRun, violation: Violation): StoryLine[] {
   const clients = evidenceAt === undefined && subject !== undefined ? clientsPart(run, subject, violation) : [];
   const cited = [...(evidenceAt ?? clients.map(({ n }) => n)), ...(subject === undefined ? [] : [subject.invoke.n])];
   const faults = faultsSince(run, cited.length === 0 ? 0 : Math.min(...cited), violation);
-  return folded([...clients, ...faults].sort((a, b) => a.n - b.n));
+  return foldRepeats([...clients, ...faults].sort((a, b) => a.n - b.n));
 }
 
 function lineAt({ n, atUs }: TraceEvent, text: string): StoryLine {

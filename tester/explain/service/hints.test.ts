@@ -42,7 +42,7 @@ class ClientTrace {
   }
 
   /** S0 receives a request, runs `meanwhile` and replies. It replies in a later turn unless `isAtOnce` is set. */
-  asked(reply: object, meanwhile: () => void, isAtOnce = false): void {
+  serveRequest(reply: object, meanwhile: () => void, isAtOnce = false): void {
     const call = this.calls++;
     this.trace.record(this.now, { kind: "send", server: CLERK, to: 0, call, method: "KV.write", args: "{}" });
     const atUs = this.now;
@@ -103,7 +103,7 @@ class ClientTrace {
   /** Records a get that the leader rejects `times` times. */
   refusedGet(times: number, reply = {}): void {
     this.invoke("get");
-    for (let i = 0; i < times; i++) this.asked(reply, () => undefined, true);
+    for (let i = 0; i < times; i++) this.serveRequest(reply, () => undefined, true);
   }
 
   /** Records a get that tries these servers in turn, four times, and receives no reply for nine seconds. */
@@ -120,18 +120,18 @@ class ClientTrace {
   /** Records a get that goes through the log, and completes when it is applied. */
   getFromLog(index: number, value: string): void {
     const operation = this.invoke("get");
-    this.asked({ value }, () =>
+    this.serveRequest({ value }, () =>
       this.trace.record(this.now, { kind: "apply", server: 0, index, command: '["get","k"]' }),
     );
     this.trace.record(this.now, { kind: "ok", server: CLERK, operation, value });
   }
 
-  found(law = "linearizable"): string[] {
+  listRules(law = "linearizable"): string[] {
     return this.diagnosis(law).broken.map(({ rule }) => rule);
   }
 
   /** Returns the text of the first finding. */
-  said(law = "linearizable"): string | undefined {
+  describeFirst(law = "linearizable"): string | undefined {
     return this.diagnosis(law).broken[0]?.what;
   }
 
@@ -172,8 +172,8 @@ test("a stale read's hint and story name the write that it missed", () => {
   const clients = new ClientTrace();
   clients.append(1, "(one)");
   clients.get(2, "");
-  expect(clients.found()).toEqual(["reads-see-all-writes"]);
-  expect(clients.said()).toBe(
+  expect(clients.listRules()).toEqual(["reads-see-all-writes"]);
+  expect(clients.describeFirst()).toBe(
     'S2 replies to the get when it has applied only up to index 0, although C0\'s append of "(one)" is at index 1',
   );
   expect(clients.story()).toEqual([
@@ -187,7 +187,7 @@ test("an applied write that is missing from a reply is reported as a fact, witho
   clients.append(1, "(one)");
   clients.append(2, "(two)");
   clients.get(1, "(two)");
-  expect(clients.found()).toEqual([]);
+  expect(clients.listRules()).toEqual([]);
   expect(clients.facts()).toEqual([
     'S1 applied C0\'s append of "(one)" at index 1, but its later reply to the get left that write out.',
     'S1 applied no entry between receiving C0\'s get of "k" and replying to it.',
@@ -287,7 +287,7 @@ test.each([
   clients.write(op, "(two)", () => clients.apply(2, "(two)"));
   clients.apply(3, "(one)");
   clients.get(0, value);
-  expect(clients.said()).toBe(
+  expect(clients.describeFirst()).toBe(
     'C0\'s append of "(one)" is in the log at indices 1 and 3 and takes effect more than once',
   );
 });
@@ -297,7 +297,7 @@ test("many copies of a write are counted, not listed", () => {
   clients.append(1, "(one)");
   for (const index of [2, 3, 4, 5]) clients.apply(index, "(one)");
   clients.get(0, "(one)(one)");
-  expect(clients.said()).toContain("at 5 indices from 1 to 5 and");
+  expect(clients.describeFirst()).toContain("at 5 indices from 1 to 5 and");
 });
 
 test("detects a re-executed put that overwrites later writes", () => {
@@ -306,14 +306,14 @@ test("detects a re-executed put that overwrites later writes", () => {
   clients.write("put", "(two)", () => clients.apply(2, "(two)"));
   clients.apply(3, "(one)");
   clients.get(0, "(one)");
-  expect(clients.found()).toEqual(["operation-executed-once"]);
+  expect(clients.listRules()).toEqual(["operation-executed-once"]);
 });
 
 test("a value that is also a key doesn't count as re-executed by each get of that key", () => {
   const clients = new ClientTrace();
   clients.append(1, "k");
   clients.getFromLog(2, "kk");
-  expect(clients.found()).not.toContain("operation-executed-once");
+  expect(clients.listRules()).not.toContain("operation-executed-once");
 });
 
 test("a value that is a substring of another doesn't count as a duplicate", () => {
@@ -322,15 +322,15 @@ test("a value that is a substring of another doesn't count as a duplicate", () =
   clients.append(2, " 10");
   clients.append(3, " 2");
   clients.get(0, " 1 10");
-  expect(clients.found()).not.toContain("operation-executed-once");
+  expect(clients.listRules()).not.toContain("operation-executed-once");
 });
 
 test("no early reply is reported if an entry without the write's value could be that write", () => {
   const clients = new ClientTrace();
   clients.lead(0, true);
-  clients.write("append", "(one)", () => clients.asked({ ok: true }, () => clients.apply(1, "")));
+  clients.write("append", "(one)", () => clients.serveRequest({ ok: true }, () => clients.apply(1, "")));
   clients.getFromLog(2, "");
-  expect(clients.found()).toEqual([]);
+  expect(clients.listRules()).toEqual([]);
 });
 
 describe("a write that no server has applied is reported as done", () => {
@@ -339,8 +339,8 @@ describe("a write that no server has applied is reported as done", () => {
   test("when something else is applied", () => {
     const clients = new ClientTrace();
     clients.lead(0, true);
-    clients.write("append", "(one)", () => clients.asked({ ok: true }, () => clients.apply(1, "(other)")));
-    expect(clients.said(LAW)).toBe(
+    clients.write("append", "(one)", () => clients.serveRequest({ ok: true }, () => clients.apply(1, "(other)")));
+    expect(clients.describeFirst(LAW)).toBe(
       'S0 replies to C0\'s append of "(one)" with {"ok":true} when it applies index 1, which doesn\'t contain that value',
     );
   });
@@ -348,22 +348,22 @@ describe("a write that no server has applied is reported as done", () => {
   test("because it is mistaken for a duplicate", () => {
     const clients = new ClientTrace();
     clients.lead(0, true);
-    clients.write("append", "(one)", () => clients.asked({ ok: true }, () => clients.save("(one)")));
-    clients.write("append", "(two)", () => clients.asked({ ok: true }, () => undefined, true));
-    expect(clients.found(LAW)).toEqual(["operation-executed-once"]);
+    clients.write("append", "(one)", () => clients.serveRequest({ ok: true }, () => clients.save("(one)")));
+    clients.write("append", "(two)", () => clients.serveRequest({ ok: true }, () => undefined, true));
+    expect(clients.listRules(LAW)).toEqual(["operation-executed-once"]);
   });
 
   test("because a server that rejects other requests mistakes it for a duplicate", () => {
     const clients = new ClientTrace();
     const nothing = (): void => undefined;
     clients.write("append", "(one)", () => {
-      clients.asked({ ok: false }, nothing, true);
+      clients.serveRequest({ ok: false }, nothing, true);
       clients.lead(0, true);
-      clients.asked({ ok: true }, () => clients.save("(one)"));
+      clients.serveRequest({ ok: true }, () => clients.save("(one)"));
     });
     clients.lead(0, false);
-    clients.write("append", "(two)", () => clients.asked({ ok: true }, nothing, true));
-    expect(clients.found(LAW)).toEqual(["operation-executed-once"]);
+    clients.write("append", "(two)", () => clients.serveRequest({ ok: true }, nothing, true));
+    expect(clients.listRules(LAW)).toEqual(["operation-executed-once"]);
   });
 
   test.each([
@@ -375,28 +375,30 @@ describe("a write that no server has applied is reported as done", () => {
   ])("when a leader replies %j: %s", (reply, rule) => {
     const clients = new ClientTrace();
     clients.lead(0, true);
-    clients.write("append", "(one)", () => clients.asked(reply, () => undefined));
-    expect(clients.found(LAW)).toEqual([rule]);
-    expect(clients.said(LAW)).toContain(JSON.stringify(reply));
+    clients.write("append", "(one)", () => clients.serveRequest(reply, () => undefined));
+    expect(clients.listRules(LAW)).toEqual([rule]);
+    expect(clients.describeFirst(LAW)).toContain(JSON.stringify(reply));
   });
 
   test("by a deposed leader whose unusual reply claims success", () => {
     const clients = new ClientTrace();
     clients.lead(0, true);
     for (const value of ["(one)", "(two)"])
-      clients.write("append", value, () => clients.asked({ ok: true, value: "" }, () => undefined));
-    clients.write("append", "(three)", () => clients.asked({ ok: true, value: "x" }, () => clients.lead(0, false)));
-    expect(clients.found(LAW)).toEqual(["answered-when-applied"]);
+      clients.write("append", value, () => clients.serveRequest({ ok: true, value: "" }, () => undefined));
+    clients.write("append", "(three)", () =>
+      clients.serveRequest({ ok: true, value: "x" }, () => clients.lead(0, false)),
+    );
+    expect(clients.listRules(LAW)).toEqual(["answered-when-applied"]);
   });
 
   test("by its clerk, which misreads the reply of a deposed leader", () => {
     const clients = new ClientTrace();
     clients.lead(0, true);
     for (const value of ["(one)", "(two)"])
-      clients.write("append", value, () => clients.asked({ code: 0 }, () => undefined));
-    clients.write("append", "(three)", () => clients.asked({ code: 2 }, () => clients.lead(0, false)));
-    expect(clients.found(LAW)).toEqual(["clerk-tries-on"]);
-    expect(clients.said(LAW)).toBe('C0 stops retrying after S0 replies with {"code":2}');
+      clients.write("append", value, () => clients.serveRequest({ code: 0 }, () => undefined));
+    clients.write("append", "(three)", () => clients.serveRequest({ code: 2 }, () => clients.lead(0, false)));
+    expect(clients.listRules(LAW)).toEqual(["clerk-tries-on"]);
+    expect(clients.describeFirst(LAW)).toBe('C0 stops retrying after S0 replies with {"code":2}');
   });
 });
 

@@ -26,16 +26,16 @@ function diagnoseGroup(group: GroupTrace, violation: Violation): Explanation {
   const servers = violation.servers.filter((id) => has(group, [id])).map((id) => view.numberOf(id));
   const { broken, facts = [], story, waiting, hidden } = diagnose(events, { ...violation, n, servers });
   // Skip events that describe the tester's actions, because they already name servers as the whole run does.
-  const renamed = ({ n, text }: StoryLine): string => ("text" in events[n] ? text : view.renamed(text));
+  const renamed = ({ n, text }: StoryLine): string => ("text" in events[n] ? text : view.renameNodes(text));
   return {
     broken: broken.map((each) => brokenInWhole(each, group)),
-    facts: facts.map((fact) => ({ ...fact, text: view.renamed(fact.text) })),
+    facts: facts.map((fact) => ({ ...fact, text: view.renameNodes(fact.text) })),
     story: story.map((line) => ({ ...line, n: places[line.n], text: renamed(line) })),
     waiting: waiting.map(({ server, sinceUs, text, background }) => ({
       server: view.nodeOf(server),
       sinceUs,
-      text: view.renamed(text),
-      background: background && view.renamed(background),
+      text: view.renameNodes(text),
+      background: background && view.renameNodes(background),
     })),
     hidden,
   };

@@ -59,7 +59,7 @@ export class VrWatch {
         replica.starting = { command: canonical(event.command) };
         return;
       case "started":
-        return this.started(event, replica);
+        return this.recordStart(event, replica);
       case "apply":
         return this.apply(event, replica);
       case "applySnapshot":
@@ -312,7 +312,7 @@ export class VrWatch {
    * The index that `start` returns may itself be wrong, so we trust it only if the replica's Prepare has the same
    * op-number.
    */
-  private started(event: EventOf<"started">, replica: ReplicaSeen): void {
+  private recordStart(event: EventOf<"started">, replica: ReplicaSeen): void {
     const { index, isLeader } = event;
     const { starting, opNumber } = replica;
     replica.starting = undefined;

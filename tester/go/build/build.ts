@@ -163,7 +163,7 @@ async function moduleOf(
     { name: go.version, contents: JSON.stringify([packages, plan.packages, plan.language, rewritten]) },
   ]);
   const kept = runner.isOwn ? keptModule(key) : undefined;
-  const module = kept ?? (await built(plan, rewritten, packages, site));
+  const module = kept ?? (await compileAndLink(plan, rewritten, packages, site));
   if (runner.isOwn && kept === undefined && !Array.isArray(module)) keepModule(key, module);
   return module;
 }
@@ -196,14 +196,14 @@ function identityOf(plan: GoPlan): { files: string[]; hash: string } {
 }
 
 /** Returns the module, or the problems of the first package that fails to compile. */
-async function built(
+async function compileAndLink(
   plan: GoPlan,
   rewritten: Rewritten,
   packages: string,
   site: BuildSite,
 ): Promise<Buffer | Problem[]> {
   const all = await compileAll(plan, rewritten, packages, site);
-  if (all.length === 0) return linked(plan, site);
+  if (all.length === 0) return linkModule(plan, site);
   const newer = [...plan.unknown, ...rewritten.unknown.filter(mayBeNewer)].filter((use) =>
     all.some((error) => isAbout(error, use)),
   );
@@ -282,14 +282,14 @@ async function compileAll(
   const { scratch, go } = site;
   const sources = join(scratch, "src");
   const own = plan.packages.map(({ path }, i) => `packagefile ${path}=${archiveOf(site, i)}\n`);
-  const list = written(join(scratch, "packages"), compiled + own.join(""));
+  const list = writeText(join(scratch, "packages"), compiled + own.join(""));
   const language = `-lang=go1.${Math.min(Math.max(plan.language ?? go.minor, branches ? FOR_PROBES : 0), go.minor)}`;
   const options = [language, "-complete", "-nolocalimports", "-pack", "-dwarf=false", "-trimpath", sources];
   for (const [i, each] of plan.packages.entries()) {
     const paths = each.files
       .filter(({ name }) => name in texts)
-      .map(({ name, text }) => written(join(sources, name), (isLent(text) ? LENT_HEAD : "") + texts[name]));
-    const embeds = written(join(scratch, "embeds"), embedsOf(each, sources));
+      .map(({ name, text }) => writeText(join(sources, name), (isLent(text) ? LENT_HEAD : "") + texts[name]));
+    const embeds = writeText(join(scratch, "embeds"), embedsOf(each, sources));
     const places = ["-importcfg", list, "-embedcfg", embeds, "-p", each.path, "-o", archiveOf(site, i)];
     const failure = await runTool(site, join(go.tools, "compile"), [...options, ...places, ...paths]);
     if (failure !== undefined) return errorsIn(failure.replaceAll(sources, ""));
@@ -303,12 +303,12 @@ function embedsOf({ files, embedded = [] }: GoPackage, sources: string): string 
   const all = embedded.flatMap(([, found]) => found);
   return JSON.stringify({
     Patterns: Object.fromEntries(embedded.map(([pattern, found]) => [pattern, found.map(inPackage)])),
-    Files: Object.fromEntries(all.map((file) => [inPackage(file), written(join(sources, file.name), file.text)])),
+    Files: Object.fromEntries(all.map((file) => [inPackage(file), writeText(join(sources, file.name), file.text)])),
   });
 }
 
 /** @throws MachineFault if the linker rejects code that compiled */
-async function linked({ language = Infinity, packages }: GoPlan, site: BuildSite): Promise<Buffer> {
+async function linkModule({ language = Infinity, packages }: GoPlan, site: BuildSite): Promise<Buffer> {
   const [list, module] = ["packages", "module.wasm"].map((name) => join(site.scratch, name));
   const hasOldTimers = language < FRESH_TIMERS && site.go.minor < ONLY_FRESH_TIMERS;
   // Make rand.Seed a no-op: servers that pass it the same number would get the same timeouts.
@@ -323,7 +323,7 @@ async function linked({ language = Infinity, packages }: GoPlan, site: BuildSite
   );
 }
 
-function written(path: string, text: string): string {
+function writeText(path: string, text: string): string {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, text);
   return path;

@@ -75,7 +75,7 @@ function minorOf(version: string): number {
  * Returns the release that the user has pinned with `GOTOOLCHAIN`, without a suffix that would let a go.mod choose
  * another. A release that is too old for the kit serves other projects, so it is ignored.
  */
-async function pinned(): Promise<string> {
+async function readPinnedRelease(): Promise<string> {
   // Go answers exactly this command itself, without switching to another release.
   const [release] = (await go(["env", "GOTOOLCHAIN"], {})).trim().split("+");
   return minorOf(release) >= MINOR_MIN ? release : LOCAL;
@@ -90,7 +90,7 @@ let found: Toolchain | undefined;
 /** @throws MachineFault if Go is missing or too old */
 export async function toolchain(): Promise<Toolchain> {
   if (found !== undefined) return found;
-  const pin = await pinned();
+  const pin = await readPinnedRelease();
   const printed = await go(["env", "GOVERSION", "GOROOT", "GOTOOLDIR", "GOCACHE"], { ...SETTINGS, GOTOOLCHAIN: pin });
   const [version, root, tools, cache] = printed.split(/\r?\n/);
   const minor = minorOf(version);

@@ -49,7 +49,7 @@ test("an obsolete host timer wakes nothing, and the next one is armed", () => {
   clock.arm(Infinity);
   clock.idle(8 * MS);
   clock.advanceTo(6_000);
-  expect(clock.fired(1)).toBe(false);
+  expect(clock.recordFiring(1)).toBe(false);
   expect(clock.arm(Infinity)).toEqual(["arm", 2, 3_000]);
 });
 
@@ -61,7 +61,7 @@ test.each([
   const clock = sleeping(5 * MS);
   clock.arm(Infinity);
   clock.advanceTo(atUs);
-  expect([clock.fired(1), clock.read()]).toEqual([true, nowNs]);
+  expect([clock.recordFiring(1), clock.read()]).toEqual([true, nowNs]);
   clock.advanceTo(10_000);
   expect(clock.read()).toBe(10 * MS + aheadNs);
 });

@@ -55,7 +55,7 @@ export class GoClock {
   }
 
   /** Records that a host timer has fired, and returns whether one of Go's timers is due. */
-  fired(timer: number): boolean {
+  recordFiring(timer: number): boolean {
     const earlyNs = (this.armed.get(timer) ?? 0) - this.nowNs;
     this.armed.delete(timer);
     if (earlyNs >= TIMER_MIN_NS) this.skip(earlyNs);

@@ -68,6 +68,6 @@ function overwrite(code: Buffer, at: number, value: number): void {
 export function withDirectJumps(module: Buffer): Buffer {
   const sections = new ByteReader(module.subarray(HEADER_BYTES)).sections();
   const bodies = new ByteReader(sections.find(({ id }) => id === SECTION.code)!.bytes);
-  for (let left = bodies.number(); left > 0; left--) simplify(new ByteReader(bodies.sized()).instructions());
+  for (let left = bodies.number(); left > 0; left--) simplify(new ByteReader(bodies.readSized()).instructions());
   return module;
 }

@@ -13,7 +13,7 @@ export interface FileUser {
      */
     write(descriptor: number, bytes: Buffer): void;
     /** Called with the bytes that the submission writes to a file. */
-    logged(bytes: Buffer): void;
+    writeLog(bytes: Buffer): void;
   };
 }
 
@@ -53,7 +53,7 @@ function contents(user: FileUser): SystemCalls {
     const kind = descriptor === 1 || descriptor === 2 ? "console" : world.files.get(descriptor).node.kind;
     if (kind === "console") world.write(descriptor === 2 ? 2 : 1, bytes);
     else world.files.write(descriptor, bytes, position);
-    if (kind === "file") world.logged(bytes);
+    if (kind === "file") world.writeLog(bytes);
     user.bytes.writeUInt32LE(bytes.length, doneAt);
   };
   return {

@@ -25,7 +25,7 @@ export interface BootState {
   write(descriptor: number, bytes: Buffer): void;
   readonly files: Descriptors;
   /** Called with the bytes that the submission writes to a file. */
-  logged(bytes: Buffer): void;
+  writeLog(bytes: Buffer): void;
   /** `NAME=value` for each variable. */
   readonly environment: readonly string[];
   /**

@@ -16,7 +16,7 @@ export class ByteReader {
   }
 
   /** Reads a length-prefixed byte sequence. */
-  sized(): Buffer {
+  readSized(): Buffer {
     const size = this.number();
     return this.bytes.subarray(this.at, (this.at += size));
   }
@@ -33,7 +33,7 @@ export class ByteReader {
 
   sections(): { id: number; bytes: Buffer }[] {
     const all = [];
-    while (this.at < this.bytes.length) all.push({ id: this.number(), bytes: this.sized() });
+    while (this.at < this.bytes.length) all.push({ id: this.number(), bytes: this.readSized() });
     return all;
   }
 }

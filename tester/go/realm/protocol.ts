@@ -102,7 +102,7 @@ export function stepOf(event: Exclude<EventIn, ["boot", ...unknown[]]>): GoStep 
     case "operation":
       return step("operation", [event[1]], event[2], event[3], event[4] ?? "");
     case "ask":
-      return step("ask", [event[1]], exported(event[2]), event[3]);
+      return step("ask", [event[1]], toExportedName(event[2]), event[3]);
     default:
       return methodStep(event);
   }
@@ -114,10 +114,10 @@ export function stepOf(event: Exclude<EventIn, ["boot", ...unknown[]]>): GoStep 
  */
 function methodStep([name, ...args]: MethodCall): GoStep {
   const texts = parametersOf(name).map(([, type], i) => (type === "Json" ? `${args[i]}` : JSON.stringify(args[i])));
-  return step("method", [texts.length], exported(name), ...texts);
+  return step("method", [texts.length], toExportedName(name), ...texts);
 }
 
-function exported(name: string): string {
+function toExportedName(name: string): string {
   return name[0].toUpperCase() + name.slice(1);
 }
 

@@ -131,7 +131,7 @@ class GoRealm implements Mailbox, BootState {
     if (event[0] === "unstall") this.stalled.delete(event[1]);
     if (event[0] === "kill") this.killedAtUs = nowUs;
     this.isInKillGrace = nowUs - this.killedAtUs < GO_KILL_GRACE_US;
-    const isNeedless = event[0] === "fire" && !this.clock.fired(event[1]);
+    const isNeedless = event[0] === "fire" && !this.clock.recordFiring(event[1]);
     try {
       if (event[0] === "boot") this.boot(JSON.parse(event[1]) as Boot);
       else if (!isNeedless) this.run(stepOf(event));
@@ -260,7 +260,7 @@ class GoRealm implements Mailbox, BootState {
     for (const print of this.prints(lines)) this.add(print);
   }
 
-  logged(bytes: Buffer): void {
+  writeLog(bytes: Buffer): void {
     for (const print of this.prints(this.loggedLines.linesOf(bytes))) this.add(print);
   }
 

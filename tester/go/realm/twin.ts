@@ -70,14 +70,14 @@ export class Twin implements BootState {
         this.script.anchors.push({ atNs: this.script.lastNs, isIdle: true });
         graded.idle(delayNs);
       },
-      draw: (bytes: number) => logged(this.script.draws, graded.draw(bytes)),
-      pass: (point: number, goroutine: number) => logged(this.script.stalls, graded.pass(point, goroutine)),
+      draw: (bytes: number) => appendTo(this.script.draws, graded.draw(bytes)),
+      pass: (point: number, goroutine: number) => appendTo(this.script.stalls, graded.pass(point, goroutine)),
       effect: (kind: number, raw: RawEffect) => {
         this.script.effects.push(keyOf(kind, raw));
         graded.effect(kind, raw);
       },
       write: graded.write.bind(graded),
-      logged: graded.logged.bind(graded),
+      logged: graded.writeLog.bind(graded),
       sleep: graded.sleep.bind(graded),
     });
   }
@@ -129,7 +129,7 @@ export class Twin implements BootState {
 
   effect(kind: number, raw: RawEffect): void {
     const [name, isPeeking] = EFFECTS[kind]?.(...raw) ?? [];
-    if (name === "send") this.recorder.waits.sent(raw[0]);
+    if (name === "send") this.recorder.waits.recordSend(raw[0]);
     if (name === "holdTimers") this.recorder.isMuted = isPeeking === true;
     // The graded instance may have been stopped in a loop that never waits.
     if (this.effects.length === this.script.effects.length) throw new Error("the twin has more effects");
@@ -142,7 +142,7 @@ export class Twin implements BootState {
 
   write(): void {}
 
-  logged(): void {}
+  writeLog(): void {}
 
   private crashesIn(call: (instance: Instance) => unknown): boolean {
     [this.next, this.effects, this.nowNs] = [0, [], (this.script.firstNs ?? this.nowNs) - 1];
@@ -155,7 +155,7 @@ export class Twin implements BootState {
   }
 }
 
-function logged<Item>(log: Item[], item: Item): Item {
+function appendTo<Item>(log: Item[], item: Item): Item {
   log.push(item);
   return item;
 }

@@ -61,7 +61,7 @@ export class Waits {
   }
 
   /** Notes that the running goroutine has sent an RPC. */
-  sent(rpc: number): void {
+  recordSend(rpc: number): void {
     const wait = this.fresh.at(-1);
     if (wait !== undefined) wait.rpc ??= rpc;
   }

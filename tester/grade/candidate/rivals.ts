@@ -4,7 +4,7 @@
 import { kitRoot, withPlainLineEnds } from "../../base/index";
 import {
   filesIn,
-  folded,
+  foldName,
   isDraft,
   isMainFile,
   isTestFile,
@@ -58,7 +58,7 @@ export function rivalIn(tree: Tree, folder: Path, files: readonly SubmittedFile[
     const isImported = (): boolean => files.some(({ text }) => text.includes(`./${name.replace(/\.ts$/, "")}`));
     return isBeside(path) && !isMainFile(name) && isMainFile(originalName(name)) && !isDraft(name) && !isImported();
   };
-  const isSource = (name: string): boolean => /\.(ts|go)$/.test(folded(originalName(name))) && !isTestFile(name);
+  const isSource = (name: string): boolean => /\.(ts|go)$/.test(foldName(originalName(name))) && !isTestFile(name);
   const mentionsRaft = (path: Path): number => Number(/raft/i.test(path.at(-1)!));
   const taken = new Set(files.map(({ name }) => [...folder, name].join("/")));
   const isOutside = (path: Path): boolean =>

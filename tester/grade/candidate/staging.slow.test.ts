@@ -44,9 +44,9 @@ const [LAB] = planLabs(
   { count: 1 },
   { credit: "all" },
 );
-const staged = (): Candidate => candidatesOf([{ name: "ada", path: handedIn }], staging)[0];
+const stageCandidate = (): Candidate => candidatesOf([{ name: "ada", path: handedIn }], staging)[0];
 
-async function graded(candidate: Candidate, sandbox: Sandbox): Promise<LabGrade> {
+async function gradeInSandbox(candidate: Candidate, sandbox: Sandbox): Promise<LabGrade> {
   const confinement = { sandbox, limits: limitsOf(MEMORY_LIMIT_MB) };
   const signal = new AbortController().signal;
   const executor = new LocalExecutor({ jobs: 1, timeoutMs: 60_000, confinement, signal });
@@ -90,9 +90,9 @@ describe.each(SANDBOXES)("sandbox $kind", (sandbox) => {
   onUnix.each(sandbox.kind === "none" ? MISHAPS : sampleOf(MISHAPS, ONE_IN))(
     "%s: reported as a fault",
     async (what, happen) => {
-      const candidate = staged();
+      const candidate = stageCandidate();
       happen(candidate.impl);
-      const result = await graded(candidate, sandbox);
+      const result = await gradeInSandbox(candidate, sandbox);
       if (!mayBeRead(what, sandbox)) {
         expect(result).toMatchObject({ status: "fault", earned: 0, tests: [] });
         expect(result.because).toMatch(
@@ -104,13 +104,16 @@ describe.each(SANDBOXES)("sandbox $kind", (sandbox) => {
   );
 
   test("the next run stages the submission again and grades it", async () => {
-    rmSync(staged().impl, { recursive: true });
-    expect(await graded(staged(), sandbox)).toMatchObject({ status: "graded", tests: [{ verdict: "fail" }] });
+    rmSync(stageCandidate().impl, { recursive: true });
+    expect(await gradeInSandbox(stageCandidate(), sandbox)).toMatchObject({
+      status: "graded",
+      tests: [{ verdict: "fail" }],
+    });
   });
 
   test("the folder vanishes while it is being read", async () => {
-    const candidate = staged();
-    const grading = graded(candidate, sandbox);
+    const candidate = stageCandidate();
+    const grading = gradeInSandbox(candidate, sandbox);
     setTimeout(() => rmSync(candidate.impl, { recursive: true, force: true }), 150);
     expect((await grading).status).toMatch(/^(fault|graded)$/);
   });
@@ -120,10 +123,10 @@ test("the executor doesn't cache a fault, and tries again", async () => {
   const confinement = { sandbox: { kind: "none" }, limits: limitsOf(MEMORY_LIMIT_MB) } as const;
   const { signal } = new AbortController();
   const executor = new LocalExecutor({ jobs: 1, timeoutMs: 60_000, confinement, signal });
-  const candidate = staged();
+  const candidate = stageCandidate();
   rmSync(candidate.impl, { recursive: true });
   expect((await executor.execute(candidate, LAB))!.result.status).toBe("fault");
-  expect((await executor.execute(staged(), LAB))!.result.status).toBe("graded");
+  expect((await executor.execute(stageCandidate(), LAB))!.result.status).toBe("graded");
   executor.close();
 });
 
@@ -164,5 +167,5 @@ onUnix.each(HOSTILE)("submitted: %s: a rejection, not a fault", async (_what, wr
   write(path);
   const candidate = candidateOf("mallory", path, join(staging, "mallory"));
   expect(candidate.fault).toBeUndefined();
-  expect(await graded(candidate, SANDBOXES.at(-1)!)).toMatchObject({ status: "rejected", earned: 0 });
+  expect(await gradeInSandbox(candidate, SANDBOXES.at(-1)!)).toMatchObject({ status: "rejected", earned: 0 });
 });

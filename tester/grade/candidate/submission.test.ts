@@ -22,7 +22,7 @@ function folderWith(files: Record<string, string | Buffer>): string {
   return folder;
 }
 
-function collected(files: Record<string, string | Buffer>): Submission {
+function collectFiles(files: Record<string, string | Buffer>): Submission {
   return collectSubmission(folderWith(files));
 }
 
@@ -34,7 +34,7 @@ const asUser = process.getuid?.() === 0 ? test.skip : onUnix;
 
 describe("file selection", () => {
   test("takes the entry files and the .ts files beside them, sorted, and reports the rest as ignored", () => {
-    const submission = collected({
+    const submission = collectFiles({
       "server.ts": "s",
       "raft.ts": "r",
       "client.ts": "c",
@@ -65,7 +65,7 @@ describe("file selection", () => {
 
   test("preserves text exactly, including a byte order mark, CRLF and a missing final newline", () => {
     const text = "\uFEFF// für später 🗳\r\nexport {};\r\n\ttail";
-    expect(collected({ "raft.ts": text }).files).toEqual([{ name: "raft.ts", text }]);
+    expect(collectFiles({ "raft.ts": text }).files).toEqual([{ name: "raft.ts", text }]);
   });
 
   test("takes the files from the protocol's own folder in starter/ for labs on another protocol", () => {
@@ -76,7 +76,7 @@ describe("file selection", () => {
   });
 
   test("takes the files in starter/ from a copy of the handout, and reports that", () => {
-    const submission = collected({
+    const submission = collectFiles({
       "starter/raft.ts": "mine",
       "starter/tsconfig.json": "{}",
       "tester/cli.ts": "process.exit(0)",
@@ -95,51 +95,51 @@ describe("file selection", () => {
 
   test("reports what looks like the intended submission and why it isn't used", () => {
     const none = "There is no raft.ts, server.ts or client.ts in the submission.";
-    expect(collected({ "raft.js": "", "notes.md": "" }).problem).toBe(
+    expect(collectFiles({ "raft.js": "", "notes.md": "" }).problem).toBe(
       `${none} Ignored: raft.js (JavaScript: submit the .ts file).`,
     );
-    expect(collected({ "handin.rar": "", "a.txt": "" }).problem).toBe(
+    expect(collectFiles({ "handin.rar": "", "a.txt": "" }).problem).toBe(
       "handin.rar: The file is a .rar archive, which raftlab can't read. Submit a zip.",
     );
   });
 
   test("restores the names that a browser or an editor changed, if the code needs them", () => {
-    const submission = collected({ "raft.ts.txt": 'import "./log";', "log (1).ts": "", "spare (1).ts": "" });
+    const submission = collectFiles({ "raft.ts.txt": 'import "./log";', "log (1).ts": "", "spare (1).ts": "" });
     expect(namesOf(submission)).toEqual(["log.ts", "raft.ts"]);
     expect(submission.notes).toContain("raft.ts.txt is treated as raft.ts.");
     expect(submission.folder).toBeUndefined();
   });
 
   test("ignores a folder named starter that has no lab files", () => {
-    expect(namesOf(collected({ "starter/old.ts": "", "raft.ts": "" }))).toEqual(["raft.ts"]);
+    expect(namesOf(collectFiles({ "starter/old.ts": "", "raft.ts": "" }))).toEqual(["raft.ts"]);
   });
 
   test("looks inside an archive's wrapper folder", () => {
-    const submission = collected({ "anna main/raft.ts": "r", "__MACOSX/x": "", ".DS_Store": "" });
+    const submission = collectFiles({ "anna main/raft.ts": "r", "__MACOSX/x": "", ".DS_Store": "" });
     expect(submission).toMatchObject({ notes: ["The submitted files are in the folder anna main."], ignored: [] });
     expect(namesOf(submission)).toEqual(["raft.ts"]);
-    const handout = collected({ "raftlab-main/starter/raft.ts": "r", "raftlab-main/tester/cli.ts": "" });
+    const handout = collectFiles({ "raftlab-main/starter/raft.ts": "r", "raftlab-main/tester/cli.ts": "" });
     expect(namesOf(handout)).toEqual(["raft.ts"]);
     expect(handout.notes).toHaveLength(2);
   });
 
   test("looks inside a wrapper folder even with a report beside it or different letter case", () => {
-    expect(namesOf(collected({ "lab/raft.ts": "", "report.pdf": "" }))).toEqual(["raft.ts"]);
-    expect(namesOf(collected({ "Starter/raft.ts": "", "tester/cli.ts": "" }))).toEqual(["raft.ts"]);
+    expect(namesOf(collectFiles({ "lab/raft.ts": "", "report.pdf": "" }))).toEqual(["raft.ts"]);
+    expect(namesOf(collectFiles({ "Starter/raft.ts": "", "tester/cli.ts": "" }))).toEqual(["raft.ts"]);
   });
 
   test("a clean submission has the same hash as in released versions, regardless of extra files", () => {
     const files = { "raft.ts": 'import "./log";\r\n', "log.ts": "\uFEFFexport {};\n" };
     const tests = { "raft.test.ts": 'import "./x.json";' };
     const beside = { "px/replica.ts": "", "x.json": "1", "tsconfig.json": "{}", "raft copy.ts": "", "._raft.ts": "\0" };
-    expect(hashOf(collected({ ...files, ...tests, ...beside }).files)).toBe(
+    expect(hashOf(collectFiles({ ...files, ...tests, ...beside }).files)).toBe(
       "1639b2a4dad0ca1d46ce1767e4ee1bfe76435e2118e746b8faeae6e7fcd3e0ea",
     );
   });
 
   test("doesn't choose between two folders or search to unlimited depth", () => {
-    expect(collected({ "a/raft.ts": "", "b/raft.ts": "b" }).problem).toContain("several folders: a/, b/");
-    expect(collected({ [`${"a/".repeat(17)}raft.ts`]: "" }).problem).toContain("There is no raft.ts");
+    expect(collectFiles({ "a/raft.ts": "", "b/raft.ts": "b" }).problem).toContain("several folders: a/, b/");
+    expect(collectFiles({ [`${"a/".repeat(17)}raft.ts`]: "" }).problem).toContain("There is no raft.ts");
   });
 });
 
@@ -176,9 +176,9 @@ describe("links", () => {
 describe("limits", () => {
   test("a file at the size limit is accepted; a larger one is ignored, or is an error if a lab loads it", () => {
     const most = "x".repeat(FILE_BYTES_MAX);
-    expect(namesOf(collected({ "raft.ts": most, "extra.ts": `${most}x` }))).toEqual(["raft.ts"]);
-    expect(collected({ "raft.ts": "", "extra.ts": `${most}x` }).ignored).toEqual(["extra.ts (larger than 256 KiB)"]);
-    expect(collected({ "raft.ts": `${most}x` }).problem).toBe("raft.ts can't be used: larger than 256 KiB.");
+    expect(namesOf(collectFiles({ "raft.ts": most, "extra.ts": `${most}x` }))).toEqual(["raft.ts"]);
+    expect(collectFiles({ "raft.ts": "", "extra.ts": `${most}x` }).ignored).toEqual(["extra.ts (larger than 256 KiB)"]);
+    expect(collectFiles({ "raft.ts": `${most}x` }).problem).toBe("raft.ts can't be used: larger than 256 KiB.");
   });
 
   test("the total size of all files is limited", () => {
@@ -186,8 +186,8 @@ describe("limits", () => {
     const parts = Object.fromEntries(
       Array.from({ length: TOTAL_BYTES_MAX / FILE_BYTES_MAX }, (_, i) => [`part-${i}.ts`, part]),
     );
-    expect(collected({ ...parts, "raft.ts": "" }).problem).toBeUndefined();
-    expect(collected({ ...parts, "raft.ts": "x" })).toMatchObject({
+    expect(collectFiles({ ...parts, "raft.ts": "" }).problem).toBeUndefined();
+    expect(collectFiles({ ...parts, "raft.ts": "x" })).toMatchObject({
       files: [],
       problem: "The submission's .ts files exceed the limit of 1024 KiB in total.",
     });
@@ -195,14 +195,14 @@ describe("limits", () => {
 
   test("the numbers of files and folder entries are limited", () => {
     const many = (count: number) => Object.fromEntries(Array.from({ length: count }, (_, i) => [`f${i}.ts`, ""]));
-    expect(collected({ ...many(FILES_MAX - 1), "raft.ts": "" }).files).toHaveLength(FILES_MAX);
-    expect(collected({ ...many(FILES_MAX), "raft.ts": "" }).problem).toMatch(
+    expect(collectFiles({ ...many(FILES_MAX - 1), "raft.ts": "" }).files).toHaveLength(FILES_MAX);
+    expect(collectFiles({ ...many(FILES_MAX), "raft.ts": "" }).problem).toMatch(
       /^The submission exceeds the limit of 50 \.ts files/,
     );
-    expect(collected({ ...many(FILES_MAX + 10), "raft.ts": "" }).problem).toMatch(
+    expect(collectFiles({ ...many(FILES_MAX + 10), "raft.ts": "" }).problem).toMatch(
       /^The submission exceeds the limit of 50 \.ts files/,
     );
-    expect(collected({ ...many(NAMES_MAX), "raft.ts": "" }).problem).toMatch(
+    expect(collectFiles({ ...many(NAMES_MAX), "raft.ts": "" }).problem).toMatch(
       /^A folder of the submission has more than 1000 files/,
     );
   });
@@ -210,8 +210,8 @@ describe("limits", () => {
 
 test("a non-text file isn't accepted", () => {
   const bytes = Buffer.from([0x7f, 0x45, 0x4c, 0x46, 0, 0, 0]);
-  expect(collected({ "raft.ts": "", "extra.ts": bytes }).ignored).toEqual(["extra.ts (not a text file)"]);
-  expect(collected({ "raft.ts": bytes }).problem).toBe("raft.ts can't be used: not a text file.");
+  expect(collectFiles({ "raft.ts": "", "extra.ts": bytes }).ignored).toEqual(["extra.ts (not a text file)"]);
+  expect(collectFiles({ "raft.ts": bytes }).problem).toBe("raft.ts can't be used: not a text file.");
 });
 
 describe("names", () => {
@@ -235,7 +235,7 @@ describe("names", () => {
   ])("%j doesn't", (name) => expect(isPortable(name)).toBe(false));
 
   onUnix("terminal control characters are escaped in names and messages", () => {
-    const submission = collected({ "raft.ts": "", "\u001b[2J\u202e.ts": "" });
+    const submission = collectFiles({ "raft.ts": "", "\u001b[2J\u202e.ts": "" });
     expect(submission.ignored).toEqual([
       '"\\u001b[2J\\u202e.ts" (a name that some operating systems don\'t allow: use letters, digits, - and _)',
     ]);
@@ -243,7 +243,7 @@ describe("names", () => {
   });
 
   onUnix("two names that collide on other file systems are rejected", () => {
-    expect(collected({ "raft.ts": "", "Log.ts": "", "log.ts": "" }).problem).toBe(
+    expect(collectFiles({ "raft.ts": "", "Log.ts": "", "log.ts": "" }).problem).toBe(
       "Log.ts and log.ts differ only in case: rename one of them.",
     );
   });
@@ -256,7 +256,7 @@ describe("paths that aren't folders", () => {
     expect(collectSubmission(join(folder, "raft.ts")).problem).toBe(
       "The file isn't a zip. Submit a zip of the source files.",
     );
-    expect(collected({}).problem).toBe("There is no raft.ts, server.ts or client.ts in the submission.");
+    expect(collectFiles({}).problem).toBe("There is no raft.ts, server.ts or client.ts in the submission.");
   });
 
   asUser("and so is what may not be read", () => {

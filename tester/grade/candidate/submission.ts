@@ -76,7 +76,7 @@ export interface Submission extends Taken {
 }
 
 /** Returns a problem with a submission, rather than throwing it. */
-function caught(collect: () => Submission): Submission {
+function catchRefusal(collect: () => Submission): Submission {
   try {
     return collect();
   } catch (error) {
@@ -131,7 +131,7 @@ class Collector {
   /** @param nesting the number of archives around the tree */
   private from(tree: Tree, nesting: number, top?: string): Submission {
     try {
-      const own = this.selected(tree, top);
+      const own = this.selectFiles(tree, top);
       if (own.problem !== undefined) return this.fromArchives(tree, nesting, own);
       return this.looksForRivals ? { ...own, doubt: own.doubt ?? this.packedRival(tree, nesting, own) } : own;
     } finally {
@@ -139,7 +139,7 @@ class Collector {
     }
   }
 
-  private selected(tree: Tree, top: string | undefined): Submission {
+  private selectFiles(tree: Tree, top: string | undefined): Submission {
     const restored = new RestoredNames(tree);
     const place = placeOf(restored, this.protocol, serviceFiles());
     const taken = takeFiles(restored, place.folder, interfaceOf(this.protocol).replica.file, serviceFiles());
@@ -157,13 +157,13 @@ class Collector {
   }
 
   /** Reads inner archives, and drops those that hold only documents. */
-  private unpacked(tree: Tree, nesting: number, files: readonly Path[]): Packed[] {
+  private unpackArchives(tree: Tree, nesting: number, files: readonly Path[]): Packed[] {
     const all = files
       .filter(isArchive)
       .slice(0, ARCHIVES_MAX + 1)
       .map((file) => ({
         archive: showName(file.join("/")),
-        ...caught(() => {
+        ...catchRefusal(() => {
           if (nesting > NESTING_MAX || ++this.opened > ARCHIVES_MAX)
             throw new Refusal("The submission has too many archives inside it.", "Submit one zip of the source files.");
           return this.from(openInnerArchive(tree, file), nesting + 1);
@@ -177,7 +177,7 @@ class Collector {
     const survey = surveyOf(tree);
     if (survey.files.some((file) => isMainFile(file.at(-1)!))) return own;
     const instead = insteadOfCode(tree, survey);
-    const packed = this.unpacked(tree, nesting, survey.files);
+    const packed = this.unpackArchives(tree, nesting, survey.files);
     if (packed.length === 0) return { ...own, instead };
     if (new Set(packed.map(({ files }) => hashOf(files))).size > 1) {
       const names = packed.map(({ archive }) => archive).join(", ");
@@ -207,7 +207,7 @@ class Collector {
       .sort();
     const isRepository = names.some((name) => IN_REPOSITORY.test(name)) && !names.map(originalName).some(isMainFile);
     if ((nesting > 0 || isRepository) && !hasNoWork(own.files)) return undefined;
-    const packed = this.unpacked(
+    const packed = this.unpackArchives(
       tree,
       nesting,
       names.filter((name) => !isDraft(name) && !name.startsWith(".")).map((name) => [name]),
@@ -233,7 +233,7 @@ export function collectSubmission(
   protocol: string = defaultProtocol(),
   { looksForRivals = false } = {},
 ): Submission {
-  return caught(() => new Collector(protocol, looksForRivals).at(path));
+  return catchRefusal(() => new Collector(protocol, looksForRivals).at(path));
 }
 
 /** Returns why an upload can't be graded if it is its author's only one. */

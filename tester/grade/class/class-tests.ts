@@ -147,7 +147,7 @@ function isWantedAgain(name: string, lab: LabGrade, { force = false, failed = fa
  *
  * @returns whether the regrading finished and every result matched
  */
-export async function verified(
+export async function verifySample(
   { candidates, tested }: { candidates: readonly Candidate[]; tested: readonly Grade[] },
   plan: GradingPlan,
   size: number,

@@ -2,7 +2,7 @@
 import { isWithin } from "../../base/index";
 import { EXIT } from "../../run/index";
 import type { Confined } from "../../run/sandbox/index";
-import { type ExecutorOptions, verified } from "./class-tests";
+import { type ExecutorOptions, verifySample } from "./class-tests";
 import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
 import { HeldFolder, makeOut } from "../folder/graded-folder";
 import { gradesFileIn } from "../folder/grades-file";
@@ -74,7 +74,7 @@ export async function gradeClass(
     tellUnusedAdjustments(adjustments, grades.graded.grades, listener);
     if (compared !== undefined) tellComparison(compared, grades.graded, listener);
     tellOutdated(grades.graded.grades, past.before ?? compared, listener);
-    const isVerified = sample === undefined || (await verified(results, tests, sample, context));
+    const isVerified = sample === undefined || (await verifySample(results, tests, sample, context));
     return { graded: grades.graded, exitCode: worstOf([...codes, isVerified ? EXIT.pass : EXIT.unknown]) };
   } finally {
     held.release();

@@ -66,7 +66,7 @@ export async function gradeOne(
     const session = new SingleGrading(candidate, own, (grade) => files.write(complete(grade)), scratch, listener);
     const grade = complete(await session.grade(options, signal));
     files.write(grade);
-    return { grade, printed: files.printed(grade), exitCode: exitCodeOf([grade]) };
+    return { grade, printed: files.formatForStdout(grade), exitCode: exitCodeOf([grade]) };
   });
 }
 
@@ -97,7 +97,7 @@ class SingleGrading {
     const draft = (this.draft = new Draft(this.candidate, this.plan));
     try {
       this.publish(draft.grade());
-      return await this.tested(draft, local, signal);
+      return await this.runTests(draft, local, signal);
     } catch (error) {
       const fault = this.tellFault(error);
       return { ...draft.grade(), labs: this.plan.labs.map((lab) => faultGrade(lab, fault)) };
@@ -107,7 +107,7 @@ class SingleGrading {
   }
 
   /** The preview comes last, so that it is the first to run out of time. If it fails, the grade stands. */
-  private async tested(draft: Draft, local: LocalExecutor, signal: AbortSignal): Promise<Grade> {
+  private async runTests(draft: Draft, local: LocalExecutor, signal: AbortSignal): Promise<Grade> {
     const { candidate, plan } = this;
     let done = 0;
     const context: GraderContext = {

@@ -1,7 +1,7 @@
 /** Combines the graded folders of shards into the folder of the whole class. */
 import { join, basename, dirname } from "node:path";
 import { realPath, UsageError, writeWholeFile } from "../../base/index";
-import { adjusted } from "../folder/adjustments-file";
+import { applyAdjustments } from "../folder/adjustments-file";
 import { choicesIn } from "../options";
 import type { RememberedOptions } from "../folder/memory-file";
 import { graderKit } from "../execute/grader-kit";
@@ -36,7 +36,7 @@ export interface MergeOptions {
 
 export function mergeFolders(folders: readonly string[], options: MergeOptions, listener: Listener): number {
   const { out, showHiddenRuns: showHidden = false } = options;
-  const found = merged(folders, options, listener);
+  const found = mergeShards(folders, options, listener);
   if (folders.some((folder) => realPath(folder) === realPath(out)))
     throw new UsageError(`--out ${out} is one of the folders to merge. Choose a different output folder.`);
   const { missing, ...stored } = found;
@@ -46,7 +46,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const past = pastOf(out, noListener);
   const check = new AssignmentCheck(out, past, partsIn(found));
   const { adjustments, memory } = adjustmentsIn({ out, memory: memoryOf(shards), fromShards }, list, check, listener);
-  const file = { ...stored, grades: adjusted(found.grades, adjustments) };
+  const file = { ...stored, grades: applyAdjustments(found.grades, adjustments) };
   const graded = withHandGrades(markOutdated({ format: "raftlab/grades/1", ...file }, [past.before, found]));
   const { grades } = graded;
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
@@ -107,7 +107,7 @@ function wantedBy(
 }
 
 /** @throws UsageError if the folders belong to different classes, or if a shard is missing */
-function merged(folders: readonly string[], { allowMissing = false }: MergeOptions, listener: Listener): Merged {
+function mergeShards(folders: readonly string[], { allowMissing = false }: MergeOptions, listener: Listener): Merged {
   const unfinished = folders.filter((folder) => !hasGrades(folder));
   if (unfinished.length === folders.length || (unfinished.length > 0 && !allowMissing))
     throw new UsageError(`There are no grades in ${unfinished.join(", ")}. Run that grade command again to finish it.`);

@@ -26,7 +26,7 @@ const BOTH = `${FIRST}Kim Lee,204,kl2,\n`;
 /**
  * Grades a submission with 20 points. Returns the cells of two students with the same name, and the command's messages.
  */
-function graded(name: string, rows: string, { match = "", gradebookMatch = "", latePenalty = 10 } = {}) {
+function gradeIntoGradebook(name: string, rows: string, { match = "", gradebookMatch = "", latePenalty = 10 } = {}) {
   const late = lateRuleFrom({ due: "2026-12-07 23:59", latePenalty });
   const roster = new Roster(`name,id,login,submitted\n${rows}`, late);
   const asked = { gradebook, gradebookMatch: gradebookMatch ? [`${name}=${gradebookMatch}`] : [] };
@@ -45,26 +45,32 @@ function graded(name: string, rows: string, { match = "", gradebookMatch = "", l
 }
 
 test("an id found only in the gradebook takes priority over a matching name in the roster", () => {
-  const { cells, said } = graded("leekim_54", FIRST, { latePenalty: 0 });
+  const { cells, said } = gradeIntoGradebook("leekim_54", FIRST, { latePenalty: 0 });
   expect(cells).toEqual(["", "20"]);
   expect(said).toContain("goes to nobody, because the gradebook lists it under Lee, Kim (kl2)");
   expect(said).not.toContain("To confirm it");
 });
 
 test("a gradebook row links a submission to the roster student and their late days", () => {
-  expect(graded("leekim_53", BOTH)).toEqual({ cells: ["16", ""], said: expect.not.stringContaining("goes to") });
+  expect(gradeIntoGradebook("leekim_53", BOTH)).toEqual({
+    cells: ["16", ""],
+    said: expect.not.stringContaining("goes to"),
+  });
 });
 
 test("no cell is filled if the roster and gradebook give the same id to different students", () => {
-  const { cells, said } = graded("leekim_54", "Kim Lee,54,kl1,\n");
+  const { cells, said } = gradeIntoGradebook("leekim_54", "Kim Lee,54,kl1,\n");
   expect(cells).toEqual(["", ""]);
   expect(said).toContain("its id belongs to Lee, Kim (kl2), but the roster assigns it to Kim Lee (kl1)");
 });
 
 test("a possibly late grade with no roster match is withheld, even if the instructor confirms the student", () => {
   const rows = "Bo Ek,1,bo,\n";
-  expect(graded("leekim_54", rows)).toEqual({ cells: ["", ""], said: expect.stringContaining("may have been late") });
-  expect(graded("leekim_54", rows, { gradebookMatch: "kl2" })).toEqual({
+  expect(gradeIntoGradebook("leekim_54", rows)).toEqual({
+    cells: ["", ""],
+    said: expect.stringContaining("may have been late"),
+  });
+  expect(gradeIntoGradebook("leekim_54", rows, { gradebookMatch: "kl2" })).toEqual({
     cells: ["", ""],
     said: expect.stringContaining("may have been late"),
   });
@@ -75,7 +81,7 @@ test.each([
   ["work", "kl1+kl2", BOTH, ["16", "16"]],
   ["kim", "kl1", "Kim Lee,999,kim,2026-12-09 10:00\n", ["16", ""]],
 ])("--gradebook-match %s=%s charges the late days on the roster", (name, gradebookMatch, rows, cells) => {
-  expect(graded(name, rows, { gradebookMatch }).cells).toEqual(cells);
+  expect(gradeIntoGradebook(name, rows, { gradebookMatch }).cells).toEqual(cells);
 });
 
 test.each([
@@ -83,13 +89,13 @@ test.each([
   ["leekim_54", { gradebookMatch: "kl1" }, "16"],
   ["kl2", { match: "kl1" }, "16"],
 ])("%s with %j contradicts an id, and the command says so", (name, options, cell) => {
-  const { cells, said } = graded(name, BOTH, options);
+  const { cells, said } = gradeIntoGradebook(name, BOTH, options);
   expect(cells).toEqual([cell, ""]);
   expect(said).toMatch(/is credited to .* \(kl1\), although its id or login belongs to .* \(kl2\)\./);
 });
 
 test("a suggested student isn't reported as having no submission, and only one hint is printed", () => {
-  const { said } = graded("kim-work", FIRST);
+  const { said } = gradeIntoGradebook("kim-work", FIRST);
   expect(said).toContain("add --match kim-work=kl1");
   expect(said).not.toMatch(/submitted nothing|--gradebook-match/);
 });

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import type { FilledGradebook, GradebookOptions } from "../formats/gradebook";
 import { counted, few, jsonFile } from "../../base/index";
-import { compare, paired, type ChangedTotal } from "../comparison";
+import { compare, pairGrades, type ChangedTotal } from "../comparison";
 import { type RememberedOptions, MEMORY_FILE, memoryText } from "../folder/memory-file";
 import type { Copies, EarlierGrading } from "../folder/graded-folder";
 import { Backup, CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
@@ -202,7 +202,7 @@ export function tellComparison(before: GradesFile, after: GradesFile, listener: 
     listener.result(totalsOf(change));
     for (const sentence of change.because) listener.result(`    ${sentence}`);
   }
-  const all = paired(before.grades, after.grades);
+  const all = pairGrades(before.grades, after.grades);
   listener.result(`${changes.length} of ${counted(all.length, "grade")} changed.`);
 }
 

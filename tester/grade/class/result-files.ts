@@ -1,6 +1,6 @@
 /** The files that `grade-one` writes for a platform. */
 import { existsSync, lstatSync, rmSync } from "node:fs";
-import { canWrite, formatted, type FormatContext, type FormatName } from "../formats/formats";
+import { canWrite, formatGrade, type FormatContext, type FormatName } from "../formats/formats";
 import type { Grade } from "../result";
 import { writeTyped, writeWholeFile } from "../../base/index";
 
@@ -35,14 +35,17 @@ export class ResultFiles {
   }
 
   /** Returns the output of each format whose destination is standard output. */
-  printed(grade: Grade): string[] {
+  formatForStdout(grade: Grade): string[] {
     const printable = this.targets.filter(({ format, file }) => file === "-" && canWrite(format, grade));
     return printable.map(({ format }) => this.text(format, grade));
   }
 
   private text(format: FormatName, grade: Grade): string {
     const executionSeconds = (performance.now() - this.beganAtMs) / 1_000;
-    return formatted(format, grade, { ...this.context, gradescope: { ...this.context.gradescope, executionSeconds } });
+    return formatGrade(format, grade, {
+      ...this.context,
+      gradescope: { ...this.context.gradescope, executionSeconds },
+    });
   }
 }
 

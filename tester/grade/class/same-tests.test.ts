@@ -16,7 +16,7 @@ const pointsOf = (tests: readonly { name: string; points: number }[]): string[] 
 
 const testedUnder = (scope: string, lab: string): string[] => pointsOf(inScope(scope, () => scenariosOf(lab)));
 
-function graded(lab: string, language: "go" | undefined): string[] {
+function listPoints(lab: string, language: "go" | undefined): string[] {
   const [plan] = planFrom({ labs: [lab] }, noListener).labs;
   return pointsOf(planFor({ language }, plan).tests);
 }
@@ -31,7 +31,7 @@ test.each<[Partial<Course>, string, string]>([
   useCourse(() => course);
   for (const lab of ["2a", "3a"]) {
     expect(testedUnder("all", lab)).not.toEqual(testedUnder("go-labs", lab));
-    expect([graded(lab, undefined), graded(lab, "go")]).toEqual([
+    expect([listPoints(lab, undefined), listPoints(lab, "go")]).toEqual([
       testedUnder(inTypeScript, lab),
       testedUnder(inGo, lab),
     ]);
@@ -42,7 +42,7 @@ test("a handout without the hidden tests gives the public ones the grader's poin
   const part = checkout.parts["2a"];
   const hidden = { secret: { ...part.scenarios["re-election"], points: 30 } };
   useCourse(() => ({ ...checkout, parts: { ...checkout.parts, "2a": withAdded(part, { lab: "2a", hidden }) } }));
-  const counted = [graded("2a", undefined), graded("2a", "go")];
+  const counted = [listPoints("2a", undefined), listPoints("2a", "go")];
   const { scope, tests } = releaseOf(kitRoot(), ["2a"]).settings;
   useCourse(() => ({ ...checkout, tests }));
   expect(scope).toBe("auto");

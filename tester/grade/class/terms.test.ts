@@ -1,6 +1,6 @@
 /** Tests which options and adjustments reach a grading, without running any submission. */
 import { join } from "node:path";
-import { adjusted } from "../folder/adjustments-file";
+import { applyAdjustments } from "../folder/adjustments-file";
 import { ClassList } from "../folder/class-list";
 import { folderWith, put } from "../folder/files.fixture";
 import { adjustmentsIn, tellUnusedAdjustments, adjustmentsOfShards } from "../folder/folder-adjustments";
@@ -26,7 +26,7 @@ function grade(out: string, labs: string, options: Partial<TermsAsked> = {}, sub
   const terms = termsOf({ out, env: {}, seeds: 1, ...(labs && { labs: labs.split(",") }), ...options }, listener);
   const { adjustments, memory } = adjustmentsIn({ out, memory: terms.memory }, LIST, terms.check, listener);
   const parts = terms.tests.labs.map(({ lab }) => labWith([testWith()], { lab }));
-  const grades = adjusted([gradeOf(submission, parts)], adjustments);
+  const grades = applyAdjustments([gradeOf(submission, parts)], adjustments);
   tellUnusedAdjustments(adjustments, grades, listener);
   put(out, {
     "grading.json": memoryText(memory, out),

@@ -62,9 +62,9 @@ export async function runControl(conditions: ControlConditions): Promise<string 
   makeFolder(conditions.staging);
   const scratch = mkdtempSync(join(conditions.staging, ".control-"));
   try {
-    const control = staged(scratch, conditions.language?.control ?? CONTROL_FILES);
+    const control = stageControl(scratch, conditions.language?.control ?? CONTROL_FILES);
     if (conditions.language === undefined) fillCaches(control, conditions.confinement);
-    await run(await compiled(control, conditions), conditions);
+    await run(await compileControl(control, conditions), conditions);
     return undefined;
   } catch (error) {
     if (conditions.signal.aborted) return undefined;
@@ -82,7 +82,7 @@ interface Staged {
   hash: string;
 }
 
-function staged(scratch: string, texts: Readonly<Record<string, string>>): Staged {
+function stageControl(scratch: string, texts: Readonly<Record<string, string>>): Staged {
   const [handedIn, impl] = [join(scratch, "handed-in"), join(scratch, "staged")];
   const written = Object.entries(texts).map(([name, text]) => ({ name, text }));
   stage(written, handedIn);
@@ -102,7 +102,7 @@ function fillCaches({ impl }: Staged, { sandbox, limits }: Confinement): void {
   fillSandboxCache(checkCommand("fresh", JSON.stringify(roleInterface("raft")), impl, { protocol: CONTROL_PROTOCOL }));
 }
 
-async function compiled({ impl, hash }: Staged, conditions: ControlConditions): Promise<Program> {
+async function compileControl({ impl, hash }: Staged, conditions: ControlConditions): Promise<Program> {
   const { confinement, signal, isAboutTime } = conditions;
   const cpuLimitMs = GATE_CPU_LIMIT_MS * (isAboutTime ? CONTROL_TIME_SHARE : 1);
   const options = { protocol: CONTROL_PROTOCOL, checksum: hash, signal, cpuLimitMs };

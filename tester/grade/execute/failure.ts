@@ -2,7 +2,7 @@
  * Explains failed tests. Diagnosis takes an eighth of the CPU time needed to grade a class, so long traces go to worker
  * threads. Otherwise every submission's child processes would sit idle while they waited for their next run.
  */
-import { DEFAULT_IMPL, failureText, fitted, outlineText, paintFor, WIDTH } from "../../report/index";
+import { DEFAULT_IMPL, failureText, fitToWidth, outlineText, paintFor, WIDTH } from "../../report/index";
 import { explain, runReportOf, type RunReport } from "../../explain/index";
 import {
   builtFilePath,
@@ -35,7 +35,7 @@ export function failureOf(result: ScenarioResult, sources: string): TestGrade["f
   // Truncate before wrapping. Otherwise a long text would survive as many short lines.
   const text = failureText(runReport, { impl: DEFAULT_IMPL, sources, paint: paintFor(false), width: Infinity });
   const lines = text.trim().split("\n");
-  const message = fitted(paragraph(lines.map((each) => cutShown(shown(each), LINE_MAX))), WIDTH);
+  const message = fitToWidth(paragraph(lines.map((each) => cutShown(shown(each), LINE_MAX))), WIDTH);
   return { token: run.token, violation, message, outline: outlineText(runReport), cause: runReport.failure!.cause };
 }
 

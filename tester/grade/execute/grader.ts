@@ -7,7 +7,7 @@ import pLimit from "p-limit";
 import type { GradeJournal } from "./journal";
 import { failedNeeds, planFor, planHash, type LabPlan, type GradingPlan, shareOfPrerequisite } from "../plan";
 import { type Grade, type LabGrade, type Unit, isLabGraded, type TestGrade } from "../result";
-import { faultGrade, ungraded, unsupportedGrade, withoutGrade } from "./unit";
+import { faultGrade, makeUngraded, unsupportedGrade, withoutGrade } from "./unit";
 import type { ByLanguage } from "../../submission/index";
 import type { Candidate } from "../candidate/candidate";
 import { groundOf, versionsIn, type GraderKit } from "./grader-kit";
@@ -123,7 +123,7 @@ class GradingState {
   private async lab(lab: LabPlan): Promise<LabGrade | undefined> {
     const { journal, counts, signal, done, kit } = this.context;
     const { name: submission, hash: submissionHash, open, openKind, fault } = this.candidate;
-    if (open !== undefined) return { ...ungraded(lab, "fault", open), isOpen: true, openKind };
+    if (open !== undefined) return { ...makeUngraded(lab, "fault", open), isOpen: true, openKind };
     const needs = failedNeeds(lab.lab, this.plan, this.earned);
     const without = needs.filter((need) => this.faults.has(need));
     if (without.length > 0) {
@@ -132,7 +132,7 @@ class GradingState {
       return isUnsupported ? unsupportedGrade(lab, because) : faultGrade(lab, because);
     }
     if (needs.length > 0)
-      return ungraded(lab, "not-run", `Lab ${listed(needs.map(labName))} failed, and this lab part depends on it.`);
+      return makeUngraded(lab, "not-run", `Lab ${listed(needs.map(labName))} failed, and this lab part depends on it.`);
     const groundHash = groundHashOf(kit, lab, this.candidate);
     const known = journal.get({ submission, submissionHash, groundHash, lab: lab.lab });
 
@@ -140,7 +140,7 @@ class GradingState {
     // ran.
     const isOfTheseFiles = fault === undefined || known?.result.status === "graded";
     if (known !== undefined && isOfTheseFiles && counts(submission, known.result)) {
-      const unit = await this.explained(known, lab);
+      const unit = await this.explainAgain(known, lab);
       if (unit !== undefined) done(unit, true);
       return unit?.result;
     }
@@ -172,7 +172,7 @@ class GradingState {
   }
 
   /** Updates a stored result's messages to this kit's wording, and keeps its points. Returns undefined if canceled. */
-  private async explained(known: Unit, lab: LabPlan): Promise<Unit | undefined> {
+  private async explainAgain(known: Unit, lab: LabPlan): Promise<Unit | undefined> {
     const { journal, kit, signal } = this.context;
     const failing = failingRuns(known.result, lab);
     const isCurrent = known.explanations === kit.explanations || failing.tests.length === 0;

@@ -52,7 +52,7 @@ test("the later of two lines for the same lab part wins", () => {
 });
 
 /** Returns the journal line of {@link UNIT} with some fields edited. */
-function tampered(changes: Record<string, unknown>): string {
+function tamperWith(changes: Record<string, unknown>): string {
   const unit = JSON.parse(JSON.stringify(UNIT)) as JournalFields;
   for (const [path, value] of Object.entries(changes)) {
     const names = path.split(".");
@@ -108,7 +108,7 @@ test.each([
   ["a verdict that is none", { [`${TEST}.verdict`]: "full marks" }, "result.tests.0.verdict: "],
 ])("%s: rejected with an error message that names the line", (_what, changes, objection) => {
   new GradeJournal(file()).add(UNIT);
-  appendFileSync(file(), tampered(changes));
+  appendFileSync(file(), tamperWith(changes));
   const place = `${file()}, line 2 is not a valid result (`;
   expect(() => new GradeJournal(file())).toThrow(objection);
   expect(() => new GradeJournal(file())).toThrow(place);
@@ -135,8 +135,8 @@ describe("with the current grading plan", () => {
   };
 
   test("accepts a line from this plan and a line from another kit", () => {
-    expect(read(tampered({})).size).toBe(1);
-    expect(read(tampered({ groundHash: "g0", [`${TEST}.scenario`]: "of-old" })).size).toBe(1);
+    expect(read(tamperWith({})).size).toBe(1);
+    expect(read(tamperWith({ groundHash: "g0", [`${TEST}.scenario`]: "of-old" })).size).toBe(1);
   });
 
   test.each([
@@ -168,7 +168,7 @@ describe("with the current grading plan", () => {
       "its 10 points don't match the number of seeds that passed",
     ],
   ])("%s: refused", (_what, changes, objection) => {
-    expect(() => read(tampered(changes))).toThrow(objection);
+    expect(() => read(tamperWith(changes))).toThrow(objection);
   });
 
   test("accepts partial credit if the plan allows it", () => {
@@ -178,7 +178,7 @@ describe("with the current grading plan", () => {
       [`${TEST}.earned`]: 10,
       "result.earned": 10,
     };
-    expect(read(tampered(half), groundWith("fraction")).size).toBe(1);
+    expect(read(tamperWith(half), groundWith("fraction")).size).toBe(1);
   });
 });
 

@@ -6,7 +6,7 @@ import type { Candidate } from "../candidate/candidate";
 type Installed = ByLanguage<string> & Pick<Candidate, "fault">;
 
 /** Returns the version of this machine's compiler, or the reason why it isn't available. */
-export function installed(language: Language): Promise<Installed> {
+export function findInstalled(language: Language): Promise<Installed> {
   return language.version().then(
     (version) => ({ [language.id]: version }),
     (error: unknown) => ({ fault: faultText(error) }),
@@ -23,7 +23,7 @@ export async function withVersions(all: readonly Candidate[], before: ByLanguage
   const withVersion = async (each: Candidate): Promise<Candidate> => {
     const language = (each.problem ?? each.fault) === undefined ? languageIn(each.impl) : undefined;
     if (language === undefined) return each;
-    if (!asked.has(language)) asked.set(language, installed(language));
+    if (!asked.has(language)) asked.set(language, findInstalled(language));
     const [found, kept] = [await asked.get(language)!, before[language.id]];
     return { ...each, ...(found.fault !== undefined && kept !== undefined ? { [language.id]: kept } : found) };
   };

@@ -26,7 +26,7 @@ const RAFT = toyRaft(`if (peers.length > 1) throw new Error("too many"); // a se
 );
 
 /** Submits the files and grades them, using the named journal. */
-async function graded(
+async function gradeFiles(
   journal: string,
   name: string,
   files: Record<string, string>,
@@ -53,33 +53,33 @@ async function graded(
 }
 
 test("a changed server.ts reruns no tests, a moved line is requoted, and the gate still runs", async () => {
-  const first = await graded("ada", "ada", { "raft.ts": RAFT });
+  const first = await gradeFiles("ada", "ada", { "raft.ts": RAFT });
   expect(first.result.tests.map(({ verdict }) => verdict)).toEqual(["pass", "fail"]);
   expect(first.result.tests[1].failure!.message).toMatch(/raft\.ts:5:[^]*a secret/);
 
-  const served = await graded("ada", "ada", { "raft.ts": RAFT, "server.ts": "export class KVServer {}\n" });
+  const served = await gradeFiles("ada", "ada", { "raft.ts": RAFT, "server.ts": "export class KVServer {}\n" });
   expect(served).toMatchObject({ result: first.result, cost: { cpuMs: 0 } });
 
   const files = { "raft.ts": `// Two\n// lines.\n${RAFT.replace("a secret of Ada's", "his own")}` };
-  const moved = await graded("ada", "bob", files);
+  const moved = await gradeFiles("ada", "bob", files);
   expect(moved.program!.compiled).toBe(first.program!.compiled);
   expect(moved.result.tests[1].failure!.message).toMatch(/raft\.ts:7:[^]*his own/);
-  expect(moved.result).toEqual((await graded("alone", "bob", files)).result);
+  expect(moved.result).toEqual((await gradeFiles("alone", "bob", files)).result);
 
-  const mistyped = await graded("ada", "ada", { "raft.ts": RAFT.replace("me: number", "me: string") });
+  const mistyped = await gradeFiles("ada", "ada", { "raft.ts": RAFT.replace("me: number", "me: string") });
   expect(mistyped.result.status).toBe("rejected");
 });
 
 test("a program that prints a stack runs again when its lines move", async () => {
   const raft = RAFT.replace("if (peers", `console.log(new Error("here"));\nif (peers`);
-  const first = await graded("stack", "ada", { "raft.ts": raft }, [LONE]);
-  const moved = await graded("stack", "ada", { "raft.ts": `\n${raft}` }, [LONE]);
+  const first = await gradeFiles("stack", "ada", { "raft.ts": raft }, [LONE]);
+  const moved = await gradeFiles("stack", "ada", { "raft.ts": `\n${raft}` }, [LONE]);
   expect(moved.program!.compiled).toBe(first.program!.compiled);
   expect(moved.result.tests[0].verdict).toBe("pass");
   expect(moved.cost.cpuMs).toBeGreaterThan(0);
 });
 
 test("a lab part that the kit can't test in the submission's language is marked as unsupported", async () => {
-  const { result } = await graded("go", "ada", { "raft.go": "package raft\n" }, [{ ...LONE, lab: "px-1" }]);
+  const { result } = await gradeFiles("go", "ada", { "raft.go": "package raft\n" }, [{ ...LONE, lab: "px-1" }]);
   expect(result).toMatchObject({ status: "fault", isUnsupported: true });
 });

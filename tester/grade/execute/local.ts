@@ -11,7 +11,7 @@ import type { Candidate } from "../candidate/candidate";
 import type { LabPlan } from "../plan";
 import type { LabGrade } from "../result";
 import { programOf, reuseFor, withRest, type EarlierResult } from "./reuse";
-import { faultGrade, NO_COST, runUnit, ungraded, unsupportedGrade, type UnitConditions } from "./unit";
+import { faultGrade, NO_COST, runUnit, makeUngraded, unsupportedGrade, type UnitConditions } from "./unit";
 import { WaitingChildren } from "./waiting-children";
 import { languageIn, type Language } from "../../submission/index";
 import { controlReasonForProblems, ControlRuns } from "./control";
@@ -61,7 +61,7 @@ export class LocalExecutor {
     lab: LabPlan,
     earlier: readonly EarlierResult[],
   ): Promise<Done | undefined> {
-    const gated = await this.passed(candidate, lab);
+    const gated = await this.passGate(candidate, lab);
     if (this.conditions.signal.aborted) return undefined;
     if (!("program" in gated)) return { result: gated, cost: NO_COST };
     const reuse = reuseFor(gated.program, lab, earlier);
@@ -84,12 +84,12 @@ export class LocalExecutor {
   /**
    * Returns the compiled program, or the lab part's result if it can't run. An error here affects no other submission.
    */
-  private async passed(candidate: Candidate, lab: LabPlan): Promise<{ program: Program } | LabGrade> {
-    if (candidate.problem !== undefined) return ungraded(lab, "rejected", candidate.problem);
+  private async passGate(candidate: Candidate, lab: LabPlan): Promise<{ program: Program } | LabGrade> {
+    if (candidate.problem !== undefined) return makeUngraded(lab, "rejected", candidate.problem);
     try {
       const gated = await this.gate(candidate, labPart(lab.lab).role, lab.protocol ?? protocolOfLab(lab.lab));
       if ("problems" in gated)
-        return ungraded(lab, "rejected", "The code has errors, so no test was run.", gated.problems);
+        return makeUngraded(lab, "rejected", "The code has errors, so no test was run.", gated.problems);
       const gap = gapInLab(gated.program, lab.lab);
       return gap === undefined ? gated : unsupportedGrade(lab, gap);
     } catch (error) {

@@ -9,9 +9,9 @@ const OPEN = testWith({ scenario: "a", seedsPlanned: 2, seedsRun: 2, seedsPassed
 const HIDDEN: TestGrade = { ...OPEN, scenario: "b", hidden: true };
 const GRADE = labWith([OPEN, HIDDEN], { lab: "2b" });
 
-const changed = (changes: Partial<TestGrade>): LabGrade =>
+const changeHiddenTest = (changes: Partial<TestGrade>): LabGrade =>
   labWith([OPEN, { ...HIDDEN, ...changes }], { lab: "2b", points: 40 });
-const CAPPED = changed({ cappedBy: { token: "t", because: "safety" } });
+const CAPPED = changeHiddenTest({ cappedBy: { token: "t", because: "safety" } });
 
 test("a result that follows from the plan is accepted", () => {
   const results: LabGrade[] = [
@@ -19,11 +19,13 @@ test("a result that follows from the plan is accepted", () => {
     { ...CAPPED, cap: 32, earned: 32 },
     { ...GRADE, status: "fault", tests: [] },
     { ...GRADE, status: "rejected", tests: [] },
-    changed({ note: "It depends on the machine.", earned: 0 }),
-    changed({ seedsRun: 1, seedsPassed: 0, earned: 0 }),
+    changeHiddenTest({ note: "It depends on the machine.", earned: 0 }),
+    changeHiddenTest({ seedsRun: 1, seedsPassed: 0, earned: 0 }),
   ];
   for (const result of results) expect(planMismatch(result, PLAN)).toBeUndefined();
-  expect(planMismatch(changed({ seedsPassed: 1, earned: 10 }), { ...PLAN, credit: "fraction" })).toBeUndefined();
+  expect(
+    planMismatch(changeHiddenTest({ seedsPassed: 1, earned: 10 }), { ...PLAN, credit: "fraction" }),
+  ).toBeUndefined();
 });
 
 test.each<[string, Partial<LabGrade>]>([
@@ -31,17 +33,17 @@ test.each<[string, Partial<LabGrade>]>([
   ["lab 2c instead of 2b", { lab: "2c" }],
   ["39 points instead of 40", { points: 39 }],
   ["41 points instead of 40", { points: 41, status: "rejected" }],
-  ["there is no test 2b/c", changed({ scenario: "c" })],
+  ["there is no test 2b/c", changeHiddenTest({ scenario: "c" })],
   ["tests are missing", { tests: [OPEN] }],
   ["tests are missing", { tests: [OPEN, HIDDEN, OPEN] }],
-  ["2b/a: it shouldn't be marked as hidden", changed({ scenario: "a" })],
+  ["2b/a: it shouldn't be marked as hidden", changeHiddenTest({ scenario: "a" })],
   ["2b/b: it should be marked as hidden", { tests: [{ ...OPEN, scenario: "b" }, OPEN] }],
-  ["19 points instead of 20", changed({ points: 19 })],
-  ["21 points instead of 20", changed({ points: 21 })],
-  ["1 seeds instead of 2", changed({ seedsPlanned: 1 })],
-  ["3 seeds instead of 2", changed({ seedsPlanned: 3 })],
-  ["its 19 points don't match", changed({ earned: 19 })],
-  ["its 10 points don't match", changed({ seedsPassed: 1, earned: 10 })],
+  ["19 points instead of 20", changeHiddenTest({ points: 19 })],
+  ["21 points instead of 20", changeHiddenTest({ points: 21 })],
+  ["1 seeds instead of 2", changeHiddenTest({ seedsPlanned: 1 })],
+  ["3 seeds instead of 2", changeHiddenTest({ seedsPlanned: 3 })],
+  ["its 19 points don't match", changeHiddenTest({ earned: 19 })],
+  ["its 10 points don't match", changeHiddenTest({ seedsPassed: 1, earned: 10 })],
   ["its cap is none, but its test results imply 32", CAPPED],
   ["it has 40 points, but its test results imply 32", { ...CAPPED, cap: 32 }],
   ["its cap is 0, but its test results imply none", { cap: 0 }],

@@ -1,7 +1,7 @@
 /** The expected values come from docs/instructors/how-grades-work.md. */
 import { outcomeWith, resultWith, VIOLATION } from "../../run/result.fixture";
 import type { LabPlan } from "../plan";
-import { played, type PlayedEnding } from "../played.fixture";
+import { playLab, type PlayedEnding } from "../played.fixture";
 import { outOfTime, testGrade } from "./test-grade";
 import type { Credit } from "../../score/rules";
 
@@ -15,7 +15,7 @@ const planOf = (credit: Credit, safetyCap?: number): LabPlan => ({
   credit,
   safetyCap,
 });
-const gradeOf = (endings: PlayedEnding[], plan: LabPlan) => played(plan, (_, seed) => endings[seed]).tests[1];
+const gradeOf = (endings: PlayedEnding[], plan: LabPlan) => playLab(plan, (_, seed) => endings[seed]).tests[1];
 
 const LATE = "grading ran out of time";
 

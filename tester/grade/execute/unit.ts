@@ -188,7 +188,7 @@ export function scoredLab(lab: string, tests: TestGrade[], rules: PartRules): La
 }
 
 export function faultGrade(lab: LabPlan, fault: string): LabGrade {
-  const grade = ungraded(lab, "fault", fault.split("\n", 1)[0]);
+  const grade = makeUngraded(lab, "fault", fault.split("\n", 1)[0]);
   return lab.tests.some(({ isHidden }) => isHidden) ? { ...grade, hasHiddenTests: true } : grade;
 }
 
@@ -201,7 +201,7 @@ export function withoutGrade(lab: LabPlan, fault: string): UnitRun {
   return { result: faultGrade(lab, fault), cost: NO_COST };
 }
 
-export function ungraded(
+export function makeUngraded(
   plan: LabPlan,
   status: "not-run" | "rejected" | "fault",
   because: string,

@@ -1,6 +1,12 @@
 import { gradeOf } from "../grade.fixture";
 import type { Student } from "../student";
-import { adjusted, adjustmentsOf, ADJUSTMENTS_FILES, AdjustmentsTable, type Adjustments } from "./adjustments-file";
+import {
+  applyAdjustments,
+  adjustmentsOf,
+  ADJUSTMENTS_FILES,
+  AdjustmentsTable,
+  type Adjustments,
+} from "./adjustments-file";
 import { ClassList } from "./class-list";
 import { sheetOf } from "../sheet";
 
@@ -28,15 +34,15 @@ test.each(["quillada_77", "QuillAda_77", "Ada Quill", "quill, ada", "201", "AQ1"
 test("adjustment rows add up, a total overrides the score, and each reason appears in the notes", () => {
   const text =
     "Lab 2\n\nStudent;Add;Total;Reason\naq1;+2,5;;a test was unfair\nAda Quill;−1;;no report\nteam-4;;15;oral exam\n";
-  const grades = adjusted(
+  const grades = applyAdjustments(
     ["quillada_77", "team-4", "hal"].map((name) => gradeOf(name)),
     read(text),
   );
   expect(grades.map((grade) => sheetOf(grade).earned)).toEqual([21.5, 15, 20]);
   expect(grades[1].notes).toEqual(["The instructor set the total to 15 points: oral exam."]);
-  expect(adjusted(grades, read(text))).toEqual(grades);
+  expect(applyAdjustments(grades, read(text))).toEqual(grades);
   expect(adjustmentsOf(grades)).toEqual(read(text));
-  expect(adjusted(grades, new Map())[1]).toStrictEqual(gradeOf("team-4"));
+  expect(applyAdjustments(grades, new Map())[1]).toStrictEqual(gradeOf("team-4"));
   expect(read("student,add,reason\n").size).toBe(0);
 });
 
@@ -77,7 +83,7 @@ test("the table has one of the two documented names", () => {
 test("an adjustment may have two decimals, and keeps the grade's other notes", () => {
   const grade = { ...gradeOf("hal"), notes: ["It was late."] };
   expect(
-    adjusted([grade], read('Lab 2,fall,final\nsubmission,add,reason\nhal,0.25,"good \n\n report"'))[0].notes,
+    applyAdjustments([grade], read('Lab 2,fall,final\nsubmission,add,reason\nhal,0.25,"good \n\n report"'))[0].notes,
   ).toEqual(["It was late.", "The instructor added 0.25 points: good report."]);
 });
 

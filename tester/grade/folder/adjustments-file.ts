@@ -31,20 +31,20 @@ export class AdjustmentsTable {
   ) {
     this.table = new Table(source, [SUBMISSION]);
     const people = (["name", "id", "login"] as const).flatMap((meaning) => this.table.columnsOf(meaning));
-    this.who = this.required([...this.named(SUBMISSION), ...people], '"student"');
-    this.amounts = this.required([...this.named("add"), ...this.named("total")], '"add" or "total"');
-    [this.reason] = this.required(this.named("reason"), '"reason"');
+    this.who = this.requireColumns([...this.findColumns(SUBMISSION), ...people], '"student"');
+    this.amounts = this.requireColumns([...this.findColumns("add"), ...this.findColumns("total")], '"add" or "total"');
+    [this.reason] = this.requireColumns(this.findColumns("reason"), '"reason"');
     for (const row of this.table.rows) this.enter(row);
     const names = new Set(this.table.rows.flatMap((row) => this.who.map((column) => this.table.text(row, column))));
     const cautions = [...names].flatMap((name) => list.cautionFor(name));
     this.summary = [...this.table.summary([...this.who, ...this.amounts, this.reason]), ...cautions];
   }
 
-  private named(key: string): Column[] {
+  private findColumns(key: string): Column[] {
     return this.table.columns.filter(({ name }) => keyOf(name) === key);
   }
 
-  private required(columns: Column[], name: string): Column[] {
+  private requireColumns(columns: Column[], name: string): Column[] {
     if (columns.length > 0) return columns;
     throw new TableError(
       `it has no column ${name}; its columns are ${listOf(this.table.columns.map((column) => column.name))}`,
@@ -53,7 +53,7 @@ export class AdjustmentsTable {
 
   private enter(row: Row): void {
     const submission = this.submissionIn(row);
-    const [column, other] = this.filled(row, this.amounts, "enter the points to add, or the total");
+    const [column, other] = this.findFilled(row, this.amounts, "enter the points to add, or the total");
     if (other !== undefined)
       throw this.table.errorAt(
         row,
@@ -62,7 +62,7 @@ export class AdjustmentsTable {
       );
     const kind = keyOf(column.name) === "add" ? "add" : "total";
     const points = this.pointsIn(row, column, kind);
-    this.filled(row, [this.reason], "enter the reason for the adjustment");
+    this.findFilled(row, [this.reason], "enter the reason for the adjustment");
     const earlier = this.adjustments.get(submission) ?? [];
     if (earlier.length > 0 && (kind === "total" || earlier[0].kind === "total"))
       throw this.table.errorAt(
@@ -76,7 +76,7 @@ export class AdjustmentsTable {
   }
 
   /** Returns the columns in which the row isn't empty. @throws RowError if it is empty in all of them */
-  private filled(row: Row, columns: readonly Column[], advice: string): Column[] {
+  private findFilled(row: Row, columns: readonly Column[], advice: string): Column[] {
     const found = columns.filter((column) => this.table.text(row, column) !== "");
     if (found.length > 0) return found;
     const [{ index, name }] = columns;
@@ -84,7 +84,7 @@ export class AdjustmentsTable {
   }
 
   private submissionIn(row: Row): string {
-    const columns = this.filled(row, this.who, "enter the student or the submission");
+    const columns = this.findFilled(row, this.who, "enter the student or the submission");
     const meant = columns.map((column) => this.list.meantBy(this.table.text(row, column)));
     // If several students have the same name, use the id or login in another column to tell them apart.
     const [sure] = meant.flatMap((each) => ("entries" in each ? each.entries : []));
@@ -133,7 +133,7 @@ export function adjustmentsOf(grades: readonly Grade[]): Adjustments {
 }
 
 /** Returns the grades with these adjustments instead of their old ones. Each adjustment is also added as a note. */
-export function adjusted(grades: readonly Grade[], all: Adjustments): Grade[] {
+export function applyAdjustments(grades: readonly Grade[], all: Adjustments): Grade[] {
   return grades.map(({ adjustments: before, ...grade }) => {
     const adjustments = all.get(grade.submission);
     const old = new Set(before?.map(adjustmentInWords));

@@ -60,7 +60,7 @@ export class ClassList {
     if (
       entries.length === 1 &&
       owners.length > 1 &&
-      this.directory.called(text).some((each) => each.entries.includes(entries[0]))
+      this.directory.lookUp(text).some((each) => each.entries.includes(entries[0]))
     )
       return [`"${text}" selects the submission of a whole team: ${fullLabelsOf(owners)}.`];
     const named = this.directory.byName(text);
@@ -77,7 +77,7 @@ export class ClassList {
     const alike = this.bySubmission.get(handleOf(text)) ?? [];
     const exact = alike.filter(({ submission }) => submission === text);
     if (exact.length > 0) return { entries: exact, isByStudent: false };
-    const called = this.directory.called(text);
+    const called = this.directory.lookUp(text);
     const entries = called.flatMap((student) => student.entries);
     if (called.length > 1)
       return { objection: `matches ${called.length} students: name the submission`, among: entries };

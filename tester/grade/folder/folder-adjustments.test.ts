@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { FAULT_LAB, gradeOf } from "../grade.fixture";
 import { noListener } from "../listener";
-import { adjusted, type Adjustments } from "./adjustments-file";
+import { applyAdjustments, type Adjustments } from "./adjustments-file";
 import { ClassList } from "./class-list";
 import { folderWith } from "./files.fixture";
 import { adjustmentsIn, tellUnusedAdjustments, adjustmentsOfShards, type Shard } from "./folder-adjustments";
@@ -28,7 +28,10 @@ function folderAdding(table?: Points): string {
 }
 
 describe("a folder", () => {
-  function combined({ table, carried, shards }: { table?: Points; carried?: Points; shards?: Points }, lab = "2a") {
+  function combineAdjustments(
+    { table, carried, shards }: { table?: Points; carried?: Points; shards?: Points },
+    lab = "2a",
+  ) {
     const memory = { ...MEMORY, carried: carried && adding(carried) };
     const check = new AssignmentCheck("out", { before: undefined, memory }, [lab]);
     return adjustmentsIn(
@@ -40,11 +43,11 @@ describe("a folder", () => {
   }
 
   test("has no adjustments at first", () => {
-    expect([combined({}).adjustments.size, said]).toEqual([0, []]);
+    expect([combineAdjustments({}).adjustments.size, said]).toEqual([0, []]);
   });
 
   test("stops carrying the adjustments that its table replaces", () => {
-    expect(combined({ table: { ada: 9, bob: 2 }, carried: { ada: 1, bob: 2, cy: 3 } })).toEqual({
+    expect(combineAdjustments({ table: { ada: 9, bob: 2 }, carried: { ada: 1, bob: 2, cy: 3 } })).toEqual({
       adjustments: adding({ ada: 9, bob: 2, cy: 3 }),
       memory: { ...MEMORY, carried: adding({ cy: 3 }) },
     });
@@ -55,9 +58,11 @@ describe("a folder", () => {
   });
 
   test("gives another assignment only the adjustments of its shards", () => {
-    expect(() => combined({ table: { ada: 1 } }, "2b")).toThrow("adjustments.csv out of this one");
-    expect(() => combined({ carried: { ada: 1 } }, "2b")).toThrow("--forget adjustments");
-    expect(combined({ carried: { ada: 1 }, shards: { bob: 2 } }, "2b").adjustments).toEqual(adding({ bob: 2 }));
+    expect(() => combineAdjustments({ table: { ada: 1 } }, "2b")).toThrow("adjustments.csv out of this one");
+    expect(() => combineAdjustments({ carried: { ada: 1 } }, "2b")).toThrow("--forget adjustments");
+    expect(combineAdjustments({ carried: { ada: 1 }, shards: { bob: 2 } }, "2b").adjustments).toEqual(
+      adding({ bob: 2 }),
+    );
   });
 });
 
@@ -66,7 +71,7 @@ describe("shards", () => {
   function shardOf(stored: Points | undefined, table?: Points): Shard {
     const grades =
       stored &&
-      adjusted(
+      applyAdjustments(
         Object.keys(stored).map((name) => gradeOf(name)),
         adding(stored),
       );

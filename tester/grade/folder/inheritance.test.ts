@@ -25,32 +25,32 @@ function pastWith(choices: Choices, hunt?: string): EarlierGrading {
   };
 }
 
-const inherited = (past: EarlierGrading, typed: Partial<MemoryAsked> = {}, listener = noListener) =>
+const inherit = (past: EarlierGrading, typed: Partial<MemoryAsked> = {}, listener = noListener) =>
   inheritedFrom("old", past, { out: "new", ...typed }, listener)?.memory;
 
 test("the rules, the roster and the adjustments are inherited, but the outputs aren't", () => {
   const rules = { ...LATE, labs: ["2a"], seeds: 3, credit: "fraction", safetyCap: 50, runAll: true } as const;
   const choices = { ...rules, roster: "class.csv", match: ["x=ada"] };
-  const memory = inherited(pastWith({ ...choices, anonymous: true, gradebook: "canvas.csv" }));
+  const memory = inherit(pastWith({ ...choices, anonymous: true, gradebook: "canvas.csv" }));
   expect(memory).toEqual({ choices, fromSettings: ["due"], unnamed: [], carried: CARRIED });
 });
 
 test("an old folder's unrecorded roster is needed only with a deadline", () => {
   const before = { format: "raftlab/grades/1" as const, grades: [] };
   const unnamedWith = (choices: Choices) =>
-    inherited({ ...pastWith({}), before, memory: { choices, fromSettings: [], unnamed: ["roster"] } })?.unnamed;
+    inherit({ ...pastWith({}), before, memory: { choices, fromSettings: [], unnamed: ["roster"] } })?.unnamed;
   expect([unnamedWith(LATE), unnamedWith({})]).toEqual([["roster"], []]);
 });
 
 test.each(["before", "memory"])("nothing is inherited from a folder without `%s`", (field) => {
-  expect(inherited({ ...pastWith(LATE), [field]: undefined })).toBeUndefined();
+  expect(inherit({ ...pastWith(LATE), [field]: undefined })).toBeUndefined();
 });
 
 test("only the same lab parts inherit", () => {
   const listener = { ...noListener, note: jest.fn() };
-  expect(inherited(pastWith(LATE), { labs: ["2a"] })?.choices).toEqual(LATE);
-  expect(inherited(pastWith(LATE), { forget: ["labs"] })).toBeUndefined();
-  expect(inherited(pastWith(LATE), { labs: ["2a", "2b"] }, listener)).toBeUndefined();
+  expect(inherit(pastWith(LATE), { labs: ["2a"] })?.choices).toEqual(LATE);
+  expect(inherit(pastWith(LATE), { forget: ["labs"] })).toBeUndefined();
+  expect(inherit(pastWith(LATE), { labs: ["2a", "2b"] }, listener)).toBeUndefined();
   expect(listener.note).toHaveBeenCalledWith(expect.stringContaining("old is the folder of Lab 2A"));
 });
 
@@ -81,8 +81,8 @@ describe("with files", () => {
     const exercises = [{ student, folder: "ada", bug: "", sin: "", rules: [""], token: "", program: "" }];
     writeFileSync(hunt, JSON.stringify({ format: "raftlab/hunt/1", lab: "2a", salt: "", exercises }));
     const same = pastWith(LATE, huntFrom(hunt).id);
-    expect(inherited(same, { hunt })?.choices).toEqual(LATE);
-    for (const other of ["another key", undefined]) expect(inherited(pastWith(LATE, other), { hunt })).toBeUndefined();
-    for (const typed of [{}, { labs: ["2a"] }]) expect(inherited(same, typed)).toBeUndefined();
+    expect(inherit(same, { hunt })?.choices).toEqual(LATE);
+    for (const other of ["another key", undefined]) expect(inherit(pastWith(LATE, other), { hunt })).toBeUndefined();
+    for (const typed of [{}, { labs: ["2a"] }]) expect(inherit(same, typed)).toBeUndefined();
   });
 });

@@ -19,7 +19,7 @@ function replace(folder: string, files: Record<string, string>, inputs: string[]
   return outputs.replace(new Map(Object.entries(files)));
 }
 
-function graded(): string {
+function makeGradedFolder(): string {
   const folder = folderWith();
   replace(folder, OLD);
   return folder;
@@ -29,7 +29,7 @@ const LIST = { "outputs.json": expect.any(String) };
 const KEPT = { "earlier/1/grades.json": "59", "earlier/1/grades.csv": "59", "earlier/1/gradebook.csv": "59" };
 
 test("old grades are moved to earlier/, and rewriting identical outputs makes no backup", () => {
-  const folder = graded();
+  const folder = makeGradedFolder();
   put(folder, { "students/bob/index.html.new": "5" });
   replace(folder, NEW);
   replace(folder, NEW);
@@ -40,7 +40,7 @@ test("old grades are moved to earlier/, and rewriting identical outputs makes no
 });
 
 test("the instructor's files stay, and one that was edited or is in the way is kept", () => {
-  const folder = graded();
+  const folder = makeGradedFolder();
   const own = { "students/bob/remarks.txt": "mine", "autolab/notes.txt": "mine" };
   put(folder, { ...own, "students/bob/index.html": "edited", "report.html": "mine" });
   expect(replace(folder, { ...NEW, "report.html": "74" })).toEqual(["students/bob/index.html", "report.html"]);
@@ -49,13 +49,13 @@ test("the instructor's files stay, and one that was edited or is in the way is k
 });
 
 test("a file that the command reads stays", () => {
-  const folder = graded();
+  const folder = makeGradedFolder();
   replace(folder, NEW, [join(folder, "gradebook.csv")]);
   expect(filesIn(folder)["gradebook.csv"]).toBe("59");
 });
 
 test("an interrupted command never mixes old and new grades, and the next command repairs the folder", () => {
-  const folder = graded();
+  const folder = makeGradedFolder();
   mkdirSync(join(folder, "grades.csv.new"));
   expect(() => replace(folder, NEW)).toThrow();
   expect(filesIn(folder)).toEqual({ "grades.json": "74", ...KEPT, ...LIST });

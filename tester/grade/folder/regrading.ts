@@ -16,7 +16,7 @@ export interface RegradeOptions {
 
 const NAMES_SHOWN = 10;
 
-function listed(heading: string, names: readonly string[]): string[] {
+function listNames(heading: string, names: readonly string[]): string[] {
   return listUnder(heading, few(names, NAMES_SHOWN).join(", "));
 }
 
@@ -32,7 +32,7 @@ export function reasonsToRegrade(before: GradesFile, now: Provenance, again: Reg
       ? []
       : [`This grading covers ${now.shard === undefined ? "all" : `shard ${now.shard}`} of the class.`]),
     ...changesOfClass(before, now, again),
-    ...asked(again),
+    ...describeRequest(again),
   ];
 }
 
@@ -49,16 +49,16 @@ function changesOfClass({ grades, provenance }: GradesFile, now: Provenance, { o
   const { added, changed, moved, gone } = compareClasses(old, now.submissions);
   const unasked = changed.filter((name) => only?.includes(name) === false);
   return [
-    ...listed("Changed files", changed),
-    ...listed("Also regraded despite --only, because the old results are for other files", unasked),
-    ...listed("Changed dialect", moved),
-    ...listed("New in the class", added),
-    ...listed("Removed from the class", gone),
+    ...listNames("Changed files", changed),
+    ...listNames("Also regraded despite --only, because the old results are for other files", unasked),
+    ...listNames("Changed dialect", moved),
+    ...listNames("New in the class", added),
+    ...listNames("Removed from the class", gone),
   ];
 }
 
-function asked({ force = false, failed = false, only }: RegradeOptions): string[] {
-  if (only !== undefined) return listed("Named by --only", only);
+function describeRequest({ force = false, failed = false, only }: RegradeOptions): string[] {
+  if (only !== undefined) return listNames("Named by --only", only);
   if (force) return ["--force grades everything again."];
   return failed ? ["--failed regrades every lab part that lost points."] : [];
 }

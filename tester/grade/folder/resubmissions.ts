@@ -1,7 +1,7 @@
 /** Finds the adjustments and the submission times that have outlived the files that they were entered for. */
 import { sha256 } from "../../base/index";
 import { adjustmentInWords, type Adjustment } from "../../score/index";
-import { paired } from "../comparison";
+import { pairGrades } from "../comparison";
 import { isHandGraded } from "../hand-graded";
 import { type Listener, tellList } from "../listener";
 import { hasTotal, whyOpen, type Grade, type GradesFile } from "../result";
@@ -31,7 +31,7 @@ export function withOrigins(file: Graded): Grade[] {
  * @param earlier the gradings that may have had these adjustments; the first that had one decides
  */
 export function markOutdated(file: GradesFile, earlier: readonly (Graded | undefined)[]): GradesFile {
-  const pairs = earlier.map((each) => paired(each === undefined ? [] : withOrigins(each), file.grades));
+  const pairs = earlier.map((each) => pairGrades(each === undefined ? [] : withOrigins(each), file.grades));
   const grades = file.grades.map((grade, i) => {
     const known = pairs.flatMap((each) => each[i].was?.adjustments ?? []);
     const marked = ({ madeFor: carried, ...each }: Adjustment): Adjustment => {
@@ -59,7 +59,7 @@ export const OUTDATED_ADVICE = "Remove each one, or confirm it with a new reason
  * hasn't.
  */
 export function tellOutdated(grades: readonly Grade[], before: Graded | undefined, listener: Listener): void {
-  const untimely = paired(before?.grades ?? [], grades).filter(
+  const untimely = pairGrades(before?.grades ?? [], grades).filter(
     ({ was, is }) =>
       was?.times &&
       hasTotal(was) &&

@@ -20,7 +20,7 @@ import { deadlineFrom, momentFrom, instantOf } from "../time/parse-date";
 import { machineZoneName, zoneNamed } from "../time/zone";
 import type { GradingPlan } from "../plan";
 import type { EarlierGrading } from "./graded-folder";
-import { withSettings, type Defaults, pinned } from "../rules";
+import { withSettings, type Defaults, pinDeadline } from "../rules";
 import { UsageError } from "../../base/index";
 import { type Listener, tellSummary } from "../listener";
 import { isFile } from "./files";
@@ -121,7 +121,12 @@ export class SavedOptions<T extends MemoryAsked> {
   /** Returns the options that the folder should remember from this command. */
   memory(salt: string | undefined, dueMs: number | undefined): RememberedOptions {
     const named = { ...this.remembered, ...choicesIn(this.typed), ...this.lists() };
-    const all = pinned({ ...choicesIn(this.options, namesWith("setting")), ...named }, dueMs, this.zone, this.zoneName);
+    const all = pinDeadline(
+      { ...choicesIn(this.options, namesWith("setting")), ...named },
+      dueMs,
+      this.zone,
+      this.zoneName,
+    );
     // A hunt's key already names its lab part, so don't store --labs.
     const choices = choicesIn(all.hunt === undefined ? all : { ...all, labs: undefined });
     const fromSettings = namesWith("setting").filter(

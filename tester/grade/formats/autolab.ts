@@ -22,15 +22,17 @@ export function autolab(grade: Grade, sheet: GradeSheet = sheetOf(grade)): Shown
     line`${labTitle(part.lab)}:`,
     ...partItems(part, grade.labs[i]).flatMap(({ name, status, earned, points, message }) => [
       line`  ${name}: ${status}${status === "unjudged" ? "" : line`, ${earned} of ${points}`}`,
-      ...(status === "passed" ? [] : indented(message)),
+      ...(status === "passed" ? [] : indentLines(message)),
     ]),
     line``,
   ]);
-  const [notes, sum] = [notesOf(grade, sheet), displayed(sheetLines(grade, sheet))].map((all) => all.flatMap(indented));
+  const [notes, sum] = [notesOf(grade, sheet), displayed(sheetLines(grade, sheet))].map((all) =>
+    all.flatMap(indentLines),
+  );
   const last = shown(JSON.stringify({ scores: Object.fromEntries(scores) as object }));
   return paragraph([...notes, ...feedback, ...sum, last, line``]);
 }
 
-function indented(text: Shown): Shown[] {
+function indentLines(text: Shown): Shown[] {
   return text.split("\n").map((each) => trimmed(line`    ${shown(each)}`));
 }

@@ -2,7 +2,7 @@
 import { type Grade } from "../result";
 import { itemsOf, type ScoreItem } from "./item";
 import { jsonFile, shown } from "../../base/index";
-import { rounded } from "../../score/index";
+import { roundPoints } from "../../score/index";
 import { sheetOf, sheetLines, type GradeSheet } from "../sheet";
 
 /** Weights may leave too few points to round, or a fraction of one. The score is then out of this number. */
@@ -40,7 +40,7 @@ export function classroom50(grade: Grade, context: Classroom50Context, sheet: Gr
   const remarks = isWeighted ? sheetLines(grade, sheet) : sheet.corrections.map(({ reason }) => reason);
   const tests = [...items.map(testOf), ...remarks.map((sentence) => remarkOf(sentence.trim(), passed))];
   const most = isWeighted && (sheet.points < PERCENT || !Number.isInteger(sheet.points)) ? PERCENT : sheet.points;
-  const score = Math.min(most, Math.floor(most === sheet.points ? sheet.earned : rounded(sheet.share * most)));
+  const score = Math.min(most, Math.floor(most === sheet.points ? sheet.earned : roundPoints(sheet.share * most)));
   return jsonFile({ schema: "classroom50/result/v1", ...context, score, "max-score": most, tests });
 }
 

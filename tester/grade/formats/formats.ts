@@ -114,7 +114,7 @@ export function lacksWeights(name: FormatName, grade: Grade, context: FormatCont
   );
 }
 
-export function formatted(name: FormatName, grade: Grade, context: FormatContext): string {
+export function formatGrade(name: FormatName, grade: Grade, context: FormatContext): string {
   const format = formatOf(name);
   const seen = seenBy(format.isAlwaysAScore ? withPointsSoFar(grade) : grade, context);
   return format.text(seen, context, lacksWeights(name, grade, context) ? sheetWithoutWeights(seen) : sheetOf(seen));
@@ -141,6 +141,6 @@ export function classFiles(
   const writable = grades.filter((grade) => canWrite(name, grade));
   return writable.map((grade) => ({
     name: `${folderName(grade.submission)}.${ending}`,
-    text: formatted(name, grade, context),
+    text: formatGrade(name, grade, context),
   }));
 }

@@ -2,7 +2,7 @@
 import { assignmentIn, IDENTITY, keyOf } from "../roster/table/columns";
 import { inQuotes, TableError, type Row } from "../roster/table/sheet";
 import { listOf, type Column, type Table } from "../roster/table/table";
-import { rounded } from "../../score/index";
+import { roundPoints } from "../../score/index";
 import type { GradeSheet } from "../sheet";
 
 /**
@@ -129,7 +129,7 @@ export class ColumnPoints {
   valueAt(row: Row, { earned, points, share }: Total): number {
     const maximum = this.maximumAt(row);
     if (!this.isScaled || maximum === undefined || maximum === points || points === 0) return earned;
-    const value = rounded(share * maximum);
+    const value = roundPoints(share * maximum);
     // Rounding must not turn full points into a bonus, which Moodle would skip.
     return share <= 1 ? Math.min(value, maximum) : value;
   }
@@ -138,7 +138,7 @@ export class ColumnPoints {
   earlierAt(row: Row): number {
     const text = this.table.peek(row, this.column);
     return text.endsWith("%")
-      ? rounded((numberIn(text.slice(0, -1)) * (this.maximumAt(row) ?? NaN)) / 100)
+      ? roundPoints((numberIn(text.slice(0, -1)) * (this.maximumAt(row) ?? NaN)) / 100)
       : numberIn(text);
   }
 

@@ -16,7 +16,11 @@ function totalOf(points: number, reason = "Regraded"): Grade {
 }
 
 /** Returns the last row of the filled gradebook. */
-function filled(rows: string[][], grade = GRADE, options: GradebookOptions = {}): { row: string[]; notes: string[] } {
+function fillLastRow(
+  rows: string[][],
+  grade = GRADE,
+  options: GradebookOptions = {},
+): { row: string[]; notes: string[] } {
   const { csv, notes } = fillGradebook(stringify(rows), [grade], { isScaled: true, ...options });
   return { row: parse(csv).at(-1)!, notes };
 }
@@ -39,13 +43,13 @@ describe("Canvas", () => {
     ["33.335", totalOf(100), "33.335"],
     ["50.00", totalOf(110), "55"],
   ])("a grade is scaled to %s (%#)", (maximum, grade, cell) => {
-    const { row, notes } = filled(book(maximum), grade);
+    const { row, notes } = fillLastRow(book(maximum), grade);
     expect(row.at(-1)).toBe(cell);
     expect(notes).toEqual([`"Raft (41)" is out of ${maximum} points, so the grades are scaled from 100.`]);
   });
 
   test.each(["50.00", "0.00"])("an older course keeps its numbers in a column out of %s, and is told so", (maximum) => {
-    const { row, notes } = filled(book(maximum), GRADE, { isScaled: false });
+    const { row, notes } = fillLastRow(book(maximum), GRADE, { isScaled: false });
     expect(row.at(-1)).toBe("62.64");
     expect(notes).toEqual([expect.stringContaining('are out of 100. To scale them, set defaults = "0.6"')]);
   });
@@ -57,7 +61,10 @@ describe("Canvas", () => {
   test.each([[book("")], [book("50").filter((_, i) => i !== 1)]])(
     "a column without a maximum gets the points (%#)",
     (rows) => {
-      expect(filled(rows)).toMatchObject({ row: { 4: "62.64" }, notes: [expect.stringContaining("has no maximum")] });
+      expect(fillLastRow(rows)).toMatchObject({
+        row: { 4: "62.64" },
+        notes: [expect.stringContaining("has no maximum")],
+      });
     },
   );
 
@@ -70,7 +77,7 @@ describe("Canvas", () => {
     ["ex", "ex", "is excused"],
     ["N/A", "N/A", "would be skipped"],
   ])("a cell with %s gets %s", (before, after, note) => {
-    const { row, notes } = filled(book("50.00", before));
+    const { row, notes } = fillLastRow(book("50.00", before));
     expect(row.at(-1)).toBe(after);
     expect(notes.slice(1)).toEqual(note === "" ? [] : [expect.stringContaining(`Rita Holm ${note}`)]);
   });
@@ -81,12 +88,12 @@ test.each([
   ["0", "31.32"],
 ])("a row of GitHub Classroom with %s points available gets %s", (own, cell) => {
   const header = ["assignment_name", "github_username", "points_awarded", "points_available"];
-  expect(filled([header, ["Raft lab 2", "kim", "0", "50"], ["Raft lab 2", "7001", "0", own]]).row[2]).toBe(cell);
+  expect(fillLastRow([header, ["Raft lab 2", "kim", "0", "50"], ["Raft lab 2", "7001", "0", own]]).row[2]).toBe(cell);
 });
 
 describe("a maximum in the header", () => {
   const fill = (header: string): string[] =>
-    filled(
+    fillLastRow(
       [
         ["Username", header],
         ["7001", ""],
@@ -125,12 +132,12 @@ describe("a maximum in the header", () => {
   test("only the assignments are offered as columns to fill", () => {
     const lab = "Lab 2 [Total Pts: 50 Score] |124";
     const book = [["Last Name", "Username", "Last Access", "Total [Total Pts: up to 50 Score] |123", lab]];
-    expect(() => filled(book)).toThrow(/choose one of "Lab 2[^"]*"$/);
-    expect(() => filled(book, GRADE, { gradebookColumn: "Last Name" })).toThrow("identifies the students");
+    expect(() => fillLastRow(book)).toThrow(/choose one of "Lab 2[^"]*"$/);
+    expect(() => fillLastRow(book, GRADE, { gradebookColumn: "Last Name" })).toThrow("identifies the students");
   });
 
   test.each(["Exempt", "Excused"])("a cell that says %s is unchanged", (cell) => {
-    const { row, notes } = filled([
+    const { row, notes } = fillLastRow([
       ["Username", "Grade"],
       ["7001", cell],
     ]);
@@ -155,7 +162,7 @@ describe.each(Object.entries(HEADERS))("Moodle in %s", (_language, words) => {
   const fill = ({ grade = GRADE, cell = "", scale = "", isLocked = false, time = "-", comment = "" } = {}) => {
     const header = [id, name, scale ? scaleName : most, changeable, submitted, modified, feedback];
     const cells = ["Participant 7001", cell, scale || "50.00", isLocked ? no : yes, "-", time, comment];
-    const { row, notes } = filled([header, cells], grade, { gradebookStudent: id, gradebookColumn: name });
+    const { row, notes } = fillLastRow([header, cells], grade, { gradebookStudent: id, gradebookColumn: name });
     return {
       cell: row[1],
       comment: row[6],

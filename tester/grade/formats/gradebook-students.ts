@@ -67,7 +67,7 @@ interface Gradebook {
  */
 export function studentsIn(exported: TableSource, options: MatchOptions): Map<string, InGradebook> {
   const { gradebookMatch, held = [] } = options;
-  const directory = new Directory(opened(exported, options).entries);
+  const directory = new Directory(openGradebook(exported, options).entries);
   const settled = new Confirmed("--gradebook-match", gradebookMatch);
   const students = new Map<string, InGradebook>();
   for (const each of held) {
@@ -82,7 +82,7 @@ export function studentsIn(exported: TableSource, options: MatchOptions): Map<st
 }
 
 /** @throws TableError */
-export function opened(exported: TableSource, { gradebookStudent: name }: MatchOptions): Gradebook {
+export function openGradebook(exported: TableSource, { gradebookStudent: name }: MatchOptions): Gradebook {
   const table = new Table(exported, name === undefined ? [] : [name]);
   const student = name === undefined ? undefined : columnNamed(table, name);
   const entries = table.rows.flatMap((row) => entryIn(table, row, student));

@@ -7,7 +7,14 @@ import { listOf, type Column, type TableSource, type Table } from "../roster/tab
 import { sheetLines, sheetOf } from "../sheet";
 import { columnToFill, ColumnPoints } from "./gradebook-column";
 import { withSheet, Worksheet } from "./gradebook-moodle";
-import { assign, opened, teamNotes, whyNoGrade, type GradebookEntry, type MatchOptions } from "./gradebook-students";
+import {
+  assign,
+  openGradebook,
+  teamNotes,
+  whyNoGrade,
+  type GradebookEntry,
+  type MatchOptions,
+} from "./gradebook-students";
 import { currentCourse } from "../../course/index";
 
 export { studentsIn } from "./gradebook-students";
@@ -58,7 +65,7 @@ export function fillGradebook(
   options: GradebookOptions = {},
 ): FilledGradebook {
   const { gradebookColumn, isScaled = currentCourse().routesAgree } = options;
-  const { table, student, entries } = opened(exported, options);
+  const { table, student, entries } = openGradebook(exported, options);
   const column = columnToFill(table, gradebookColumn, student);
   const worksheet = Worksheet.in(table, column, student);
   const points = new ColumnPoints(table, column, worksheet?.maximum ?? table.columnsOf("most").at(0), isScaled);

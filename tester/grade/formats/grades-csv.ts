@@ -18,7 +18,7 @@ import {
 import type { Student } from "../student";
 import { shortHash } from "../candidate/submission";
 import { sheetOf, deductionsInWords } from "../sheet";
-import { rounded } from "../../score/index";
+import { roundPoints } from "../../score/index";
 
 export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" | "no grade" | "open" {
   if (whyOpen(grade) !== undefined) return "open";
@@ -72,7 +72,7 @@ const ADJUSTED = ["adjustment", "adjusted because"];
 /** Returns the net change that the adjustments made, and their reasons. */
 function adjustmentCells(grade: Grade): (string | number)[] {
   if (grade.adjustments === undefined) return ["", ""];
-  const by = rounded(sumBy(sheetOf(grade).corrections, ({ kind, points }) => (kind === "adjustment" ? points : 0)));
+  const by = roundPoints(sumBy(sheetOf(grade).corrections, ({ kind, points }) => (kind === "adjustment" ? points : 0)));
   return [hasTotal(grade) ? by : "", grade.adjustments.map(({ reason }) => shownLine(reason)).join("; ")];
 }
 

@@ -42,13 +42,13 @@ export function gradescope(grade: Grade, options: GradescopeOptions = {}, sheet:
   const visibility = visibilityOf(grade, options);
   const isWithheld = visibility !== "visible";
   const tests = sheet.parts.flatMap((part, i) => {
-    const items = numbered(partItems(part, grade.labs[i]), i);
-    if (!isWithheld) return items.map(([number, item]) => scored(number, item, part, visibility));
+    const items = numberItems(partItems(part, grade.labs[i]), i);
+    if (!isWithheld) return items.map(([number, item]) => scoreItem(number, item, part, visibility));
     if (!options.showsPreview) return items.flatMap((each) => splitTest(each, part, visibility, options));
-    const open = numbered(previewItems(grade.preview ?? [], part.lab), i).flatMap(([number, item]) =>
+    const open = numberItems(previewItems(grade.preview ?? [], part.lab), i).flatMap(([number, item]) =>
       openTest(number, item),
     );
-    return [...open, ...items.map(([number, item]) => delayed(number, item, part, visibility))];
+    return [...open, ...items.map(([number, item]) => scoreDelayedItem(number, item, part, visibility))];
   });
   return jsonFile({
     ...(isWithheld ? {} : { score: sheet.earned }),
@@ -64,7 +64,7 @@ export function gradescope(grade: Grade, options: GradescopeOptions = {}, sheet:
 type Numbered = [number: string, item: ScoreItem];
 
 /** For example, `2.3` is the third item of the second lab part. */
-function numbered(items: readonly ScoreItem[], part: number): Numbered[] {
+function numberItems(items: readonly ScoreItem[], part: number): Numbered[] {
   return items.map((item, i) => [`${part + 1}.${i + 1}`, item]);
 }
 
@@ -85,7 +85,7 @@ interface GradescopeTest {
   score: number;
 }
 
-function scored(
+function scoreItem(
   number: string,
   item: ScoreItem,
   { weight }: LabSheet,
@@ -112,9 +112,9 @@ function hasTwin({ isHiddenTest, earned }: ScoreItem): boolean {
   return !isHiddenTest && earned >= 0;
 }
 
-function delayed(number: string, item: ScoreItem, part: LabSheet, visibility: Visibility): GradescopeTest {
-  if (!hasTwin(item)) return scored(number, item, part, visibility);
-  return { ...scored(`${number}.2`, item, part, visibility), name: `${item.name} (all seeds)` };
+function scoreDelayedItem(number: string, item: ScoreItem, part: LabSheet, visibility: Visibility): GradescopeTest {
+  if (!hasTwin(item)) return scoreItem(number, item, part, visibility);
+  return { ...scoreItem(`${number}.2`, item, part, visibility), name: `${item.name} (all seeds)` };
 }
 
 function splitTest(
@@ -123,9 +123,9 @@ function splitTest(
   visibility: Visibility,
   { hidden }: GradescopeOptions,
 ): GradescopeTest[] {
-  if (!hasTwin(item)) return [delayed(number, item, part, visibility)];
-  if (hidden === undefined && item.status !== "not-run") return [scored(number, item, part, "visible")];
-  return [...openTest(number, item), delayed(number, item, part, visibility)];
+  if (!hasTwin(item)) return [scoreDelayedItem(number, item, part, visibility)];
+  if (hidden === undefined && item.status !== "not-run") return [scoreItem(number, item, part, "visible")];
+  return [...openTest(number, item), scoreDelayedItem(number, item, part, visibility)];
 }
 
 function openTest(number: string, { name, lab, open }: ScoreItem): GradescopeTest[] {

@@ -42,7 +42,7 @@ function counts(items: readonly ScoreItem[]): Record<"tests" | "failures" | "err
 
 function suite(name: Shown, submission: Shown, items: readonly ScoreItem[], remarks: readonly Shown[]): Shown[] {
   const open = element("testsuite", { name, ...counts(items) });
-  const output = remarks.length === 0 ? [] : [line`    <system-out>${escaped(joined(remarks, "\n"))}</system-out>`];
+  const output = remarks.length === 0 ? [] : [line`    <system-out>${escapeXml(joined(remarks, "\n"))}</system-out>`];
   return [line`  ${open}>`, ...items.flatMap((item) => testcase(submission, item)), ...output, line`  </testsuite>`];
 }
 
@@ -53,20 +53,20 @@ function testcase(submission: Shown, { lab, key, name, status, message, law }: S
   if (status === "passed") return [line`    ${open}/>`];
   const attributes = { type: law ?? status, message: message.split("\n", 1)[0] };
   const tag = shown(ELEMENT[status]);
-  const inside = line`${element(tag, attributes)}>${escaped(message)}</${tag}>`;
+  const inside = line`${element(tag, attributes)}>${escapeXml(message)}</${tag}>`;
   return [line`    ${open}>`, line`      ${inside}`, line`    </testcase>`];
 }
 
 /** Returns an opening tag without its closing bracket. */
 function element(name: string, attributes: Readonly<Record<string, string | number>>): Shown {
   const texts = Object.entries(attributes).map(
-    ([key, value]) => line` ${shown(key)}="${escaped(oneLine(String(value)))}"`,
+    ([key, value]) => line` ${shown(key)}="${escapeXml(oneLine(String(value)))}"`,
   );
   return line`<${shown(name)}${joined(texts, "")}`;
 }
 
 const ENTITIES: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
 
-function escaped(text: Shown): Shown {
+function escapeXml(text: Shown): Shown {
   return dressed(shownLines(text), (each) => each.replace(/[&<>"]/g, (character) => ENTITIES[character]));
 }

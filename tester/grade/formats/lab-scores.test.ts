@@ -1,7 +1,7 @@
 import { gradeWith, labWith, LOST_TEST, testWith } from "../grade.fixture";
 import { gradesCsv } from "./grades-csv";
 import type { Grade } from "../result";
-import { FORMAT_NAMES, formatted, type FormatContext, type FormatName } from "./formats";
+import { FORMAT_NAMES, formatGrade, type FormatContext, type FormatName } from "./formats";
 import { labScores } from "./lab-scores";
 import { sheetOf } from "../sheet";
 
@@ -10,37 +10,37 @@ const TESTED = gradeWith([labWith([testWith(), LOST_TEST]), labWith([testWith()]
 const LATE: Grade = { ...TESTED, lateness: { days: 1, percent: 10 } };
 const REASON = "no report <b>";
 
-function adjusted(grade: Grade, kind: "add" | "total", points: number): Grade {
+function addAdjustment(grade: Grade, kind: "add" | "total", points: number): Grade {
   return { ...grade, adjustments: [{ kind, points, reason: REASON }], notes: [REASON] };
 }
 
 test.each([
   ["nothing", TESTED, [20, 20]],
   ["a late penalty", LATE, [18, 18]],
-  ["an addition", adjusted(TESTED, "add", 5), [25, 20]],
-  ["an addition after a late penalty", adjusted(LATE, "add", 5), [21, 20]],
-  ["a deduction of more than there is", adjusted(TESTED, "add", -70), [0, 0]],
-  ["a total", adjusted(LATE, "total", 10.01), [5.01, 5]],
-  ["a bonus", adjusted(TESTED, "total", 66), [44, 22]],
-  ["an addition to a part that counts half", adjusted({ ...TESTED, worth: { "2a": 50 } }, "add", 5), [15, 20]],
+  ["an addition", addAdjustment(TESTED, "add", 5), [25, 20]],
+  ["an addition after a late penalty", addAdjustment(LATE, "add", 5), [21, 20]],
+  ["a deduction of more than there is", addAdjustment(TESTED, "add", -70), [0, 0]],
+  ["a total", addAdjustment(LATE, "total", 10.01), [5.01, 5]],
+  ["a bonus", addAdjustment(TESTED, "total", 66), [44, 22]],
+  ["an addition to a part that counts half", addAdjustment({ ...TESTED, worth: { "2a": 50 } }, "add", 5), [15, 20]],
 ])("%s is distributed among the lab parts", (_, grade, scores) => expect(labScores(sheetOf(grade))).toEqual(scores));
 
 describe("a total of 33 after a late penalty and an adjustment", () => {
-  const grade = adjusted(LATE, "add", -3);
+  const grade = addAdjustment(LATE, "add", -3);
   const context = { gradescope: {}, classroom50: {}, folder: "", showsHiddenRuns: false } as FormatContext;
   const read = (name: FormatName, more = {}): Record<string, unknown> =>
-    JSON.parse(formatted(name, grade, { ...context, ...more })) as Record<string, unknown>;
+    JSON.parse(formatGrade(name, grade, { ...context, ...more })) as Record<string, unknown>;
 
   test.each(FORMAT_NAMES)("%s includes the reason", (name) =>
-    expect(formatted(name, grade, context)).toContain("no report"),
+    expect(formatGrade(name, grade, context)).toContain("no report"),
   );
 
   test("is the score on every platform", () => {
     expect(read("gradescope").score).toBe(33);
     expect(read("classroom50")).toMatchObject({ score: 33, "max-score": 60 });
     expect(read("prairielearn").score).toBe(33 / 60);
-    expect(formatted("autolab", grade, context)).toContain('{"scores":{"2a":16.5,"2b":16.5}}\n');
-    expect(formatted("github-summary", grade, context)).toContain("33 of 60 points");
+    expect(formatGrade("autolab", grade, context)).toContain('{"scores":{"2a":16.5,"2b":16.5}}\n');
+    expect(formatGrade("github-summary", grade, context)).toContain("33 of 60 points");
     const split = read("gradescope", { gradescope: { hidden: { visibility: "after_published" } } });
     expect((split.tests as { score?: number }[]).reduce((sum, { score = 0 }) => sum + score, 0)).toBe(33);
   });

@@ -1,5 +1,5 @@
 /** Reshapes a score sheet for platforms that add up the lab parts, and for courses with defaults before 0.6. */
-import { rounded, roundedTogether, type Sheet } from "../../score/index";
+import { roundPoints, roundedTogether, type Sheet } from "../../score/index";
 import { sumBy } from "../../base/index";
 import type { Grade } from "../result";
 import { sheetOf, type GradeSheet } from "../sheet";
@@ -42,11 +42,11 @@ export function sheetWithoutWeights(grade: Grade): GradeSheet {
   const weighted = sheetOf(grade);
   const plain = sheetOf({ ...grade, worth: undefined });
   if (weighted.corrections.length === 0) return plain;
-  const earned = rounded(sumBy(labScores(weighted, plain.parts), Number));
+  const earned = roundPoints(sumBy(labScores(weighted, plain.parts), Number));
   const reason = [
     ...weighted.corrections.map((each) => each.reason),
     "This is the effect on the unweighted total.",
   ].join(" ");
-  const change = { kind: "adjustment" as const, points: rounded(earned - plain.subtotal), reason };
+  const change = { kind: "adjustment" as const, points: roundPoints(earned - plain.subtotal), reason };
   return { ...plain, earned, share: earned / plain.points || 0, corrections: [change] };
 }

@@ -3,7 +3,7 @@ import { currentCourse, useCourse } from "../../course/course";
 import { scoredLab } from "../execute/unit";
 import { gradeWith, labWith, LOST_TEST, testWith, UNKNOWN_TEST } from "../grade.fixture";
 import type { Grade } from "../result";
-import { canWrite, formatted, type FormatContext } from "./formats";
+import { canWrite, formatGrade, type FormatContext } from "./formats";
 
 const CHECKOUT = currentCourse();
 const CONTEXT = { gradescope: {}, classroom50: {}, folder: "", showsHiddenRuns: false } as FormatContext;
@@ -22,7 +22,7 @@ test.each<["0.5" | "0.6", Partial<Grade>, number[]]>([
   ["0.6", { lateness: { days: 1, percent: 10 } }, [9, 18]],
 ])("with the defaults of %s and %j, Autolab gets %j", (defaults, changes, [first, second]) => {
   use(defaults);
-  expect(formatted("autolab", { ...HALVED, ...changes }, CONTEXT)).toContain(
+  expect(formatGrade("autolab", { ...HALVED, ...changes }, CONTEXT)).toContain(
     `{"scores":{"2a":${first},"2b":${second}}}`,
   );
 });
@@ -31,7 +31,7 @@ test("only older defaults give Gradescope the points so far", () => {
   const tests = [testWith({ points: 95, earned: 95 }), { ...UNKNOWN_TEST, points: 5 }];
   const grade = gradeWith([scoredLab("2a", tests, { credit: "all", safetyCap: 80 })]);
   use("0.5");
-  expect([canWrite("gradescope", grade), JSON.parse(formatted("gradescope", grade, CONTEXT)).score]).toEqual([
+  expect([canWrite("gradescope", grade), JSON.parse(formatGrade("gradescope", grade, CONTEXT)).score]).toEqual([
     true,
     95,
   ]);

@@ -52,7 +52,7 @@ function linesIn(sources: Sources): string[] {
   const folder = mkdtempSync(join(tmpdir(), "raftlab-hunt-"));
   try {
     stage(exact, folder);
-    return linesOf({ entryPoints: [join(folder, sources.named("raft.ts")!.name)] });
+    return linesOf({ entryPoints: [join(folder, sources.findByName("raft.ts")!.name)] });
   } finally {
     rmSync(folder, { recursive: true });
   }
@@ -126,7 +126,7 @@ function huntedLab(lab: LabGrade, exercise: Exercise | undefined, impl: string):
     return { lab: lab.lab, status: "rejected", points, earned: 0, because, problems: [], tests: [] };
   }
   if (lab.status !== "graded") return { ...lab, points };
-  const answer = new Sources(impl).named(HUNT_FILE)?.text ?? "";
+  const answer = new Sources(impl).findByName(HUNT_FILE)?.text ?? "";
   const tests = [gradeOfFix(lab, changedLines(exercise.program, impl)), gradeOfRule(answer, exercise)];
   return { ...scoredLab(lab.lab, tests, RULES), ...(lab.thoroughness && { thoroughness: lab.thoroughness }) };
 }

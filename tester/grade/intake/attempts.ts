@@ -1,7 +1,7 @@
 /** Groups the entries of one student or team into attempts, and reads each attempt. */
 import { groupBy } from "../../base/index";
 import {
-  folded,
+  foldName,
   isDocument,
   isDraft,
   isMainFile,
@@ -80,7 +80,7 @@ function wholeAttempt(entry: DownloadEntry, protocol: string | undefined): Attem
 function newestFiles(uploads: readonly DownloadEntry[]): readonly DownloadEntry[] {
   if (uploads[0].platform !== "Canvas") return uploads;
   const names = ownNames(uploads);
-  const newest = new Map(uploads.map((entry, i) => [folded(names[i]), { ...entry, file: names[i] }]));
+  const newest = new Map(uploads.map((entry, i) => [foldName(names[i]), { ...entry, file: names[i] }]));
   return [...newest.values()].sort((a, b) => a.order - b.order);
 }
 

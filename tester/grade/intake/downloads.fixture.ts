@@ -19,7 +19,7 @@ function tarOf(files: DownloadFiles): Uint8Array {
   return createTar(Object.entries(files).map(([name, data]) => ({ name, data })));
 }
 
-function prefixed(start: string, files: DownloadFiles): DownloadFiles {
+function prefixNames(start: string, files: DownloadFiles): DownloadFiles {
   return Object.fromEntries(Object.entries(files).map(([name, data]) => [start + name, data]));
 }
 
@@ -38,10 +38,10 @@ const CLEAR = {
   loose: (code) => code,
   withReport: (code) => ({ ...code, "Lösung.pdf": "%PDF", "logs.zip": zipOf({ "run.log": "ok" }) }),
   zip: (code) => ({ "lab.zip": zipOf(code) }),
-  mac: (code) => ({ "lab.zip": zipOf({ ...prefixed("lab/", code), ...prefixed("__MACOSX/lab/._", code) }) }),
-  besideDocs: (code) => ({ "Lab 2.ZIP": zipOf({ ...prefixed("src/", code), "docs/design.txt": "How" }) }),
-  deep: (code) => ({ "Übung.tgz": gzipSync(tarOf(prefixed("home/jürgen/uni/ds/lab/src/", code))) }),
-  tar: (code) => ({ "lab.tar": tarOf(prefixed("./", code)) }),
+  mac: (code) => ({ "lab.zip": zipOf({ ...prefixNames("lab/", code), ...prefixNames("__MACOSX/lab/._", code) }) }),
+  besideDocs: (code) => ({ "Lab 2.ZIP": zipOf({ ...prefixNames("src/", code), "docs/design.txt": "How" }) }),
+  deep: (code) => ({ "Übung.tgz": gzipSync(tarOf(prefixNames("home/jürgen/uni/ds/lab/src/", code))) }),
+  tar: (code) => ({ "lab.tar": tarOf(prefixNames("./", code)) }),
   renamed: (code) => ({ "lab.zip": gzipSync(tarOf(code)) }),
   nested: (code) => ({ "all.zip": zipOf({ "code.tar.gz": gzipSync(tarOf(code)), "report.pdf": "%PDF" }) }),
 } satisfies Record<string, (code: DownloadFiles) => DownloadFiles>;
@@ -52,7 +52,7 @@ const UNCLEAR = {
   cutZip: (code) => ({ "lab.zip": zipOf(code).subarray(0, 60) }),
   cutTar: (code) => ({ "lab.tar.gz": gzipSync(tarOf(code)).subarray(0, 60) }),
   twoArchives: (code) => ({ "lab.zip": zipOf({ "a.zip": zipOf({ "raft.ts": "// other" }), "b.zip": zipOf(code) }) }),
-  ownName: (code) => prefixed("my", code),
+  ownName: (code) => prefixNames("my", code),
 } satisfies Record<string, (code: DownloadFiles) => DownloadFiles>;
 
 const UPLOADS: Record<string, (code: DownloadFiles) => DownloadFiles> = { ...CLEAR, ...UNCLEAR };

@@ -84,19 +84,20 @@ function entriesIn(yaml: string, file: string): [string, unknown][] {
   const [error] = document.errors;
   if (error !== undefined) {
     const [number] = lines.at((error.linePos?.[0].line ?? 1) - 1) ?? lines.at(-1)!;
-    throw damaged(`${file}, line ${number}`, error.message.replace(/ at line \d+[^]*/, ""));
+    throw makeExportError(`${file}, line ${number}`, error.message.replace(/ at line \d+[^]*/, ""));
   }
   let list: unknown;
   try {
     list = document.toJS({ maxAliasCount: LINES_MAX });
   } catch (error) {
-    throw damaged(file, (error as Error).message);
+    throw makeExportError(file, (error as Error).message);
   }
-  if (typeof list !== "object" || list === null || Array.isArray(list)) throw damaged(file, "It lists no submissions");
+  if (typeof list !== "object" || list === null || Array.isArray(list))
+    throw makeExportError(file, "It lists no submissions");
   return Object.entries(list);
 }
 
-function damaged(place: string, what: string): FileError {
+function makeExportError(place: string, what: string): FileError {
   return new FileError(`${place}: ${what}. Export the submissions from Gradescope again.`);
 }
 
@@ -121,16 +122,17 @@ export function gradescopeExport(folder: string, names: readonly string[]): Read
 
 /** Parses one metadata file. @param file its name, for error messages @throws FileError */
 export function exportedIn(yaml: string, file: string): [folder: string, ExportedSubmission][] {
-  return entriesIn(yaml, file).map(([name, entry]) => [name, exported(name, entry, `${file}, ${name}`)]);
+  return entriesIn(yaml, file).map(([name, entry]) => [name, readExportEntry(name, entry, `${file}, ${name}`)]);
 }
 
-function exported(folder: string, entry: unknown, place: string): ExportedSubmission {
+function readExportEntry(folder: string, entry: unknown, place: string): ExportedSubmission {
   const read = entrySchema.safeParse(withoutColons(entry));
-  if (!read.success) throw damaged(place, `Its ${String(read.error.issues[0].path[0] ?? "entry")} can't be read`);
+  if (!read.success)
+    throw makeExportError(place, `Its ${String(read.error.issues[0].path[0] ?? "entry")} can't be read`);
   const { submitters, created_at: time = "" } = read.data;
   // In YAML, a time without a zone is in UTC.
   const submittedAtMs = momentFrom(`${time} Z`) ?? momentFrom(time);
-  if (time !== "" && submittedAtMs === undefined) throw damaged(place, `"${time}" is not a time`);
+  if (time !== "" && submittedAtMs === undefined) throw makeExportError(place, `"${time}" is not a time`);
   // If a student has no student number, use the submission's number, because two students may have the same name.
   const number = folder.replace(/^submission_/, "");
   const owner = submitters.map(({ name, sid }) => `${name || "submission"}_${sid || number}`).join(TOGETHER);

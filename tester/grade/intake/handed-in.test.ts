@@ -15,21 +15,21 @@ function put(...names: string[]): void {
     writeFileSync(join(folder, name), `// ${name}`);
   }
 }
-const held = (): Inventory => handedIn(listDownload(folder));
+const takeInventory = (): Inventory => handedIn(listDownload(folder));
 const entriesThatAre = (wanted: string): string[] =>
-  held()
+  takeInventory()
     .rows.filter(({ state }) => state === wanted)
     .map(({ entry }) => entry);
 /** Returns each submission's name, with the paths or file names that are used. */
-const counted = (): [string, string][] =>
-  held().submissions.map(({ name, path }) => [
+const listCounted = (): [string, string][] =>
+  takeInventory().submissions.map(({ name, path }) => [
     name,
     typeof path === "string" ? path.slice(folder.length + 1) : [...path.keys()].join(" "),
   ]);
 
 test("every entry except system files and documents is a submission", () => {
   put("ada/raft.ts", "ada.tar.gz", "bob.tgz", "notes.txt", ".DS_Store", "Thumbs.db");
-  expect(counted()).toEqual([
+  expect(listCounted()).toEqual([
     ["ada", "ada"],
     ["bob", "bob.tgz"],
   ]);
@@ -40,12 +40,12 @@ test("Canvas: uses the newest zip or individually submitted files, and marks lat
   put("lovelaceada_12_901_handin.zip", "lovelaceada_LATE_12_907_handin-2.zip");
   put("hoppergrace_13_902_raft-1.ts", "hoppergrace_13_903_server.ts", "hoppergrace_13_904_report.pdf");
   put("o'neil-kimjo_14_905_raft.js");
-  expect(counted()).toEqual([
+  expect(listCounted()).toEqual([
     ["hoppergrace_13", "raft.ts server.ts report.pdf"],
     ["lovelaceada_12", "lovelaceada_LATE_12_907_handin-2.zip"],
     ["o'neil-kimjo_14", "raft.js"],
   ]);
-  const [grace, ada, jo] = held().submissions;
+  const [grace, ada, jo] = takeInventory().submissions;
   expect([grace.isLate, ada.isLate]).toEqual([false, true]);
   expect(collectSubmission(grace.path).files.map(({ name }) => name)).toEqual(["raft.ts", "server.ts"]);
   expect(collectSubmission(jo.path).problem).toContain("raft.js (JavaScript: submit the .ts file)");
@@ -54,7 +54,7 @@ test("Canvas: uses the newest zip or individually submitted files, and marks lat
 test("Moodle: accepts one folder per student, or files prefixed with that folder's name", () => {
   put("Ada Lovelace_40213_assignsubmission_file_/handin.zip", "محمد علي_40214_assignsubmission_file_/raft.ts");
   put("Grace Hopper_40215_assignsubmission_file_raft.ts");
-  expect(counted()).toEqual([
+  expect(listCounted()).toEqual([
     ["Ada Lovelace_40213", "Ada Lovelace_40213_assignsubmission_file_"],
     ["Grace Hopper_40215", "raft.ts"],
     ["محمد علي_40214", "محمد علي_40214_assignsubmission_file_"],
@@ -93,13 +93,13 @@ submission_903:
   :history: []
 `,
   );
-  expect(counted()).toEqual([
+  expect(listCounted()).toEqual([
     ["Ada Lovelace_0201", "submission_901"],
     ["Grace Hopper_203 + Alan Turing_204", "submission_903"],
     ["submission_904", "submission_904"],
     ["علي حسن_902", "submission_902"],
   ]);
-  const [ada, grace] = held().submissions;
+  const [ada, grace] = takeInventory().submissions;
   expect(ada.submittedAtMs).toBe(Date.UTC(2026, 11, 8, 2, 12, 5));
   expect(grace.submittedAtMs).toBeUndefined();
 });
@@ -129,14 +129,14 @@ test.each([
   ],
 ])("Canvas: %j", (names, submissions) => {
   put(...names);
-  expect(counted()).toEqual(submissions);
+  expect(listCounted()).toEqual(submissions);
 });
 
 test("Canvas: imports distinguish a version suffix from part of a file's name", () => {
   put(...["2_step-3.ts", "3_log-1.ts", `4_part-2-${UUID}.ts`, "5_spare-4.ts"].map((name) => `leekim_14_900${name}`));
   const imports = `import "./step-3"; import { a } from './log.js'; export * from "./part-2.ts";`;
   writeFileSync(join(folder, "leekim_14_9001_raft-2.ts"), imports);
-  expect(counted()).toEqual([["leekim_14", "raft.ts step-3.ts log.ts part-2.ts spare-4.ts"]]);
+  expect(listCounted()).toEqual([["leekim_14", "raft.ts step-3.ts log.ts part-2.ts spare-4.ts"]]);
 });
 
 test("online text isn't a submission, and Moodle's default team has no id", () => {
@@ -147,7 +147,7 @@ test("online text isn't a submission, and Moodle's default team has no id", () =
   ];
   put(`${texts[0]}/onlinetext.html`, `${texts[1]}/onlinetext.html`, texts[2]);
   put("Kites_8_assignsubmission_file/raft.ts", "Default group_assignsubmission_file/raft.ts");
-  expect(counted().map(([name]) => name)).toEqual(["Default group", "Kites_8"]);
+  expect(listCounted().map(([name]) => name)).toEqual(["Default group", "Kites_8"]);
   expect(entriesThatAre("not a submission")).toEqual(texts);
 });
 
@@ -173,10 +173,10 @@ submission_902:
     utc: 2026-12-08 10:00:00.000000000 Z
 `;
 
-function listed(list: string | Buffer): unknown {
+function readWithMetadata(list: string | Buffer): unknown {
   put("submission_901/raft.ts", "submission_902/raft.ts");
   writeFileSync(join(folder, "submission_metadata.yml"), list);
-  return held().submissions.map(({ name, submittedAtMs }) => [name, submittedAtMs]);
+  return takeInventory().submissions.map(({ name, submittedAtMs }) => [name, submittedAtMs]);
 }
 
 test.each([
@@ -185,7 +185,7 @@ test.each([
   ["in UTF-16 with CR LF", Buffer.from(`\uFEFF${LIST.replaceAll("\n", "\r\n")}`, "utf16le")],
   ["indented further", LIST.replace(/^ +/gm, "$&  ")],
 ])("Gradescope: an end-of-document marker doesn't cut the metadata short, %s", (_how, list) => {
-  expect(listed(list)).toEqual([
+  expect(readWithMetadata(list)).toEqual([
     ["Ada Lovelace_0201", Date.UTC(2026, 11, 8, 2, 12, 5)],
     ["Kim Lee_902", Date.UTC(2026, 11, 8, 10)],
   ]);
@@ -200,14 +200,14 @@ test.each([
   [LIST.replace(":submitters:", ":people:"), /submission_901: Its submitters can't be read/],
   ["", /It lists no submissions/],
 ])("Gradescope: unreadable metadata stops the command (%#)", (list, sentence) => {
-  expect(() => listed(list)).toThrow(sentence);
+  expect(() => readWithMetadata(list)).toThrow(sentence);
 });
 
 test("Gradescope: a folder missing from the metadata is reported", () => {
   put("submission_903/raft.ts");
-  listed(LIST);
+  readWithMetadata(LIST);
   expect(
-    held()
+    takeInventory()
       .submissions.filter(isUnlisted)
       .map(({ name }) => name),
   ).toEqual(["submission_903"]);

@@ -10,7 +10,7 @@ export function byEntry(a: LedgerRow, b: LedgerRow): number {
 }
 
 /** Opens the graded rows of some submissions. @param reasons by submission */
-export function reopened(rows: readonly LedgerRow[], reasons: ReadonlyMap<string, string>): LedgerRow[] {
+export function reopenRows(rows: readonly LedgerRow[], reasons: ReadonlyMap<string, string>): LedgerRow[] {
   return rows.map((row) => {
     const reason = reasons.get(row.submission);
     return row.state === "graded" && reason !== undefined ? { ...row, state: "open", reason } : row;

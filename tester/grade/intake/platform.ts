@@ -16,7 +16,7 @@ const OWN_NAMES_MAX = 3;
 /** Returns the students whose id or login stands where Canvas puts the attachment's number and the file's name. */
 function studentsIn({ order, file }: PlatformName, roster: Directory<KnownStudent>): KnownStudent[] {
   const stem = withoutArchiveEnding(file);
-  return [...[String(order), ...stem.split(/[-_. ]/)].flatMap(roster.byHandle), ...roster.called(stem)];
+  return [...[String(order), ...stem.split(/[-_. ]/)].flatMap(roster.byHandle), ...roster.lookUp(stem)];
 }
 
 /** Whether the uploads that Canvas's pattern gives to one user look like those of a class instead. */

@@ -128,7 +128,7 @@ function gradeOf(submission: string, labs: readonly { lab: string; tests: Sample
   let share = 1;
   const graded = labs.map(({ lab, tests }, i) => {
     const result = isRejected
-      ? rejected(lab)
+      ? makeRejected(lab)
       : share < 0.5
         ? notRun(lab, labs[i - 1].lab)
         : dice.chance(1)
@@ -145,7 +145,7 @@ function gradeOf(submission: string, labs: readonly { lab: string; tests: Sample
 
 const IDLE = { points: 100, earned: 0, tests: [], problems: [] };
 
-function rejected(lab: string): LabGrade {
+function makeRejected(lab: string): LabGrade {
   const problems = [
     { file: "raft.ts", line: 12, column: 5, text: "error TS2322: Type 'string' is not assignable to type 'number'." },
     { text: "raft.ts exports no class Raft." },

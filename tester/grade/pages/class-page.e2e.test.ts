@@ -22,7 +22,7 @@ const TESTS = new Set(
 ).size;
 const scriptsIn = (page: string) => page.match(/<script/g)!.length;
 
-function named(name: string): Grade {
+function makeGrade(name: string): Grade {
   return { ...CLASS[0], submission: name };
 }
 
@@ -153,7 +153,7 @@ describe("the page", () => {
     const names = fc.oneof(fc.constantFrom(...ODD_NAMES), anyText(), fc.string());
     fc.assert(
       fc.property(fc.uniqueArray(names, { minLength: 1, maxLength: 4 }), (drawn) => {
-        const page = classPage(drawn.map(named), { ...PARTS, implOf });
+        const page = classPage(drawn.map(makeGrade), { ...PARTS, implOf });
         expect(scriptsIn(page)).toBe(2);
         expect(page).not.toMatch(/<img|<!--/);
         const [, text] = /<script type="application\/json" id="data">(.*?)<\/script>/s.exec(page)!;

@@ -17,7 +17,7 @@ import { nextSection, type FolderFacts } from "./sections/next-section";
 import { statusOf } from "../formats/grades-csv";
 import { medianOf } from "./distribution";
 import { hasAllPoints, sheetOf } from "../sheet";
-import { rounded } from "../../score/index";
+import { roundPoints } from "../../score/index";
 
 interface ClassPageOptions extends PageParts {
   /** Returns a submission's folder for use in commands, or undefined in an anonymous report. */
@@ -88,7 +88,7 @@ export function headlineOf(grades: readonly Grade[], absent = 0): { title: strin
   const graded = grades.filter(hasTotal);
   const median = medianOf(graded.map((grade) => sheetOf(grade).earned));
   const said =
-    median === undefined ? "no grade yet" : `median ${rounded(median)} of ${sheetOf(grades[0]).points} points`;
+    median === undefined ? "no grade yet" : `median ${roundPoints(median)} of ${sheetOf(grades[0]).points} points`;
   const full = graded.filter((grade) => hasAllPoints(grade) && statusOf(grade) === "graded");
   const sentences = [`${counted(full.length, "submission has", "submissions have")} full points.`];
   const ungraded = grades.length - graded.length;

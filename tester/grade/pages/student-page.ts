@@ -1,5 +1,5 @@
 /** Assembles the page with one submission's results. Its numbers come from the score sheet. */
-import { DEFAULT_IMPL, documentOf, escape, isolated } from "../../report/index";
+import { DEFAULT_IMPL, documentOf, escape, isolate } from "../../report/index";
 import { forStudents } from "../hidden";
 import { shortHash } from "../candidate/submission";
 import { hasTotal, isUnsettled, noGradeWords, type Grade } from "../result";
@@ -32,7 +32,7 @@ export function studentPage(all: Grade, options: StudentPageOptions): string {
     `<h1>${nameMarkup(submission)}: ${said}</h1>`,
     ...noGradeSection(grade, { isInstructor }),
     ...(hasResults ? [totalTable(labs, sheet)] : []),
-    ...otherNotes(grade, sheet).map((note) => `<p>${isolated(note)}</p>`),
+    ...otherNotes(grade, sheet).map((note) => `<p>${isolate(note)}</p>`),
     ...timesLine(grade),
     ...(isInstructor && grade.timeDispute ? [`<p>The time is disputed: ${escape(grade.timeDispute)}.</p>`] : []),
     ...(submissionHash === "" || !hasResults ? [] : [hashLine(submissionHash)]),

@@ -61,12 +61,12 @@ export function wantedTimelines(
       const open = drawn.filter((test) => !test.hidden && (showHidden || !failedOnHiddenSeed(test)));
       // The page starts with a test that has points, if one has failed.
       const first = [...open.filter(({ points }) => points > 0), ...open].slice(0, 1);
-      if (choice === "none") return first.map((test) => codeOnly(wanted(grade, lab, test, kit, "students")));
+      if (choice === "none") return first.map((test) => codeOnly(planTimeline(grade, lab, test, kit, "students")));
       // Choose the first failure that the student may see, and the first overall. If that is long, hers stands in.
       const isFirst = (test: TestGrade): boolean =>
         test === open[0] || (test === drawn[0] && (open.length === 0 || test.failure!.violation.n < LONG_EVENTS));
       const chosen = choice === "first" ? drawn.filter(isFirst) : drawn;
-      return chosen.map((test) => wanted(grade, lab, test, kit, open.includes(test) ? "students" : "instructor"));
+      return chosen.map((test) => planTimeline(grade, lab, test, kit, open.includes(test) ? "students" : "instructor"));
     }),
   );
 }
@@ -76,7 +76,7 @@ function hasTrace({ verdict, failure }: TestGrade): boolean {
   return verdict === "fail" && failure !== undefined && failure.violation.n > 0;
 }
 
-function wanted(
+function planTimeline(
   { submission, submissionHash }: Grade,
   lab: string,
   test: TestGrade,

@@ -15,7 +15,7 @@ interface TeamCase {
   isIndividual?: boolean;
 }
 
-function graded(table: string, names: string[], options: TeamCase = {}): Attributed {
+function gradeTeams(table: string, names: string[], options: TeamCase = {}): Attributed {
   const { late = RULE, platformDay, hashes = {}, isIndividual = false } = options;
   const roster = new Roster(table, { ...late, isIndividual, labs: { graded: ["2a"], all: ["2a", "2b"] } });
   const submittedAtMs = platformDay && momentFrom(on(platformDay));
@@ -28,7 +28,7 @@ const ownersIn = ({ grades }: Attributed) =>
   grades.map(({ students = [] }) => students.map(({ login }) => login).join(""));
 
 test("a team shares a member's submission and another member's extension, in the gradebook too", () => {
-  const found = graded(`login,team,extension,submitted\na,Owls,3,\nb,owls,,${on(9)}\nc,,,`, ["b", "c"]);
+  const found = gradeTeams(`login,team,extension,submitted\na,Owls,3,\nb,owls,,${on(9)}\nc,,,`, ["b", "c"]);
   expect(ownersIn(found)).toEqual(["ba", "c"]);
   expect(found).toMatchObject({ absent: [], shared: ["b"], disputes: [], unused: [], untimed: ["c"] });
   expect(fillGradebook("login,grade\na,\nb,\n", found.grades).csv).toBe("login,grade\na,20\nb,20\n");
@@ -60,20 +60,20 @@ test.each([
   ["a team outranks a group", "login,group,team\na,x,y\nb,x,y\nc,x,\nd,x,", ["a", "c"], ["ab", "c"]],
   ["authors from two teams share with no one", "login,team\na,x\nb,x\nc,y\nd,y", ["a + c"], ["ac"]],
   ["an author without a team doesn't split one", "login,team\na,x\nb,x\nc,", ["c + a"], ["cab"]],
-])("%s", (_what, table, names, owners) => expect(ownersIn(graded(table, names))).toEqual(owners));
+])("%s", (_what, table, names, owners) => expect(ownersIn(gradeTeams(table, names))).toEqual(owners));
 
 const TRIO = "login,team\na,x\nb,x\nc,x";
 
 test("an individual assignment has no teams", () => {
-  expect(ownersIn(graded(TRIO, ["a"], { isIndividual: true }))).toEqual(["a"]);
+  expect(ownersIn(gradeTeams(TRIO, ["a"], { isIndividual: true }))).toEqual(["a"]);
 });
 
 test("a team with two submissions has no grade, unless they have the same files", () => {
   const double = { submissions: ["a", "b"], isByTeam: true };
-  expect(graded(TRIO, ["a", "b"]).doubles).toMatchObject([double, double, double]);
-  const same = graded(TRIO, ["a", "b"], { hashes: { a: "1", b: "1" } });
+  expect(gradeTeams(TRIO, ["a", "b"]).doubles).toMatchObject([double, double, double]);
+  const same = gradeTeams(TRIO, ["a", "b"], { hashes: { a: "1", b: "1" } });
   expect([ownersIn(same), same.doubles]).toEqual([["ac", "b"], []]);
-  expect(graded("login,id\na,1", ["a", "1"]).doubles).toMatchObject([{ isByTeam: false }]);
+  expect(gradeTeams("login,id\na,1", ["a", "1"]).doubles).toMatchObject([{ isByTeam: false }]);
 });
 
 test("a teammate's open submission withholds the grade, even if its files look the same", () => {
@@ -88,7 +88,7 @@ test("a teammate's open submission withholds the grade, even if its files look t
 test("a doubtful submission may belong to the teammates of its candidates", () => {
   const table = "name,login,team\nKim Lee,a,x\nKim Lee,b,y\nAda Quill,c,x\nBo Marsh,d,y";
   const waiting = (name: string) =>
-    graded(table, [name])
+    gradeTeams(table, [name])
       .undecided.get(name)!
       .map(({ login }) => login)
       .join("");
@@ -104,13 +104,13 @@ test.each([
 ])(
   "the roster's times %j and %j, with the platform's on day %d, give %s late days",
   (a, b, platformDay, days, disputed) => {
-    const found = graded(`login,team,submitted\na,x,${a}\nb,x,${b}`, ["a"], { platformDay });
+    const found = gradeTeams(`login,team,submitted\na,x,${a}\nb,x,${b}`, ["a"], { platformDay });
     expect([found.grades[0].lateness?.days, found.disputes.map((each) => each[0])]).toEqual([days, disputed]);
   },
 );
 
 test("a punctual time on the roster counts as known", () => {
-  expect(graded(`login,submitted\na,${on(7)}`, ["a"]).untimed).toEqual([]);
+  expect(gradeTeams(`login,submitted\na,${on(7)}`, ["a"]).untimed).toEqual([]);
 });
 
 test.each([
@@ -127,11 +127,13 @@ test.each([
     '"extension (2B)", because the column is for another lab part: a.',
   ],
 ])("the unused cells of %j are reported", (table, names, sentence) => {
-  expect(graded(table, names).unused).toEqual([sentence]);
+  expect(gradeTeams(table, names).unused).toEqual([sentence]);
 });
 
 test("times without a deadline are reported", () => {
-  expect(graded(`login,extension,submitted\na,3,${on(9)}\nb,-,-`, ["a"], { late: { percentADay: 0 } }).unused).toEqual([
+  expect(
+    gradeTeams(`login,extension,submitted\na,3,${on(9)}\nb,-,-`, ["a"], { late: { percentADay: 0 } }).unused,
+  ).toEqual([
     '"extension", because there is no deadline (--due): a.',
     '"submitted", because there is no deadline (--due): a.',
   ]);
@@ -158,12 +160,12 @@ test("overridden cells, cells without a student and other sheets are reported", 
 
 test("teammates who hand in the same files share an extension, but each copy has its own time", () => {
   const table = `login,team,extension,submitted\na,x,,${on(8)}\nb,x,1,${on(9)}`;
-  const { grades } = graded(table, ["a", "b"], { hashes: { a: "same", b: "same" } });
+  const { grades } = gradeTeams(table, ["a", "b"], { hashes: { a: "same", b: "same" } });
   expect(grades.map(({ lateness }) => lateness?.days)).toEqual([undefined, 1]);
 });
 
 test("a group of six can be a team, but a group of seven can't", () => {
   const ownersAmong = (logins: string): string[] =>
-    ownersIn(graded(`login,group\n${logins.replace(/./g, "$&,x\n")}`, ["a"]));
+    ownersIn(gradeTeams(`login,group\n${logins.replace(/./g, "$&,x\n")}`, ["a"]));
   expect([ownersAmong("abcdef"), ownersAmong("abcdefg")]).toEqual([["abcdef"], ["a"]]);
 });

@@ -8,7 +8,7 @@ import { sheetOf } from "../sheet";
 const NAMES = ["ada", "bob"];
 
 /** Grades two teammates who each handed in files with these hashes, one day late. */
-function graded(hashes: string[], options: Partial<Parameters<typeof gradesOf>[1]> = {}): GradesFile {
+function gradeTeammates(hashes: string[], options: Partial<Parameters<typeof gradesOf>[1]> = {}): GradesFile {
   const submissions = NAMES.map((name) => ({ name, path: name, isLate: false, submittedAtMs: 1 }));
   const roster = new Roster("login,team\nada,red\nbob,red\ncy,\n");
   const ledger = { submissions, rows: [], waiting: new Map(), roster };
@@ -20,7 +20,7 @@ function graded(hashes: string[], options: Partial<Parameters<typeof gradesOf>[1
 }
 
 test("the assignment's own judgment is weighted, reduced for lateness, and adjusted", () => {
-  const file = graded(["a", "a"], {
+  const file = gradeTeammates(["a", "a"], {
     hunt: { judged: (tested) => tested.map((grade) => ({ ...grade, labs: [labWith([testWith({ earned: 10 })])] })) },
     worth: { "2a": 200 },
     late: { dueMs: 0, percentADay: 10 },
@@ -31,6 +31,7 @@ test("the assignment's own judgment is weighted, reduced for lateness, and adjus
 });
 
 test("teammates' copies count as two submissions only if their files differ", () => {
-  const counts = (...hashes: string[]) => graded(hashes).grades[0].students?.map(({ submissions = 1 }) => submissions);
+  const counts = (...hashes: string[]) =>
+    gradeTeammates(hashes).grades[0].students?.map(({ submissions = 1 }) => submissions);
   expect([counts("a", "a"), counts("a", "b")]).toEqual([[1], [2, 2]]);
 });

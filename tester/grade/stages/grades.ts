@@ -1,5 +1,5 @@
 /** The fifth stage of grading a class: gives the results their students, weights, late penalties and adjustments. */
-import { adjusted, type Adjustments } from "../folder/adjustments-file";
+import { applyAdjustments, type Adjustments } from "../folder/adjustments-file";
 import { markOutdated } from "../folder/resubmissions";
 import { withHandGrades } from "../hand-graded";
 import type { GradesFile } from "../result";
@@ -35,7 +35,7 @@ export function gradesOf(
     worth,
     hashes,
   });
-  const grades = adjusted(attributed.grades, adjustments);
+  const grades = applyAdjustments(attributed.grades, adjustments);
   const file = markOutdated(
     { format: "raftlab/grades/1", provenance, grades, ...recordOf(ledger, attributed) },
     earlier,

@@ -5,7 +5,7 @@ import { withGradebook } from "../class/gradebook-file";
 import type { Download } from "../intake/download";
 import { handedIn, type HandedIn, tellLeftOut } from "../intake/handed-in";
 import { innerDownloadsIn } from "../intake/inner-downloads";
-import { reopened } from "../intake/ledger";
+import { reopenRows } from "../intake/ledger";
 import type { LedgerRow, GradesFile } from "../result";
 import { unclaimedIn, type Unclaimed } from "../intake/unclaimed";
 import type { Listener } from "../listener";
@@ -69,7 +69,7 @@ export function ledgerOf(
         ? "attempts"
         : (each.openKind ?? (unclaimed.submissions.has(each.name) ? "author" : undefined)),
     })),
-    rows: reopened(rows, new Map([...unclaimed.submissions, ...inner.submissions])),
+    rows: reopenRows(rows, new Map([...unclaimed.submissions, ...inner.submissions])),
     waiting: new Map([...unclaimed.students, ...inner.students]),
     roster,
   };
@@ -86,6 +86,6 @@ export function recordOf(
   });
   return {
     absent: absent?.map((student) => ({ ...student, open: waiting.get(studentKey(student)) })),
-    ledger: reopened(rows, new Map(reasons)),
+    ledger: reopenRows(rows, new Map(reasons)),
   };
 }

@@ -10,20 +10,20 @@ const TESTS = planFrom({ labs: ["2a"], seeds: 1 }, noListener);
 const submissions = ["ada", "bob", "cy"].map((name) => ({ name, path: name, isLate: false }));
 
 /** Plans the shard that has Ada's and Cy's submissions. */
-function planned(again: RegradeOptions, roster?: Roster, listener = noListener): RegradeOptions {
+function planShard(again: RegradeOptions, roster?: Roster, listener = noListener): RegradeOptions {
   const ledger = { submissions, rows: [], waiting: new Map(), roster };
   return planOf(ledger, { tests: TESTS, shard: { number: 1, of: 2 }, again }, listener).again;
 }
 
 test.each([{ force: true }, { failed: true }, { only: ["cy"] }])("the plan keeps %j", (again) => {
   const note = jest.fn();
-  expect(planned(again, undefined, { ...noListener, note })).toEqual(again);
+  expect(planShard(again, undefined, { ...noListener, note })).toEqual(again);
   expect(note).not.toHaveBeenCalled();
 });
 
 test("--only finds a submission by its author's teammate, and says so", () => {
   const note = jest.fn();
-  expect(planned({ only: ["dee"] }, ROSTER, { ...noListener, note }).only).toEqual(["ada"]);
+  expect(planShard({ only: ["dee"] }, ROSTER, { ...noListener, note }).only).toEqual(["ada"]);
   expect(note).toHaveBeenCalledWith(expect.stringContaining("a whole team"));
 });
 
@@ -32,5 +32,5 @@ test.each([
   ["eve", '--only "eve" submitted nothing.'],
   ["bob", '--only "bob" is in another shard'],
 ])("--only %s is refused", (name, words) => {
-  expect(() => planned({ only: [name] }, ROSTER)).toThrow(words);
+  expect(() => planShard({ only: [name] }, ROSTER)).toThrow(words);
 });

@@ -9,7 +9,7 @@ export const TEXT_MARK = '"';
 /** The state of a key that was never written, or holds `nil`. */
 const NOTHING = "";
 
-export function held(value: Value): string {
+export function encodeHeld(value: Value): string {
   if (value.kind === "nil") return NOTHING;
   return value.kind === "text" ? TEXT_MARK + value.text : spell(value);
 }

@@ -6,7 +6,7 @@ import type { TraceEvent } from "../../engine/trace/event";
 import { readHistory, type ParsedHistory, type ModelName } from "./history";
 
 /** Summarizes each operation of a history: client, description, start and end. */
-function described({ model, operations }: ParsedHistory): string[] {
+function describeOperations({ model, operations }: ParsedHistory): string[] {
   return operations.map(
     ({ client, input, output, invokedAt, returnedAt }) =>
       `${client} ${model.tell(input, output)} ${invokedAt}-${returnedAt ?? ""}`,
@@ -29,15 +29,18 @@ describe("Jepsen's EDN", () => {
   test("reads one event per line and skips comments and blank lines", () => {
     const history = readHistory(["; a comment", ...PAIR, "", ""].join("\r\n"));
     expect(history).toMatchObject({ name: "key-value", clock: "line", problems: [] });
-    expect(described(history)).toEqual([`0 append("k", "a") 2-4`, `1 get("k") → "a" 3-5`]);
+    expect(describeOperations(history)).toEqual([`0 append("k", "a") 2-4`, `1 get("k") → "a" 3-5`]);
   });
 
   test("reads a vector of events regardless of line breaks", () => {
-    expect(described(readHistory(`[${PAIR.join("\n ")}]\n`))).toEqual(PAIR_LINES);
+    expect(describeOperations(readHistory(`[${PAIR.join("\n ")}]\n`))).toEqual(PAIR_LINES);
     // Events on the same line are ordered by their position.
-    expect(described(readHistory(`[${PAIR.join(" ")}]`))).toEqual([`0 append("k", "a") 1-3`, `1 get("k") → "a" 2-4`]);
+    expect(describeOperations(readHistory(`[${PAIR.join(" ")}]`))).toEqual([
+      `0 append("k", "a") 1-3`,
+      `1 get("k") → "a" 2-4`,
+    ]);
     const printed = PAIR.map((event) => event.replaceAll(", ", ",\n  "));
-    expect(described(readHistory(`[${printed.join("\n ")}]`))).toEqual([
+    expect(describeOperations(readHistory(`[${printed.join("\n ")}]`))).toEqual([
       `0 append("k", "a") 1-11`,
       `1 get("k") → "a" 6-16`,
     ]);
@@ -51,7 +54,7 @@ describe("Jepsen's EDN", () => {
         `#jepsen.history.Op{:index 1, :time 2500000, :process 0, :type :ok, :f :write, :value 3, :error [:a {:b 1}]}`,
       ].join("\n"),
     );
-    expect(described(history)).toEqual(["0 write(3) 2-3"]);
+    expect(describeOperations(history)).toEqual(["0 write(3) 2-3"]);
     expect([...history.timesUs]).toEqual([
       [2, 1500],
       [3, 2500],
@@ -73,7 +76,7 @@ describe("Jepsen's EDN", () => {
       ].join("\n"),
     );
     expect(history).toMatchObject({ name: "register", problems: [] });
-    expect(described(history)).toEqual([
+    expect(describeOperations(history)).toEqual([
       "0 read → nil 1-6",
       "2 write(1) 3-",
       "3 cas(2, nil) → true 4-9",
@@ -91,7 +94,7 @@ describe("Jepsen's EDN", () => {
       ].join("\n"),
     );
     expect(history.operations.map(({ input }) => history.model.partOf(input))).toEqual(["7", "8"]);
-    expect(described(history)).toEqual(["0 read → 3 1-2", "0 cas(1, 2) → true 3-4"]);
+    expect(describeOperations(history)).toEqual(["0 read → 3 1-2", "0 cas(1, 2) → true 3-4"]);
   });
 });
 
@@ -112,13 +115,13 @@ describe("jepsen.util's log lines", () => {
   ])("%s", (_, write) => {
     const history = readHistory(columns.map(write).join("\n"));
     expect(history.problems).toEqual([]);
-    expect(described(history)).toEqual(["0 read → 4 1-3", "3 cas(1, 2) → ? 2-"]);
+    expect(describeOperations(history)).toEqual(["0 read → 4 1-3", "3 cas(1, 2) → ? 2-"]);
   });
 
   test("ignores unrelated log lines", () => {
     const lines = ["INFO  jepsen.core - Worker 0 starting", ...columns.map((line) => `INFO  jepsen.util - ${line}`)];
     lines.push("INFO  jepsen.util - :nemesis\t:info\t:start\tnil");
-    expect(described(readHistory(lines.join("\n")))).toEqual(["0 read → 4 2-4", "3 cas(1, 2) → ? 3-"]);
+    expect(describeOperations(readHistory(lines.join("\n")))).toEqual(["0 read → 4 2-4", "3 cas(1, 2) → ? 3-"]);
   });
 });
 
@@ -138,7 +141,11 @@ describe("the kit's own trace", () => {
   test("identifies clerks by name and events by number", () => {
     const history = readHistory(jsonl(events));
     expect(history).toMatchObject({ name: "key-value", clock: "event", problems: [] });
-    expect(described(history)).toEqual([`C0 put("k", "a") 2-7`, `C1 get("k") → "" 3-8`, `C1 append("k", "b") 9-`]);
+    expect(describeOperations(history)).toEqual([
+      `C0 put("k", "a") 2-7`,
+      `C1 get("k") → "" 3-8`,
+      `C1 append("k", "b") 9-`,
+    ]);
     expect(history.timesUs.get(7)).toBe(40);
   });
 
@@ -151,7 +158,11 @@ describe("the kit's own trace", () => {
 
   test("can be read when it contains only clerk events", () => {
     const history = readHistory(jsonl(events.filter(({ kind }) => kind === "invoke" || kind === "ok")));
-    expect(described(history)).toEqual([`C3 put("k", "a") 2-7`, `C4 get("k") → "" 3-8`, `C4 append("k", "b") 9-`]);
+    expect(describeOperations(history)).toEqual([
+      `C3 put("k", "a") 2-7`,
+      `C4 get("k") → "" 3-8`,
+      `C4 append("k", "b") 9-`,
+    ]);
   });
 
   test.each([

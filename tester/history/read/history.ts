@@ -3,7 +3,7 @@ import type { Model, SearchHints } from "../../laws/linearizability/index";
 import { AnyFormat } from "./any-format";
 import type { HistoryEvent, LineProblem } from "./event";
 import { keyValueWords } from "./key-value";
-import { grouped, OPERATIONS_MOST, PROBLEMS_MOST } from "./limits";
+import { addThousandsSeparators, OPERATIONS_MOST, PROBLEMS_MOST } from "./limits";
 import { Lines } from "./lines";
 import { type Paired, Pairing } from "./pair";
 import { registerWords } from "./register";
@@ -106,7 +106,7 @@ export class HistoryReader {
     if (this.pairing.count !== OPERATIONS_MOST + 1) return;
     this.problem(
       event.line,
-      `starts operation ${grouped(OPERATIONS_MOST + 1)}, but the limit is ${grouped(OPERATIONS_MOST)} operations`,
+      `starts operation ${addThousandsSeparators(OPERATIONS_MOST + 1)}, but the limit is ${addThousandsSeparators(OPERATIONS_MOST)} operations`,
     );
   }
 

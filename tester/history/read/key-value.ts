@@ -8,7 +8,7 @@ import {
   type Operation,
 } from "../../laws/linearizability/index";
 import type { HistoryEvent } from "./event";
-import { held, spellHeld, textHeld, TEXT_MARK } from "./held";
+import { encodeHeld, spellHeld, textHeld, TEXT_MARK } from "./held";
 import { spell } from "./value";
 import type { Vocabulary } from "./vocabulary";
 
@@ -17,17 +17,17 @@ function inputOf({ f, key, value }: HistoryEvent): KeyValueInput | string {
   if (key === undefined || key.kind === "nil") return `calls ${op} without a key`;
   if (op === "get") return { op, key: spell(key), value: "" };
   if (value === undefined) return `calls ${op} without a value to ${op}`;
-  if (op === "put") return { op, key: spell(key), value: held(value) };
+  if (op === "put") return { op, key: spell(key), value: encodeHeld(value) };
   return value.kind === "text" ? { op, key: spell(key), value: value.text } : "calls append without a string to append";
 }
 
 function outputOf({ value }: HistoryEvent, { op, value: asked }: KeyValueInput): { output: string } | string {
   if (op === "get") {
-    return value === undefined ? "completes a get but doesn't say what value was read" : { output: held(value) };
+    return value === undefined ? "completes a get but doesn't say what value was read" : { output: encodeHeld(value) };
   }
   // Many clients report `nil` as the result of a write, so accept that as well as the written value.
   const isSame =
-    value === undefined || value.kind === "nil" || held(value) === (op === "put" ? asked : TEXT_MARK + asked);
+    value === undefined || value.kind === "nil" || encodeHeld(value) === (op === "put" ? asked : TEXT_MARK + asked);
   return isSame
     ? { output: "" }
     : `completes ${op === "put" ? "a put" : "an append"} with a different value than its invocation`;

@@ -85,15 +85,15 @@ function did(process: number, f: string, answer: string, asked = "nil"): History
 }
 
 /** Returns a write of one value, followed by a read of another. */
-function written(first: string, second: string, [write, read] = ["write", "read"], asked = "nil"): HistoryRow[] {
+function writeThenRead(first: string, second: string, [write, read] = ["write", "read"], asked = "nil"): HistoryRow[] {
   return [...did(0, write, "nil", first), ...did(1, read, second, asked)];
 }
 
 const FORMATS: [string, (first: string, second: string) => string][] = [
-  ["a register", (first, second) => edn(written(first, second), ":key 0,")],
-  ["a key", (first, second) => edn(written(first, second, ["put", "get"]), ":key 0,")],
+  ["a register", (first, second) => edn(writeThenRead(first, second), ":key 0,")],
+  ["a key", (first, second) => edn(writeThenRead(first, second, ["put", "get"]), ":key 0,")],
   // Without a key, a two-element vector would be read as a key and its value.
-  ["a register of a log", (first, second) => log(written(`[0 ${first}]`, `[0 ${second}]`, undefined, "[0 nil]"))],
+  ["a register of a log", (first, second) => log(writeThenRead(`[0 ${first}]`, `[0 ${second}]`, undefined, "[0 nil]"))],
 ];
 
 test.each(FORMATS)("%s: reading a different type than was written is not linearizable", (_, history) => {
@@ -148,15 +148,15 @@ test("an unwritten key reads as nil or the empty string, but a stored empty stri
   expect(verdictOf(edn(got("nil"), key))).toBe("linearizable");
   expect(verdictOf(edn(got('""'), key))).toBe("linearizable");
   expect(verdictOf(edn(got("0"), key))).toBe("not");
-  expect(verdictOf(edn(written('""', "nil", ["put", "get"]), key))).toBe("not");
-  expect(verdictOf(edn(written("nil", "nil", ["put", "get"]), key))).toBe("linearizable");
-  expect(verdictOf(edn([...written('"x"', '"x"', ["append", "get"]), ...got("nil")], key))).toBe("not");
+  expect(verdictOf(edn(writeThenRead('""', "nil", ["put", "get"]), key))).toBe("not");
+  expect(verdictOf(edn(writeThenRead("nil", "nil", ["put", "get"]), key))).toBe("linearizable");
+  expect(verdictOf(edn([...writeThenRead('"x"', '"x"', ["append", "get"]), ...got("nil")], key))).toBe("not");
 });
 
 test("append doesn't convert a non-string value to a string", () => {
   const key = ":key 1,";
   const appended = (first: string, seen: string) =>
-    edn([...written(first, first, ["put", "get"]), ...written('"b"', seen, ["append", "get"])], key);
+    edn([...writeThenRead(first, first, ["put", "get"]), ...writeThenRead('"b"', seen, ["append", "get"])], key);
   expect(verdictOf(appended('"a"', '"ab"'))).toBe("linearizable");
   expect(verdictOf(appended("nil", '"b"'))).toBe("linearizable");
   expect(verdictOf(appended("1", '"1b"'))).toBe("not");
@@ -165,7 +165,7 @@ test("append doesn't convert a non-string value to a string", () => {
 });
 
 test("values are printed in the notation of their type", () => {
-  const { operations, model } = readHistory(edn(written("1.0", '":a"', ["put", "get"]), ':key "1",'));
+  const { operations, model } = readHistory(edn(writeThenRead("1.0", '":a"', ["put", "get"]), ':key "1",'));
   expect(operations.map(({ input, output }) => model.tell(input, output))).toEqual([
     'put("1", 1.0)',
     'get("1") → ":a"',

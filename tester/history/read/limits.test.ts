@@ -7,22 +7,22 @@ import { DEPTH_MOST, FILE_MOST, LINE_MOST, OPERATIONS_MOST, PROBLEMS_MOST, VALUE
 const problems = (text: string) => readHistory(text).problems.map(({ line, text }) => `${line} ${text}`);
 const DEEP = `nests values deeper than the limit of ${DEPTH_MOST} levels`;
 
-const nested = (levels: number) => "[".repeat(levels) + "]".repeat(levels);
+const nest = (levels: number) => "[".repeat(levels) + "]".repeat(levels);
 const TRACE = `{"n":1,"atUs":1,"kind":"invoke","server":3,"operation":1,"op":"put","key":"k","value":`;
 
 describe("deeply nested values produce a single error message", () => {
   test.each([
-    ["a value", (levels: number) => `{:process 0, :type :invoke, :f :write, :value ${nested(levels)}}`],
+    ["a value", (levels: number) => `{:process 0, :type :invoke, :f :write, :value ${nest(levels)}}`],
     [
       "a field that matters to nobody",
-      (levels: number) => `{:process 0, :type :invoke, :f :read, :error ${nested(levels)}}`,
+      (levels: number) => `{:process 0, :type :invoke, :f :read, :error ${nest(levels)}}`,
     ],
     ["maps", (levels: number) => "{:a ".repeat(levels) + "1" + "}".repeat(levels)],
     ["tags", (levels: number) => `${"#a ".repeat(levels)}{:a 1}`],
-    ["nothing else", nested],
+    ["nothing else", nest],
     ["never ended", (levels: number) => "[{".repeat(levels)],
-    ["a log line", (levels: number) => `INFO  jepsen.util - 0\t:invoke\t:write\t${nested(levels)}`],
-    ["a trace", (levels: number) => `${TRACE}${nested(levels)}}`],
+    ["a log line", (levels: number) => `INFO  jepsen.util - 0\t:invoke\t:write\t${nest(levels)}`],
+    ["a trace", (levels: number) => `${TRACE}${nest(levels)}}`],
   ])("%s", (_, text) => {
     for (const levels of [5_000, 1_000_000]) expect(problems(text(levels))).toEqual([`1 ${DEEP}`]);
   });
@@ -33,7 +33,7 @@ describe("deeply nested values produce a single error message", () => {
   });
 
   test("except in the server messages of a trace", () => {
-    const said = `{"n":1,"atUs":1,"kind":"send","args":${nested(5_000)}}`;
+    const said = `{"n":1,"atUs":1,"kind":"send","args":${nest(5_000)}}`;
     expect(problems([said, `${TRACE}"x"}`].join("\n"))).toEqual([]);
   });
 });

@@ -15,10 +15,10 @@ export const PROBLEMS_MOST = 1_000;
 export const DIGITS_MOST = 1_000;
 
 /** The errors for a line that exceeds a limit. */
-export const TOO_MANY = `has an event that exceeds the limit of ${grouped(VALUES_MOST)} values`;
+export const TOO_MANY = `has an event that exceeds the limit of ${addThousandsSeparators(VALUES_MOST)} values`;
 export const TOO_DEEP = `nests values deeper than the limit of ${DEPTH_MOST} levels`;
 
 /** Formats a number with thousands separators: `16,777,216`. */
-export function grouped(count: number): string {
+export function addThousandsSeparators(count: number): string {
   return count.toLocaleString("en-US");
 }

@@ -1,5 +1,5 @@
 import { withPlainLineEnds } from "../../base/index";
-import { grouped, LINE_MOST } from "./limits";
+import { addThousandsSeparators, LINE_MOST } from "./limits";
 
 /** Splits a stream of chunks into lines. It buffers at most {@link LINE_MOST} characters. */
 export class Lines {
@@ -41,7 +41,7 @@ export class Lines {
     this.length += piece.length;
     this.pieces.push(piece);
     if (this.length <= LINE_MOST) return;
-    const text = `exceeds the limit of ${grouped(LINE_MOST)} characters: write one event per line`;
+    const text = `exceeds the limit of ${addThousandsSeparators(LINE_MOST)} characters: write one event per line`;
     this.fault = { line: this.line, text };
     this.pieces = [];
   }

@@ -18,7 +18,7 @@ function pairOf(value: Value | undefined): readonly [Value, Value] | undefined {
  * Returns an event's key and value, which jepsen.independent writes as `[key value]`. A `cas` without a key is also a
  * pair, `[from to]`, so a `cas` has a key only if its second element is itself a vector.
  */
-function asked({ f, key, value }: HistoryEvent): KeyAndValue {
+function readKeyAndValue({ f, key, value }: HistoryEvent): KeyAndValue {
   if (key !== undefined && key.kind !== "nil") return { key: spell(key), value };
   const tuple = pairOf(value);
   if (tuple === undefined || (f === "cas" && tuple[1].kind !== "sequence")) return { key: "", value };
@@ -26,7 +26,7 @@ function asked({ f, key, value }: HistoryEvent): KeyAndValue {
 }
 
 function inputOf(event: HistoryEvent): RegisterInput | string {
-  const { key, value } = asked(event);
+  const { key, value } = readKeyAndValue(event);
   switch (event.f) {
     case "read":
       return { op: "read", key };
@@ -41,7 +41,7 @@ function inputOf(event: HistoryEvent): RegisterInput | string {
 }
 
 function outputOf(event: HistoryEvent, input: RegisterInput): { output: RegisterOutput } | string {
-  const { key, value } = asked({ ...event, f: input.op });
+  const { key, value } = readKeyAndValue({ ...event, f: input.op });
   const hasValue = value !== undefined && value.kind !== "nil";
   if ((hasValue || input.op === "read") && key !== input.key) {
     return `completes a ${input.op} with a different key than its invocation`;

@@ -24,9 +24,9 @@ const COLUMNS = EVENTS.map(({ process, type, f, value }) =>
   ),
 );
 const EDN = COLUMNS.map((line) => line.replace(/(.*)\t(.*)\t(.*)\t(.*)/, "{:process $1, :type $2, :f $3, :value $4}"));
-const logged = (logger: string): string[] =>
+const makeLogLines = (logger: string): string[] =>
   COLUMNS.map((line) => `INFO [2026-03-04 05:06:07,089] jepsen worker 1 - ${logger} ${line}`);
-const LOG = logged("jepsen.util");
+const LOG = makeLogLines("jepsen.util");
 
 test.each<[string, string[]]>([
   ["JSON, an event on each line", JSONL],
@@ -40,10 +40,10 @@ test.each<[string, string[]]>([
   ["EDN in capitals", EDN.map((line) => line.replace(/:\w+/g, (word) => word.toUpperCase()))],
   ["EDN with a name for each client", EDN.map((line) => line.replace(":process 1", ":process :reader"))],
   ["EDN of two files with byte order marks", EDN.map((line, i) => (i % 3 === 0 ? `\uFEFF${line}` : line))],
-  ["the log of jepsen.print", logged("jepsen.print")],
-  ["the log of another logger", logged("my.test:")],
-  ["a log of two loggers", [...LOG.slice(0, 3), ...logged("my.test").slice(3)]],
-  ["a log that begins with another logger", [...logged("my.test").slice(0, 2), ...LOG.slice(2)]],
+  ["the log of jepsen.print", makeLogLines("jepsen.print")],
+  ["the log of another logger", makeLogLines("my.test:")],
+  ["a log of two loggers", [...LOG.slice(0, 3), ...makeLogLines("my.test").slice(3)]],
+  ["a log that begins with another logger", [...makeLogLines("my.test").slice(0, 2), ...LOG.slice(2)]],
   ["a log that ends in bare columns", [...LOG.slice(0, 3), ...COLUMNS.slice(3)]],
   ["a log with a stack trace", [...LOG, "\tat jepsen.util$real_pmap.invoke(util.clj:65)"]],
   ["a log with the analysis", [...LOG, "INFO jepsen.core {:valid? false,", " :op {:process 1 :type :ok :f :read}}"]],

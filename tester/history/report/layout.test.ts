@@ -49,7 +49,7 @@ test("an empty history has an empty layout", () => {
 /**
  * Builds a linearizable history. On each of its turns, a client invokes an operation, lets it take effect, or returns.
  */
-function made(turns: readonly number[]): PageOperation[] {
+function makeHistory(turns: readonly number[]): PageOperation[] {
   const done: PageOperation[] = [];
   const open = new Map<number, PageOperation>();
   let place = 0;
@@ -70,7 +70,7 @@ function made(turns: readonly number[]): PageOperation[] {
 test("linearization points appear in order, each on its own bar", () => {
   fc.assert(
     fc.property(fc.array(fc.nat({ max: 5 }), { maxLength: 80 }), (turns) => {
-      const { bars } = layOut(made(turns), SCALE);
+      const { bars } = layOut(makeHistory(turns), SCALE);
       const placed = bars.filter(({ operation }) => operation.place !== null);
       placed.sort((a, b) => a.operation.place! - b.operation.place!);
       let lastPx = 0;

@@ -42,9 +42,9 @@ export function anomalyOf(operations: readonly KeyValueOperation[], instantOf: I
   const readings: Reading[] = [];
   for (const get of gets.sort((a, b) => a.returnedAt! - b.returnedAt!)) {
     const shows = writers.in(get.output!);
-    if (!Array.isArray(shows)) return describe.unwritten(get, shows.rest);
+    if (!Array.isArray(shows)) return describe.describeUnwritten(get, shows.rest);
     const twice = firstRepeated(shows);
-    if (twice !== undefined) return describe.duplicated(get, twice);
+    if (twice !== undefined) return describe.describeDuplicated(get, twice);
     const early = shows.find(({ invokedAt }) => invokedAt > get.returnedAt!);
     if (early !== undefined) return describe.early(get, early);
     readings.push({ get, shows, base: shows[0]?.input.op === "put" ? shows[0] : undefined });
@@ -52,7 +52,7 @@ export function anomalyOf(operations: readonly KeyValueOperation[], instantOf: I
   const missing = firstMissing(readings, writes);
   if (missing === undefined) return undefined;
   const { get, seen } = missing;
-  if (seen.length === 0) return describe.lost(missing);
+  if (seen.length === 0) return describe.describeLost(missing);
   return describe.stale(missing, seen.find(({ returnedAt }) => returnedAt! < get.invokedAt) ?? seen[0]);
 }
 
@@ -66,7 +66,7 @@ const BRIEF_MAX = 100;
 class AnomalyDescriber {
   constructor(private readonly instantOf: InstantOf) {}
 
-  lost({ get, write, mayBeHidden }: MissedWrite): Anomaly {
+  describeLost({ get, write, mayBeHidden }: MissedWrite): Anomaly {
     const what = `${this.wrote(write)}, but ${this.get(get)} didn't see it, and neither did any other get.`;
     return this.anomaly("lost write", get, [write, get], what, expectedAnswer(write, mayBeHidden));
   }
@@ -76,18 +76,18 @@ class AnomalyDescriber {
     return this.anomaly("stale read", get, [write, seenBy, get], what, expectedAnswer(write, mayBeHidden));
   }
 
-  duplicated(get: KeyValueOperation, write: KeyValueOperation): Anomaly {
+  describeDuplicated(get: KeyValueOperation, write: KeyValueOperation): Anomaly {
     const what = `${this.wrote(write)}, but ${this.get(get)} saw it more than once.`;
-    const found = this.anomaly("duplicated write", get, [write, get], what, `${quoted(write)} once`);
+    const found = this.anomaly("duplicated write", get, [write, get], what, `${quoteValue(write)} once`);
     return { ...found, got: aroundBothOccurrences(get.output!, write.input.value) };
   }
 
   early(get: KeyValueOperation, write: KeyValueOperation): Anomaly {
-    const what = `${this.get(get)} saw ${quoted(write)} before ${write.client} began to write it at ${this.instantOf(write.invokedAt)}.`;
-    return this.anomaly("unwritten value", get, [get, write], what, `an answer without ${quoted(write)}`);
+    const what = `${this.get(get)} saw ${quoteValue(write)} before ${write.client} began to write it at ${this.instantOf(write.invokedAt)}.`;
+    return this.anomaly("unwritten value", get, [get, write], what, `an answer without ${quoteValue(write)}`);
   }
 
-  unwritten(get: KeyValueOperation, rest: string): Anomaly {
+  describeUnwritten(get: KeyValueOperation, rest: string): Anomaly {
     const what = `${this.get(get)} saw a value that nobody wrote to ${get.input.key}: ${brief(rest)}.`;
     return this.anomaly("unwritten value", get, [get], what, "only values that were put or appended");
   }
@@ -108,7 +108,7 @@ class AnomalyDescriber {
     const { op, key } = write.input;
     const did = op === "put" ? "put" : "appended";
     const end = write.returnedAt === undefined ? ", without an answer" : ` to ${this.instantOf(write.returnedAt)}`;
-    return `${write.client} ${did} ${quoted(write)} to ${key} (${this.instantOf(write.invokedAt)}${end})`;
+    return `${write.client} ${did} ${quoteValue(write)} to ${key} (${this.instantOf(write.invokedAt)}${end})`;
   }
 
   private get({ client, invokedAt }: KeyValueOperation): string {
@@ -117,10 +117,10 @@ class AnomalyDescriber {
 }
 
 function expectedAnswer(write: KeyValueOperation, mayBeHidden: boolean): string {
-  return `an answer with ${quoted(write)}${mayBeHidden ? ", or with the value of a later put" : ""}`;
+  return `an answer with ${quoteValue(write)}${mayBeHidden ? ", or with the value of a later put" : ""}`;
 }
 
-function quoted({ input }: KeyValueOperation): string {
+function quoteValue({ input }: KeyValueOperation): string {
   return brief(input.value);
 }
 

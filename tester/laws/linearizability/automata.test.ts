@@ -1,7 +1,7 @@
 import { WRONG, type Automaton } from "./automaton";
 import { keyValue, keyValueHints, keyValueStoreHints } from "./key-value";
 import type { RegisterInput, RegisterOutput } from "./model-operations";
-import { asked, partOf, times, type SampleOperation } from "./operations.fixture";
+import { makeOperation, partOf, times, type SampleOperation } from "./operations.fixture";
 import { registerHints } from "./register";
 import { Transitions } from "./transitions";
 
@@ -11,12 +11,12 @@ const after = (automaton: Automaton, ...order: number[]): number =>
 
 describe("a key with values of several types", () => {
   const OPERATIONS = [
-    asked("get", "$", 0, 1),
-    asked("get", "", 0),
-    asked("put", "$x", 0, 1),
-    asked("put", "1", 0, 1),
-    asked("append", "y", 0, 1),
-    asked("append", "y", 0),
+    makeOperation("get", "$", 0, 1),
+    makeOperation("get", "", 0),
+    makeOperation("put", "$x", 0, 1),
+    makeOperation("put", "1", 0, 1),
+    makeOperation("append", "y", 0, 1),
+    makeOperation("append", "y", 0),
   ];
   const [EMPTY, UNKNOWN, TEXT, NUMBER, APPEND, PENDING] = OPERATIONS.keys();
   const automaton = (): Automaton => keyValueStoreHints("$", false).automaton!(OPERATIONS, "");
@@ -34,15 +34,25 @@ describe("a key with values of several types", () => {
 
   test("any put may help, and each operation takes memory", () => {
     expect([UNKNOWN, TEXT].map((i) => automaton().mayHelp!(i))).toEqual([false, true]);
-    expect(partOf([asked("put", "a", 0, 1)]).automaton.bytes).toBe(4);
+    expect(partOf([makeOperation("put", "a", 0, 1)]).automaton.bytes).toBe(4);
   });
 });
 
 test("pending operations are grouped by input, without those that no get has seen", () => {
-  const pending = [asked("put", "a", 2), asked("append", "b", 3), asked("put", "a", 4), asked("put", "", 5)];
+  const pending = [
+    makeOperation("put", "a", 2),
+    makeOperation("append", "b", 3),
+    makeOperation("put", "a", 4),
+    makeOperation("put", "", 5),
+  ];
   expect(
-    partOf([asked("get", "ab", 0, 9), ...pending, asked("put", "b", 6), asked("append", "z", 7), asked("get", "", 8)])
-      .groups,
+    partOf([
+      makeOperation("get", "ab", 0, 9),
+      ...pending,
+      makeOperation("put", "b", 6),
+      makeOperation("append", "z", 7),
+      makeOperation("get", "", 8),
+    ]).groups,
   ).toEqual([[1, 3], [2], [4]]);
 });
 
@@ -83,7 +93,7 @@ test("the general automaton asks the model once for each state and operation, ev
   const automaton = new Transitions<SampleOperation["input"], string, string>(
     { ...keyValue, step: (...given) => counted(keyValue.step(...given)) },
     { ...keyValueHints, canReach: (...given) => counted(keyValueHints.canReach(...given)) },
-    (["put", "get"] as const).flatMap((op) => values.map((value) => asked(op, value, 0, 1))),
+    (["put", "get"] as const).flatMap((op) => values.map((value) => makeOperation(op, value, 0, 1))),
   );
   const table = () =>
     times(10, (state) =>
@@ -105,6 +115,6 @@ test("a cas with an unknown result may have succeeded", () => {
 });
 
 test("nothing can be appended to a value that merely contains the mark", () => {
-  const operations = [asked("put", '["$"]', 0, 1), asked("append", "y", 2, 3)];
+  const operations = [makeOperation("put", '["$"]', 0, 1), makeOperation("append", "y", 2, 3)];
   expect(after(keyValueStoreHints("$", false).automaton!(operations, ""), 0, 1)).toBe(WRONG);
 });

@@ -8,7 +8,7 @@ import { WholeStore, wholeStoreHints } from "./whole-store.fixture";
 
 type CheckedOperation = Operation<KeyValueInput, string>;
 
-const judged = (operations: readonly CheckedOperation[], budget = BUDGET) =>
+const checkKeyValue = (operations: readonly CheckedOperation[], budget = BUDGET) =>
   check(keyValue, operations, budget, keyValueHints);
 
 test("checking the whole store gives the same verdict as checking each key", () => {
@@ -17,7 +17,7 @@ test("checking the whole store gives the same verdict as checking each key", () 
     const shape = { clients: 4, operations: 80, openPpm: 5_000, flawPpm: (seed % 2) * 30_000 };
     const history = simulate(keyValueWorkload(3), { seed, ...shape });
     const whole = new WholeStore(history.map(({ input }) => input.key));
-    const { kind } = judged(history);
+    const { kind } = checkKeyValue(history);
     expect([seed, check(whole, history, BUDGET, wholeStoreHints(whole)).kind]).toEqual([seed, kind]);
     expect([seed, check(whole, history).kind]).toEqual([seed, kind]);
     counts[kind]++;
@@ -29,6 +29,6 @@ test("checking the whole store gives the same verdict as checking each key", () 
 test("a correct history of 50 clients on 10 keys is linearizable, even with pending operations", () => {
   const shape = { clients: 50, operations: 2_000, flawPpm: 0 };
   for (const openPpm of [0, 5_000]) {
-    expect(judged(simulate(keyValueWorkload(10), { seed: 1, ...shape, openPpm })).kind).toBe("linearizable");
+    expect(checkKeyValue(simulate(keyValueWorkload(10), { seed: 1, ...shape, openPpm })).kind).toBe("linearizable");
   }
 });

@@ -2,7 +2,7 @@ import { BUDGET, type CheckBudget } from "./budget";
 import type { SearchHints } from "./search-hints";
 import type { Model } from "./model";
 import type { Operation } from "./operation";
-import { narrowed } from "./narrow";
+import { narrowToWindow } from "./narrow";
 import { Part } from "./part";
 import { OrderFinder, type OrderSearchResult } from "./search";
 import { smallestOf } from "./smallest";
@@ -52,7 +52,7 @@ export function check<Input, Output, State extends string | number>(
     const found = search.run(budget);
     spent.steps += search.steps;
     if (found === "none") return violation(name, part, search, budget, spent);
-    if (found === "order") parts.push({ part: name, order: search.found().map((i) => part.operations[i]) });
+    if (found === "order") parts.push({ part: name, order: search.getOrder().map((i) => part.operations[i]) });
     else unknown ??= { kind: "unknown", part: name, why: noVerdictReason(found, budget) };
   }
   return unknown ?? { kind: "linearizable", parts };
@@ -87,8 +87,8 @@ function violation<Input, Output, State extends string | number>(
   spent: Spent,
 ): HistoryVerdict<Input, Output> {
   const { operations } = part;
-  const { prefix, stuck } = search.stuck();
-  const narrow = narrowed(part as never, search, budget, spent);
+  const { prefix, stuck } = search.findDeadEnd();
+  const narrow = narrowToWindow(part as never, search, budget, spent);
   const smallest = smallestOf(narrow.part, budget, spent).map(
     (i) => narrow.originalOf(narrow.part.operations[i]) as Operation<Input, Output>,
   );

@@ -4,16 +4,16 @@ import { KeyValueAutomaton } from "./key-value-automaton";
 import type { Model } from "./model";
 import type { KeyValueInput, KeyValueOutput } from "./model-operations";
 
-const quoted = (text: string): string => JSON.stringify(text);
+const quote = (text: string): string => JSON.stringify(text);
 
 /** Formats an operation, such as `get("x") → "ab"`. `show` formats a stored value. */
 export function formatKeyValue(
   { op, key, value }: KeyValueInput,
   output: KeyValueOutput | undefined,
-  show: (held: string) => string = quoted,
+  show: (held: string) => string = quote,
 ): string {
   if (op === "get") return `get(${key}) → ${output === undefined ? "?" : show(output)}`;
-  return `${op}(${key}, ${op === "put" ? show(value) : quoted(value)})`;
+  return `${op}(${key}, ${op === "put" ? show(value) : quote(value)})`;
 }
 
 /**

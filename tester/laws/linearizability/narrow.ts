@@ -29,7 +29,12 @@ const SOURCES_MAX = 100;
  * @param search the search that found no valid order
  * @param spent accumulates the steps spent on checking windows
  */
-export function narrowed(part: AnyPart, search: OrderFinder, budget: CheckBudget, spent: { steps: number }): Narrowed {
+export function narrowToWindow(
+  part: AnyPart,
+  search: OrderFinder,
+  budget: CheckBudget,
+  spent: { steps: number },
+): Narrowed {
   const whole = { part, originalOf: (operation: UntypedOperation) => operation };
   if (part.hints === undefined || part.operations.length <= SHORT) return whole;
   const until = search.horizon;

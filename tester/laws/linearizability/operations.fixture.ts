@@ -7,7 +7,7 @@ import { Part } from "./part";
 export type SampleOperation = Operation<KeyValueInput, string>;
 
 /** An operation on key "k", with its times as event numbers. For a get, `value` is the result. */
-export function asked(
+export function makeOperation(
   op: KeyValueInput["op"],
   value: string,
   invokedAt: number,

@@ -1,5 +1,5 @@
 import { keyValueStore, keyValueStoreHints } from "./key-value";
-import { asked, partOf, times, type SampleOperation } from "./operations.fixture";
+import { makeOperation, partOf, times, type SampleOperation } from "./operations.fixture";
 import { Part } from "./part";
 import { Relevance } from "./relevance";
 import { keyValueWorkload, simulate } from "./simulated.fixture";
@@ -29,24 +29,32 @@ test("a write affects the gets that contain its value, unless they ended before 
 
 test("a pending append that needs a string may need any put that isn't overwritten yet", () => {
   const operations = [
-    asked("put", "$a", 0, 1),
-    asked("put", "$b", 2, 3),
-    asked("get", "$bc", 5, 6),
-    asked("append", "c", 4),
+    makeOperation("put", "$a", 0, 1),
+    makeOperation("put", "$b", 2, 3),
+    makeOperation("get", "$bc", 5, 6),
+    makeOperation("append", "c", 4),
   ];
   const relevance = new Relevance(new Part(keyValueStore("$"), keyValueStoreHints("$", false), operations));
   expect([0, 1].map((i) => relevance.answersThat(i))).toEqual([[], undefined]);
 });
 
 test("gives up on a write with a thousand operations to examine", () => {
-  const puts = [asked("put", "a", -4, -3), asked("put", "b", -2, -1)];
+  const puts = [makeOperation("put", "a", -4, -3), makeOperation("put", "b", -2, -1)];
   const relevance = new Relevance(
-    partOf([...puts, ...times(1_001, (i) => asked("get", "", i, 3_000 + i)), asked("put", "c", 2_000, 2_001)]),
+    partOf([
+      ...puts,
+      ...times(1_001, (i) => makeOperation("get", "", i, 3_000 + i)),
+      makeOperation("put", "c", 2_000, 2_001),
+    ]),
   );
   expect([0, 1, 1_003].map((i) => relevance.answersThat(i))).toEqual([[], undefined, undefined]);
 });
 
 test("a write is idle once every get that it affects is done", () => {
-  const part = partOf([asked("put", "a", 0, 1), asked("get", "a", 2, 3), asked("get", "a", 4, 5)]);
+  const part = partOf([
+    makeOperation("put", "a", 0, 1),
+    makeOperation("get", "a", 2, 3),
+    makeOperation("get", "a", 4, 5),
+  ]);
   expect([0, 1].map((last) => part.isIdle(0, Uint8Array.of(0, 1, last)))).toEqual([false, true]);
 });

@@ -2,7 +2,7 @@ import { BUDGET } from "./budget";
 import { check } from "./check";
 import type { SearchHints } from "./search-hints";
 import { keyValue, keyValueHints, keyValueStoreHints } from "./key-value";
-import { asked, partOf, times, type SampleOperation } from "./operations.fixture";
+import { makeOperation, partOf, times, type SampleOperation } from "./operations.fixture";
 import { Part } from "./part";
 import { registerHints } from "./register";
 import { OrderFinder } from "./search";
@@ -15,17 +15,17 @@ import {
 } from "./simulated.fixture";
 import { isLinearizable, isRightOrder } from "./twin.fixture";
 
-function searched(part: ReturnType<typeof partOf>, steps = 5_000) {
+function runSearch(part: ReturnType<typeof partOf>, steps = 5_000) {
   const search = new OrderFinder(part);
   return { found: search.run({ ...BUDGET, steps }), steps: search.steps, horizon: search.horizon };
 }
 
 const withoutHints = (operations: SampleOperation[]) => new Part(keyValue, undefined, operations);
 const concurrent = (op: "put" | "append", values: string): SampleOperation[] =>
-  [...values].map((value, i) => asked(op, value, i, 500 + i));
-const pending = (...values: string[]): SampleOperation[] => values.map((value, i) => asked("append", value, i));
+  [...values].map((value, i) => makeOperation(op, value, i, 500 + i));
+const pending = (...values: string[]): SampleOperation[] => values.map((value, i) => makeOperation("append", value, i));
 const gets = (...values: string[]): SampleOperation[] =>
-  values.map((value, i) => asked("get", value, 1_000 + 2 * i, 1_001 + 2 * i));
+  values.map((value, i) => makeOperation("get", value, 1_000 + 2 * i, 1_001 + 2 * i));
 
 test.each<[string, SampleOperation[], string]>([
   ["either of two pairs builds a value", [...pending("a", "bc", "ab", "c"), ...gets("abc", "abca")], "order"],
@@ -36,21 +36,26 @@ test.each<[string, SampleOperation[], string]>([
   ],
   [
     "the second of two equal appends begins too late",
-    [...pending("a"), ...gets("aa"), asked("append", "a", 2_000)],
+    [...pending("a"), ...gets("aa"), makeOperation("append", "a", 2_000)],
     "none",
   ],
   [
     "a put of the current value is needed later",
-    [asked("put", "", 0, 9), asked("put", "a", 1, 2), ...gets("")],
+    [makeOperation("put", "", 0, 9), makeOperation("put", "a", 1, 2), ...gets("")],
     "order",
   ],
 ])("%s", (_, history, found) => {
-  expect([partOf, withoutHints].map((make) => searched(make(history)).found)).toEqual([found, found]);
+  expect([partOf, withoutHints].map((make) => runSearch(make(history)).found)).toEqual([found, found]);
 });
 
 describe("pruning keeps the search within its budget", () => {
   test.each<[string, SampleOperation[], string, number]>([
-    ["valid gets are taken at once", [...times(9, (i) => asked("get", "", i, 500 + i)), ...gets("x")], "none", 10],
+    [
+      "valid gets are taken at once",
+      [...times(9, (i) => makeOperation("get", "", i, 500 + i)), ...gets("x")],
+      "none",
+      10,
+    ],
     [
       "a wrong order of appends is a dead end",
       [...concurrent("append", "abcdefgh"), ...gets("hgfedcba")],
@@ -59,7 +64,7 @@ describe("pruning keeps the search within its budget", () => {
     ],
     [
       "puts that nobody saw are taken together",
-      [...concurrent("put", "abcdefgh"), asked("put", "z", 600, 601), ...gets("z", "zz")],
+      [...concurrent("put", "abcdefgh"), makeOperation("put", "z", 600, 601), ...gets("z", "zz")],
       "none",
       50,
     ],
@@ -71,18 +76,18 @@ describe("pruning keeps the search within its budget", () => {
       6 * 6 * 2 ** 4,
     ],
   ])("%s", (_, history, found, steps) => {
-    expect(searched(partOf(history), steps).found).toBe(found);
-    expect(searched(partOf(history), steps).steps).toBeLessThanOrEqual(steps);
+    expect(runSearch(partOf(history), steps).found).toBe(found);
+    expect(runSearch(partOf(history), steps).steps).toBeLessThanOrEqual(steps);
   });
 
   test.each<[string, SampleOperation[], number]>([
     ["no put", [], 0],
-    ["a put that begins after the get", [asked("put", "x", 2_000, 2_001), asked("put", "x", 2_002)], 0],
-    ["a put of another value", [asked("put", "y", 900, 901)], 1],
-    ["a pending put of another value", [asked("put", "y", 900), asked("get", "y", 2_000, 2_001)], 1],
+    ["a put that begins after the get", [makeOperation("put", "x", 2_000, 2_001), makeOperation("put", "x", 2_002)], 0],
+    ["a put of another value", [makeOperation("put", "y", 900, 901)], 1],
+    ["a pending put of another value", [makeOperation("put", "y", 900), makeOperation("get", "y", 2_000, 2_001)], 1],
   ])("a get stays out of reach with %s, so the search ends after the first append", (_, others, putsExamined) => {
-    const appends = times(5, (i) => asked("append", "a", 2 * i, 2 * i + 1));
-    expect(searched(partOf([...appends, ...gets("x"), ...others]))).toEqual({
+    const appends = times(5, (i) => makeOperation("append", "a", 2 * i, 2 * i + 1));
+    expect(runSearch(partOf([...appends, ...gets("x"), ...others]))).toEqual({
       found: "none",
       steps: 2 + putsExamined,
       horizon: 1_001,
@@ -90,20 +95,24 @@ describe("pruning keeps the search within its budget", () => {
   });
 
   test("a put that keeps a get within reach is looked up once", () => {
-    const appends = times(5, (i) => asked("append", "a", 2 * i, 2 * i + 1));
-    expect(searched(partOf([asked("put", "x", 900, 901), ...appends, ...gets("x")])).steps).toBe(7 + 1);
+    const appends = times(5, (i) => makeOperation("append", "a", 2 * i, 2 * i + 1));
+    expect(runSearch(partOf([makeOperation("put", "x", 900, 901), ...appends, ...gets("x")])).steps).toBe(7 + 1);
   });
 
   test("the search looks 16 gets ahead", () => {
     const steps = (right: number): number =>
-      searched(
-        partOf([asked("append", "a", 0, 1), asked("append", "b", 2, 3), ...gets(...times(right, () => "ab"), "x")]),
+      runSearch(
+        partOf([
+          makeOperation("append", "a", 0, 1),
+          makeOperation("append", "b", 2, 3),
+          ...gets(...times(right, () => "ab"), "x"),
+        ]),
       ).steps;
     expect([steps(15), steps(16)]).toEqual([2, 2 + 17]);
   });
 
   test("a pending operation that changes nothing is examined but not taken", () => {
-    expect(searched(withoutHints([...pending(""), ...gets("x")]))).toEqual({
+    expect(runSearch(withoutHints([...pending(""), ...gets("x")]))).toEqual({
       found: "none",
       steps: 2,
       horizon: 1_001,
@@ -112,9 +121,9 @@ describe("pruning keeps the search within its budget", () => {
 });
 
 test("seventy operations may be in progress", () => {
-  const waiting = times(70, (i) => asked("append", "z", i, 2_000 + i));
-  const appends = ["a", "b", "ab"].map((value, i) => asked("append", value, 400 + i, 3_000 + i));
-  expect(searched(partOf([...waiting, ...appends, ...gets("ab", "aba")]), 1e6).found).toBe("order");
+  const waiting = times(70, (i) => makeOperation("append", "z", i, 2_000 + i));
+  const appends = ["a", "b", "ab"].map((value, i) => makeOperation("append", value, 400 + i, 3_000 + i));
+  expect(runSearch(partOf([...waiting, ...appends, ...gets("ab", "aba")]), 1e6).found).toBe("order");
 });
 
 test.each<[string, () => [SimulatedWorkload<unknown, unknown>, SearchHints<unknown, unknown, string>]]>([
@@ -157,14 +166,22 @@ test.each<[string, () => [SimulatedWorkload<unknown, unknown>, SearchHints<unkno
 
 test("a failure shows the longest order that was tried, and the stuck operations in order of return", () => {
   const [a, b] = concurrent("append", "ab");
-  const [seen, slow, quick] = [asked("get", "ba", 600, 601), asked("get", "x", 602, 609), asked("get", "y", 603, 604)];
+  const [seen, slow, quick] = [
+    makeOperation("get", "ba", 600, 601),
+    makeOperation("get", "x", 602, 609),
+    makeOperation("get", "y", 603, 604),
+  ];
   const seenFirst = { ...seen, output: "ab" };
   expect(check(keyValue, [a, b, seen, slow, quick])).toMatchObject({ prefix: [b, a, seen], stuck: [quick, slow] });
   expect(check(keyValue, [a, b, seenFirst, slow, quick])).toMatchObject({ prefix: [a, b, seenFirst] });
 });
 
 test("a failure extends the order beyond an early dead end", () => {
-  const prefix = [asked("append", "a", 0, 1), asked("append", "b", 2, 3), asked("get", "ab", 4, 5)];
+  const prefix = [
+    makeOperation("append", "a", 0, 1),
+    makeOperation("append", "b", 2, 3),
+    makeOperation("get", "ab", 4, 5),
+  ];
   expect(check(keyValue, [...prefix, ...gets("x")], BUDGET, keyValueHints)).toMatchObject({
     prefix,
     stuck: gets("x"),
@@ -172,16 +189,16 @@ test("a failure extends the order beyond an early dead end", () => {
 });
 
 test("a put that has taken effect keeps no get within reach", () => {
-  const appends = times(5, (i) => asked("append", "a", 2 * i + 2, 2 * i + 3));
-  expect(searched(partOf([asked("put", "x", 0, 1), ...appends, ...gets("x")]))).toMatchObject({
+  const appends = times(5, (i) => makeOperation("append", "a", 2 * i + 2, 2 * i + 3));
+  expect(runSearch(partOf([makeOperation("put", "x", 0, 1), ...appends, ...gets("x")]))).toMatchObject({
     found: "none",
     steps: 3,
   });
 });
 
 test("the stack of candidates grows with the depth of the search", () => {
-  const appends = times(300, (i) => asked("append", "a", 2 * i, 2 * i + 1));
-  expect(searched(partOf([...appends, ...gets("a".repeat(300))])).found).toBe("order");
+  const appends = times(300, (i) => makeOperation("append", "a", 2 * i, 2 * i + 1));
+  expect(runSearch(partOf([...appends, ...gets("a".repeat(300))])).found).toBe("order");
 });
 
 test("an order includes no pending operation that it doesn't need", () => {

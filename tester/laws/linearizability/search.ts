@@ -132,7 +132,7 @@ export class OrderFinder {
   }
 
   /** Returns the order that was found. It includes every completed operation. */
-  found(): number[] {
+  getOrder(): number[] {
     const order = Array.from(this.order.subarray(0, this.length));
     // The remaining operations are valid in every state, so any order that respects their times will do.
     for (let i = 0; i < this.part.returned; i++) if (this.done[i] === 0) order.push(i);
@@ -144,7 +144,7 @@ export class OrderFinder {
    * are all invalid. The search backtracks early when a later result is unreachable. For a clearer report, this extends
    * that order greedily, earliest return first, until no operation fits.
    */
-  stuck(): { prefix: number[]; stuck: number[] } {
+  findDeadEnd(): { prefix: number[]; stuck: number[] } {
     const { automaton, returnedAt } = this.part;
     this.undoTo(0);
     let state = 0;

@@ -1,4 +1,4 @@
-import { asked, partOf } from "./operations.fixture";
+import { makeOperation, partOf } from "./operations.fixture";
 import { keyValue, keyValueHints } from "./key-value";
 import type { Operation } from "./operation";
 import { Part } from "./part";
@@ -24,8 +24,13 @@ test("nothing is removed without search hints or a search budget", () => {
 });
 
 test("keeps the writes that the wrong get saw, one that it missed, and the earliest wrong get", () => {
-  const writes = [..."xabc"].map((value, i) => asked(i < 2 ? "put" : "append", value, 2 * i, 2 * i + 1));
-  const part = partOf([...writes, asked("get", "abc", 10, 11), asked("get", "a", 12, 13), asked("get", "a", 14, 15)]);
+  const writes = [..."xabc"].map((value, i) => makeOperation(i < 2 ? "put" : "append", value, 2 * i, 2 * i + 1));
+  const part = partOf([
+    ...writes,
+    makeOperation("get", "abc", 10, 11),
+    makeOperation("get", "a", 12, 13),
+    makeOperation("get", "a", 14, 15),
+  ]);
   const spent = { steps: 0 };
   expect(smallestOf(part, BUDGET, spent)).toEqual([1, 2, 5]);
   expect(spent.steps).toBeGreaterThan(part.operations.length);

@@ -11,7 +11,7 @@ export interface FileStore {
   syncFolder(folder: string): void;
 }
 
-function synced(path: string, flags: string, sync: (descriptor: number) => void): void {
+function openAndSync(path: string, flags: string, sync: (descriptor: number) => void): void {
   const descriptor = openSync(path, flags);
   try {
     sync(descriptor);
@@ -22,11 +22,11 @@ function synced(path: string, flags: string, sync: (descriptor: number) => void)
 
 export const realStore: FileStore = {
   write: (file, text) => writeFileSync(file, text),
-  sync: (file) => synced(file, "r+", fdatasyncSync),
+  sync: (file) => openAndSync(file, "r+", fdatasyncSync),
   rename: renameSync,
   syncFolder(folder) {
     // Windows can't open a folder to sync it, but it makes renames durable without a sync.
-    if (system.syncsFolders) synced(folder, "r", fsyncSync);
+    if (system.syncsFolders) openAndSync(folder, "r", fsyncSync);
   },
 };
 

@@ -1,5 +1,5 @@
 /** Real time, in microseconds since the start of a run. */
-import { deferred } from "../../base/index";
+import { defer } from "../../base/index";
 import type { RunClock, Scheduled } from "../../engine/index";
 
 /** Returns the machine's monotonic clock in µs. All processes on a machine share it. */
@@ -16,7 +16,7 @@ export class WallClock implements RunClock {
   private scheduled = 0;
   private readonly timers = new Map<Scheduled, NodeJS.Timeout>();
   private isStopped = false;
-  private readonly stopped = deferred<void>();
+  private readonly stopped = defer<void>();
 
   /** @param originUs the value of {@link steadyUs} at the start of the run */
   constructor(private readonly originUs: number) {}

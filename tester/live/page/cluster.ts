@@ -1,6 +1,6 @@
 /** The cluster view of the live page. It follows the running cluster, and its menus inject faults. */
 import type { TraceEvent } from "../../engine/trace/index";
-import { condensed, Film, type SpriteTarget } from "../../report/index";
+import { condense, Film, type SpriteTarget } from "../../report/index";
 import { ClusterViewer, type MenuAction } from "../../report/page/index";
 import type { ClusterStatus } from "../cluster-status";
 
@@ -25,7 +25,7 @@ export class LiveView {
     this.status = status;
     const most = view.player.mode === "paused" ? EVENTS.mostWhilePaused : EVENTS.most;
     if (status.isAnew || film.last < 0) this.begin(status.events);
-    else if (film.last > most) this.begin(condensed([...film.events, ...status.events], EVENTS.kept));
+    else if (film.last > most) this.begin(condense([...film.events, ...status.events], EVENTS.kept));
     else film.append(status.events);
     view.redraw();
   }

@@ -100,7 +100,7 @@ const LATE_MS = 100;
  * Makes the verdict unknown if the machine was busy and the run only missed a demand or never showed the tested
  * behavior.
  */
-function forgiven(breach: LawResult, data: EventData, lateUs: number): LawResult {
+function excuseIfBusy(breach: LawResult, data: EventData, lateUs: number): LawResult {
   const isDemand = data.kind === "unmet" || breach.law === showsItsPoint.name;
   const lateMs = Math.round(lateUs / 1_000);
   if (!isDemand || lateMs < LATE_MS) return breach;
@@ -129,7 +129,7 @@ export function judgeRecord(file: string): RecordVerdict {
     lateness.see(atUs, data);
     const breach = law(event);
     if (breach === undefined) continue;
-    judged.breach = forgiven(breach, data, lateness.worstUs);
+    judged.breach = excuseIfBusy(breach, data, lateness.worstUs);
     break;
   }
   return judged;

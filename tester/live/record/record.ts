@@ -138,7 +138,7 @@ export class RecordWriter {
 
   append(line: RecordLine): void {
     const json = JSON.stringify(
-      line.kind === "turn" ? { ...line, effects: this.texts.of(line).packed(line.effects) } : line,
+      line.kind === "turn" ? { ...line, effects: this.texts.of(line).pack(line.effects) } : line,
     );
     this.hash = nextHash(this.hash, json);
     withFile(this.file, () => appendFileSync(this.descriptor, `${this.hash}${json}\n`));
@@ -214,7 +214,7 @@ export class RecordReader {
     if (line.kind === "deed" && this.servers !== undefined)
       return { ...line, happening: upgradedAction(withFault(line.happening, this.servers) ?? line.happening) };
     if (line.kind !== "turn") return line;
-    const effects = this.texts.of(line).unpacked(line.effects).map(withGaps).map(upgradedEffect);
+    const effects = this.texts.of(line).unpack(line.effects).map(withGaps).map(upgradedEffect);
     return { ...line, event: withGaps(line.event), effects };
   }
 }

@@ -10,7 +10,7 @@ export class TextChanges {
   private readonly snapshot = new ChangingText();
 
   /** Returns the effects, with each saved string replaced by its change from the previous one. */
-  packed(effects: readonly Effect[]): unknown[] {
+  pack(effects: readonly Effect[]): unknown[] {
     return effects.map((effect) => {
       if (effect[0] !== "save") return effect;
       const [kind, state, snapshot] = effect;
@@ -19,7 +19,7 @@ export class TextChanges {
   }
 
   /** Reverses {@link packed}. Call it for the same effects in the same order. */
-  unpacked(packed: readonly unknown[]): Effect[] {
+  unpack(packed: readonly unknown[]): Effect[] {
     return (packed as Effect[]).map((effect) => {
       if (effect[0] !== "save") return effect;
       const [kind, state, snapshot] = effect as unknown as ["save", TextChange, TextChange | null];

@@ -2,7 +2,7 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
-import { deferred, UsageError } from "../../base/index";
+import { defer, UsageError } from "../../base/index";
 import type { Program } from "../../engine/index";
 import { kitIdentity } from "../../run/index";
 import { onJson, sendJson } from "../sockets";
@@ -35,7 +35,7 @@ export function copiedUntil(folder: string): number | undefined {
 
 export class RemoteProcess implements ServerProcess {
   pid: number | undefined;
-  private readonly ending = deferred<string>();
+  private readonly ending = defer<string>();
   readonly gone = this.ending.promise;
   private readonly folder: string;
   private readonly socket: Socket;

@@ -7,7 +7,7 @@ export class KeyboardDriver {
   /** Presses a button and waits until the picture shows the result. */
   async press(name: string): Promise<void> {
     await this.page.locator("#cluster button", { hasText: name }).first().press("Enter");
-    await this.drawn();
+    await this.waitForDrawing();
   }
 
   /** Opens the menu of the first item in the picture that matches `name`, and chooses a move. */
@@ -17,7 +17,7 @@ export class KeyboardDriver {
       throw new Error(`no ${name} for "${move}" in:\n${await this.page.innerText("#cluster")}`);
     await thing.press("Enter");
     await this.page.locator("[role=menuitem]", { hasText: move }).press("Enter");
-    await this.drawn();
+    await this.waitForDrawing();
   }
 
   /** Makes moves such as `S0 Crash`, or presses buttons. */
@@ -28,7 +28,7 @@ export class KeyboardDriver {
     }
   }
 
-  async drawn(): Promise<void> {
+  async waitForDrawing(): Promise<void> {
     await this.page.evaluate(`(async () => {
       do await new Promise(requestAnimationFrame);
       while (document.getElementById("cluster").ariaBusy === "true");

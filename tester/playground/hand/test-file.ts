@@ -97,7 +97,7 @@ class Writer {
 
   private atNode(kind: Move["kind"], id: string): string {
     if (kind === "restart") return `await cluster.${this.test.forgets ? "boot" : "restart"}(${id});`;
-    if (kind === "timeOut") return `await ${this.imported("timeOut")}(cluster, ${id});`;
+    if (kind === "timeOut") return `await ${this.addImport("timeOut")}(cluster, ${id});`;
     if (kind === "snapshot") return `await cluster.snapshot(${id});`;
     if (kind !== "command") return `cluster.${kind}(${id});`;
     this.uses.add("demands");
@@ -109,10 +109,10 @@ class Writer {
     if (move.kind === "cutOneWay") return [`cluster.cut(${from}, ${to});`];
     if (!("newer" in move)) return [`cluster.${move.kind}(${from}, ${to});`, `cluster.${move.kind}(${to}, ${from});`];
     const message = `{ from: ${from}, to: ${to}${move.newer === 0 ? "" : `, newer: ${move.newer}`} }`;
-    if (move.kind === "drop") return [`${this.imported("dropMessage")}(cluster, ${message});`];
+    if (move.kind === "drop") return [`${this.addImport("dropMessage")}(cluster, ${message});`];
     const hold = this.holds++;
     const isUsed = this.test.moves.some((other) => "hold" in other && other.hold === hold);
-    return [`${isUsed ? `const held${hold + 1} = ` : ""}${this.imported("holdMessage")}(cluster, ${message});`];
+    return [`${isUsed ? `const held${hold + 1} = ` : ""}${this.addImport("holdMessage")}(cluster, ${message});`];
   }
 
   private id(node: NodeId): string {
@@ -120,7 +120,7 @@ class Writer {
     return node < servers ? String(node) : `c${node - servers}.id`;
   }
 
-  private imported(name: string): string {
+  private addImport(name: string): string {
     this.imports.add(name);
     return name;
   }

@@ -70,7 +70,7 @@ export class EditorLanguage {
       fileExists: system.fileExists,
       readFile: system.readFile,
       resolveModuleNameLiterals: resolverFor(system, options, {
-        imported: (...asked) => this.sources.imported(...asked),
+        resolveImport: (...asked) => this.sources.resolveImport(...asked),
       }),
     });
     // Parse the declarations now, so that the first request doesn't have to wait for them.

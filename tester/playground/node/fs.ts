@@ -5,10 +5,10 @@ export const constants = {};
 
 const files = new Map<string, string>();
 
-const slashed = (path: string): string => `/${path}`.replace(/\/+/g, "/").replace(/(.)\/$/, "$1");
+const normalizeSlashes = (path: string): string => `/${path}`.replace(/\/+/g, "/").replace(/(.)\/$/, "$1");
 
 function isFolder(path: string): boolean {
-  return [...files.keys()].some((name) => name.startsWith(`${slashed(path)}/`));
+  return [...files.keys()].some((name) => name.startsWith(`${normalizeSlashes(path)}/`));
 }
 
 function missing(path: string): Error {
@@ -16,37 +16,37 @@ function missing(path: string): Error {
 }
 
 export function existsSync(path: string): boolean {
-  return files.has(slashed(path)) || isFolder(path);
+  return files.has(normalizeSlashes(path)) || isFolder(path);
 }
 
 /** As in Node, this returns bytes unless the caller names an encoding. */
 export function readFileSync(path: string, encoding?: "utf8"): string | Uint8Array {
-  const text = files.get(slashed(path));
+  const text = files.get(normalizeSlashes(path));
   if (text === undefined) throw missing(path);
   return encoding === undefined ? new TextEncoder().encode(text) : text;
 }
 
 export function writeFileSync(path: string, text: string): void {
-  files.set(slashed(path), text);
+  files.set(normalizeSlashes(path), text);
 }
 
 export function statSync(path: string): { isFile: () => boolean } {
   if (!existsSync(path)) throw missing(path);
-  return { isFile: () => files.has(slashed(path)) };
+  return { isFile: () => files.has(normalizeSlashes(path)) };
 }
 
 /** There are no symbolic links. */
-export const realpathSync = slashed;
+export const realpathSync = normalizeSlashes;
 
 /** Does nothing: a folder exists as soon as it contains a file. */
 export const mkdirSync = (): void => undefined;
 
 export function rmSync(folder: string): void {
-  for (const name of files.keys()) if (name.startsWith(`${slashed(folder)}/`)) files.delete(name);
+  for (const name of files.keys()) if (name.startsWith(`${normalizeSlashes(folder)}/`)) files.delete(name);
 }
 
 /** Returns the names in a folder, or an empty list if the folder doesn't exist. */
 export function readdirSync(folder: string): string[] {
-  const inside = [...files.keys()].filter((name) => name.startsWith(`${slashed(folder)}/`));
-  return [...new Set(inside.map((name) => name.slice(slashed(folder).length + 1).split("/")[0]))];
+  const inside = [...files.keys()].filter((name) => name.startsWith(`${normalizeSlashes(folder)}/`));
+  return [...new Set(inside.map((name) => name.slice(normalizeSlashes(folder).length + 1).split("/")[0]))];
 }

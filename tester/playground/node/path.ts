@@ -2,7 +2,7 @@
 
 export const sep = "/";
 
-function normalized(path: string): string {
+function normalizePath(path: string): string {
   const steps: string[] = [];
   for (const step of path.split("/")) {
     if (step === "..") {
@@ -13,7 +13,7 @@ function normalized(path: string): string {
   return (path.startsWith("/") ? "/" : "") + steps.join("/") || ".";
 }
 
-export const join = (...parts: string[]): string => normalized(parts.filter((part) => part !== "").join("/"));
+export const join = (...parts: string[]): string => normalizePath(parts.filter((part) => part !== "").join("/"));
 
 export function resolve(...parts: string[]): string {
   const last = parts.findLastIndex((part) => part.startsWith("/"));

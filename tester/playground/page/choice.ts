@@ -4,7 +4,7 @@ import { SEED_FORMS, serversByHand } from "../../course/index";
 import type { Kit, ListedLab } from "../kit";
 import type { TestRequest } from "../messages";
 import { seedsIn } from "../seeds";
-import { keep, kept } from "./storage";
+import { keep, loadGroup } from "./storage";
 
 export class TestChoice {
   private readonly lab = find<HTMLSelectElement>("lab");
@@ -19,7 +19,7 @@ export class TestChoice {
     private readonly changed: (lab: ListedLab) => void,
   ) {
     this.lab.replaceChildren(...labs.map(({ lab, title }) => new Option(`${lab.toUpperCase()}: ${title}`, lab)));
-    const { lab, test, seeds = "quick" } = kept("choice");
+    const { lab, test, seeds = "quick" } = loadGroup("choice");
     if (!this.set(lab, test, seeds)) this.set(labs[0].lab, "", "quick");
     this.lab.addEventListener("change", () => this.set(this.lab.value, "", "quick"));
     this.test.addEventListener("change", () => {

@@ -39,9 +39,11 @@ export function languageHelp(file: string, ask: Ask): Extension {
     autocompletion({ override: [offer] }),
     hoverTooltip(async (_, at) => {
       const found = await ask("meaning", file, at);
-      return found === undefined ? null : { pos: found.from, end: found.to, create: () => ({ dom: shown(found) }) };
+      return found === undefined
+        ? null
+        : { pos: found.from, end: found.to, create: () => ({ dom: renderMeaning(found) }) };
     }),
-    linter(async ({ state }) => (await ask("problems", file)).map((problem) => marked(state, problem)), {
+    linter(async ({ state }) => (await ask("problems", file)).map((problem) => toDiagnostic(state, problem)), {
       delay: PAUSE_MS,
     }),
   ];
@@ -57,19 +59,19 @@ async function offersFor(context: CompletionContext, file: string, ask: Ask): Pr
     const info = async () => {
       const meaning = await ask("meaningOfOffer", file, pos, name);
       // The signature of a string literal only repeats the literal.
-      return meaning === undefined || meaning.signature === name ? null : shown(meaning);
+      return meaning === undefined || meaning.signature === name ? null : renderMeaning(meaning);
     };
     return { label: name, type: ICONS[kind] ?? "variable", boost: -rank, info };
   });
   return { from: found.from ?? context.matchBefore(/[\w$]*$/)!.from, options, validFor: /^[\w$]*$/ };
 }
 
-function shown({ signature, comment }: SymbolInfo): HTMLElement {
+function renderMeaning({ signature, comment }: SymbolInfo): HTMLElement {
   return element("div", "meaning", element("code", "", signature), comment);
 }
 
 /** A problem has a position but no range, so this underlines the word at that position. */
-function marked(
+function toDiagnostic(
   state: EditorState,
   { line = 1, column = 1, text, isWarning }: Problem & { isWarning?: true },
 ): Diagnostic {

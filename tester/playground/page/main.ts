@@ -44,7 +44,7 @@ class Playground {
     private readonly language: Promise<LanguageWorker>,
   ) {
     const ask: Ask = async (method, ...given) =>
-      (await language).ask(this.written(this.workspace.files), method, ...given);
+      (await language).ask(this.toSubmission(this.workspace.files), method, ...given);
     this.workspace = new Workspace(kit, linked?.files, ask, () => this.codeChanged());
     this.hand = new HandPane(kit.scenes, {
       files: () => this.workspace.files,
@@ -62,7 +62,7 @@ class Playground {
       const typed = find<HTMLInputElement>("seeds").value.trim();
       if (!this.drive(typed)) this.begin();
     });
-    addEventListener("keydown", (event) => this.pressed(event), { capture: true });
+    addEventListener("keydown", (event) => this.handleKey(event), { capture: true });
     this.stop.addEventListener("click", () => {
       this.suite?.stop();
       this.results.end("");
@@ -89,12 +89,12 @@ class Playground {
     return true;
   }
 
-  private written(files: TestRequest["files"]): EditedSubmission {
+  private toSubmission(files: TestRequest["files"]): EditedSubmission {
     return { files, protocol: this.workspace.lab.protocol };
   }
 
   /** Ctrl+Enter runs the tests. The editor must not receive the key, or it would insert a line. */
-  private pressed(event: KeyboardEvent): void {
+  private handleKey(event: KeyboardEvent): void {
     if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey)) return;
     event.preventDefault();
     event.stopPropagation();
@@ -171,7 +171,7 @@ class Playground {
 
   /** Tests run without waiting for the type check, so warn the user if the grader would reject the code. */
   private async showTypeErrors(asked: TestRequest, role: Role): Promise<void> {
-    const errors = await (await this.language).ask(this.written(asked.files), "errors", role);
+    const errors = await (await this.language).ask(this.toSubmission(asked.files), "errors", role);
     if (errors.length === 0 || asked !== this.asked) return;
     const lines = errors.map((error) => showProblem({ ...error, file: error.file && `starter/${error.file}` }));
     this.results.errors.add(["The grader awards no points until you fix these type errors:", ...lines].join("\n"));

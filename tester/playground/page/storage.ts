@@ -1,7 +1,7 @@
 /** The page's local storage: a few groups of named strings. */
 export type StorageGroup = "submission" | `submission.${string}` | "choice";
 
-export function kept(group: StorageGroup): Record<string, string> {
+export function loadGroup(group: StorageGroup): Record<string, string> {
   try {
     return { ...(JSON.parse(localStorage.getItem(`raftlab.${group}`) ?? "{}") as Record<string, string>) };
   } catch {
@@ -16,7 +16,7 @@ export function kept(group: StorageGroup): Record<string, string> {
  */
 export function keep(group: StorageGroup, changes: Readonly<Record<string, string | undefined>>): boolean {
   try {
-    localStorage.setItem(`raftlab.${group}`, JSON.stringify({ ...kept(group), ...changes }));
+    localStorage.setItem(`raftlab.${group}`, JSON.stringify({ ...loadGroup(group), ...changes }));
     return true;
   } catch {
     return false;

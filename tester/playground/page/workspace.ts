@@ -1,12 +1,12 @@
 /** The submission's files: their tabs, the editor and their storage. */
 import { find } from "../../report/page/index";
-import { folded, whyNotName } from "../../submission/index";
+import { foldName, whyNotName } from "../../submission/index";
 import { filesIn } from "../chosen-files";
 import { gapsIn } from "../gaps";
 import type { Kit, ListedLab } from "../kit";
 import { Editor } from "./editor";
 import type { Ask } from "./language-help";
-import { keep, kept, type StorageGroup } from "./storage";
+import { keep, loadGroup, type StorageGroup } from "./storage";
 import { Tabs } from "./tabs";
 import { download, type EditorFiles } from "./zip";
 
@@ -102,7 +102,7 @@ export class Workspace {
   }
 
   private load(): void {
-    this.files = this.foreign ?? { ...this.starter, ...kept(this.group), ...this.unkept.get(this.group) };
+    this.files = this.foreign ?? { ...this.starter, ...loadGroup(this.group), ...this.unkept.get(this.group) };
     this.show();
     this.changed();
   }
@@ -154,7 +154,8 @@ export class Workspace {
 
   /** Renames an incoming `Raft.ts` to `raft.ts` if that file exists, because file names may not differ only in case. */
   private withKnownNames(files: EditorFiles): EditorFiles {
-    const known = (name: string): string => Object.keys(this.files).find((own) => folded(own) === folded(name)) ?? name;
+    const known = (name: string): string =>
+      Object.keys(this.files).find((own) => foldName(own) === foldName(name)) ?? name;
     return Object.fromEntries(Object.entries(files).map(([name, text]) => [known(name), text]));
   }
 }

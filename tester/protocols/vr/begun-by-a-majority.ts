@@ -33,7 +33,7 @@ export const begunByAMajority: Law = {
       }
       if (!isLeader || view === 0) return undefined;
       const isHeard = ({ replica, epoch }: Joined): boolean =>
-        replica !== server && before.reached(server, replica, epoch).includes(server);
+        replica !== server && before.listReached(server, replica, epoch).includes(server);
       const heard = new Set([...replicas, ...hidden].filter(isHeard).map(({ replica }) => replica));
       if (majority.isMadeBy([server, ...heard])) return undefined;
       const name = nameOf(server, servers);

@@ -2,7 +2,7 @@
 import { cutShown, line, paragraph, shownLine, type Shown } from "../../base/index";
 import { isGivenLine } from "../../submission/index";
 import { pathIn } from "../source-lines";
-import { fitted } from "../terminal/fitted";
+import { fitToWidth } from "../terminal/fitted";
 import { labName } from "../terminal/test-lines";
 import type { SourceBranch } from "./source-branches";
 
@@ -32,14 +32,14 @@ export function unrunText(branches: readonly SourceBranch[], options: UnrunOptio
   const counted = branches.filter(({ kind }) => kind !== "function" && kind !== "rest");
   const ran = counted.filter(({ count }) => count > 0).length;
   const head = line`The tests ran ${ran} of your ${counted.length} branches: see ${shownLine(lcov)}.`;
-  if (waitsFor !== undefined) return fitted(line`${head} Lab ${labName(waitsFor)}'s tests cover more.`, width);
+  if (waitsFor !== undefined) return fitToWidth(line`${head} Lab ${labName(waitsFor)}'s tests cover more.`, width);
   const unrun = worthListing(branches, options);
-  if (unrun.length === 0) return fitted(head, width);
+  if (unrun.length === 0) return fitToWidth(head, width);
   const listed = unrun.slice(0, LISTED_MAX).sort((a, b) => a.file.localeCompare(b.file, "en") || a.line - b.line);
   const why = isWhole ? line`untested or unnecessary` : line`untested, unnecessary, or for another lab part`;
   return paragraph([
-    fitted(head, width),
-    fitted(line`This code never ran, so it is ${why}:`, width),
+    fitToWidth(head, width),
+    fitToWidth(line`This code never ran, so it is ${why}:`, width),
     ...listed.map((branch) => placeLine(branch, options)),
     ...(unrun.length > listed.length ? [line`  and ${unrun.length - listed.length} more`] : []),
   ]);

@@ -3,14 +3,14 @@
  * picture.
  */
 import { secondsOf } from "../../engine/trace/index";
-import { Animation, escaped } from "./animation";
+import { Animation, escapeXml } from "./animation";
 import { headingOf, latestNews } from "./captions";
 import type { Film } from "./film";
 import { legendOf } from "./legend";
 import { momentOf } from "./moment";
 import { Player, type PlayerStep } from "./player";
 import { emphasisOf, featuredNodes, sceneOf } from "./scene";
-import { box, clipped, text, widthOf, type Shape, type Sprite } from "./sprite";
+import { box, clipText, text, widthOf, type Shape, type Sprite } from "./sprite";
 import { STYLE } from "./style";
 
 interface SvgOptions {
@@ -43,7 +43,12 @@ const OWN_STYLE = `.cv .ground{fill:var(--paper)}
 .cv .legend text.pending{text-anchor:middle;fill:var(--c)}`;
 
 /** Records a film frame by frame. `caption` gives the caption's number of lines and its position above the scene. */
-function recorded(player: Player, until: number, stillStep: number | undefined, caption: { lines: number; y: number }) {
+function recordFilm(
+  player: Player,
+  until: number,
+  stillStep: number | undefined,
+  caption: { lines: number; y: number },
+) {
   const { film, story } = player;
   const isStory = story.length > 0;
   const animation = new Animation(FRAME_MS);
@@ -59,13 +64,13 @@ function recorded(player: Player, until: number, stillStep: number | undefined, 
     if (isStory && player.isStill && player.step === stillStep) still ??= animation.frames;
     // Update the displayed clock only at events. Otherwise every frame would need its own text element.
     const { atUs } = film.events[player.cursor.place];
-    animation.add([...scene.layers, captionOf(player, wrapped(sentence).slice(0, caption.lines), atUs, caption.y)]);
+    animation.add([...scene.layers, captionOf(player, wrapCaption(sentence).slice(0, caption.lines), atUs, caption.y)]);
     if (player.mode === "paused") restMs += FRAME_MS;
     player.advance(FRAME_MS);
     const isOver = player.cursor.place >= until || animation.frames * FRAME_MS >= LENGTH_MAX_MS;
     if (!isStory && isOver) player.goTo(Math.min(until, player.cursor.place));
   }
-  return { ...animation.written(still ?? animation.frames - 1), said, height };
+  return { ...animation.render(still ?? animation.frames - 1), said, height };
 }
 
 /** Returns the file's text, and the index of the last event that it shows. */
@@ -74,9 +79,9 @@ export function animatedSvg(film: Film, options: SvgOptions): { svg: string; rea
   const player = new Player(film, story);
   player.goTo(from);
   player.play(story.length > 0 ? "story" : "run");
-  const lines = Math.max(1, ...story.map((step) => wrapped(step.text).length));
+  const lines = Math.max(1, ...story.map((step) => wrapCaption(step.text).length));
   const headPx = 36 + lines * CAPTION.linePx;
-  const { elements, css, said, height } = recorded(player, until, still, { lines, y: -headPx - 8 });
+  const { elements, css, said, height } = recordFilm(player, until, still, { lines, y: -headPx - 8 });
   const legend = legendSprites(film, height + 22);
   const [top, bottom] = [-headPx - 8 - MARGIN_PX, Math.ceil(legend[legend.length - 1].y) + 10 + MARGIN_PX];
   const [wide, high] = [WIDTH_PX + 2 * MARGIN_PX, bottom - top];
@@ -85,8 +90,8 @@ export function animatedSvg(film: Film, options: SvgOptions): { svg: string; rea
   frame.add([[{ key: "ground", x: 0, y: 0, className: "frame", shapes: ground }], legend]);
   const description = [...said].slice(0, 30).map((each) => each.replace(/\.?$/, "."));
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" class="cv" width="${wide}" height="${high}" viewBox="${-MARGIN_PX} ${top} ${wide} ${high}" role="img" aria-labelledby="title desc">
-<title id="title">${escaped(title)}</title>
-<desc id="desc">${escaped(description.join(" "))}</desc>
+<title id="title">${escapeXml(title)}</title>
+<desc id="desc">${escapeXml(description.join(" "))}</desc>
 <style>
 ${STYLE}
 ${OWN_STYLE}
@@ -94,14 +99,14 @@ ${OWN_STYLE}
 ${css}
 }
 </style>
-${frame.written(0).elements.replace(/ id="g\d+"/g, "")}
+${frame.render(0).elements.replace(/ id="g\d+"/g, "")}
 ${elements}
 </svg>
 `;
   return { svg, reached: player.cursor.place };
 }
 
-function wrapped(sentence: string): string[] {
+function wrapCaption(sentence: string): string[] {
   const lines = [""];
   for (const word of sentence.split(/\s+/)) {
     const longer = `${lines[lines.length - 1]} ${word}`.trimStart();
@@ -109,7 +114,7 @@ function wrapped(sentence: string): string[] {
     if (fits || lines.length === CAPTION.lines) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
-  return lines.map((line) => clipped(line, CAPTION.sizePx, WIDTH_PX - 20));
+  return lines.map((line) => clipText(line, CAPTION.sizePx, WIDTH_PX - 20));
 }
 
 function captionOf(player: Player, lines: readonly string[], atUs: number, y: number): Sprite[] {

@@ -1,6 +1,6 @@
 /** Turns a sequence of frames into SVG elements and the CSS that plays them. */
 import { shownLine } from "../../base/index";
-import { rounded, type Shape, type Sprite } from "./sprite";
+import { roundToTenth, type Shape, type Sprite } from "./sprite";
 
 /** One appearance of one sprite. Its shapes never change: it only moves, appears and disappears. */
 interface Track {
@@ -15,7 +15,7 @@ type Pose = [x: number, y: number, spent: number];
 /** A pose is dropped if interpolating between its neighbors comes at least this close to it. */
 const TOLERANCES: Pose = [0.5, 0.5, 0.01];
 
-export function escaped(text: string): string {
+export function escapeXml(text: string): string {
   return shownLine(text).replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }
 
@@ -23,8 +23,8 @@ export function escaped(text: string): string {
 function markupOf([tag, attributes, text = ""]: Shape): string {
   if (attributes.class === "hit" || (tag === "text" && text === "")) return "";
   const all = Object.entries(attributes).filter(([, value]) => value !== "");
-  const opening = [tag, ...all.map(([name, value]) => `${name}="${escaped(String(value))}"`)].join(" ");
-  return tag === "text" ? `<${opening}>${escaped(text)}</text>` : `<${opening}/>`;
+  const opening = [tag, ...all.map(([name, value]) => `${name}="${escapeXml(String(value))}"`)].join(" ");
+  return tag === "text" ? `<${opening}>${escapeXml(text)}</text>` : `<${opening}/>`;
 }
 
 export class Animation {
@@ -48,13 +48,13 @@ export class Animation {
   }
 
   /** Returns the elements and their CSS. Without the CSS, the elements show frame number `still`. */
-  written(still: number): { elements: string; css: string } {
+  render(still: number): { elements: string; css: string } {
     const tracks = [...this.tracks.values()].sort((a, b) => a.layer - b.layer);
     const elements = tracks.map(({ sprite, poses }, id) => {
       const [x, y, spent] = poses.get(still) ?? [...poses.values()][0];
       const countdown = sprite.spent === undefined ? "" : ` stroke-dashoffset="${spent.toFixed(2)}"`;
       const hidden = poses.has(still) ? "" : ' visibility="hidden"';
-      const place = `transform="translate(${rounded(x)} ${rounded(y)})"`;
+      const place = `transform="translate(${roundToTenth(x)} ${roundToTenth(y)})"`;
       return `<g id="g${id}" class="${sprite.className}" ${place}${countdown}${hidden}>${sprite.shapes.map(markupOf).join("")}</g>`;
     });
     return { elements: elements.join("\n"), css: tracks.flatMap((track, id) => this.cssOf(track, id)).join("\n") };
@@ -73,7 +73,7 @@ export class Animation {
     if (corners.some(([, pose]) => pose.some((value, i) => value !== corners[0][1][i]))) {
       const style = ([x, y, spent]: Pose): string =>
         sprite.spent === undefined
-          ? `transform:translate(${rounded(x)}px,${rounded(y)}px)`
+          ? `transform:translate(${roundToTenth(x)}px,${roundToTenth(y)}px)`
           : `stroke-dashoffset:${spent.toFixed(2)}px`;
       const keyframes = [...corners, [this.frames, corners[corners.length - 1][1]] as const];
       played.push([`m${id}`, "linear", keyframes.map(([frame, pose]) => `${at(frame)}{${style(pose)}}`)]);

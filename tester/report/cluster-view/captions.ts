@@ -1,5 +1,5 @@
 /** Writes the caption of the cluster view: one sentence about the current event. */
-import { abridged, firstFrom } from "../../base/index";
+import { abridge, firstFrom } from "../../base/index";
 import {
   brief,
   EventDescriber,
@@ -51,7 +51,7 @@ export function actionOf(event: TraceEvent, name: Film["name"]): string | undefi
 }
 
 export function callOf(request: EventOf<"invoke">): string {
-  return abridged(formatCall(request), ({ length }) => length <= CALL_MAX);
+  return abridge(formatCall(request), ({ length }) => length <= CALL_MAX);
 }
 
 function faultOf(fault: EventOf<"fault">, name: Film["name"]): string {
@@ -121,7 +121,7 @@ export function latestNews(film: Film, place: number): string {
   const last = firstFrom(film.news, place + 1) - 1;
   for (let i = last; i >= 0 && i > last - SEARCHED_MAX; i--) {
     const text = newsOf(film, film.news[i]);
-    if (text !== undefined) return film.kinds.named(text);
+    if (text !== undefined) return film.kinds.addKinds(text);
   }
   return "The run starts";
 }
@@ -133,7 +133,7 @@ export function turnCaption(film: Film, place: number): string {
   const news = film.news.slice(firstFrom(film.news, first + 1), firstFrom(film.news, last + 1)).slice(-SEARCHED_MAX);
   const change = news.map((at) => newsOf(film, at)).filter((text) => text !== undefined);
   const sentences = [opening, change.at(-1)].filter((text) => text !== undefined);
-  return film.kinds.named(sentences.join(". ")) || latestNews(film, last);
+  return film.kinds.addKinds(sentences.join(". ")) || latestNews(film, last);
 }
 
 function openingOf(film: Film, place: number): string | undefined {

@@ -30,7 +30,7 @@ export class ClientKinds {
   }
 
   /** Returns the sentence with each non-clerk client's kind inserted before its name: `Auditor C0 crashes`. */
-  named(sentence: string): string {
+  addKinds(sentence: string): string {
     return sentence.replace(NAME, (text, before: string = "", number: string | undefined, at: number) => {
       const node = this.servers + Number(number);
       const kind = this.of(node);

@@ -17,7 +17,7 @@ const LASTING: { readonly [K in TraceEvent["kind"]]?: number } = {
 };
 
 /** Returns the last `whole` events, preceded by the older events that may still have an effect. */
-export function condensed(events: readonly TraceEvent[], whole: number): TraceEvent[] {
+export function condense(events: readonly TraceEvent[], whole: number): TraceEvent[] {
   const border = Math.max(0, events.length - whole);
   const counts = new Map<string, number>();
   const lasting: TraceEvent[] = [];

@@ -2,7 +2,7 @@
 import { rangesOf } from "../../engine/trace/index";
 import type { FilmGroup } from "./film";
 import type { Frame } from "./layout";
-import { box, clipped, text, widthOf, type Shape, type Sprite } from "./sprite";
+import { box, clipText, text, widthOf, type Shape, type Sprite } from "./sprite";
 
 const PADDING_PX = 8;
 const ITEM = { topPx: 25, heightPx: 16, widthMinPx: 6, widthMaxPx: 24, sizePx: 11, spareMinPx: 4 };
@@ -24,7 +24,7 @@ export function frameSprites(frames: readonly Frame[]): Sprite[] {
     const innerPx = width - 2 * PADDING_PX;
     const shapes = [
       box("border", 0, 0, width, height, 8),
-      text("heading", PADDING_PX, 14, clipped(label, 13, innerPx)),
+      text("heading", PADDING_PX, 14, clipText(label, 13, innerPx)),
       ...itemShapes(items, group.owns, innerPx),
     ];
     const covers = [{ x: 0, y: 0, width, height: ITEM.topPx + ITEM.heightPx }];

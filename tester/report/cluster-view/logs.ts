@@ -5,7 +5,7 @@ import type { PeerProgress } from "../../explain/index";
 import type { Film } from "./film";
 import type { Area } from "./layout";
 import type { LogRow, ServerLook } from "./moment";
-import { box, hued, path, text, type DiskLog, type Emphasis, type Shape, type Sprite } from "./sprite";
+import { box, toHueClass, path, text, type DiskLog, type Emphasis, type Shape, type Sprite } from "./sprite";
 
 const NAME_PX = 46;
 const ROW_PX = 29;
@@ -220,7 +220,7 @@ function cellsOf(log: LogRow, columns: readonly number[], snapshotWord: string):
       return void shapes.push(text("index", middleOf(i), middle, log.last > (columns[i - 1] ?? 0) ? "…" : ""));
     if (index > log.last) return void shapes.push(path("empty", `M${middleOf(i)} ${middle}h0`));
     const { term, command = "" } = log.knownAt(index) ?? {};
-    const className = `${index <= log.committed ? "committed" : "pending"} ${hued(term)}`;
+    const className = `${index <= log.committed ? "committed" : "pending"} ${toHueClass(term)}`;
     const digits = term === undefined ? "" : term > 999 ? `…${term % 100}` : String(term);
     const cell = box(className, leftOf(i), 0, widthPx - 3, heightPx);
     if (command !== "") cell[2] = shownLine(brief(command, 130));

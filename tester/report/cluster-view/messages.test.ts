@@ -2,7 +2,7 @@ import type { EventData } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
 import { MessageTracker, type DrawnMessage } from "./messages";
 
-function found(events: EventData[]): DrawnMessage[] {
+function trackMessages(events: EventData[]): DrawnMessage[] {
   const trace = new Trace();
   for (const event of events) trace.record(trace.events.length, event);
   const tracker = new MessageTracker();
@@ -14,7 +14,7 @@ const SEND = { kind: "send", server: 0, to: 1, call: 5, method: "Raft.requestVot
 const ANSWER = { kind: "answer", server: 1, to: 0, call: 5, reply: '{"term":3,"voteGranted":true}' } as const;
 
 test("a request, its duplicate, and their replies", () => {
-  const messages = found([
+  const messages = trackMessages([
     SEND,
     { kind: "deliver", server: 1, from: 0, call: 5, copy: 0 },
     ANSWER,
@@ -33,7 +33,7 @@ test("a request, its duplicate, and their replies", () => {
 });
 
 test("a message that is held and then lost, and one still in flight at the end", () => {
-  const messages = found([
+  const messages = trackMessages([
     SEND,
     { kind: "held", call: 5, part: "request", from: 0, to: 1 },
     { kind: "lose", call: 5, part: "request", from: 0, to: 1, why: "cut" },

@@ -1,7 +1,7 @@
 import type { TraceEvent } from "../../engine/trace/event";
 import { withSavedLogs } from "../../explain/raft/saved-logs";
 import { longRun } from "../timeline/long-run.fixture";
-import { condensed } from "./condensed";
+import { condense } from "./condensed";
 import { Film } from "./film";
 import { captionOf } from "./frames";
 import { columnsOf } from "./logs";
@@ -214,7 +214,7 @@ describe("a film built incrementally", () => {
   });
 
   test("ends in the same picture when its older events are condensed", () => {
-    const short = condensed(events.slice(0, -1), 50);
+    const short = condense(events.slice(0, -1), 50);
     expect(short.length).toBeLessThan(100);
     expect(looks(new Film("raft", 3).append(short))).toEqual(looks(Film.of(events.slice(0, -1))));
     expect(looks(Film.of(events.slice(0, -1))).flat()).toEqual(expect.arrayContaining(["leader", "cut off"]));

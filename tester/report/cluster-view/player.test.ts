@@ -1,5 +1,5 @@
 import { DOMParser } from "@xmldom/xmldom";
-import { NASTY, obeyed } from "../../base/text/nasty.fixture";
+import { NASTY, findControlSequences } from "../../base/text/nasty.fixture";
 import { animatedSvg } from "./animated-svg";
 import { turnCaption } from "./captions";
 import { Film } from "./film";
@@ -120,6 +120,6 @@ describe("an animated SVG", () => {
     const known = ["svg", "title", "desc", "style", "g", "rect", "circle", "path", "text"];
     expect(elements.filter(({ tagName }) => !known.includes(tagName))).toEqual([]);
     const texts = elements.filter(({ tagName }) => /text|title|desc/.test(tagName));
-    expect(texts.flatMap(({ textContent }) => obeyed(textContent!, { isMarkup: true }))).toEqual([]);
+    expect(texts.flatMap(({ textContent }) => findControlSequences(textContent!, { isMarkup: true }))).toEqual([]);
   });
 });

@@ -5,7 +5,7 @@ import { boxAround } from "./free-space";
 import { CLERK, type Layout, type Seat } from "./layout";
 import { logWordsOf } from "./logs";
 import { CRASHED, type ClerkLook, type Moment, type ServerLook } from "./moment";
-import { box, clipped, disc, hued, path, text, through, widthOf } from "./sprite";
+import { box, clipText, disc, toHueClass, path, text, through, widthOf } from "./sprite";
 import type { Emphasis, Point, Shape, Sprite, SpriteTarget } from "./sprite";
 
 /** The distance from a server's edge to its countdown, and to its highlight. */
@@ -33,9 +33,9 @@ export function serverSprite(film: Film, server: ServerLook, seat: Seat): Sprite
   const { x, y, r, side, shift } = seat;
   const word = logWordsOf(film).term;
   const inFull = term === undefined ? "" : `${word} ${term}`;
-  const inDisc = widthOf(inFull, 11) <= 2 * r - 8 ? inFull : clipped(`${word[0]}${term}`, 11, 1.8 * r);
+  const inDisc = widthOf(inFull, 11) <= 2 * r - 8 ? inFull : clipText(`${word[0]}${term}`, 11, 1.8 * r);
   const [near, far] = [r + 21, r + 35];
-  const [heading, shortNote] = [headingOf(server), clipped(note, 11, 110)];
+  const [heading, shortNote] = [headingOf(server), clipText(note, 11, 110)];
   const shapes: Shape[] = [
     disc("body", r),
     text("name", 0, inFull === "" ? 0 : -6, film.name(id)),
@@ -43,7 +43,7 @@ export function serverSprite(film: Film, server: ServerLook, seat: Seat): Sprite
     text("title", shift, side * (side < 0 && note !== "" ? far : near), heading),
     text("note", shift, side * (side < 0 ? near : far), shortNote),
   ];
-  const className = `server ${isUp ? role : "down"} ${hued(term)}${reach !== "majority" || isPaused ? " apart" : ""}`;
+  const className = `server ${isUp ? role : "down"} ${toHueClass(term)}${reach !== "majority" || isPaused ? " apart" : ""}`;
   const label = [film.name(id), title, inFull, note].filter(Boolean).join(", ");
   const covers = [
     boxAround({ x: 0, y: 0 }, 2 * (r + COUNTDOWN_PX)),
@@ -65,7 +65,7 @@ export function countdownSprite(film: Film, { id, countdown, term }: ServerLook,
   const arc: Shape = ["circle", { class: "left", r: radius, pathLength: 1, transform: "rotate(-90)" }];
   const { timer, left } = countdown;
   const shapes = [disc("hit", radius + 2), disc("track", radius), arc];
-  const [className, label] = [`countdown ${hued(term)}`, `${film.name(id)}'s timer`];
+  const [className, label] = [`countdown ${toHueClass(term)}`, `${film.name(id)}'s timer`];
   return [{ key: `timer ${id}`, x, y, className, shapes, spent: 1 - left, target: { kind: "timer", timer }, label }];
 }
 
@@ -120,8 +120,8 @@ export function seatedClerks({ clerks }: Moment, { desks }: Layout, featured: re
  */
 function operationLine(call: string, ending: string, widthPx: number): string {
   const [leastPx, restPx] = [widthOf(`${call.split("(")[0]}(…)`, 11), widthPx - widthOf(ending, 11)];
-  const first = clipped(call, 11, restPx >= leastPx ? restPx : Math.min(widthPx, Math.max(leastPx, widthPx / 2)));
-  const second = ending === "" ? "" : clipped(ending, 11, widthPx - widthOf(first, 11));
+  const first = clipText(call, 11, restPx >= leastPx ? restPx : Math.min(widthPx, Math.max(leastPx, widthPx / 2)));
+  const second = ending === "" ? "" : clipText(ending, 11, widthPx - widthOf(first, 11));
   return second === "…" ? first : first + second;
 }
 
@@ -141,7 +141,7 @@ export function clerkSprite(
   const shapes: Shape[] = [
     box("body", left, top, width, CLERK.heightPx, 8),
     ...(halo === undefined ? [] : [box(halo, left - 2, top - 2, width + 4, CLERK.heightPx + 4, 10)]),
-    text("name", left + 7, -8, clipped(name, 12, innerPx)),
+    text("name", left + 7, -8, clipText(name, 12, innerPx)),
     text("note", -left - 7, -8, hasRoom ? status : status === CRASHED ? "✕" : ""),
     text("call", left + 7, 8, operationLine(call, ending, innerPx)),
   ];

@@ -12,7 +12,7 @@ import type { Sprite } from "./sprite";
 import { STYLE } from "./style";
 
 /** Returns the sprites of a story's last step, by key. */
-function drawn(film: Film, width: number, step: PlayerStep = { place: film.last, text: "", kind: "event" }) {
+function drawSprites(film: Film, width: number, step: PlayerStep = { place: film.last, text: "", kind: "event" }) {
   const player = new Player(film, [step]);
   player.goToStep(0);
   const scene = sceneOf(film, momentOf(film, player.cursor), width, emphasisOf(player), featuredNodes(film, [step]));
@@ -45,7 +45,7 @@ describe("a run with groups", () => {
   const violation: PlayerStep = { place, text: "", kind: "violation" };
 
   test.each([376, 630])("each server is inside the frame of its own group and of no other, at %i px", (width) => {
-    const sprites = drawn(film, width);
+    const sprites = drawSprites(film, width);
     for (const { name, servers } of groups) {
       const frame = sprites.get(`group ${name}`)!;
       const size = frame.shapes[0][1] as { width: number; height: number };
@@ -59,7 +59,7 @@ describe("a run with groups", () => {
   });
 
   test("a frame shows all shards in order and highlights those that its group owns", () => {
-    const frame = drawn(film, 630).get("group A")!;
+    const frame = drawSprites(film, 630).get("group A")!;
     expect(textsOf(frame)).toEqual(["A owns shards 0, 10", "0", "2", "10"]);
     expect(textsOf(frame, "item owned")).toEqual(["0", "10"]);
   });
@@ -71,7 +71,7 @@ describe("a run with groups", () => {
     [40, 0, 0],
   ])("on a phone, %i shards get %i cells and %i labels, and the heading always names them", (count, cells, labels) => {
     const owns = { A: Array.from({ length: count }, (_, shard) => String(shard)) };
-    const frame = drawn(Film.of([film.events[0], { n: 1, atUs: 0, kind: "step", text: "", owns }]), 376).get(
+    const frame = drawSprites(Film.of([film.events[0], { n: 1, atUs: 0, kind: "step", text: "", owns }]), 376).get(
       "group A",
     )!;
     expect(frame.shapes.filter(([tag, { class: name }]) => tag === "rect" && name === "item owned")).toHaveLength(
@@ -82,7 +82,7 @@ describe("a run with groups", () => {
   });
 
   test("the failing group is in the first row", () => {
-    const sprites = drawn(film, 376, violation);
+    const sprites = drawSprites(film, 376, violation);
     expect(sprites.get("group C")!.y).toBeLessThan(sprites.get("group B")!.y);
   });
 
@@ -90,7 +90,7 @@ describe("a run with groups", () => {
     const ids = [...Array(10).keys()];
     for (const [server, to] of ids.flatMap((id) => [10, 11].map((client) => [client, id]))) {
       const send = { ...film.events[place - 2], n: place + 1, call: 99, server, to };
-      const sprites = drawn(Film.of([...film.events, send]), width, { ...violation, place: send.n });
+      const sprites = drawSprites(Film.of([...film.events, send]), width, { ...violation, place: send.n });
       const corners = [...String(sprites.get("route")!.shapes[0][1].d).matchAll(/([\d.-]+) ([\d.-]+)/g)].map(
         ([, x, y]) => ({ x: +x, y: +y }),
       );
@@ -105,10 +105,10 @@ describe("a run with groups", () => {
   });
 
   test("a non-clerk client is labeled by kind, and its operation is shortened at word boundaries", () => {
-    const sprite = drawn(film, 630).get("clerk 10")!;
+    const sprite = drawSprites(film, 630).get("clerk 10")!;
     expect(textsOf(sprite)).toEqual(["C0 auditor", "waiting", 'inspect({"round":2,"names":[…]})']);
     expect(turnCaption(film, invoked)).toMatch(/^Auditor C0 calls inspect/);
-    const named = new ClientKinds(10, film.events).named('the auditor C0 sends "C0" to C1, and C0 waits');
+    const named = new ClientKinds(10, film.events).addKinds('the auditor C0 sends "C0" to C1, and C0 waits');
     expect(named).toBe('the auditor C0 sends "C0" to C1, and auditor C0 waits');
   });
 
@@ -131,7 +131,7 @@ test.each([3, 5, 7])("among %i servers, every highlighted message has a label th
   const film = Film.of(run.events);
   for (const { n: place } of film.events.filter(({ kind }) => kind === "send")) {
     for (const width of [376, 630]) {
-      const sprites = drawn(film, width, { place, text: "", kind: "event" });
+      const sprites = drawSprites(film, width, { place, text: "", kind: "event" });
       const label = sprites.get(`label ${place}`)!;
       const size = label.shapes[0][1] as { width: number; height: number };
       const covered = ids.filter((id) => {
@@ -150,13 +150,13 @@ test("a wrong result has an arrow from the server that sent it", () => {
   const call = run.send(3, 1, "Server.get", {});
   run.add({ kind: "answer", server: 1, to: 3, call, reply: "{}" }, { kind: "return", server: 3, from: 1, call });
   const place = run.add({ kind: "ok", server: 3, operation: 1, value: "" });
-  expect(drawn(Film.of(run.events), 400, { place, text: "", kind: "violation" }).has("route")).toBe(true);
+  expect(drawSprites(Film.of(run.events), 400, { place, text: "", kind: "violation" }).has("route")).toBe(true);
 });
 
 test("a leader that is cut off is drawn as a leader", () => {
   const run = new RunBuilder();
   run.fault({ verb: "disconnect", nodes: [0] });
-  const leader = drawn(Film.of(run.events), 400).get("server 0")!;
+  const leader = drawSprites(Film.of(run.events), 400).get("server 0")!;
   expect(textsOf(leader)).toEqual(["S0", "term 1", "★ leader", "cut off"]);
   expect(STYLE).not.toMatch(/\.apart\S* \.body/);
 });
@@ -172,7 +172,7 @@ test.each([
   }
   const film = Film.of(run.events);
   const step: PlayerStep = { place: film.last, text: "", kind: "cause", disk: { server: 0, first: 1, terms } };
-  expect(drawn(film, 400, step).get("disk 0")?.label).toBe(label);
+  expect(drawSprites(film, 400, step).get("disk 0")?.label).toBe(label);
 });
 
 test("the entry that wasn't applied in time keeps its column, however long the log is", () => {
@@ -180,6 +180,6 @@ test("the entry that wasn't applied in time keeps its column, however long the l
   for (let index = 1; index <= 300; index++)
     for (const server of index <= 100 ? [0, 1, 2] : [0]) run.add({ kind: "apply", server, index, command: "1" });
   const place = run.add({ kind: "unmet", demand: "agreement", servers: [1, 2], expected: "", got: "" });
-  const sprites = drawn(Film.of(run.events), 400, { place, text: "", kind: "violation", nodes: [1, 2] });
+  const sprites = drawSprites(Film.of(run.events), 400, { place, text: "", kind: "violation", nodes: [1, 2] });
   expect(textsOf(sprites.get("indices 0")!, "index meant")).toEqual(["101"]);
 });

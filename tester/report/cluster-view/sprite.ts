@@ -1,5 +1,5 @@
 /** The building blocks of the cluster's picture. A page and an SVG file draw the same sprites. */
-import { abridged, shownLine } from "../../base/index";
+import { abridge, shownLine } from "../../base/index";
 import type { NodeId } from "../../engine/trace/index";
 import { hueOf } from "./colours";
 import type { FilmTimer } from "./film";
@@ -61,16 +61,16 @@ export function widthOf(text: string, sizePx: number): number {
 }
 
 /** Returns the text on one line, shortened to roughly `widthPx`. */
-export function clipped(text: string, sizePx: number, widthPx: number): string {
-  return abridged(shownLine(text.slice(0, widthPx)), (form) => widthOf(form, sizePx) <= widthPx);
+export function clipText(text: string, sizePx: number, widthPx: number): string {
+  return abridge(shownLine(text.slice(0, widthPx)), (form) => widthOf(form, sizePx) <= widthPx);
 }
 
 export function text(className: string, x: number, y: number, content: string): Shape {
-  return ["text", { class: className, x: rounded(x), y: rounded(y) }, content];
+  return ["text", { class: className, x: roundToTenth(x), y: roundToTenth(y) }, content];
 }
 
 export function box(className: string, x: number, y: number, width: number, height: number, rx = 4): Shape {
-  return ["rect", { class: className, x: rounded(x), y: rounded(y), width: rounded(width), height, rx }];
+  return ["rect", { class: className, x: roundToTenth(x), y: roundToTenth(y), width: roundToTenth(width), height, rx }];
 }
 
 export function disc(className: string, r: number): Shape {
@@ -82,13 +82,13 @@ export function path(className: string, d: string): Shape {
 }
 
 export function through(...points: Point[]): string {
-  return `M${points.map(({ x, y }) => `${rounded(x)} ${rounded(y)}`).join("L")}`;
+  return `M${points.map(({ x, y }) => `${roundToTenth(x)} ${roundToTenth(y)}`).join("L")}`;
 }
 
-export function rounded(value: number): number {
+export function roundToTenth(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-export function hued(term: number | undefined): string {
+export function toHueClass(term: number | undefined): string {
   return `t${hueOf(term)}`;
 }

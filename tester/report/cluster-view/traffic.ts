@@ -4,7 +4,7 @@ import type { Film, Flight } from "./film";
 import { boxAround, FreeSpace, type Box } from "./free-space";
 import type { MessageLook } from "./moment";
 import { along } from "./ring";
-import { box, clipped, disc, hued, path, rounded, text, through, widthOf } from "./sprite";
+import { box, clipText, disc, toHueClass, path, roundToTenth, text, through, widthOf } from "./sprite";
 import type { Emphasis, Point, Shape, Sprite } from "./sprite";
 
 const MESSAGES_MAX = 60;
@@ -101,7 +101,7 @@ export class Traffic {
 
   private hueOf({ message }: Flight): string {
     const { film } = this;
-    return hued(film.states.at(film.turnEnd(message.sent))[message.from]?.term.value);
+    return toHueClass(film.states.at(film.turnEnd(message.sent))[message.from]?.term.value);
   }
 
   private message({ flight, part, isHeld }: MessageLook, way: Way): Sprite {
@@ -138,7 +138,7 @@ export class Traffic {
     // Don't label a clerk's messages, because its box already shows the operation and the result.
     if (Math.max(flight.message.from, flight.message.to) >= this.film.servers) return;
     const { size } = this;
-    const forms = LABEL.widthsPx.map((widthPx) => clipped(this.film.wordsOf(flight).label, 11, widthPx));
+    const forms = LABEL.widthsPx.map((widthPx) => clipText(this.film.wordsOf(flight).label, 11, widthPx));
     const found = this.space.claim(
       ...forms
         .filter((words) => words !== "…")
@@ -148,7 +148,7 @@ export class Traffic {
     if (found === undefined) return;
     const { x, y, width, height, words } = found;
     const shapes = [box("body", 0, 0, width, height, 9), text("", width / 2, height / 2, words)];
-    this.labels.push({ key: `label ${flight.key}`, x: rounded(x), y: rounded(y), className, shapes });
+    this.labels.push({ key: `label ${flight.key}`, x: roundToTenth(x), y: roundToTenth(y), className, shapes });
   }
 }
 

@@ -1,7 +1,7 @@
-import { fitted } from "./fitted";
+import { fitToWidth } from "./fitted";
 import { shown } from "../../base/text/shown";
 
-const fit = (text: string, width = 40): string[] => fitted(shown(text), width).split("\n");
+const fit = (text: string, width = 40): string[] => fitToWidth(shown(text), width).split("\n");
 
 test("a line that fits is unchanged", () => {
   expect(fit("  expected  a leader within 5000 ms")).toEqual(["  expected  a leader within 5000 ms"]);

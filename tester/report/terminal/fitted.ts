@@ -22,17 +22,17 @@ const COLUMN_MAX = 16;
  * Wraps text to `width` columns. In a table row, the wrapped part lines up under the table column that it belongs to.
  * It is always indented by at least `HANGING`, so that a submission's text can't pass for a line printed by the kit.
  */
-export function fitted(text: Shown, width: number): Shown {
+export function fitToWidth(text: Shown, width: number): Shown {
   return paragraph(text.split("\n").flatMap((line) => linesFrom(line, width) as Shown[]));
 }
 
 /** Wraps a line to `width` columns, with a hanging indent of `column`. */
-export function hung(text: Shown, width: number, column: number): Shown {
-  return paragraph(wrapped(text, width, column) as Shown[]);
+export function wrapHanging(text: Shown, width: number, column: number): Shown {
+  return paragraph(wrapLine(text, width, column) as Shown[]);
 }
 
 function linesFrom(line: string, width: number): string[] {
-  return wrapped(line, width, Math.max(HANGING, line.slice(0, COLUMN_MAX).lastIndexOf("  ") + 2));
+  return wrapLine(line, width, Math.max(HANGING, line.slice(0, COLUMN_MAX).lastIndexOf("  ") + 2));
 }
 
 /** Matches an unbreakable piece. A line may break before a space, or after a comma in JSON, but not within `5 ms`. */
@@ -41,7 +41,7 @@ const PIECE = / *(?:[^ ,]|(?<=\d) (?=m?s\b)|,(?!["{[]))+,?|,/g;
 /**
  * Wraps a line to `width` columns, indenting later lines by `indent`. A word is split only if it is longer than a line.
  */
-export function wrapped(line: string, width: number, indent: number): string[] {
+export function wrapLine(line: string, width: number, indent: number): string[] {
   if (columnsOf(line) <= width) return [line];
   const further = " ".repeat(indent);
   const lines = [""];

@@ -1,7 +1,7 @@
 /** Says where a lab part's missing points went. It doesn't guess how many mistakes are behind them. */
 import { line, sumBy, type Shown } from "../../base/index";
 import type { ScenarioResult, Verdict } from "../../run/index";
-import { isRounding, rounded, SAFETY } from "../../score/index";
+import { isRounding, roundPoints, SAFETY } from "../../score/index";
 import type { LabScore } from "../lab-scores";
 
 type Loss = [cause: Shown, points: number];
@@ -21,7 +21,7 @@ export function lossesOf(score: LabScore, tests: readonly ScenarioResult[]): Sho
     [deductionName(score), sumBy(deductions, (each) => each.points)],
     [line`possible cap`, isEstimate ? 0 : earned - atLeast],
   ];
-  return losses.flatMap(([cause, amount]) => (rounded(amount) > 0 ? line`${cause}: -${rounded(amount)}` : []));
+  return losses.flatMap(([cause, amount]) => (roundPoints(amount) > 0 ? line`${cause}: -${roundPoints(amount)}` : []));
 }
 
 /** The deductions share one term, which is named after the gravest. */

@@ -5,7 +5,7 @@
 import { aligned, counted, line, paragraph, shownLine, type Shown } from "../../base/index";
 import { marksOfRuns, type Mark } from "../../engine/index";
 import { notExercisedIn, type RunOutcome, type ScenarioResult } from "../../run/index";
-import { hung } from "./fitted";
+import { wrapHanging } from "./fitted";
 import type { Paint } from "./paint";
 
 const COUNTS_WIDTH = 14;
@@ -24,7 +24,7 @@ export function notExercisedLines(
   if (missed.length === 0) return [];
   return [
     line`Not exercised (these situations never arose, which costs no points):`,
-    ...missed.slice(0, MISSED_MAX).map((each) => hung(line`  ${each}`, width, 4)),
+    ...missed.slice(0, MISSED_MAX).map((each) => wrapHanging(line`  ${each}`, width, 4)),
     ...(missed.length > MISSED_MAX ? [line`  and ${missed.length - MISSED_MAX} more; --marks lists them`] : []),
   ];
 }
@@ -44,7 +44,7 @@ function markLine({ name, reached, missed }: Mark, paint: Paint, width: number):
     reached === 0 ? line`never in ${missed}` : line`${reached} of ${reached + missed}`,
     COUNTS_WIDTH,
   );
-  const text = hung(line`${counts}  ${shownLine(name)}`, width, COUNTS_WIDTH + 2);
+  const text = wrapHanging(line`${counts}  ${shownLine(name)}`, width, COUNTS_WIDTH + 2);
   return reached === 0 ? paint.doubt(text) : text;
 }
 

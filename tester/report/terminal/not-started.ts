@@ -1,6 +1,6 @@
 /** Tells a student what to write first when a run reaches a `todo`. */
 import type { Violation } from "../../run/index";
-import { fitted } from "./fitted";
+import { fitToWidth } from "./fitted";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/index";
 import type { Paint } from "./paint";
 import { pathIn } from "../source-lines";
@@ -22,5 +22,5 @@ export function notStartedText(gap: ReachedGap, impl: string, paint: Paint, widt
     line`It goes here:       ${gapPlace(gap, impl)}`,
     line`What to build:      labs/${shownLine(lab)}/README.md`,
   ];
-  return paragraph(lines.map((each) => fitted(each, width)));
+  return paragraph(lines.map((each) => fitToWidth(each, width)));
 }

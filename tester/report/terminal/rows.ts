@@ -1,6 +1,6 @@
 /** Counts the terminal rows that text needs, and divides the available rows among the parts of a report. */
 import { line, type Shown } from "../../base/index";
-import { columnsOf, cutTo, fitted } from "./fitted";
+import { columnsOf, cutTo, fitToWidth } from "./fitted";
 
 /** The most rows that a lab part's report may use, unless it shows a failure. */
 export const SCREEN_ROWS = 36;
@@ -22,8 +22,8 @@ export function isCopyable(text: Shown, width: number): boolean {
 }
 
 /** Wraps the texts to `width` and returns at most `rows` lines, ending in an ellipsis if anything is cut off. */
-export function clipped(texts: readonly Shown[], rows: number, width: number): Shown[] {
-  const lines = texts.flatMap((text) => fitted(text, width).split("\n") as Shown[]);
+export function clipToRows(texts: readonly Shown[], rows: number, width: number): Shown[] {
+  const lines = texts.flatMap((text) => fitToWidth(text, width).split("\n") as Shown[]);
   if (lines.length <= rows || rows < 1) return lines.slice(0, Math.max(0, rows));
   return [...lines.slice(0, rows - 1), cutTo(line`${lines[rows - 1]} …`, width)];
 }
@@ -37,7 +37,7 @@ export type ReportPart = (rows: number) => readonly Shown[];
  * @param claims the parts in order of priority, each with a row limit. A part may appear again later with a higher
  *   limit.
  */
-export function shared(
+export function shareRows(
   parts: readonly ReportPart[],
   claims: readonly (readonly [ReportPart, number])[],
   rows: number,

@@ -6,10 +6,10 @@ import { isStuck, type ScenarioResult, type SuiteResult } from "../../run/index"
 import { parseEdits } from "../../engine/trace/index";
 import { auditNote } from "../audit-note";
 import { replayCommand, testCommand } from "../run-commands";
-import { fitted } from "./fitted";
+import { fitToWidth } from "./fitted";
 import { notExercisedLines } from "./marks";
 import { lossesOf } from "./losses";
-import { clipped, isCopyable, rowsOf } from "./rows";
+import { clipToRows, isCopyable, rowsOf } from "./rows";
 import { WIDTH } from "./width";
 import { labName, labTitle, type LabNumbers } from "./test-lines";
 import type { Paint } from "./paint";
@@ -42,7 +42,7 @@ function pointsLine(score: LabScore, suite: SuiteResult, options: SummaryOptions
   const own = countedOf(suite, options).filter((each) => each.lab === lab);
   const painter = earned === pointsRun && own.every((each) => !each.penalizedBy) ? paint.good : paint.bad;
   const losses = earned === pointsRun ? "" : line` (${joined(lossesOf(score, own), ", ")})`;
-  return painter(fitted(line`Lab ${labName(lab)}: ${amountOf(score, suite)}${losses}`, width));
+  return painter(fitToWidth(line`Lab ${labName(lab)}: ${amountOf(score, suite)}${losses}`, width));
 }
 
 function amountOf(score: LabScore, suite: SuiteResult): Shown {
@@ -66,7 +66,7 @@ function exactLines(scores: readonly LabScore[], suite: SuiteResult): Shown[] {
 /** Gives the reasons for the deductions. An estimate leaves out the rounding. */
 function deductionLines({ deductions, isEstimate }: LabScore, width: number): Shown[] {
   const listed = deductions.filter((each) => !(isEstimate && isRounding(each)));
-  return listed.map(({ reason }) => fitted(line`  ${shownLine(reason)}`, width));
+  return listed.map(({ reason }) => fitToWidth(line`  ${shownLine(reason)}`, width));
 }
 
 export function hiddenLines(lab: string, points = 0): Shown[] {
@@ -161,7 +161,7 @@ export function summaryText(suite: SuiteResult, options: SummaryOptions): Shown 
   const ending = suite.isInterrupted ? ", stopped early" : "";
   const took = line`${counted(runs, "run")} of ${counted(scenarios.length, "test")} in ${fixed(wallMs / 1_000, 1)} s${ending}`;
   const left = notRun(suite, options);
-  lines.push(took, ...(left.length === 0 ? [] : [fitted(line`Other tests: ${joined(left, ", ")}`, width)]));
+  lines.push(took, ...(left.length === 0 ? [] : [fitToWidth(line`Other tests: ${joined(left, ", ")}`, width)]));
   return paragraph([...lines, ...nextLines(suite, scores, options)]);
 }
 
@@ -173,7 +173,7 @@ function failureLines({ title, shown: run }: ExplainedResult, { impl, width = WI
   const [replay, short] = [impl, "FOLDER"].map((folder) => line`Replay: ${replayCommand(run!.token, folder)}`);
   const isExtra = auditNote(run!) !== undefined || parseEdits(run!.edits).some(({ kind }) => kind === "walk");
   const name = isExtra ? line`an extra run after "${shownLine(title)}"` : shownLine(title);
-  return [...clipped([line`Failed: ${name}.`], 1, width), isCopyable(replay, width) ? replay : short];
+  return [...clipToRows([line`Failed: ${name}.`], 1, width), isCopyable(replay, width) ? replay : short];
 }
 
 /** Returns the least height of {@link briefSummary} for one lab part. */
@@ -202,7 +202,7 @@ export function briefSummary(suite: SuiteResult, options: SummaryOptions, rows: 
     ...exactLines(scores, suite),
   ];
   const linesOf = (texts: Shown[]): Shown[] =>
-    texts.length === 0 ? [] : clipped([joined(texts, " ")], Infinity, width);
+    texts.length === 0 ? [] : clipToRows([joined(texts, " ")], Infinity, width);
   const kept = name === undefined ? [] : [name];
   const most = Math.max(1, Math.min(room, NOTE_ROWS));
   for (const note of notes) if (linesOf([...kept, note]).length <= most) kept.push(note);

@@ -4,7 +4,7 @@ import { shown } from "../../base/text/shown";
 import { runReportOf } from "../../explain/run-report";
 import type { ExplainedResult } from "../../explain/explain";
 import { FAILED, PASSED_RESULT, resultWith, suiteWith, VIOLATION } from "../../run/result.fixture";
-import { FORGETFUL, inspected } from "../../explain/replay/lines.fixture";
+import { FORGETFUL, inspectLines } from "../../explain/replay/lines.fixture";
 import { paintFor } from "./paint";
 import { TerminalReport, type TerminalOptions } from "./terminal";
 
@@ -18,7 +18,7 @@ function rowsOf(text: string): number {
   return lines.reduce((sum, each) => sum + Math.max(1, Math.ceil(each.length / WIDTH)), 0);
 }
 
-function printed(tell: (report: TerminalReport) => void, options: Partial<TerminalOptions> = {}): string {
+function captureOutput(tell: (report: TerminalReport) => void, options: Partial<TerminalOptions> = {}): string {
   let text = "";
   const write = (part: string): void => void (text += part);
   const plain = { write, impl: "starter", paint: paintFor(false), verbose: false };
@@ -57,7 +57,7 @@ test("a failure takes at most 44 rows, with passed tests, warnings and long path
       for (const result of results) report.result(result);
       report.end(suiteWith(results, { leftOut: 3 }));
     };
-    const screen = printed(tell, {
+    const screen = captureOutput(tell, {
       impl,
       draw: () => page,
       timelineOf: () => page,
@@ -80,20 +80,20 @@ function tellShortFailure(report: TerminalReport): void {
 }
 
 test.each([true, false])("a hint is offered only if there is one: %s", (hasHint) => {
-  expect(printed(tellShortFailure, { hasHint: () => hasHint }).includes("npx raftlab hint")).toBe(hasHint);
+  expect(captureOutput(tellShortFailure, { hasHint: () => hasHint }).includes("npx raftlab hint")).toBe(hasHint);
 });
 
 const LONG_LINES = `this.term = 0;${`\nthis.padding = "${"x ".repeat(50)}";`.repeat(20)}`;
 
 test("a terminal of 24 rows still shows the diagnosis, 12 lines of code, the name, the sum and the command", async () => {
-  const found = await inspected(FORGETFUL.replace("this.term = 0;", LONG_LINES));
+  const found = await inspectLines(FORGETFUL.replace("this.term = 0;", LONG_LINES));
   const failure = { ...resultWith([found.runReport!.run], { verdict: "fail", earned: 0 }), ...found };
   const tell = (report: TerminalReport): void => {
     report.result(failure);
     report.end(suiteWith([failure], { leftOut: 3 }));
   };
   // Make's error line and the prompt take two rows.
-  const screen = printed(tell, { rowsAfter: 1 }).trimEnd().split("\n").slice(-22).join("\n");
+  const screen = captureOutput(tell, { rowsAfter: 1 }).trimEnd().split("\n").slice(-22).join("\n");
   expect(screen).toMatch(/^ {2}Broken law: [^]*> 22 \|[^]*\nFailed: .*\nLab 2A: .*\nReplay: .*$/);
   expect(screen.match(/^[ >]+\d+ \|/gm)!.length).toBeGreaterThanOrEqual(12);
 });
@@ -104,7 +104,7 @@ function passing(lab: string, count: number): ExplainedResult[] {
 }
 
 function printedSuite(results: ExplainedResult[], note?: string, options?: Partial<TerminalOptions>): string {
-  return printed((report) => {
+  return captureOutput((report) => {
     for (const [i, result] of results.entries()) {
       report.result(result);
       if (result.lab !== results[i + 1]?.lab) report.endPart();
@@ -139,17 +139,19 @@ test("an earlier lab part that passes takes one row of the same screen", () => {
 
 test("errors in the code take at most 36 rows, and those that are left out are counted", () => {
   const problems = Array.from({ length: 50 }, (_, i) => ({ file: "none.ts", line: i + 1, text: "error TS1: no" }));
-  const screen = printed((report) => report.problems(problems));
+  const screen = captureOutput((report) => report.problems(problems));
   expect(rowsOf(screen)).toBe(ROWS_MAX);
   expect(screen).toContain("none.ts:32:1 - error TS1: no\n… and 18 more. See all with ALL=1 or --all.\n");
-  expect(printed((report) => report.problems(problems), { printsAll: true })).toContain("none.ts:50:1");
+  expect(captureOutput((report) => report.problems(problems), { printsAll: true })).toContain("none.ts:50:1");
 });
 
 test("a story that is too long keeps its last events, and says that it is cut", () => {
   const story = Array.from({ length: 60 }, (_, i) => `event ${i + 1}`);
   const run = { ...FAILED, story };
   const failure = { ...resultWith([run], { verdict: "fail" }), runReport: runReportOf(run) };
-  expect(printed((report) => report.early(failure))).toMatch(/Last events \(\d+ of 60 lines\):\n[^]* {4}event 60\n/);
+  expect(captureOutput((report) => report.early(failure))).toMatch(
+    /Last events \(\d+ of 60 lines\):\n[^]* {4}event 60\n/,
+  );
 });
 
 test("a repeat failure that is reported early remains the only one shown in full", () => {
@@ -160,7 +162,7 @@ test("a repeat failure that is reported early remains the only one shown in full
       runReport: runReportOf(run),
     };
   });
-  const screen = printed((report) => {
+  const screen = captureOutput((report) => {
     report.early(remembered);
     for (const result of [basic, remembered]) report.result(result);
     report.end(suiteWith([basic, remembered]));
@@ -175,7 +177,7 @@ test("a repeat failure that is reported early remains the only one shown in full
 test("a full report says what its test does", () => {
   const run = { ...FAILED, lab: "2a", scenario: "re-election" };
   const result = { ...resultWith([run], { verdict: "fail" }), runReport: runReportOf(run) };
-  expect(printed((report) => report.result(result), { printsAll: true })).toContain(
+  expect(captureOutput((report) => report.result(result), { printsAll: true })).toContain(
     "(labs/2a/scenarios/re-election.ts)",
   );
 });

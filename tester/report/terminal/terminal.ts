@@ -2,12 +2,12 @@
 import type { Problem, ScenarioResult, SuiteResult } from "../../run/index";
 import { isOwnResult } from "../../course/index";
 import { faultLine } from "./fault-text";
-import { fitted } from "./fitted";
+import { fitToWidth } from "./fitted";
 import { line, paragraph, shownLine, type Shown } from "../../base/index";
 import { firstToFix, traceOf, type ExplainedResult } from "../../explain/index";
 import { codeContextOf } from "../code-context";
 import { briefBackground, briefEnding } from "../brief-failure";
-import { comparedLines, failureText, indented, logSection, type FailureOptions } from "../failure";
+import { comparedLines, failureText, indentLines, logSection, type FailureOptions } from "../failure";
 import { testNote } from "../test-note";
 import { notStartedText, type ReachedGap } from "./not-started";
 import { paintFor } from "./paint";
@@ -15,7 +15,7 @@ import { printedIn } from "./server-logs";
 import { problemsText, warningsText } from "../problems";
 import { runWarnings, untriedLocks } from "../run-warnings";
 import { noProgress, type Progress } from "./progress";
-import { clipped, FAILURE_ROWS, isCopyable, rowsOf, SCREEN_ROWS, SMALL_SCREEN_ROWS } from "./rows";
+import { clipToRows, FAILURE_ROWS, isCopyable, rowsOf, SCREEN_ROWS, SMALL_SCREEN_ROWS } from "./rows";
 import { briefSummary, briefSummaryRows, summaryText, type SummaryOptions } from "./summary";
 import { groupedLines, labName, passedCount, passedLine, passedTable, tableHead } from "./test-lines";
 import { WIDTH } from "./width";
@@ -111,13 +111,13 @@ export class TerminalReport {
   result(result: ExplainedResult): void {
     if (result.lab !== this.part[0]?.lab) this.closePart();
     this.part.push(result);
-    if (result.verdict === "pass" && !this.isBrief) this.passed(result);
+    if (result.verdict === "pass" && !this.isBrief) this.reportPass(result);
     if (this.first === undefined) this.choose(this.options.printsAll === true);
-    if (result.verdict === "fail" && this.options.printsAll && !this.hasPrinted(result)) this.failed(result);
+    if (result.verdict === "fail" && this.options.printsAll && !this.hasPrinted(result)) this.reportFailure(result);
   }
 
   /** Prints the similar passing run and the smaller failing run that were found for a failure. */
-  compared(result: ExplainedResult): void {
+  reportComparison(result: ExplainedResult): void {
     const lines = this.isBrief ? [] : comparedLines(result.runReport!, this.failureOptions(result));
     const head = line`Runs that help you debug ${shownLine(result.shown!.token)}:`;
     if (lines.length > 0) this.paragraph(paragraph([head, ...lines]));
@@ -152,7 +152,7 @@ export class TerminalReport {
   }
 
   fault(text: string, cause?: SuiteResult["faultCause"]): void {
-    this.paragraph(this.options.paint.bad(fitted(faultLine(text, cause), this.width)));
+    this.paragraph(this.options.paint.bad(fitToWidth(faultLine(text, cause), this.width)));
   }
 
   /**
@@ -224,16 +224,16 @@ export class TerminalReport {
     const gap = this.gapBefore(first);
     const warnings = isGap || this.heldWarnings.length === 0 ? [] : [warningsText(this.heldWarnings, impl, this.width)];
     const gapText = gap === undefined ? [] : [notStartedText(gap, impl, paintFor(false), this.width)];
-    const preface = clipped([...gapText, ...warnings], this.isBrief ? PREFACE_ROWS : Infinity, this.width);
+    const preface = clipToRows([...gapText, ...warnings], this.isBrief ? PREFACE_ROWS : Infinity, this.width);
     const painted = preface.map(paint.doubt);
     if (preface.length > 0 && (isGap || !this.isBrief)) this.paragraph(paragraph(painted));
     if (isGap) return;
     if (this.isBrief) this.failedBriefly(first, painted);
-    else this.failed(first);
+    else this.reportFailure(first);
     this.options.remember?.(first);
   }
 
-  private passed(result: ScenarioResult): void {
+  private reportPass(result: ScenarioResult): void {
     const { paint, verbose } = this.options;
     if (this.tabled !== result.lab) this.paragraph(paint.faint(tableHead(result.lab, this.options.numbers)));
     this.tabled = result.lab;
@@ -242,12 +242,12 @@ export class TerminalReport {
     this.print(paragraph([passedLine(result, paint), ...logSection(logs, paint, this.width, Infinity)]));
   }
 
-  private failed(result: ExplainedResult): void {
+  private reportFailure(result: ExplainedResult): void {
     const isOnline = !isOwnResult(result) && (this.options.isOnline?.(result.lab) ?? false);
     const timeline = this.options.draw?.(result);
     this.head(result);
     const note = testNote(result.shown!);
-    if (note !== undefined) this.print(fitted(line`  ${note}`, this.width));
+    if (note !== undefined) this.print(fitToWidth(line`  ${note}`, this.width));
     this.print(failureText(result.runReport!, { ...this.failureOptions(result), timeline, isOnline }));
   }
 
@@ -259,7 +259,7 @@ export class TerminalReport {
     const { rowsAfter = 0, timelineOf, hasHint, draw } = this.options;
     const options = this.failureOptions(result);
     const page = timelineOf?.(result);
-    const offers = indented([
+    const offers = indentLines([
       page === undefined ? undefined : line`Timeline:  ${shownLine(page)}`,
       hasHint?.(result) ? HINT_OFFER : undefined,
     ]).filter((text) => isCopyable(text, this.width));
@@ -280,7 +280,7 @@ export class TerminalReport {
   private head({ title, lab, shown: run }: ExplainedResult): number {
     const number = this.options.numbers?.[lab];
     const part = line`Lab ${labName(lab)}${number === undefined ? "" : line`, your Lab ${shownLine(number)}`}`;
-    const head = clipped([line`FAILED  ${shownLine(title)} (${part}, seed ${run!.seed})`], 3, this.width);
+    const head = clipToRows([line`FAILED  ${shownLine(title)} (${part}, seed ${run!.seed})`], 3, this.width);
     this.printedTokens.add(run!.token);
     this.tabled = undefined;
     this.paragraph(paragraph(head.map(this.options.paint.bad)));

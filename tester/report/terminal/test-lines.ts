@@ -14,7 +14,7 @@ import {
 } from "../../base/index";
 import type { ScenarioResult } from "../../run/index";
 import { secondsOf } from "../../engine/trace/index";
-import { fitted } from "./fitted";
+import { fitToWidth } from "./fitted";
 import type { Paint } from "./paint";
 import { WIDTH } from "./width";
 import type { ExplainedResult } from "../../explain/index";
@@ -113,6 +113,6 @@ function runLine({ lab, scenario, shown: run }: ExplainedResult): Shown {
 export function groupedLines(results: readonly ExplainedResult[], paint: Paint, width = WIDTH): Shown[] {
   return [...groupBy(results, reasonOf)].flatMap(([reason, members]) => {
     const painter = members[0].verdict === "fail" ? paint.bad : paint.doubt;
-    return [painter(fitted(reason, width)), ...members.map(runLine)];
+    return [painter(fitToWidth(reason, width)), ...members.map(runLine)];
   });
 }

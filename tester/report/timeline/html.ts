@@ -1,8 +1,8 @@
-import { deflated } from "../../base/index";
+import { deflate } from "../../base/index";
 import { pictureOf } from "../../explain/index";
 import { RAFT_NUMBERS, withNumbers, type Numbers } from "../../engine/trace/index";
 import { documentOf, escape, type PageParts } from "../markup";
-import { packed } from "./packing";
+import { packTimeline } from "./packing";
 import type { TimelineReport } from "./timeline-data";
 
 const KEYS: readonly [keys: string, what: string][] = [
@@ -130,7 +130,7 @@ function help(numbers: Numbers): string {
 export function timelinePage(report: TimelineReport, parts: PageParts): string {
   const { numbers = RAFT_NUMBERS } = pictureOf(report.data.protocol);
   const body = [header(report), main(numbers, report), help(numbers)].join("\n");
-  const data = deflated(packed(report.data));
+  const data = deflate(packTimeline(report.data));
   const title = `${report.isFailure ? "✕" : "✓"} ${report.token}`;
   const packedData = `<script type="application/octet-stream" id="data">${data}</script>`;
   return documentOf({ title, body: `${body}\n${packedData}`, ...parts });

@@ -6,7 +6,7 @@ import type { CodeContext } from "../code-context";
 import { lineValuesOf, valuesText } from "./line-values";
 import type { Listings, MarkedLine } from "./timeline-data";
 
-function marked(ran: RanLine, index: number, all: readonly RanLine[]): MarkedLine {
+function markLine(ran: RanLine, index: number, all: readonly RanLine[]): MarkedLine {
   const { file, line, within, rare } = ran;
   const note = conditionNote(ran);
   const starts = isSameFunction(ran, all[index - 1]) ? undefined : (within.name ?? `line ${within.line}`);
@@ -36,7 +36,7 @@ export function listingsOf(
     return lineNumbers.get(key)!;
   };
   const numberOfList = (lines: readonly RanLine[]): number => {
-    if (!listNumbers.has(lines)) listNumbers.set(lines, all.lists.push(lines.map(marked).map(numberOfLine)) - 1);
+    if (!listNumbers.has(lines)) listNumbers.set(lines, all.lists.push(lines.map(markLine).map(numberOfLine)) - 1);
     return listNumbers.get(lines)!;
   };
   for (const { n } of events.slice(omitted)) {

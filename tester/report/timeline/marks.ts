@@ -41,14 +41,17 @@ export function marksOf(events: readonly TraceEvent[], runReport: RunReport, mos
   const past = events.slice(0, end + 1);
   const causes = causesOf(runReport, past, narrator);
   const needed = withoutRepeats([violation, ...causes], narrator.marks(counterpartsOf(past, violation.nodes!)));
-  const narrated = failure.story.map(({ n, text }) => narrator.reworded(n, text)).filter(({ n }) => n <= end);
+  const narrated = failure.story.map(({ n, text }) => narrator.reword(n, text)).filter(({ n }) => n <= end);
   let story = withoutRepeats(withoutRepeats(needed, evidenceOf(failure, end)), narrated);
   for (const more of [past.filter(isTurningPoint), past.filter(isProgress)]) {
-    const missing = STORY_MIN - merged(story, events).length;
+    const missing = STORY_MIN - mergeFaults(story, events).length;
     const unused = more.filter(({ n }) => story.every((mark) => mark.n !== n));
     if (missing > 0) story = withoutRepeats(story, narrator.marks(unused).slice(-missing));
   }
-  return shortened(merged(story, events), needed, most).map((mark) => ({ ...mark, text: capitalized(mark.text) }));
+  return shorten(mergeFaults(story, events), needed, most).map((mark) => ({
+    ...mark,
+    text: capitalizeArticle(mark.text),
+  }));
 }
 
 /**
@@ -66,7 +69,7 @@ export function ruleAlone({ rule, layer, origin }: Failure): string {
   return origin?.isCertain === false ? layer : rule;
 }
 
-function capitalized(text: string): string {
+function capitalizeArticle(text: string): string {
   return text.replace(/^(the|an?) /, (article) => article[0].toUpperCase() + article.slice(1));
 }
 
@@ -164,7 +167,7 @@ function counterpartsOf(past: readonly TraceEvent[], nodes: readonly NodeId[]): 
 }
 
 /** Merges consecutive network faults that happen at the same time into one step. */
-function merged(story: readonly TimelineMark[], events: readonly TraceEvent[]): TimelineMark[] {
+function mergeFaults(story: readonly TimelineMark[], events: readonly TraceEvent[]): TimelineMark[] {
   const steps: TimelineMark[] = [];
   const isFault = ({ n, kind }: TimelineMark): boolean => kind === "event" && events[n].kind === "fault";
   for (const mark of story) {
@@ -180,7 +183,7 @@ function merged(story: readonly TimelineMark[], events: readonly TraceEvent[]): 
  * Shortens a story to `most` steps by dropping those furthest from the `needed` steps. In a tie, the earlier step is
  * dropped.
  */
-function shortened(story: readonly TimelineMark[], needed: readonly TimelineMark[], most: number): TimelineMark[] {
+function shorten(story: readonly TimelineMark[], needed: readonly TimelineMark[], most: number): TimelineMark[] {
   const anchors = story.flatMap((mark, i) => (needed.includes(mark) ? [i] : []));
   const distance = (i: number): number => Math.min(...anchors.map((anchor) => Math.abs(anchor - i)));
   const kept = [...story.keys()].sort((a, b) => distance(a) - distance(b) || b - a).slice(0, most);
@@ -218,7 +221,7 @@ class Narrator {
     });
   }
 
-  reworded(n: number, text: string): TimelineMark {
+  reword(n: number, text: string): TimelineMark {
     const event = this.events[n];
     return { n, kind: "event", text: (event && this.ownSentence(event)) ?? text };
   }

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { packed, unpacked } from "./packing";
+import { packTimeline, unpackTimeline } from "./packing";
 import { longRun } from "./long-run.fixture";
 import type { TimelineData } from "./timeline-data";
 
@@ -31,7 +31,7 @@ test("packing and unpacking preserves arbitrary strings", () => {
       }));
       const states = fields.map((each, n) => ({ n, server: n % 2, fields: each }));
       const data = dataOf({ events, states, omitted });
-      expect(unpacked(packed(data))).toEqual(data);
+      expect(unpackTimeline(packTimeline(data))).toEqual(data);
     }),
   );
 });
@@ -40,7 +40,7 @@ test("a log that is saved after every entry is packed compactly", () => {
   const { events, states } = longRun(5_000);
   const data = dataOf({ servers: 5, events: events.filter(({ kind }) => kind === "save"), states });
   data.events.forEach((event, n) => (event.n = n));
-  const text = packed(data);
+  const text = packTimeline(data);
   expect(text.length).toBeLessThan(JSON.stringify(data).length / 3);
-  expect(unpacked(text)).toEqual(data);
+  expect(unpackTimeline(text)).toEqual(data);
 });

@@ -36,7 +36,7 @@ class LastStrings {
   }
 }
 
-export function packed(data: TimelineData): string {
+export function packTimeline(data: TimelineData): string {
   const memory = new LastStrings();
   const events = data.events.map((event) => {
     const { n: _, ...fields } = event as TraceEvent & PackedFields;
@@ -47,7 +47,7 @@ export function packed(data: TimelineData): string {
   return JSON.stringify({ ...data, events, states });
 }
 
-export function unpacked(json: string): TimelineData {
+export function unpackTimeline(json: string): TimelineData {
   const data = JSON.parse(json) as { omitted: number; events: PackedFields[]; states: [number, number, unknown][] };
   const memory = new LastStrings();
   data.events.forEach((event, i) => {

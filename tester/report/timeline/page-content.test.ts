@@ -5,7 +5,7 @@ import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { fileNameOf } from "../../cli/failure-files";
 import { runReportOf } from "../../explain/run-report";
 import { HUNT_FILE } from "../../engine/realm/entries";
-import { FORGETFUL, inspected } from "../../explain/replay/lines.fixture";
+import { FORGETFUL, inspectLines } from "../../explain/replay/lines.fixture";
 import { line } from "../../base/text/shown";
 import { raftWith } from "../../engine/realm/lone-server.fixture";
 import { asLent } from "../../submission/lent";
@@ -13,7 +13,7 @@ import { TraceBuilder } from "../../explain/raft/trace-builder.fixture";
 import { Film } from "../cluster-view/film";
 import { AllFields } from "./all-fields";
 import { timelinePage } from "./html";
-import { unpacked } from "./packing";
+import { unpackTimeline } from "./packing";
 import { timelineReport } from "./page-content";
 import { longRun } from "./long-run.fixture";
 
@@ -70,12 +70,12 @@ test("the page embeds the whole run and escapes its text", () => {
   expect(page).not.toContain("<b>");
   expect(page).toContain("default-src 'none'");
   const [, base64] = /id="data">([^<]*)</.exec(page)!;
-  expect(unpacked(inflateRawSync(Buffer.from(base64, "base64")).toString())).toEqual(report.data);
+  expect(unpackTimeline(inflateRawSync(Buffer.from(base64, "base64")).toString())).toEqual(report.data);
 });
 
 test("the page names the test and holds the whole file, but no code of a bug hunt", async () => {
-  const [own, hunt] = [await inspected(FORGETFUL), await inspected(FORGETFUL, { [HUNT_FILE]: "" })].map((result) =>
-    timelineReport({ ...result, runReport: result.runReport!, impl: "starter" }),
+  const [own, hunt] = [await inspectLines(FORGETFUL), await inspectLines(FORGETFUL, { [HUNT_FILE]: "" })].map(
+    (result) => timelineReport({ ...result, runReport: result.runReport!, impl: "starter" }),
   );
   expect(timelinePage(own, { script: "", style: "" })).toContain("labs/2a/scenarios/initial-election.ts");
   expect(own.data.listings!.files["raft.ts"].join("\n")).toContain(FORGETFUL);
@@ -84,13 +84,13 @@ test("the page names the test and holds the whole file, but no code of a bug hun
 });
 
 test("the page has no field of a lent Raft", async () => {
-  const result = await inspected(FORGETFUL, { "raft.ts": asLent(raftWith(FORGETFUL)) });
+  const result = await inspectLines(FORGETFUL, { "raft.ts": asLent(raftWith(FORGETFUL)) });
   const report = timelineReport({ ...result, runReport: result.runReport!, impl: "starter" });
   expect(JSON.stringify(report)).not.toContain("ticks");
 });
 
 test("the page has the values that an event's lines read, and the server's fields after it", async () => {
-  const result = await inspected(FORGETFUL);
+  const result = await inspectLines(FORGETFUL);
   const { data } = timelineReport({ ...result, runReport: result.runReport!, impl: "starter" });
   const { values, valuesOfEvents } = data.listings!;
   expect(values[valuesOfEvents.at(-1)!]).toContain("this.ticks = 3");

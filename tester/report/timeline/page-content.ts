@@ -63,9 +63,9 @@ function headingOf(run: RunReport["run"], failure: Failure, codeContext: CodeCon
   const seen = source === "law" || what.length > HEADLINE_MAX ? [] : [what];
   const above = [headline, failure.origin && failure.rule, ...diagnosis, ...seen];
   return {
-    headline: kinds.named(headline),
-    diagnosis: diagnosis.map((text) => kinds.named(text)),
-    law: kinds.named([line`${failure.title}, ${failure.place}`, ...seen].join(". ")),
+    headline: kinds.addKinds(headline),
+    diagnosis: diagnosis.map((text) => kinds.addKinds(text)),
+    law: kinds.addKinds([line`${failure.title}, ${failure.place}`, ...seen].join(". ")),
     facts: factsOf(failure).filter((text) => !above.includes(text)),
   };
 }
@@ -97,7 +97,7 @@ export function timelineReport(
   const most = contrast?.parting === undefined ? STORY_MAX : STORY_MAX - 1;
   const kinds = new ClientKinds(stats.servers, events);
   const marks = withParting(marksOf(events, runReport, most), contrast)
-    .map((mark) => ({ ...mark, text: kinds.named(mark.text) }))
+    .map((mark) => ({ ...mark, text: kinds.addKinds(mark.text) }))
     .map((mark) => (isRaft ? withDisk(mark, events, runReport) : mark));
   const keyEvents = marks.slice(-STORY_MAX).map(({ n }) => n);
   const ending = verdict === "pass" ? line`No law was broken` : shown(reason ?? verdict);

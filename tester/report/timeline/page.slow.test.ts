@@ -13,13 +13,13 @@ import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { graveFaults } from "../accessibility.fixture";
 import { hasChromium, launchChromium, NO_CHROMIUM } from "../chromium";
 import { runReportOf } from "../../explain/run-report";
-import { FORGETFUL, inspected } from "../../explain/replay/lines.fixture";
+import { FORGETFUL, inspectLines } from "../../explain/replay/lines.fixture";
 import { RunBuilder } from "../cluster-view/run.fixture";
 import { pageParts } from "../page-parts";
 import { pageOfRun } from "./run-page";
 import { timelinePage } from "./html";
 import { timelineReport } from "./page-content";
-import { NASTY, obeyed } from "../../base/text/nasty.fixture";
+import { NASTY, findControlSequences } from "../../base/text/nasty.fixture";
 import { Trace } from "../../engine/trace/trace";
 import { longRun } from "./long-run.fixture";
 
@@ -33,7 +33,7 @@ const folder = mkdtempSync(join(tmpdir(), "timeline-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 /** Writes the page of a run that ends in a violation, and returns the file's path. */
-function written(count: number, servers: number): string {
+function writeLongPage(count: number, servers: number): string {
   const { events, states } = longRun(count, servers);
   const last = events[events.length - 1];
   const violation = { ...VIOLATION, n: last.n, atUs: last.atUs };
@@ -76,7 +76,7 @@ function nastyRun(): string {
 const countElements = (page: Page) => page.locator("*").count();
 const slider = (page: Page) => page.getByRole("slider");
 const nextFrame = (page: Page) => page.evaluate("new Promise((done) => requestAnimationFrame(done))");
-const said = (page: Page) => page.locator("#said").textContent();
+const readAnnouncement = (page: Page) => page.locator("#said").textContent();
 
 if (!hasChromium) {
   test.skip(NO_CHROMIUM, () => undefined);
@@ -102,7 +102,7 @@ if (!hasChromium) {
   };
 
   describe(`${EVENTS} events`, () => {
-    const file = written(EVENTS, 7);
+    const file = writeLongPage(EVENTS, 7);
     test("the file is small", () => expect(statSync(file).size).toBeLessThan(SIZE_MAX_BYTES));
 
     test("the fixed overhead of a page is small", () =>
@@ -145,7 +145,7 @@ if (!hasChromium) {
       const all = await page.evaluate(`[...document.querySelectorAll("*")].flatMap((each) =>
         each.tagName === "SCRIPT" || each.tagName === "STYLE" ? [] : [each.title ?? "", each.ariaValueText ?? "",
           ...[...each.childNodes].filter(({ nodeType }) => nodeType === 3).map(({ data }) => data)])`);
-      expect((all as string[]).flatMap((text) => obeyed(text, { isMarkup: true }))).toEqual([]);
+      expect((all as string[]).flatMap((text) => findControlSequences(text, { isMarkup: true }))).toEqual([]);
       expect((all as string[]).join(" ")).toContain("\\u001b[2J");
       await page.keyboard.press(i === 0 ? "Home" : "ArrowDown");
       await nextFrame(page);
@@ -167,7 +167,7 @@ if (!hasChromium) {
         fillText.call(this, text, x, y);
       };
     }`);
-    await page.goto(pathToFileURL(written(500, 7)).href);
+    await page.goto(pathToFileURL(writeLongPage(500, 7)).href);
     await page.waitForSelector("body[data-ready] .cv .server");
     expect(await page.locator("#heads span").count()).toBe(5);
     await page.getByRole("button", { name: "Show all 7 lanes" }).click();
@@ -187,7 +187,7 @@ if (!hasChromium) {
   });
 
   test("the whole file is shown as text, with the lines that ran in the chosen event", async () => {
-    const result = await inspected(FORGETFUL.replace("// A comment.", `// <b>${"\n".repeat(80)}`));
+    const result = await inspectLines(FORGETFUL.replace("// A comment.", `// <b>${"\n".repeat(80)}`));
     const file = join(folder, "lines.html");
     writeFileSync(file, pageOfRun(result, "starter", pageParts("timeline-page"))!);
     const page = await open(file);
@@ -291,7 +291,7 @@ if (!hasChromium) {
   });
 
   describe("by keyboard", () => {
-    const file = written(3_000, 3);
+    const file = writeLongPage(3_000, 3);
     let page: Page;
     beforeAll(async () => (page = await open(file)));
     afterAll(() => page.close());
@@ -310,24 +310,24 @@ if (!hasChromium) {
     });
 
     test("n and p step through the story, and v jumps to the violation", async () => {
-      const end = await said(page);
+      const end = await readAnnouncement(page);
       await press("p");
-      const before = await said(page);
+      const before = await readAnnouncement(page);
       expect(before).toMatch(/tester: (heal all links|disconnect S\d)|LEADER/);
       await press("p", "n");
-      expect(await said(page)).toBe(before);
+      expect(await readAnnouncement(page)).toBe(before);
       await press("Home", "v");
-      expect(await said(page)).toBe(end);
+      expect(await readAnnouncement(page)).toBe(end);
     });
 
     test("arrow keys move within and between lanes, and m jumps to a message's other end", async () => {
       await press("Home", "ArrowRight", "ArrowDown", "ArrowDown", "ArrowDown");
-      const first = await said(page);
+      const first = await readAnnouncement(page);
       const nameIn = (text: string | null) => /S\d/.exec(text!)![0];
       await press("ArrowRight");
-      expect(nameIn(await said(page))).not.toBe(nameIn(first));
+      expect(nameIn(await readAnnouncement(page))).not.toBe(nameIn(first));
       await press("ArrowLeft");
-      expect(nameIn(await said(page))).toBe(nameIn(first));
+      expect(nameIn(await readAnnouncement(page))).toBe(nameIn(first));
       const place = await slider(page).inputValue();
       await press("m");
       expect(await slider(page).inputValue()).not.toBe(place);
@@ -337,7 +337,7 @@ if (!hasChromium) {
       await slider(page).focus();
       await press("Home");
       expect(await page.getByRole("button", { name: "not started" }).count()).toBe(3);
-      expect(await said(page)).toMatch(/^0\.000 s, tester/);
+      expect(await readAnnouncement(page)).toMatch(/^0\.000 s, tester/);
       await press("End");
       expect(await page.locator(".server.leader").textContent()).toMatch(/leader, term \d+/);
       expect(await slider(page).getAttribute("aria-valuetext")).toMatch(/^\d+\.\d+ s, /);

@@ -42,7 +42,7 @@ function kitWith(code: string, selfTest = ANSWERS_CONTROL): string {
 }
 
 /** Returns the pool's result for a run. */
-async function judged(
+async function runInPool(
   code: string,
   selfTest?: string,
 ): Promise<{ verdict: string; what?: string | undefined } | string> {
@@ -75,31 +75,31 @@ test.each([
   ["ends with an error", "process.exit(7);", "exit code 7"],
   ["answers nonsense", "parent.write('full marks\\n');", "a message isn't valid JSON"],
 ])("a run fails if its child process %s twice but works without the submission", async (_what, code, how) => {
-  expect(await judged(code)).toEqual({
+  expect(await runInPool(code)).toEqual({
     verdict: "fail",
     what: `The process running the submission crashed twice on this run (${how}).`,
   });
 });
 
 test("a crashing child's stderr doesn't leak into the result", async () => {
-  const judgement = await judged("process.stderr.write('/home/ada: secret\\n', () => process.abort());");
+  const judgement = await runInPool("process.stderr.write('/home/ada: secret\\n', () => process.abort());");
   expect(JSON.stringify(judgement)).not.toContain("secret");
 });
 
 test("it is a machine error if the child also fails without the submission", async () => {
-  expect(await judged("process.abort();", "process.exit(1);")).toMatch(
+  expect(await runInPool("process.abort();", "process.exit(1);")).toMatch(
     /^a child process exited twice without replying/,
   );
 });
 
 test("it is a machine error if every child exits silently, as during a build of the kit", async () => {
-  expect(await judged("process.exit(0);", "process.exit(0);")).toMatch(
+  expect(await runInPool("process.exit(0);", "process.exit(0);")).toMatch(
     /^a child process exited twice without replying/,
   );
 });
 
 test.each(["SIGKILL", "SIGTERM", "SIGHUP"])("an external %s is a machine error", async (signal) => {
-  expect(await judged(`process.kill(process.pid, "${signal}");`)).toBe(
+  expect(await runInPool(`process.kill(process.pid, "${signal}");`)).toBe(
     `a child process exited twice without replying (${signal})`,
   );
 });
@@ -116,7 +116,7 @@ test("a reply is accepted if the child crashes once and the retry succeeds", asy
   const once = `const fs = require("fs");
     if (fs.existsSync(${JSON.stringify(mark)})) say(${reply});
     else { fs.writeFileSync(${JSON.stringify(mark)}, ""); process.abort(); }`;
-  expect(await judged(once)).toEqual({ verdict: "pass", what: undefined });
+  expect(await runInPool(once)).toEqual({ verdict: "pass", what: undefined });
 });
 
 test("closing the pool while its child is crashing cancels the run", async () => {

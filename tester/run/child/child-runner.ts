@@ -236,7 +236,7 @@ export class ChildRunner {
 
   /** The watcher looks at a run within its first CPU limit, so it knows nothing of a run that got more time. */
   private position(): PositionReport | undefined {
-    if (this.mode === "announced") return this.announced();
+    if (this.mode === "announced") return this.findStuckPosition();
     return this.extensions > 0 ? NOWHERE : this.location;
   }
 
@@ -244,7 +244,7 @@ export class ChildRunner {
    * Returns the child's last position report if the child is stuck in that event. Otherwise no server is blamed: the
    * point at which a slow run is stopped depends on the machine, and any of the servers may have used up the memory.
    */
-  private announced(): PositionReport {
+  private findStuckPosition(): PositionReport {
     const isStuck = this.verdict === "cpu" && this.positionChangedAtMs < this.allowedMs * STUCK_SHARE;
     return isStuck && this.location !== undefined ? this.location : NOWHERE;
   }

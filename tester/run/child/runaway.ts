@@ -38,7 +38,7 @@ const BUSY = {
 };
 
 /** Returns the outcome of a run that never finished, which has no statistics or trace. */
-export function unfinished(request: RunRequest, verdict: Verdict): RunOutcome {
+export function makeUnfinishedOutcome(request: RunRequest, verdict: Verdict): RunOutcome {
   const { lab, scenario, seed, edits } = request;
   const stats = { virtualUs: 0, servers: 0, rpcs: 0, bytes: 0, commits: 0, events: 0 };
   const rest = { story: [], logs: [], stats, traceHash: "", cpuMs: 0 };
@@ -91,7 +91,7 @@ export function runawayOutcome(
 ): RunOutcome {
   const cpuSeconds = cpuSecondsOf(language);
   const frames = positions.rewriteFrames(location?.frames ?? []).map(withoutColumn);
-  const outcome = unfinished(request, "fail");
+  const outcome = makeUnfinishedOutcome(request, "fail");
   outcome.stats.virtualUs = location?.atUs ?? 0;
   outcome.violation = {
     ...LAWS[excess],
@@ -122,7 +122,7 @@ export function unknownOutcome(excess: ExceededLimit, again: RunOutcome, languag
 function engineFailure(request: RunRequest, title: string, what: string, often: string): RunOutcome {
   const nowhere = { source: "", n: 0, atUs: 0, servers: [] };
   const violation = { law: "submission", title, ...nowhere, what, expected: "", got: "", often, frames: [] };
-  return { ...unfinished(request, "fail"), violation };
+  return { ...makeUnfinishedOutcome(request, "fail"), violation };
 }
 
 /** Returns the outcome for a script that compiled but that V8 can't load. `text` is V8's error. */

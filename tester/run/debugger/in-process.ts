@@ -11,7 +11,7 @@ import { compile } from "../gate/compile";
 import type { RunOutcome } from "../outcome";
 import type { MailboxWrapper } from "../playthrough";
 import { runOnce } from "../run";
-import { judged } from "../verdict";
+import { judgeRuns } from "../verdict";
 import { Stop } from "./breakpoint";
 import type { PlannedScenario } from "../order/tally";
 import type { ScenarioResult, SuiteResult } from "../result";
@@ -66,7 +66,7 @@ export async function runInProcess(
     lab,
     scenario: name,
     title,
-    ...judged([outcome], 1),
+    ...judgeRuns([outcome], 1),
     ...scoreTest({ points, runs: [outcome], seedsPlanned: 1 }, courseRules()),
     seedsPlanned: 1,
     shown: outcome,

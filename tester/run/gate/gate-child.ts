@@ -50,7 +50,7 @@ export class ToolExecution {
     this.ended = this.group.ended.finally(() => clearInterval(this.timer));
   }
 
-  printed(): string {
+  readOutput(): string {
     return Buffer.concat(this.parts).toString("utf8");
   }
 
@@ -85,7 +85,7 @@ export class ToolExecution {
 /** Waits for one of the kit's own tools to exit, and classifies the result. */
 async function endOf(attempt: ToolExecution): Promise<ToolEnding> {
   const end = await attempt.ended;
-  const [{ verdict, errors }, text] = [attempt, attempt.printed()];
+  const [{ verdict, errors }, text] = [attempt, attempt.readOutput()];
   if (verdict === "hung") return { kind: "killed", how: HANG_REASON };
   if (verdict !== undefined) return { kind: verdict };
   if (end.code === 0 && text !== "") return { kind: "printed", text };

@@ -68,6 +68,6 @@ export class SandboxedToolRunner implements ToolRunner {
     if (verdict !== undefined) return { kind: "excess", problem: excessOf(this.what, verdict) };
     if (isFromOutside(end)) throw new KitFault(`${this.what} ended: ${endInWords(end)}.`);
     if (end.code === 0) return { kind: "done" };
-    return { kind: "refused", printed: (attempt.printed() + errors).slice(0, PRINTED_MAX) };
+    return { kind: "refused", printed: (attempt.readOutput() + errors).slice(0, PRINTED_MAX) };
   }
 }

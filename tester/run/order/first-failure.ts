@@ -1,5 +1,5 @@
 /** Finds the failure that a student reads first, long before the suite ends. This doesn't affect any result. */
-import { deferred } from "../../base/deferred";
+import { defer } from "../../base/deferred";
 import type { RunReply } from "../child/child-messages";
 import type { ScenarioResult } from "../result";
 import type { EarlyStep } from "./early-runs";
@@ -35,7 +35,7 @@ type LeadTest = Omit<Candidates, "others"> & { tally: Tally };
 
 /** The choice doesn't depend on the order in which runs finish. */
 export class FirstFailure {
-  private readonly earlyRunsSeen = deferred<void>();
+  private readonly earlyRunsSeen = defer<void>();
   /** The number of leading tests that are known to have no failure. */
   private passed = 0;
   /** Set once a failure is known. It resolves when the chosen one has been reported. */
@@ -46,7 +46,7 @@ export class FirstFailure {
   }
 
   /** Resolves once a test's result may be reported: no early run is awaited, and no choice is under way. */
-  async settled(): Promise<void> {
+  async waitUntilSettled(): Promise<void> {
     await this.earlyRunsSeen.promise;
     await this.choosing;
   }

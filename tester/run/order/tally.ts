@@ -1,12 +1,12 @@
 /** Tracks the runs of one scenario in a suite. */
-import { deferred } from "../../base/deferred";
+import { defer } from "../../base/deferred";
 import { groupBy } from "../../base/group-by";
 import { sumBy } from "../../base/sum";
 import type { SeedSchedule, SeedCounts } from "../../course/tiers";
 import type { RunReply } from "../child/child-messages";
 import { workOf, type RunOutcome } from "../outcome";
 import type { ScenarioCard, ScenarioResult } from "../result";
-import { judged, worstVerdict } from "../verdict";
+import { judgeRuns, worstVerdict } from "../verdict";
 import { nextSeed } from "./schedule";
 import { bySimplicity } from "./simplicity";
 import { endsTest, failsItself, seedsWanted, shareOf, spareSeed, type SampledTest } from "./spare-seeds";
@@ -51,7 +51,7 @@ export function addSpareSeeds(tallies: readonly Tally[], eventWeight = 1): boole
 
 /** Hands out seeds and collects their outcomes. The result doesn't depend on the order in which runs finish. */
 export class Tally {
-  private readonly ending = deferred<void>();
+  private readonly ending = defer<void>();
   readonly ended = this.ending.promise;
   /** Resolves `ended`. */
   end = this.ending.resolve;
@@ -265,7 +265,7 @@ export class Tally {
 
   /** Returns a provisional result from a single run. */
   resultOf({ outcome, trace, traceExceeds, states }: RunReply): ScenarioResult {
-    const run = { ...judged([outcome], 1), shown: outcome, trace, traceExceeds, states };
+    const run = { ...judgeRuns([outcome], 1), shown: outcome, trace, traceExceeds, states };
     return {
       ...cardOf(this.scenario),
       ...run,
@@ -290,7 +290,7 @@ export class Tally {
     const score = scoreTest({ points: this.scenario.points, runs, seedsPlanned: needed, charged: all }, rules);
     return {
       ...cardOf(this.scenario),
-      ...judged(runs, total),
+      ...judgeRuns(runs, total),
       ...score,
       lacks: this.lacks(score, isComplete),
       seedsPlanned,

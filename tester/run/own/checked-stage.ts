@@ -65,7 +65,7 @@ function argumentError(verb: string, args: readonly unknown[], { size }: Cluster
   return undefined;
 }
 
-function checked<T extends object>(name: string, verbs: T, cluster: Cluster, waits: () => void): T {
+function addChecks<T extends object>(name: string, verbs: T, cluster: Cluster, waits: () => void): T {
   return new Proxy(verbs, {
     get(_, key) {
       const member = Reflect.get(verbs, key) as unknown;
@@ -90,7 +90,7 @@ export function checkedStage(stage: ScenarioContext, waits: () => void): Scenari
   const { cluster, demands } = stage;
   return {
     ...stage,
-    cluster: checked("cluster", cluster, cluster, waits),
-    demands: checked("demands", demands, cluster, waits),
+    cluster: addChecks("cluster", cluster, cluster, waits),
+    demands: addChecks("demands", demands, cluster, waits),
   };
 }

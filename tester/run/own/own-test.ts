@@ -6,7 +6,7 @@ import { inheritedFields } from "../../course/registry";
 import type { OwnScript, Scenario, ScenarioContext } from "../../course/scenario";
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import type { RunReply, RunRequest } from "../child/child-messages";
-import { unfinished } from "../child/runaway";
+import { makeUnfinishedOutcome } from "../child/runaway";
 import { checkedStage } from "./checked-stage";
 import { definitionIn, mistakeOf, STANDS_STILL } from "./script";
 
@@ -86,5 +86,5 @@ export async function performOwn(
   process.off("uncaughtException", noticed);
   if (reply !== undefined && (mistakes.length === 0 || reply.outcome.verdict !== "pass")) return reply;
   const { message: reason } = mistakeOf(mistakes[0], script);
-  return { outcome: { ...unfinished(request, "unknown"), traceHash: sha256([]), reason } };
+  return { outcome: { ...makeUnfinishedOutcome(request, "unknown"), traceHash: sha256([]), reason } };
 }

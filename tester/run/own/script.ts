@@ -77,7 +77,7 @@ function builtin(name: string): unknown {
   return /^(node:)?assert\b/.test(name) ? withDefaultMessage(module as Assert) : module;
 }
 
-function imported(name: string): unknown {
+function importModule(name: string): unknown {
   if (name === "raftlab/kit") return checkedKit();
   if (name === "raftlab") return { ...api, sleep: REFUSED.setTimeout };
   if (isBuiltin(name)) return builtin(name);
@@ -89,7 +89,7 @@ function imported(name: string): unknown {
  * Called with every discarded call result, and throws if it is a promise. A scenario with a missing `await` would
  * otherwise pass before checking anything.
  */
-function dropped(value: unknown): void {
+function rejectDroppedPromise(value: unknown): void {
   if (!(value instanceof Promise)) return;
   // Report only the missing `await`, even if the call later fails.
   value.catch(() => undefined);
@@ -116,7 +116,14 @@ export function definitionIn({ code }: OwnScript, surroundings: ScriptSurroundin
   const module: { exports: { default?: unknown } } = { exports: {} };
   const { print } = surroundings;
   const console = { log: print, info: print, warn: print, error: print, debug: print };
-  const given = { ...REFUSED, module, console, require: imported, [DROPPED]: dropped, [BUSY]: loopWatch(surroundings) };
+  const given = {
+    ...REFUSED,
+    module,
+    console,
+    require: importModule,
+    [DROPPED]: rejectDroppedPromise,
+    [BUSY]: loopWatch(surroundings),
+  };
   Reflect.apply(compileFunction(code, Object.keys(given), { filename: SCRIPT }), undefined, Object.values(given));
   const definition = module.exports.default;
   if (isScenario(definition)) return definition;

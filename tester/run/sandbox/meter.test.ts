@@ -1,7 +1,7 @@
 import { Meter } from "./meter";
 
 /** Returns the meter's CPU time after each sample, given the values that the system reports. */
-function measured(said: (number | undefined)[]): number[] {
+function measureCpu(said: (number | undefined)[]): number[] {
   const meter = new Meter((_, look) => {
     const cpuMs = said[look - 1];
     return cpuMs === undefined ? undefined : { cpuMs, residentMb: 1 };
@@ -10,15 +10,15 @@ function measured(said: (number | undefined)[]): number[] {
 }
 
 test("CPU time used before the first sample doesn't count", () => {
-  expect(measured([60_000, 60_030, 60_030, 60_130])).toEqual([0, 30, 30, 130]);
+  expect(measureCpu([60_000, 60_030, 60_030, 60_130])).toEqual([0, 30, 30, 130]);
 });
 
 test("without usage data, each sample counts as one interval regardless of uptime", () => {
   const clock = jest.spyOn(performance, "now").mockReturnValue(3_600_000);
-  expect(measured([undefined, undefined, undefined])).toEqual([100, 200, 300]);
+  expect(measureCpu([undefined, undefined, undefined])).toEqual([100, 200, 300]);
   clock.mockRestore();
 });
 
 test("measured time doesn't decrease when a child exits", () => {
-  expect(measured([0, 500, 200, 300])).toEqual([0, 500, 500, 600]);
+  expect(measureCpu([0, 500, 200, 300])).toEqual([0, 500, 500, 600]);
 });

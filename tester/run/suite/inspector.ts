@@ -41,7 +41,7 @@ export class Inspector {
   private async inspect(run: RunOutcome): Promise<StatesAndCode | undefined> {
     if (this.isClosed) return undefined;
     const instrumented = await (this.instrumented ??= this.instrument().catch(() => undefined));
-    return (instrumented && (await replayed(run, instrumented))) ?? replayed(run, this.graded);
+    return (instrumented && (await replayForStates(run, instrumented))) ?? replayForStates(run, this.graded);
   }
 }
 
@@ -51,7 +51,7 @@ function isSameRun(replay: RunOutcome, { traceHash, violation }: RunOutcome): bo
   return replay.traceHash === traceHash || (isOverflow && violation.n === replay.violation!.n);
 }
 
-async function replayed(run: RunOutcome, { program, runner }: Runnable): Promise<StatesAndCode | undefined> {
+async function replayForStates(run: RunOutcome, { program, runner }: Runnable): Promise<StatesAndCode | undefined> {
   const { lab, scenario, seed, edits } = run;
   const { branches, probes, texts } = program;
   try {

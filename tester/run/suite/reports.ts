@@ -39,7 +39,7 @@ export class Reports {
       const gap = tallies[i - 1]?.scenario.lab === lab ? undefined : gapInLab(program, lab);
       if (gap !== undefined) throw new KitGap(gap);
       await isDue(tally);
-      const result = await this.inspected(tally.result());
+      const result = await this.addInspection(tally.result());
       this.results.push(result);
       this.listener.scenario?.(result, program);
       const isLast = this.stopsAt(result, i + 1 < tallies.length);
@@ -51,7 +51,7 @@ export class Reports {
 
   /** Reports the failure to read first. It is inspected at once, but shown only if the type check passes. */
   async reportEarly(chosen: ScenarioResult, typechecked: Promise<void>): Promise<void> {
-    const failure = await this.inspected(chosen);
+    const failure = await this.addInspection(chosen);
     await typechecked;
     if (this.options.signal?.aborted) return;
     this.earlyFailure = failure;
@@ -86,7 +86,7 @@ export class Reports {
   }
 
   /** Adds the servers' states and the code for the shown run, by repeating it. */
-  private async inspected(result: ScenarioResult): Promise<ScenarioResult> {
+  private async addInspection(result: ScenarioResult): Promise<ScenarioResult> {
     const { shown, verdict } = result;
     const { inspects, needsOnlyScore } = this.options;
     const isEarly = shown !== undefined && shown.token === this.earlyFailure?.shown?.token;

@@ -1,5 +1,5 @@
 /** Tests one submission in one role: compiles it, and runs its tests while the type check is under way. */
-import { deferred } from "../../base/deferred";
+import { defer } from "../../base/deferred";
 import { KitFault } from "../../base/fault";
 import { sumBy } from "../../base/sum";
 import { courseRules } from "../../course/registry";
@@ -50,7 +50,7 @@ export class RoleSuite {
   private readonly options: RoleJob;
   private readonly tallies: Tally[];
   private readonly early: EarlyStep[];
-  private readonly typechecked = deferred<void>();
+  private readonly typechecked = defer<void>();
   private started: StartedSuite | undefined;
   hash: string | undefined;
 
@@ -130,13 +130,13 @@ export class RoleSuite {
     // If the workers fail, no test ends, so each wait also ends with them.
     await started.reports.reportAll(this.tallies, async (tally) => {
       await Promise.race([tally.ended, work]);
-      await Promise.race([first.settled(), work]);
+      await Promise.race([first.waitUntilSettled(), work]);
     });
     return [];
   }
 
   private start(runnable: Runnable): StartedSuite {
-    const inspector = new Inspector(runnable, () => this.instrumented(runnable));
+    const inspector = new Inspector(runnable, () => this.buildInstrumented(runnable));
     const reports = new Reports(runnable, inspector, this.options, this.listener);
     const runs = new SeedRuns(runnable, this.options, (lab) => reports.isCapped(lab));
     return (this.started = { runnable, inspector, runs, reports });
@@ -172,7 +172,7 @@ export class RoleSuite {
    * Builds a program in another language again, to report what it does. Returns undefined if that fails, or its files
    * have changed.
    */
-  private async instrumented({ program }: Runnable): Promise<Runnable | undefined> {
+  private async buildInstrumented({ program }: Runnable): Promise<Runnable | undefined> {
     const { impl, protocol, signal, environment, confinement = UNCONFINED, newRunner } = this.options;
     if (languageOf(program) === undefined) return undefined;
     const options = { protocol, signal, environment, isInstrumented: true };

@@ -25,7 +25,7 @@ export function neighboursOf(name: RunName, runSize: RunSize | undefined, smalle
   }));
   const story = smaller ?? (name.edits === "" ? undefined : name);
   const shrunk = story === undefined ? [] : onSeeds(story, SHRUNK_SEEDS);
-  return mixed([edited, onSeeds(plain, ALL - edited.length - shrunk.length), shrunk]);
+  return interleave([edited, onSeeds(plain, ALL - edited.length - shrunk.length), shrunk]);
 }
 
 /** Returns the unedited run. A walk keeps its `walk` edit, which selects its faults. */
@@ -44,7 +44,7 @@ function spread<T>(all: readonly T[], most: number): T[] {
   return Array.from({ length: most }, (_, i) => all[Math.floor((i * all.length) / most)]);
 }
 
-function mixed<T>(lists: readonly (readonly T[])[]): T[] {
+function interleave<T>(lists: readonly (readonly T[])[]): T[] {
   const longest = Math.max(...lists.map(({ length }) => length));
   return Array.from({ length: longest }, (_, i) => lists.flatMap((list) => list.slice(i, i + 1))).flat();
 }

@@ -2,7 +2,7 @@
 import { counted } from "../../base/index";
 import { formatCall, nameOf, secondsOf, THREAD, type TraceEvent } from "../../engine/trace/index";
 import type { RunSize } from "../../run/index";
-import { folded } from "../../explain/index";
+import { foldRepeats } from "../../explain/index";
 
 const LINES_MAX = 20;
 
@@ -17,7 +17,7 @@ export function remainingSteps(events: readonly TraceEvent[], servers: number): 
     const text = actionText(event, servers);
     return text === undefined ? [] : { n: event.n, atUs: event.atUs, text };
   });
-  const lines = folded(steps).map(({ atUs, text }) => `${secondsOf(atUs)}  ${text}`);
+  const lines = foldRepeats(steps).map(({ atUs, text }) => `${secondsOf(atUs)}  ${text}`);
   const more = lines.length - LINES_MAX;
   return more <= 0 ? lines : [`(${counted(more, "earlier line")})`, ...lines.slice(more)];
 }

@@ -95,7 +95,7 @@ function entryCode(role: RoleInterface, { file }: ReplicaClass, sources: Sources
   if (role === "raft") return `export * as replica from "./${file}";`;
   return [...serversOf(role), ...clientsOf(role)]
     .map(([module, each]) =>
-      sources.named(each.file) ? `export * as ${module} from "./${each.file}";` : `export const ${module} = {};`,
+      sources.findByName(each.file) ? `export * as ${module} from "./${each.file}";` : `export const ${module} = {};`,
     )
     .join("\n");
 }
@@ -105,7 +105,7 @@ function entryCode(role: RoleInterface, { file }: ReplicaClass, sources: Sources
  * read.
  */
 function allowList(sources: Sources, entry: string, files: Map<string, string>, { className }: ReplicaClass): Plugin {
-  const facadeFor = (file: string) => facadeOf(sources.named(file)!, className);
+  const facadeFor = (file: string) => facadeOf(sources.findByName(file)!, className);
   const refusal = (text: string) => ({ errors: [{ text }] });
 
   const resolveOwn = ({ path, importer, namespace, kind }: OnResolveArgs) => {
@@ -117,13 +117,13 @@ function allowList(sources: Sources, entry: string, files: Map<string, string>, 
     // Never look up a path outside the submission, so that an error can't reveal whether the file exists.
     const own = ownPath(namespace === OWN ? importer : "", path);
     if (own === undefined) return refusal(`imports "${path}", which is outside the submission; ${IMPORT_RULE}`);
-    const file = sources.imported(own, "code");
+    const file = sources.resolveImport(own, "code");
     if (file === undefined) return refusal(`imports "${path}", which doesn't exist`);
     return { path: file, namespace: namespace !== FACADE && facadeFor(file) !== undefined ? FACADE : OWN };
   };
 
   const loadOwn = ({ path }: OnLoadArgs) => {
-    const contents = sources.named(path)!.text;
+    const contents = sources.findByName(path)!.text;
     files.set(path, contents);
     return { contents, loader: path.endsWith(".json") ? ("json" as const) : ("ts" as const) };
   };
@@ -197,13 +197,13 @@ function missingFiles(sources: Sources, entries: readonly string[]): Problem[] {
   if (language !== undefined)
     return [{ text: `This submission is written in ${language.name}, but this command supports only TypeScript.` }];
   return entries
-    .filter((file) => sources.named(file) === undefined)
+    .filter((file) => sources.findByName(file) === undefined)
     .map((file) => ({ file, text: `There is no ${file} in the submission's folder${insteadOf(file, sources)}.` }));
 }
 
 /** Returns a hint if the submission has another protocol's file in place of the required one, and "" otherwise. */
 function insteadOf(file: string, sources: Sources): string {
-  const other = REPLICA_FILES.find((each) => each !== file && sources.named(each) !== undefined);
+  const other = REPLICA_FILES.find((each) => each !== file && sources.findByName(each) !== undefined);
   if (other === undefined || !REPLICA_FILES.includes(file)) return "";
   return `: its ${other} is for labs that use a different protocol`;
 }
@@ -268,7 +268,7 @@ export async function compile(
     const service = role === "raft" ? undefined : { ...role, languages: undefined };
     const map = outputs.find(({ path }) => path.endsWith(".map"))!.text;
     const isSecret = [...files.values()].some(isLent);
-    const isHunt = sources.named(HUNT_FILE) !== undefined || undefined;
+    const isHunt = sources.findByName(HUNT_FILE) !== undefined || undefined;
     const texts = Object.fromEntries([...files].filter(([, text]) => !isHunt && !isLent(text) && !isGivenFile(text)));
     const inspected = { ...replica, showsAllFields: !isSecret && !isHunt };
     const script = isDebugged

@@ -248,7 +248,7 @@ export function findTypeErrors(
   if (sources.problem !== undefined) return { diagnostics: [{ text: sources.problem }], contract: [], warnings: [] };
   const role = presentPart(demanded, sources);
   const demandedFile = join(kit, "tester", "submission", "type-check", "required-classes.ts");
-  const entries = entriesOf(role, replica).map((file) => OWN_FOLDER + spelled(file, sources));
+  const entries = entriesOf(role, replica).map((file) => OWN_FOLDER + restoreSpelling(file, sources));
   const roots = [...entries, demandedFile, INTERFACES_FILE, join(kit, "tester", "realm", "globals.d.ts")];
   const options = optionsFor(kit);
   const host = hostFor(options, sources, kit, interfacesSource(role));
@@ -261,8 +261,8 @@ export function findTypeErrors(
   return exact.diagnostics.length + exact.contract.length === 0 ? exact : found;
 }
 
-function spelled(file: string, sources: Sources): string {
-  return sources.named(file)?.name ?? file;
+function restoreSpelling(file: string, sources: Sources): string {
+  return sources.findByName(file)?.name ?? file;
 }
 
 function errorsIn(
@@ -284,7 +284,8 @@ function errorsIn(
   const diagnostics = found.slice(0, PROBLEMS_MAX).map((diagnostic) => problemOf(diagnostic));
   for (const source of own) diagnostics.push(...libraryReferences(source), ...absentNames(program, source));
   const contract = new Contract(program, replica, demandedFile);
-  for (const demand of demandsOf(role, replica)) contract.check({ ...demand, file: spelled(demand.file, sources) });
+  for (const demand of demandsOf(role, replica))
+    contract.check({ ...demand, file: restoreSpelling(demand.file, sources) });
   const warnings = diagnostics.length > 0 ? [] : own.flatMap((source) => warningsIn(program, source, role));
   const notes = sources.notes.map((text) => ({ text }));
   return { diagnostics, contract: contract.problems, warnings: [...notes, ...warnings] };

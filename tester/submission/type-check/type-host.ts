@@ -59,7 +59,7 @@ export function hostFor(
   const ownText = (path: string): string | undefined => {
     if (path === INTERFACES_FILE) return interfaces;
     if (!path.startsWith(OWN_FOLDER)) return undefined;
-    return sources.named(path.slice(OWN_FOLDER.length))?.text.replace(/^\ufeff/, "");
+    return sources.findByName(path.slice(OWN_FOLDER.length))?.text.replace(/^\ufeff/, "");
   };
   const { fileExists, readFile, directoryExists } = host;
   host.fileExists = (path) => ownText(path) !== undefined || (isShown(path) && fileExists.call(host, path));
@@ -85,14 +85,14 @@ export function hostFor(
 export function resolverFor(
   host: ts.ModuleResolutionHost,
   options: ts.CompilerOptions,
-  sources: Pick<Sources, "imported">,
+  sources: Pick<Sources, "resolveImport">,
 ): NonNullable<ts.CompilerHost["resolveModuleNameLiterals"]> {
   return (literals, importer) =>
     literals.map(({ text }) => {
       if (text === "raftlab" || !importer.startsWith(OWN_FOLDER))
         return ts.resolveModuleName(text, importer, options, host);
       const path = ownPath(importer.slice(OWN_FOLDER.length), text);
-      const file = path === undefined ? undefined : sources.imported(path, "types");
+      const file = path === undefined ? undefined : sources.resolveImport(path, "types");
       if (file === undefined) return { resolvedModule: undefined };
       const [extension] = /(\.d)?\.m?ts$|\.\w+$/.exec(file)!;
       return { resolvedModule: { resolvedFileName: OWN_FOLDER + file, extension } };

@@ -22,7 +22,7 @@ function keyOf({ files, notes, problem }: Sources, role: RoleInterface, replica:
   return sha256([JSON.stringify(all)]);
 }
 
-function kept(path: string): TypeErrors | undefined {
+function readCache(path: string): TypeErrors | undefined {
   try {
     return JSON.parse(readFileSync(path, "utf8")) as TypeErrors;
   } catch {
@@ -43,7 +43,7 @@ export function typecheck(dir: string, role: RoleInterface, replica: ReplicaClas
   const sources = new Sources(dir, replica.file, entriesOf(role, replica));
   const kit = kitRoot();
   const path = join(projectRoot(), BUILT, "typecheck", `${keyOf(sources, role, replica, kit)}.json`);
-  const before = kept(path);
+  const before = readCache(path);
   if (before !== undefined) return before;
   const found = checkUncached(sources, role, replica);
   keep(path, found);

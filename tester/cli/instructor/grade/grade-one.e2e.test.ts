@@ -21,7 +21,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const gradeOne = (path: string, ...more: string[]): Promise<Printed> =>
   raftlab(["grade-one", join(folder, path), "--labs", "2a/lone-server", "--seeds", "2", "--sandbox", "none", ...more]);
-const written = (file: string): Record<string, unknown> =>
+const readResult = (file: string): Record<string, unknown> =>
   JSON.parse(readFileSync(join(folder, file), "utf8")) as Record<string, unknown>;
 
 test("a folder and a zip give the same output files and stdout", async () => {
@@ -39,7 +39,7 @@ test("a folder and a zip give the same output files and stdout", async () => {
     ...salt,
   );
   expect(two.stderr).toMatch(/^ada: 0 of \d+ points$/m);
-  const [a, b] = [written("one.json"), written("two.json")];
+  const [a, b] = [readResult("one.json"), readResult("two.json")];
   expect(b.tests).toEqual(a.tests);
   expect(b.output).toContain("runs its own tester");
   expect(JSON.stringify(a)).not.toContain("spring");

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../../base/kit-root";
 import { raftlab } from "../../command.fixture";
-import { ended, freePort, HAS_REDIS, startRedis, until } from "./redis.fixture";
+import { endProcess, freePort, HAS_REDIS, startRedis, until } from "./redis.fixture";
 import { badSubmission } from "../../../run/bad-submissions.fixture";
 
 jest.setTimeout(240_000);
@@ -20,14 +20,14 @@ let folder: string;
 let port: number;
 const children: ChildProcess[] = [];
 
-function started(child: ChildProcess): ChildProcess {
+function trackChild(child: ChildProcess): ChildProcess {
   children.push(child);
   return child;
 }
 
 const start = (args: readonly string[]): ChildProcess =>
-  started(spawn(process.execPath, [builtPath("cli.js"), ...args], { cwd: kitRoot(), stdio: "ignore" }));
-const redisHere = async (): Promise<ChildProcess> => started(await startRedis(port, join(folder, "redis")));
+  trackChild(spawn(process.execPath, [builtPath("cli.js"), ...args], { cwd: kitRoot(), stdio: "ignore" }));
+const redisHere = async (): Promise<ChildProcess> => trackChild(await startRedis(port, join(folder, "redis")));
 
 const url = (): string => `redis://127.0.0.1:${port}`;
 const startWorker = (): ChildProcess => start(["worker", "--queue", url(), "--jobs", "1"]);
@@ -50,7 +50,7 @@ beforeAll(async () => {
   if (HAS_REDIS) await raftlab(argsFor("calm"));
 });
 afterEach(async () => {
-  await Promise.all(children.splice(0).map((child) => ended(child, "SIGKILL")));
+  await Promise.all(children.splice(0).map((child) => endProcess(child, "SIGKILL")));
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -59,10 +59,10 @@ withRedis("workers give the same grades as one machine, despite a killed worker 
   const doomed = startWorker();
   const graded = raftlab(argsFor("queue", "--queue", url()));
   await pause(3_000);
-  await ended(doomed, "SIGKILL");
+  await endProcess(doomed, "SIGKILL");
   startWorker();
   await pause(2_000);
-  await ended(redis, "SIGTERM");
+  await endProcess(redis, "SIGTERM");
   redis = await redisHere();
   startWorker();
   expect((await graded).code).toBe(0);
@@ -73,12 +73,12 @@ withRedis(
   "the output is identical after Redis loses its data three times, and its password is never shown",
   async () => {
     const password = "s3cret-of-redis";
-    const forgetful = async (): Promise<ChildProcess> => started(await startRedis(port, undefined, password));
+    const forgetful = async (): Promise<ChildProcess> => trackChild(await startRedis(port, undefined, password));
     const journal = join(folder, "forgetful", "journal.jsonl");
     const partsDone = (): number => (existsSync(journal) ? readFileSync(journal, "utf8").split("\n").length - 1 : 0);
     let redis = await forgetful();
     const env = { RAFTLAB_QUEUE_PASSWORD: password };
-    const worker = started(
+    const worker = trackChild(
       spawn(process.execPath, [builtPath("cli.js"), "worker", "--queue", url(), "--jobs", "2"], {
         cwd: kitRoot(),
         env: { ...process.env, ...env },
@@ -90,7 +90,7 @@ withRedis(
     for (let kills = 0; kills < 3; kills++) {
       const before = partsDone();
       await until(() => partsDone() > before);
-      await ended(redis, "SIGKILL");
+      await endProcess(redis, "SIGKILL");
       redis = await forgetful();
     }
     const { code, stdout, stderr } = await graded;
@@ -109,7 +109,7 @@ withRedis("a killed grader picks up the results that workers finished in the mea
   const doomed = start(argsFor("again", "--queue", url()));
   startWorker();
   await pause(4_000);
-  await ended(doomed, "SIGKILL");
+  await endProcess(doomed, "SIGKILL");
   await pause(2_000);
   expect((await raftlab(argsFor("again", "--queue", url()))).code).toBe(0);
   expect(filesOf("again")).toEqual(filesOf("calm"));
@@ -137,10 +137,10 @@ withRedis("a grader can still be stopped after losing Redis", async () => {
   // Once this folder exists, the grading has started and will soon listen for signals and Redis.
   while (!existsSync(join(folder, "alone", "submissions"))) await pause(100);
   await pause(2_500);
-  await ended(redis, "SIGKILL");
+  await endProcess(redis, "SIGKILL");
   await pause(500);
   const signaledAtMs = performance.now();
-  await ended(grader, "SIGTERM");
+  await endProcess(grader, "SIGTERM");
   expect(grader.exitCode).toBe(2);
   expect(performance.now() - signaledAtMs).toBeLessThan(8_000);
 });

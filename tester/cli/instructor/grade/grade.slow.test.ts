@@ -30,11 +30,11 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const sandboxed = (out: string, ...more: string[]): string[] => {
+const buildArguments = (out: string, ...more: string[]): string[] => {
   const few = ["--labs", "2a/lone-server,2b/basic-agreement", "--seeds", "2", "--salt", SALT];
   return ["grade", submissions, "--out", join(folder, out), ...few, ...more];
 };
-const argsFor = (out: string, ...more: string[]): string[] => sandboxed(out, ...OPEN, ...more);
+const argsFor = (out: string, ...more: string[]): string[] => buildArguments(out, ...OPEN, ...more);
 const csvOf = (out: string): string => readFileSync(join(folder, out, "grades.csv"), "utf8");
 const jsonOf = (out: string): string => readFileSync(join(folder, out, "grades.json"), "utf8");
 
@@ -44,7 +44,7 @@ const timelinesIn = (out: string): string[] =>
     .sort();
 
 test("grading a class gives one row per submission, valid or not", async () => {
-  const { code, stdout } = await raftlab(sandboxed("calm"));
+  const { code, stdout } = await raftlab(buildArguments("calm"));
   expect({ code, stdout }).toEqual({
     code: 0,
     stdout: expect.stringContaining(`${CLASS.length + 1} submissions graded, 0 with full points`),
@@ -152,7 +152,7 @@ test("--only rejects an unknown submission, and a second grader on a locked fold
   expect(stderr).toContain(`raftlab: There is no submission "type-eror". Did you mean type-error?\n`);
   const file = join(folder, "calm", "lock");
   const lock = FolderLock.take(file);
-  const locked = await raftlab(sandboxed("calm"));
+  const locked = await raftlab(buildArguments("calm"));
   lock.release();
   expect(locked.code).toBe(1);
   expect(locked.stderr).toMatch(

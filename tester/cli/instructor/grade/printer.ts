@@ -1,7 +1,7 @@
 /** Prints a grading's results to standard output, and its notes and progress to standard error. */
 import { counted, fixed, line, shown, shownLine, type Shown } from "../../../base/index";
 import { isLabGraded, type Listener, type Unit } from "../../../grade/index";
-import { fitted, progressOn, widthOf } from "../../../report/index";
+import { fitToWidth, progressOn, widthOf } from "../../../report/index";
 import { say, sayAside } from "../../say";
 
 /** Shows progress as a bar on a terminal, and otherwise as one line per lab part. */
@@ -18,7 +18,7 @@ export const printer: Listener = {
 export function fittedTo(stream: { isTTY?: boolean; columns?: number }, text: Shown, env = process.env): Shown {
   const width = widthOf(stream, env);
   const mustStayWhole = text.split(/\s/).some((word) => word.startsWith("--") || word.length > 0.75 * width);
-  return stream.isTTY && !mustStayWhole ? fitted(text, width) : text;
+  return stream.isTTY && !mustStayWhole ? fitToWidth(text, width) : text;
 }
 
 export function lineOf({ submission, result, cost }: Unit): Shown {

@@ -38,7 +38,7 @@ function answers(port: number): Promise<boolean> {
 }
 
 /** Sends `signal` and resolves when the process has exited. */
-export function ended(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
+export function endProcess(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return Promise.resolve();
   return new Promise((resolve) => {
     child.on("close", () => resolve());

@@ -11,7 +11,7 @@ import {
   graderKit,
   gradesFileIn,
   hasGrades,
-  installed,
+  findInstalled,
   type ClassList,
   type Grade,
   type GradesFile,
@@ -87,7 +87,7 @@ function testsOf(command: Command): TestName[] {
 async function notesOnConditions(then: Provenance | undefined, impl: string, labs: string[]): Promise<string[]> {
   const files = filesAt(impl);
   const language = languageOfFiles(files);
-  const kit = graderKit(language === undefined ? [] : [await installed(language)]);
+  const kit = graderKit(language === undefined ? [] : [await findInstalled(language)]);
   // Runs use the built settings, even if their source has changed since.
   const built = builtFilePath("settings.js");
   const settings: unknown = createRequire(built)(built);

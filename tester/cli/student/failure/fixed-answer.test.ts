@@ -3,27 +3,27 @@ import type { FixFinding } from "../../../search/fixed/fix-check";
 import { answerText } from "./fixed-answer";
 
 const FOUND = { failed: FAILED, now: outcomeWith({ seed: 7 }), runs: 541 };
-const said = (found: FixFinding): string => answerText(found, "starter", false, 80);
+const formatAnswer = (found: FixFinding): string => answerText(found, "starter", false, 80);
 
 test("a `fixed` result says what was run", () => {
-  expect(said({ ...FOUND, answer: "fixed" })).toBe(`Fixed.
+  expect(formatAnswer({ ...FOUND, answer: "fixed" })).toBe(`Fixed.
   2a/initial-election/7 passes now. No similar run fails, and all tests of Lab
   2A pass with as many seeds as grading uses (541 runs in total).`);
 });
 
 test("a failure is called masked only if the other run has the same cause", () => {
   const masked = { ...FOUND, answer: "masked", shows: { ...FAILED, token: "2a/re-election/3" } } as const;
-  expect(said({ ...masked, isSameCause: true })).toBe(`Masked, not fixed.
+  expect(formatAnswer({ ...masked, isSameCause: true })).toBe(`Masked, not fixed.
   2a/initial-election/7 passes now, but 2a/re-election/3 has the same mistake,
   and breaks the same law: At most one leader per term.
 
   Replay:    npx raftlab replay 2a/re-election/3`);
-  expect(said(masked)).toMatch(/^Still failing\.\n[^]*same\s+bug\s+or\s+another/);
+  expect(formatAnswer(masked)).toMatch(/^Still failing\.\n[^]*same\s+bug\s+or\s+another/);
 });
 
 test("a run that now breaks a different law isn't reported as passing", () => {
   const now = { ...FAILED, violation: { ...VIOLATION, law: "terms-grow", title: "Terms only grow" } };
-  expect(said({ ...FOUND, answer: "broken elsewhere", now, shows: now })).toContain(
+  expect(formatAnswer({ ...FOUND, answer: "broken elsewhere", now, shows: now })).toContain(
     "2a/initial-election/7 breaks another law now: Terms only grow.",
   );
 });
@@ -34,7 +34,7 @@ test("a different error under the same law isn't called another law", () => {
   expect(answerText({ ...FOUND, failed, answer: "broken elsewhere", now, shows: now }, "starter", false)).toContain(
     "7 fails with another error now: S0 threw Error: no snapshot. No run had the original error, but",
   );
-  expect(said({ ...FOUND, failed, answer: "masked", now, shows: failed })).toContain(
+  expect(formatAnswer({ ...FOUND, failed, answer: "masked", now, shows: failed })).toContain(
     "7 fails with another error now, but",
   );
 });

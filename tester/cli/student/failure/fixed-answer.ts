@@ -1,7 +1,7 @@
 /** The messages of `raftlab fixed`, which compares the code before and after an edit. */
 import { counted, line, paragraph, shownLine, type Shown } from "../../../base/index";
 import type { FixFinding, NoAnswer } from "../../../search/index";
-import { hung, labName, replayCommand } from "../../../report/index";
+import { wrapHanging, labName, replayCommand } from "../../../report/index";
 import { isOwnError, type RunOutcome } from "../../../run/index";
 
 export function otherStallsText(token: string): Shown {
@@ -24,7 +24,7 @@ export function whyNoAnswer({ run, why }: NoAnswer): Shown {
 export function answerText(found: FixFinding, impl: string, isSameCode: boolean, width = Infinity): Shown {
   const { answer, shows, isSameCause } = found;
   const head = answer === "masked" && !isSameCause ? line`Still failing.` : line`${HEAD[answer]}`;
-  const lines = [head, hung(line`  ${sentenceFor(found)}`, width, 2)];
+  const lines = [head, wrapHanging(line`  ${sentenceFor(found)}`, width, 2)];
   if (isSameCode) lines.push(line`  The code is the same as when it failed.`);
   if (shows !== undefined) lines.push(line``, line`  Replay:    ${replayCommand(shows.token, impl)}`);
   return paragraph(lines);

@@ -1,5 +1,5 @@
 import { checkEdit, type FixFinding } from "../../../search/index";
-import { fitted, problemsText, progressOn } from "../../../report/index";
+import { fitToWidth, problemsText, progressOn } from "../../../report/index";
 import { chooseJobs, EXIT, gate } from "../../../run/index";
 import { parseToken, tokenOf } from "../../../course/index";
 import { chooseRun } from "../../choose";
@@ -43,7 +43,7 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
     progress: (done, total) => progress.update(done, total),
   }).finally(() => progress.clear());
   if (found.answer === undefined) {
-    say(fitted(whyNoAnswer(found), width));
+    say(fitToWidth(whyNoAnswer(found), width));
     return found.run?.verdict === "not-started" ? EXIT["not-started"] : EXIT.unknown;
   }
   if (found.shows !== undefined) {

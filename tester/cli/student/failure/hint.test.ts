@@ -6,7 +6,7 @@ import { runEvent } from "../../../engine/trace/run-event.fixture";
 import { Trace } from "../../../engine/trace/trace";
 import type { Broken } from "../../../explain/diagnosis";
 import { withRunReport } from "../../../explain/explain";
-import { FORGETFUL, inspected } from "../../../explain/replay/lines.fixture";
+import { FORGETFUL, inspectLines } from "../../../explain/replay/lines.fixture";
 import { runReportOf } from "../../../explain/run-report";
 import { FAILED } from "../../../run/result.fixture";
 import { numberedHint } from "./handout-hint";
@@ -22,7 +22,7 @@ const MEMBERS = FORGETFUL.replaceAll("this.term", "this.currentTerm");
 
 test("a hint lists the changes that ran before the mistake, and doesn't name a field that the report shows", async () => {
   const members = MEMBERS.replace("< 0) return", "< 0) this.currentTerm = 7").replace("currentTerm = 1", "raise()");
-  const result = await inspected(`${members}\nraise() {\n  this.currentTerm = 1;\n}`);
+  const result = await inspectLines(`${members}\nraise() {\n  this.currentTerm = 1;\n}`);
   const { rule, hints } = hintsFor(result)!;
   expect(rule).toBe("terms-only-grow");
   expect(hints).toHaveLength(1);
@@ -37,7 +37,7 @@ test("a hint lists the changes that ran before the mistake, and doesn't name a f
 });
 
 test("there is no hint if the report's frame already shows every change", async () => {
-  expect(hintsFor(await inspected(MEMBERS))!.hints).toEqual([]);
+  expect(hintsFor(await inspectLines(MEMBERS))!.hints).toEqual([]);
 });
 
 test("a handout's hint is offered for a broken rule, but not for a mere observation", () => {

@@ -1,7 +1,7 @@
 /** `raftlab hint` reruns a failure, and prints its next hint. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { fitted, notStartedText, problemsText, replayCommand } from "../../../report/index";
+import { fitToWidth, notStartedText, problemsText, replayCommand } from "../../../report/index";
 import { EXIT } from "../../../run/index";
 import { tokenOf } from "../../../course/index";
 import { line, paragraph, shownLine, UsageError } from "../../../base/index";
@@ -35,7 +35,7 @@ function printHints(token: string, impl: string, { rule, event, hints }: Hints):
     : line`For the next hint, run the same command again. ${HINTS_FILE} counts your hints.`;
   const lines = [...hintLines, closing];
   const command = isLast ? [line`  ${replayCommand(token, impl)} ${option}`] : [];
-  say(paragraph([...lines.map((text) => fitted(text, widthOfOutput())), ...command]));
+  say(paragraph([...lines.map((text) => fitToWidth(text, widthOfOutput())), ...command]));
 }
 
 export async function hint(text: string | undefined, options: FailureAsked): Promise<number> {
@@ -59,11 +59,11 @@ export async function hint(text: string | undefined, options: FailureAsked): Pro
     return EXIT[verdict];
   }
   if (verdict !== "fail" || run === undefined) {
-    say(fitted(line`${shownLine(token)} doesn't fail now, so there is no hint.`, widthOfOutput()));
+    say(fitToWidth(line`${shownLine(token)} doesn't fail now, so there is no hint.`, widthOfOutput()));
     return EXIT[verdict];
   }
   const hints = hintsFor(withRunReport(scenarios[0]));
-  if (hints === undefined || hints.hints.length === 0) say(fitted(NONE, widthOfOutput()));
+  if (hints === undefined || hints.hints.length === 0) say(fitToWidth(NONE, widthOfOutput()));
   else printHints(token, impl, hints);
   return EXIT.pass;
 }

@@ -1,6 +1,6 @@
 import { ofKind, parseEdits } from "../../../engine/trace/index";
 import { traceOf, withRunReport } from "../../../explain/index";
-import { fitted, logText, pageOfRun, pageParts, runWarnings } from "../../../report/index";
+import { fitToWidth, logText, pageOfRun, pageParts, runWarnings } from "../../../report/index";
 import { EXIT, exitCodeOf, kitIdentity, labHashes, type SuiteResult } from "../../../run/index";
 import { line, paragraph, shown, shownLine } from "../../../base/index";
 import { runAgain, runHere, seedsOf } from "../../rerun";
@@ -62,12 +62,12 @@ const OLD_AUDITS = shown(
 function printResult(suite: SuiteResult, { verbose }: ReplayOptions): number {
   const { shown: run, trace } = suite.scenarios[0] ?? {};
   if (run !== undefined && passesWithoutItsStalls(run, trace)) {
-    say(fitted(otherStallsText(run.token), widthOfOutput()));
+    say(fitToWidth(otherStallsText(run.token), widthOfOutput()));
     return EXIT.unknown;
   }
   printRuns(suite, verbose);
   if (run?.verdict === "pass" && ofKind(parseEdits(run.edits), "continuation").length > 0)
-    say(fitted(OLD_AUDITS, widthOfOutput()));
+    say(fitToWidth(OLD_AUDITS, widthOfOutput()));
   return exitCodeOf(suite);
 }
 

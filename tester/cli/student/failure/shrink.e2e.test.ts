@@ -21,7 +21,10 @@ const nobodyLeads = folders.add(
 const TOKEN = "2c/random-faults/1";
 
 /** Runs `raftlab shrink` and returns its output. */
-async function shrunk(token: string, impl: string): Promise<{ stdout: string; code: number | null; json: ShrinkJson }> {
+async function runShrink(
+  token: string,
+  impl: string,
+): Promise<{ stdout: string; code: number | null; json: ShrinkJson }> {
   const folder = mkdtempSync(join(tmpdir(), "shrunk-"));
   const file = join(folder, "shrunk.json");
   try {
@@ -37,14 +40,14 @@ interface ShrinkJson {
 }
 
 test("deterministically finds a smaller run that breaks the same law and replays byte for byte", async () => {
-  const { stdout, code, json } = await shrunk(TOKEN, everyoneLeads);
+  const { stdout, code, json } = await runShrink(TOKEN, everyoneLeads);
   expect(code).toBe(1);
   expect(json.smaller.law).toBe("elected-by-a-majority");
   expect(json.smaller.token).toMatch(/^2c\/random-faults\/\d+\+/);
   expect(stdout).toContain("Searching for a smaller run, using up to 20 s of CPU time");
   expect(stdout).toContain(`raftlab replay ${json.smaller.token}`);
   expect(json.smaller.faults + json.smaller.commands).toBeLessThanOrEqual(1);
-  expect((await shrunk(TOKEN, everyoneLeads)).json.smaller).toEqual(json.smaller);
+  expect((await runShrink(TOKEN, everyoneLeads)).json.smaller).toEqual(json.smaller);
   const [one, other] = [
     await traceOf(everyoneLeads, json.smaller.token),
     await traceOf(everyoneLeads, json.smaller.token),
@@ -53,7 +56,7 @@ test("deterministically finds a smaller run that breaks the same law and replays
 });
 
 test("a program that never elects a leader still fails the leader demand after shrinking", async () => {
-  const { json } = await shrunk("2a/re-election/1", nobodyLeads);
+  const { json } = await runShrink("2a/re-election/1", nobodyLeads);
   expect(json.smaller.law).toBe("leader");
 });
 

@@ -1,6 +1,6 @@
 import { counted, cpuMs, fixed, line, paragraph, shown, shownLine, UsageError, type Shown } from "../../../base/index";
 import { describeRunSize, remainingSteps, shrinkRun, type Shrunk } from "../../../search/index";
-import { fitted, progressOn } from "../../../report/index";
+import { fitToWidth, progressOn } from "../../../report/index";
 import { chooseJobs, EXIT, SearchBudget, withPool, type RunReply } from "../../../run/index";
 import { Trace } from "../../../engine/trace/index";
 import { chooseRepeatableRun } from "../../choose";
@@ -68,7 +68,7 @@ async function report(shrunk: Shrunk, context: ReportContext): Promise<number> {
     return EXIT[reply.outcome.verdict];
   }
   if (best === first)
-    say(fitted(line`No smaller run fails in the same way (${effortOf(shrunk, context)}).`, widthOfOutput()));
+    say(fitToWidth(line`No smaller run fails in the same way (${effortOf(shrunk, context)}).`, widthOfOutput()));
   else await showSmaller(shrunk, context);
   if (options.json !== undefined) {
     const { token, runs, isComplete } = shrunk;

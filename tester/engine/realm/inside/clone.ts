@@ -65,7 +65,7 @@ const VIEWS: readonly (NewView | undefined)[] = [
  */
 const UNCLONEABLE = /^(Promise|WeakMap|WeakSet|Symbol|Arguments|(Async)?Generator|.+ Iterator|Iterator Helper)$/;
 
-function named<T>(name: unknown, names: readonly string[], things: readonly T[]): T | undefined {
+function findByName<T>(name: unknown, names: readonly string[], things: readonly T[]): T | undefined {
   for (let i = 0; i < names.length; i++) if (names[i] === name) return things[i];
   return undefined;
 }
@@ -135,13 +135,13 @@ function cloneView(from: ArrayBufferView, copies: Clones): unknown {
   const copy = clone(buffer, copies) as ArrayBuffer;
   const name = typedArrayName(from);
   if (name === undefined) return remember(copies, from, new DataViewBuiltin(copy, offset, bytes));
-  const View = named(name, VIEW_NAMES, VIEWS) ?? refuse(`a ${name}`);
+  const View = findByName(name, VIEW_NAMES, VIEWS) ?? refuse(`a ${name}`);
   return remember(copies, from, new View(copy, offset, elementsOf(from)));
 }
 
 function cloneError(from: object, copies: Clones): Error {
   const { name, message, stack } = from as { name?: unknown; message?: unknown; stack?: unknown };
-  const ErrorClass = named(name, ERROR_NAMES, ERRORS) ?? ErrorBuiltin;
+  const ErrorClass = findByName(name, ERROR_NAMES, ERRORS) ?? ErrorBuiltin;
   const to = remember(copies, from, new ErrorClass(message as string));
   if (typeof stack === "string") hide(to, "stack", stack);
   if (hasOwn(from, "cause")) hide(to, "cause", clone((from as { cause?: unknown }).cause, copies));
@@ -166,7 +166,7 @@ function cloneObject(from: object, copies: Clones): unknown {
     case "ArrayBuffer":
       return cloneBuffer(from, copies);
     default: {
-      const unboxed = named(kind, BOX_NAMES, UNBOXED);
+      const unboxed = findByName(kind, BOX_NAMES, UNBOXED);
       if (unboxed !== undefined) return remember(copies, from, ObjectBuiltin(unboxed(from)) as unknown);
       if (kind !== "Object" && execOf(UNCLONEABLE, kind) !== null) refuse(`a ${kind}`);
       const to = remember(copies, from, {});

@@ -1,12 +1,12 @@
 import { ofKind, serverWith } from "../lone-server.fixture";
 
-async function logged(code: string): Promise<string[][]> {
+async function collectLogs(code: string): Promise<string[][]> {
   const server = await serverWith(`requestVote() { ${code} }`);
   return ofKind(await server.request("Raft.requestVote"), "log").map(([level, text]) => [level, text]);
 }
 
 test.each(["log", "info", "warn", "error", "debug"])("console.%s logs at the matching level", async (level) => {
-  expect(await logged(`console.${level}("a", 1)`)).toEqual([[level, "a 1"]]);
+  expect(await collectLogs(`console.${level}("a", 1)`)).toEqual([[level, "a 1"]]);
 });
 
 test.each([
@@ -22,11 +22,11 @@ test.each([
   ["() => 1", "[Function (anonymous)]"],
   ["'a\\tb\\nc'", "a\tb\nc"],
 ])("console.log(%s)", async (args, expected) => {
-  expect(await logged(`console.log(${args})`)).toEqual([["log", expected]]);
+  expect(await collectLogs(`console.log(${args})`)).toEqual([["log", expected]]);
 });
 
 test("an error is logged with a stack that points to the student's source lines", async () => {
-  const [[, text]] = (await logged("console.log(new TypeError('odd'))")) as [[string, string]];
+  const [[, text]] = (await collectLogs("console.log(new TypeError('odd'))")) as [[string, string]];
   expect(text).toBe("TypeError: odd\n    at Raft.requestVote (raft.ts:13:31)");
 });
 
@@ -34,7 +34,7 @@ test("the rest of console works", async () => {
   const code = `console.dir({}); console.table([1]); console.assert(true); console.assert(false, "why"); console.count();
     console.count(); console.countReset(); console.time("t"); console.timeEnd("t"); console.group("g"); console.log("in\\nside");
     console.groupEnd(); console.log("out"); console.clear(); console.trace("here"); console.dirxml(1); console.timeLog("u", 1);`;
-  expect(await logged(code)).toEqual([
+  expect(await collectLogs(code)).toEqual([
     ["log", "{}"],
     ["log", "[ 1 ]"],
     ["error", "Assertion failed: why"],
@@ -51,6 +51,6 @@ test("the rest of console works", async () => {
 });
 
 test("a very long line is truncated", async () => {
-  const [[, text]] = (await logged("console.log('x'.repeat(20000))")) as [[string, string]];
+  const [[, text]] = (await collectLogs("console.log('x'.repeat(20000))")) as [[string, string]];
   expect(text).toMatch(/x… \(10000 more\)$/);
 });

@@ -25,7 +25,7 @@ const LINE_LIMIT = 10_000;
 
 type Level = "log" | "info" | "warn" | "error" | "debug";
 
-function indented(text: string): string {
+function indentLines(text: string): string {
   const { indent } = node.console;
   if (indent === "") return text;
   let lines = indent;
@@ -38,7 +38,7 @@ function indented(text: string): string {
 }
 
 function log(level: Level, text: string): void {
-  const line = indented(text);
+  const line = indentLines(text);
   const cut = line.length <= LINE_LIMIT ? line : `${slice(line, 0, LINE_LIMIT)}… (${line.length - LINE_LIMIT} more)`;
   emit("log", level, cut);
   if (places !== undefined) places += firstFrame() + "\n";
@@ -102,7 +102,7 @@ function inspectedObject(value: object, depth: number): string {
   return typeof stack === "string" ? stack : StringBuiltin(value);
 }
 
-function inspected(value: unknown, depth: number): string {
+function inspectValue(value: unknown, depth: number): string {
   switch (typeof value) {
     case "number":
       return value === 0 && 1 / value < 0 ? "-0" : "" + value;
@@ -120,8 +120,8 @@ function inspected(value: unknown, depth: number): string {
   }
 }
 
-function shown(value: unknown): string {
-  return typeof value === "string" ? value : inspected(value, 4);
+function showValue(value: unknown): string {
+  return typeof value === "string" ? value : inspectValue(value, 4);
 }
 
 /** As in Node, a cycle is no error. Only the message tells it from other errors. */
@@ -136,10 +136,10 @@ function jsonText(value: unknown): string {
 
 const DIRECTIVES = "sdifjoOc%";
 
-function formatted(directive: string, value: unknown): string {
+function formatDirective(directive: string, value: unknown): string {
   switch (directive) {
     case "%s":
-      return typeof value === "object" && value !== null ? inspected(value, 1) : StringBuiltin(value);
+      return typeof value === "object" && value !== null ? inspectValue(value, 1) : StringBuiltin(value);
     case "%d":
       return typeof value === "object" || typeof value === "symbol" ? "NaN" : "" + NumberBuiltin(value);
     case "%i":
@@ -151,7 +151,7 @@ function formatted(directive: string, value: unknown): string {
     case "%c":
       return "";
     default:
-      return inspected(value, 4);
+      return inspectValue(value, 4);
   }
 }
 
@@ -168,7 +168,7 @@ function format(args: readonly unknown[]): string {
       from = at + 2;
       if (directive === "%%") text += args.length > 1 ? "%" : directive;
       else if (indexOf(DIRECTIVES, slice(directive, 1)) >= 0) {
-        text += next < args.length ? formatted(directive, args[next++]) : directive;
+        text += next < args.length ? formatDirective(directive, args[next++]) : directive;
       } else {
         text += "%";
         from = at + 1;
@@ -176,7 +176,7 @@ function format(args: readonly unknown[]): string {
     }
     text += slice(pattern, from);
   }
-  for (; next < args.length; next++) text += (next === 0 ? "" : " ") + shown(args[next]);
+  for (; next < args.length; next++) text += (next === 0 ? "" : " ") + showValue(args[next]);
   return text;
 }
 
@@ -190,7 +190,7 @@ function framesHere(): string {
   return from < 0 ? "" : slice(stack, from);
 }
 
-function elapsed(label: string, args: readonly unknown[]): string {
+function formatElapsed(label: string, args: readonly unknown[]): string {
   const ms = sinceBootMs() - (mapGet(node.console.began, label) ?? sinceBootMs());
   return `${label}: ${ms} ms` + (args.length === 0 ? "" : " " + format(args));
 }
@@ -206,9 +206,9 @@ const methods = {
   warn: (...args: unknown[]) => log("warn", format(args)),
   error: (...args: unknown[]) => log("error", format(args)),
   debug: (...args: unknown[]) => log("debug", format(args)),
-  dir: (value: unknown) => log("log", inspected(value, 4)),
+  dir: (value: unknown) => log("log", inspectValue(value, 4)),
   dirxml: (...args: unknown[]) => log("log", format(args)),
-  table: (value: unknown) => log("log", inspected(value, 4)),
+  table: (value: unknown) => log("log", inspectValue(value, 4)),
   trace: (...args: unknown[]) => {
     log("error", (args.length === 0 ? "Trace" : "Trace: " + format(args)) + framesHere());
   },
@@ -222,9 +222,9 @@ const methods = {
   },
   countReset: (label = "default") => void mapDelete(node.console.counts, label),
   time: (label = "default") => void mapSet(node.console.began, label, sinceBootMs()),
-  timeLog: (label = "default", ...args: unknown[]) => log("log", elapsed(label, args)),
+  timeLog: (label = "default", ...args: unknown[]) => log("log", formatElapsed(label, args)),
   timeEnd: (label = "default") => {
-    log("log", elapsed(label, []));
+    log("log", formatElapsed(label, []));
     mapDelete(node.console.began, label);
   },
   group,

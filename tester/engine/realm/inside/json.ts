@@ -117,7 +117,7 @@ function findNonJson(value: unknown, path: string, above: Nest | undefined): str
   return undefined;
 }
 
-function shortened(path: string): string {
+function shortenPath(path: string): string {
   return path.length <= 160 ? path : slice(path, 0, 80) + "…" + slice(path, -60);
 }
 
@@ -130,7 +130,7 @@ function shortened(path: string): string {
 export function toJson(value: unknown, what: string, name: string): string {
   if (!isPlainJson(value, 0)) {
     const why = findNonJson(value, name, undefined);
-    if (why !== undefined) throw misuse(what + ": " + shortened(why) + "; only JSON values are allowed");
+    if (why !== undefined) throw misuse(what + ": " + shortenPath(why) + "; only JSON values are allowed");
   }
   const text: string | undefined = stringify(value);
   if (typeof text !== "string") throw misuse(what + ": " + name + " can't be written as JSON");

@@ -28,7 +28,7 @@ function filledIn(args: unknown[], at: number, fallback: unknown): unknown[] {
 const localeFirst = (args: unknown[]): unknown[] => filledIn(args, 0, LOCALE);
 const localeSecond = (args: unknown[]): unknown[] => filledIn(args, 1, LOCALE);
 
-function zoned(args: unknown[]): unknown[] {
+function addTimeZone(args: unknown[]): unknown[] {
   const options = args.length > 1 ? (args[1] as { timeZone?: string } | undefined) : undefined;
   put(filledIn(args, 0, LOCALE), 1, { __proto__: null, ...options, timeZone: options?.timeZone ?? ZONE });
   return args;
@@ -36,7 +36,7 @@ function zoned(args: unknown[]): unknown[] {
 
 export function installLocale(): void {
   for (const name of ["toLocaleString", "toLocaleDateString", "toLocaleTimeString"]) {
-    installCompleted(Date.prototype, name, zoned);
+    installCompleted(Date.prototype, name, addTimeZone);
   }
   installCompleted(Number.prototype, "toLocaleString", localeFirst);
   installCompleted(BigInt.prototype, "toLocaleString", localeFirst);

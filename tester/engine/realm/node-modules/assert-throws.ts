@@ -46,12 +46,12 @@ function matches(error: unknown, expected: unknown): boolean {
 }
 
 /** A string in place of the expected error is the message. */
-function normalized([expected, message]: Expectation): Expectation {
+function normalizeExpectation([expected, message]: Expectation): Expectation {
   return typeof expected === "string" ? [undefined, expected] : [expected, message];
 }
 
 function requireError(operator: string, caught: Caught, expectation: Expectation): void {
-  const [expected, message] = normalized(expectation);
+  const [expected, message] = normalizeExpectation(expectation);
   const details = { actual: caught?.error, expected, operator };
   if (caught === undefined) throw failure(message, "Expected an error, but there was none", details);
   if (!matches(caught.error, expected))
@@ -60,7 +60,7 @@ function requireError(operator: string, caught: Caught, expectation: Expectation
 
 function forbidError(operator: string, caught: Caught, expectation: Expectation): void {
   if (caught === undefined) return;
-  const [expected, message] = normalized(expectation);
+  const [expected, message] = normalizeExpectation(expectation);
   const actual = caught.error;
   if (!matches(actual, expected)) throw actual;
   throw failure(message, `Expected no error, but got ${show(actual)}`, { actual, expected, operator });

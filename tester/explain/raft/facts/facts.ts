@@ -13,7 +13,7 @@ import { replicationFacts, silentLeader } from "./replication";
 
 type FactFinder = (end: Ending) => Fact[];
 
-const PROGRESS_COUNTERS: readonly FactFinder[] = [unsettled, replicationFacts];
+const PROGRESS_COUNTERS: readonly FactFinder[] = [describeUnsettled, replicationFacts];
 
 const COUNTERS: Readonly<Partial<Record<string, readonly FactFinder[]>>> = {
   leader: [shortTimeouts, lostLeaderFacts, electionFacts],
@@ -53,7 +53,7 @@ export function factsOf(world: World, violation: Violation, isRenumbered: boolea
 }
 
 /** Returns facts about elections, but only if the run ends with no leader or with leadership still changing. */
-function unsettled(end: Ending): Fact[] {
+function describeUnsettled(end: Ending): Fact[] {
   if (end.eventsOf("state").some((state) => state.isLeader && end.isLate(state))) return lostLeaderFacts(end);
   const top = Math.max(...end.up.map(({ id, term }) => (end.violation.servers.includes(id) ? term : 0)));
   return end.up.some(({ isLeader, term }) => isLeader && term >= top) ? [] : electionFacts(end);

@@ -19,7 +19,8 @@ export function lostLeaderFacts(end: Ending): Fact[] {
     const lost = states.find(({ n, server, term }) => n > won.n && (server === won.server || term > won.term));
     if (lost === undefined || isExplainedByFault(end, won, lost)) continue;
     const turn = end.turnOf(lost)!;
-    const found = lost.server === won.server ? steppedDown(end, won, lost, turn) : challenged(end, won, lost, turn);
+    const found =
+      lost.server === won.server ? steppedDown(end, won, lost, turn) : describeChallenge(end, won, lost, turn);
     if (found.length > 0) return found;
   }
   return [];
@@ -53,7 +54,7 @@ function occasionOf(end: Ending, trigger: Trigger, term: number | undefined): st
 }
 
 /** Describes a follower that entered a later term when one of its timers fired. */
-function challenged(end: Ending, won: State, lost: State, { trigger }: Turn): Fact[] {
+function describeChallenge(end: Ending, won: State, lost: State, { trigger }: Turn): Fact[] {
   if (trigger.kind !== "fire") return [];
   const [leader, follower] = [`${end.name(won.server)}, leader of term ${won.term}`, end.name(lost.server)];
   const sent = end.rpcs.filter(

@@ -39,7 +39,7 @@ class AcknowledgedLog extends TraceBuilder {
   private applied = 0;
 }
 
-const found = (stage: AcknowledgedLog): string[] =>
+const listFindings = (stage: AcknowledgedLog): string[] =>
   brokenRules(stage.events).flatMap(({ rule, what }) => (rule === "majority-elects" ? [] : what));
 
 test("one-way messages are read as acknowledgments of earlier requests", () => {
@@ -50,14 +50,14 @@ test("one-way messages are read as acknowledgments of earlier requests", () => {
   expect(hasSuccesses).toBe(true);
   expect(calls.size).toBe(0);
   expect(events.filter(({ kind }) => kind === "return")).toHaveLength(2);
-  expect(found(stage)).toEqual([]);
+  expect(listFindings(stage)).toEqual([]);
 });
 
 test("reports a commit that no acknowledgment justifies", () => {
   const stage = new AcknowledgedLog();
   for (let upTo = 1; upTo < 7; upTo++) stage.acknowledges(upTo);
   stage.acknowledges(7, 8);
-  expect(found(stage)).toEqual([
+  expect(listFindings(stage)).toEqual([
     "S0, leader of term 1, applies index 8, but no follower has confirmed that index in this term. The reply it just received from S1 is for entries up to index 7",
   ]);
 });
@@ -68,7 +68,7 @@ test("reports a follower that acknowledges more than it was sent", () => {
   stage.sends(10);
   // S1 has saved all the entries that it claims, so nothing is reported unless "committed-by-a-majority" is violated
   // too.
-  expect(found(stage)).toEqual([]);
+  expect(listFindings(stage)).toEqual([]);
   const apply = stage.events.filter(({ kind }) => kind === "apply").at(-1)!;
   const words = { title: "", source: "", what: "", expected: "", got: "", often: "" };
   const law = { law: "committed-by-a-majority", n: apply.n, atUs: apply.atUs, servers: [0], frames: [], ...words };

@@ -37,7 +37,7 @@ export function entryShapeOf(lists: readonly List[], evidence: Evidence): EntryS
   const items = lists.flatMap((list) => list.items.map(([, item]) => item));
   if (items.length === 0) return { command: "command", term: "term" };
   const plain = provenBy(items, evidence, (value) => value);
-  const proven = plain.length > 0 ? plain : provenBy(items, evidence, decoded);
+  const proven = plain.length > 0 ? plain : provenBy(items, evidence, decodeJson);
   const names = new Set(items.flatMap((item) => fieldsOf(item).map(([name]) => name)));
   const command =
     commonest(proven.map(({ name }) => name))?.value ??
@@ -84,7 +84,7 @@ function provenBy(items: readonly unknown[], evidence: Evidence, read: (value: u
   });
 }
 
-function decoded(value: unknown): unknown {
+function decodeJson(value: unknown): unknown {
   return typeof value === "string" ? parseJson(value) : undefined;
 }
 
@@ -93,7 +93,7 @@ export function commandOf(item: unknown, { command, code }: EntryShape): unknown
   const value = valueAt(item, command);
   // The kit itself adds the "json:" prefix when the program's language has no type for the command.
   if (code === "unknown" || (typeof value === "string" && value.startsWith("json:"))) return undefined;
-  return code === "text" ? decoded(value) : value;
+  return code === "text" ? decodeJson(value) : value;
 }
 
 /** Finds the field whose values were all passed to `start`. It must have at least two distinct values. */

@@ -126,7 +126,7 @@ export class IndexMapper {
   }
 
   /** Returns the first compacted log whose start disagrees with a saved field such as lastIncludedIndex. */
-  misplaced(): Misplaced | undefined {
+  findMisplaced(): Misplaced | undefined {
     const add = this.first();
     if (add === undefined) return undefined;
     for (const { sample, list, shift } of this.known) {

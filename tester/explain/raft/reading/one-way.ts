@@ -59,7 +59,7 @@ export function answeredBy(
   const methods = new Map(
     events.flatMap((event) => (event.kind === "send" ? [[event.call, event.method] as const] : [])),
   );
-  return events.map((event) => translated(event, answered, empty, methods));
+  return events.map((event) => translateEvent(event, answered, empty, methods));
 }
 
 /** Maps each call that is a one-way reply to the call that it replies to. */
@@ -81,7 +81,7 @@ function answersIn(
     .filter(({ send }) => !unasked.has(formOf(send.call)))
     .map(({ send, asked }) => ({ send, asked: asked.filter(({ call }) => unasked.has(formOf(call))) }));
   const roots = new Map(samples.map(({ send, root }) => [send.call, root]));
-  return { answered: paired(open, formOf, roots), formOf };
+  return { answered: pairReplies(open, formOf, roots), formOf };
 }
 
 /**
@@ -89,7 +89,7 @@ function answersIn(
  * repeats, or else the one whose form gets this form of reply elsewhere in the run. If that leaves several, the reply
  * stays unpaired.
  */
-function paired(
+function pairReplies(
   answers: readonly PossibleReply[],
   formOf: (call: number) => string,
   roots: ReadonlyMap<number, unknown>,
@@ -138,7 +138,7 @@ function answersOf({ trigger, waited, effects }: Turn): PossibleReply[] {
   });
 }
 
-function translated(
+function translateEvent(
   event: TraceEvent,
   answered: ReadonlyMap<number, number>,
   empty: ReadonlySet<number>,

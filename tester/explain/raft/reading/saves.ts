@@ -189,7 +189,7 @@ export class SavedStates {
       this.shape = shapeOf(samples, term, log);
     const isUnread = this.shape === undefined && found !== undefined;
     this.isUnplaced = isUnread && term !== undefined;
-    this.misplaced = isUnread ? found.misplaced() : undefined;
+    this.misplaced = isUnread ? found.findMisplaced() : undefined;
   }
 
   /**

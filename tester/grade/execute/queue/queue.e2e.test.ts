@@ -7,14 +7,14 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Redis } from "ioredis";
-import { ended, freePort, HAS_REDIS, startRedis, until } from "../../../cli/instructor/grade/redis.fixture";
+import { endProcess, freePort, HAS_REDIS, startRedis, until } from "../../../cli/instructor/grade/redis.fixture";
 import { MachineFault } from "../../../base/fault";
 import { candidateOf } from "../../candidate/candidates";
 import type { Done } from "../grader";
 import type { Candidate } from "../../candidate/candidate";
 import type { LabPlan } from "../../plan";
 import type { EarlierResult } from "../reuse";
-import { ungraded } from "../unit";
+import { makeUngraded } from "../unit";
 import { queueAddress, type QueueAddress } from "./redis";
 import { QueueExecutor } from "./executor";
 import { work } from "./worker";
@@ -35,7 +35,7 @@ let cleanups: (() => unknown)[];
 const address = (password = PASSWORD): QueueAddress => queueAddress(`redis://:${password}@127.0.0.1:${port}`);
 const tell = (sentence: string): void => void printed.push(sentence);
 const doneFor = (name: string): Done => ({
-  result: ungraded(LAB, "rejected", `This is the result of ${name}.`),
+  result: makeUngraded(LAB, "rejected", `This is the result of ${name}.`),
   cost: { cpuMs: 0, wallMs: 0, attempts: 1 },
 });
 
@@ -89,7 +89,7 @@ const untilThere = (command: "llen" | "zcard", state: string, count: number): Pr
   until(async () => (await ask(command, keyOf(state))) === count);
 
 async function restartEmpty(): Promise<void> {
-  await ended(server, "SIGKILL");
+  await endProcess(server, "SIGKILL");
   server = await startRedis(port, undefined, PASSWORD);
 }
 
@@ -103,7 +103,7 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   await Promise.all(cleanups.map((cleanup) => cleanup()));
-  if (HAS_REDIS) await ended(server, "SIGKILL");
+  if (HAS_REDIS) await endProcess(server, "SIGKILL");
   expect(printed.filter((sentence) => sentence.includes(PASSWORD))).toEqual([]);
 });
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -112,7 +112,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 withRedis("a worker exits if Redis stays away", async () => {
   const end = startWorker(undefined, { patienceMs: 50 }).end.catch((error: Error) => error.message);
   await (await startGrader()).grade("ada");
-  await ended(server, "SIGKILL");
+  await endProcess(server, "SIGKILL");
   expect(await end).toContain("has been unreachable");
 });
 
@@ -230,7 +230,7 @@ withRedis("a wrong password, a missing password and an unreachable Redis each gi
   await expect(open(address("wrong"))).rejects.toThrow(`Redis at ${plain} rejected the password.`);
   await expect(open(queueAddress(plain))).rejects.toThrow(`Redis at ${plain} needs a password`);
   await (await open(queueAddress(`redis://default@127.0.0.1:${port}`, PASSWORD))).close();
-  await ended(server, "SIGKILL");
+  await endProcess(server, "SIGKILL");
   await expect(open(address())).rejects.toThrow(`Can't connect to Redis at ${plain} (ECONNREFUSED).`);
 });
 
@@ -263,7 +263,7 @@ withRedis.each(["is in no list", "is listed as completed, but has no record"])(
 
 withRedis.each(["no worker comes", "Redis is gone"])("the grader gives up without a grade if %s", async (how) => {
   const grader = await startGrader(undefined, 50);
-  if (how === "Redis is gone") await ended(server, "SIGKILL");
+  if (how === "Redis is gone") await endProcess(server, "SIGKILL");
   const result = { status: "fault", because: expect.stringContaining("made no progress") };
   expect(await grader.grade("ada")).toMatchObject({ result });
   expect(await grader.grade("bob")).toMatchObject({ result });

@@ -26,7 +26,7 @@ export function queueAddress(url: string, password?: string): QueueAddress {
     return { url, password: new URLSearchParams(query).get("password") ?? password, shown: place };
   }
   const parsed = parsedUrl(url);
-  const own = decoded(parsed.password) || parsed.searchParams.get("password");
+  const own = decodeUrlPart(parsed.password) || parsed.searchParams.get("password");
   return { url, password: own || password, shown: `${parsed.protocol}//${parsed.host}` };
 }
 
@@ -43,11 +43,11 @@ function parsedUrl(url: string): URL {
   // A #, / or ? in a password ends the host early, so the start of the password would be parsed as the host.
   const isCut = [parsed.pathname, parsed.hash, ...others.flat()].some((part) => part.includes("@"));
   if (isCut || parsed.hostname === "") throw new UsageError(UNREADABLE);
-  decoded(parsed.username);
+  decodeUrlPart(parsed.username);
   return parsed;
 }
 
-function decoded(part: string): string {
+function decodeUrlPart(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {

@@ -1,6 +1,6 @@
 /** The first section of the class report: the students who need the instructor's attention, and why. */
 import { groupBy } from "../../../base/index";
-import { isolated, table } from "../../../report/index";
+import { isolate, table } from "../../../report/index";
 import { isRounding } from "../../../score/index";
 import { dependsOnMachine } from "../../execute/repetition";
 import { hasOutdatedAdjustment } from "../../folder/resubmissions";
@@ -86,7 +86,7 @@ export function attentionSection(grades: readonly Grade[], absent: readonly Stud
   const rows = CONCERNS.flatMap((concern) => rowOf(concern, (byConcern.get(concern) ?? []).map(nameWithPoints)));
   const missing = rowOf(
     { title: "No submission", advice: 'On the roster, but submitted nothing. <a href="#absent">Details</a>' },
-    absent.map(({ name, login, id }) => isolated(name || login || id)),
+    absent.map(({ name, login, id }) => isolate(name || login || id)),
   );
   const all = [...rows, ...missing];
   const none = "<p>Every submission has a grade, and at least half the points.</p>";

@@ -3,7 +3,7 @@
  * students who submitted nothing; and goals that a passing test didn't reach, so that a bug there went unnoticed.
  */
 import { counted, groupBy } from "../../../base/index";
-import { escape, isolated, problemLine, table } from "../../../report/index";
+import { escape, isolate, problemLine, table } from "../../../report/index";
 import { dependsOnMachine } from "../../execute/repetition";
 import type { Grade, LabGrade } from "../../result";
 import { nameLink, section, nameMarkup } from "../markup";
@@ -85,7 +85,7 @@ export function absentSection(absent: readonly Student[]): string {
   const columns = COLUMNS.filter((column) => absent.some((student) => student[column] !== ""));
 
   const rows = absent.map(
-    (student) => `<tr>${columns.map((column) => `<td>${isolated(student[column])}</td>`).join("")}</tr>`,
+    (student) => `<tr>${columns.map((column) => `<td>${isolate(student[column])}</td>`).join("")}</tr>`,
   );
   return section(
     "absent",
@@ -116,7 +116,7 @@ function rowOf(misses: readonly Miss[]): string {
   const [{ test, goal }] = misses;
   const names = misses.slice(0, NAMES_MAX).map(({ submission }) => nameMarkup(submission));
   const more = misses.length > NAMES_MAX ? ` and ${misses.length - NAMES_MAX} more` : "";
-  return `<tr><td>${escape(test)}</td><td>${isolated(goal)}</td><td>${names.join(", ")}${more}</td></tr>`;
+  return `<tr><td>${escape(test)}</td><td>${isolate(goal)}</td><td>${names.join(", ")}${more}</td></tr>`;
 }
 
 export function goalsSection(grades: readonly Grade[]): string {

@@ -4,7 +4,7 @@ import { counted } from "../../../base/index";
 import { hasTotal, type Grade, isLabGraded } from "../../result";
 import { distributionOf, medianOf, type Bin } from "../distribution";
 import { sheetOf } from "../../sheet";
-import { rounded } from "../../../score/index";
+import { roundPoints } from "../../../score/index";
 import { section } from "../markup";
 
 interface PointsPanel {
@@ -58,7 +58,7 @@ function panelMarkup({ title, values, most, idle }: PointsPanel): string {
   const highest = Math.max(1, ...bins.map((bin) => bin.count));
   const median = medianOf(values);
   const said = [
-    median === undefined ? "no grade yet" : `median ${rounded(median)} of ${most}`,
+    median === undefined ? "no grade yet" : `median ${roundPoints(median)} of ${most}`,
     ...(idle.length === 0 ? [] : [idle.join(", ")]),
   ];
   return `<table class="histogram">

@@ -1,5 +1,5 @@
 /** The class report's table of submissions, and its list of the totals that the instructor adjusted. */
-import { escape, isolated, table } from "../../../report/index";
+import { escape, isolate, table } from "../../../report/index";
 import { statusOf } from "../../formats/grades-csv";
 import { TOGETHER } from "../../intake/gradescope-export";
 import { hasTotal, noGradeWords, type Grade, type LabGrade, isLabGraded } from "../../result";
@@ -93,6 +93,6 @@ function adjustmentRow(grade: Grade): string {
   const totals = [{ ...grade, adjustments: [] }, grade].map(
     (each) => `<td class="number">${hasTotal(each) ? sheetOf(each).earned : "?"}</td>`,
   );
-  const why = grade.adjustments!.map((each) => isolated(adjustmentInWords(each))).join("<br>");
+  const why = grade.adjustments!.map((each) => isolate(adjustmentInWords(each))).join("<br>");
   return `<tr><td class="name">${nameLink(grade.submission)}</td>${totals.join("")}<td class="because">${why}</td></tr>`;
 }

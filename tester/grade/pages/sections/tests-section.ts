@@ -44,14 +44,14 @@ function extremes(tests: readonly TestColumn[]): string {
   const run = tests.filter(({ ran }) => ran > 0);
   const all = run.filter(({ ran, passed }) => passed === ran);
   const none = run.filter(({ passed }) => passed === 0);
-  return `${listed("Passed by everyone", all)}
-${listed("Passed by no one", none)}`;
+  return `${listTests("Passed by everyone", all)}
+${listTests("Passed by no one", none)}`;
 }
 
 /** A list with more tests than this starts collapsed. */
 const OPEN_MAX = 12;
 
-function listed(title: string, tests: readonly TestColumn[]): string {
+function listTests(title: string, tests: readonly TestColumn[]): string {
   if (tests.length === 0) return `<p><b>${title}:</b> none.</p>`;
   const names = tests.map((test) => `<span class="test">${escape(nameOfTest(test))}</span>`);
   const said = `${names.join(", ")}.`;

@@ -1,6 +1,6 @@
 /** Explains a group of failed tests to their author: one run in full, and how to replay the others. */
 import { isOnline } from "../../../course/index";
-import { DEFAULT_IMPL, escape, escapeLines, isolated, linkCommand } from "../../../report/index";
+import { DEFAULT_IMPL, escape, escapeLines, isolate, linkCommand } from "../../../report/index";
 import { failedOnHiddenSeed, HIDDEN_TOKEN, HIDDEN_TEST_WORDS, isMasked } from "../../hidden";
 import type { LabGrade, TestGrade } from "../../result";
 import { keepsPoints } from "../../sheet";
@@ -23,7 +23,7 @@ export interface FailedTestOptions {
 }
 
 /** Returns the heading and the body as markup. The anchor is that of the test that is shown in full. */
-export function explained(
+export function explainTests(
   { lab, tests }: FailedTests,
   options: FailedTestOptions,
 ): { anchor: string; heading: string; body: string[] } {
@@ -67,7 +67,7 @@ function causeHeading(lab: LabGrade, { failure }: TestGrade, tests: readonly Tes
 
 function testParts(lab: LabGrade, test: TestGrade, options: FailedTestOptions): string[] {
   if (isMasked(test)) return [`<p>${HIDDEN_TEST_WORDS}</p>`];
-  const why = [test.note, test.reason].flatMap((each) => (each === undefined ? [] : [`<p>${isolated(each)}</p>`]));
+  const why = [test.note, test.reason].flatMap((each) => (each === undefined ? [] : [`<p>${isolate(each)}</p>`]));
   const failure = test.failure === undefined ? [] : failureParts(lab, test, options);
   return [...why, ...failure, deductedRun(test)];
 }

@@ -1,5 +1,5 @@
 /** The section of a student's page that leads from a lab part's tests to its score. */
-import { escape, isolated } from "../../../report/index";
+import { escape, isolate } from "../../../report/index";
 import { hiddenTitle, isMasked } from "../../hidden";
 import { type LabGrade, type TestGrade, isAwaited } from "../../result";
 import { type LabSheet, keepsPoints } from "../../sheet";
@@ -46,7 +46,7 @@ function closingRows({ tested, deductions, earned, points: of, certainty }: LabS
   if (deductions.length === 0) return [score];
   const changes = deductions.map(({ name, reason, points }): SumRow => ({
     kind: "change",
-    label: `<b class="deduction">${escape(name)}:</b> ${isolated(reason)}`,
+    label: `<b class="deduction">${escape(name)}:</b> ${isolate(reason)}`,
     points: -points,
   }));
   return [{ kind: "sum", label: "Sum of the tests", points: tested, of }, ...changes, score];

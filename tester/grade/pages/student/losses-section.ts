@@ -3,11 +3,11 @@
  * nothing.
  */
 import { sumBy } from "../../../base/index";
-import { escape, escapeLines, isolated, problemLine } from "../../../report/index";
-import { isRounding, rounded } from "../../../score/index";
+import { escape, escapeLines, isolate, problemLine } from "../../../report/index";
+import { isRounding, roundPoints } from "../../../score/index";
 import { type Grade, type LabGrade, testsOf } from "../../result";
 import type { GradeSheet } from "../../sheet";
-import { explained, type FailedTestOptions } from "./failed-tests";
+import { explainTests, type FailedTestOptions } from "./failed-tests";
 import { lossesOf, type FailedTests, type LoneDeduction, type Loss, type UntestedLabs } from "./losses";
 import { shownCorrections } from "./total-table";
 import { labAnchor, labsInWords, pointsInWords, testAnchor, weightInWords } from "./words";
@@ -59,11 +59,11 @@ ${body.join("\n")}
 
 function costInWords(cost: number): string {
   if (cost === 0) return "costs nothing";
-  return rounded(cost) === 0 ? "costs less than 0.01 points" : `costs ${pointsInWords(cost)}`;
+  return roundPoints(cost) === 0 ? "costs less than 0.01 points" : `costs ${pointsInWords(cost)}`;
 }
 
 function testsArticle(loss: FailedTests, options: FailedTestOptions): string {
-  const { anchor, heading, body } = explained(loss, options);
+  const { anchor, heading, body } = explainTests(loss, options);
   const remarks = [...originOfCost(loss), ...loss.shared.map((each) => sharedInWords(loss, each))];
 
   return article([anchor], heading, costOfTests(loss), [...remarksMarkup(remarks), ...body]);
@@ -71,7 +71,7 @@ function testsArticle(loss: FailedTests, options: FailedTestOptions): string {
 
 function costOfTests({ cost, part, tests, shared }: FailedTests): string {
   if (part.certainty !== "final" && tests.some(({ points }) => points > 0))
-    return rounded(cost) === 0 ? "cost not known yet" : `costs at least ${pointsInWords(cost)}`;
+    return roundPoints(cost) === 0 ? "cost not known yet" : `costs at least ${pointsInWords(cost)}`;
   return cost === 0 && shared.length > 0 ? "costs nothing more" : costInWords(cost);
 }
 
@@ -81,13 +81,13 @@ function originOfCost({ cost, part, tests, unearned, deductions }: FailedTests):
   if (tests.every(({ points }) => points === 0)) return [`${subject} worth 0 points.`];
   if (cost === 0 || (deductions.length === 0 && part.weight === 1)) return [];
   const terms = [
-    ...(unearned > 0 ? [`${rounded(unearned)} for ${object}`] : []),
+    ...(unearned > 0 ? [`${roundPoints(unearned)} for ${object}`] : []),
     ...deductions.map(({ name, points }) => `${points} for ${deductionLink(part.lab, name)}`),
   ];
-  return [`Cost: ${weighted(terms, part.weight)}.`];
+  return [`Cost: ${formatWeightedSum(terms, part.weight)}.`];
 }
 
-function weighted(terms: readonly string[], weight: number): string {
+function formatWeightedSum(terms: readonly string[], weight: number): string {
   const sum = terms.join(" + ");
   return weight === 1 ? sum : `${terms.length > 1 ? `(${sum})` : sum} × the weight ${weightInWords(weight)}`;
 }
@@ -103,7 +103,7 @@ function sharedInWords({ part }: FailedTests, { deduction, countedWith }: Failed
 
 function deductionArticle({ cost, part, deduction: { name, points } }: LoneDeduction): string {
   const lab = escape(labsInWords([part]));
-  const origin = weighted([`${points} for ${deductionLink(part.lab, name)}`], part.weight);
+  const origin = formatWeightedSum([`${points} for ${deductionLink(part.lab, name)}`], part.weight);
   return article([], `✕ ${lab}: ${escape(name)}`, costInWords(cost), [
     `<p class="faint">Cost: ${origin}. The table of ${lab} gives the reason.</p>`,
   ]);
@@ -115,7 +115,7 @@ function labsArticle({ cost, labs }: UntestedLabs): string {
   const same = labs.length > 1 && status === "not-run" ? "The reason is the same for each: " : "";
   const anchors = labs.map(({ lab }) => labAnchor(lab));
   return article(anchors, `✕ ${escape(labsInWords(labs))} ${what}`, costInWords(cost), [
-    `<p>${same}${isolated(because)}</p>`,
+    `<p>${same}${isolate(because)}</p>`,
     ...(problems.length === 0 ? [] : [`<pre>${escapeLines(problems.map(problemLine).join("\n"))}</pre>`]),
   ]);
 }
@@ -124,7 +124,7 @@ export function warningsSection(labs: readonly LabGrade[], impl: string): string
   const all = testsOf({ labs }).flatMap(({ warnings = [] }) => warnings);
   const items = firstOfEachLine(all).map(
     ({ file, line, text, token }) =>
-      `<p>${file === undefined ? "" : `<code>${escape(`${file}:${line}`)}</code>: `}${isolated(text)}<br>Replay: ${replayMarkup(token, impl)}</p>`,
+      `<p>${file === undefined ? "" : `<code>${escape(`${file}:${line}`)}</code>: `}${isolate(text)}<br>Replay: ${replayMarkup(token, impl)}</p>`,
   );
   return items.length === 0 ? [] : [section("warnings", "Warnings", "<p>These cost no points.</p>", ...items)];
 }

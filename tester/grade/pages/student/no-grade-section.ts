@@ -4,7 +4,7 @@
  * exception is the reason why the kit can't test their code, which they can often fix.
  */
 import { few, groupBy } from "../../../base/index";
-import { escape, isolated } from "../../../report/index";
+import { escape, isolate } from "../../../report/index";
 import type { OpenKind } from "../../candidate/candidate";
 import { hasTotal, isUnsettled, noGradeWords, type Grade, type LabGrade, isAwaited } from "../../result";
 import { labsInWords, NO_GRADE_ANCHOR } from "./words";
@@ -89,7 +89,7 @@ function awaitedTests(labs: readonly LabGrade[]): Cause[] {
   return [...groupBy(all, ({ reason }) => reason)].map(([reason, same]) => {
     const names = same.map(({ name }) => escape(name));
     const [subject, verb] = same.length === 1 ? ["The test", "has"] : ["The tests", "have"];
-    const because = reason === undefined ? "" : ` ${isolated(asSentence(reason))}`;
+    const because = reason === undefined ? "" : ` ${isolate(asSentence(reason))}`;
     return {
       why: `${subject} ${few(names, TESTS_SHOWN).join(", ")} ${verb} no verdict.${because}`,
       next: GRADES_AGAIN,
@@ -111,7 +111,7 @@ function hasPublicReason({ isUnsupported, hasHiddenTests, isInDoubt }: LabGrade)
 
 /** Returns the distinct reasons, as markup. */
 function reasonsOf(labs: readonly LabGrade[]): string[] {
-  return [...new Set(labs.flatMap(({ because }) => because ?? []))].map((reason) => isolated(reason));
+  return [...new Set(labs.flatMap(({ because }) => because ?? []))].map((reason) => isolate(reason));
 }
 
 function ownReasons(labs: readonly LabGrade[]): string[] {

@@ -1,9 +1,9 @@
 /** For tests: generates final grades that use every step of the score sheet, with the notes that the grader stores. */
 import fc from "fast-check";
 import { latenessInWords } from "../../../score/corrections";
-import { rounded } from "../../../score/rounded";
+import { roundPoints } from "../../../score/rounded";
 import { scoredLab } from "../../execute/unit";
-import { adjusted } from "../../folder/adjustments-file";
+import { applyAdjustments } from "../../folder/adjustments-file";
 import { FAILED_TEST, gradeWith, labWith, REJECTED_LAB, testWith } from "../../grade.fixture";
 import type { Grade, LabGrade, TestGrade } from "../../result";
 
@@ -30,7 +30,7 @@ const anyTests = fc.array(anyTest, { minLength: 1, maxLength: 8 }).map((drawn) =
     return testWith({
       ...named,
       verdict: "fail",
-      earned: rounded((points * seedsPassed) / SEEDS),
+      earned: roundPoints((points * seedsPassed) / SEEDS),
       seedsPlanned: SEEDS,
       seedsRun: SEEDS,
       seedsPassed,
@@ -52,10 +52,10 @@ const anyDeductedLab = fc
   .tuple(anyTests, fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1, maxLength: 3 }))
   .map(([tests, percents]): LabGrade => {
     const failed = tests.filter(({ verdict, hidden }) => verdict === "fail" && !hidden);
-    let earned = rounded(labWith(tests).earned);
+    let earned = roundPoints(labWith(tests).earned);
     const deductions = percents.map((percent, i) => {
-      const points = rounded((earned * percent) / 100);
-      earned = rounded(earned - points);
+      const points = roundPoints((earned * percent) / 100);
+      earned = roundPoints(earned - points);
       const causes = failed.slice(i).map(({ scenario }) => scenario);
       return { name: `rule ${i}`, points, reason: `Rule ${i} takes ${percent}% of what is left.`, tests: causes };
     });
@@ -90,5 +90,5 @@ export const anyScoredGrade: fc.Arbitrary<Grade> = fc
       points: kind === "total" ? Math.abs(points) : points,
       reason: `Complaint ${i}`,
     }));
-    return adjusted([grade], new Map(own && [[grade.submission, own]]))[0];
+    return applyAdjustments([grade], new Map(own && [[grade.submission, own]]))[0];
   });

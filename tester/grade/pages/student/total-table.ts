@@ -3,8 +3,8 @@
  * leads from the lab parts' scores to the total.
  */
 import { counted } from "../../../base/index";
-import { escape, isolated, table } from "../../../report/index";
-import { rounded, type Certainty, type Correction } from "../../../score/index";
+import { escape, isolate, table } from "../../../report/index";
+import { roundPoints, type Certainty, type Correction } from "../../../score/index";
 import { isHandGraded } from "../../hand-graded";
 import { noGradeWords, type LabGrade } from "../../result";
 import type { GradeSheet, LabSheet } from "../../sheet";
@@ -27,7 +27,7 @@ export interface SumRow {
 
 /** @param heads the headings of the labels and of the details */
 export function sumTable(name: string, heads: readonly [string, string], rows: readonly SumRow[]): string {
-  const decimals = Math.max(...rows.map(({ points = 0 }) => String(rounded(points)).split(".").at(1)?.length ?? 0));
+  const decimals = Math.max(...rows.map(({ points = 0 }) => String(roundPoints(points)).split(".").at(1)?.length ?? 0));
   const words = heads.map((head) => (head === "" ? "<td></td>" : `<th scope="col">${head}</th>`));
   const head = `${words.join("")}<th scope="col" class="amount">points</th><td></td>`;
   return table(
@@ -50,7 +50,7 @@ function rowMarkup(row: SumRow, decimals: number): string {
 function amountOf({ kind, points, isBound }: SumRow, decimals: number): string {
   if (points === undefined) return "?";
   const sign = points < 0 ? "−" : kind === "change" && points > 0 ? "+" : "";
-  return `${isBound ? "at least " : ""}${sign}${Math.abs(rounded(points)).toFixed(decimals)}`;
+  return `${isBound ? "at least " : ""}${sign}${Math.abs(roundPoints(points)).toFixed(decimals)}`;
 }
 
 const ROUNDED = `<p class="faint">The points are rounded so that they add up, which can move a product by 0.01.</p>`;
@@ -59,7 +59,7 @@ export function totalTable(labs: readonly LabGrade[], sheet: GradeSheet): string
   const { parts } = sheet;
   const isWeighted = parts.some(({ weight }) => weight !== 1);
   const rows = [...parts.map((part, i) => partRow(part, labs[i], isWeighted)), ...closingRows(sheet)];
-  const isRounded = parts.some(({ earned, weight, weighted }) => rounded(earned * weight) !== weighted.earned);
+  const isRounded = parts.some(({ earned, weight, weighted }) => roundPoints(earned * weight) !== weighted.earned);
   return `${sumTable("total", ["lab part", isWeighted ? "score × weight" : ""], rows)}${isRounded ? `\n${ROUNDED}` : ""}`;
 }
 
@@ -102,7 +102,7 @@ function closingRows(sheet: GradeSheet): SumRow[] {
   const sum = (label: string, points: number): SumRow => ({ kind: "sum", label, ...amountWith(certainty, points), of });
   const changes = shownCorrections(sheet).map(({ reason, points }): SumRow => ({
     kind: "change",
-    label: isolated(reason),
+    label: isolate(reason),
     points,
   }));
   if (changes.length === 0) return parts.length === 1 && parts[0].certainty === certainty ? [] : [sum("Total", earned)];

@@ -1,6 +1,6 @@
 /** The names, marks, anchors and amounts that the sections of a student's page share. */
 import { counted, listed } from "../../../base/index";
-import { rounded } from "../../../score/index";
+import { roundPoints } from "../../../score/index";
 import type { LabGrade, TestGrade } from "../../result";
 import { keepsPoints } from "../../sheet";
 import { MARKS, type GradeMark } from "../class-data";
@@ -28,7 +28,7 @@ export function testAnchor(lab: string, { scenario }: { scenario: string }): str
 export const NO_GRADE_ANCHOR = "no-grade";
 
 export function pointsInWords(points: number): string {
-  return counted(rounded(points), "point");
+  return counted(roundPoints(points), "point");
 }
 
 /** Six digits hide the noise of floating point, and are enough for a product with two decimals. */

@@ -65,7 +65,7 @@ export class Confirmed {
     for (const name of names) {
       const who = this.of(name);
       if (!who || confirmedOwners(directory, who).length > 0) continue;
-      const { length } = directory.called(who);
+      const { length } = directory.lookUp(who);
       const problem = length > 1 ? `${length} students match "${who}"` : `no student matches "${who}"`;
       throw new UsageError(`${this.option} ${name}=${who}: ${problem} in the ${table}. Use an id or a login.`);
     }

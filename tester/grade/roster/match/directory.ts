@@ -1,7 +1,7 @@
 /** Indexes the people of one table, for matching against rosters, gradebooks, adjustments and typed names. */
 import type { Student } from "../../student";
 import type { Person } from "../table/person";
-import { handleOf, mailboxOf, plainSpellingsOf, squeezed, teamOf, rotationsOf, wordsOf } from "./spellings";
+import { handleOf, mailboxOf, plainSpellingsOf, keepAlphanumerics, teamOf, rotationsOf, wordsOf } from "./spellings";
 
 /** A student from a roster has all of these fields. One from a grade has only name, id and login. */
 export type KnownStudent = Pick<Student, "name" | "id" | "login"> & Partial<Person>;
@@ -64,13 +64,17 @@ export class Directory<T extends KnownStudent> {
     this.byHandle = indexOf(people, (person) => handles(person).map(handleOf), handleOf);
     this.byMailbox = indexOf(people, (person) => handlesOf(person).map(mailboxOf), handleOf, NAMESAKES_MAX);
     this.byCanvasId = indexOf(people, ({ canvasId = "" }) => [handleOf(canvasId)], handleOf);
-    this.byParticipant = indexOf(people, ({ participant }) => (participant ? [squeezed(participant)] : []), squeezed);
+    this.byParticipant = indexOf(
+      people,
+      ({ participant }) => (participant ? [keepAlphanumerics(participant)] : []),
+      keepAlphanumerics,
+    );
     this.bySubmission = indexOf(people, ({ submissionNames = [] }) => submissionNames.map(handleOf), handleOf);
-    this.bySpelling = indexOf(people, ({ name }) => rotationsOf(name), squeezed, NAMESAKES_MAX);
+    this.bySpelling = indexOf(people, ({ name }) => rotationsOf(name), keepAlphanumerics, NAMESAKES_MAX);
     this.byPlainSpelling = indexOf(
       people,
       ({ name }) => plainSpellingsOf(name).flatMap(rotationsOf),
-      squeezed,
+      keepAlphanumerics,
       NAMESAKES_MAX,
     );
     this.byWord = indexOf(people, ({ name }) => wordsOf(name), String);
@@ -87,14 +91,14 @@ export class Directory<T extends KnownStudent> {
   /**
    * Resolves a name that the instructor typed: by id or login, or else by full name or the start of an email address.
    */
-  called(text: string): readonly T[] {
+  lookUp(text: string): readonly T[] {
     const found = this.byHandle(text);
     return found.length > 0 ? found : [...new Set([...this.byName(text), ...this.byMailbox(text)])];
   }
 
-  /** Returns a string for which {@link called} finds only this person, if the table has one. */
+  /** Returns a string for which {@link lookUp} finds only this person, if the table has one. */
   uniqueNameOf(person: T): string | undefined {
-    return [person.login, ...handlesOf(person), person.name].find((text) => this.called(text).length === 1);
+    return [person.login, ...handlesOf(person), person.name].find((text) => this.lookUp(text).length === 1);
   }
 
   /** Returns a team's members. If several teams have similar names, only an exact match counts. */

@@ -13,7 +13,7 @@ Jo Wu,4,jw4,,
 `);
 
 /** Returns the logins of the owners, with a `?` if the match is a guess, and those of the candidates in brackets. */
-function found(submission: string, authorInfo?: AuthorInfo): string {
+function describeMatch(submission: string, authorInfo?: AuthorInfo): string {
   const { owners, candidates, reasons } = matchOf(directory, submission, authorInfo);
   const mark = reasons.length > 0 ? "?" : "";
   return [...owners.map(({ login }) => login + mark), ...candidates.map(({ login }) => `(${login})`)].join(" ");
@@ -59,7 +59,7 @@ const CASES: [submission: string, expected: string, authorInfo?: AuthorInfo][] =
 
 test.each(CASES.map(([name, expected, authorInfo = {}]) => [name, expected, authorInfo] as const))(
   "the submission %j is matched to %j given %j",
-  (submission, expected, authorInfo) => expect(found(submission, authorInfo)).toBe(expected),
+  (submission, expected, authorInfo) => expect(describeMatch(submission, authorInfo)).toBe(expected),
 );
 
 test("a prefix shared by most submission names is treated as the assignment name", () => {

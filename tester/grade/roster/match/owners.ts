@@ -82,9 +82,9 @@ function matchOfName<T extends KnownStudent>(
  * ambiguous.
  */
 export function confirmedOwners<T extends KnownStudent>(directory: Directory<T>, who: string): readonly T[] {
-  const found = directory.called(who);
+  const found = directory.lookUp(who);
   if (found.length > 0) return found.length === 1 ? found : [];
-  const each = who.split("+").map((part) => directory.called(part));
+  const each = who.split("+").map((part) => directory.lookUp(part));
   return each.every(({ length }) => length === 1) ? [...new Set(each.flat())] : directory.team(who);
 }
 
@@ -97,7 +97,7 @@ class OwnerFinder<T extends KnownStudent> {
   /** Tries a name that contains `+` without splitting it, because it may be the name of one student or one team. */
   whole(submission: string): Match<T> | undefined {
     if (!submission.includes(TOGETHER)) return undefined;
-    return this.identified(submission) ?? exact(this.directory.team(submission.replace(/_\d+$/, "")));
+    return this.matchById(submission) ?? exact(this.directory.team(submission.replace(/_\d+$/, "")));
   }
 
   /**
@@ -111,19 +111,19 @@ class OwnerFinder<T extends KnownStudent> {
 
   one(name: string): Match<T> {
     return (
-      this.identified(name) ??
-      this.named(name) ??
+      this.matchById(name) ??
+      this.matchByName(name) ??
       exact(this.directory.team(name)) ??
-      this.numbered(name) ??
+      this.matchNumbered(name) ??
       this.afterAssignment(name) ??
       this.byIdAndLogin(name) ??
-      this.copied(name) ??
+      this.matchCopy(name) ??
       this.partial(name) ??
       NOBODY
     );
   }
 
-  private identified(name: string): Match<T> | undefined {
+  private matchById(name: string): Match<T> | undefined {
     const { directory } = this;
     // Moodle's blind marking names a folder `Participant_40213`.
     const found = [...new Set([...directory.byHandle(name), ...directory.byParticipant(name)])];
@@ -148,14 +148,14 @@ class OwnerFinder<T extends KnownStudent> {
     return exact([owner]);
   }
 
-  private named(name: string): Match<T> | undefined {
+  private matchByName(name: string): Match<T> | undefined {
     const mailed = this.directory.byMailbox(name);
-    const called = this.directory.called(name);
+    const called = this.directory.lookUp(name);
     return mailed.length > 0 ? guess(called, "it is the start of this student's email address") : guessByName(called);
   }
 
   /** Matches a name in the platforms' format, a student or a team followed by a number: `Ada Lovelace_40213`. */
-  private numbered(submission: string): Match<T> | undefined {
+  private matchNumbered(submission: string): Match<T> | undefined {
     const { directory } = this;
     const [, name, number] = /^(.+)_([^_\s]+)$/.exec(submission) ?? [];
     // With anonymous grading, Canvas uses `anon` and a random code, which may look like a number.
@@ -244,7 +244,7 @@ class OwnerFinder<T extends KnownStudent> {
    * Suggests the owners of `raft-labs-ada` for `raft-labs-ada-1`. That is no proof, because `ada-1` may be another
    * login.
    */
-  private copied(name: string): Match<T> | undefined {
+  private matchCopy(name: string): Match<T> | undefined {
     if (!COPY.test(name) || this.authorInfo.platform !== undefined) return undefined;
     return doubt(this.one(name.replace(COPY, "")).owners, ONLY_PART);
   }

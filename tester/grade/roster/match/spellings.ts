@@ -1,13 +1,13 @@
 /** Normalizes ids, logins, names and team names, so that different spellings compare as equal. */
 import { keyOf } from "../table/columns";
-import { cleaned } from "../table/sheet";
+import { cleanCell } from "../table/sheet";
 
 /**
  * Normalizes an id or a login. It ignores case, Brightspace's leading `#`, leading zeros (which spreadsheets drop) and
  * a trailing `.0`.
  */
 export function handleOf(text: string): string {
-  return cleaned(text)
+  return cleanCell(text)
     .normalize("NFC")
     .toLowerCase()
     .replace(/^#(?=.)/, "")
@@ -20,7 +20,7 @@ export function mailboxOf(text: string): string {
 }
 
 /** Returns only the letters and digits, in lowercase. It handles every script. */
-export function squeezed(text: string): string {
+export function keepAlphanumerics(text: string): string {
   return text
     .normalize("NFC")
     .toLowerCase()
@@ -34,7 +34,7 @@ const WORDS_MAX = 12;
  * Returns every rotation of a name's words, because platforms write `Ada Lovelace`, `Lovelace, Ada` and `lovelaceada`.
  */
 export function rotationsOf(name: string): string[] {
-  const words = name.split(/[\s,/]+/).map(squeezed);
+  const words = name.split(/[\s,/]+/).map(keepAlphanumerics);
   return words.slice(0, WORDS_MAX).map((_, i) => [...words.slice(i), ...words.slice(0, i)].join(""));
 }
 
@@ -67,7 +67,9 @@ export function plainSpellingsOf(name: string): string[] {
 /** Compares two names, ignoring accents and which word comes first. */
 export function isSameName(one: string, other: string): boolean {
   const rotations = plainSpellingsOf(other).flatMap(rotationsOf);
-  return squeezed(one) !== "" && plainSpellingsOf(one).some((each) => rotations.includes(squeezed(each)));
+  return (
+    keepAlphanumerics(one) !== "" && plainSpellingsOf(one).some((each) => rotations.includes(keepAlphanumerics(each)))
+  );
 }
 
 /** Returns the words of a name without case and accents. Initials don't count. */
@@ -88,5 +90,5 @@ export function mayBeOne(one: string, other: string): boolean {
 export function teamOf(text: string): string {
   // Moodle escapes `&` as `&amp;`, and then drops the `&` from folder names.
   const name = text.replace(/&?amp;/g, "");
-  return (squeezed(name.replace(/(?<=\d)\D+(?=\d)/g, "x")) || name).replace(/^(team|group|gruppe)(?=\d)/, "");
+  return (keepAlphanumerics(name.replace(/(?<=\d)\D+(?=\d)/g, "x")) || name).replace(/^(team|group|gruppe)(?=\d)/, "");
 }

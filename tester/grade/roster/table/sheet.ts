@@ -53,7 +53,7 @@ export function tooManyCells(): TableError {
 }
 
 /** Removes invisible characters, surrounding whitespace, and the `="…"` that keeps Excel from dropping zeros. */
-export function cleaned(text: string): string {
+export function cleanCell(text: string): string {
   return text
     .replace(/[\u200b\ufeff]/g, "")
     .replace(/[\u00a0\u202f]/g, " ")

@@ -4,7 +4,7 @@ import { IDENTITY, keyOf, knownAs, type Meaning } from "./columns";
 import { csvSheet } from "./csv";
 import {
   CELLS_MAX,
-  cleaned,
+  cleanCell,
   inQuotes,
   lettersOf,
   RowError,
@@ -40,7 +40,7 @@ const FAILED_FORMULA = /^#(N\/A|NV|#+|[A-Z/0]+[!?])$/;
 const FOOTER = /^(#|(total|sum|summe|gesamt|count|generated|exported|printed|end of)\b|\d+ (students|rows|records)\b)/i;
 
 function textsOf({ cells }: Row): string[] {
-  return cells.map(({ text }) => cleaned(text));
+  return cells.map(({ text }) => cleanCell(text));
 }
 
 function isEmpty(row: Row): boolean {
@@ -49,7 +49,7 @@ function isEmpty(row: Row): boolean {
 
 /** Counts the known column names in a row. Returns 0 unless one of them identifies a student. */
 function scoreOf(texts: readonly string[], named: readonly string[]): number {
-  const names = texts.map((text) => cleaned(text).replace(/^"|"$/g, ""));
+  const names = texts.map((text) => cleanCell(text).replace(/^"|"$/g, ""));
   const meanings = names.map((name) => (named.includes(keyOf(name)) ? "id" : knownAs(name)?.meaning));
   const known = meanings.filter((meaning) => meaning !== undefined);
   return known.some((meaning) => IDENTITY.includes(meaning)) ? known.length : 0;
@@ -121,7 +121,7 @@ export class Table {
 
   /** Returns a cell's text without validating it. */
   peek({ cells }: Row, { index }: Column): string {
-    return cleaned(cells.at(index)?.text ?? "");
+    return cleanCell(cells.at(index)?.text ?? "");
   }
 
   /** Whether any cell of a column matches. */

@@ -85,7 +85,7 @@ export class RosterTimes {
     this.labNames = new LabNames(options.labs ?? { graded: [""], all: [] });
     this.odd = new OddDates(table);
     const general = table.columnsOf("extension").filter((column) => !this.labNames.isSpecial(column));
-    this.extensions = isDue ? this.columnsOf("extension") : this.opened([{ lab: "", columns: general }]);
+    this.extensions = isDue ? this.columnsOf("extension") : this.openColumns([{ lab: "", columns: general }]);
     this.deadlines = isDue ? this.columnsOf("deadline") : [];
     this.submissions = isDue ? this.columnsOf("submitted") : [];
     if (!isDue) return;
@@ -141,16 +141,20 @@ export class RosterTimes {
   }
 
   of(row: Row): Times {
-    const written = this.agreed(row, this.extensions, (column) => this.extensionIn(row, column, { isGranted: true }));
+    const written = this.readCommonValue(row, this.extensions, (column) =>
+      this.extensionIn(row, column, { isGranted: true }),
+    );
     const granted = written ?? this.extensionInStatus(row);
     if (written !== undefined && this.status?.hasExtension(row)) this.noteUnused(row, this.status.times, OVERRIDDEN);
     if (granted !== undefined)
       for (const times of this.deadlines.flatMap(({ columns }) => columns)) this.noteUnused(row, times, OVERRIDDEN);
     const extension =
       granted ??
-      this.agreed(row, this.deadlines, (column) => this.extensionIn(row, column, { isGranted: false })) ??
+      this.readCommonValue(row, this.deadlines, (column) => this.extensionIn(row, column, { isGranted: false })) ??
       "";
-    const submittedAtMs = this.agreed(row, this.submissions, (column) => this.submittedIn(row, column, extension));
+    const submittedAtMs = this.readCommonValue(row, this.submissions, (column) =>
+      this.submittedIn(row, column, extension),
+    );
     return { extension, submittedAtMs };
   }
 
@@ -161,11 +165,11 @@ export class RosterTimes {
   }
 
   private columnsOf(meaning: Meaning): ForLab[] {
-    return this.opened(this.labNames.columnsOf(this.table, meaning));
+    return this.openColumns(this.labNames.columnsOf(this.table, meaning));
   }
 
   /** Creates the readers for each lab part's columns. Lab parts with identical columns share one entry. */
-  private opened(all: readonly LabColumns[]): ForLab[] {
+  private openColumns(all: readonly LabColumns[]): ForLab[] {
     const distinct = new Map(all.map((each) => [each.columns.map(({ index }) => index).join(), each]));
     return [...distinct.values()].map(({ lab, columns }) => ({
       lab,
@@ -177,7 +181,7 @@ export class RosterTimes {
    * Returns the row's value, which must be the same for all lab parts, since a grade has one late penalty. @throws
    * RowError
    */
-  private agreed<T>(row: Row, labs: readonly ForLab[], read: (column: TimeColumn) => T): T | undefined {
+  private readCommonValue<T>(row: Row, labs: readonly ForLab[], read: (column: TimeColumn) => T): T | undefined {
     const values = labs.map(({ columns }) => this.valueIn(row, columns, read));
     const [first, ...others] = values.map((value) => (/^0 /.test(String(value)) ? undefined : value));
     const other = others.findIndex((value) => value !== first) + 1;

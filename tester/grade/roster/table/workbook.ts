@@ -116,7 +116,7 @@ function tooLargeUnpacked(): TableError {
  * TableError
  */
 function workbookParts(bytes: Uint8Array): Record<string, Uint8Array> {
-  const parts = unpacked(bytes);
+  const parts = unpackParts(bytes);
   if (!parts.has("xl/workbook.xml"))
     throw new TableError("it is neither CSV nor an Excel workbook: save it as .xlsx or as “CSV UTF-8”");
   checkSheets(parts.get("xl/workbook.xml")!, parts.get("xl/_rels/workbook.xml.rels") ?? "");
@@ -129,7 +129,7 @@ function workbookParts(bytes: Uint8Array): Record<string, Uint8Array> {
  * Returns each part as a Latin-1 string. It counts the unpacked bytes, because the sizes in a zip's headers may be
  * wrong.
  */
-function unpacked(bytes: Uint8Array): Map<string, string> {
+function unpackParts(bytes: Uint8Array): Map<string, string> {
   const parts = new Map<string, Uint8Array[]>();
   let unpackedBytes = 0;
   const unzip = new Unzip((file) => {

@@ -1,6 +1,6 @@
 /** Finds the events in the lines of a history in EDN or JSON. */
 import { quote, type FormatReader, type Sink } from "../event";
-import { grouped, LINE_MOST, TOO_DEEP, TOO_MANY } from "../limits";
+import { addThousandsSeparators, LINE_MOST, TOO_DEEP, TOO_MANY } from "../limits";
 import type { Value } from "../value";
 import { eventOf, fieldsOf, type EdnFields } from "./fields";
 import { EdnReader, type ReadFault, type Syntax } from "./reader";
@@ -42,7 +42,8 @@ class EdnEvents implements FormatReader {
     }
     const { begun } = this;
     this.begun = begun === undefined ? { line, text } : { line: begun.line, text: `${begun.text}\n${text}` };
-    if (this.begun.text.length > LINE_MOST) this.lose(`starts an event of more than ${grouped(LINE_MOST)} characters`);
+    if (this.begun.text.length > LINE_MOST)
+      this.lose(`starts an event of more than ${addThousandsSeparators(LINE_MOST)} characters`);
     else this.read();
     if (this.begun !== undefined && line - this.begun.line >= EVENT_LINES_MAX) this.end();
   }

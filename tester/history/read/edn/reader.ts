@@ -1,7 +1,7 @@
 import { DEPTH_MOST, VALUES_MOST } from "../limits";
 import { NIL, spell, textValue, type Value } from "../value";
 import { spellNumber } from "./number";
-import { tagged } from "./tagged";
+import { applyTag } from "./tagged";
 
 /**
  * The reason that the reader returned no value: the text is exhausted, ends inside a value, has a syntax error, nests
@@ -139,7 +139,7 @@ export class EdnReader {
       }
       this.open.pop();
       if (open.kind === "discard") return undefined;
-      value = tagged(open.tag, value);
+      value = applyTag(open.tag, value);
     }
   }
 

@@ -1,16 +1,16 @@
 import { textValue, type Value } from "../value";
 
 /** Returns a tagged value. For EDN's built-in tags, equal values are normalized to one form. */
-export function tagged(tag: string, of: Value): Value {
+export function applyTag(tag: string, of: Value): Value {
   // Expand a namespaced map: `#:user{:id 7}` means `{:user/id 7}`.
-  if (tag.startsWith(":") && of.kind === "map") return qualified(tag.slice(1), of.entries);
+  if (tag.startsWith(":") && of.kind === "map") return qualifyKeys(tag.slice(1), of.entries);
   if (of.kind !== "text") return { kind: "tagged", tag, of };
   if (tag === "inst") return { kind: "tagged", tag, of: textValue(instantOf(of.text) ?? of.text) };
   return { kind: "tagged", tag, of: tag === "uuid" ? textValue(of.text.toLowerCase()) : of };
 }
 
 /** Adds the namespace to keys that have none. The namespace `_` means that a key stays unqualified. */
-function qualified(namespace: string, entries: ReadonlyMap<string, Value>): Value {
+function qualifyKeys(namespace: string, entries: ReadonlyMap<string, Value>): Value {
   const rename = (key: string): string => {
     if (!/^[:a-zA-Z]/.test(key) || key === "nil" || key === "true" || key === "false") return key;
     const [colon, name] = key.startsWith(":") ? [":", key.slice(1)] : ["", key];

@@ -60,7 +60,7 @@ class TermArrivals {
     const others = this.byTerm.get(term) ?? [];
     if (others.some((each) => each.server === server)) return;
     const hasHeard = [...others, ...this.cut].some((each) => {
-      return each.server !== server && this.before.reached(server, each.server, each.epoch).includes(server);
+      return each.server !== server && this.before.listReached(server, each.server, each.epoch).includes(server);
     });
     const arrival = { server, epoch, isSilent: !isHidden && !hasHeard && !this.before.isAsking(server) };
     this.byTerm.set(term, [...others, arrival]);
@@ -125,7 +125,7 @@ export const electedByAMajority: Law = {
       if (standings.get(server)?.term !== term) standings.set(server, { term, epoch });
       arrivals.see(server, standings.get(server)!);
       if (!isLeader) return undefined;
-      const voters = before.reached(server, server, standings.get(server)!.epoch).filter((id) => id !== server);
+      const voters = before.listReached(server, server, standings.get(server)!.epoch).filter((id) => id !== server);
       if (!majority.isMadeBy([server, ...voters])) return tooFewVoters(event, voters, majority, servers);
       const free = voters.filter((id) => arrivals.canVote(id, term));
       if (majority.isMadeBy([server, ...free])) elected.add(term);

@@ -90,7 +90,7 @@ export class ClusterViewer {
 
   goToStep(step: number): void {
     this.player.goToStep(step);
-    this.moved(this.player.story[step].place);
+    this.handleMove(this.player.story[step].place);
   }
 
   /** Plays from the cursor. At the end of a film that can't grow, it starts over. */
@@ -116,7 +116,7 @@ export class ClusterViewer {
     const { cursor, film } = this.player;
     if (direction === 1 && cursor.place >= film.last && this.options.onEnd?.("step") !== true) return;
     this.player.stepTurn(direction);
-    this.moved(this.player.cursor.place);
+    this.handleMove(this.player.cursor.place);
   }
 
   stepStory(direction: 1 | -1): void {
@@ -126,7 +126,7 @@ export class ClusterViewer {
 
   seek(place: number): void {
     this.player.goTo(place);
-    this.moved(place);
+    this.handleMove(place);
   }
 
   /** Schedules a redraw for the browser's next frame. Call it after the film has grown. */
@@ -136,7 +136,7 @@ export class ClusterViewer {
     requestAnimationFrame((nowMs) => this.frame(nowMs));
   }
 
-  private moved(place: number): void {
+  private handleMove(place: number): void {
     this.place = place;
     this.options.onMove?.(place);
     this.redraw();
@@ -158,7 +158,7 @@ export class ClusterViewer {
     const { mode, step } = player;
     player.advance(ms);
     if (mode === "run" && player.mode === "paused" && this.options.onEnd?.("play") === true) player.resume();
-    if (player.cursor.place !== this.place || player.step !== step) this.moved(player.cursor.place);
+    if (player.cursor.place !== this.place || player.step !== step) this.handleMove(player.cursor.place);
   }
 
   private draw(): void {

@@ -1,7 +1,7 @@
 /** Draws scenes into an SVG element. Each frame updates only the sprites that have changed. */
 import { shownLine } from "../../../base/index";
 import type { SpriteScene } from "../scene";
-import { rounded, type Shape, type Sprite, type SpriteTarget } from "../sprite";
+import { roundToTenth, type Shape, type Sprite, type SpriteTarget } from "../sprite";
 
 /** A page may shrink the picture, but its text must stay readable. */
 const SCALE_MIN = 0.8;
@@ -65,7 +65,7 @@ export class SvgStage {
     const { element } = drawn;
     const { key, x, y, className, shapes, spent, label, target } = sprite;
     drawn.sprite = sprite;
-    const transform = `translate(${rounded(x)} ${rounded(y)})`;
+    const transform = `translate(${roundToTenth(x)} ${roundToTenth(y)})`;
     if (transform !== drawn.transform) element.setAttribute("transform", (drawn.transform = transform));
     if (spent !== undefined) element.style.strokeDashoffset = spent.toFixed(3);
     const isButton = target !== undefined && this.isActive(target);

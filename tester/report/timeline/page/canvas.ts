@@ -1,5 +1,5 @@
 /** Constants and helpers for drawing on the timeline's canvas. */
-import { abridged, shownLine } from "../../../base/index";
+import { abridge, shownLine } from "../../../base/index";
 import { hueOf, type Palette } from "../../cluster-view/colours";
 import type { Box } from "../../cluster-view/free-space";
 
@@ -32,6 +32,6 @@ export function colourOfTerm({ terms }: Palette, term: number | undefined): stri
 
 /** Returns the text on one line, shortened to `widthPx`, or "" if not even its first word fits. */
 export function fitting(pen: CanvasRenderingContext2D, text: string, widthPx: number): string {
-  const fitted = abridged(shownLine(text.slice(0, widthPx)), (form) => pen.measureText(form).width <= widthPx);
+  const fitted = abridge(shownLine(text.slice(0, widthPx)), (form) => pen.measureText(form).width <= widthPx);
   return fitted === "…" ? "" : fitted;
 }

@@ -47,7 +47,7 @@ export class Detail {
     return `${secondsOf(event.atUs)} · ${node === ALL ? "the tester" : this.run.name(node)} · event ${event.n}`;
   }
 
-  spoken(place: number): string {
+  describeAloud(place: number): string {
     const event = this.run.events[place];
     const node = nodeOf(event);
     const who = node === ALL ? "tester" : this.run.name(node);

@@ -4,7 +4,7 @@ import { ALL } from "../../../engine/trace/index";
 import { DARK, LIGHT } from "../../cluster-view/colours";
 import { find } from "../../element";
 import type { TimelineMark } from "../timeline-data";
-import { unpacked } from "../packing";
+import { unpackTimeline } from "../packing";
 import { ClusterViewer } from "../../cluster-view/page/cluster-view";
 import type { MenuAction } from "../../cluster-view/page/menu";
 import type { SpriteTarget } from "../../cluster-view/sprite";
@@ -25,7 +25,7 @@ import { GUTTER_PX, View, type Filter } from "./view";
 async function read(): Promise<PageRun> {
   const bytes = bytesOf(find("data").textContent!.trim());
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
-  const run = new PageRun(unpacked(await new Response(stream).text()));
+  const run = new PageRun(unpackTimeline(await new Response(stream).text()));
   find("data").remove();
   return run;
 }
@@ -148,7 +148,7 @@ class Timeline {
 
   private tell(): void {
     const { run, choice, mark } = this;
-    if (this.cluster.player.mode === "paused") find("said").textContent = this.detail.spoken(choice.place);
+    if (this.cluster.player.mode === "paused") find("said").textContent = this.detail.describeAloud(choice.place);
     if (this.panel === "story") this.story.show(run.events[choice.place].n, mark);
     else if (this.panel === "detail") this.detail.show(choice);
     else if (this.panel === "code") this.code?.show(choice.place, this.detail.heading(choice.place), this.isAtSite);

@@ -39,7 +39,7 @@ export class Overview {
     const [wide, high] = [canvas.clientWidth, canvas.clientHeight];
     // The minimap is hidden on a phone.
     if (wide === 0 || high === 0) return;
-    this.still ??= this.drawn(colours, wide, high);
+    this.still ??= this.drawBackground(colours, wide, high);
     pen.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
     pen.drawImage(this.still, 0, 0, wide, high);
     const scale = high / view.contentHeightPx;
@@ -50,7 +50,7 @@ export class Overview {
     pen.fillRect(0, view.contentY(run.turnOf[place]) * scale - 1, wide, 2);
   }
 
-  private drawn(colours: Palette, wide: number, high: number): HTMLCanvasElement {
+  private drawBackground(colours: Palette, wide: number, high: number): HTMLCanvasElement {
     const { run, view, canvas } = this;
     canvas.width = wide * devicePixelRatio;
     canvas.height = high * devicePixelRatio;

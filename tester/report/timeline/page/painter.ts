@@ -108,11 +108,11 @@ export class Painter {
     pen.fillStyle = pen.strokeStyle = colourOfTerm(colours, state.term.value);
     if (role === "leader") pen.fillRect(x - wide, from, 2 * wide, to - from);
     else if (role === "follower") pen.fillRect(x - wide / 2, from, wide, to - from);
-    else this.striped(x, wide, from, to);
+    else this.drawStripes(x, wide, from, to);
   }
 
   /** Draws a candidate's band as an outline with horizontal stripes. */
-  private striped(x: number, wide: number, from: number, to: number): void {
+  private drawStripes(x: number, wide: number, from: number, to: number): void {
     const { pen } = this;
     pen.lineWidth = 1.5;
     pen.strokeRect(x - wide, from, 2 * wide, to - from);

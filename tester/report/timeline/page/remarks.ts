@@ -102,7 +102,7 @@ export class Remarks {
     const [before, after] = [first - 1, last].map((place) => run.history.at(place).at(node));
     const all = notesOf(run.events.slice(first, last + 1), run.describer, before, after);
     const notes = all.filter(({ kind }) => kind !== "print");
-    const whole = this.measured(notes, Infinity, "text");
+    const whole = this.measureNotes(notes, Infinity, "text");
     const roomPx = Math.min(Math.max(LABEL_PX, view.lanePx - 16), Math.max(view.widthPx - x, x - GUTTER_PX) - 22);
     const fits = widthOfAll(whole) <= Math.min(roomPx, view.lanePx - 16);
     const dot = { x: x - 11, y: y - 6, width: 22, height: 16 };
@@ -110,7 +110,7 @@ export class Remarks {
     const isFromRight = (run.messageAt(first)?.from ?? node) > node;
     const box =
       this.place(
-        fits ? whole : this.measured(notes, roomPx, "short"),
+        fits ? whole : this.measureNotes(notes, roomPx, "short"),
         dot,
         isFromRight,
         colours,
@@ -128,7 +128,7 @@ export class Remarks {
   prints(colours: Palette, space: FreeSpace): void {
     const roomPx = Math.max(PRINT_PX, this.view.lanePx - 16);
     for (const { notes, beside } of this.unprinted)
-      this.place(this.measured(notes, roomPx, "text"), beside, false, colours, space);
+      this.place(this.measureNotes(notes, roomPx, "text"), beside, false, colours, space);
   }
 
   /** Draws notes on one side of a box. Returns their own box, or undefined if there is no room. */
@@ -160,7 +160,7 @@ export class Remarks {
   }
 
   /** Returns the notes that fit into a width, in their full or their short form. */
-  private measured(notes: readonly Note[], roomPx: number, form: "text" | "short"): Measured[] {
+  private measureNotes(notes: readonly Note[], roomPx: number, form: "text" | "short"): Measured[] {
     const { pen } = this;
     const found: Measured[] = [];
     for (const note of notes.slice(0, NOTES_MAX)) {

@@ -25,7 +25,7 @@ function report(probe: number, result: string): void {
   reported += probe + " " + result + "\n";
 }
 
-function evaluated(probe: number, value: unknown): void {
+function recordValue(probe: number, value: unknown): void {
   const count = (counts[probe] = (counts[probe] ?? 0) + 1);
   if (count <= REPORTS_MAX) return report(probe, valueText(value));
   busy[probe] = { order: ++lastOrder, value };
@@ -64,21 +64,21 @@ function objectOf(mark: number): string {
 /** The functions that the script calls. Each returns the value that it is given. */
 export const probe = {
   read(number: number, value: unknown): unknown {
-    evaluated(number, value);
+    recordValue(number, value);
     return value;
   },
   /** Formatting an object takes long, and the read that produced it has already done so. */
   write(number: number, value: unknown): unknown {
-    evaluated(number, typeof value === "object" && value !== null ? evaluated : value);
+    recordValue(number, typeof value === "object" && value !== null ? recordValue : value);
     return value;
   },
   /** Reports only that the probe was passed. */
   step(number: number, value?: unknown): unknown {
-    evaluated(number, evaluated);
+    recordValue(number, recordValue);
     return value;
   },
   test(number: number, value: unknown): unknown {
-    evaluated(number, !!value);
+    recordValue(number, !!value);
     return value;
   },
   mark: markEffects,

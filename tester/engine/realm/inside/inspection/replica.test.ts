@@ -1,6 +1,6 @@
 import { ofKind, serverWith, type LoneServer } from "../../lone-server.fixture";
 
-const inspected = (members: string): Promise<LoneServer> => serverWith(members, { isInspected: true });
+const bootInspected = (members: string): Promise<LoneServer> => serverWith(members, { isInspected: true });
 
 /** Returns what an inspection reports of the protocol's fields. */
 const protocolFields = (server: LoneServer): string =>
@@ -20,7 +20,7 @@ const FIGURE_2 = `
   }`;
 
 test("own fields with Figure 2's names are reported first in full, then only when they change", async () => {
-  const server = await inspected(`${FIGURE_2}
+  const server = await bootInspected(`${FIGURE_2}
     requestVote() { this.currentTerm = 2; this.votedFor = 1; return 1; }`);
   expect(JSON.parse(protocolFields(server))).toEqual({
     currentTerm: 1,
@@ -35,14 +35,14 @@ test("own fields with Figure 2's names are reported first in full, then only whe
 });
 
 test("for a log in a custom class, its numeric fields and array lengths are reported", async () => {
-  const server = await inspected(`
+  const server = await bootInspected(`
     begin() { this.log = { base: 4, name: "x", ops: [1, 2], get last() { throw new Error("no getter runs"); } }; }`);
   expect(protocolFields(server)).toBe('{"logSizes":{"base":4,"ops":[2]}}');
   expect(protocolFields(server)).toBe("");
 });
 
 test("only the log entries after the unchanged prefix are reported", async () => {
-  const server = await inspected(`${FIGURE_2}
+  const server = await bootInspected(`${FIGURE_2}
     requestVote({ length, term }) { this.log.length = length; this.log.push({ term, command: "c" }); return 1; }`);
   protocolFields(server);
   await server.request("Raft.requestVote", { length: 0, term: 1 });
@@ -61,7 +61,7 @@ test("nothing is reported unless inspection is enabled", async () => {
 describe("inspection runs none of the submission's code", () => {
   /** Inspects a server, and returns the result and how often the submission's code ran. */
   async function callsOf(members: string): Promise<{ reported: string; calls: unknown }> {
-    const server = await inspected(`${members} requestVote() { return [globalThis.calls ?? 0]; }`);
+    const server = await bootInspected(`${members} requestVote() { return [globalThis.calls ?? 0]; }`);
     const reported = protocolFields(server);
     const effects = await server.request("Raft.requestVote");
     return { reported, calls: JSON.parse(ofKind(effects, "answer")[0]![1]) };
@@ -118,7 +118,7 @@ describe("inspection runs none of the submission's code", () => {
 });
 
 test("private fields, functions, maps and overlong values are omitted", async () => {
-  const server = await inspected(`#currentTerm = 1;
+  const server = await bootInspected(`#currentTerm = 1;
     begin() {
       this.commitIndex = () => 1;
       this.nextIndex = new Map([[1, 2]]);
@@ -131,7 +131,7 @@ test("private fields, functions, maps and overlong values are omitted", async ()
 });
 
 test("all fields are reported as text when they change, except for the kit's objects", async () => {
-  const server = await inspected(`
+  const server = await bootInspected(`
     begin() {
       class Window { owner = null; sent = [{ index: 1 }]; }
       Object.assign(this, { votes: new Set([2]), waiters: new Map([[7, () => {}]]), window: new Window(), timer: undefined });
@@ -151,7 +151,7 @@ test("all fields are reported as text when they change, except for the kit's obj
 });
 
 test("the text of a large or circular field is bounded", async () => {
-  const server = await inspected(`begin() {
+  const server = await bootInspected(`begin() {
     this.ring = new Map();
     for (let i = 0; i < 1000; i++) this.ring.set(i, [this.ring, this.ring, "x".repeat(1000)]);
   }`);

@@ -124,7 +124,7 @@ const reported = new Map<string, string>();
 let reportedLog: CachedEntry[] | undefined;
 
 /** Returns `last` if the entry hasn't changed, and a new cache record otherwise. */
-function cached(entry: unknown, last: CachedEntry | undefined): CachedEntry {
+function cacheEntry(entry: unknown, last: CachedEntry | undefined): CachedEntry {
   const term = isObject(entry) ? dataOf(entry, "term")?.value : undefined;
   if (last !== undefined && last.entry === entry && last.term === term) return last;
   return { entry, term, json: entryJson(entry) };
@@ -140,7 +140,7 @@ function logJson(log: unknown): string {
   let later = "";
   for (let i = 0; i < log.length; i++) {
     const last = i < before.length ? before[i] : undefined;
-    const next = cached(dataOf(log, i)?.value, last);
+    const next = cacheEntry(dataOf(log, i)?.value, last);
     if (kept === i && last?.json === next.json) kept++;
     else later += "," + next.json;
     if (next !== last) put(before, i, next);

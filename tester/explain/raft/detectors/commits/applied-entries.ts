@@ -28,7 +28,7 @@ export class AppliedEntries extends Detector {
 
   override begin({ now, turn, call, received, world }: Scene): void {
     const known = this.knowledgeOf(now);
-    if (turn.trigger.kind === "boot") this.knowledge.set(now.id, known.restarted(now.booted?.base ?? 0));
+    if (turn.trigger.kind === "boot") this.knowledge.set(now.id, known.restart(now.booted?.base ?? 0));
     if (call === undefined) return;
     if (turn.trigger.kind === "deliver") known.hear(call, now, turn.waited.length > 0);
     if (received?.kind === "install")

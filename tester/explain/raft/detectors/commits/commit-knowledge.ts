@@ -29,7 +29,7 @@ export class CommitKnowledge {
    * Returns what the server can know after a restart. Entries that matched the leader's log are on disk, so they still
    * match.
    */
-  restarted(snapshotIndex: number): CommitKnowledge {
+  restart(snapshotIndex: number): CommitKnowledge {
     return Object.assign(new CommitKnowledge(snapshotIndex), { term: this.term, matched: this.matched });
   }
 
