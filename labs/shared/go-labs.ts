@@ -27,6 +27,6 @@ export const BEYOND = {
  * the clerk is done with the previous one, as MIT's handout says, so a server only has to remember each clerk's latest
  * request.
  */
-export function askedOnce(story: ScenarioDefinition): ScenarioDefinition {
-  return { ...story, asksOnce: true, title: `${story.title} (no duplicates)` };
+export function askedOnce(definition: ScenarioDefinition): ScenarioDefinition {
+  return { ...definition, asksOnce: true, title: `${definition.title} (no duplicates)` };
 }

@@ -5,13 +5,13 @@ import { kitRoot } from "../../tester/base/kit-root";
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { interfaceOf } from "../../tester/run/gate/compile";
 import { SandboxedToolRunner } from "../../tester/run/gate/tool-runner";
-import { outlinesOf, rewrite, type Rewritten } from "../../tester/go/build/adapter";
+import { summarizeFiles, rewrite, type Rewritten } from "../../tester/go/build/adapter";
 import { buildGo } from "../../tester/go/build/build";
 import { mayBeNewer } from "../../tester/go/build/newer-names";
 import type { BuildSite } from "../../tester/go/build/site";
 import { compiledPackages, GO_INSIDE, isStandard, toolchain } from "../../tester/go/build/toolchain";
 import { GO_CONTROL_FILES } from "../../tester/go/control";
-import type { GoOutline } from "../../tester/go/outline";
+import type { GoFileSummary } from "../../tester/go/file-summary";
 import { planOf } from "../../tester/go/plan";
 import { asLent, isLent } from "../../tester/submission/lent";
 import { HAS_GO } from "./forms.fixture";
@@ -29,7 +29,7 @@ function onSite<T>(work: (site: BuildSite) => Promise<T>): Promise<T> {
   return inScratchFolder(async (scratch) => work({ go: await toolchain(), scratch, runner: newRunner() }));
 }
 
-const outlined = (texts: Texts): Promise<GoOutline[]> => onSite((site) => outlinesOf(filesOf(texts), site));
+const summarize = (texts: Texts): Promise<GoFileSummary[]> => onSite((site) => summarizeFiles(filesOf(texts), site));
 
 const HEAD =
   'package raft; import ("encoding/json"; "sync"; "sync/atomic"; "time"; codec "6.824/labgob"; "6.824/labrpc")';
@@ -44,7 +44,7 @@ function rewritten(code: string, file = "raft/raft.go"): Promise<Rewritten & { t
       "kvraft/server.go": "package kvraft",
       [file]: `${HEAD}\n${code}`,
     });
-    const plan = planOf(files, await outlinesOf(files, site), "kv", {
+    const plan = planOf(files, await summarizeFiles(files, site), "kv", {
       kitFile: (path) => readFileSync(join(kitRoot(), GO_INSIDE, path), "utf8"),
       isStandard: (path) => isStandard(site.go, path),
       mayBecomeStandard: () => false,
@@ -82,14 +82,14 @@ withGo("scheduling points are at the callers of a lock's wrapper, and at uses of
   expect(text).toContain("raftlabWait(4,&rf.c)");
 });
 
-withGo("an outline has the top-level names", async () => {
-  const [outline] = await outlined({
+withGo("a summary has the top-level names", async () => {
+  const [summary] = await summarize({
     "src/raft/raft.go": `package raft
       var a, b = c(); const (d = 1; e); type Hook func() bool
       func (rf *Raft) ticker() { later := func() {} }
       func größe() int { return 1 }`,
   });
-  expect(outline.declared).toEqual(["a", "b", "d", "e", "Hook", "Raft.ticker", "größe"]);
+  expect(summary.declared).toEqual(["a", "b", "d", "e", "Hook", "Raft.ticker", "größe"]);
 });
 
 withGo("config.go keeps only the additions that the student uses, on their lines and with their imports", async () => {
@@ -102,7 +102,7 @@ withGo("config.go keeps only the additions that the student uses, on their lines
     type config struct{ t *testing.T }
     func dump(cfg *config) {}`;
   const keptFor = async (code: string) =>
-    (await outlined({ "raft/raft.go": `package raft\n${code}`, "raft/config.go": config })).at(1)?.text;
+    (await summarize({ "raft/raft.go": `package raft\n${code}`, "raft/config.go": config })).at(1)?.text;
   expect(await keptFor("func f(dump int) { logger.Print(randstring(dump), x.unused) }")).toBe(
     'package raft;import log "log";import quiet "io";\n\nvar logger = log.New(sink, "", 0);\nvar sink = quiet.Discard;\n',
   );
@@ -205,11 +205,11 @@ withGo("a function reports the globals whose ids may repeat", async () => {
 });
 
 withGo("the additions to a lent config.go stay lent", async () => {
-  const outlines = await outlined({
+  const summaries = await summarize({
     "raft/raft.go": asLent("package raft; var _ = secret"),
     "raft/config.go": asLent('package raft; import "testing"; func secret() {}'),
   });
-  expect(outlines.map(({ text }) => isLent(text))).toEqual([true, true]);
+  expect(summaries.map(({ text }) => isLent(text))).toEqual([true, true]);
 });
 
 withGo("a constructor that only reads settings isn't repeated", async () => {

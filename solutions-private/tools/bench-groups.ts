@@ -23,7 +23,7 @@ const OPERATIONS_PER_GROUP = 2;
  * Every group elects a leader and sends heartbeats, while a clerk writes. With no operations, the run only boots the
  * servers.
  */
-function storyOf(count: number, operations: number): Scenario {
+function makeScenario(count: number, operations: number): Scenario {
   const groups = Array.from({ length: count }, (_, i) => ({ name: `G${i + 1}`, size: 3 }));
   const config = { num: 1, shards: new Array<string>(12).fill("G1"), groups: { G1: ["S1", "S2", "S3"] } };
   return {
@@ -70,8 +70,8 @@ async function costOf(program: LoadedProgram, story: Scenario, seed: number): Pr
 
 /** Returns the cost of a run minus the cost of booting its servers. */
 async function costAfterBoots(program: LoadedProgram, count: number, seed: number): Promise<Cost> {
-  const boot = await costOf(program, storyOf(count, 0), seed);
-  const whole = await costOf(program, storyOf(count, OPERATIONS_PER_GROUP * count), seed);
+  const boot = await costOf(program, makeScenario(count, 0), seed);
+  const whole = await costOf(program, makeScenario(count, OPERATIONS_PER_GROUP * count), seed);
   const more = (name: keyof Cost): number => whole[name] - boot[name];
   return { events: more("events"), insideMs: more("insideMs"), outsideMs: more("outsideMs") };
 }

@@ -26,7 +26,7 @@ export { utf8Bytes } from "./platform/utf8";
 export { readAt, readPart } from "./read-part";
 export { isWithin, realPath } from "./real-path";
 export { sumBy } from "./sum";
-export { abridge } from "./text/abridged";
+export { abridge } from "./text/abridge";
 export { base64Of, bytesOf } from "./text/base64";
 export { ChangingText, type TextChange } from "./text/changing-text";
 export { counted } from "./text/counted";

@@ -158,9 +158,9 @@ export function lab(definition: LabDefinition): LabPart {
   const { targetCpuMs = 150, teaches = {} } = definition;
   checkFollowUps(owner, definition);
   const role = definition.service?.interface.name ?? "raft";
-  for (const [name, story] of Object.entries(scenarios)) {
+  for (const [name, test] of Object.entries(scenarios)) {
     checkValue(owner, "the name of a scenario", name, NAME);
-    checkValue(owner, `the scenario "${name}"`, story, { wanted: "made with scenario()", fits: isScenario });
+    checkValue(owner, `the scenario "${name}"`, test, { wanted: "made with scenario()", fits: isScenario });
   }
   const tests = [definition, ...(definition.additions ?? [])].flatMap((each) => Object.keys(each.scenarios ?? {}));
   checkScopes(owner, definition.scopes ?? {}, tests);
@@ -196,8 +196,8 @@ function checkFollowUps(
 }
 
 /** Returns a copy of another lab part's scenario, with different points. */
-export function withPoints(points: number, story: ScenarioDefinition): ScenarioDefinition {
-  return { ...story, points };
+export function withPoints(points: number, test: ScenarioDefinition): ScenarioDefinition {
+  return { ...test, points };
 }
 
 interface ScenarioPlacement extends Pick<Abilities, "stallsCount" | "hasRanges" | "hasLoads"> {

@@ -63,13 +63,13 @@ test("every scenario that has a file is in a lab part's list, under its file's n
   );
   expect(files.length).toBeGreaterThan(100);
   const unlisted = files.filter((file) => {
-    const { default: story } = jest.requireActual<{ default: { body: unknown } }>(join(LABS, file));
+    const { default: definition } = jest.requireActual<{ default: { body: unknown } }>(join(LABS, file));
     const lists = labNames().flatMap((lab) => [
       currentCourse().parts[lab],
       labPart(lab),
       ...Object.values(labPart(lab).scopes ?? {}),
     ]);
-    return !lists.some(({ scenarios }) => scenarios?.[basename(file, ".ts")]?.body === story.body);
+    return !lists.some(({ scenarios }) => scenarios?.[basename(file, ".ts")]?.body === definition.body);
   });
   expect(unlisted).toEqual([]);
 });

@@ -160,9 +160,9 @@ function testsOf(lab: string, part: LabPart, scopeName: string): Tests {
   const { tests } = currentCourse();
   const set = (name: string): TestSettings => tests[`${lab}/${name}`] ?? {};
   const listedIn = ({ scenarios = {} }: LabScope): Scenario[] =>
-    Object.entries(scenarios).map(([name, story]) => ({
-      ...(part.isAudited && !endsAtGoals(story, "quick") && { quick: AUDITED_QUICK_SEEDS }),
-      ...story,
+    Object.entries(scenarios).map(([name, definition]) => ({
+      ...(part.isAudited && !endsAtGoals(definition, "quick") && { quick: AUDITED_QUICK_SEEDS }),
+      ...definition,
       ...set(name),
       ...inheritedFields(lab, name),
       relatives: () => ({ own: definedTestsOf(lab), earlier: dependenciesOf(part).flatMap(definedTestsOf) }),
@@ -249,11 +249,11 @@ export function findScenario(lab: string, name: string): Scenario | undefined {
   if (found !== undefined || !isLab(lab)) return found;
   const { search } = labPart(lab);
   const oldWalk = OLD_WALKS.test(name) ? scenariosOf(lab).at(0) : undefined;
-  const story =
+  const definition =
     (oldWalk && { ...oldWalk, title: "a random walk" }) ??
     byHandIn(labPart(lab), name) ??
     (search && findExploreScenario(name, search));
-  return story && { ...story, ...inheritedFields(lab, name) };
+  return definition && { ...definition, ...inheritedFields(lab, name) };
 }
 
 /** Whether the course has a playground with this lab part. */

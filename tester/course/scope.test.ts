@@ -61,11 +61,11 @@ test.each(["auto", "all", undefined] as const)(
 );
 
 test("a token refers to the same scenario under every scope", () => {
-  const storiesIn = (part: string) =>
+  const scenariosIn = (part: string) =>
     Object.fromEntries(everyTestOf(part).map(({ name }) => [name, findScenario(part, name)!.body]));
-  const before = labNames().map(storiesIn);
+  const before = labNames().map(scenariosIn);
   limit();
-  expect(labNames().map(storiesIn)).toEqual(before);
+  expect(labNames().map(scenariosIn)).toEqual(before);
   expect(before.flatMap(Object.keys)).toEqual(expect.arrayContaining(["lone-server", "deposed-with-waiters"]));
 });
 
@@ -89,7 +89,7 @@ test("a process can override the course's scope and restore it", () => {
   expect(testsBeyond("2d")).toEqual([]);
 });
 
-const story = scenario("a story", { points: 100, shows: [], servers: 3, network: reliable }, async () => undefined);
+const story = scenario("a test", { points: 100, shows: [], servers: 3, network: reliable }, async () => undefined);
 
 test.each([
   [{ beyond: { stroy: "so." } }, /"stroy" isn't a test that the lab part lists/],

@@ -63,11 +63,11 @@ function submission(add = "this.sum += amount * times;", total = "this.sum"): Re
   };
 }
 
-async function playService(files: Record<string, string>, story = counting): ReturnType<typeof runOnce> {
+async function playService(files: Record<string, string>, definition = counting): ReturnType<typeof runOnce> {
   const compiled = await compile(new MemoryTree(files), counter.interface, DEMANDING);
   if (!compiled.ok) throw new Error(compiled.problems[0].text);
   const test = {
-    ...story,
+    ...definition,
     ...fieldsFromPart(lab({ title: "a counter", service: counter })),
     lab: "c",
     name: "counting",

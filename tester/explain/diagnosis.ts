@@ -73,7 +73,7 @@ export interface Fact {
 /** A fact without its kind, or a clause of a finding. */
 export type Observation = Omit<Fact, "kind">;
 
-export interface StoryLine {
+export interface KeyEvent {
   n: number;
   atUs: number;
   text: string;
@@ -101,9 +101,9 @@ export interface Explanation {
   /** The most useful fact comes first. */
   facts?: Fact[] | undefined;
   /** At most twelve events that led to the violation, in order. */
-  story: StoryLine[];
+  story: KeyEvent[];
   /**
-   * Set if the story is complete even when short. Otherwise the report replaces a short story with the run's last
+   * Set if the key events are complete even when few. Otherwise the report replaces a short list with the run's last
    * events.
    */
   isStoryWhole?: true | undefined;

@@ -3,7 +3,7 @@ import type { Violation } from "../laws/index";
 import type { Broken, Explanation, Explainer } from "./diagnosis";
 import { isAboutProgress } from "./ranking";
 import { RunView } from "./run-view";
-import { storyOf } from "./story";
+import { selectKeyEvents } from "./key-events";
 import { groupsIn, isTrigger, type TraceEvent } from "../engine/trace/index";
 import { dialects, familyOf, protocolIn, type Dialect } from "../protocols/index";
 import * as px from "./px/diagnose";
@@ -17,7 +17,7 @@ const EXPLAINERS: Readonly<Partial<Record<string, Explainer>>> = { raft, vr, px 
 const PLAIN: Explainer = {
   diagnose: (events, violation) => ({
     broken: [],
-    story: storyOf(new RunView(events), undefined, violation),
+    story: selectKeyEvents(new RunView(events), undefined, violation),
     waiting: [],
     hidden: [],
   }),

@@ -21,4 +21,4 @@ export { conditionNote, isSameFunction } from "./replay/ran-line";
 export { runReportOf, withSource, type Failure, type RunReport } from "./run-report";
 export type { Known, ObservedEntry, ObservedState, ServerRole } from "./server-state";
 export type { Servers } from "./server-tracker";
-export { foldRepeats } from "./story";
+export { foldRepeats } from "./key-events";

@@ -37,7 +37,7 @@ const DIAGNOSES: Record<string, Diagnosis | undefined> = {
   "a rule broken for certain": DIAGNOSIS,
   "a guess": { ...DIAGNOSIS, broken: DIAGNOSIS.broken.map((each) => ({ ...each, isHint: true as const })) },
   "no rule broken": { ...DIAGNOSIS, broken: [] },
-  "a story of one line": { ...DIAGNOSIS, story: DIAGNOSIS.story.slice(1) },
+  "a single key event": { ...DIAGNOSIS, story: DIAGNOSIS.story.slice(1) },
 };
 const CASES = Object.entries(DIAGNOSES).flatMap(([name, diagnosis]) =>
   ["one-leader-a-term", "submission", "budget"].map((law) => [law, name, diagnosis] as const),

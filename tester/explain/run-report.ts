@@ -2,7 +2,7 @@
  * Turns a run and its diagnosis into text. The terminal, the timeline page, report files and grades all show this text.
  */
 import { counted, displayed, joined, line, listed, shown, shownLine, type Displayed, type Shown } from "../base/index";
-import { waitText, type Diagnosis, type StoryLine } from "./diagnosis";
+import { waitText, type Diagnosis, type KeyEvent } from "./diagnosis";
 import { withOwnNames } from "./own-names";
 import { dialects } from "../protocols/index";
 import type { RunOutcome, Violation } from "../run/index";
@@ -39,7 +39,7 @@ export interface Failure {
   /** Observations from the trace, one sentence each. There is at most one if the cause is certain. */
   facts: readonly Shown[];
   /** The events under "What led to this". If this is empty, the report shows `before` instead. */
-  story: readonly Displayed<StoryLine>[];
+  story: readonly Displayed<KeyEvent>[];
   /** The last events before the failure, one line each. */
   before: readonly Shown[];
   /** A line for each server that was waiting for something at the end. Empty if the cause is certain. */
@@ -149,12 +149,12 @@ function readDiagnosis(
   const { facts = [], waiting } = diagnosis;
   const isOwnError = OWN_ERRORS.has(law);
   const isCertain = origin?.isCertain === true;
-  const hasStory = story.length > 1 || diagnosis.isStoryWhole === true;
-  const isStory = hasStory && (origin !== undefined || diagnosis.broken.length === 0);
+  const hasKeyEvents = story.length > 1 || diagnosis.isStoryWhole === true;
+  const showsKeyEvents = hasKeyEvents && (origin !== undefined || diagnosis.broken.length === 0);
   return {
     rule: layerAndRule(origin, diagnosis, isOwnError),
     facts: facts.slice(0, isCertain ? 1 : FACTS_MAX).map(({ text }) => shown(text)),
-    story: isStory ? story : [],
+    story: showsKeyEvents ? story : [],
     waiting: (isCertain ? [] : waiting).map((wait) => {
       return line`${nameOf(wait.server, servers)}  since ${secondsOf(wait.sinceUs)}  ${shown(waitText(wait))}`;
     }),

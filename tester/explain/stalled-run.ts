@@ -16,7 +16,7 @@ export function outlastsStalls({ facts = [] }: Explanation, events: readonly Tra
   return facts.some(({ at }) => at !== undefined) && stallsIn(events).length > STALLS_MAX;
 }
 
-/** The story has the start and the end of the last stalls, and the latest change of their servers in between. */
+/** The key events are the start and the end of the last stalls, and the latest change of their servers in between. */
 export function explainStalls(events: readonly TraceEvent[], broken: Broken[]): Explanation {
   const describer = new EventDescriber([], (events[0] as EventOf<"run">).servers);
   const cited = stallsIn(events)

@@ -10,7 +10,7 @@ import { brokenFrom, type Finding, type Findings } from "./finding";
 import { messageFacts } from "./message-facts";
 import { isAboutProgress, rankFindings } from "./ranking";
 import { RunView } from "./run-view";
-import { storyOf } from "./story";
+import { selectKeyEvents } from "./key-events";
 import { sentForeignSnapshot } from "./foreign-snapshot";
 import { serviceHint } from "./service/hints";
 
@@ -72,7 +72,7 @@ export function watchExplainer<Name extends string, Watch extends Watching<Name>
       return {
         broken: broken.map(asBroken),
         facts: messageFacts(run, violation),
-        story: storyOf(run, broken[0], violation, protocol.words),
+        story: selectKeyEvents(run, broken[0], violation, protocol.words),
         waiting,
         hidden: protocol.hidden(watch),
       };

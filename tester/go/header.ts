@@ -1,6 +1,6 @@
 /**
  * Reads the package clause, the imports and the names of a Go file. Selecting a submission's files needs them, and must
- * work on a machine without Go. The build reads those files with Go's own parser (outline.ts).
+ * work on a machine without Go. The build reads those files with Go's own parser (file-summary.ts).
  */
 import { posix } from "node:path";
 

@@ -2,7 +2,7 @@
 import type { GoClass, GoService, SubmittedFile } from "../submission/index";
 import { ADDED } from "./course-files";
 import { codeOf } from "./header";
-import type { GoOutline } from "./outline";
+import type { GoFileSummary } from "./file-summary";
 import type { Skeleton } from "./skeletons/skeleton";
 
 /** The kit's own files import a course package by this prefix plus its folder. */
@@ -36,7 +36,7 @@ ${statement}`;
 }
 
 /** Returns the main file of Lab 2, given the files of the Raft package. */
-export function raftFile(skeleton: Skeleton, folders: ImportedFolders, raft: readonly GoOutline[]): SubmittedFile {
+export function raftFile(skeleton: Skeleton, folders: ImportedFolders, raft: readonly GoFileSummary[]): SubmittedFile {
   const { make } = skeleton.names;
   const isVariadic = raft.some(({ functions }) => functions.some((each) => each.name === make && each.isVariadic));
   const own = isVariadic ? `realm.Variadic(raft.${make})` : `raft.${make}`;

@@ -9,7 +9,7 @@ import { glueOf } from "./glue";
 import { declaredIn, headerOf } from "./header";
 import { COURSE_PREFIX, raftFile, serviceFiles, storeFile } from "./main-package";
 import { foldersFor, GO_MOD, languageIn } from "./module";
-import { declares, hasCourseFields, type Mention, type GoOutline } from "./outline";
+import { declares, hasCourseFields, type Mention, type GoFileSummary } from "./file-summary";
 import {
   API_FOLDER,
   GIVEN_FILES,
@@ -52,7 +52,7 @@ export interface GoPlan {
   language: number | undefined;
   isService: boolean;
   /** The submission's Go files that are in the packages. */
-  sources: GoOutline[];
+  sources: GoFileSummary[];
   /** The submission's other files that the build uses: go.mod and the embedded files. */
   data: SubmittedFile[];
   problems: Problem[];
@@ -83,7 +83,7 @@ const REFUSED = /^\/\/go:(linkname|wasmimport|wasmexport|cgo_)/;
 const READS = ["ReadRaftState", "ReadSnapshot", "RaftStateSize", "SnapshotSize"];
 
 /** Whether a file is a persister that can't be connected to the simulated disk. The kit's persister replaces it. */
-function isReplaced(file: GoOutline): boolean {
+function isReplaced(file: GoFileSummary): boolean {
   const isPersister = declares([file], "Persister") || posix.basename(posix.dirname(file.name)) === TESTER_FOLDER;
   return posix.basename(file.name) === PERSISTER_FILE && isPersister && !hasCourseFields(file);
 }
@@ -97,7 +97,7 @@ class Planner {
 
   constructor(
     private readonly files: readonly SubmittedFile[],
-    private readonly sources: readonly GoOutline[],
+    private readonly sources: readonly GoFileSummary[],
     isService: boolean,
     private readonly world: GoWorld,
   ) {
@@ -147,7 +147,7 @@ class Planner {
     return persister && (persister.folder === undefined ? this.raft : this.besideRaft(persister.folder));
   }
 
-  private filesIn(folder: string): GoOutline[] {
+  private filesIn(folder: string): GoFileSummary[] {
     return this.sources.filter((file) => posix.dirname(file.name) === folder && !isReplaced(file));
   }
 
@@ -164,7 +164,7 @@ class Planner {
   }
 
   addService(table: GoService): void {
-    const filesIn = (folder: string): GoOutline[] => this.filesIn(this.besideRaft(folder));
+    const filesIn = (folder: string): GoFileSummary[] => this.filesIn(this.besideRaft(folder));
     const named = this.world.holdsToSkeleton ? withOwnMethods(table, filesIn) : table;
     if (typeof named === "string") return void (this.plan.gap ??= named);
     const submitted = {
@@ -270,7 +270,7 @@ class Planner {
     return [{ ...this.course.persister(into, /\breturn clone\(/.test(own.text)), replaces }];
   }
 
-  private planSubmittedFile({ name, text, directives, imports }: GoOutline): PlannedFile {
+  private planSubmittedFile({ name, text, directives, imports }: GoFileSummary): PlannedFile {
     for (const { text: directive, line } of directives.filter((each) => REFUSED.test(each.text)))
       this.plan.problems.push({ file: name, line, text: `uses ${directive}, which isn't allowed in a submission` });
     const paths = imports.map((each): [string, string] => [each.text, this.resolveImport(name, each)]);
@@ -314,10 +314,10 @@ class Planner {
   }
 }
 
-/** @param sources the outlines of the Go files among `files` */
+/** @param sources the summaries of the Go files among `files` */
 export function planOf(
   files: readonly SubmittedFile[],
-  sources: readonly GoOutline[],
+  sources: readonly GoFileSummary[],
   target: GoTarget,
   world: GoWorld,
 ): GoPlan {

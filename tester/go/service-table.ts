@@ -1,11 +1,11 @@
 /** Adapts a lab's table of its service in Go to one submission. */
 import type { GoService } from "../submission/index";
-import type { GoOutline } from "./outline";
+import type { GoFileSummary } from "./file-summary";
 
 /** Returns the table with the submission's own names for its steps, or what the kit lacks, to complete "raftlab …". */
 export function withOwnMethods(
   table: GoService,
-  filesIn: (folder: string) => readonly GoOutline[],
+  filesIn: (folder: string) => readonly GoFileSummary[],
 ): GoService | string {
   if (table.steps === undefined) return table;
   const files = filesIn(table.steps.package);

@@ -1,8 +1,8 @@
 /**
- * Limits what students see. A run with a hidden seed, which is derived from the salt, shows only its outline. A hidden
- * test shows only its number, verdict and points.
+ * Limits what students see. A run with a hidden seed, which is derived from the salt, shows only a redacted text. A
+ * hidden test shows only its number, verdict and points.
  */
-import { outlineOf } from "../report/index";
+import { redactViolation } from "../report/index";
 import { parseToken } from "../course/index";
 import type { Grade, TestGrade, LabGrade } from "./result";
 
@@ -43,7 +43,7 @@ export function forStudents(grade: Grade): Grade {
   return withholdRuns({ ...grade, labs }, failedOnHiddenSeed);
 }
 
-/** Returns the grade with the failures that `isWithheld` selects reduced to their outlines. */
+/** Returns the grade with the failures that `isWithheld` selects reduced to their redacted texts. */
 export function withholdRuns<T extends Pick<Grade, "labs">>(grade: T, isWithheld: (test: TestGrade) => boolean): T {
   const labs = grade.labs.map((lab) => ({
     ...lab,
@@ -67,7 +67,7 @@ function withoutOtherToken(test: TestGrade): TestGrade {
 }
 
 function withheld({ violation, outline, cause }: GradedFailure): GradedFailure {
-  const left = outlineOf(violation);
+  const left = redactViolation(violation);
   const text = outline ?? left.title;
   // If the cause is the law's title, use the kit's own copy. The stored one came from the untrusted child process.
   return {

@@ -21,7 +21,7 @@ import {
   type LabGrade,
 } from "./result";
 import { hasAllPoints, sheetOf } from "./sheet";
-import { roundPoints } from "../score/rounded";
+import { roundPoints } from "../score/round-points";
 
 const part = (lab: string, earned: number) => labWith([], { lab, points: 100, earned });
 const lateness = { days: 1, percent: 10 };

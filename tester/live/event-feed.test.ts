@@ -1,4 +1,4 @@
-import { inEnvelope } from "./frame";
+import { inEnvelope } from "./node-messages";
 import { EventFeed } from "./event-feed";
 
 test("a page gets each event once, and a page opened later gets the events that are still relevant", () => {

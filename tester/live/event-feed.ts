@@ -5,7 +5,7 @@
 import type { Effect, EventIn } from "../engine/index";
 import { brief, type EventData, type NodeId, type TraceEvent } from "../engine/trace/index";
 import { condense } from "../report/index";
-import { openEnvelope, type FromNode } from "./frame";
+import { openEnvelope, type FromNode } from "./node-messages";
 
 /**
  * This many of the latest events are always kept. An older event is kept only if it still affects what the page shows.

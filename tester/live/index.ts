@@ -1,5 +1,5 @@
 /** The entry of `live/`: a cluster of real processes, and its records. */
-export { SECRET } from "./frame";
+export { SECRET } from "./node-messages";
 export { answer, type HttpHandler } from "./http-service";
 export type { DiskKind } from "./live-process";
 export { load } from "./load";
@@ -13,7 +13,7 @@ export { headOf, isWholeRun, startedWith, type LiveFacts } from "./record/record
 export { replayApart } from "./record/replay-process";
 export { replayRecord, type Replayed } from "./record/replay";
 export { serveHost } from "./remote/host-agent";
-export { newClusterId } from "./remote/remote-frame";
+export { newClusterId } from "./remote/host-messages";
 export { RemoteProcess, type RemoteServer } from "./remote/remote-process";
 export { ask, runningIn } from "./running";
 export { Session } from "./session";

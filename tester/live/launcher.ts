@@ -1,6 +1,6 @@
 /** Starts a cluster's processes, and accepts their connections. */
 import { createServer, type Server as Listener, type Socket } from "node:net";
-import type { FromNode, Hello } from "./frame";
+import type { FromNode, Hello } from "./node-messages";
 import { LiveProcess, type JoinOptions } from "./live-process";
 import { listen, onJson } from "./sockets";
 

@@ -26,7 +26,7 @@ import {
   type NodeId,
 } from "../engine/trace/index";
 import { Boots } from "./boots";
-import { withGaps, type FromNode, type KillTrap } from "./frame";
+import { withGaps, type FromNode, type KillTrap } from "./node-messages";
 import { EventFeed } from "./event-feed";
 import { Launcher } from "./launcher";
 import type { WatchedRecord } from "./record/law-watch";

@@ -6,7 +6,7 @@ import type { Readable } from "node:stream";
 import { defer, kitRoot, system } from "../base/index";
 import { limitsOf, MEMORY_LIMIT_MB } from "../run/index";
 import { endInWords, launchOf, liveCommand, ProcessGroup, type ProcessEnd } from "../run/sandbox/index";
-import { SECRET, type ToNode } from "./frame";
+import { SECRET, type ToNode } from "./node-messages";
 import { sendJson } from "./sockets";
 
 /** The number of characters kept from the end of a process's standard error. */

@@ -4,7 +4,7 @@ import type { Readable, Writable } from "node:stream";
 import { parsedJson, readLines } from "../base/index";
 
 /** The maximum length of a line. It is large because a message may carry a whole log. */
-const FRAME_MAX_BYTES = 256 * 1_048_576;
+const MESSAGE_MAX_BYTES = 256 * 1_048_576;
 
 /** Starts listening, and returns the port. @throws Error if the system refuses the address or port */
 export async function listen(server: Server, port: number, address = "127.0.0.1"): Promise<number> {
@@ -24,5 +24,5 @@ export function onJson<Message>(
   take: (message: Message) => void,
   tooLong = (): void => undefined,
 ): void {
-  readLines(from, FRAME_MAX_BYTES, (line) => take(parsedJson(line) as Message), tooLong);
+  readLines(from, MESSAGE_MAX_BYTES, (line) => take(parsedJson(line) as Message), tooLong);
 }

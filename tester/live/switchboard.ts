@@ -1,7 +1,7 @@
 /** The network of a live cluster. Every message between processes passes through it, and may be delayed or dropped. */
 import { Calls, type Effect, type EventIn, type NetworkProfile, type Nodes, type Randomness } from "../engine/index";
 import { Edits, type EventData, type NodeId } from "../engine/trace/index";
-import { openEnvelope, inEnvelope, type FromNode, type ToNode } from "./frame";
+import { openEnvelope, inEnvelope, type FromNode, type ToNode } from "./node-messages";
 import type { WallClock } from "./node/wall-clock";
 
 /** The switchboard's connection to a node that is up. */

@@ -17,7 +17,7 @@ import {
   violationLines,
   type FailureOptions,
 } from "./failure";
-import { printsPart, storyPart } from "./brief-story";
+import { printsPart, keyEventsPart } from "./brief-key-events";
 import { clipToRows, rowsOf, shareRows, type ReportPart } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
 import { testNote } from "./test-note";
@@ -85,7 +85,7 @@ function explanationParts(
 const DIAGNOSIS_ROWS = 4;
 /** The rows that a frame needs for its heading, its marker and 12 lines of code. */
 const FRAME_ROWS = 14;
-/** A story of stalls makes sense only as a whole, so it may leave the frame as few rows as this. */
+/** A description of stalls makes sense only as a whole, so it may leave the frame as few rows as this. */
 const SHORT_FRAME_ROWS = 7;
 /** A frame with fewer rows than this needs the row of the blank line above it. */
 const SPACED_FRAME_ROWS = 17;
@@ -120,24 +120,24 @@ export function briefBackground(
   const { width = WIDTH } = options;
   const { law, lawRows, rule, facts } = explanationParts(run, failure, options);
   const test = attachToPrevious(textPart(indentLines([testNote(run), auditNote(run)]), width));
-  const [story, prints] = [storyPart(failure, options), printsPart(failure, options)];
+  const [keyEvents, prints] = [keyEventsPart(failure, options), printsPart(failure, options)];
   const unexplained = failure.facts.length > 0 ? { ...failure, waiting: [] } : failure;
   const { evidence, waiting, hidden, advice } = sharedParts(unexplained, options);
   const copied: ReportPart = () => commands;
-  const parts = [test, story, prints, waiting, hidden, copied, advice, evidence, law, rule, facts];
+  const parts = [test, keyEvents, prints, waiting, hidden, copied, advice, evidence, law, rule, facts];
   const claims = [
     [copied, Infinity],
     [law, lawRows],
     [test, 5],
     [rule, 6],
-    [story, 5],
+    [keyEvents, 5],
     [evidence, 6],
     [facts, 5],
-    [story, 7],
+    [keyEvents, 7],
     [law, Math.max(lawRows, 10)],
     [evidence, 10],
     [advice, 6],
-    [story, 10],
+    [keyEvents, 10],
     ...parts.map((part) => [part, rows] as const),
   ] as const;
   return shareRows(parts, claims, rows, width);

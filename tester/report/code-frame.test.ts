@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { columnsOf } from "./terminal/fitted";
+import { columnsOf } from "./terminal/wrap";
 import { paintFor } from "./terminal/paint";
 import { codeFrame, codeFrames } from "./code-frame";
 import type { Site } from "../explain/locate/site";

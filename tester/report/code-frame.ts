@@ -4,7 +4,7 @@ import { cutShown, line, shownLine, type Shown } from "../base/text/shown";
 import { languageOfFile } from "../submission/languages";
 import { chooseFrames, windowsOf } from "./frame-windows";
 import { CODE_MAX, pathIn } from "./source-lines";
-import { columnsOf, cutTo, wrapLine } from "./terminal/fitted";
+import { columnsOf, cutTo, wrapLine } from "./terminal/wrap";
 import type { Paint } from "./terminal/paint";
 import { clipToRows } from "./terminal/rows";
 import type { Site } from "../explain";

@@ -1,5 +1,5 @@
 import type { Contrast } from "../run/index";
-import { fitToWidth } from "./terminal/fitted";
+import { fitToWidth } from "./terminal/wrap";
 import { cutShown, line, shown, type Shown } from "../base/index";
 import { secondsOf } from "../engine/trace/index";
 import { replayCommand } from "./run-commands";

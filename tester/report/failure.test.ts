@@ -185,7 +185,7 @@ test("each server has its own color", () => {
 test.each([
   [20, 3],
   [8, 1],
-])("in %i rows, a story of three stalls keeps %i of them whole, and its ending", (rows, whole) => {
+])("in %i rows, a description of three stalls keeps %i of them whole, and its ending", (rows, whole) => {
   const ending = "Without these delays, the run passes.";
   const stalls = [...Array<string>(3).fill(`${"word ".repeat(65)}END`), ending];
   const lines = briefEnding(runReportOf({ ...FAILED, stalls }), { ...plain, width: 80 }, rows).slice(1);

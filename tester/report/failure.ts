@@ -1,6 +1,6 @@
 /** Formats a failed run for the terminal. */
 import type { Contrast, Smaller } from "../run/index";
-import { fitToWidth } from "./terminal/fitted";
+import { fitToWidth } from "./terminal/wrap";
 import { counted, cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/index";
 import { secondsOf } from "../engine/trace/index";
 import type { Failure, RunReport } from "../explain/index";
@@ -135,7 +135,7 @@ export function factsOf({ facts }: Failure, { codeContext }: Pick<FailureOptions
   return [...new Set([...(codeContext?.stuck ?? []), ...facts])];
 }
 
-export function storyOf({ story, before }: Failure): [Shown, readonly Shown[]] {
+export function listKeyEvents({ story, before }: Failure): [Shown, readonly Shown[]] {
   if (story.length === 0) return [line`Last events`, before];
   return [line`What led to this`, story.map(({ atUs, text }) => line`${secondsOf(atUs)}  ${text}`)];
 }
@@ -171,7 +171,7 @@ function failureLines(run: RunReport["run"], failure: Failure, options: FailureO
     textPart([...causeLines(failure), ...indentLines(factsOf(failure, options))], width),
     // This list can be long, so it comes after the first broken rule.
     evidence,
-    listPart(...storyOf(failure), paint, width),
+    listPart(...listKeyEvents(failure), paint, width),
     waiting,
     hidden,
     () => logSection(failure.logs, paint, width),

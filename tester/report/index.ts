@@ -3,7 +3,7 @@ export { lcovOf } from "./branches/lcov";
 export { sourceBranches } from "./branches/source-branches";
 export { unrunText } from "./branches/unrun";
 export { briefBackground, briefEnding } from "./brief-failure";
-export { condense } from "./cluster-view/condensed";
+export { condense } from "./cluster-view/condense";
 export { Film } from "./cluster-view/film";
 export { momentOf, type Cursor, type Moment, type ServerLook } from "./cluster-view/moment";
 export type { PlayerStep } from "./cluster-view/player";
@@ -13,7 +13,7 @@ export { codeSection, failureText, itemLine, logSection, replayLine } from "./fa
 export { labScore, type LabScore } from "./lab-scores";
 export { logText, type LogLayout } from "./log";
 export { documentOf, escape, escapeLines, isolate, table, type PageParts } from "./markup";
-export { outlineOf, outlineText } from "./outline";
+export { redactViolation, redactedText } from "./redaction";
 export { pageParts } from "./page-parts";
 export { perfettoOf } from "./perfetto";
 export { clickableLine, problemLine, problemsText, warningsText } from "./problems";
@@ -31,7 +31,7 @@ export {
 } from "./run-commands";
 export { runWarnings } from "./run-warnings";
 export { faultLine } from "./terminal/fault-text";
-export { fitToWidth, wrapHanging } from "./terminal/fitted";
+export { fitToWidth, wrapHanging } from "./terminal/wrap";
 export { marksText } from "./terminal/marks";
 export { notStartedText, type ReachedGap } from "./terminal/not-started";
 export { isColoured, paintFor, topicPaint, type Paint } from "./terminal/paint";

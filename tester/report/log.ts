@@ -21,7 +21,7 @@ import {
   trimmed,
   type Shown,
 } from "../base/index";
-import { wrapLine } from "./terminal/fitted";
+import { wrapLine } from "./terminal/wrap";
 import { TOPIC_NAMES, topicOf, type Topic } from "./topics";
 
 /** The width of a server's column when the terminal's width is unknown. Longer text wraps. */

@@ -8,7 +8,7 @@ import { breachesOfFormat } from "./trace-event-format.fixture";
  * A run with two servers and a clerk. It has a vote, a lost message, a pause, a crash, a waiting handler and
  * operations.
  */
-const STORY: [number, EventData][] = [
+const EVENTS: [number, EventData][] = [
   [0, runEvent({ lab: "3a", seed: 7, servers: 2 })],
   [0, { kind: "boot", server: 0, incarnation: 1 }],
   [0, { kind: "boot", server: 1, incarnation: 1 }],
@@ -37,9 +37,9 @@ const STORY: [number, EventData][] = [
   [6_000, { kind: "end" }],
 ];
 
-function fileOf(story: [number, EventData][]): PerfettoFile {
+function fileOf(events: [number, EventData][]): PerfettoFile {
   const trace = new Trace();
-  for (const [atUs, event] of story) trace.record(atUs, event);
+  for (const [atUs, event] of events) trace.record(atUs, event);
   return perfettoOf(trace.events, "3a/x/7");
 }
 
@@ -48,11 +48,11 @@ function listRecords(file: PerfettoFile, ph: TraceRecord["ph"]): [string, number
 }
 
 test("an exported run conforms to the trace format", () => {
-  expect(breachesOfFormat(JSON.stringify(fileOf(STORY)))).toEqual([]);
+  expect(breachesOfFormat(JSON.stringify(fileOf(EVENTS)))).toEqual([]);
 });
 
 test("exports leader terms, outages, events, arrows, operations and waiting handlers", () => {
-  const file = fileOf(STORY);
+  const file = fileOf(EVENTS);
   const slices = listRecords(file, "X");
   expect(slices).toContainEqual(["leader of term 1", 1_700, 3_300]);
   expect(slices).toContainEqual(["term 1", 10, 1_690]);
@@ -133,7 +133,7 @@ function remove(events: TraceRecord[], ph: TraceRecord["ph"], name?: string): vo
 }
 
 test.each(BREAKS)("the format validator detects %s", (_, spoil, sentence) => {
-  const file = fileOf(STORY);
+  const file = fileOf(EVENTS);
   spoil(file.traceEvents);
   expect(breachesOfFormat(JSON.stringify(file))).toContainEqual(expect.stringMatching(sentence));
 });

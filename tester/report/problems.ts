@@ -1,7 +1,7 @@
 /** Formats the problems that keep a submission from being tested: type errors, forbidden imports and missing files. */
 import type { Problem } from "../run/index";
 import { pathIn, quotedLine } from "./source-lines";
-import { fitToWidth } from "./terminal/fitted";
+import { fitToWidth } from "./terminal/wrap";
 import { line as words, paragraph, shown, shownLine, type Shown } from "../base/index";
 import type { Paint } from "./terminal/paint";
 import { clipToRows, rowsOf } from "./terminal/rows";

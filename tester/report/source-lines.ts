@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { cutShown, decodeText, dressed, line, paragraph, shownLine, trimmed, type Shown } from "../base/index";
 import { isLent, languageOfFile } from "../submission/index";
-import { cutTo, wrapLine } from "./terminal/fitted";
+import { cutTo, wrapLine } from "./terminal/wrap";
 
 /** A longer source line is cut, so that generated code can't fill the screen. */
 export const CODE_MAX = 240;

@@ -20,9 +20,11 @@ test("every built-in test has a summary of one short sentence", () => {
 });
 
 test("a hidden test has no file, and a student's test has its own", () => {
-  const story = findScenario("2a", "re-election")!;
-  expect(fileOfTest({ ...story, isHidden: true })).toBeUndefined();
-  expect(fileOfTest({ ...story, script: { file: "my-tests/2a/x.ts", code: "", map: "" } })).toBe("my-tests/2a/x.ts");
+  const definition = findScenario("2a", "re-election")!;
+  expect(fileOfTest({ ...definition, isHidden: true })).toBeUndefined();
+  expect(fileOfTest({ ...definition, script: { file: "my-tests/2a/x.ts", code: "", map: "" } })).toBe(
+    "my-tests/2a/x.ts",
+  );
 });
 
 test("a walk doesn't claim to follow the test's script", () => {

@@ -57,14 +57,14 @@ async function play(
 ): Promise<Run> {
   const compiled = await compile(new MemoryTree(FILES), toy.interface, protocolOf("raft"));
   if (!compiled.ok) throw new Error(compiled.problems[0].text);
-  const story = scenario(
+  const definition = scenario(
     "toy",
     { points: 0, shows: [], servers: 6, groups: GROUPS, network: reliable, ...data },
     async (stage) => void (await body(stage)),
   );
   return runOnce(
     new LoadedProgram(compiled.program),
-    { ...story, ...fieldsFromPart(lab({ title: "toy", service: toy })), lab: "toy", name: "toy" },
+    { ...definition, ...fieldsFromPart(lab({ title: "toy", service: toy })), lab: "toy", name: "toy" },
     1,
     "",
   );

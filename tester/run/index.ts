@@ -69,7 +69,7 @@ export { SearchBudget } from "./search/budget";
 export { batchesOf, search, type SearchPlan, type Strategy } from "./search/search";
 export { drawWalk, walkEventsOf } from "./search/walks";
 export type { Situation } from "./situations";
-export { printedBefore, storyOf, withoutKitWarnings } from "./story";
+export { printedBefore, describeLastEvents, withoutKitWarnings } from "./last-events";
 export { runSuite, WarmProcesses } from "./suite-in-children";
 export type { Comparer, SuiteListener, SuiteOptions } from "./suite/options";
 export { faultText, runSuiteWith } from "./suite/suite";

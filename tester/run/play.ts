@@ -28,7 +28,7 @@ export async function play(
   });
   const demands = new Demands(cluster);
   const stage = { cluster, demands, clients: new Clients(cluster, demands), groups: new Groups(cluster) };
-  const story = cluster.bootAll().then(() => scenario.body(stage));
+  const playing = cluster.bootAll().then(() => scenario.body(stage));
   const end = (): void => {
     record({ kind: "end" });
     cluster.stop();
@@ -38,7 +38,7 @@ export async function play(
     failure = error;
     cluster.stop();
   };
-  story.then(end, (error: unknown) => {
+  playing.then(end, (error: unknown) => {
     // If edits have removed parts of the scenario, the remaining steps may throw. The run simply ends there.
     if (cluster.edits.changesScenario) return end();
     // After an unmet demand, the scenario may throw because something, such as a leader, is missing. That isn't an

@@ -27,14 +27,14 @@ const TALKATIVE = `
   requestVote(args) { return { ...args, dice: Math.random() }; }`;
 
 /** Builds an ad hoc scenario. */
-const story = (body: Scenario["body"]): Scenario => ({
-  ...scenario("a story", { points: 1, shows: [], servers: 3, network: reliable }, body),
+const makeScenario = (body: Scenario["body"]): Scenario => ({
+  ...scenario("a test", { points: 1, shows: [], servers: 3, network: reliable }, body),
   lab: "2a",
   name: "a-story",
 });
 
 const lossy = (): Scenario => ({
-  ...story(async ({ cluster }) => {
+  ...makeScenario(async ({ cluster }) => {
     cluster.disconnect(cluster.dice.pick(cluster.servers));
     await cluster.sleep(1_000);
   }),
@@ -43,8 +43,8 @@ const lossy = (): Scenario => ({
 
 test("a run's outcome includes its marks, and a missed mark changes neither verdict nor trace", async () => {
   const program = await loadRaft("");
-  const missing = story(async ({ cluster }) => void (await cluster.reach("a leader", () => false, 50)));
-  const waiting = story(({ cluster }) => cluster.waitUpTo(50, () => false));
+  const missing = makeScenario(async ({ cluster }) => void (await cluster.reach("a leader", () => false, 50)));
+  const waiting = makeScenario(({ cluster }) => cluster.waitUpTo(50, () => false));
   const { outcome } = await runOnce(program, missing, 1, "");
   const { verdict, traceHash } = (await runOnce(program, waiting, 1, "")).outcome;
   expect(outcome).toMatchObject({ verdict, traceHash, marks: [{ name: "a leader", reached: 0, missed: 1 }] });
@@ -76,7 +76,7 @@ test("runs in the same process don't affect each other", async () => {
 test("a trace starts with the run's parameters and finishes with an end event", async () => {
   const { trace, outcome } = await runOnce(
     await loadRaft(""),
-    story(async () => {}),
+    makeScenario(async () => {}),
     7,
     "f1",
   );
@@ -154,7 +154,7 @@ describe("the verdict", () => {
     const members = "getState() { return { term: 1, isLeader: true }; }";
     const { outcome, trace } = await runOnce(
       await loadRaft(members),
-      story(({ cluster }) => cluster.sleep(1_000)),
+      makeScenario(({ cluster }) => cluster.sleep(1_000)),
       1,
       "",
     );
@@ -189,16 +189,16 @@ describe("the verdict", () => {
   });
 
   test("is not given if the scenario throws or never ends, which is an error in the kit", async () => {
-    const broken = story(() => Promise.reject(new Error("wrong scenario")));
+    const broken = makeScenario(() => Promise.reject(new Error("wrong scenario")));
     await expect(runOnce(await loadRaft(""), broken, 1, "")).rejects.toThrow("wrong scenario");
-    const endless = story(({ cluster }) => cluster.sleep(4_000_000));
+    const endless = makeScenario(({ cluster }) => cluster.sleep(4_000_000));
     await expect(runOnce(await loadRaft(""), endless, 1, "")).rejects.toThrow(
       "doesn't end within an hour of virtual time",
     );
   });
 
   test("is fail, not a kit error, for a program that is slow at every step", async () => {
-    const slow = story(async ({ cluster }) => {
+    const slow = makeScenario(async ({ cluster }) => {
       for (let i = 0; i < 1_000; i++) await cluster.waitUpTo(5_000, () => false);
     });
     const { outcome } = await runOnce(await loadRaft(""), slow, 1, "");
@@ -210,7 +210,7 @@ describe("the verdict", () => {
       "begin() { console.log('hello from', this.me); setTimeout(() => { throw new TypeError('oh'); }, 200); }";
     const { outcome } = await runOnce(
       await loadRaft(members),
-      story(({ cluster }) => cluster.sleep(1_000)),
+      makeScenario(({ cluster }) => cluster.sleep(1_000)),
       1,
       "",
     );

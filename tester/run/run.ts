@@ -20,8 +20,8 @@ import { languageOf } from "../submission/languages";
 import type { RunOutcome, RunStats } from "./outcome";
 import { Playthrough, type RunOptions } from "./playthrough";
 import { withUnfinishedAudit } from "./audit/stall-warnings";
-import { stallStory } from "./audit/stall-report";
-import { storyOf, printedBefore, withoutKitWarnings } from "./story";
+import { describeStalls } from "./audit/stall-report";
+import { describeLastEvents, printedBefore, withoutKitWarnings } from "./last-events";
 import { stuckClerk } from "./order/stuck-clerk";
 import { verdictOfLawResult } from "./verdict";
 import { discard, withoutTimers } from "../engine/trace/timers";
@@ -167,7 +167,7 @@ function languageOfFailure(violation: LawResult | undefined, language?: Language
 
 /** @param control the same run without stalls. If it doesn't pass either, the stalls aren't the cause. */
 function stallsToBlame({ events }: Trace, control: Run): string[] | undefined {
-  return control.outcome.verdict === "pass" ? stallStory(events, control.trace.events) : undefined;
+  return control.outcome.verdict === "pass" ? describeStalls(events, control.trace.events) : undefined;
 }
 
 function warningsOf({ warnings }: Playthrough): Pick<RunOutcome, "warnings"> {
@@ -233,7 +233,7 @@ function endingOf(
     verdict: verdictOfLawResult(violation),
     violation: shownViolation(addSourceLines(violation, trace, cluster), isHunt),
     reason: violation?.unknown,
-    story: violation === undefined ? [] : storyOf(trace, violation, cluster.size),
+    story: violation === undefined ? [] : describeLastEvents(trace, violation, cluster.size),
     stuckClerk: violation && stuckClerk(trace.events)?.text,
   };
 }

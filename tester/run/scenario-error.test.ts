@@ -9,11 +9,11 @@ type Body = (stage: ScenarioContext) => Promise<unknown>;
 /** Returns the text of the step with which the run ended early. */
 async function lastStep(behaviour: Behaviour, body: Body, forgets?: string): Promise<string | undefined> {
   const lone = new LoneCluster(behaviour, { differences: { forgets } });
-  const story = scenario("a story", { points: 0, shows: [], servers: 3, network: reliable }, async (stage) => {
+  const definition = scenario("a test", { points: 0, shows: [], servers: 3, network: reliable }, async (stage) => {
     await body(stage);
   });
   const record = (): void => void lone.trace.record(lone.cluster.nowUs, { kind: "end" });
-  await play(lone.cluster, { ...story, lab: "2a", name: "story" }, record, () => false);
+  await play(lone.cluster, { ...definition, lab: "2a", name: "story" }, record, () => false);
   expect(lone.cluster.marks.all.at(-1)).toEqual({ name: COMES_TO_ITS_END, reached: 0, missed: 1 });
   expect(lone.events("end")).toHaveLength(1);
   return lone.events("step").at(-1)?.text;

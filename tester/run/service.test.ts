@@ -12,8 +12,11 @@ import type { EventOf, EventData } from "../engine/trace/event";
 import { runOnce } from "./run";
 
 /** Builds an ad hoc scenario, with one server by default. */
-const story = ({ lab = "3a", ...data }: Partial<ScenarioData & { lab: string }>, body: Scenario["body"]): Scenario => ({
-  ...scenario("a story", { points: 1, shows: [], servers: 1, network: reliable, ...data }, body),
+const makeScenario = (
+  { lab = "3a", ...data }: Partial<ScenarioData & { lab: string }>,
+  body: Scenario["body"],
+): Scenario => ({
+  ...scenario("a test", { points: 1, shows: [], servers: 1, network: reliable, ...data }, body),
   ...fieldsFromPart(labPart(lab)),
   lab,
   name: "a-story",
@@ -81,7 +84,7 @@ test("an unwritten key reads as empty, appending to it acts as a put, and put re
   const read: string[] = [];
   const { verdict } = await play(
     service(),
-    story({}, async ({ clients }) => {
+    makeScenario({}, async ({ clients }) => {
       const clerk = await clients.clerk();
       read.push(await clients.get(clerk, "k"));
       await clients.append(clerk, "k", "a");
@@ -100,7 +103,7 @@ test("each clerk and server has its own globals, modules and random numbers, eve
   const counting = Object.fromEntries(Object.entries(files).map(([name, text]) => [name, `let count = 0;\n${text}`]));
   const { printed } = await play(
     counting,
-    story({ servers: 2 }, async ({ cluster, clients }) => {
+    makeScenario({ servers: 2 }, async ({ cluster, clients }) => {
       await clients.several(2);
       cluster.crash(0);
       await cluster.restart(0);
@@ -115,8 +118,8 @@ test("each clerk and server has its own globals, modules and random numbers, eve
 test("maxRaftState comes from the scenario and defaults to -1", async () => {
   const files = service("begin() { console.log(this.maxRaftState); }");
   const nothing = () => Promise.resolve();
-  expect((await play(files, story({}, nothing))).printed).toEqual(["0: -1"]);
-  expect((await play(files, story({ lab: "3b", maxRaftState: 1_000 }, nothing))).printed).toEqual(["0: 1000"]);
+  expect((await play(files, makeScenario({}, nothing))).printed).toEqual(["0: -1"]);
+  expect((await play(files, makeScenario({ lab: "3b", maxRaftState: 1_000 }, nothing))).printed).toEqual(["0: 1000"]);
 });
 
 test("a call to a crashed server fails after a random delay of at most 100 ms", async () => {
@@ -128,7 +131,7 @@ test("a call to a crashed server fails after a random delay of at most 100 ms", 
     }`;
   const { printed } = await play(
     service("", client),
-    story({ servers: 2 }, async ({ cluster, clients }) => {
+    makeScenario({ servers: 2 }, async ({ cluster, clients }) => {
       const clerk = await clients.clerk();
       cluster.crash(0);
       for (let i = 0; i < 30; i++) {
@@ -146,7 +149,7 @@ test("a call to a crashed server fails after a random delay of at most 100 ms", 
 test("the trace records each operation's invocation and return in order", async () => {
   const { events } = await play(
     service(),
-    story({}, async ({ clients }) => {
+    makeScenario({}, async ({ clients }) => {
       const [one, other] = await clients.several(2);
       void one.put("k", "a");
       void other.get("k");
@@ -167,10 +170,12 @@ test("messages sent on an ApplyChannel are recorded and checked against the appl
   const sends = (index: number): string =>
     service(`begin() { this.applyCh.send({ index: ${index}, command: "x" }); }`)["server.ts"];
   const nothing = () => Promise.resolve();
-  const right = await play({ ...service(), "server.ts": sends(1) }, story({}, nothing));
+  const right = await play({ ...service(), "server.ts": sends(1) }, makeScenario({}, nothing));
   expect(right.events("apply")).toMatchObject([{ server: 0, index: 1, command: '"x"' }]);
   expect(right.verdict).toBe("pass");
-  expect((await play({ ...service(), "server.ts": sends(2) }, story({}, nothing))).what).toBe("S0 skips an entry.");
+  expect((await play({ ...service(), "server.ts": sends(2) }, makeScenario({}, nothing))).what).toBe(
+    "S0 skips an entry.",
+  );
 });
 
 test("Raft RPCs are dispatched to kv.raft; constructor and kill can't be called", async () => {
@@ -179,7 +184,7 @@ test("Raft RPCs are dispatched to kv.raft; constructor and kill can't be called"
   const asks = (method: string) =>
     play(
       service("", client(method)),
-      story({}, async ({ clients }) => void (await clients.get(await clients.clerk(), "k"))),
+      makeScenario({}, async ({ clients }) => void (await clients.get(await clients.clerk(), "k"))),
     );
   expect((await asks("Raft.requestVote")).events("answer")).toMatchObject([{ reply: "7" }]);
   expect((await asks("KVServer.kill")).what).toContain("no public method kill");
@@ -190,7 +195,7 @@ test("a clerk that throws or returns a non-string from get fails the run and is 
   const asks = (client: string) =>
     play(
       service("", client),
-      story({}, async ({ clients }) => void (await clients.get(await clients.clerk(), "k"))),
+      makeScenario({}, async ({ clients }) => void (await clients.get(await clients.clerk(), "k"))),
     );
   expect((await asks(`async get() { throw new Error("no more"); }`)).what).toBe("C0 threw Error: no more");
   expect((await asks(`async get() { return 5; }`)).what).toContain("Clerk.get must return a string");
@@ -200,7 +205,7 @@ test("snapshot is called as an event of its own, never from inside send", async 
   const members = `
     begin() { setTimeout(() => { this.sending = true; for (let i = 1; i <= 4; i++) this.applyCh.send({ index: i, command: i }); this.sending = false; }, 200); }
     snapshot(index, text) { console.log(index, this.sending); this.persister.save("", text); }`;
-  const definition = story({ lab: "2d", snapshotEvery: 2 }, async ({ cluster, demands }) => {
+  const definition = makeScenario({ lab: "2d", snapshotEvery: 2 }, async ({ cluster, demands }) => {
     for (let i = 1; i <= 4; i++) await demands.tryAt(0, i);
     await cluster.sleep(300);
   });

@@ -41,8 +41,8 @@ afterEach(() => delete raft.voting);
 async function play(voting: Voting | undefined, voters: number, body: Scenario["body"]): Promise<Run> {
   raft.voting = voting ?? {};
   const program = new LoadedProgram(await programOf({ "raft.ts": hasty(voters) }));
-  const story = scenario("a story", { points: 1, shows: [], servers: 3, network: reliable }, body);
-  return runOnce(program, { ...story, lab: "2b", name: "a-story" }, 1, "");
+  const definition = scenario("a test", { points: 1, shows: [], servers: 3, network: reliable }, body);
+  return runOnce(program, { ...definition, lab: "2b", name: "a-story" }, 1, "");
 }
 
 const elect: Scenario["body"] = async ({ demands }) => void (await demands.leader());

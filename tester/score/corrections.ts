@@ -1,5 +1,5 @@
 /** The changes to a total that don't come from the tests: a late penalty, and the instructor's adjustments. */
-import { roundPoints } from "./rounded";
+import { roundPoints } from "./round-points";
 
 export interface Lateness {
   /** The days after the student's individual deadline, rounded up. Absent if the time is unknown. */

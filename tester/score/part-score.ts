@@ -1,7 +1,7 @@
 /** The second step of a score sheet: from the points of a lab part's tests to its score. */
 import { sumBy } from "../base/sum";
 import type { Deduction, NamedTestScore } from "./deduction";
-import { roundPoints } from "./rounded";
+import { roundPoints } from "./round-points";
 import type { PartRules } from "./rules";
 import { PERCENT_LEFT_MIN, scaleDeductions } from "./scale";
 import type { PenalizedRun, TestScore } from "./test-score";

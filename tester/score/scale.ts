@@ -5,7 +5,7 @@
 import { sumBy } from "../base/sum";
 import type { Deduction, NamedTestScore } from "./deduction";
 import { FAMILIES, UNCHECKED, WALKS } from "./families";
-import { roundPoints } from "./rounded";
+import { roundPoints } from "./round-points";
 import type { TestScore } from "./test-score";
 
 const SAFETY_PERCENT = 10;

@@ -5,7 +5,7 @@
 import { sumBy } from "../base/sum";
 import { applyCorrections, type Circumstances, type Correction } from "./corrections";
 import type { Deduction, NamedTestScore, PartScore } from "./part-score";
-import { roundPoints, roundedTogether } from "./rounded";
+import { roundPoints, roundedTogether } from "./round-points";
 import { LAB_POINTS } from "./rules";
 
 /**

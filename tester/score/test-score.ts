@@ -1,6 +1,6 @@
 /** The first step of a score sheet: from a test's runs to its points. */
 import { FAMILIES, type Family } from "./families";
-import { roundPoints } from "./rounded";
+import { roundPoints } from "./round-points";
 import { givesShares, type PartRules } from "./rules";
 import { costsTest, isFailedFollowUp, type ScoredRun } from "./run";
 

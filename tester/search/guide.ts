@@ -48,7 +48,7 @@ export interface Knowledge {
 }
 
 /** A test, or the walks with its settings. */
-export interface GuidedStory extends Pick<RunName, "lab" | "scenario"> {
+export interface GuidedTest extends Pick<RunName, "lab" | "scenario"> {
   /** Returns the edits of a new run. */
   edits?: (dice: Stream) => string;
 }
@@ -57,7 +57,7 @@ export interface GuidedStory extends Pick<RunName, "lab" | "scenario"> {
  * Returns the walks of a lab part, with the settings of the test that is followed by walks, or else of a test with
  * snapshots, or else of its first.
  */
-export function walksOf(lab: string): GuidedStory[] {
+export function walksOf(lab: string): GuidedTest[] {
   const tests = scenariosOf(lab).filter(isWalkable);
   const others = scopeIn(lab).walksGoBeyond ? [] : [...tests.filter((each) => settingOf(each).compacts), ...tests];
   const test = tests.find((each) => walkEventsOf(each) > 0) ?? others.at(0);
@@ -72,7 +72,7 @@ export class Guide {
 
   /** @param groups nonempty lists of scenarios. A new run picks a list at random, and then a scenario from it. */
   constructor(
-    private readonly groups: readonly (readonly GuidedStory[])[],
+    private readonly groups: readonly (readonly GuidedTest[])[],
     private readonly dice: Stream,
     known?: Knowledge,
   ) {

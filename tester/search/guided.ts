@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import { BUILT, Checkpoint, projectRoot } from "../base/index";
-import { Guide, walksOf, type Knowledge, type Reached, type GuidedStory } from "./guide";
+import { Guide, walksOf, type Knowledge, type Reached, type GuidedTest } from "./guide";
 import {
   kitIdentity,
   NEVER,
@@ -129,7 +129,7 @@ class Guided {
 }
 
 /** Returns the chosen tests, and the walks of each lab part whose tests were all chosen. */
-function groupsOf(chosen: readonly ListedScenario[]): GuidedStory[][] {
+function groupsOf(chosen: readonly ListedScenario[]): GuidedTest[][] {
   const labs = [...new Set(chosen.map(({ lab }) => lab))];
   const walks = labs.filter((lab) => scenariosOf(lab).every((test) => chosen.includes(test))).flatMap(walksOf);
   const tests = chosen.map(({ lab, name: scenario }) => ({ lab, scenario }));

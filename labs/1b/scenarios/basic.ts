@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { keepsOthersOut, lockUsers } from "../../shared/lock/stories";
+import { keepsOthersOut, lockUsers } from "../../shared/lock/steps";
 
 /** Two clients acquire the lock, and each must wait for the other once. Corresponds to MIT's TestReliableBasic. */
 export default scenario(

@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { keepsOthersOut, lockUsers } from "../../shared/lock/stories";
+import { keepsOthersOut, lockUsers } from "../../shared/lock/steps";
 
 /** Locks don't expire. A client that waits for 15 seconds must neither give up nor steal the lock. */
 export default scenario(

@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { requestIsLost, rivalWritesFirst } from "../../shared/goals/versioned-puts";
-import { Contest, LOCK, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/stories";
+import { Contest, LOCK, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/steps";
 import { holdReply, holdRequest, untilIdle } from "../../shared/versioned/held-put";
 
 /**

@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { replyIsLost } from "../../shared/goals/versioned-puts";
-import { Contest, keepsOthersOut, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/stories";
+import { Contest, keepsOthersOut, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/steps";
 import { holdReply } from "../../shared/versioned/held-put";
 
 /**

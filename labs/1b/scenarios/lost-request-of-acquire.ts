@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { rivalWritesFirst } from "../../shared/goals/versioned-puts";
-import { Contest, LOCK, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/stories";
+import { Contest, LOCK, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/steps";
 import { holdRequest, untilIdle } from "../../shared/versioned/held-put";
 
 /**

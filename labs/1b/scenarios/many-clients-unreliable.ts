@@ -1,6 +1,6 @@
 import { scenario, unreliable } from "raftlab/kit";
 import { rivalWritesFirst } from "../../shared/goals/versioned-puts";
-import { takeTurns } from "../../shared/lock/stories";
+import { takeTurns } from "../../shared/lock/steps";
 
 /** Each of ten clients must get the lock twice. Corresponds to MIT's TestManyClientsUnreliable. */
 export default scenario(

@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { takeTurns } from "../../shared/lock/stories";
+import { takeTurns } from "../../shared/lock/steps";
 
 /** Each of ten clients must get the lock twice. Corresponds to MIT's TestManyClientsReliable. */
 export default scenario(

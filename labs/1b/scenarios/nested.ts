@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { keepsOthersOut, lockUsers } from "../../shared/lock/stories";
+import { keepsOthersOut, lockUsers } from "../../shared/lock/steps";
 import { ODD_TEXTS } from "../../shared/versioned/traffic";
 
 /**

@@ -1,6 +1,6 @@
 import { scenario, unreliable } from "raftlab/kit";
 import { replyIsLost } from "../../shared/goals/versioned-puts";
-import { takeTurns } from "../../shared/lock/stories";
+import { takeTurns } from "../../shared/lock/steps";
 
 /** One client acquires and releases the lock many times. Corresponds to MIT's TestOneClientUnreliable. */
 export default scenario(

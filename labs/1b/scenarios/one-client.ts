@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { takeTurns } from "../../shared/lock/stories";
+import { takeTurns } from "../../shared/lock/steps";
 
 /** One client acquires and releases the lock many times. Corresponds to MIT's TestOneClientReliable. */
 export default scenario(

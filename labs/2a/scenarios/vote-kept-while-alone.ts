@@ -48,7 +48,7 @@ export default scenario(
   },
 );
 
-/** Plays the story once, in a cluster that has no leader. Returns whether the voter stayed in its term. */
+/** Plays the steps once, in a cluster that has no leader. Returns whether the voter stayed in its term. */
 async function askAfterIsolation(cluster: Cluster, followingMs: number): Promise<boolean> {
   const term = (id: NodeId): number => cluster.server(id).term;
   const before = highestTerm(cluster);

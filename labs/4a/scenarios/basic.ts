@@ -1,5 +1,5 @@
 import { reliable, scenario } from "raftlab/kit";
-import { allServersCount, increment } from "../../shared/counter/stories";
+import { allServersCount, increment } from "../../shared/counter/steps";
 
 /** Each increment returns the next count, and all servers execute it. Corresponds to MIT's TestBasic4A. */
 export default scenario(

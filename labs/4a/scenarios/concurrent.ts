@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { allGetResults } from "../../shared/counter/laws";
-import { allServersCount, increment, submitAt } from "../../shared/counter/stories";
+import { allServersCount, increment, submitAt } from "../../shared/counter/steps";
 
 /**
  * The leader gets fifty concurrent submits, and each must return its own result. Corresponds to MIT's TestConcurrent4A.

@@ -1,6 +1,6 @@
 import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
 import { drawRoles, splitOff } from "../../shared/cluster-steps";
-import { allServersCount, increment, submitAt } from "../../shared/counter/stories";
+import { allServersCount, increment, submitAt } from "../../shared/counter/steps";
 import { nonLeaderIsAsked } from "../../shared/goals/service-leaders";
 
 /** Sends submits to a follower, and to a partitioned server that has become a candidate. */

@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { disconnectLeader } from "../../shared/cluster-steps";
-import { allServersCount, increment } from "../../shared/counter/stories";
+import { allServersCount, increment } from "../../shared/counter/steps";
 
 /**
  * The leader is disconnected, the others continue, and the old leader later catches up. Corresponds to MIT's

@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { allReturn } from "../../shared/counter/laws";
-import { allServersCount, increment, strand, submitAt } from "../../shared/counter/stories";
+import { allServersCount, increment, strand, submitAt } from "../../shared/counter/steps";
 import { leaderIsDeposed } from "../../shared/goals/service-leaders";
 
 /** The number of submits that wait at the partitioned leader. */

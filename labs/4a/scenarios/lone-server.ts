@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { restartAll } from "../../shared/cluster-steps";
-import { allServersCount, increment, submitAt } from "../../shared/counter/stories";
+import { allServersCount, increment, submitAt } from "../../shared/counter/steps";
 
 /** In a cluster of one, Raft may commit an entry before `start` has returned. */
 export default scenario(

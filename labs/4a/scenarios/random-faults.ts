@@ -1,6 +1,6 @@
 import { reliable, scenario, swarm } from "raftlab/kit";
 import { sleepBetween } from "../../shared/cluster-steps";
-import { allServersCount, submitAt } from "../../shared/counter/stories";
+import { allServersCount, submitAt } from "../../shared/counter/steps";
 
 /**
  * Injects random faults while clients increment the counter and send submits to any server that claims to be leader.

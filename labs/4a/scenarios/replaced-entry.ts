@@ -1,6 +1,6 @@
 import { ARRIVAL_MS, reliable, scenario, SETTLE_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { splitOff, untilHeld } from "../../shared/cluster-steps";
-import { allServersCount, increment, strand, submitAt } from "../../shared/counter/stories";
+import { allServersCount, increment, strand, submitAt } from "../../shared/counter/steps";
 import { leaderIsReelected, oldLeaderIsAsked } from "../../shared/goals/service-leaders";
 
 /**

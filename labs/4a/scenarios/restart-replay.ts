@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { restartAll } from "../../shared/cluster-steps";
-import { allServersCount, increment } from "../../shared/counter/stories";
+import { allServersCount, increment } from "../../shared/counter/steps";
 
 /** After a restart, the servers replay their logs and the count continues. Corresponds to MIT's TestRestartReplay4A. */
 export default scenario(

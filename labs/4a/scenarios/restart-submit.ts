@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { restartAll } from "../../shared/cluster-steps";
-import { allServersCount, increment, submitAt } from "../../shared/counter/stories";
+import { allServersCount, increment, submitAt } from "../../shared/counter/steps";
 import { leaderCrashes } from "../../shared/goals/service-leaders";
 
 /**

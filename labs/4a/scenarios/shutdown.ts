@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { killAll } from "../../shared/cluster-steps";
-import { allServersCount, strand, submitAt } from "../../shared/counter/stories";
+import { allServersCount, strand, submitAt } from "../../shared/counter/steps";
 import { leaderIsKilled } from "../../shared/goals/service-leaders";
 
 /**

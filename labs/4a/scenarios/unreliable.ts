@@ -1,5 +1,5 @@
 import { scenario, unreliable } from "raftlab/kit";
-import { allServersCount } from "../../shared/counter/stories";
+import { allServersCount } from "../../shared/counter/steps";
 
 /** Three clients increment while messages are lost. */
 export default scenario(

@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { sleepBetween, splitOff } from "../../shared/cluster-steps";
-import { takeTurns } from "../../shared/lock/stories";
+import { takeTurns } from "../../shared/lock/steps";
 import { anotherServes } from "../../shared/replicated/index";
 
 /** Clients take turns holding the lock from Lab 1B, while one leader after another is partitioned. */

@@ -1,6 +1,6 @@
 import { reliable, scenario } from "raftlab/kit";
 import { restartAll } from "../../shared/cluster-steps";
-import { increment } from "../../shared/counter/stories";
+import { increment } from "../../shared/counter/steps";
 import { layerRestores, MAX_RAFT_STATE, restoredServerServes, smallStateAtRest } from "../../shared/replicated/index";
 
 /** MIT's test has the same number of increments, and allows the same multiple of `maxRaftState`. */

@@ -33,4 +33,4 @@ export {
   trafficThenFailover,
   trafficThenSnapshots,
   untilSnapshots,
-} from "./stories";
+} from "./steps";

@@ -3,7 +3,7 @@ import type { Clerk, Cluster, Message, Selector } from "raftlab/kit";
 import { keyIn, type Config } from "./config";
 import type { Deployment } from "./deployment";
 import { METHODS, VERBS, type Verb } from "./moves";
-import { STEER_MS, untilArrived } from "./stories";
+import { STEER_MS, untilArrived } from "./steps";
 
 /**
  * A change needs about four distinct requests to the store. The limit is for a controller that numbers its requests.

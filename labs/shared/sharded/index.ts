@@ -66,5 +66,5 @@ export {
   toAllServers,
   untilArrived,
   untilSnapshots,
-} from "./stories";
+} from "./steps";
 export { withTraffic } from "./traffic";

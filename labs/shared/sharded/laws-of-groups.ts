@@ -93,7 +93,7 @@ function onFreeze(history: History, step: Step, answer: Answer): LawFinding | un
     what,
     ...lacks(data, put),
     ...history.evidence(
-      moves.story(shard).filter(({ n }) => n > write.n),
+      moves.listMoves(shard).filter(({ n }) => n > write.n),
       kept,
     ),
   };

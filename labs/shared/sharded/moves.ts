@@ -122,7 +122,7 @@ export class Moves {
    * Returns evidence lines for a shard's moves: each step that got a reply, and each publication that changed its
    * owner.
    */
-  story(shard: number): Line[] {
+  listMoves(shard: number): Line[] {
     const lines = this.stepsOf(shard).flatMap((step) =>
       step.call.answers
         .filter(({ reply }) => reply.status !== "ErrWrongLeader")
@@ -152,7 +152,7 @@ export class Moves {
 
   /** Adds a shard's moves to a finding as evidence. */
   about(shard: number, finding: LawFinding, kept: readonly Line[] = []): LawFinding {
-    return { ...finding, ...this.history.evidence(this.story(shard), kept) };
+    return { ...finding, ...this.history.evidence(this.listMoves(shard), kept) };
   }
 
   /**
@@ -202,5 +202,5 @@ export const locateKey: KeyLocator = (history, key) => {
   const [shard, config] = [shardOf(key), history.run.hasOwnMessages ? lastQueried(history) : moves.findPublished()];
   const which = history.run.hasOwnMessages ? "the last queried configuration" : "configuration";
   const owner = config === undefined ? "" : `, which ${which} ${config.num} gives to ${config.shards[shard]}`;
-  return { sentence: ` The key is in shard ${shard}${owner}.`, lines: moves.story(shard) };
+  return { sentence: ` The key is in shard ${shard}${owner}.`, lines: moves.listMoves(shard) };
 };

@@ -4,7 +4,7 @@ import { changeUntil, groupAt } from "./absences";
 import { ALL_SHARDS, keyIn } from "./config";
 import { hasStatus, type Deployment } from "./deployment";
 import { METHODS, VERBS } from "./moves";
-import { restartFromSnapshots, toAllServers, untilSnapshots } from "./stories";
+import { restartFromSnapshots, toAllServers, untilSnapshots } from "./steps";
 
 /** Reads a key, and returns the request. */
 async function recordGet(store: Deployment, key: string): Promise<Message[]> {

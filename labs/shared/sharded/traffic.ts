@@ -18,10 +18,10 @@ export interface Traffic {
 const ROUNDS_MAX = 40;
 
 /**
- * Runs `story` while each clerk reads keys, and usually writes them with the version that it read. Then reads every key
+ * Runs `body` while each clerk reads keys, and usually writes them with the version that it read. Then reads every key
  * again.
  */
-export async function withTraffic(store: Deployment, traffic: Traffic, story: () => Promise<void>): Promise<void> {
+export async function withTraffic(store: Deployment, traffic: Traffic, body: () => Promise<void>): Promise<void> {
   const { clients, cluster } = store.stage;
   const clerks = await clients.several(traffic.clerks);
   let isOver = false;
@@ -40,7 +40,7 @@ export async function withTraffic(store: Deployment, traffic: Traffic, story: ()
     }
   };
   const working = Promise.all(clerks.map(work));
-  await story();
+  await body();
   isOver = true;
   await store.finish(working, clerks);
   await store.readAll();

@@ -133,7 +133,7 @@ export async function svgOf(animation: Animation): Promise<string> {
     const { events } = (await runOnce(program, scenario, seed, "")).trace;
     const leaders = twoLeadersIn(events);
     const script = leaders && animation.tell(new Script(events), ...leaders);
-    if (script?.isWhole) return animatedSvg(Film.of(events), { title, story: script.steps, still }).svg;
+    if (script?.isWhole) return animatedSvg(Film.of(events), { title, keyEvents: script.steps, still }).svg;
   }
   throw new Error(`None of ${SEEDS_MAX} runs has all steps of ${animation.file}.`);
 }

@@ -37,11 +37,11 @@ function projectWith(files: Record<string, string>): string {
 }
 
 /** Returns a scenario file whose body is on line 4. */
-function fileWith(story: string, settings = "", top = ""): string {
+function fileWith(body: string, settings = "", top = ""): string {
   return `import { law, myScenario } from "raftlab/kit";
 ${top}
 export default myScenario("x", { servers: 3, ${settings} }, async ({ cluster, demands }) => {
-  ${story}
+  ${body}
 });`;
 }
 
@@ -52,8 +52,8 @@ async function outcomeOf(text: string, others = {}): Promise<RunOutcome> {
 }
 
 test("a scenario file gives the same trace as the inline scenario, and its variables reset on each run", async () => {
-  const story = `if (runs++ === 0) cluster.crash(await demands.leader()); await demands.agree("x");`;
-  const { verdict, token, traceHash } = await outcomeOf(fileWith(story, "", "let runs = 0;"));
+  const body = `if (runs++ === 0) cluster.crash(await demands.leader()); await demands.agree("x");`;
+  const { verdict, token, traceHash } = await outcomeOf(fileWith(body, "", "let runs = 0;"));
   const definition = myScenario("x", { servers: 3 }, async ({ cluster, demands }) => {
     cluster.crash(await demands.leader());
     await demands.agree("x");
@@ -67,7 +67,7 @@ test("a scenario file gives the same trace as the inline scenario, and its varia
   expect([verdict, token, traceHash]).toEqual(["pass", "2b/my-x/7", direct.outcome.traceHash]);
   const again = await runOnce(
     reference,
-    testNamed("2b", "my-x", projectWith({ "2b/x.ts": fileWith(story, "", "let runs = 0;") })),
+    testNamed("2b", "my-x", projectWith({ "2b/x.ts": fileWith(body, "", "let runs = 0;") })),
     7,
     "",
   );
@@ -97,14 +97,14 @@ test.each([
   [`new Date();`, "A run with Date can't be replayed."],
   [`await new Promise((done) => setTimeout(done, 5));`, "A run with a real timer can't be replayed."],
   [`cluster.disconnect(0, 1); await demands.leader();`, "this scenario demands progress while no majority is healthy."],
-])("%s gives an error message with its line instead of a verdict", async (story, sentence) => {
+])("%s gives an error message with its line instead of a verdict", async (body, sentence) => {
   const reason: unknown = expect.stringContaining(`my-tests/2b/x.ts:4: ${sentence}`);
-  expect(await outcomeOf(fileWith(story))).toMatchObject({ verdict: "unknown", reason });
+  expect(await outcomeOf(fileWith(body))).toMatchObject({ verdict: "unknown", reason });
 });
 
 test("a scenario may crash a clerk", async () => {
-  const story = `await demands.leader(); cluster.crash((await clients.clerk()).id);`;
-  const text = fileWith(story).replace("demands }", "demands, clients }");
+  const body = `await demands.leader(); cluster.crash((await clients.clerk()).id);`;
+  const text = fileWith(body).replace("demands }", "demands, clients }");
   const { script } = testNamed("3a", "my-x", projectWith({ "3a/x.ts": text }));
   const compiled = await compile(join(kitRoot(), "solutions-private", "reference"), "kv");
   if (!compiled.ok) throw new Error("the reference doesn't compile");

@@ -115,7 +115,7 @@ describe("the reply to a request", () => {
   async function ask(
     handle: (request: number) => EffectFields[],
     later: { [server: number]: EffectFields[] } = {},
-    story: (cluster: ClusterEngine) => Promise<void> = async () => {},
+    script: (cluster: ClusterEngine) => Promise<void> = async () => {},
   ): Promise<LoneCluster> {
     const behaviour: Behaviour = (boot) => {
       const plan = followPlans({ 2: [[200, ["send", 1, 1, "Raft.x", "null"]]], ...plansOf(later) })(boot);
@@ -124,7 +124,7 @@ describe("the reply to a request", () => {
     const lone = new LoneCluster(behaviour);
     await lone.play(async (cluster) => {
       await cluster.until(() => lone.heardBy(1, "request").length > 0, 1_000);
-      await story(cluster);
+      await script(cluster);
       await cluster.sleep(8_000);
     });
     expect(lone.heardBy(1, "request").map(({ fields }) => fields[0])).toEqual(["1"]);
@@ -185,14 +185,14 @@ describe("a clerk", () => {
   /** Runs clerks whose effects are computed from each operation's number. The servers do nothing. */
   async function operate(
     effects: (operation: number, event: Heard) => EffectFields[],
-    story: (cluster: ClusterEngine, one: Clerk, other: Clerk) => Promise<void>,
+    script: (cluster: ClusterEngine, one: Clerk, other: Clerk) => Promise<void>,
   ): Promise<LoneCluster> {
     const behaviour: Behaviour =
       ({ role }) =>
       (event) =>
         role === "clerk" && event.kind === "operation" ? effects(Number(event.fields[0]), event) : [];
     const lone = new LoneCluster(behaviour, { role: "kv" });
-    await lone.play(async (cluster) => story(cluster, await cluster.clerk(), await cluster.clerk()));
+    await lone.play(async (cluster) => script(cluster, await cluster.clerk(), await cluster.clerk()));
     return lone;
   }
 

@@ -2,7 +2,7 @@ import { answerOf } from "./clerk";
 import { Clients } from "./clients";
 import { COUNTER } from "./counter.fixture";
 import { Demands } from "./demands";
-import { LoneCluster, playExactly, type Behaviour, type LoneOptions, type LoneStory } from "./lone-cluster.fixture";
+import { LoneCluster, playExactly, type Behaviour, type LoneOptions, type LoneScript } from "./lone-cluster.fixture";
 
 /** Clerks that complete each operation at once, with the text `7`. */
 const seven: Behaviour =
@@ -10,8 +10,8 @@ const seven: Behaviour =
   ({ kind, fields }) =>
     kind === "ask" || kind === "operation" ? [["done", fields[0], "7"]] : [];
 
-const play = (story: LoneStory, options?: LoneOptions) =>
-  playExactly(seven, story, { role: "counter", service: COUNTER, ...options });
+const play = (script: LoneScript, options?: LoneOptions) =>
+  playExactly(seven, script, { role: "counter", service: COUNTER, ...options });
 
 test("an operation on strings is passed as it is, and any other as JSON", async () => {
   const lone = await play(async (cluster) => {
@@ -30,7 +30,7 @@ test.each([undefined, "{", "[\n]"])("the result %j isn't embedded in a trace as 
   expect(answerOf(true, text)).toStrictEqual({ value: text });
 });
 
-test.each<[string, LoneStory, LoneOptions]>([
+test.each<[string, LoneScript, LoneOptions]>([
   [
     'calls toString, but the service "counter" has no such operation',
     async (cluster) => (await cluster.clerk()).ask("toString"),
@@ -47,8 +47,8 @@ test.each<[string, LoneStory, LoneOptions]>([
     (cluster) => cluster.clerk("guest"),
     { service: { ...COUNTER, otherClients: undefined } },
   ],
-])("it is an error if a scenario %s", async (message, story, options) => {
-  await expect(play(story, options)).rejects.toThrow(`this scenario ${message}`);
+])("it is an error if a scenario %s", async (message, script, options) => {
+  await expect(play(script, options)).rejects.toThrow(`this scenario ${message}`);
 });
 
 test("edits omit a clerk and its operations, but never another kind of client", async () => {

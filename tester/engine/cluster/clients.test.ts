@@ -47,10 +47,10 @@ function clerk(): (event: { kind: string; fields: string[] }) => EffectFields[] 
 
 function play(
   behaviour: Behaviour,
-  story: (clients: Clients, cluster: ClusterEngine) => Promise<unknown>,
+  script: (clients: Clients, cluster: ClusterEngine) => Promise<unknown>,
   options?: LoneOptions,
 ): Promise<LoneCluster> {
-  return playExactly(behaviour, (cluster) => story(new Clients(cluster, new Demands(cluster)), cluster), {
+  return playExactly(behaviour, (cluster) => script(new Clients(cluster, new Demands(cluster)), cluster), {
     role: "kv",
     ...options,
   });
@@ -97,14 +97,14 @@ test("an unanswered operation is reported with its clerk and the state of the ma
 });
 
 test("a reply from a minority partition is a violation", async () => {
-  const story = (clients: Clients, cluster: ClusterEngine) =>
+  const script = (clients: Clients, cluster: ClusterEngine) =>
     clients.clerk().then(async (clerk) => {
       cluster.partition([0, clerk.id], [1, 2]);
       void clerk.get("k");
       await clients.unanswered([clerk], 1_000);
     });
-  expect((await play(service(false), story)).events("unmet")).toEqual([]);
-  expect((await play(service(true), story)).events("unmet")).toMatchObject([
+  expect((await play(service(false), script)).events("unmet")).toEqual([]);
+  expect((await play(service(true), script)).events("unmet")).toMatchObject([
     {
       demand: "no-answer-without-majority",
       servers: [3],
@@ -117,15 +117,15 @@ test.each([
   [1, 3],
   [3, 1],
 ])("a scenario can't demand a reply while the clerk's link %i → %i is cut", async (from, to) => {
-  const story = play(service(true), async (clients, cluster) => {
+  const script = play(service(true), async (clients, cluster) => {
     cluster.cut(from, to);
     await clients.get(await clients.clerk(), "k");
   });
-  await expect(story).rejects.toThrow("can't reach the majority");
+  await expect(script).rejects.toThrow("can't reach the majority");
 });
 
 test("limits on the longest wait and the average operation time are enforced", async () => {
-  const story = (limitMs: number) => async (clients: Clients, cluster: ClusterEngine) => {
+  const script = (limitMs: number) => async (clients: Clients, cluster: ClusterEngine) => {
     const clerk = await clients.clerk();
     cluster.pause(0);
     void clerk.get("k");
@@ -135,8 +135,8 @@ test("limits on the longest wait and the average operation time are enforced", a
     expect(clerk.longestMs).toBeGreaterThan(490);
     clients.neverWaitedLongerThan(limitMs, "because");
   };
-  expect((await play(service(true), story(600))).events("unmet")).toEqual([]);
-  expect((await play(service(true), story(400))).events("unmet")).toMatchObject([
+  expect((await play(service(true), script(600))).events("unmet")).toEqual([]);
+  expect((await play(service(true), script(400))).events("unmet")).toMatchObject([
     { demand: "longest-wait", servers: [3], expected: "at most 400 ms for any operation: because" },
   ]);
   const speed = (tookMs: number) => play(service(true), async (clients) => clients.inSpeed(10, tookMs, 33, "because"));

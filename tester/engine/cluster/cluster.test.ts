@@ -190,7 +190,7 @@ test("crash, restart, pause and resume are idempotent", async () => {
 });
 
 /** Runs a scenario on one server whose Raft class has these members. Returns what the server printed. */
-async function collectPrints(members: string, story: (cluster: ClusterEngine) => Promise<void>): Promise<string[]> {
+async function collectPrints(members: string, script: (cluster: ClusterEngine) => Promise<void>): Promise<string[]> {
   const program = new LoadedProgram(await programOf({ "raft.ts": raftWith(members) }));
   const trace = new Trace();
   const cluster: ClusterEngine = new ClusterEngine({
@@ -204,7 +204,7 @@ async function collectPrints(members: string, story: (cluster: ClusterEngine) =>
     record: (event) => void trace.record(cluster.sim.nowUs, event),
   });
   void cluster.bootAll();
-  void story(cluster).then(() => cluster.stop());
+  void script(cluster).then(() => cluster.stop());
   await cluster.sim.run();
   return trace.events.flatMap((event) => (event.kind === "log" ? [event.text] : []));
 }

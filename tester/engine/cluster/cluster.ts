@@ -589,11 +589,11 @@ export class ClusterEngine implements Cluster {
 
   /** Runs a node's code in its own simulator event, so that no other event can start before that code has finished. */
   private asEvent<Result>(action: () => Promise<Result>): Promise<Result> {
-    const { story } = this.waiting;
+    const { generation } = this.waiting;
     return new Promise((resolve) => {
       this.sim.after(0, async () => {
         const result = await action();
-        if (story === this.waiting.story) resolve(result);
+        if (generation === this.waiting.generation) resolve(result);
         await endOfEvent();
       });
     });
@@ -606,9 +606,9 @@ export class ClusterEngine implements Cluster {
   }
 
   private begin(clerk: NodeId, request: ClerkRequest, answered: (value: string | undefined) => void): void {
-    const { story } = this.waiting;
+    const { generation } = this.waiting;
     const returned = (value: string | undefined): void => {
-      if (story === this.waiting.story) this.waiting.resume(() => answered(value));
+      if (generation === this.waiting.generation) this.waiting.resume(() => answered(value));
     };
     this.sim.after(0, () => this.host.operate(clerk, request, returned));
   }

@@ -4,7 +4,7 @@ import type { ClusterEngine } from "./cluster";
 import { Demands } from "./demands";
 import { followPlans, playExactly, type EffectFields, type LoneOptions, type Plans } from "./lone-cluster.fixture";
 
-export type DemandStory = (demands: Demands, cluster: ClusterEngine) => unknown;
+export type DemandScript = (demands: Demands, cluster: ClusterEngine) => unknown;
 
 export interface DemandOptions extends LoneOptions {
   onStart?: (command: string) => EffectFields[];
@@ -13,7 +13,7 @@ export interface DemandOptions extends LoneOptions {
 /** Returns the content of the first `unmet` event, or undefined if there is none. */
 export async function unmet(
   plans: Plans,
-  story: DemandStory,
+  script: DemandScript,
   { onStart, ...options }: DemandOptions = {},
 ): Promise<Omit<EventOf<"unmet">, "n" | "atUs" | "kind"> | undefined> {
   let failure: unknown;
@@ -21,7 +21,7 @@ export async function unmet(
     followPlans(plans, onStart),
     async (cluster) => {
       try {
-        await story(new Demands(cluster), cluster);
+        await script(new Demands(cluster), cluster);
       } catch (error) {
         failure = error;
       }

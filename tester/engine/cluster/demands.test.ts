@@ -58,30 +58,32 @@ describe("leader", () => {
 
 describe("a scenario throws if it demands progress", () => {
   test("without a healthy majority", async () => {
-    const story = (demands: Demands, cluster: ClusterEngine): Promise<unknown> => {
+    const script = (demands: Demands, cluster: ClusterEngine): Promise<unknown> => {
       cluster.cut(0, 1);
       return demands.leader();
     };
-    await expect(unmet(LED, story)).rejects.toThrow("demands progress while no majority is healthy");
+    await expect(unmet(LED, script)).rejects.toThrow("demands progress while no majority is healthy");
   });
 
   test("from a bare majority on a lossy network", async () => {
-    const story = (demands: Demands, cluster: ClusterEngine): Promise<unknown> => {
+    const script = (demands: Demands, cluster: ClusterEngine): Promise<unknown> => {
       cluster.disconnect(2);
       return demands.leader();
     };
-    await expect(unmet(LED, story, { network: unreliable })).rejects.toThrow("from a bare majority on a lossy network");
+    await expect(unmet(LED, script, { network: unreliable })).rejects.toThrow(
+      "from a bare majority on a lossy network",
+    );
     await expect(unmet(LED, (demands) => demands.leader(), { network: unreliable, servers: 2 })).rejects.toThrow(
       "bare majority",
     );
   });
 
   test("while it is holding messages within the majority", async () => {
-    const story = (demands: Demands, cluster: ClusterEngine): Promise<unknown> => {
+    const script = (demands: Demands, cluster: ClusterEngine): Promise<unknown> => {
       cluster.hold({ from: 0, part: "request" });
       return demands.leader();
     };
-    await expect(unmet(LED, story)).rejects.toThrow("demands progress while it is holding messages");
+    await expect(unmet(LED, script)).rejects.toThrow("demands progress while it is holding messages");
   });
 });
 
@@ -182,11 +184,11 @@ describe("agree", () => {
 
   test("is met once all servers apply the command at the index that start returned", async () => {
     let index: unknown;
-    const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
+    const script = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
       index = await agree(demands);
       expect(cluster.servers.map((id) => cluster.server(id).applied)).toEqual([1, 1, 1]);
     };
-    expect(await unmet(applies(0, 1, 2), story, { onStart: TAKEN })).toBeUndefined();
+    expect(await unmet(applies(0, 1, 2), script, { onStart: TAKEN })).toBeUndefined();
     expect(index).toBe(1);
   });
 
@@ -258,34 +260,34 @@ describe("agree", () => {
   });
 
   test("allows extra time for each entry that log backtracking may have to cover", async () => {
-    const story = async (demands: Demands): Promise<void> => {
+    const script = async (demands: Demands): Promise<void> => {
       for (let i = 0; i < 4; i++) await demands.tryAt(0, i);
       await agree(demands);
     };
-    expect(await unmet(LED, story, { onStart: TAKEN })).toMatchObject({
+    expect(await unmet(LED, script, { onStart: TAKEN })).toMatchObject({
       expected: expect.stringContaining("within 11000 ms"),
     });
   });
 
   test("also allows extra time for entries started outside a demand", async () => {
-    const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
+    const script = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
       for (let i = 0; i < 4; i++) await cluster.start(0, i);
       await agree(demands);
     };
-    expect(await unmet(LED, story, { onStart: TAKEN })).toMatchObject({
+    expect(await unmet(LED, script, { onStart: TAKEN })).toMatchObject({
       expected: expect.stringContaining("within 11000 ms"),
     });
   });
 
   test("times out for any start time, despite sub-microsecond rounding", async () => {
     for (let i = 0; i < 15; i++) {
-      const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
+      const script = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
         await cluster.sleep(i * 0.313 + 300);
         await agree(demands);
       };
       let starts = 0;
       const onStart = (): EffectFields[] => [started(++starts > 100 ? 1 : starts, 1)];
-      expect(await unmet(LED, story, { onStart })).toMatchObject({ demand: "agreement" });
+      expect(await unmet(LED, script, { onStart })).toMatchObject({ demand: "agreement" });
       expect(starts).toBeLessThan(5);
     }
   });
@@ -295,32 +297,32 @@ test("applied: every healthy server applies everything up to an index", async ()
   const plans = { ...LED, 0: [[200, apply(1, "a"), apply(2, "b")]], 1: [[300, apply(1, "a"), apply(2, "b")]] } as {
     [server: number]: ScriptedEffects;
   };
-  const story = (demands: Demands): Promise<void> => demands.applied(2);
-  expect(await unmet(plans, story)).toEqual({
+  const script = (demands: Demands): Promise<void> => demands.applied(2);
+  expect(await unmet(plans, script)).toEqual({
     demand: "agreement",
     servers: [2],
     expected: "S0, S1, S2 apply everything up to index 2 within 10000 ms",
     got: "S0 applied up to index 2, S1 applied up to index 2, S2 applied up to index 0",
   });
-  expect(await unmet({ ...plans, 2: [[4_000, apply(1, "a"), apply(2, "b")]] }, story)).toBeUndefined();
+  expect(await unmet({ ...plans, 2: [[4_000, apply(1, "a"), apply(2, "b")]] }, script)).toBeUndefined();
 });
 
 test("applied: a leader that is elected meanwhile gets a command", async () => {
-  const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
+  const script = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
     await cluster.sleep(500);
     await demands.applied(2);
   };
-  expect(await unmet(LED, story)).toMatchObject({ expected: expect.stringContaining("everything up to index 2") });
+  expect(await unmet(LED, script)).toMatchObject({ expected: expect.stringContaining("everything up to index 2") });
   const deposed = { ...LED, 0: [...LED[0], [900, state(2, false)]], 1: [[900, state(2, true)]] } as typeof LED;
   const fromTermZero: Plans = { ...deposed, 0: [[1, state(0, true)]] };
   for (const plans of [deposed, fromTermZero])
-    expect(await unmet(plans, story)).toMatchObject({ expected: expect.stringContaining("set post_election") });
+    expect(await unmet(plans, script)).toMatchObject({ expected: expect.stringContaining("set post_election") });
 });
 
 test("notCommitted: nobody applies at or above an index", async () => {
-  const story = (demands: Demands): Promise<void> => demands.notCommitted(2, 1_000);
-  expect(await unmet({ 1: [[500, apply(1, "a")]] }, story)).toBeUndefined();
-  expect(await unmet({ 1: [[500, apply(1, "a"), apply(2, "b")]] }, story)).toMatchObject({
+  const script = (demands: Demands): Promise<void> => demands.notCommitted(2, 1_000);
+  expect(await unmet({ 1: [[500, apply(1, "a")]] }, script)).toBeUndefined();
+  expect(await unmet({ 1: [[500, apply(1, "a"), apply(2, "b")]] }, script)).toMatchObject({
     demand: "no-commit-without-majority",
     servers: [1],
     expected: 'no server applies "b" (index 2), because no majority could have stored it',
@@ -328,9 +330,9 @@ test("notCommitted: nobody applies at or above an index", async () => {
 });
 
 test("notApplied: only the named commands count, at any index", async () => {
-  const story = (demands: Demands): Promise<void> => demands.notApplied(["b"], 1_000);
-  expect(await unmet({ 1: [[500, apply(1, "a"), apply(2, "a")]] }, story)).toBeUndefined();
-  expect(await unmet({ 1: [[500, apply(1, "b")]] }, story)).toMatchObject({
+  const script = (demands: Demands): Promise<void> => demands.notApplied(["b"], 1_000);
+  expect(await unmet({ 1: [[500, apply(1, "a"), apply(2, "a")]] }, script)).toBeUndefined();
+  expect(await unmet({ 1: [[500, apply(1, "b")]] }, script)).toMatchObject({
     demand: "no-commit-without-majority",
     servers: [1],
   });
@@ -344,27 +346,27 @@ test("a command that agree submitted twice may take two indexes, but not three",
   ];
   let index = 0;
   const onStart = (): EffectFields[] => [["started", ++index, index, true]];
-  const story = async (demands: Demands): Promise<void> => {
+  const script = async (demands: Demands): Promise<void> => {
     const next = (await demands.agree("a", { command: "a" })) + 1;
     await demands.notCommitted(next, 100);
     for (const got of [2, 3, 4]) demands.at(next, got);
   };
-  expect(await unmet({ 0: plan }, story, { onStart, servers: 1 })).toMatchObject({ got: "index 4" });
+  expect(await unmet({ 0: plan }, script, { onStart, servers: 1 })).toMatchObject({ got: "index 4" });
 });
 
 test.each([
   ["mine", true],
   ["another", false],
 ])("committed: the leader applies %s at the index", async (command, isCommitted) => {
-  const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
+  const script = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
     const taken = await demands.tryAt(0, "mine");
     expect((await committed(cluster, 0, taken, 1_000)) !== undefined).toBe(isCommitted);
   };
-  await unmet({ 0: [[500, apply(1, command)]] }, story, { onStart: () => [["started", 1, 1, true]] });
+  await unmet({ 0: [[500, apply(1, command)]] }, script, { onStart: () => [["started", 1, 1, true]] });
 });
 
 test("noLeader: a candidate may win only the election that it began before it was cut off", async () => {
-  const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
+  const script = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
     await cluster.sleep(300);
     cluster.disconnect(2);
     await demands.noLeader([2], 1_000);
@@ -373,12 +375,12 @@ test("noLeader: a candidate may win only the election that it began before it wa
     [100, state(2, false)],
     [600, state(term, true)],
   ];
-  expect(await unmet({ 2: wins(2) }, story)).toBeUndefined();
-  expect(await unmet({ 2: wins(3) }, story)).toMatchObject({ demand: "no-leader-without-majority" });
+  expect(await unmet({ 2: wins(2) }, script)).toBeUndefined();
+  expect(await unmet({ 2: wins(3) }, script)).toMatchObject({ demand: "no-leader-without-majority" });
 });
 
 test("holds: every healthy server has this command at this index, keys in any order", async () => {
-  const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
+  const script = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
     await cluster.sleep(1_000);
     demands.holds(1, { a: 1, b: 2 });
   };
@@ -387,8 +389,8 @@ test("holds: every healthy server has this command at this index, keys in any or
     1: [[500, apply(1, { b: 2, a: 1 })]],
     2: [[500, apply(1, { b: 2, a: 1 })]],
   };
-  expect(await unmet(plans, story)).toBeUndefined();
-  expect(await unmet({ ...plans, 0: [[500, apply(1, "c")]], 1: [] }, story)).toEqual({
+  expect(await unmet(plans, script)).toBeUndefined();
+  expect(await unmet({ ...plans, 0: [[500, apply(1, "c")]], 1: [] }, script)).toEqual({
     demand: "agreement",
     servers: [0, 1],
     expected: '{"a":1,"b":2} at index 1, where start accepted it',
@@ -436,11 +438,11 @@ describe("a demand is waived if it depends on a step that the run's edits skippe
     ],
     ["index-of-start", "c1", (demands) => demands.tryAt(0, "x").then((taken) => demands.at(1, taken?.index ?? 0))],
   ];
-  test.each(alarms)("%s, with %s", async (demand, edits, story) => {
+  test.each(alarms)("%s, with %s", async (demand, edits, script) => {
     const options = { edits, onStart: () => [started(1, 1)] };
-    expect(await unmet(late, story, options)).toBeUndefined();
-    const unguarded: typeof story = (demands, cluster) =>
-      story(Object.assign(demands, { isWaived: () => false }), cluster);
+    expect(await unmet(late, script, options)).toBeUndefined();
+    const unguarded: typeof script = (demands, cluster) =>
+      script(Object.assign(demands, { isWaived: () => false }), cluster);
     expect(await unmet(late, unguarded, options)).toMatchObject({ demand });
   });
 });
@@ -465,13 +467,13 @@ test("a retry still counts for later indexes after the same command is agreed on
     ];
     return { servers: 1, onStart: () => answers.shift()! };
   };
-  const story = (expected: number) => async (demands: Demands) => {
+  const script = (expected: number) => async (demands: Demands) => {
     await demands.agree("x", { command: "x" });
     demands.at(expected, await demands.agree("x", { command: "x" }));
   };
   const plans = { 0: [[100, state(1, true)]] as ScriptedEffects };
-  expect(await unmet(plans, story(2), options())).toBeUndefined();
-  expect(await unmet(plans, story(1), options())).toMatchObject({ demand: "index-of-start" });
+  expect(await unmet(plans, script(2), options())).toBeUndefined();
+  expect(await unmet(plans, script(1), options())).toMatchObject({ demand: "index-of-start" });
 });
 
 test("that and atMost pass on the law that should report them", async () => {
@@ -530,13 +532,13 @@ describe("saved data", () => {
 });
 
 test("a bare majority is an ordinary majority", async () => {
-  const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
+  const script = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
     cluster.crash(2);
     expect(demands.standing([2])).toBe("S2 is down; S2 applied up to index 0");
     await demands.notApplied(["a"], 9);
     await demands.leader();
   };
-  expect(await unmet({}, story)).toMatchObject({ expected: "a leader within 5000 ms" });
+  expect(await unmet({}, script)).toMatchObject({ expected: "a leader within 5000 ms" });
 });
 
 test("each demand returns as soon as it is met, and agree describes its step", async () => {
@@ -546,7 +548,7 @@ test("each demand returns as soon as it is met, and agree describes its step", a
     [500, apply(3, "c")],
   ];
   let index = 0;
-  const story = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
+  const script = async (demands: Demands, cluster: ClusterEngine): Promise<void> => {
     const step = jest.spyOn(cluster, "step");
     expect([await demands.leader({ graceMs: 900 }), cluster.nowMs]).toEqual([0, 200]);
     expect([await demands.agree("a", { sizeBytes: 5 }), cluster.nowMs]).toEqual([1, 300]);
@@ -560,7 +562,7 @@ test("each demand returns as soon as it is met, and agree describes its step", a
     ]);
   };
   expect(
-    await unmet({ 0: [...LED[0], ...applies] }, story, { servers: 1, onStart: () => [started(++index, 1)] }),
+    await unmet({ 0: [...LED[0], ...applies] }, script, { servers: 1, onStart: () => [started(++index, 1)] }),
   ).toBeUndefined();
 });
 

@@ -18,13 +18,13 @@ const SETTING = {
 };
 
 /** Runs a scenario in which a clerk has begun an operation. Clerks follow the plan of server −1. */
-function play(plans: Plans, story: (groups: Groups, cluster: ClusterEngine, clerk: Clerk) => unknown, edits = "") {
+function play(plans: Plans, script: (groups: Groups, cluster: ClusterEngine, clerk: Clerk) => unknown, edits = "") {
   return playExactly(
     followPlans(plans),
     async (cluster) => {
       const clerk = await cluster.clerk();
       void clerk.get("k");
-      await story(new Groups(cluster), cluster, clerk);
+      await script(new Groups(cluster), cluster, clerk);
     },
     { ...SETTING, edits },
   );
@@ -122,10 +122,10 @@ describe("an answer", () => {
     [7, 1],
     [1, 7],
   ])("can't be demanded while the link %i → %i is cut", async (from, to) => {
-    const story = play({}, async (groups, cluster, clerk) => {
+    const script = play({}, async (groups, cluster, clerk) => {
       cluster.cut(from, to);
       await groups.answer([clerk, await cluster.clerk()], { by: ["G1"] });
     });
-    await expect(story).rejects.toThrow("can't reach the majority of G1");
+    await expect(script).rejects.toThrow("can't reach the majority of G1");
   });
 });

@@ -67,7 +67,7 @@ function withNumber([kind, number, ...rest]: EffectFields): EffectFields {
   return [kind, Number(number), ...rest];
 }
 
-export type LoneStory = (cluster: ClusterEngine) => unknown;
+export type LoneScript = (cluster: ClusterEngine) => unknown;
 
 export interface LoneOptions extends Partial<Omit<ClusterOptions, "edits" | "record" | "realm">> {
   edits?: string;
@@ -109,12 +109,12 @@ export class LoneCluster {
   }
 
   /** Boots all servers, and runs a scenario until it ends or a demand isn't met. */
-  async play(story: LoneStory): Promise<void> {
+  async play(script: LoneScript): Promise<void> {
     let failure: unknown;
     const { cluster } = this;
     void cluster
       .bootAll()
-      .then(() => story(cluster))
+      .then(() => script(cluster))
       .catch((error: unknown) => (failure = error))
       .finally(() => this.end());
     await cluster.sim.run();
@@ -136,9 +136,13 @@ export class LoneCluster {
 }
 
 /** Runs a scenario without jitter: servers boot at time 0, timers fire on time, and messages take 2 ms. */
-export async function playExactly(behaviour: Behaviour, story: LoneStory, options?: LoneOptions): Promise<LoneCluster> {
+export async function playExactly(
+  behaviour: Behaviour,
+  script: LoneScript,
+  options?: LoneOptions,
+): Promise<LoneCluster> {
   const lone = new LoneCluster(behaviour, { bootWithinMs: 0, isPunctual: true, network: even, ...options });
-  await lone.play(story);
+  await lone.play(script);
   return lone;
 }
 

@@ -75,7 +75,7 @@ async function simulateRun(
       if (event.kind === "log") history.push(JSON.parse(event.text) as HistoryLine);
     },
   });
-  const story = async (): Promise<void> => {
+  const script = async (): Promise<void> => {
     await cluster.bootAll();
     await cluster.start(0, program);
     if (pause === null) return;
@@ -84,7 +84,7 @@ async function simulateRun(
     await cluster.sleep(pause.forMs);
     cluster.resume(0);
   };
-  await Promise.all([story(), cluster.sim.run()]);
+  await Promise.all([script(), cluster.sim.run()]);
   return history;
 }
 

@@ -8,12 +8,12 @@ const applying = followPlans({ 0: [[100, apply(1, "x")]], 1: [[100, apply(1, "x"
 
 async function crashes(
   forgets: string | undefined,
-  story: (cluster: ClusterEngine) => Promise<void>,
+  script: (cluster: ClusterEngine) => Promise<void>,
 ): Promise<number[]> {
   const lone = new LoneCluster(applying, { differences: { forgets } });
   await lone.play(async (cluster) => {
     await cluster.sleep(250);
-    await story(cluster);
+    await script(cluster);
   });
   return lone.events("crash").map(({ server }) => server);
 }

@@ -12,7 +12,7 @@ import {
   type LoneOptions,
   type ScriptedEffects,
   type Plans,
-  type LoneStory,
+  type LoneScript,
 } from "./lone-cluster.fixture";
 
 /**
@@ -105,7 +105,7 @@ describe("the wait for a recovery", () => {
     plans: Plans;
     again?: ScriptedEffects;
     /** Runs alongside the wait. */
-    meanwhile?: LoneStory;
+    meanwhile?: LoneScript;
     options?: () => LoneOptions;
   }
 
@@ -135,7 +135,7 @@ describe("the wait for a recovery", () => {
     2: atMs.map((ms, i) => [10 + ms, state(i + 1, false)]),
   });
   const cutsOff =
-    (id: number): LoneStory =>
+    (id: number): LoneScript =>
     (cluster) =>
       cluster.sleep(500).then(() => cluster.disconnect(id));
 

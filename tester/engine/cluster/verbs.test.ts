@@ -12,9 +12,9 @@ const busy = followPlans({
   ],
 });
 
-async function playBusy(story: (cluster: Cluster) => Promise<void> | void): Promise<LoneCluster> {
+async function playBusy(script: (cluster: Cluster) => Promise<void> | void): Promise<LoneCluster> {
   const lone = new LoneCluster(busy);
-  await lone.play(story);
+  await lone.play(script);
   return lone;
 }
 
@@ -88,8 +88,8 @@ test("deliverAgain delivers once or repeatedly, and marks it as a miss if there 
 });
 
 test("deliverAgain rejects a zero wait, which would deliver nothing or never end", async () => {
-  const story = (cluster: Cluster): Promise<void> => cluster.deliverAgain([], { everyMs: 0, forMs: 10 });
-  await expect(new LoneCluster(silent).play(story)).rejects.toThrow("must be longer than 0 ms");
+  const script = (cluster: Cluster): Promise<void> => cluster.deliverAgain([], { everyMs: 0, forMs: 10 });
+  await expect(new LoneCluster(silent).play(script)).rejects.toThrow("must be longer than 0 ms");
 });
 
 test("the marks of several runs add up, even when there is no room for more names", () => {

@@ -3,12 +3,12 @@ import { Simulator } from "../sim/simulator";
 import { Waiting } from "./waiting";
 
 /** Runs a scenario while an event happens every 10 µs. The conditions are checked after each event. */
-async function play(story: (waiting: Waiting, sim: Simulator) => Promise<void>): Promise<void> {
+async function play(script: (waiting: Waiting, sim: Simulator) => Promise<void>): Promise<void> {
   const sim = new Simulator();
   const waiting = new Waiting(sim);
   let finished: Promise<void> | undefined;
   sim.at(0, () => {
-    finished = story(waiting, sim);
+    finished = script(waiting, sim);
     return endOfEvent();
   });
   for (let atUs = 10; atUs <= 200; atUs += 10) sim.at(atUs, () => waiting.checkConditions());

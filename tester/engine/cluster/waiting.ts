@@ -20,12 +20,12 @@ export class Waiting {
   /**
    * The number of the current scenario. `abandon` increments it, and the waits of an abandoned scenario never resolve.
    */
-  story = 0;
+  generation = 0;
 
   constructor(private readonly sim: Clock) {}
 
   abandon(): void {
-    this.story++;
+    this.generation++;
     this.waiters = [];
   }
 
@@ -52,10 +52,10 @@ export class Waiting {
 
   sleep(delayUs: number): Promise<void> {
     this.sleptUs += delayUs;
-    const { story } = this;
+    const { generation } = this;
     return new Promise((resolve) => {
       this.sim.after(delayUs, () => {
-        if (story !== this.story) return;
+        if (generation !== this.generation) return;
         this.woken = true;
         resolve();
         return this.wake();

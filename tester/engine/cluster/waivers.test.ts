@@ -1,5 +1,5 @@
 /** Tests when a demand doesn't apply: after shrinking, after an election, or in a protocol that differs from Raft. */
-import { unmet, type DemandStory } from "./demands.fixture";
+import { unmet, type DemandScript } from "./demands.fixture";
 import { apply, skippableSteps, started, state, type ScriptedEffects, type Plans } from "./lone-cluster.fixture";
 
 const LEADS: ScriptedEffects = [[1, state(1, true)]];
@@ -8,7 +8,7 @@ const APPLIES: ScriptedEffects = [[1, apply(1, "a")]];
 
 describe("in an edited run", () => {
   const ALL = "f1 c1 w1 s3";
-  test.each<[string, string, ScriptedEffects, DemandStory]>([
+  test.each<[string, string, ScriptedEffects, DemandScript]>([
     ["calm", "c1 w1", LEADS, (demands) => demands.calm(9)],
     ["keeps", "c1 w1", [], (demands) => demands.keeps(0, 9)],
     ["applied", "c1", [], (demands) => demands.applied(1)],
@@ -20,33 +20,33 @@ describe("in an edited run", () => {
     ["atLeast", ALL, [], (demands) => demands.atLeast(2, 1, "", "")],
     ["smallState", ALL, [], (demands) => demands.smallState(-1, "")],
   ])("%s is waived only by the edits %s", async (_, expected, plan, demand) => {
-    const story: DemandStory = (demands, cluster) => skippableSteps(cluster).then(() => demand(demands, cluster));
+    const script: DemandScript = (demands, cluster) => skippableSteps(cluster).then(() => demand(demands, cluster));
     const waiving = [];
     for (const edits of ["m", ...ALL.split(" ")])
-      if (!(await unmet({ 0: plan }, story, { edits }))) waiving.push(edits);
+      if (!(await unmet({ 0: plan }, script, { edits }))) waiving.push(edits);
     expect(waiving.join(" ")).toBe(expected);
   });
 
   test("a skipped agree submits nothing, and returns the number of accepted commands", async () => {
-    const story: DemandStory = async (demands) => {
+    const script: DemandScript = async (demands) => {
       await demands.tryAt(0, "a");
       expect(await demands.agree("b")).toBe(1);
     };
-    expect(await unmet({}, story, { edits: "c2", onStart: () => [started(1, 1)] })).toBeUndefined();
+    expect(await unmet({}, script, { edits: "c2", onStart: () => [started(1, 1)] })).toBeUndefined();
   });
 
-  test.each<[string, DemandStory]>([
+  test.each<[string, DemandScript]>([
     ["a hold", (_, cluster) => cluster.hold({}).close()],
     ["a planned crash", (_, cluster) => cluster.crashWithin(1, () => undefined)],
   ])("no progress can be demanded while %s is pending", async (_, plan) => {
-    const story: DemandStory = async (demands, cluster) => {
+    const script: DemandScript = async (demands, cluster) => {
       const leader = await demands.leader();
       plan(demands, cluster);
       await demands.keeps(leader, 9);
       if (!cluster.edits.changesScenario) demands.owing();
     };
-    expect(await unmet({ 0: LEADS }, story)).toBeUndefined();
-    await expect(unmet({ 0: LEADS }, story, { edits: "w9" })).rejects.toThrow(
+    expect(await unmet({ 0: LEADS }, script)).toBeUndefined();
+    await expect(unmet({ 0: LEADS }, script, { edits: "w9" })).rejects.toThrow(
       "held back or a planned crash is pending",
     );
   });
@@ -55,12 +55,12 @@ describe("in an edited run", () => {
     ["f1", undefined],
     ["w9", "no-leader-without-majority"],
   ])("noLeader applies only if all of the servers are still cut off: %s", async (edits, demand) => {
-    const story: DemandStory = (demands, cluster) => {
+    const script: DemandScript = (demands, cluster) => {
       cluster.disconnect(0);
       cluster.disconnect(1);
       return demands.noLeader([0, 1], 9);
     };
-    expect((await unmet({ 0: LEADS }, story, { edits }))?.demand).toBe(demand);
+    expect((await unmet({ 0: LEADS }, script, { edits }))?.demand).toBe(demand);
   });
 });
 
@@ -94,11 +94,11 @@ describe("under a service, applied", () => {
   });
 
   test("remembers a leader that crashed before the demand", async () => {
-    const story: DemandStory = async (demands, cluster) => {
+    const script: DemandScript = async (demands, cluster) => {
       cluster.crash(await demands.leader());
       await demands.applied(1);
     };
-    expect(await unmet({ 0: LEADS, 1: ELECTED }, story, { role: "kv" })).toBeUndefined();
+    expect(await unmet({ 0: LEADS, 1: ELECTED }, script, { role: "kv" })).toBeUndefined();
   });
 });
 
@@ -108,9 +108,9 @@ test.each<[string, ScriptedEffects, boolean, string | undefined]>([
   ["steps down", [...LEADS, [50, state(1, false)]], true, undefined],
   ["is elected again", [...LEADS, [50, state(2, true)]], true, undefined],
 ])("appliedWhileLeading, if the leader %s", async (_, plan, accepts, demand) => {
-  const story: DemandStory = async (demands) =>
+  const script: DemandScript = async (demands) =>
     demands.appliedWhileLeading(await demands.leader(), await demands.tryAt(0, "a"));
-  expect((await unmet({ 0: plan }, story, { onStart: () => [started(1, 1, accepts)] }))?.demand).toBe(demand);
+  expect((await unmet({ 0: plan }, script, { onStart: () => [started(1, 1, accepts)] }))?.demand).toBe(demand);
 });
 
 test("with ownTerms, followers needn't share their leader's term", async () => {
@@ -120,24 +120,24 @@ test("with ownTerms, followers needn't share their leader's term", async () => {
 });
 
 test("with noOps, indexes are free, and only the tester's commands count as committed", async () => {
-  const story: DemandStory = async (demands) => {
+  const script: DemandScript = async (demands) => {
     demands.at(1, 5);
     for (const command of ["a", "b"]) await demands.tryAt(0, command);
     await demands.notCommitted(1, 9);
   };
   const options = { differences: { noOps: "by design" }, onStart: () => [started(1, 1)] };
-  expect(await unmet({ 0: [[1, apply(1, null)]] }, story, options)).toBeUndefined();
-  expect(await unmet({ 0: APPLIES }, story, options)).toMatchObject({ demand: "no-commit-without-majority" });
+  expect(await unmet({ 0: [[1, apply(1, null)]] }, script, options)).toBeUndefined();
+  expect(await unmet({ 0: APPLIES }, script, options)).toMatchObject({ demand: "no-commit-without-majority" });
 });
 
 describe("a minority that has most of the votes must make progress", () => {
   /** S0 has three votes, and only S0 and S1 are connected. */
-  function playWeighted(servers: number, demand: DemandStory, plans: Plans = {}) {
-    const story: DemandStory = (demands, cluster) => {
+  function playWeighted(servers: number, demand: DemandScript, plans: Plans = {}) {
+    const script: DemandScript = (demands, cluster) => {
       cluster.disconnect(...cluster.except(0, 1));
       return demand(demands, cluster);
     };
-    return unmet(plans, story, {
+    return unmet(plans, script, {
       servers,
       voting: { votes: (id) => (id === 0 ? 3 : 1) },
       onStart: () => [started(1, 1)],
@@ -160,11 +160,11 @@ describe("a minority that has most of the votes must make progress", () => {
   });
 
   test("a failure isn't due to a tie if one server has applied the command", async () => {
-    const story: DemandStory = (demands) => demands.agree("a", { command: "a", by: "majority" });
-    expect(await playWeighted(4, story, { 0: [...APPLIES, ...LEADS] })).toMatchObject({
+    const script: DemandScript = (demands) => demands.agree("a", { command: "a", by: "majority" });
+    expect(await playWeighted(4, script, { 0: [...APPLIES, ...LEADS] })).toMatchObject({
       servers: [1],
       isTie: undefined,
     });
-    expect(await playWeighted(4, story, { 0: [...APPLIES, ...LEADS], 1: APPLIES })).toBeUndefined();
+    expect(await playWeighted(4, script, { 0: [...APPLIES, ...LEADS], 1: APPLIES })).toBeUndefined();
   });
 });

@@ -12,7 +12,7 @@ import { messageWordsIn } from "./message-words";
 import { comparable, hasOwnIndices, OWN_INDICES } from "./own-indices";
 import { originsOf } from "./origins";
 import { RULES, type RuleName, type RaftFinding, type RaftFindings } from "./rule";
-import { storyOf } from "../story";
+import { selectKeyEvents } from "../key-events";
 import { factsOf } from "./facts/facts";
 import { serviceHint } from "../service/hints";
 import { waitingAt } from "./waiting";
@@ -35,7 +35,7 @@ export function diagnose(events: readonly TraceEvent[], violation: Violation): E
   return {
     broken: broken.map((each) => brokenFrom(RULES, each)),
     facts,
-    story: storyOf(world, broken[0], violation, messageWordsIn(world)),
+    story: selectKeyEvents(world, broken[0], violation, messageWordsIn(world)),
     waiting: waitingAt(world, violation),
     hidden: [...hiddenIn(world), ...(isRenumbered ? [OWN_INDICES] : [])],
   };

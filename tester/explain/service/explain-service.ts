@@ -5,17 +5,17 @@
 import { brief, EventDescriber, isIdle, type EventOf, type TraceEvent } from "../../engine/trace/index";
 import type { Violation } from "../../laws/index";
 import { protocolIn } from "../../protocols/index";
-import type { Explanation, StoryLine } from "../diagnosis";
+import type { Explanation, KeyEvent } from "../diagnosis";
 import { diagnose } from "../explainers";
 import { stopFacts } from "../stop-facts";
-import { foldRepeats } from "../story";
+import { foldRepeats } from "../key-events";
 import { serviceFacts } from "./facts";
 import { restoreWords, SERVICE_RULES } from "./hints";
 import { diagnoseLayers, hasLayers, isAboutReplicas } from "./layers";
 import { requestFacts } from "./request-facts";
 import { ServiceRun, type RpcAttempt, type ServiceOperation } from "./service-run";
 
-/** A story includes only the last few faults, and the last few attempts of a client. */
+/** The key events include only the last few faults, and the last few attempts of a client. */
 const FAULTS_MAX = 3;
 const ATTEMPTS_MAX = 2;
 /** A request that was sent this shortly before the run ended may still have been on its way. */
@@ -39,11 +39,11 @@ export function explainRun(events: readonly TraceEvent[], violation: Violation):
   const isBelow =
     isAboutReplicas(events, violation) || (first !== undefined && !isGuessed && !LIMIT_DEMANDS.includes(violation.law));
   if (isBelow || violation.frames.length > 0) return { ...below, broken, facts };
-  const story = LIMIT_DEMANDS.includes(violation.law) ? [] : storyOf(run, violation);
+  const story = LIMIT_DEMANDS.includes(violation.law) ? [] : selectKeyEvents(run, violation);
   return { ...below, broken, facts, story, isStoryWhole: true };
 }
 
-function storyOf(run: ServiceRun, violation: Violation): StoryLine[] {
+function selectKeyEvents(run: ServiceRun, violation: Violation): KeyEvent[] {
   const { evidenceAt } = violation;
   const subject = run.subjectOf(violation);
   // If the law lists its own evidence, that evidence already describes what the clients did.
@@ -53,14 +53,14 @@ function storyOf(run: ServiceRun, violation: Violation): StoryLine[] {
   return foldRepeats([...clients, ...faults].sort((a, b) => a.n - b.n));
 }
 
-function lineAt({ n, atUs }: TraceEvent, text: string): StoryLine {
+function lineAt({ n, atUs }: TraceEvent, text: string): KeyEvent {
   return { n, atUs, text };
 }
 
 /**
  * Describes an operation's last attempts. For a wrong get, adds the write that it missed or saw twice, and any restore.
  */
-function clientsPart(run: ServiceRun, subject: ServiceOperation, { writeAt, n }: Violation): StoryLine[] {
+function clientsPart(run: ServiceRun, subject: ServiceOperation, { writeAt, n }: Violation): KeyEvent[] {
   const write = run.operations.find(({ invoke }) => invoke.n === writeAt) ?? run.missedBy(subject) ?? subject;
   const { index: word } = new EventDescriber([], run.servers, protocolIn(run.events).words).numbers;
   const entries = write.entries.filter((each) => each.n <= n).filter((_, i, all) => i === 0 || i === all.length - 1);
@@ -75,7 +75,7 @@ function clientsPart(run: ServiceRun, subject: ServiceOperation, { writeAt, n }:
 }
 
 /** Describes an operation's last attempts. Attempts with the same outcome share a line. */
-function attemptLines(run: ServiceRun, operation: ServiceOperation): StoryLine[] {
+function attemptLines(run: ServiceRun, operation: ServiceOperation): KeyEvent[] {
   const outcomeOf = ({ arrival, answer, isReturned }: RpcAttempt): string => {
     if (answer === undefined) return arrival === undefined ? "never arrives" : "gets no reply";
     return `gets ${brief(answer.reply, 32)}${isReturned ? "" : ", but the reply is lost"}`;
@@ -107,7 +107,7 @@ function atOnce(events: readonly TraceEvent[]): TraceEvent[][] {
 }
 
 /** Describes the last faults and the last leader change since event `from`. The run's last fault is always included. */
-function faultsSince({ events, servers }: ServiceRun, from: number, { n }: Violation): StoryLine[] {
+function faultsSince({ events, servers }: ServiceRun, from: number, { n }: Violation): KeyEvent[] {
   const describer = new EventDescriber([], servers, protocolIn(events).words);
   const past = events.slice(0, n + 1);
   const isFault = (event: TraceEvent): boolean =>

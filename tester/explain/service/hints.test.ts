@@ -143,7 +143,7 @@ class ClientTrace {
     return this.diagnosis(law).layer;
   }
 
-  story(law = "linearizable"): string[] {
+  listKeyEvents(law = "linearizable"): string[] {
     return this.diagnosis(law).story.map(({ text }) => text);
   }
 
@@ -168,7 +168,7 @@ class ClientTrace {
   }
 }
 
-test("a stale read's hint and story name the write that it missed", () => {
+test("a stale read's hint and key events name the write that it missed", () => {
   const clients = new ClientTrace();
   clients.append(1, "(one)");
   clients.get(2, "");
@@ -176,7 +176,7 @@ test("a stale read's hint and story name the write that it missed", () => {
   expect(clients.describeFirst()).toBe(
     'S2 replies to the get when it has applied only up to index 0, although C0\'s append of "(one)" is at index 1',
   );
-  expect(clients.story()).toEqual([
+  expect(clients.listKeyEvents()).toEqual([
     'S0 applies C0\'s append of "(one)" at index 1',
     'C0\'s get request to S2 gets {"value":""}',
   ]);
@@ -432,5 +432,5 @@ test("a request that is on its way when the run ends isn't said to be lost", () 
   const clients = new ClientTrace();
   clients.refusedGet(3);
   clients.sends({});
-  expect(clients.story("operation")).toEqual(["C0's get request to S0 gets {} (3 times)"]);
+  expect(clients.listKeyEvents("operation")).toEqual(["C0's get request to S0 gets {} (3 times)"]);
 });

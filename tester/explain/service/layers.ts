@@ -2,7 +2,7 @@
 import { groupsIn, placeIn, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/index";
 import type { Violation } from "../../laws/index";
 import { isLawOfReplicas, protocolIn } from "../../protocols/index";
-import type { Broken, Explanation, StoryLine } from "../diagnosis";
+import type { Broken, Explanation, KeyEvent } from "../diagnosis";
 import { brokenRules, diagnose } from "../explainers";
 import { isAboutProgress } from "../ranking";
 import { leadersAtEnd } from "../run-view";
@@ -26,7 +26,7 @@ function diagnoseGroup(group: GroupTrace, violation: Violation): Explanation {
   const servers = violation.servers.filter((id) => has(group, [id])).map((id) => view.numberOf(id));
   const { broken, facts = [], story, waiting, hidden } = diagnose(events, { ...violation, n, servers });
   // Skip events that describe the tester's actions, because they already name servers as the whole run does.
-  const renamed = ({ n, text }: StoryLine): string => ("text" in events[n] ? text : view.renameNodes(text));
+  const renamed = ({ n, text }: KeyEvent): string => ("text" in events[n] ? text : view.renameNodes(text));
   return {
     broken: broken.map((each) => brokenInWhole(each, group)),
     facts: facts.map((fact) => ({ ...fact, text: view.renameNodes(fact.text) })),

@@ -14,9 +14,9 @@ export function firstBlocked(run: Recording, { servers, n, frames }: Violation):
 }
 
 /** Marks the end of the window of the last stall that the report describes. The code above it is the window. */
-export function lastStall(run: Recording, story: readonly string[]): Hit | undefined {
+export function lastStall(run: Recording, paragraphs: readonly string[]): Hit | undefined {
   const stalls = run.events.filter((event) => event.kind === "stall");
-  const stall = stalls.findLast(({ next }) => story.some((paragraph) => paragraph.includes(next)));
+  const stall = stalls.findLast(({ next }) => paragraphs.some((paragraph) => paragraph.includes(next)));
   return stall && heldAt(run, stall.server, stall.n, stall.place, `the tester delayed a ${THREAD} before this`);
 }
 

@@ -11,7 +11,7 @@ import type { Branch } from "../../engine/index";
 import { asLent, isLent, type SubmittedFile } from "../../submission/index";
 import { courseNamesIn, MISSING_NAMES } from "../course-names";
 import { headerOf } from "../header";
-import type { GoOutline } from "../outline";
+import type { GoFileSummary } from "../file-summary";
 import { isCourseFile } from "../packages";
 import type { GoPlan } from "../plan";
 import { runTool, type BuildSite } from "./site";
@@ -36,7 +36,7 @@ export interface Rewritten {
   unknown: (AdapterLine & { name: string; known: string[] })[];
 }
 
-export async function outlinesOf(files: readonly SubmittedFile[], site: BuildSite): Promise<GoOutline[]> {
+export async function summarizeFiles(files: readonly SubmittedFile[], site: BuildSite): Promise<GoFileSummary[]> {
   const sources = files
     .filter(({ name }) => name.endsWith(".go"))
     .map((file) => ({
@@ -44,10 +44,10 @@ export async function outlinesOf(files: readonly SubmittedFile[], site: BuildSit
       text: file.text.replace(/^\ufeff/, ""),
       course: isCourseFile(file) ? courseNamesIn(headerOf(file.text).package) : undefined,
     }));
-  const outlines = await ask<GoOutline[]>("outline", sources, site);
+  const summaries = await ask<GoFileSummary[]>("summarize", sources, site);
   // A file that is reduced to its additions loses its comments, but must stay secret if it is lent.
   const lent = new Set(files.filter(({ text }) => isLent(text)).map(({ name }) => name));
-  return outlines.map((each) =>
+  return summaries.map((each) =>
     lent.has(each.name) && !isLent(each.text) ? { ...each, text: asLent(each.text) } : each,
   );
 }

@@ -23,12 +23,12 @@ import { isIncluded, MINOR_MIN } from "../constraints";
 import { ADDED } from "../course-files";
 import { cluesIn, targetOf, type GoTarget } from "../edition";
 import { gapSentence } from "../gaps";
-import { hasCourseFields, type GoOutline } from "../outline";
+import { hasCourseFields, type GoFileSummary } from "../file-summary";
 import { planOf, type GoPackage, type GoPlan, type GoWorld, type Use } from "../plan";
 import { recordedVersion } from "../recorded-version";
 import { optionalClassesOf, withoutClasses } from "../service-table";
 import { hasRaft, unknownSkeleton } from "../unknown-skeleton";
-import { outlinesOf, rewrite, type Rewritten } from "./adapter";
+import { summarizeFiles, rewrite, type Rewritten } from "./adapter";
 import { errorsIn, gapAmong, plainText, problemsAmong, type FailedBuild } from "./blame";
 import { keepModule, keptModule } from "./kept-modules";
 import { mayBecomeStandard, mayBeNewer, newerSyntaxIn, notInThisGo, unknownSyntaxIn } from "./newer-names";
@@ -85,7 +85,7 @@ async function buildTarget(
   order: BuildRequest,
   site: BuildSite,
 ): Promise<Compiled> {
-  const sources = await outlinesOf(files, site);
+  const sources = await summarizeFiles(files, site);
   const build = (each: GoTarget): Promise<Compiled> =>
     buildPlan(planOf(files, sources, each, worldOf(site.go, order)), each, order, site);
   const optional = typeof target === "string" ? [] : optionalClassesOf(target);
@@ -169,7 +169,7 @@ async function moduleOf(
 }
 
 /** Returns the first line of each loop in these files, keyed by `file:line`. */
-function quotedLoops({ loops }: Rewritten, files: readonly GoOutline[]): Record<string, string> {
+function quotedLoops({ loops }: Rewritten, files: readonly GoFileSummary[]): Record<string, string> {
   const lines = new Map(files.map(({ name, text }) => [name, text.split("\n")]));
   const quoted: Record<string, string> = {};
   for (const { file, line } of loops)

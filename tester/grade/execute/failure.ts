@@ -2,7 +2,7 @@
  * Explains failed tests. Diagnosis takes an eighth of the CPU time needed to grade a class, so long traces go to worker
  * threads. Otherwise every submission's child processes would sit idle while they waited for their next run.
  */
-import { DEFAULT_IMPL, failureText, fitToWidth, outlineText, paintFor, WIDTH } from "../../report/index";
+import { DEFAULT_IMPL, failureText, fitToWidth, redactedText, paintFor, WIDTH } from "../../report/index";
 import { explain, runReportOf, type RunReport } from "../../explain/index";
 import {
   builtFilePath,
@@ -36,7 +36,7 @@ export function failureOf(result: ScenarioResult, sources: string): TestGrade["f
   const text = failureText(runReport, { impl: DEFAULT_IMPL, sources, paint: paintFor(false), width: Infinity });
   const lines = text.trim().split("\n");
   const message = fitToWidth(paragraph(lines.map((each) => cutShown(shown(each), LINE_MAX))), WIDTH);
-  return { token: run.token, violation, message, outline: outlineText(runReport), cause: runReport.failure!.cause };
+  return { token: run.token, violation, message, outline: redactedText(runReport), cause: runReport.failure!.cause };
 }
 
 /** The trace comes from an untrusted child process. A malformed trace must not prevent a grade. */

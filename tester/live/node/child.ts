@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { chooseStackWriters, machineSentence } from "../../base/index";
 import { endIfOrphaned, LoadedProgram, type EventIn, type Program } from "../../engine/index";
 import type { NodeId } from "../../engine/trace/index";
-import { SECRET, withGaps, type FromNode, type Hello, type ToNode } from "../frame";
+import { SECRET, withGaps, type FromNode, type Hello, type ToNode } from "../node-messages";
 import { RecordWriter, startedWith } from "../record/record";
 import { onJson, sendJson } from "../sockets";
 import { LossyStore, realStore, type FileStore } from "./file-store";

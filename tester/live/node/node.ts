@@ -2,7 +2,7 @@
 import { endOfEvent } from "../../base/index";
 import { EventLoop, type Effect, type EventIn, type LoopClock, type Mailbox } from "../../engine/index";
 import type { NodeId } from "../../engine/trace/index";
-import type { FromNode, KillTrap } from "../frame";
+import type { FromNode, KillTrap } from "../node-messages";
 import type { RecordedTurn, RecordWriter } from "../record/record";
 import type { SavedFile } from "./saved-file";
 import type { WallClock } from "./wall-clock";

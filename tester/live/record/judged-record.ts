@@ -5,7 +5,7 @@ import { reliable } from "../../engine/index";
 import {
   firstEvent,
   printedBefore,
-  storyOf,
+  describeLastEvents,
   verdictOfLawResult,
   type DeliveredEvent,
   type RunOutcome,
@@ -167,7 +167,7 @@ export function resultOfRecord(file: string, judged: RecordVerdict): ScenarioRes
     verdict,
     violation,
     reason: breach?.unknown,
-    story: violation === undefined ? [] : storyOf(trace, violation, servers),
+    story: violation === undefined ? [] : describeLastEvents(trace, violation, servers),
     logs: violation === undefined ? [] : printedBefore(trace, servers),
     stats: { virtualUs, servers, rpcs, bytes: 0, commits, events },
     traceHash: trace.hash(),

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { readAt, readPart, sha256, withFile } from "../../base/index";
 import type { Effect, EventIn, Program } from "../../engine/index";
 import { withFault, type EventData, type NodeId } from "../../engine/trace/index";
-import { withGaps } from "../frame";
+import { withGaps } from "../node-messages";
 import { upgradedAction, upgradedEffect } from "./older-records";
 import { TextChanges } from "./text-changes";
 

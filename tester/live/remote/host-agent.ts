@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { readPart } from "../../base/index";
 import { kitIdentity } from "../../run/index";
 import { listen, onJson, sendJson } from "../sockets";
-import { isClusterId, type FromHost, type ToHost } from "./remote-frame";
+import { isClusterId, type FromHost, type ToHost } from "./host-messages";
 import { Launcher } from "../launcher";
 import type { LiveProcess } from "../live-process";
 import { completeRecord } from "../record/record";

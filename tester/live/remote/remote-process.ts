@@ -6,8 +6,8 @@ import { defer, UsageError } from "../../base/index";
 import type { Program } from "../../engine/index";
 import { kitIdentity } from "../../run/index";
 import { onJson, sendJson } from "../sockets";
-import type { FromHost, ToHost } from "./remote-frame";
-import type { FromNode, ToNode } from "../frame";
+import type { FromHost, ToHost } from "./host-messages";
+import type { FromNode, ToNode } from "../node-messages";
 import type { DiskKind, ServerProcess } from "../live-process";
 
 const ANSWER_MS = 5_000;

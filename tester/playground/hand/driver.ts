@@ -54,11 +54,11 @@ async function run(
 ): Promise<DriveResult> {
   const part = labPart(lab);
   const moves = allowedMoves(given, handRulesOf(part), servers);
-  const story = byHandIn(part, byHandName(servers), moves)!;
+  const definition = byHandIn(part, byHandName(servers), moves)!;
   const name = title === undefined ? byHandName(servers) : `${OWN_PREFIX}${nameFor(title)}`;
   const edits = title === undefined && moves.length > 0 ? printEdits([{ kind: "moves", moves }]) : "";
   const states: Inspected[] = [];
-  const { outcome, trace } = await runOnce(loaded, { ...story, ...inheritedFields(lab, name) }, seed, edits, {
+  const { outcome, trace } = await runOnce(loaded, { ...definition, ...inheritedFields(lab, name) }, seed, edits, {
     states,
   });
   if (title === undefined) return { outcome, events: trace.events, states };

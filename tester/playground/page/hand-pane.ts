@@ -173,7 +173,7 @@ export class HandPane {
       each.ariaPressed = String(each.textContent === scene.title);
     this.view.load(Film.of(scene.events), scene.story);
     if (matchMedia("(prefers-reduced-motion: reduce)").matches) this.view.goToStep(0);
-    else this.view.play("story");
+    else this.view.play("key events");
   }
 
   /** If the new mode hides the focused button, the focus moves to the element with the id `fallback`. */

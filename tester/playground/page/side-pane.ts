@@ -5,7 +5,7 @@ import { Tabs } from "./tabs";
 
 export class SidePane {
   private readonly tabs = new Tabs(find("views"), (name) => this.show(name));
-  private frame: HTMLIFrameElement | undefined;
+  private iframe: HTMLIFrameElement | undefined;
 
   private shown = "Cluster";
   private isTimelineHidden = false;
@@ -19,17 +19,17 @@ export class SidePane {
     private readonly clusterHidden: () => void,
   ) {
     addEventListener("message", ({ source, data }) => {
-      if (source === this.frame?.contentWindow) follow(String(data));
+      if (source === this.iframe?.contentWindow) follow(String(data));
     });
     find("enlarge").hidden = !document.fullscreenEnabled;
-    find("enlarge").addEventListener("click", () => void this.frame?.requestFullscreen());
+    find("enlarge").addEventListener("click", () => void this.iframe?.requestFullscreen());
     this.clear();
   }
 
   show(name: string): void {
     this.shown = name;
     this.tabs.show(
-      ["Cluster", "Handout", ...(this.frame === undefined || this.isTimelineHidden ? [] : ["Timeline"])],
+      ["Cluster", "Handout", ...(this.iframe === undefined || this.isTimelineHidden ? [] : ["Timeline"])],
       name,
     );
     if (name !== "Cluster") this.clusterHidden();
@@ -38,11 +38,11 @@ export class SidePane {
   }
 
   draw(page: string, run: Linked): void {
-    this.frame = document.createElement("iframe");
-    this.frame.title = "Timeline of the run";
-    this.frame.sandbox.add("allow-scripts");
-    this.frame.srcdoc = page;
-    find("timeline").replaceChildren(this.frame);
+    this.iframe = document.createElement("iframe");
+    this.iframe.title = "Timeline of the run";
+    this.iframe.sandbox.add("allow-scripts");
+    this.iframe.srcdoc = page;
+    find("timeline").replaceChildren(this.iframe);
     find<HTMLAnchorElement>("link").href = fragmentOf(run);
     if (!this.isTimelineHidden) this.show("Timeline");
   }
@@ -51,13 +51,13 @@ export class SidePane {
   hideTimeline(isHidden: boolean): void {
     if (isHidden === this.isTimelineHidden) return;
     this.isTimelineHidden = isHidden;
-    if (!isHidden && this.frame !== undefined) this.show("Timeline");
+    if (!isHidden && this.iframe !== undefined) this.show("Timeline");
     else this.leaveTimeline();
   }
 
   clear(): void {
-    this.frame?.remove();
-    this.frame = undefined;
+    this.iframe?.remove();
+    this.iframe = undefined;
     this.leaveTimeline();
   }
 

@@ -2,7 +2,7 @@
 import { cutShown, line, paragraph, shownLine, type Shown } from "../../base/index";
 import { isGivenLine } from "../../submission/index";
 import { pathIn } from "../source-lines";
-import { fitToWidth } from "../terminal/fitted";
+import { fitToWidth } from "../terminal/wrap";
 import { labName } from "../terminal/test-lines";
 import type { SourceBranch } from "./source-branches";
 

@@ -16,7 +16,7 @@ import { STYLE } from "./style";
 interface SvgOptions {
   title: string;
   /** The steps to play. If absent, the animation plays the events between the indices `from` and `until`. */
-  story?: readonly PlayerStep[];
+  keyEvents?: readonly PlayerStep[];
   from?: number;
   until?: number;
   /** The step that the still picture shows. The default is the last frame. */
@@ -26,7 +26,7 @@ interface SvgOptions {
 const FRAME_MS = 50;
 /** How long the last frame stays on screen before the animation repeats. */
 const REST_MS = 2_000;
-/** The maximum length of an animation without a story. A longer one would be too large to play. */
+/** The maximum length of an animation without key events. A longer one would be too large to play. */
 const LENGTH_MAX_MS = 60_000;
 const WIDTH_PX = 600;
 const MARGIN_PX = 16;
@@ -49,37 +49,37 @@ function recordFilm(
   stillStep: number | undefined,
   caption: { lines: number; y: number },
 ) {
-  const { film, story } = player;
-  const isStory = story.length > 0;
+  const { film, keyEvents } = player;
+  const hasKeyEvents = keyEvents.length > 0;
   const animation = new Animation(FRAME_MS);
   const said = new Set<string>();
   let height = 0;
   let still: number | undefined;
   for (let restMs = 0; restMs < REST_MS;) {
-    const emphasis = isStory ? emphasisOf(player) : undefined;
-    const scene = sceneOf(film, momentOf(film, player.cursor), WIDTH_PX, emphasis, featuredNodes(film, story));
+    const emphasis = hasKeyEvents ? emphasisOf(player) : undefined;
+    const scene = sceneOf(film, momentOf(film, player.cursor), WIDTH_PX, emphasis, featuredNodes(film, keyEvents));
     const sentence = player.shownStep?.text ?? latestNews(film, player.cursor.place);
     said.add(sentence);
     height = Math.max(height, scene.height);
-    if (isStory && player.isStill && player.step === stillStep) still ??= animation.frames;
+    if (hasKeyEvents && player.isStill && player.step === stillStep) still ??= animation.frames;
     // Update the displayed clock only at events. Otherwise every frame would need its own text element.
     const { atUs } = film.events[player.cursor.place];
     animation.add([...scene.layers, captionOf(player, wrapCaption(sentence).slice(0, caption.lines), atUs, caption.y)]);
     if (player.mode === "paused") restMs += FRAME_MS;
     player.advance(FRAME_MS);
     const isOver = player.cursor.place >= until || animation.frames * FRAME_MS >= LENGTH_MAX_MS;
-    if (!isStory && isOver) player.goTo(Math.min(until, player.cursor.place));
+    if (!hasKeyEvents && isOver) player.goTo(Math.min(until, player.cursor.place));
   }
   return { ...animation.render(still ?? animation.frames - 1), said, height };
 }
 
 /** Returns the file's text, and the index of the last event that it shows. */
 export function animatedSvg(film: Film, options: SvgOptions): { svg: string; reached: number } {
-  const { title, story = [], from = 0, until = film.last, still } = options;
-  const player = new Player(film, story);
+  const { title, keyEvents = [], from = 0, until = film.last, still } = options;
+  const player = new Player(film, keyEvents);
   player.goTo(from);
-  player.play(story.length > 0 ? "story" : "run");
-  const lines = Math.max(1, ...story.map((step) => wrapCaption(step.text).length));
+  player.play(keyEvents.length > 0 ? "key events" : "run");
+  const lines = Math.max(1, ...keyEvents.map((step) => wrapCaption(step.text).length));
   const headPx = 36 + lines * CAPTION.linePx;
   const { elements, css, said, height } = recordFilm(player, until, still, { lines, y: -headPx - 8 });
   const legend = legendSprites(film, height + 22);

@@ -161,8 +161,10 @@ const STEP_NAMES: Readonly<Record<PlayerStep["kind"], string>> = {
 const SKIPPED_MIN_US = 50_000;
 
 /** Returns the heading above a caption: the current step, and the time that was skipped. */
-export function headingOf({ story, step, skippedUs, mode }: Player): string {
+export function headingOf({ keyEvents, step, skippedUs, mode }: Player): string {
   const skipped = skippedUs < SKIPPED_MIN_US ? "" : `${secondsOf(skippedUs)} later`;
   if (step === undefined) return mode === "live" ? "Live" : skipped && `${skipped} (nothing changed in between)`;
-  return STEP_NAMES[story[step].kind] || [`Step ${step + 1} of ${story.length}`, skipped].filter(Boolean).join(", ");
+  return (
+    STEP_NAMES[keyEvents[step].kind] || [`Step ${step + 1} of ${keyEvents.length}`, skipped].filter(Boolean).join(", ")
+  );
 }

@@ -1,4 +1,4 @@
-/** Positions the servers, clients, logs and frames. One unit is one pixel, so text has the same size at every width. */
+/** Positions the servers, clients, logs and boxes. One unit is one pixel, so text has the same size at every width. */
 import type { NodeId } from "../../engine/trace/index";
 import type { FilmGroup } from "./film";
 import type { Point } from "./sprite";
@@ -9,9 +9,9 @@ const LABEL_PX = 44;
 const BESIDE_MIN_PX = 610;
 /** The width of a ring that has the logs beside it. A ring of up to three servers needs less. */
 const RING_PX = { few: 290, least: 340, most: 440 };
-const FRAME = { minPx: 176, gapPx: 8, headPx: 42 };
-/** The frame size for a group that is one server and runs no replica. This frame shares a row with the clients. */
-const SMALL_FRAME = { width: 88, height: 112 };
+const BOX = { minPx: 176, gapPx: 8, headPx: 42 };
+/** The box size for a group that is one server and runs no replica. This box shares a row with the clients. */
+const SMALL_BOX = { width: 88, height: 112 };
 export const CLERK = { heightPx: 38, minPx: 128, maxPx: 240, gapPx: 8 };
 
 /** A server's center and radius, and where its label goes: -1 above, 1 below. */
@@ -26,7 +26,7 @@ export interface Area extends Point {
   width: number;
 }
 
-export interface Frame extends Area {
+export interface GroupBox extends Area {
   group: FilmGroup;
   height: number;
 }
@@ -36,13 +36,13 @@ export interface LayoutContents {
   clerks: number;
   /** Returns the height of a group's logs, or 0 if it shows none. */
   logsPx(group: FilmGroup): number;
-  /** If the frames need several rows, the groups of these nodes come first. */
+  /** If the boxes need several rows, the groups of these nodes come first. */
   featured: readonly NodeId[];
 }
 
 export class Layout {
   readonly seats = new Map<NodeId, Seat>();
-  readonly frames: Frame[] = [];
+  readonly boxes: GroupBox[] = [];
   readonly logs = new Map<FilmGroup, Area>();
   /** The centers of the clients' boxes. There may be fewer boxes than clients. */
   readonly desks: Point[] = [];
@@ -87,35 +87,35 @@ export class Layout {
     const small = groups.find(({ isPlain, servers }) => isPlain && servers.length === 1 && groups.length > 1);
     const left = small === undefined ? 0 : this.placeSmall(small);
     const desksEnd = this.placeDesks({ x: left, y: 1, width: width - left }, 3);
-    let top = Math.max(desksEnd, small === undefined ? 0 : SMALL_FRAME.height) + 2 * FRAME.gapPx;
+    let top = Math.max(desksEnd, small === undefined ? 0 : SMALL_BOX.height) + 2 * BOX.gapPx;
     this.hub = { x: width / 2, y: top };
     const rest = groups.filter((group) => group !== small);
-    const rows = Math.ceil(rest.length / Math.max(1, Math.floor((width + FRAME.gapPx) / (FRAME.minPx + FRAME.gapPx))));
+    const rows = Math.ceil(rest.length / Math.max(1, Math.floor((width + BOX.gapPx) / (BOX.minPx + BOX.gapPx))));
     const columns = Math.ceil(rest.length / rows);
     const isFeatured = ({ servers }: FilmGroup): number => Number(servers.some((id) => featured.includes(id)));
     if (rows > 1) rest.sort((a, b) => isFeatured(b) - isFeatured(a));
-    const cell = (width + FRAME.gapPx) / columns;
+    const cell = (width + BOX.gapPx) / columns;
     for (let first = 0; first < rest.length; first += columns) {
       const row = rest.slice(first, first + columns);
-      const ends = row.map((group, i) => this.placeFrame(group, { x: i * cell, y: top, width: cell - FRAME.gapPx }));
-      top = Math.max(...ends) + FRAME.gapPx;
+      const ends = row.map((group, i) => this.placeBox(group, { x: i * cell, y: top, width: cell - BOX.gapPx }));
+      top = Math.max(...ends) + BOX.gapPx;
     }
-    return top - FRAME.gapPx;
+    return top - BOX.gapPx;
   }
 
   /** Places a single server in the top left corner. Returns the width that it occupies. */
   private placeSmall(group: FilmGroup): number {
-    this.frames.push({ group, x: 0, y: 0, ...SMALL_FRAME });
-    this.seats.set(group.servers[0], { x: SMALL_FRAME.width / 2, y: 48, r: 20, side: 1, shift: 0 });
-    return SMALL_FRAME.width + FRAME.gapPx;
+    this.boxes.push({ group, x: 0, y: 0, ...SMALL_BOX });
+    this.seats.set(group.servers[0], { x: SMALL_BOX.width / 2, y: 48, r: 20, side: 1, shift: 0 });
+    return SMALL_BOX.width + BOX.gapPx;
   }
 
-  /** Places a group's ring and logs in a frame. Returns the y coordinate of the frame's bottom edge. */
-  private placeFrame(group: FilmGroup, area: Area): number {
-    const ringEnd = this.placeRing(group.servers, { ...area, y: area.y + FRAME.headPx }, "small");
+  /** Places a group's ring and logs in a box. Returns the y coordinate of the box's bottom edge. */
+  private placeBox(group: FilmGroup, area: Area): number {
+    const ringEnd = this.placeRing(group.servers, { ...area, y: area.y + BOX.headPx }, "small");
     const logsPx = this.contents.logsPx(group);
     if (logsPx > 0) this.logs.set(group, { x: area.x + 4, y: ringEnd - 4, width: area.width - 6 });
-    this.frames.push({ group, ...area, height: ringEnd + logsPx - area.y });
+    this.boxes.push({ group, ...area, height: ringEnd + logsPx - area.y });
     return ringEnd + logsPx;
   }
 

@@ -1,9 +1,9 @@
 import type { TraceEvent } from "../../engine/trace/event";
 import { withSavedLogs } from "../../explain/raft/saved-logs";
 import { longRun } from "../timeline/long-run.fixture";
-import { condense } from "./condensed";
+import { condense } from "./condense";
 import { Film } from "./film";
-import { captionOf } from "./frames";
+import { captionOf } from "./group-boxes";
 import { columnsOf } from "./logs";
 import { momentOf, type LogRow, type Moment } from "./moment";
 import { RunBuilder } from "./run.fixture";

@@ -7,17 +7,17 @@ import { Player, type PlayerStep } from "./player";
 import { RunBuilder } from "./run.fixture";
 
 /** A run with a cut link and a crash, each after 30 seconds of heartbeats. */
-function quietRun(): { film: Film; story: PlayerStep[] } {
+function quietRun(): { film: Film; keyEvents: PlayerStep[] } {
   const run = new RunBuilder();
   run.idle(30);
   const cut = run.fault({ verb: "cut", link: [1, 2] });
   run.idle(30);
   const crash = run.add({ kind: "crash", server: 1, incarnation: 1, kept: 0, cut: 0 });
-  const story: PlayerStep[] = [
+  const keyEvents: PlayerStep[] = [
     { place: cut, text: "the link is cut", kind: "cause" },
     { place: crash, text: "S1 crashes", kind: "violation" },
   ];
-  return { film: Film.of(run.events), story };
+  return { film: Film.of(run.events), keyEvents };
 }
 
 /** Plays until the player pauses, and returns the screen time that it took. */
@@ -30,7 +30,7 @@ function playedMs(player: Player, look: () => void): number {
   return ms;
 }
 
-const { film, story } = quietRun();
+const { film, keyEvents } = quietRun();
 
 test("playback skips idle periods and reports how much it skipped", () => {
   const player = new Player(film);
@@ -64,13 +64,13 @@ test("live playback shows whole rounds of an idle cluster and fast-forwards to c
   expect(player.cursor.place).toBe(cut);
 });
 
-test("a story plays from its first step, pauses at each step and stops at the last", () => {
-  const player = new Player(film, story);
+test("the player starts at the first key event, pauses at each and stops at the last", () => {
+  const player = new Player(film, keyEvents);
   const rests = new Set<number>();
   player.goToStep(1);
-  player.play("story");
+  player.play("key events");
   playedMs(player, () => player.isStill && rests.add(player.cursor.place));
-  expect([...rests]).toEqual(story.map(({ place }) => place));
+  expect([...rests]).toEqual(keyEvents.map(({ place }) => place));
   expect(player.step).toBe(1);
 });
 
@@ -94,7 +94,7 @@ describe("an animated SVG", () => {
   };
 
   test("respects prefers-reduced-motion by showing the chosen step as a still image", () => {
-    const { svg } = animatedSvg(film, { title: "A run", story, still: 0 });
+    const { svg } = animatedSvg(film, { title: "A run", keyEvents, still: 0 });
     const [still, moving] = svg.split("@media (prefers-reduced-motion:no-preference)");
     expect(still).not.toContain("animation");
     expect(moving).toMatch(/@keyframes m\d+\{[\d.]+%\{transform:translate/);
@@ -105,7 +105,7 @@ describe("an animated SVG", () => {
   });
 
   test("ends at the requested event", () => {
-    expect(animatedSvg(film, { title: "A run", until: story[0].place }).reached).toBe(story[0].place);
+    expect(animatedSvg(film, { title: "A run", until: keyEvents[0].place }).reached).toBe(keyEvents[0].place);
   });
 
   test.each([NASTY.join(" "), "<a>&\u001b", "\ud800\uffff"])("escapes special characters (case %#)", (text) => {
@@ -114,7 +114,7 @@ describe("an animated SVG", () => {
     run.call(0, 1, text, text, text);
     const place = run.add({ kind: "apply", server: 0, index: 1, command: text });
     const document = parsed(
-      animatedSvg(Film.of(run.events), { title: text, story: [{ place, text, kind: "cause" }] }).svg,
+      animatedSvg(Film.of(run.events), { title: text, keyEvents: [{ place, text, kind: "cause" }] }).svg,
     );
     const elements = [...document.getElementsByTagName("*")];
     const known = ["svg", "title", "desc", "style", "g", "rect", "circle", "path", "text"];

@@ -1,5 +1,6 @@
 /**
- * Moves a cursor through a film: by single steps, at the film's pace, or along a story. It uses no clock and no DOM.
+ * Moves a cursor through a film: by single steps, at the film's pace, or along the key events. It uses no clock and no
+ * DOM.
  */
 import type { NodeId } from "../../engine/trace/index";
 import type { DiskLog } from "./sprite";
@@ -19,11 +20,11 @@ export interface PlayerStep {
 }
 
 /** Returns the index of a failure's first known or suspected cause, or of its violation if it has none. */
-export function causeOf(story: readonly PlayerStep[]): number {
-  return story.findIndex(({ kind }) => kind !== "event");
+export function causeOf(keyEvents: readonly PlayerStep[]): number {
+  return keyEvents.findIndex(({ kind }) => kind !== "event");
 }
 
-/** The length of the lead-in before each step of a story, in screen time. */
+/** The length of the lead-in before each key event, in screen time. */
 const LEAD_IN_MS = 2 * FLIGHT_MS;
 /** How long a step stays on the screen. The time grows with the length of its caption. */
 const READING_MS = { least: 1_500, perCharacter: 25, most: 6_000 };
@@ -34,24 +35,24 @@ const LAG_MS = 4_000;
 
 export class Player {
   cursor: Cursor = { place: 0, ms: 0 };
-  /** `run` plays every event, `story` plays only the steps, and `live` follows a growing film. */
-  mode: "paused" | "run" | "story" | "live" = "paused";
+  /** `run` plays every event, `key events` plays only the steps, and `live` follows a growing film. */
+  mode: "paused" | "run" | "key events" | "live" = "paused";
   /** The index of the step whose caption is shown. */
   step: number | undefined;
   /** The virtual time that the latest jump skipped. It is reset to 0 after `JUMP_NOTICE_MS`. */
   skippedUs = 0;
-  /** The step at which the story was paused. If it is undefined, the story plays from its start. */
+  /** The step at which the key events were paused. If it is undefined, they play from the start. */
   private interrupted: number | undefined;
   private holdMs = 0;
   private noticeMs = 0;
 
   constructor(
     readonly film: Film,
-    readonly story: readonly PlayerStep[] = [],
+    readonly keyEvents: readonly PlayerStep[] = [],
   ) {}
 
   get shownStep(): PlayerStep | undefined {
-    return this.step === undefined ? undefined : this.story[this.step];
+    return this.step === undefined ? undefined : this.keyEvents[this.step];
   }
 
   /** Whether the cursor is at rest. Events are highlighted only while it is. */
@@ -61,25 +62,25 @@ export class Player {
 
   /** Pauses at the end of the turn that contains `place`. */
   goTo(place: number): void {
-    const { film, story } = this;
+    const { film, keyEvents } = this;
     this.pause();
     this.interrupted = undefined;
     this.restAt(Math.max(0, Math.min(place, film.last)));
-    const exact = story.findIndex((step) => step.place === place);
-    const found = exact >= 0 ? exact : story.findIndex((step) => film.turnEnd(step.place) === this.cursor.place);
+    const exact = keyEvents.findIndex((step) => step.place === place);
+    const found = exact >= 0 ? exact : keyEvents.findIndex((step) => film.turnEnd(step.place) === this.cursor.place);
     this.step = found < 0 ? undefined : found;
   }
 
   goToStep(step: number): void {
-    this.goTo(this.story[step].place);
+    this.goTo(this.keyEvents[step].place);
     this.step = step;
   }
 
   stepBeside(direction: 1 | -1): number | undefined {
-    const { story, step, cursor } = this;
-    const passed = story.filter(({ place }) => place <= cursor.place).length;
+    const { keyEvents, step, cursor } = this;
+    const passed = keyEvents.filter(({ place }) => place <= cursor.place).length;
     const found = step === undefined ? passed - (direction === 1 ? 0 : 1) : step + direction;
-    return story[found] === undefined ? undefined : found;
+    return keyEvents[found] === undefined ? undefined : found;
   }
 
   /** Moves one turn forward or back. It skips turns in which a timer only sets itself again. */
@@ -91,9 +92,9 @@ export class Player {
     this.goTo(place);
   }
 
-  play(mode: "run" | "story" | "live"): void {
+  play(mode: "run" | "key events" | "live"): void {
     const { film } = this;
-    if (mode === "story") {
+    if (mode === "key events") {
       this.approach(this.interrupted ?? 0, 0);
     } else {
       if (mode === "run" && this.cursor.place === film.last) this.goTo(0);
@@ -111,8 +112,8 @@ export class Player {
   }
 
   pause(): void {
-    this.interrupted = this.mode === "story" ? this.step : undefined;
-    const isOnTheWay = this.mode === "story" && this.holdMs === 0;
+    this.interrupted = this.mode === "key events" ? this.step : undefined;
+    const isOnTheWay = this.mode === "key events" && this.holdMs === 0;
     if (isOnTheWay) this.step = undefined;
     this.mode = "paused";
     this.holdMs = this.skippedUs = 0;
@@ -120,7 +121,7 @@ export class Player {
 
   advance(ms: number): void {
     if ((this.noticeMs -= ms) <= 0) this.skippedUs = 0;
-    if (this.mode === "story") this.advanceStory(ms);
+    if (this.mode === "key events") this.advanceKeyEvents(ms);
     else if (this.mode !== "paused") this.advanceRun(ms);
   }
 
@@ -144,13 +145,13 @@ export class Player {
     return noticeMs <= 0 && film.flights.at(cursor.place).length === 0;
   }
 
-  private advanceStory(ms: number): void {
+  private advanceKeyEvents(ms: number): void {
     const step = this.step!;
-    const { place, text } = this.story[step];
+    const { place, text } = this.keyEvents[step];
     if (this.holdMs > 0) {
       this.holdMs = Math.max(0, this.holdMs - ms);
       if (this.holdMs > 0) return;
-      if (step + 1 === this.story.length) return this.goToStep(step);
+      if (step + 1 === this.keyEvents.length) return this.goToStep(step);
       this.approach(step + 1, this.cursor.ms);
       return;
     }
@@ -162,7 +163,7 @@ export class Player {
   /** Moves to just before a step, but no earlier than `earliestMs`. */
   private approach(step: number, earliestMs: number): void {
     this.step = step;
-    const startMs = Math.max(0, this.film.pace.ms[this.story[step].place] - LEAD_IN_MS);
+    const startMs = Math.max(0, this.film.pace.ms[this.keyEvents[step].place] - LEAD_IN_MS);
     if (earliestMs === 0) this.moveTo(startMs);
     else if (startMs - earliestMs > FLIGHT_MS) this.jumpTo(startMs);
   }

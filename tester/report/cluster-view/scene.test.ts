@@ -11,7 +11,7 @@ import { emphasisOf, featuredNodes, sceneOf } from "./scene";
 import type { Sprite } from "./sprite";
 import { STYLE } from "./style";
 
-/** Returns the sprites of a story's last step, by key. */
+/** Returns the sprites of the last key event, by key. */
 function drawSprites(film: Film, width: number, step: PlayerStep = { place: film.last, text: "", kind: "event" }) {
   const player = new Player(film, [step]);
   player.goToStep(0);
@@ -44,24 +44,24 @@ describe("a run with groups", () => {
   const film = Film.of([{ ...run.events[0], facts: { groups } } as TraceEvent, ...run.events.slice(1)]);
   const violation: PlayerStep = { place, text: "", kind: "violation" };
 
-  test.each([376, 630])("each server is inside the frame of its own group and of no other, at %i px", (width) => {
+  test.each([376, 630])("each server is inside the box of its own group and of no other, at %i px", (width) => {
     const sprites = drawSprites(film, width);
     for (const { name, servers } of groups) {
-      const frame = sprites.get(`group ${name}`)!;
-      const size = frame.shapes[0][1] as { width: number; height: number };
+      const box = sprites.get(`group ${name}`)!;
+      const size = box.shapes[0][1] as { width: number; height: number };
       const inside = [...Array(10).keys()].filter((id) => {
         const { x, y } = sprites.get(`server ${id}`)!;
-        return x > frame.x && x < frame.x + size.width && y > frame.y && y < frame.y + size.height;
+        return x > box.x && x < box.x + size.width && y > box.y && y < box.y + size.height;
       });
       expect(inside).toEqual(servers);
-      expect(frame.x + size.width).toBeLessThanOrEqual(width + 0.1);
+      expect(box.x + size.width).toBeLessThanOrEqual(width + 0.1);
     }
   });
 
-  test("a frame shows all shards in order and highlights those that its group owns", () => {
-    const frame = drawSprites(film, 630).get("group A")!;
-    expect(textsOf(frame)).toEqual(["A owns shards 0, 10", "0", "2", "10"]);
-    expect(textsOf(frame, "item owned")).toEqual(["0", "10"]);
+  test("a box shows all shards in order and highlights those that its group owns", () => {
+    const box = drawSprites(film, 630).get("group A")!;
+    expect(textsOf(box)).toEqual(["A owns shards 0, 10", "0", "2", "10"]);
+    expect(textsOf(box, "item owned")).toEqual(["0", "10"]);
   });
 
   test.each([
@@ -71,14 +71,12 @@ describe("a run with groups", () => {
     [40, 0, 0],
   ])("on a phone, %i shards get %i cells and %i labels, and the heading always names them", (count, cells, labels) => {
     const owns = { A: Array.from({ length: count }, (_, shard) => String(shard)) };
-    const frame = drawSprites(Film.of([film.events[0], { n: 1, atUs: 0, kind: "step", text: "", owns }]), 376).get(
+    const box = drawSprites(Film.of([film.events[0], { n: 1, atUs: 0, kind: "step", text: "", owns }]), 376).get(
       "group A",
     )!;
-    expect(frame.shapes.filter(([tag, { class: name }]) => tag === "rect" && name === "item owned")).toHaveLength(
-      cells,
-    );
-    expect(textsOf(frame, "item owned")).toHaveLength(labels);
-    expect(textsOf(frame, "heading")).toEqual([`A owns shards 0-${count - 1}`]);
+    expect(box.shapes.filter(([tag, { class: name }]) => tag === "rect" && name === "item owned")).toHaveLength(cells);
+    expect(textsOf(box, "item owned")).toHaveLength(labels);
+    expect(textsOf(box, "heading")).toEqual([`A owns shards 0-${count - 1}`]);
   });
 
   test("the failing group is in the first row", () => {

@@ -1,7 +1,7 @@
 /** Assembles one frame from the rings, the clerks, the messages and the logs. */
 import type { NodeId } from "../../engine/trace/index";
 import type { Film, FilmGroup } from "./film";
-import { frameSprites } from "./frames";
+import { groupBoxSprites } from "./group-boxes";
 import { CLERK, Layout } from "./layout";
 import { GroupLogs } from "./logs";
 import type { Moment } from "./moment";
@@ -56,7 +56,7 @@ export function sceneOf(
     const words = `and ${moment.clerks.length - clerks.length} more`;
     below.push({ key: "more", ...more, className: "more", shapes: [text("note", 0, 0, words)] });
   }
-  const frames = frameSprites(layout.frames);
+  const boxes = groupBoxSprites(layout.boxes);
   const layers = [
     seated.flatMap(({ id }) => haloSprite(id, seats.get(id)!, emphasis)),
     linkSprites(film, moment, layout),
@@ -65,10 +65,10 @@ export function sceneOf(
     seated.map((server) => serverSprite(film, server, seats.get(server.id)!)),
   ];
   const size = { width, height: layout.height + 2 };
-  const traffic = new Traffic(film, spotsOf(layout, clerks), size, [...frames, ...layers.flat()]);
+  const traffic = new Traffic(film, spotsOf(layout, clerks), size, [...boxes, ...layers.flat()]);
   traffic.draw(moment.messages, emphasis);
   // Arrows pass behind shards, but in front of servers: an arrow that passed behind a server would seem to start there.
-  return { ...size, layers: [...layers, traffic.routes, frames, traffic.messages, traffic.labels] };
+  return { ...size, layers: [...layers, traffic.routes, boxes, traffic.messages, traffic.labels] };
 }
 
 /** Returns the points at which each node's messages start and end. */
@@ -84,8 +84,8 @@ function spotsOf({ seats, desks, deskPx, hub }: Layout, clerks: readonly { id: N
 }
 
 /** Returns the nodes of a failure's cause and violation, including both ends of their messages. */
-export function featuredNodes(film: Film, story: readonly PlayerStep[]): NodeId[] {
-  return story.filter(({ kind }) => kind !== "event").flatMap((step) => nodesOf(film, step));
+export function featuredNodes(film: Film, keyEvents: readonly PlayerStep[]): NodeId[] {
+  return keyEvents.filter(({ kind }) => kind !== "event").flatMap((step) => nodesOf(film, step));
 }
 
 export function nodesOf(film: Film, { place, nodes = [] }: PlayerStep): NodeId[] {
@@ -120,11 +120,11 @@ export function emphasisOf(player: Player): Emphasis | undefined {
  * Returns `Emphasis.overdue` if the run failed to reach agreement, and the player is at that step or where progress
  * stopped.
  */
-function overdueEntries({ film, story, shownStep: step }: Player): Map<NodeId, number> | undefined {
+function overdueEntries({ film, keyEvents, shownStep: step }: Player): Map<NodeId, number> | undefined {
   const end = film.events[film.last];
   const isAtEnd = step?.kind === "stuck" || step?.kind === "violation";
   if (!isAtEnd || end.kind !== "unmet" || end.demand !== "agreement") return undefined;
-  const late = story.find(({ kind }) => kind === "violation")?.nodes?.filter((id) => id < film.servers) ?? [];
+  const late = keyEvents.find(({ kind }) => kind === "violation")?.nodes?.filter((id) => id < film.servers) ?? [];
   return new Map(late.map((id) => [id, film.applied.at(id, film.last).last + 1]));
 }
 

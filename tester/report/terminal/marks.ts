@@ -5,7 +5,7 @@
 import { aligned, counted, line, paragraph, shownLine, type Shown } from "../../base/index";
 import { marksOfRuns, type Mark } from "../../engine/index";
 import { notExercisedIn, type RunOutcome, type ScenarioResult } from "../../run/index";
-import { wrapHanging } from "./fitted";
+import { wrapHanging } from "./wrap";
 import type { Paint } from "./paint";
 
 const COUNTS_WIDTH = 14;

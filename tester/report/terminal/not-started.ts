@@ -1,6 +1,6 @@
 /** Tells a student what to write first when a run reaches a `todo`. */
 import type { Violation } from "../../run/index";
-import { fitToWidth } from "./fitted";
+import { fitToWidth } from "./wrap";
 import { line, paragraph, shown, shownLine, type Shown } from "../../base/index";
 import type { Paint } from "./paint";
 import { pathIn } from "../source-lines";

@@ -1,6 +1,6 @@
 /** Counts the terminal rows that text needs, and divides the available rows among the parts of a report. */
 import { line, type Shown } from "../../base/index";
-import { columnsOf, cutTo, fitToWidth } from "./fitted";
+import { columnsOf, cutTo, fitToWidth } from "./wrap";
 
 /** The most rows that a lab part's report may use, unless it shows a failure. */
 export const SCREEN_ROWS = 36;

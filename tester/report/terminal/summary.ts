@@ -6,7 +6,7 @@ import { isStuck, type ScenarioResult, type SuiteResult } from "../../run/index"
 import { parseEdits } from "../../engine/trace/index";
 import { auditNote } from "../audit-note";
 import { replayCommand, testCommand } from "../run-commands";
-import { fitToWidth } from "./fitted";
+import { fitToWidth } from "./wrap";
 import { notExercisedLines } from "./marks";
 import { lossesOf } from "./losses";
 import { clipToRows, isCopyable, rowsOf } from "./rows";

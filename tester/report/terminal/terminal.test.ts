@@ -145,7 +145,7 @@ test("errors in the code take at most 36 rows, and those that are left out are c
   expect(captureOutput((report) => report.problems(problems), { printsAll: true })).toContain("none.ts:50:1");
 });
 
-test("a story that is too long keeps its last events, and says that it is cut", () => {
+test("a list of events that is too long keeps its last events, and says that it is cut", () => {
   const story = Array.from({ length: 60 }, (_, i) => `event ${i + 1}`);
   const run = { ...FAILED, story };
   const failure = { ...resultWith([run], { verdict: "fail" }), runReport: runReportOf(run) };

@@ -2,7 +2,7 @@
 import type { Problem, ScenarioResult, SuiteResult } from "../../run/index";
 import { isOwnResult } from "../../course/index";
 import { faultLine } from "./fault-text";
-import { fitToWidth } from "./fitted";
+import { fitToWidth } from "./wrap";
 import { line, paragraph, shownLine, type Shown } from "../../base/index";
 import { firstToFix, traceOf, type ExplainedResult } from "../../explain/index";
 import { codeContextOf } from "../code-context";

@@ -14,7 +14,7 @@ import {
 } from "../../base/index";
 import type { ScenarioResult } from "../../run/index";
 import { secondsOf } from "../../engine/trace/index";
-import { fitToWidth } from "./fitted";
+import { fitToWidth } from "./wrap";
 import type { Paint } from "./paint";
 import { WIDTH } from "./width";
 import type { ExplainedResult } from "../../explain/index";

@@ -5,8 +5,8 @@ import { featuredNodes, nodesOf } from "../cluster-view/scene";
 
 /**
  * Returns the nodes to hide so that `most` lanes remain. The nodes involved in the cause and the violation always stay.
- * Next come the nodes in the story, latest first, and then the other servers of the failing groups. Without a story,
- * nothing is hidden.
+ * Next come the nodes in the key events, latest first, and then the other servers of the failing groups. Without key
+ * events, nothing is hidden.
  */
 export function lanesToHide(
   { film, steps, nodes }: { film: Film; steps: readonly PlayerStep[]; nodes: readonly NodeId[] },

@@ -1,18 +1,18 @@
 import type { DemandName } from "../../engine/trace/event";
 import { runReportOf } from "../../explain/run-report";
-import type { Broken, Fact, StoryLine } from "../../explain/diagnosis";
+import type { Broken, Fact, KeyEvent } from "../../explain/diagnosis";
 import type { Violation } from "../../laws/violation";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { RunBuilder } from "../cluster-view/run.fixture";
 import { timelineReport } from "./page-content";
 import { openingOf, stepsOf } from "./steps";
 
-/** Returns the story of a run that ends in a violation, and the step at which its page opens. */
-function storyOf(
+/** Returns the key events of a run that ends in a violation, and the step at which its page opens. */
+function keyEventsOf(
   { events }: RunBuilder,
   violation: Partial<Violation>,
   cause?: Partial<Broken>,
-  story: StoryLine[] = [],
+  story: KeyEvent[] = [],
   facts: Fact[] = [],
 ) {
   const { n, atUs } = events[events.length - 1];
@@ -47,7 +47,7 @@ test.each([
   ["a hint only describes the end", { isHint: true }],
 ] as const)("the timeline of a timeout opens where progress stopped if %s", (_, cause) => {
   const { run, last } = timedOut();
-  const { opening, steps } = storyOf(run, { servers: [2] }, cause);
+  const { opening, steps } = keyEventsOf(run, { servers: [2] }, cause);
   expect(opening).toMatchObject({ place: last, kind: "stuck" });
   expect(opening.text).toMatch(/^S1 applies index 1: "a"\. In the 14\.\d+ s after this, nothing is applied/);
   expect(steps.length).toBeGreaterThanOrEqual(5);
@@ -59,7 +59,7 @@ test("progress stops at a clerk's operation, and not at the leader, if the facts
   run.wait(400).add({ kind: "state", server: 0, term: 2, isLeader: true });
   run.idle(14);
   run.add({ kind: "unmet", demand: "operation", servers: [3], expected: "", got: "" });
-  const { opening } = storyOf(
+  const { opening } = keyEventsOf(
     run,
     { servers: [3] },
     undefined,
@@ -71,16 +71,16 @@ test("progress stops at a clerk's operation, and not at the leader, if the facts
 });
 
 test("a state-size failure opens at the violation, not at an idle period", () => {
-  expect(storyOf(timedOut("state-size").run, {}).opening.kind).toBe("violation");
+  expect(keyEventsOf(timedOut("state-size").run, {}).opening.kind).toBe("violation");
 });
 
 test("the timeline of a timeout opens at its cause, if known", () => {
-  const { opening, steps } = storyOf(timedOut().run, {}, { n: 9 });
+  const { opening, steps } = keyEventsOf(timedOut().run, {}, { n: 9 });
   expect(opening).toMatchObject({ place: 9, kind: "cause", text: "S1 errs" });
   expect(steps.map(({ kind }) => kind).filter((kind) => kind !== "event")).toEqual(["cause", "violation"]);
 });
 
-test("a long story keeps ten steps, with the cause and the event that the last one contradicts", () => {
+test("a long list of key events keeps ten, with the cause and the event that the last one contradicts", () => {
   const run = new RunBuilder();
   run.add({ kind: "apply", server: 2, index: 1, command: '"a"' });
   const lines = Array.from({ length: 12 }, () => ({
@@ -89,7 +89,7 @@ test("a long story keeps ten steps, with the cause and the event that the last o
     text: "tester",
   }));
   run.add({ kind: "apply", server: 0, index: 1, command: '"b"' });
-  const { texts, opening } = storyOf(run, { servers: [2, 0], expected: '"a"' }, { n: 4 }, lines);
+  const { texts, opening } = keyEventsOf(run, { servers: [2, 0], expected: '"a"' }, { n: 4 }, lines);
   expect(opening.kind).toBe("cause");
   expect(texts).toHaveLength(10);
   expect(texts.slice(0, 3)).toEqual(["S1 errs", 'S2 applies index 1: "a"', "S1 is cut off"]);
@@ -106,16 +106,16 @@ test("a stale read is shown with the write that it missed", () => {
     { kind: "invoke", server: 3, operation: 2, op: "get", key: "x" },
     { kind: "ok", server: 3, operation: 2, value: "old" },
   );
-  expect(storyOf(run, { servers: [3, 4], expected: '"new"' }).texts.slice(-2)).toEqual([
+  expect(keyEventsOf(run, { servers: [3, 4], expected: '"new"' }).texts.slice(-2)).toEqual([
     'C1\'s put("x", "new") completes',
     'C0\'s get("x") returns "old". Expected: "new"',
   ]);
 });
 
-test("evidence from a lab's law becomes the story if it refers to specific events", () => {
+test("evidence from a lab's law becomes the key events if it refers to specific events", () => {
   const { run, last } = timedOut("operation");
   const evidence = ["0.000 s  C0 writes", "0.660 s  a copy of the install arrives", "9.000 s  no event is named"];
-  const { texts } = storyOf(run, { evidence, evidenceAt: [last - 1, last] });
+  const { texts } = keyEventsOf(run, { evidence, evidenceAt: [last - 1, last] });
   expect(texts).toContain("C0 writes");
   expect(texts.join()).not.toContain("no event is named");
 });

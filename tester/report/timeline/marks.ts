@@ -1,4 +1,4 @@
-/** Chooses the events that the page marks. For a failure, they form a short story from the cause to the violation. */
+/** Chooses the events that the page marks. For a failure, they lead from the cause to the violation. */
 import {
   brief,
   EventDescriber,
@@ -14,10 +14,10 @@ import {
 import type { Diagnosis, Failure, RunReport } from "../../explain/index";
 import { protocolIn } from "../../protocols/index";
 import { callOf, actionOf, groupNote } from "../cluster-view/captions";
-import { STORY_MAX, type TimelineMark } from "./timeline-data";
+import { KEY_EVENTS_MAX, type TimelineMark } from "./timeline-data";
 import { TIMEOUTS } from "./wait";
 
-const STORY_MIN = 5;
+const KEY_EVENTS_MIN = 5;
 /** The minimum time without progress after which a run counts as stuck. */
 const STUCK_MIN_US = 1_000_000;
 const CAPTION_MAX = 300;
@@ -30,7 +30,7 @@ const ORDER: readonly TimelineMark["kind"][] = ["turning point", "event", "stuck
  *
  * @param most the maximum number of steps
  */
-export function marksOf(events: readonly TraceEvent[], runReport: RunReport, most = STORY_MAX): TimelineMark[] {
+export function marksOf(events: readonly TraceEvent[], runReport: RunReport, most = KEY_EVENTS_MAX): TimelineMark[] {
   const { failure, diagnosis, run } = runReport;
   const narrator = new Narrator(events, run.stats.servers);
   const turningPoints = events.filter(isTurningPoint);
@@ -42,13 +42,13 @@ export function marksOf(events: readonly TraceEvent[], runReport: RunReport, mos
   const causes = causesOf(runReport, past, narrator);
   const needed = withoutRepeats([violation, ...causes], narrator.marks(counterpartsOf(past, violation.nodes!)));
   const narrated = failure.story.map(({ n, text }) => narrator.reword(n, text)).filter(({ n }) => n <= end);
-  let story = withoutRepeats(withoutRepeats(needed, evidenceOf(failure, end)), narrated);
+  let keyEvents = withoutRepeats(withoutRepeats(needed, evidenceOf(failure, end)), narrated);
   for (const more of [past.filter(isTurningPoint), past.filter(isProgress)]) {
-    const missing = STORY_MIN - mergeFaults(story, events).length;
-    const unused = more.filter(({ n }) => story.every((mark) => mark.n !== n));
-    if (missing > 0) story = withoutRepeats(story, narrator.marks(unused).slice(-missing));
+    const missing = KEY_EVENTS_MIN - mergeFaults(keyEvents, events).length;
+    const unused = more.filter(({ n }) => keyEvents.every((mark) => mark.n !== n));
+    if (missing > 0) keyEvents = withoutRepeats(keyEvents, narrator.marks(unused).slice(-missing));
   }
-  return shorten(mergeFaults(story, events), needed, most).map((mark) => ({
+  return shorten(mergeFaults(keyEvents, events), needed, most).map((mark) => ({
     ...mark,
     text: capitalizeArticle(mark.text),
   }));
@@ -167,10 +167,10 @@ function counterpartsOf(past: readonly TraceEvent[], nodes: readonly NodeId[]): 
 }
 
 /** Merges consecutive network faults that happen at the same time into one step. */
-function mergeFaults(story: readonly TimelineMark[], events: readonly TraceEvent[]): TimelineMark[] {
+function mergeFaults(keyEvents: readonly TimelineMark[], events: readonly TraceEvent[]): TimelineMark[] {
   const steps: TimelineMark[] = [];
   const isFault = ({ n, kind }: TimelineMark): boolean => kind === "event" && events[n].kind === "fault";
-  for (const mark of story) {
+  for (const mark of keyEvents) {
     const before = steps.at(-1);
     const isSame = before && isFault(before) && isFault(mark) && events[before.n].atUs === events[mark.n].atUs;
     if (isSame === true) steps[steps.length - 1] = { ...mark, text: `${before!.text}. ${mark.text}` };
@@ -180,14 +180,14 @@ function mergeFaults(story: readonly TimelineMark[], events: readonly TraceEvent
 }
 
 /**
- * Shortens a story to `most` steps by dropping those furthest from the `needed` steps. In a tie, the earlier step is
- * dropped.
+ * Shortens the key events to `most` steps by dropping those furthest from the `needed` steps. In a tie, the earlier
+ * step is dropped.
  */
-function shorten(story: readonly TimelineMark[], needed: readonly TimelineMark[], most: number): TimelineMark[] {
-  const anchors = story.flatMap((mark, i) => (needed.includes(mark) ? [i] : []));
+function shorten(keyEvents: readonly TimelineMark[], needed: readonly TimelineMark[], most: number): TimelineMark[] {
+  const anchors = keyEvents.flatMap((mark, i) => (needed.includes(mark) ? [i] : []));
   const distance = (i: number): number => Math.min(...anchors.map((anchor) => Math.abs(anchor - i)));
-  const kept = [...story.keys()].sort((a, b) => distance(a) - distance(b) || b - a).slice(0, most);
-  return story.filter((_, i) => kept.includes(i));
+  const kept = [...keyEvents.keys()].sort((a, b) => distance(a) - distance(b) || b - a).slice(0, most);
+  return keyEvents.filter((_, i) => kept.includes(i));
 }
 
 /** Describes events for captions. A caption must stand on its own, so it always names the clerk's operation. */

@@ -39,7 +39,7 @@ const DIAGNOSIS: Diagnosis = {
   readAgain: "labs/2a/README.md",
 };
 
-test("with a diagnosis, the page marks the story, the broken rules and finally the violation", () => {
+test("with a diagnosis, the page marks the key events, the broken rules and finally the violation", () => {
   const { data, headline, diagnosis } = timelineReport({
     runReport: runReportOf(outcome, DIAGNOSIS),
     events,

@@ -14,7 +14,7 @@ import { withParting } from "../contrast";
 import { ClientKinds } from "../cluster-view/client-kinds";
 import { listingsOf } from "./listings";
 import { marksOf, ruleAlone } from "./marks";
-import { STORY_MAX, type TimelineMark, type TimelineReport } from "./timeline-data";
+import { KEY_EVENTS_MAX, type TimelineMark, type TimelineReport } from "./timeline-data";
 import { waitUsOf } from "./wait";
 
 /** The maximum number of events on a page. In a longer run, the earliest events are dropped. */
@@ -37,7 +37,8 @@ export interface DrawnRun {
 }
 
 /**
- * Returns the lines that describe a failure, except for the story and the servers' output, which the page draws itself.
+ * Returns the lines that describe a failure, except for the key events and the servers' output, which the page draws
+ * itself.
  */
 function factsOf(failure: Failure): Shown[] {
   const { violation, rule, often, waiting, hidden, readAgain, storm } = failure;
@@ -94,12 +95,12 @@ export function timelineReport(
   const own = states.map((state) => beforeCrash(state, events));
   const known = isRaft ? withSavedLogs(events, own) : own;
   const omitted = Math.max(0, events.length - eventsMax);
-  const most = contrast?.parting === undefined ? STORY_MAX : STORY_MAX - 1;
+  const most = contrast?.parting === undefined ? KEY_EVENTS_MAX : KEY_EVENTS_MAX - 1;
   const kinds = new ClientKinds(stats.servers, events);
   const marks = withParting(marksOf(events, runReport, most), contrast)
     .map((mark) => ({ ...mark, text: kinds.addKinds(mark.text) }))
     .map((mark) => (isRaft ? withDisk(mark, events, runReport) : mark));
-  const keyEvents = marks.slice(-STORY_MAX).map(({ n }) => n);
+  const keyEvents = marks.slice(-KEY_EVENTS_MAX).map(({ n }) => n);
   const ending = verdict === "pass" ? line`No law was broken` : shown(reason ?? verdict);
   return {
     token,

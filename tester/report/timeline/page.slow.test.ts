@@ -309,7 +309,7 @@ if (!hasChromium) {
       expect(await page.locator("#story [aria-current]").textContent()).toContain(VIOLATION.expected);
     });
 
-    test("n and p step through the story, and v jumps to the violation", async () => {
+    test("n and p step through the key events, and v jumps to the violation", async () => {
       const end = await readAnnouncement(page);
       await press("p");
       const before = await readAnnouncement(page);

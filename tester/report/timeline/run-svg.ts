@@ -1,4 +1,4 @@
-/** Exports a run as an animated SVG, which plays the story of its failure or the events between two times. */
+/** Exports a run as an animated SVG, which plays the key events of its failure or the events between two times. */
 import { animatedSvg } from "../cluster-view/animated-svg";
 import { Film } from "../cluster-view/film";
 import { causeOf } from "../cluster-view/player";
@@ -16,9 +16,9 @@ export function svgOfRun(drawn: DrawnRun, { fromUs, untilUs }: Between = {}): { 
   const { headline, token, data } = timelineReport(drawn, Infinity);
   const { events } = data;
   const film = new Film(data.protocol, data.servers).append(events, data.states);
-  const story = (fromUs ?? untilUs) === undefined ? stepsOf(data) : [];
+  const keyEvents = (fromUs ?? untilUs) === undefined ? stepsOf(data) : [];
   const title = `${token}: ${headline}`;
-  if (story.length > 0) return { svg: animatedSvg(film, { title, story, still: causeOf(story) }).svg };
+  if (keyEvents.length > 0) return { svg: animatedSvg(film, { title, keyEvents, still: causeOf(keyEvents) }).svg };
   const before = (us: number): number => Math.max(0, events.filter(({ atUs }) => atUs <= us).length - 1);
   const until = before(untilUs ?? Infinity);
   const { svg, reached } = animatedSvg(film, {

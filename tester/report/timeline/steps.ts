@@ -1,12 +1,12 @@
-/** Turns the marks of a failed run into the story that the cluster view plays. */
+/** Turns the marks of a failed run into the key events that the cluster view plays. */
 import type { TraceEvent } from "../../engine/trace/index";
 import { causeOf, type PlayerStep } from "../cluster-view/player";
-import { isBad, STORY_MAX, type TimelineMark, type TimelineData } from "./timeline-data";
+import { isBad, KEY_EVENTS_MAX, type TimelineMark, type TimelineData } from "./timeline-data";
 
-/** Returns the story's steps, each with its mark. A run that broke no law has no story. */
+/** Returns the key events, each with its mark. A run that broke no law has none. */
 export function stepsOf({ marks, omitted, events }: TimelineData): (PlayerStep & { mark: TimelineMark })[] {
   const end = marks.findIndex(({ kind }) => kind === "violation");
-  const kept = marks.filter((mark, i) => end >= 0 && (i <= end || isBad(mark))).slice(-STORY_MAX);
+  const kept = marks.filter((mark, i) => end >= 0 && (i <= end || isBad(mark))).slice(-KEY_EVENTS_MAX);
   return kept.map((mark) => ({
     ...mark,
     place: Math.min(mark.n - omitted, events.length - 1),

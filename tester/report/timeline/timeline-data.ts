@@ -10,7 +10,7 @@ export interface TimelineMark extends Omit<PlayerStep, "place" | "kind"> {
   rule?: string;
 }
 
-export const STORY_MAX = 10;
+export const KEY_EVENTS_MAX = 10;
 
 /** Whether a mark is the cause or the violation. Only these are red. */
 export function isBad({ kind }: TimelineMark): boolean {

@@ -1,5 +1,5 @@
 import type { TraceEvent } from "../../engine/trace/event";
-import { stallStory } from "./stall-report";
+import { describeStalls } from "./stall-report";
 
 function traceOf(...events: object[]): TraceEvent[] {
   return [{ kind: "run", servers: 3 }, ...events].map(
@@ -11,7 +11,7 @@ const STALL = { kind: "stall", stall: 1, did: [], next: "sent on applyCh" };
 const RELEASE = { kind: "unstall", stall: 1 };
 
 function storyOf(...later: object[]): string | undefined {
-  return stallStory(traceOf(STALL, { kind: "deliver" }, ...later), [])?.join(" ");
+  return describeStalls(traceOf(STALL, { kind: "deliver" }, ...later), [])?.join(" ");
 }
 
 test.each([
@@ -20,11 +20,11 @@ test.each([
 ])("a stall before a request whose arguments are %s is named: %s", (args, isNamed) => {
   const send = { kind: "send", to: 1, method: "Raft.AppendEntries", args: "the same" };
   const events = traceOf({ ...STALL, next: "called peer.Call" }, RELEASE, { ...send, args });
-  expect(stallStory(events, traceOf(send)) !== undefined).toBe(isNamed);
+  expect(describeStalls(events, traceOf(send)) !== undefined).toBe(isNamed);
 });
 
 test("a stall right after a reply isn't named", () => {
-  expect(stallStory(traceOf({ ...STALL, did: ["called peer.Call"] }, RELEASE), [])).toBeUndefined();
+  expect(describeStalls(traceOf({ ...STALL, did: ["called peer.Call"] }, RELEASE), [])).toBeUndefined();
 });
 
 test("names a snapshot that overtook the goroutine", () => {

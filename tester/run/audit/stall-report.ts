@@ -13,7 +13,7 @@ const SHOWN_MAX = 3;
  *
  * @param control the same run without stalls, which passed
  */
-export function stallStory(events: readonly TraceEvent[], control: readonly TraceEvent[]): string[] | undefined {
+export function describeStalls(events: readonly TraceEvent[], control: readonly TraceEvent[]): string[] | undefined {
   const spans = stallsIn(events);
   const suspects = spans.filter((span) => !isLateReply(span) && !isLateRequest(span, events, control));
   if (suspects.length === 0) return undefined;

@@ -11,9 +11,9 @@ import { checkedStage } from "./checked-stage";
 import { definitionIn, mistakeOf, STANDS_STILL } from "./script";
 
 /** An endless scenario must stop before the run hits the CPU limit, which would be blamed on the servers. */
-const STORY_MAX_MINUTES = 5;
+const SCENARIO_MAX_MINUTES = 5;
 const WAITS_AT_ONCE_MAX = 10_000;
-const ENDLESS = `The scenario hasn't finished after ${STORY_MAX_MINUTES} minutes of virtual time, which is the limit.`;
+const ENDLESS = `The scenario hasn't finished after ${SCENARIO_MAX_MINUTES} minutes of virtual time, which is the limit.`;
 
 /** Plays the scenario. Its console output becomes steps, so that it appears in the failure and on the timeline. */
 async function play(script: OwnScript, stage: ScenarioContext): Promise<void> {
@@ -22,7 +22,7 @@ async function play(script: OwnScript, stage: ScenarioContext): Promise<void> {
   // The error is recreated at each wait, so that its stack points to the most recent wait.
   let endless = new Error(ENDLESS);
   const isOverdue = new Promise((_, reject) => {
-    (cluster as ClusterEngine).sim.after(STORY_MAX_MINUTES * 60_000_000, () => reject(endless));
+    (cluster as ClusterEngine).sim.after(SCENARIO_MAX_MINUTES * 60_000_000, () => reject(endless));
   });
   const { body } = definitionIn(script, { nowUs: () => cluster.nowUs, print });
   let instant = { atUs: -1, waits: 0 };

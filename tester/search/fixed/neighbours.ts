@@ -23,8 +23,8 @@ export function neighboursOf(name: RunName, runSize: RunSize | undefined, smalle
     ...name,
     edits: shortText(editsWith(parseEdits(name.edits), [edit])),
   }));
-  const story = smaller ?? (name.edits === "" ? undefined : name);
-  const shrunk = story === undefined ? [] : onSeeds(story, SHRUNK_SEEDS);
+  const withEdits = smaller ?? (name.edits === "" ? undefined : name);
+  const shrunk = withEdits === undefined ? [] : onSeeds(withEdits, SHRUNK_SEEDS);
   return interleave([edited, onSeeds(plain, ALL - edited.length - shrunk.length), shrunk]);
 }
 

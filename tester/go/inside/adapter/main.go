@@ -1,7 +1,7 @@
 // The adapter reads a submission's Go files, and rewrites them for the simulator. It never runs them.
 // tester/go/build/adapter.ts builds it for the host's machine, and calls it:
 //
-//	adapter outline|rewrite REQUEST.json ANSWER.json
+//	adapter summarize|rewrite REQUEST.json ANSWER.json
 package main
 
 import (
@@ -10,8 +10,8 @@ import (
 	"fmt"
 	"os"
 
-	"adapter/outline"
 	"adapter/rewrite"
+	"adapter/summary"
 )
 
 func main() {
@@ -23,12 +23,12 @@ func main() {
 
 func run(args []string) error {
 	switch {
-	case len(args) == 3 && args[0] == "outline":
-		return answer(outline.Files, args[1], args[2])
+	case len(args) == 3 && args[0] == "summarize":
+		return answer(summary.Files, args[1], args[2])
 	case len(args) == 3 && args[0] == "rewrite":
 		return answer(rewrite.Program, args[1], args[2])
 	}
-	return errors.New("usage: adapter outline|rewrite REQUEST.json ANSWER.json")
+	return errors.New("usage: adapter summarize|rewrite REQUEST.json ANSWER.json")
 }
 
 func answer[Request, Answer any](command func(Request) Answer, from, to string) error {

@@ -26,11 +26,11 @@ const STEPS: Readonly<Record<string, readonly [rows: number, columns: number]>> 
   End: [0, Infinity],
 };
 
-/** Room for a scrollbar and the frame's border. */
+/** Room for a scrollbar and the viewport's border. */
 const SCROLLBAR_PX = 20;
 
 export class HeatMap {
-  private readonly frame = find("heat-frame");
+  private readonly viewport = find("heat-frame");
   private readonly painter: HeatPainter;
   private rows: number[] = [];
   private columns: number[] = [];
@@ -42,13 +42,13 @@ export class HeatMap {
     this.painter = new HeatPainter(find<HTMLCanvasElement>("heat-canvas"), find("heat-legend"), data);
     for (const id of ["heat-rows", "heat-columns", "heat-size"])
       find(id).addEventListener("change", () => this.arrange());
-    this.frame.addEventListener("scroll", () => this.drawSoon(), { passive: true });
-    this.frame.addEventListener("pointermove", (event) => this.point(event, "hover"));
-    this.frame.addEventListener("click", (event) => this.point(event, "choose"));
-    this.frame.addEventListener("keydown", (event) => this.key(event));
-    this.frame.addEventListener("focus", () => this.choose(this.chosen));
-    this.frame.addEventListener("blur", () => this.drawSoon());
-    new ResizeObserver(() => this.arrange()).observe(this.frame);
+    this.viewport.addEventListener("scroll", () => this.drawSoon(), { passive: true });
+    this.viewport.addEventListener("pointermove", (event) => this.point(event, "hover"));
+    this.viewport.addEventListener("click", (event) => this.point(event, "choose"));
+    this.viewport.addEventListener("keydown", (event) => this.key(event));
+    this.viewport.addEventListener("focus", () => this.choose(this.chosen));
+    this.viewport.addEventListener("blur", () => this.drawSoon());
+    new ResizeObserver(() => this.arrange()).observe(this.viewport);
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => this.arrange());
     // A folded map has never been drawn, and printing waits for no animation frame.
     addEventListener("beforeprint", () => {
@@ -58,21 +58,21 @@ export class HeatMap {
   }
 
   private arrange(): void {
-    const { data, frame } = this;
+    const { data, viewport } = this;
     const value = (id: string) => find<HTMLSelectElement>(id).value;
     this.rows = rowsBy(value("heat-rows") as RowOrder, data);
     this.columns = columnsBy(value("heat-columns") as ColumnOrder, data);
     const gridIn = (heightPx: number) =>
       gridFor(
         value("heat-size") as GridSize,
-        { widthPx: frame.clientWidth, heightPx },
+        { widthPx: viewport.clientWidth, heightPx },
         this.rows.length,
         this.columns.length,
       );
-    // Shrink the frame for a small class.
+    // Shrink the viewport for a small class.
     const largest = gridIn(Infinity);
-    frame.style.maxHeight = `${largest.topPx + this.rows.length * largest.heightPx + SCROLLBAR_PX}px`;
-    this.grid = gridIn(frame.clientHeight);
+    viewport.style.maxHeight = `${largest.topPx + this.rows.length * largest.heightPx + SCROLLBAR_PX}px`;
+    this.grid = gridIn(viewport.clientHeight);
     const { leftPx, topPx, widthPx, heightPx } = this.grid;
     const extent = find("heat-extent");
     extent.style.width = `${Math.ceil(leftPx + this.columns.length * widthPx)}px`;
@@ -91,14 +91,14 @@ export class HeatMap {
   }
 
   private draw(): void {
-    const { frame, grid, rows, columns } = this;
+    const { viewport, grid, rows, columns } = this;
     const view = {
-      widthPx: frame.clientWidth,
-      heightPx: frame.clientHeight,
-      xPx: frame.scrollLeft,
-      yPx: frame.scrollTop,
+      widthPx: viewport.clientWidth,
+      heightPx: viewport.clientHeight,
+      xPx: viewport.scrollLeft,
+      yPx: viewport.scrollTop,
     };
-    const chosen = document.activeElement === frame ? this.chosen : undefined;
+    const chosen = document.activeElement === viewport ? this.chosen : undefined;
     this.painter.draw({
       grid,
       view,
@@ -110,11 +110,11 @@ export class HeatMap {
   }
 
   private point(event: MouseEvent, how: "hover" | "choose"): void {
-    const { left, top } = this.frame.getBoundingClientRect();
-    const [x, y] = [event.clientX - left - this.frame.clientLeft, event.clientY - top - this.frame.clientTop];
+    const { left, top } = this.viewport.getBoundingClientRect();
+    const [x, y] = [event.clientX - left - this.viewport.clientLeft, event.clientY - top - this.viewport.clientTop];
     // Ignore the pointer over the labels, which stay in place and hide the cells that scroll under them.
     if (x < this.grid.leftPx || y < this.grid.topPx) return;
-    const cell = cellAt(this.grid, x + this.frame.scrollLeft, y + this.frame.scrollTop);
+    const cell = cellAt(this.grid, x + this.viewport.scrollLeft, y + this.viewport.scrollTop);
     if (cell === undefined) return;
     if (how === "choose") this.choose(cell);
     else this.describe(cell);
@@ -135,11 +135,11 @@ export class HeatMap {
 
   private choose(cell: GridCell): void {
     this.chosen = cell;
-    const { frame, grid } = this;
+    const { viewport, grid } = this;
     const xPx = grid.leftPx + cell.column * grid.widthPx;
     const yPx = grid.topPx + cell.row * grid.heightPx;
-    frame.scrollLeft = clamp(frame.scrollLeft, xPx + grid.widthPx - frame.clientWidth, xPx - grid.leftPx);
-    frame.scrollTop = clamp(frame.scrollTop, yPx + grid.heightPx - frame.clientHeight, yPx - grid.topPx);
+    viewport.scrollLeft = clamp(viewport.scrollLeft, xPx + grid.widthPx - viewport.clientWidth, xPx - grid.leftPx);
+    viewport.scrollTop = clamp(viewport.scrollTop, yPx + grid.heightPx - viewport.clientHeight, yPx - grid.topPx);
     this.describe(cell);
     this.drawSoon();
   }

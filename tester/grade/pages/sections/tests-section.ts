@@ -77,7 +77,7 @@ export function lawsSection(grades: readonly Grade[]): string {
   return foldedSection("laws", "Failures by law", table('class="sortable lines"', heads.join(""), rows));
 }
 
-/** Returns the heat map's frame and controls. The script draws only the visible cells, so the class can be large. */
+/** Returns the heat map's viewport and controls. The script draws only the visible cells, so the class can be large. */
 export function heatSection(submissions: number, tests: readonly TestColumn[]): string {
   if (tests.length === 0) return "";
   const body = `<div class="controls">

@@ -1,7 +1,7 @@
 /** For tests: generates final grades that use every step of the score sheet, with the notes that the grader stores. */
 import fc from "fast-check";
 import { latenessInWords } from "../../../score/corrections";
-import { roundPoints } from "../../../score/rounded";
+import { roundPoints } from "../../../score/round-points";
 import { scoredLab } from "../../execute/unit";
 import { applyAdjustments } from "../../folder/adjustments-file";
 import { FAILED_TEST, gradeWith, labWith, REJECTED_LAB, testWith } from "../../grade.fixture";

@@ -22,11 +22,11 @@ export class Chart {
   private hasOnePart = true;
 
   constructor(
-    private readonly frame: HTMLElement,
+    private readonly viewport: HTMLElement,
     private readonly canvas: HTMLElement,
     private readonly onChoose: (operation: PageOperation) => void,
   ) {
-    frame.addEventListener("scroll", () => this.draw(), { passive: true });
+    viewport.addEventListener("scroll", () => this.draw(), { passive: true });
     window.addEventListener("resize", () => this.draw());
     canvas.addEventListener("keydown", (event) => this.key(event));
   }
@@ -39,12 +39,12 @@ export class Chart {
   }
 
   zoom(factor: number): void {
-    const middle = (this.frame.scrollLeft + this.frame.clientWidth / 2) / this.layout.widthPx;
+    const middle = (this.viewport.scrollLeft + this.viewport.clientWidth / 2) / this.layout.widthPx;
     this.stepPx = Math.min(120, Math.max(8, this.stepPx * factor));
     const operation = this.chosen?.operation;
     this.arrange();
     this.chosen = this.layout.bars.find((bar) => bar.operation === operation);
-    this.frame.scrollLeft = middle * this.layout.widthPx - this.frame.clientWidth / 2;
+    this.viewport.scrollLeft = middle * this.layout.widthPx - this.viewport.clientWidth / 2;
     this.draw();
   }
 
@@ -80,7 +80,7 @@ export class Chart {
 
   /** Adds the bars near the viewport to the DOM, and removes the others. */
   private draw(): void {
-    const { scrollLeft, clientWidth, scrollTop, clientHeight } = this.frame;
+    const { scrollLeft, clientWidth, scrollTop, clientHeight } = this.viewport;
     const isNear = ({ leftPx, widthPx, row }: Bar) =>
       leftPx < scrollLeft + clientWidth + MARGIN_PX &&
       leftPx + widthPx > scrollLeft - MARGIN_PX &&
@@ -139,15 +139,15 @@ export class Chart {
   }
 
   private reveal({ leftPx, widthPx, row, pointPx }: Bar): void {
-    const { frame } = this;
+    const { viewport } = this;
     // For a wide bar, center on the point where it takes effect.
-    const at = widthPx > frame.clientWidth / 2 ? leftPx + (pointPx ?? 0) : leftPx + widthPx / 2;
-    if (leftPx < frame.scrollLeft || leftPx + widthPx > frame.scrollLeft + frame.clientWidth - 120) {
-      frame.scrollLeft = at - frame.clientWidth / 2;
+    const at = widthPx > viewport.clientWidth / 2 ? leftPx + (pointPx ?? 0) : leftPx + widthPx / 2;
+    if (leftPx < viewport.scrollLeft || leftPx + widthPx > viewport.scrollLeft + viewport.clientWidth - 120) {
+      viewport.scrollLeft = at - viewport.clientWidth / 2;
     }
     const topPx = row * ROW_PX;
-    if (topPx < frame.scrollTop || topPx + 2 * ROW_PX > frame.scrollTop + frame.clientHeight) {
-      frame.scrollTop = topPx - frame.clientHeight / 2;
+    if (topPx < viewport.scrollTop || topPx + 2 * ROW_PX > viewport.scrollTop + viewport.clientHeight) {
+      viewport.scrollTop = topPx - viewport.clientHeight / 2;
     }
   }
 

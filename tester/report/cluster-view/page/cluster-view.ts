@@ -63,9 +63,9 @@ export class ClusterViewer {
     this.load(film);
   }
 
-  load(film: Film, story: readonly PlayerStep[] = []): void {
-    this.player = new Player(film, story);
-    this.controls.load(story);
+  load(film: Film, keyEvents: readonly PlayerStep[] = []): void {
+    this.player = new Player(film, keyEvents);
+    this.controls.load(keyEvents);
     this.legend.replaceChildren();
     this.place = 0;
     this.redraw();
@@ -90,11 +90,11 @@ export class ClusterViewer {
 
   goToStep(step: number): void {
     this.player.goToStep(step);
-    this.handleMove(this.player.story[step].place);
+    this.handleMove(this.player.keyEvents[step].place);
   }
 
   /** Plays from the cursor. At the end of a film that can't grow, it starts over. */
-  play(mode: "run" | "story" = "run"): void {
+  play(mode: "run" | "key events" = "run"): void {
     const { isLive, onEnd } = this.options;
     if (mode === "run" && onEnd !== undefined) this.player.resume();
     else this.player.play(mode === "run" && isLive ? "live" : mode);
@@ -106,7 +106,7 @@ export class ClusterViewer {
     this.redraw();
   }
 
-  toggle(mode: "run" | "story"): void {
+  toggle(mode: "run" | "key events"): void {
     const now = this.player.mode;
     if (now === mode || now === "live") this.pause();
     else this.play(mode);
@@ -119,7 +119,7 @@ export class ClusterViewer {
     this.handleMove(this.player.cursor.place);
   }
 
-  stepStory(direction: 1 | -1): void {
+  stepKeyEvent(direction: 1 | -1): void {
     const step = this.player.stepBeside(direction);
     if (step !== undefined) this.goToStep(step);
   }
@@ -173,7 +173,7 @@ export class ClusterViewer {
     if (isStepped) for (const message of moment.messages) if (!message.isHeld) message.part = 0.5;
     this.moment = moment;
     const width = Math.max(WIDTH_MIN_PX, this.widthPx);
-    this.stage.draw(sceneOf(film, moment, width, emphasisOf(player), featuredNodes(film, player.story)));
+    this.stage.draw(sceneOf(film, moment, width, emphasisOf(player), featuredNodes(film, player.keyEvents)));
     this.explain(film);
     this.controls.show(player, moment.atUs, this.place);
   }

@@ -18,9 +18,9 @@ const ICONS = {
 };
 
 export interface Commands {
-  toggle(mode: "run" | "story"): void;
+  toggle(mode: "run" | "key events"): void;
   stepTurn(direction: 1 | -1): void;
-  stepStory(direction: 1 | -1): void;
+  stepKeyEvent(direction: 1 | -1): void;
   goToStep(step: number): void;
   seek(place: number): void;
 }
@@ -50,9 +50,9 @@ export class Controls {
   readonly bar = element("div", "cv-bar");
   private readonly heading = element("span", "cv-heading");
   private readonly sentence = element("p", "cv-sentence");
-  private readonly storyButtons = element("span", "cv-story");
+  private readonly keyEventButtons = element("span", "cv-key-events");
   private readonly toCause: HTMLElement;
-  private readonly playStory: HTMLElement;
+  private readonly playKeyEvents: HTMLElement;
   private readonly play: HTMLElement;
   private readonly slider = Object.assign(document.createElement("input"), { type: "range", min: "0" });
   private readonly clock = element("span", "cv-clock");
@@ -61,14 +61,14 @@ export class Controls {
 
   constructor(commands: Commands) {
     this.toCause = button("▲ Cause", () => commands.goToStep(this.cause));
-    this.playStory = iconButton("play", "Play key events", () => commands.toggle("story"), "cv-worded");
-    this.storyButtons.append(
+    this.playKeyEvents = iconButton("play", "Play key events", () => commands.toggle("key events"), "cv-worded");
+    this.keyEventButtons.append(
       this.toCause,
-      iconButton("previous", "Previous key event", () => commands.stepStory(-1)),
-      iconButton("next", "Next key event", () => commands.stepStory(1)),
-      this.playStory,
+      iconButton("previous", "Previous key event", () => commands.stepKeyEvent(-1)),
+      iconButton("next", "Next key event", () => commands.stepKeyEvent(1)),
+      this.playKeyEvents,
     );
-    this.caption.append(this.heading, this.storyButtons, this.sentence);
+    this.caption.append(this.heading, this.keyEventButtons, this.sentence);
     this.play = iconButton("play", "Play", () => commands.toggle("run"));
     this.slider.ariaLabel = "Time";
     this.slider.addEventListener("input", () => commands.seek(Number(this.slider.value)));
@@ -83,33 +83,33 @@ export class Controls {
     return Number(this.speeds.value);
   }
 
-  load(story: readonly PlayerStep[]): void {
-    this.cause = causeOf(story);
-    this.toCause.hidden = this.cause < 0 || story[this.cause].kind === "violation";
+  load(keyEvents: readonly PlayerStep[]): void {
+    this.cause = causeOf(keyEvents);
+    this.toCause.hidden = this.cause < 0 || keyEvents[this.cause].kind === "violation";
     // Reserve space for the longest caption, so that the picture never moves.
-    const longest = story.reduce((found, { text }) => (text.length > found.length ? text : found), "");
+    const longest = keyEvents.reduce((found, { text }) => (text.length > found.length ? text : found), "");
     this.caption.dataset.longest = shownLines(longest);
   }
 
   /** @param place the slider's position, which can be any event of the cursor's turn */
   show(player: Player, atUs: number, place: number): void {
-    const { film, story, mode, cursor } = player;
+    const { film, keyEvents, mode, cursor } = player;
     const step = player.shownStep;
     const isPaused = mode === "paused";
     const text = step?.text ?? (isPaused ? turnCaption(film, cursor.place) : latestNews(film, cursor.place));
     // Don't announce captions while the run is playing, because a screen reader can't keep up.
-    this.sentence.ariaLive = isPaused || mode === "story" ? "polite" : "off";
+    this.sentence.ariaLive = isPaused || mode === "key events" ? "polite" : "off";
     say(this.sentence, shownLines(text));
     say(this.heading, headingOf(player));
     say(this.clock, secondsOf(atUs));
     this.caption.classList.toggle("cv-bad", step !== undefined && step.kind !== "event");
-    this.storyButtons.hidden = story.length < 2;
+    this.keyEventButtons.hidden = keyEvents.length < 2;
     const isRunning = mode === "run" || mode === "live";
     dress(this.play, isRunning ? "pause" : "play", isRunning ? "Pause" : "Play");
     dress(
-      this.playStory,
-      mode === "story" ? "pause" : "play",
-      mode === "story" ? "Pause key events" : "Play key events",
+      this.playKeyEvents,
+      mode === "key events" ? "pause" : "play",
+      mode === "key events" ? "Pause key events" : "Play key events",
     );
     this.slider.max = String(film.last);
     this.slider.value = String(place);

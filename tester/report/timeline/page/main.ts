@@ -39,13 +39,13 @@ class Timeline {
   readonly view: View;
   readonly cluster: ClusterViewer;
   choice: TimelineSelection = { place: 0 };
-  private readonly frame = find("frame");
+  private readonly viewport = find("frame");
   private readonly canvas = find<HTMLCanvasElement>("canvas");
   private readonly painter: Painter;
   private readonly overview: Overview;
   private readonly detail: Detail;
   private readonly code: CodeView | undefined;
-  private readonly story: MarkList;
+  private readonly keyEvents: MarkList;
   private readonly heads: LaneHeads;
   private panel: PanelName = "story";
   private following: ReturnType<typeof setTimeout> | undefined;
@@ -59,7 +59,7 @@ class Timeline {
     this.heads = new LaneHeads(run, this.view, (node) => this.toggleLane(node));
     this.detail = new Detail(run, find("detail"));
     this.code = run.listings && new CodeView(run.listings);
-    this.story = new MarkList(run, find("story"), (mark) => this.goToMark(mark));
+    this.keyEvents = new MarkList(run, find("story"), (mark) => this.goToMark(mark));
     this.cluster = new ClusterViewer(find("cluster"), run.film, {
       onMove: (place) => this.followSoon(place),
       actionsOf: (target) => this.actionsOf(target),
@@ -81,12 +81,12 @@ class Timeline {
     this.isDue = true;
     requestAnimationFrame(() => {
       this.isDue = false;
-      this.view.scrollPx = this.frame.scrollTop;
-      this.view.scrollXPx = this.frame.scrollLeft;
+      this.view.scrollPx = this.viewport.scrollTop;
+      this.view.scrollXPx = this.viewport.scrollLeft;
       const colours = DARK_SCHEME.matches ? DARK : LIGHT;
       this.painter.draw(colours, this.choice);
       this.overview.draw(colours, this.choice.place);
-      find("heads").style.transform = `translateX(${-this.frame.scrollLeft}px)`;
+      find("heads").style.transform = `translateX(${-this.viewport.scrollLeft}px)`;
     });
   }
 
@@ -110,16 +110,16 @@ class Timeline {
     clearTimeout(this.following);
     this.following = undefined;
     this.choice = choice;
-    const { run, view, frame } = this;
+    const { run, view, viewport } = this;
     const y = view.contentY(run.turnOf[choice.place]);
     const margin = Math.min(90, view.heightPx / 4);
-    if (where === "centre" || y < frame.scrollTop + margin || y > frame.scrollTop + view.heightPx - margin) {
+    if (where === "centre" || y < viewport.scrollTop + margin || y > viewport.scrollTop + view.heightPx - margin) {
       // A reader wants to see what led to an event, but what followed the end of progress.
-      frame.scrollTop = y - view.heightPx * (this.mark?.kind === "stuck" ? 0.1 : 0.62);
+      viewport.scrollTop = y - view.heightPx * (this.mark?.kind === "stuck" ? 0.1 : 0.62);
     }
     const x = view.x(run.turns[run.turnOf[choice.place]].node);
     if (x !== undefined && (x < GUTTER_PX || x > view.widthPx))
-      frame.scrollLeft = x + view.scrollXPx - view.widthPx / 2;
+      viewport.scrollLeft = x + view.scrollXPx - view.widthPx / 2;
     this.tell();
     this.redraw();
   }
@@ -149,7 +149,7 @@ class Timeline {
   private tell(): void {
     const { run, choice, mark } = this;
     if (this.cluster.player.mode === "paused") find("said").textContent = this.detail.describeAloud(choice.place);
-    if (this.panel === "story") this.story.show(run.events[choice.place].n, mark);
+    if (this.panel === "story") this.keyEvents.show(run.events[choice.place].n, mark);
     else if (this.panel === "detail") this.detail.show(choice);
     else if (this.panel === "code") this.code?.show(choice.place, this.detail.heading(choice.place), this.isAtSite);
     else this.showServers(run.film.turnEnd(choice.place));
@@ -199,7 +199,7 @@ class Timeline {
   }
 
   step(direction: 1 | -1): void {
-    const mark = this.story.from(this.run.events[this.choice.place].n, this.mark, direction);
+    const mark = this.keyEvents.from(this.run.events[this.choice.place].n, this.mark, direction);
     if (mark !== undefined) this.goToMark(mark);
   }
 
@@ -284,8 +284,8 @@ class Timeline {
   }
 
   private listen(): void {
-    this.frame.addEventListener("scroll", () => this.redraw(), { passive: true });
-    new ResizeObserver(() => this.resize()).observe(this.frame);
+    this.viewport.addEventListener("scroll", () => this.redraw(), { passive: true });
+    new ResizeObserver(() => this.resize()).observe(this.viewport);
     DARK_SCHEME.addEventListener("change", () => {
       this.overview.forget();
       this.redraw();
@@ -295,7 +295,7 @@ class Timeline {
       const item = (event.target as HTMLElement).closest("li");
       if (item?.dataset.place !== undefined) this.click({ place: Number(item.dataset.place) });
     });
-    this.frame.addEventListener("wheel", (event) => this.wheel(event), { passive: false });
+    this.viewport.addEventListener("wheel", (event) => this.wheel(event), { passive: false });
     document.addEventListener("keydown", keysOf(this));
   }
 
@@ -306,8 +306,8 @@ class Timeline {
   }
 
   private resize(): void {
-    const { view, frame, canvas } = this;
-    const { clientWidth, clientHeight } = frame;
+    const { view, viewport, canvas } = this;
+    const { clientWidth, clientHeight } = viewport;
     if (clientWidth === 0) return;
     view.widthPx = clientWidth;
     view.heightPx = clientHeight;

@@ -46,7 +46,7 @@ export class Painter {
     this.borders(colours);
     for (const node of view.lanes) this.lane(node, colours);
     for (const operation of this.run.operations) this.operation(operation, colours);
-    this.remarks.marks(colours, "frames");
+    this.remarks.marks(colours, "boxes");
     this.arrows.draw(colours, choice);
     // The most important text claims its space first. Text that would cover other text is left out.
     const space = new FreeSpace();

@@ -172,10 +172,10 @@ export class Remarks {
   }
 
   /**
-   * Draws the marks' symbols, or the frames around the cause and the violation. A row shows only its most important
+   * Draws the marks' symbols, or the boxes around the cause and the violation. A row shows only its most important
    * mark.
    */
-  marks(colours: Palette, part: "signs" | "frames"): void {
+  marks(colours: Palette, part: "signs" | "boxes"): void {
     const { view, run, markTurns } = this;
     const { first, last } = view.turnsInView();
     let lastY = -100;
@@ -189,7 +189,7 @@ export class Remarks {
       if (heaviest.kind === "turning point" || isCrowded) continue;
       lastY = y;
       if (part === "signs") this.sign(heaviest, y, colours);
-      else if (isBad(heaviest)) this.frame(y, colours);
+      else if (isBad(heaviest)) this.drawBox(y, colours);
     }
   }
 
@@ -200,7 +200,7 @@ export class Remarks {
     pen.fillText(SIGNS[mark.kind], 8, y);
   }
 
-  private frame(y: number, colours: Palette): void {
+  private drawBox(y: number, colours: Palette): void {
     const { pen, view } = this;
     pen.strokeStyle = colours.bad;
     const half = Math.max(4, Math.min(15, view.rowPx / 2));

@@ -7,7 +7,7 @@ import { adviceSection } from "./failure";
  * Describes a failed run using nothing that the submission controls: only the law, the time, the servers and the first
  * broken rule. Otherwise, a submission could leak a hidden seed through terms, indices, commands or source locations.
  */
-export function outlineText({ failure, run }: RunReport): Shown {
+export function redactedText({ failure, run }: RunReport): Shown {
   if (failure === undefined) return line``;
   const { place, rule, origin, readAgain } = failure;
   const { title, source, often } = wordsOfLaw(failure.violation.law, run.violation);
@@ -20,8 +20,8 @@ export function outlineText({ failure, run }: RunReport): Shown {
   ]);
 }
 
-/** Strips a violation down to the information in its outline, for machine-readable output. */
-export function outlineOf(violation: Violation): Violation {
+/** Strips a violation down to the information in its redacted text, for machine-readable output. */
+export function redactViolation(violation: Violation): Violation {
   const { law, atUs, servers } = violation;
   const words = wordsOfLaw(law, violation);
   return { law, ...words, n: 0, atUs, servers, what: words.title, expected: "", got: "", frames: [] };

@@ -4,7 +4,7 @@
  */
 import { line, shown, type Shown } from "../base/index";
 import type { Failure } from "../explain/index";
-import { itemLine, logSection, storyOf, type FailureOptions } from "./failure";
+import { itemLine, logSection, listKeyEvents, type FailureOptions } from "./failure";
 import { rowsOf, type ReportPart } from "./terminal/rows";
 import { printLine, type Print } from "./terminal/server-logs";
 import { WIDTH } from "./terminal/width";
@@ -25,7 +25,7 @@ function rankOf(distance: number): number {
 /** Returns the events, starting with those that are closest to the first mistake, or else to the end. */
 function rankedEvents(failure: Failure): BriefLine[] {
   const { story, origin } = failure;
-  const [, texts] = storyOf(failure);
+  const [, texts] = listKeyEvents(failure);
   const items = texts.map((text, i) => ({ n: story.at(i)?.n ?? i, text }));
   const mistake = story.findIndex(({ n }) => n === origin?.n);
   if (mistake === -1) return items.toReversed();
@@ -33,18 +33,18 @@ function rankedEvents(failure: Failure): BriefLine[] {
 }
 
 /** Returns the prints that can be placed among the events, which takes the event numbers of both. */
-function printsInStory({ story }: Failure, { codeContext }: FailureOptions): Print[] | undefined {
+function printsAmongEvents({ story }: Failure, { codeContext }: FailureOptions): Print[] | undefined {
   return story.length === 0 ? undefined : codeContext?.printed?.slice(-PRINTS_MAX);
 }
 
 /** Returns the list of events. If all of them fit, the latest prints fill the remaining rows. */
-export function storyPart(failure: Failure, options: FailureOptions): ReportPart {
+export function keyEventsPart(failure: Failure, options: FailureOptions): ReportPart {
   const { paint, width = WIDTH } = options;
   const events = rankedEvents(failure);
-  const prints = (printsInStory(failure, options) ?? [])
+  const prints = (printsAmongEvents(failure, options) ?? [])
     .map(({ n, at, server, text }) => ({ n, text: shown(`${at}  ${server} prints: ${text}`) }))
     .reverse();
-  const [heading] = storyOf(failure);
+  const [heading] = listKeyEvents(failure);
   return (rows) => {
     const kept: BriefLine[] = [];
     const add = (items: readonly BriefLine[]): void => {
@@ -67,7 +67,7 @@ export function storyPart(failure: Failure, options: FailureOptions): ReportPart
 /** Returns a list of the latest prints, unless they are among the events. */
 export function printsPart(failure: Failure, options: FailureOptions): ReportPart {
   const { codeContext, paint, width = WIDTH } = options;
-  const logs = printsInStory(failure, options) ? [] : (codeContext?.printed?.map(printLine) ?? failure.logs);
+  const logs = printsAmongEvents(failure, options) ? [] : (codeContext?.printed?.map(printLine) ?? failure.logs);
   const lists = Array.from({ length: PRINTS_MAX }, (_, i) => logSection(logs, paint, width, i + 1));
   return (rows) => lists.findLast((lines) => rowsOf(lines, width) <= rows) ?? [];
 }

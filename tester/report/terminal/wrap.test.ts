@@ -1,4 +1,4 @@
-import { fitToWidth } from "./fitted";
+import { fitToWidth } from "./wrap";
 import { shown } from "../../base/text/shown";
 
 const fit = (text: string, width = 40): string[] => fitToWidth(shown(text), width).split("\n");

@@ -1,10 +1,10 @@
 import type { Violation } from "../laws/index";
 import { EventDescriber, isIdle, type MessageWords, type NodeId } from "../engine/trace/index";
-import type { StoryLine } from "./diagnosis";
+import type { KeyEvent } from "./diagnosis";
 import type { Finding } from "./finding";
 import type { RunView } from "./run-view";
 
-/** The maximum length of a story, which is the list of events under "What led to this". */
+/** The maximum number of key events, which are listed under "What led to this". */
 const LINES_MAX = 12;
 /** The maximum number of messages to follow backward from an event. */
 const STEPS_MAX = 4;
@@ -14,28 +14,28 @@ const STEPS_MAX = 4;
  * broken rule, and then adds the elections, the entry's history and the faults of the servers involved. The lines only
  * describe what happened; the finding explains what was wrong.
  */
-export function storyOf(
+export function selectKeyEvents(
   run: RunView,
   first: Finding | undefined,
   violation: Violation,
   words?: MessageWords,
-): StoryLine[] {
-  const story = new StoryBuilder(run, words);
+): KeyEvent[] {
+  const selector = new KeyEventSelector(run, words);
   const end = Math.min(violation.n, run.events.length - 1);
-  if (first !== undefined) story.mark(first.n, 0);
-  if (first?.earlier !== undefined) story.mark(first.earlier, 1);
-  story.mark(end, 1);
-  if (first !== undefined) story.addRestart(first.servers[0], first.n, end);
-  if (first !== undefined) story.walk(first.n, 2);
-  story.walk(end, 3);
-  story.addLeaders(first?.term, first?.n ?? end);
-  story.addEntry(first?.index, first?.n ?? end);
-  story.addFaults([...new Set([...(first?.servers ?? []), ...violation.servers])], end);
-  return story.lines();
+  if (first !== undefined) selector.mark(first.n, 0);
+  if (first?.earlier !== undefined) selector.mark(first.earlier, 1);
+  selector.mark(end, 1);
+  if (first !== undefined) selector.addRestart(first.servers[0], first.n, end);
+  if (first !== undefined) selector.walk(first.n, 2);
+  selector.walk(end, 3);
+  selector.addLeaders(first?.term, first?.n ?? end);
+  selector.addEntry(first?.index, first?.n ?? end);
+  selector.addFaults([...new Set([...(first?.servers ?? []), ...violation.servers])], end);
+  return selector.lines();
 }
 
 /** Collapses consecutive identical lines into the first one, with a count. */
-export function foldRepeats(lines: readonly StoryLine[]): StoryLine[] {
+export function foldRepeats(lines: readonly KeyEvent[]): KeyEvent[] {
   return lines.flatMap((line, i) => {
     if (line.text === lines[i - 1]?.text) return [];
     let times = 1;
@@ -44,7 +44,7 @@ export function foldRepeats(lines: readonly StoryLine[]): StoryLine[] {
   });
 }
 
-class StoryBuilder {
+class KeyEventSelector {
   /** The priority of each candidate event, by event number. 0 is the highest. */
   private readonly marks = new Map<number, number>();
 
@@ -103,7 +103,7 @@ class StoryBuilder {
     }
   }
 
-  /** Marks the faults of the network, of the given servers, and of every server that has a reply in the story. */
+  /** Marks the faults of the network, of the given servers, and of every server that has a reply among the key events. */
   addFaults(violators: readonly number[], until: number): void {
     const marked = [...this.marks.keys()].map((n) => this.run.events[n]);
     const servers = [...violators, ...marked.flatMap((event) => (event.kind === "answer" ? [event.server] : []))];
@@ -120,7 +120,7 @@ class StoryBuilder {
   }
 
   /** Returns the events with the highest priority, in trace order. The later event wins a tie. */
-  lines(): StoryLine[] {
+  lines(): KeyEvent[] {
     const candidates = [...this.marks].flatMap(([n, weight]) => {
       const line = this.describer.sentence(this.run.events[n]);
       return line === undefined ? [] : [{ n, weight, line }];

@@ -3,7 +3,7 @@
  */
 import { randomBytes } from "node:crypto";
 import type { Program } from "../../engine/index";
-import type { FromNode, ToNode } from "../frame";
+import type { FromNode, ToNode } from "../node-messages";
 import type { DiskKind } from "../live-process";
 
 export type ToHost =

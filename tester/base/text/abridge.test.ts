@@ -1,4 +1,4 @@
-import { abridge } from "./abridged";
+import { abridge } from "./abridge";
 
 test.each([
   ["heartbeat t1", 12, "heartbeat t1"],

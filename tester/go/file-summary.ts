@@ -1,4 +1,4 @@
-/** What Go's parser finds in a submission's files. inside/adapter/outline/ has the same types. */
+/** What Go's parser finds in a submission's files. inside/adapter/summary/ has the same types. */
 import type { SubmittedFile } from "../submission/index";
 
 export interface Mention {
@@ -7,7 +7,7 @@ export interface Mention {
 }
 
 /** One Go file. Its text has no byte order mark. A file of the course's tester has only the student's additions. */
-export interface GoOutline extends SubmittedFile {
+export interface GoFileSummary extends SubmittedFile {
   /** The name in the package clause, or "" if there is none. */
   package: string;
   imports: Mention[];
@@ -23,11 +23,11 @@ export interface GoOutline extends SubmittedFile {
   functions: { name: string; isVariadic: boolean; request: string }[];
 }
 
-export function declares(files: readonly GoOutline[], name: string): boolean {
+export function declares(files: readonly GoFileSummary[], name: string): boolean {
   return files.some(({ declared }) => declared.includes(name));
 }
 
 /** Whether a file declares a Persister with the course's fields, which the build can connect to the simulated disk. */
-export function hasCourseFields({ fields }: GoOutline): boolean {
+export function hasCourseFields({ fields }: GoFileSummary): boolean {
   return fields.includes("Persister.raftstate") && fields.includes("Persister.snapshot");
 }

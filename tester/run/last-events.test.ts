@@ -1,7 +1,7 @@
 import type { Violation } from "../laws/violation";
 import type { EventData } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
-import { printedBefore, storyOf } from "./story";
+import { printedBefore, describeLastEvents } from "./last-events";
 
 function traceOf(events: readonly EventData[]): Trace {
   const trace = new Trace();
@@ -40,7 +40,7 @@ const EVENTS: EventData[] = [
 ];
 
 test("lists roles, faults, commands and the actions of the servers involved, up to the violation", () => {
-  expect(storyOf(traceOf(EVENTS), violation(11, 1), 3)).toEqual([
+  expect(describeLastEvents(traceOf(EVENTS), violation(11, 1), 3)).toEqual([
     "0.000 s  tester: agree on it",
     "1.000 s  S0 is leader of term 1",
     "2.000 s  S1 is in term 1",
@@ -53,10 +53,10 @@ test("lists roles, faults, commands and the actions of the servers involved, up 
 
 test("keeps only the last lines", () => {
   const steps = Array.from({ length: 100 }, (_, i): EventData => ({ kind: "step", text: `step ${i}` }));
-  const story = storyOf(traceOf(steps), violation(99), 3);
-  expect(story).toHaveLength(12);
-  expect(story.at(-1)).toBe("99.000 s  tester: step 99");
-  expect(storyOf(traceOf(steps), violation(1_000), 3)).toEqual(story);
+  const lines = describeLastEvents(traceOf(steps), violation(99), 3);
+  expect(lines).toHaveLength(12);
+  expect(lines.at(-1)).toBe("99.000 s  tester: step 99");
+  expect(describeLastEvents(traceOf(steps), violation(1_000), 3)).toEqual(lines);
 });
 
 test("commands that a leader accepts at the same time share one line", () => {
@@ -65,7 +65,9 @@ test("commands that a leader accepts at the same time share one line", () => {
     trace.record(1_000_000, { kind: "start", server: 0, command: "1" });
     trace.record(1_000_000, { kind: "started", server: 0, index, term: 2, isLeader: true });
   }
-  expect(storyOf(trace, violation(5, 0), 3)).toEqual(["1.000 s  S0 accepts commands at indices 4 to 6 in term 2"]);
+  expect(describeLastEvents(trace, violation(5, 0), 3)).toEqual([
+    "1.000 s  S0 accepts commands at indices 4 to 6 in term 2",
+  ]);
 });
 
 test("entries applied at the same time share one line, and the service's snapshots are listed", () => {
@@ -73,7 +75,7 @@ test("entries applied at the same time share one line, and the service's snapsho
   for (const index of [1, 2, 3, 4]) trace.record(1_000_000, { kind: "apply", server: 0, index, command: "1" });
   trace.record(1_000_000, { kind: "apply", server: 1, index: 1, command: "1" });
   trace.record(2_000_000, { kind: "snapshot", server: 0, index: 4, snapshot: "" });
-  expect(storyOf(trace, violation(5, 0, 1), 3)).toEqual([
+  expect(describeLastEvents(trace, violation(5, 0, 1), 3)).toEqual([
     "1.000 s  S0 applies indices 1 to 4",
     "1.000 s  S1 applies index 1: 1",
     "2.000 s  the service gives S0 a snapshot of everything up to index 4",
@@ -103,7 +105,7 @@ test("lists restarts, mid-event crashes, snapshots and the requests of the clerk
     { kind: "invoke", server: 3, operation: 3, op: "get", key: "k" },
     { kind: "ok", server: 3, operation: 3, value: "v" },
   ];
-  expect(storyOf(traceOf(events), violation(8, 0, 3), 3)).toEqual([
+  expect(describeLastEvents(traceOf(events), violation(8, 0, 3), 3)).toEqual([
     "1.000 s  tester: crash S0 mid-event, after 2 of 5 effects",
     "2.000 s  tester: restart S0",
     "3.000 s  S0 applies a snapshot of everything up to index 20",

@@ -1,12 +1,12 @@
 import { runReportOf } from "../explain/run-report";
 import { FAILED } from "../run/result.fixture";
-import { storyPart } from "./brief-story";
+import { keyEventsPart } from "./brief-key-events";
 import { paintFor } from "./terminal/paint";
 
 const story = [10, 20, 30].map((n) => ({ n, atUs: 1_000, text: `event ${n}` }));
 const { failure } = runReportOf(FAILED, { broken: [], facts: [], story, waiting: [], hidden: [], readAgain: "" });
 const printed = [15, 25].map((n) => ({ n, at: "0.001 s", server: "S0", text: `print ${n}` }));
-const part = storyPart(failure!, { impl: "starter", paint: paintFor(false), codeContext: { printed } });
+const part = keyEventsPart(failure!, { impl: "starter", paint: paintFor(false), codeContext: { printed } });
 
 test.each([
   [4, "event 20, event 30"],

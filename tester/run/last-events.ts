@@ -5,14 +5,14 @@ import { EventDescriber } from "../engine/trace/event-describer";
 import type { Trace } from "../engine/trace/trace";
 
 /** The maximum number of lines for the events before a violation, and for the servers' output. */
-const STORY_LINES = 12;
+const LINES_MAX = 12;
 const LOG_LINES = 40;
 
 /**
  * Describes the last relevant events before a violation: changes of role and term, faults, new commands and applied
  * entries.
  */
-export function storyOf(trace: Trace, violation: Violation, servers: number): string[] {
+export function describeLastEvents(trace: Trace, violation: Violation, servers: number): string[] {
   const describer = new EventDescriber([], servers, protocolIn(trace.events).words);
   /** The latest event comes first. */
   const bursts: TraceEvent[][] = [];
@@ -21,11 +21,11 @@ export function storyOf(trace: Trace, violation: Violation, servers: number): st
     if (!isRelevant(event, violation) || describer.sentence(event) === undefined) continue;
     const next = bursts.at(-1);
     if (next !== undefined && isFollowedBy(event, next.at(-1)!)) next.push(event);
-    else if (bursts.length < STORY_LINES) bursts.push([event]);
+    else if (bursts.length < LINES_MAX) bursts.push([event]);
     else break;
   }
   const lines = bursts.reverse().flatMap((burst) => linesOf(burst.reverse(), describer, servers));
-  return lines.slice(-STORY_LINES);
+  return lines.slice(-LINES_MAX);
 }
 
 /** If a server handles at least this many consecutive entries at the same time, they are shown on one line. */

@@ -1,7 +1,7 @@
-/** Draws a frame around each group, with its name and the items that it owns. */
+/** Draws a box around each group, with its name and the items that it owns. */
 import { rangesOf } from "../../engine/trace/index";
 import type { FilmGroup } from "./film";
-import type { Frame } from "./layout";
+import type { GroupBox } from "./layout";
 import { box, clipText, text, widthOf, type Shape, type Sprite } from "./sprite";
 
 const PADDING_PX = 8;
@@ -16,10 +16,10 @@ export function captionOf({ name, owns }: FilmGroup): string {
   return `${name} owns ${owns.length === 1 ? "shard" : "shards"} ${ranges.join(", ")}`;
 }
 
-export function frameSprites(frames: readonly Frame[]): Sprite[] {
-  const owned = frames.flatMap(({ group }) => group.owns ?? []);
+export function groupBoxSprites(boxes: readonly GroupBox[]): Sprite[] {
+  const owned = boxes.flatMap(({ group }) => group.owns ?? []);
   const items = [...new Set(owned)].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
-  return frames.map(({ group, x, y, width, height }) => {
+  return boxes.map(({ group, x, y, width, height }) => {
     const label = captionOf(group);
     const innerPx = width - 2 * PADDING_PX;
     const shapes = [

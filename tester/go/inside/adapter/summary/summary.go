@@ -1,5 +1,5 @@
-// Package outline lists what the planner of a build needs to know about each file. tester/go/outline.ts has the same types.
-package outline
+// Package summary lists what the planner of a build needs to know about each file. tester/go/file-summary.ts has the same types.
+package summary
 
 import (
 	"go/ast"
@@ -17,8 +17,8 @@ type Source struct {
 	Course *CourseNames
 }
 
-// Outline describes one file.
-type Outline struct {
+// Summary describes one file.
+type Summary struct {
 	Name       string     `json:"name"`
 	Text       string     `json:"text"`
 	Package    string     `json:"package"`
@@ -42,8 +42,8 @@ type Function struct {
 	Request    string `json:"request"`
 }
 
-// Files outlines each file. It reduces a file of the course's tester to the student's additions, or omits it if there are none.
-func Files(sources []Source) []Outline {
+// Files summarizes each file. It reduces a file of the course's tester to the student's additions, or omits it if there are none.
+func Files(sources []Source) []Summary {
 	trees, own, testers := map[string]*ast.File{}, map[string][]*ast.File{}, map[string][]*ast.File{}
 	for _, source := range sources {
 		trees[source.Name], _ = syntax.Parse(source.Name, source.Text)
@@ -53,7 +53,7 @@ func Files(sources []Source) []Outline {
 			testers[folder] = append(testers[folder], trees[source.Name])
 		}
 	}
-	outlines := []Outline{}
+	summaries := []Summary{}
 	for _, source := range sources {
 		tree := trees[source.Name]
 		if folder := path.Dir(source.Name); source.Course != nil {
@@ -62,11 +62,11 @@ func Files(sources []Source) []Outline {
 			}
 			tree, _ = syntax.Parse(source.Name, source.Text)
 		}
-		outlines = append(outlines, Outline{
+		summaries = append(summaries, Summary{
 			source.Name, source.Text, tree.Name.Name, imports(tree), directives(tree), declared(tree), fields(tree), functions(tree),
 		})
 	}
-	return outlines
+	return summaries
 }
 
 func imports(tree *ast.File) []Mention {
