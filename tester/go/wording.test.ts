@@ -23,7 +23,7 @@ const NEVER_FOR_GO = new RegExp(
     "^tester/cli/(instructor|live|own|library)/",
     "^tester/course/(added|course|lab-law|service)\\.ts",
     "^tester/engine/realm/(inside|node-modules)/",
-    "^tester/grade/(class/|folder/|formats/gradebook|older-defaults|provenance|settings)",
+    "^tester/grade/(class/|folder/|formats/gradebook|listener|options|provenance|settings)",
     "^tester/grade/pages/sections/",
     "^tester/protocols/raft/dialects/",
     "^tester/run/(own/|debugger/|control/|gate/typecheck)",
@@ -62,7 +62,7 @@ test("no message that a Go student can get speaks of TypeScript", () => {
     .filter((file) => !NEVER_FOR_GO.test(file))
     .flatMap((file) => {
       // Only a violation's usual cause is translated, and these files hold such causes.
-      const isTranslated = /(laws\/endless-event|go\/warnings)\.ts$/.test(file);
+      const isTranslated = /(laws\/endless-event|realm\/warnings)\.ts$/.test(file);
       return sentencesIn(file).map((text) => ({ file, text: isTranslated ? inGoWords(text) : text }));
     })
     .filter(({ text }) => ABOUT_TYPESCRIPT.test(text));

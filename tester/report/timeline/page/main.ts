@@ -258,10 +258,10 @@ class Timeline {
     const term = find<HTMLInputElement>("term");
     term.addEventListener("input", () => this.setFilter({ term: term.value === "" ? undefined : Number(term.value) }));
     const words = find<HTMLInputElement>("words");
-    let timer: ReturnType<typeof setTimeout> | undefined;
+    let timer = 0;
     words.addEventListener("input", () => {
       clearTimeout(timer);
-      timer = setTimeout(() => this.setFilter({ words: words.value.trim().toLowerCase() }), 150);
+      timer = window.setTimeout(() => this.setFilter({ words: words.value.trim().toLowerCase() }), 150);
     });
     const timers = find<HTMLInputElement>("timers");
     timers.addEventListener("change", () => this.setFilter({ timers: timers.checked }));
