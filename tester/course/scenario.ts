@@ -8,6 +8,7 @@ import type { Cluster } from "../engine/cluster/verbs";
 import type { Demands } from "../engine/cluster/demands";
 import type { Groups } from "../engine/cluster/groups";
 import type { FaultKind } from "../engine/faults/fault-kind";
+import { reliable } from "../engine/net/profile";
 import type { NodeId, Role } from "../engine/trace/event";
 import {
   checkFields,
@@ -69,6 +70,9 @@ export interface ScenarioData extends ClusterSetting {
  * the faults into these servers, and leaves them healthy.
  */
 export type AroundWalk = (stage: ScenarioContext, walk: (servers: readonly NodeId[]) => Promise<void>) => Promise<void>;
+
+/** Without `network`, a scenario's network is `reliable`. */
+type WithOptionalNetwork<Settings> = Omit<Settings, "network"> & Partial<Pick<ScenarioData, "network">>;
 
 /** The settings of a scenario with goals, which needs no `shows`. */
 export type ScenarioWithGoals = Omit<ScenarioData, "shows"> & Required<Pick<ScenarioData, "goals">>;
@@ -232,10 +236,10 @@ const FIELDS: Readonly<Partial<Record<keyof ScenarioData, FieldRule>>> = {
  */
 export function scenario(
   title: string,
-  settings: ScenarioData | ScenarioWithGoals,
+  settings: WithOptionalNetwork<ScenarioData> | WithOptionalNetwork<ScenarioWithGoals>,
   body: ScenarioDefinition["body"],
 ): ScenarioDefinition {
-  const data = withShows(settings);
+  const data = withShows(isObject(settings) ? { network: reliable, ...settings } : settings);
   checkValue("a scenario", "the title", title, TITLE);
   checkFields(`the scenario "${title}"`, data, data?.shows === undefined ? { ...FIELDS, goals: GOALS } : FIELDS);
   checkValue(`the scenario "${title}"`, "the third argument", body, FUNCTION);

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { ODD_TEXTS, readBack, writeOddTexts } from "../../shared/versioned/traffic";
 
 /** One clerk writes unusual strings as keys and values, and a second clerk reads them back. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 8,
     goals: ["service"],
     servers: 1,
-    network: reliable,
   },
   async (stage) => {
     const { clients } = stage;

@@ -1,4 +1,4 @@
-import { duplicating, reliable, reordering, scenario } from "raftlab/kit";
+import { duplicating, reordering, scenario } from "raftlab/kit";
 import { putIsLate } from "../../shared/goals/versioned-puts";
 import { holdReply, holdRequest } from "../../shared/versioned/held-put";
 import { beginPut, read, readBack, withTraffic } from "../../shared/versioned/traffic";
@@ -15,7 +15,6 @@ export default scenario(
     points: 8,
     goals: ["service", putIsLate(3_000)],
     servers: 1,
-    network: reliable,
     faults: ["hold", "duplicate", "delay"],
   },
   async (stage) => {

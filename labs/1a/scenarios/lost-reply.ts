@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { rivalWritesFirst } from "../../shared/goals/versioned-puts";
 import { holdReply, untilIdle } from "../../shared/versioned/held-put";
 import { beginPut, read, readBack } from "../../shared/versioned/traffic";
@@ -16,7 +16,6 @@ export default scenario(
     points: 12,
     goals: ["service", rivalWritesFirst("put", "reply")],
     servers: 1,
-    network: reliable,
     faults: ["hold", "lose"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { rivalWritesFirst } from "../../shared/goals/versioned-puts";
 import { holdRequest, untilIdle } from "../../shared/versioned/held-put";
 import { beginPut, read, readBack } from "../../shared/versioned/traffic";
@@ -13,7 +13,6 @@ export default scenario(
     points: 12,
     goals: ["service", rivalWritesFirst("put", "request")],
     servers: 1,
-    network: reliable,
     faults: ["hold", "lose"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { replyIsLost } from "../../shared/goals/versioned-puts";
 import { holdReply } from "../../shared/versioned/held-put";
 import { beginPut, readBack } from "../../shared/versioned/traffic";
@@ -14,7 +14,6 @@ export default scenario(
     points: 10,
     goals: ["service", replyIsLost("put")],
     servers: 1,
-    network: reliable,
     classic: true,
     faults: ["hold", "lose"],
   },

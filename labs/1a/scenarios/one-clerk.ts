@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { put, read, readBack, write } from "../../shared/versioned/traffic";
 
 /** One clerk tries every case of get and put, on two keys. Corresponds to MIT's TestReliablePut. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 10,
     goals: ["service"],
     servers: 1,
-    network: reliable,
     classic: true,
   },
   async (stage) => {

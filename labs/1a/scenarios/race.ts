@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { putsRace } from "../../shared/goals/versioned-puts";
 import { readBack, withTraffic } from "../../shared/versioned/traffic";
 
@@ -10,7 +10,6 @@ export default scenario(
     points: 12,
     goals: ["service", putsRace],
     servers: 1,
-    network: reliable,
     classic: true,
   },
   async (stage) => {

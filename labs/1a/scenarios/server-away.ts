@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { clerksWait } from "../../shared/goals/versioned-puts";
 import { beginPut, put, read, readBack } from "../../shared/versioned/traffic";
 
@@ -10,7 +10,6 @@ export default scenario(
     points: 8,
     goals: ["service", clerksWait(29_000)],
     servers: 1,
-    network: reliable,
     faults: ["disconnect"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { keepsOthersOut, lockUsers } from "../../shared/lock/steps";
 
 /** Two clients acquire the lock, and each must wait for the other once. Corresponds to MIT's TestReliableBasic. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 8,
     goals: ["service"],
     servers: 1,
-    network: reliable,
     classic: true,
   },
   async (stage) => {

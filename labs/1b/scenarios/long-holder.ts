@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { keepsOthersOut, lockUsers } from "../../shared/lock/steps";
 
 /** Locks don't expire. A client that waits for 15 seconds must neither give up nor steal the lock. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 8,
     goals: ["service"],
     servers: 1,
-    network: reliable,
   },
   async (stage) => {
     await keepsOthersOut(stage, await lockUsers(stage, 2), 15_000);

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { requestIsLost, rivalWritesFirst } from "../../shared/goals/versioned-puts";
 import { Contest, LOCK, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/steps";
 import { holdReply, holdRequest, untilIdle } from "../../shared/versioned/held-put";
@@ -15,7 +15,6 @@ export default scenario(
     points: 14,
     goals: ["service", rivalWritesFirst("release", "reply"), requestIsLost("release")],
     servers: 1,
-    network: reliable,
     faults: ["hold", "lose"],
   },
   async (stage) => {

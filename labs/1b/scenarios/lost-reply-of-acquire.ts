@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { replyIsLost } from "../../shared/goals/versioned-puts";
 import { Contest, keepsOthersOut, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/steps";
 import { holdReply } from "../../shared/versioned/held-put";
@@ -15,7 +15,6 @@ export default scenario(
     points: 12,
     goals: ["service", replyIsLost("acquire")],
     servers: 1,
-    network: reliable,
     faults: ["hold", "lose"],
   },
   async (stage) => {

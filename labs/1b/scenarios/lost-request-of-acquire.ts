@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { rivalWritesFirst } from "../../shared/goals/versioned-puts";
 import { Contest, LOCK, lockUsers, POLLED_WITHIN_MS } from "../../shared/lock/steps";
 import { holdRequest, untilIdle } from "../../shared/versioned/held-put";
@@ -14,7 +14,6 @@ export default scenario(
     points: 12,
     goals: ["service", rivalWritesFirst("acquire", "request")],
     servers: 1,
-    network: reliable,
     faults: ["hold", "lose"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { takeTurns } from "../../shared/lock/steps";
 
 /** Each of ten clients must get the lock twice. Corresponds to MIT's TestManyClientsReliable. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 10,
     goals: ["service"],
     servers: 1,
-    network: reliable,
     classic: true,
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { keepsOthersOut, lockUsers } from "../../shared/lock/steps";
 import { ODD_TEXTS } from "../../shared/versioned/traffic";
 
@@ -14,7 +14,6 @@ export default scenario(
     points: 10,
     goals: ["service"],
     servers: 1,
-    network: reliable,
     classic: true,
   },
   async (stage) => {

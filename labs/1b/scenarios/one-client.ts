@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { takeTurns } from "../../shared/lock/steps";
 
 /** One client acquires and releases the lock many times. Corresponds to MIT's TestOneClientReliable. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 6,
     goals: ["service"],
     servers: 1,
-    network: reliable,
     classic: true,
   },
   async (stage) => {

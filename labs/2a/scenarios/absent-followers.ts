@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { ELECTION_GRACE_MS, scenario } from "raftlab/kit";
 
 /** Longer than an RPC may take, so that the leader sees its calls both hang and fail. */
 const AWAY_MS = 7_500;
@@ -15,7 +15,6 @@ export default scenario(
     points: 3,
     goals: ["re-election"],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "pause"],
   },
   async ({ cluster, demands }) => {

@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { ELECTION_GRACE_MS, scenario } from "raftlab/kit";
 import { anotherLeads } from "../../shared/cluster-steps";
 
 /**
@@ -12,7 +12,6 @@ export default scenario(
     points: 5,
     goals: ["re-election"],
     servers: 4,
-    network: reliable,
     faults: ["disconnect", "partition"],
   },
   async (stage) => {

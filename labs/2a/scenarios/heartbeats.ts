@@ -1,4 +1,4 @@
-import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherLeads } from "../../shared/cluster-steps";
 import { quietSeconds } from "../../shared/message-rates";
 
@@ -13,7 +13,6 @@ export default scenario(
     points: 4,
     goals: ["re-election"],
     servers: 3,
-    network: reliable,
     faults: ["disconnect"],
   },
   async (stage) => {

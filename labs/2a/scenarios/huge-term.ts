@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, SAVED_MS, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
+import { ELECTION_GRACE_MS, SAVED_MS, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
 import { knownLeader, nextCandidate } from "../../shared/candidates";
 import { anotherLeads, disconnectFollower } from "../../shared/cluster-steps";
 import { higherTermReturns } from "../../shared/goals/elections";
@@ -18,7 +18,6 @@ export default scenario(
     points: 4,
     goals: ["re-election", higherTermReturns],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "pause"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { ELECTION_GRACE_MS, scenario } from "raftlab/kit";
 
 /** A cluster elects a leader, and keeps it as long as nothing fails (Raft §5.2). */
 export default scenario(
@@ -8,7 +8,6 @@ export default scenario(
     points: 2,
     goals: ["election"],
     servers: 3,
-    network: reliable,
     classic: true,
   },
   async ({ demands }) => {

@@ -2,7 +2,6 @@ import {
   ELECTION_GRACE_MS,
   isUnsolicited,
   LEADER_WITHIN_MS,
-  reliable,
   SAVED_MS,
   scenario,
   SETTLE_MS,
@@ -29,7 +28,6 @@ export default scenario(
     points: 5,
     goals: ["re-election", leaderIsAsked, askedInLaterTerm],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "cut", "hold", "pause"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { ELECTION_GRACE_MS, scenario } from "raftlab/kit";
 
 /** A single server elects itself, because its own vote is a majority (Raft §5.2). */
 export default scenario(
@@ -8,7 +8,6 @@ export default scenario(
     points: 3,
     goals: ["election"],
     servers: 1,
-    network: reliable,
   },
   async ({ demands }) => {
     await demands.calm(ELECTION_GRACE_MS);

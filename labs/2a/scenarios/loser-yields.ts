@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, reliable, SAVED_MS, scenario } from "raftlab/kit";
+import { ELECTION_GRACE_MS, LEADER_WITHIN_MS, SAVED_MS, scenario } from "raftlab/kit";
 import { askersIn, holdCandidates } from "../../shared/candidates";
 import { anotherLeads } from "../../shared/cluster-steps";
 import { loserHearsWinner } from "../../shared/goals/elections";
@@ -14,7 +14,6 @@ export default scenario(
     points: 6,
     goals: ["re-election", loserHearsWinner],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "hold"],
   },
   async (stage) => {

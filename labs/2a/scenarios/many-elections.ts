@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { anotherLeads } from "../../shared/cluster-steps";
 
 /** Repeatedly disconnects three of seven servers. The other four must have a leader each time (Raft §5.2). */
@@ -10,7 +10,6 @@ export default scenario(
     points: 4,
     goals: ["re-election"],
     servers: 7,
-    network: reliable,
     classic: true,
     faults: ["disconnect"],
   },

@@ -2,7 +2,6 @@ import {
   ELECTION_GRACE_MS,
   isUnsolicited,
   LEADER_WITHIN_MS,
-  reliable,
   SAVED_MS,
   scenario,
   SETTLE_MS,
@@ -29,7 +28,6 @@ export default scenario(
     points: 5,
     goals: ["re-election", oldMajorityArrives],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "partition", "cut", "hold", "lose"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { ELECTION_GRACE_MS, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherLeads, sleepBetween } from "../../shared/cluster-steps";
 
 /**
@@ -14,7 +14,6 @@ export default scenario(
     points: 6,
     goals: ["re-election"],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "cut"],
   },
   async (stage) => {

@@ -3,7 +3,6 @@ import {
   ELECTION_GRACE_MS,
   isUnsolicited,
   LEADER_WITHIN_MS,
-  reliable,
   scenario,
   SETTLE_MS,
   untilRequestFrom,
@@ -27,7 +26,6 @@ export default scenario(
     points: 4,
     goals: ["re-election", resumesReplaced, oldRequestOfNewLeader, winsTooLate],
     servers: 3,
-    network: reliable,
     faults: ["pause", "hold", "echo", "duplicate", "partition", "lose"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario, SETTLE_MS, swarm, SWARM_FAULTS } from "raftlab/kit";
+import { scenario, SETTLE_MS, swarm, SWARM_FAULTS } from "raftlab/kit";
 import { anotherLeads } from "../../shared/cluster-steps";
 
 /**
@@ -12,7 +12,6 @@ export default scenario(
     points: 6,
     goals: ["re-election"],
     servers: 5,
-    network: reliable,
     faults: [...SWARM_FAULTS],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { ELECTION_GRACE_MS, scenario } from "raftlab/kit";
 import { disconnectLeader } from "../../shared/cluster-steps";
 
 /**
@@ -13,7 +13,6 @@ export default scenario(
     points: 5,
     goals: ["re-election"],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["disconnect"],
   },

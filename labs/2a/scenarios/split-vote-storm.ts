@@ -1,4 +1,4 @@
-import { reliable, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
+import { scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
 import { askAtOnce, knownLeader } from "../../shared/candidates";
 import { anotherLeads, sleepBetween } from "../../shared/cluster-steps";
 import { askedByTwo, termsApart } from "../../shared/goals/elections";
@@ -18,7 +18,6 @@ export default scenario(
     points: 5,
     goals: ["re-election", askedByTwo, termsApart],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "partition", "hold", "pause"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { LEADER_WITHIN_MS, reliable, scenario, SETTLE_MS, type Cluster, type Message, type NodeId } from "raftlab/kit";
+import { LEADER_WITHIN_MS, scenario, SETTLE_MS, type Cluster, type Message, type NodeId } from "raftlab/kit";
 import { formerLeaderRepeats } from "../../shared/goals/former-leaders";
 import { latestOfEachLink } from "../../shared/messages";
 
@@ -21,7 +21,6 @@ export default scenario(
     points: 6,
     goals: ["re-election", formerLeaderRepeats],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "pause", "echo", "duplicate"],
   },
   async ({ cluster, demands }) => {

@@ -1,4 +1,4 @@
-import { LEADER_WITHIN_MS, reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { LEADER_WITHIN_MS, scenario, type ScenarioContext } from "raftlab/kit";
 import { anotherLeads, releaseShuffled, sleepBetween } from "../../shared/cluster-steps";
 import { answerOutlivesTerm } from "../../shared/goals/elections";
 
@@ -17,7 +17,6 @@ export default scenario(
     points: 5,
     goals: ["re-election", answerOutlivesTerm],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "cut", "hold"],
   },
   async (stage) => {

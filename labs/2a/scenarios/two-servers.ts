@@ -1,7 +1,6 @@
 import {
   ELECTION_GRACE_MS,
   LEADER_WITHIN_MS,
-  reliable,
   SAVED_MS,
   scenario,
   SETTLE_MS,
@@ -22,7 +21,6 @@ export default scenario(
     points: 3,
     goals: ["election"],
     servers: 2,
-    network: reliable,
     faults: ["disconnect"],
   },
   async (stage) => {

@@ -1,12 +1,4 @@
-import {
-  LEADER_WITHIN_MS,
-  reliable,
-  SAVED_MS,
-  scenario,
-  untilRequestFrom,
-  type Cluster,
-  type NodeId,
-} from "raftlab/kit";
+import { LEADER_WITHIN_MS, SAVED_MS, scenario, untilRequestFrom, type Cluster, type NodeId } from "raftlab/kit";
 import { failElection, highestTerm, knownLeader } from "../../shared/candidates";
 import { anotherLeads, untilHeld } from "../../shared/cluster-steps";
 import { askedLongAfter } from "../../shared/goals/elections";
@@ -34,7 +26,6 @@ export default scenario(
     points: 4,
     goals: ["re-election", askedLongAfter],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "cut", "hold", "pause", "lose"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/cluster-steps";
 
 /** A command can be any JSON value, including null, false, 0 and the empty string (docs/students/interface.md#data). */
@@ -9,7 +9,6 @@ export default scenario(
     points: 2,
     goals: ["succession"],
     servers: 3,
-    network: reliable,
     faults: ["disconnect"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { drawRoles, healAndAgree, submitMany } from "../../shared/cluster-steps";
 
 /**
@@ -13,7 +13,6 @@ export default scenario(
     points: 4,
     goals: ["succession"],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["disconnect", "partition"],
   },

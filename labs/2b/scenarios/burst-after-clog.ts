@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { anotherLeaderCommits, pickFollower, sleepBetween, submit } from "../../shared/cluster-steps";
 import { reversedBurst } from "../../shared/goals/replication";
 
@@ -11,7 +11,6 @@ export default scenario(
     points: 3,
     goals: ["succession", reversedBurst],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "hold"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { elect, reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { elect, scenario, type ScenarioContext } from "raftlab/kit";
 import { nextCandidate } from "../../shared/candidates";
 import { disconnectLeader, drawRoles, healAndAgree, submit } from "../../shared/cluster-steps";
 import { outdatedReturns } from "../../shared/goals/replication";
@@ -23,7 +23,6 @@ export default scenario(
     points: 2,
     goals: ["succession", outdatedReturns],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "pause"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherLeaderCommits, makeCommands } from "../../shared/cluster-steps";
 
 /** A leader gets several commands at once, and must commit all of them (Raft §5.3). */
@@ -9,7 +9,6 @@ export default scenario(
     points: 3,
     goals: ["succession"],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["disconnect"],
   },

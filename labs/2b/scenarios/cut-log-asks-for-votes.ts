@@ -1,4 +1,4 @@
-import { elect, reliable, scenario } from "raftlab/kit";
+import { elect, scenario } from "raftlab/kit";
 import { agreeOnNew, disconnectLeader, healAndAgree, submitMany } from "../../shared/cluster-steps";
 import { formerLeaderAsks } from "../../shared/goals/replication";
 
@@ -15,7 +15,6 @@ export default scenario(
     points: 2,
     goals: ["succession", formerLeaderAsks],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "pause"],
   },
   async (stage) => {

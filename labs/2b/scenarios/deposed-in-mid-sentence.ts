@@ -3,7 +3,6 @@ import {
   committed,
   ELECTION_GRACE_MS,
   isUnsolicited,
-  reliable,
   scenario,
   SETTLE_MS,
   type Cluster,
@@ -33,7 +32,6 @@ export default scenario(
     points: 4,
     goals: ["succession", deposedWhileAccepting],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "cut", "hold", "echo", "duplicate", "lose", "pause"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherLeaderCommits, disconnectFollower } from "../../shared/cluster-steps";
 
 /**
@@ -12,7 +12,6 @@ export default scenario(
     points: 3,
     goals: ["succession"],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["disconnect"],
   },

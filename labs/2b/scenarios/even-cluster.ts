@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { ELECTION_GRACE_MS, scenario } from "raftlab/kit";
 import { disconnectLeader, drawRoles, healAndAgree } from "../../shared/cluster-steps";
 
 /**
@@ -13,7 +13,6 @@ export default scenario(
     points: 3,
     goals: ["succession"],
     servers: 4,
-    network: reliable,
     faults: ["disconnect", "partition"],
   },
   async (stage) => {

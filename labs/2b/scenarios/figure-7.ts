@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { sleepBetween, splitOff, submitMany } from "../../shared/cluster-steps";
 import { entryReplaced } from "../../shared/goals/replication";
 
@@ -14,7 +14,6 @@ export default scenario(
     points: 4,
     goals: ["succession", entryReplaced],
     servers: 7,
-    network: reliable,
     faults: ["disconnect", "partition"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { LEADER_WITHIN_MS, reliable, scenario, type NodeId } from "raftlab/kit";
+import { LEADER_WITHIN_MS, scenario, type NodeId } from "raftlab/kit";
 import { drawRoles, healAndAgree, submit } from "../../shared/cluster-steps";
 import { figure8 } from "../../shared/goals/replication";
 
@@ -14,7 +14,6 @@ export default scenario(
     points: 4,
     goals: ["succession", figure8],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "partition"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { ELECTION_GRACE_MS, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherLeaderCommits, disconnectFollower, submit } from "../../shared/cluster-steps";
 
 /**
@@ -13,7 +13,6 @@ export default scenario(
     points: 3,
     goals: ["succession"],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["disconnect"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { anotherLeaderCommits, killAll, submit } from "../../shared/cluster-steps";
 
 /**
@@ -12,7 +12,6 @@ export default scenario(
     points: 2,
     goals: ["succession"],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "kill"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { committed, reliable, SAVED_MS, scenario, SETTLE_MS, type ScenarioContext, type Started } from "raftlab/kit";
+import { committed, SAVED_MS, scenario, SETTLE_MS, type ScenarioContext, type Started } from "raftlab/kit";
 import { anotherLeaderCommits, anotherLeads, pickFollower, submit } from "../../shared/cluster-steps";
 import { lastEntryLost, lastRepliesLost } from "../../shared/goals/replication";
 import { ANNOUNCED_WITHIN_MS, carriesOneOf } from "../../shared/messages";
@@ -48,7 +48,6 @@ export default scenario(
     points: 2,
     goals: ["succession", lastRepliesLost, lastEntryLost],
     servers: 3,
-    network: reliable,
     faults: ["cut", "disconnect"],
   },
   async (stage) => {

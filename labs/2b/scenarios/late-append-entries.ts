@@ -1,4 +1,4 @@
-import { committed, reliable, scenario, type Cluster, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { committed, scenario, type Cluster, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { disconnectFollower, drawRoles, healAndAgree, submit, untilHeld } from "../../shared/cluster-steps";
 import { overtakenByCommit, overtakenBySuccessor } from "../../shared/goals/replication";
 
@@ -22,7 +22,6 @@ export default scenario(
     points: 3,
     goals: ["succession", overtakenByCommit, overtakenBySuccessor],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "hold", "pause", "lose"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { ELECTION_GRACE_MS, scenario, SETTLE_MS } from "raftlab/kit";
 import { disconnectLeader, submit } from "../../shared/cluster-steps";
 
 /**
@@ -12,7 +12,6 @@ export default scenario(
     points: 2,
     goals: ["succession"],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["disconnect"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 
 /** A single server commits on its own (Raft §5.3). */
 export default scenario(
@@ -8,7 +8,6 @@ export default scenario(
     points: 2,
     goals: ["agreement"],
     servers: 1,
-    network: reliable,
   },
   async ({ demands }) => {
     for (let index = 1; index <= 5; index++) demands.at(index, await demands.agree("set a"));

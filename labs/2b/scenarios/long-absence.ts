@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { anotherLeaderCommits, disconnectFollower } from "../../shared/cluster-steps";
 import { heartbeatsIn } from "../../shared/message-rates";
 
@@ -17,7 +17,6 @@ export default scenario(
     points: 4,
     goals: ["succession"],
     servers: 3,
-    network: reliable,
     faults: ["disconnect"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario, untilNotDeposed } from "raftlab/kit";
+import { scenario, untilNotDeposed } from "raftlab/kit";
 import { askFirst } from "../../shared/candidates";
 import { disconnectLeader, healAndAgree, sleepBetween, submit, submitMany } from "../../shared/cluster-steps";
 import { formerLeaderAsks } from "../../shared/goals/replication";
@@ -20,7 +20,6 @@ export default scenario(
     points: 3,
     goals: ["succession", formerLeaderAsks],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "pause"],
   },
   async (stage) => {

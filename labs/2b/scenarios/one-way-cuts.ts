@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { anotherLeaderCommits, healAndAgree, sleepBetween, submit } from "../../shared/cluster-steps";
 
 /**
@@ -13,7 +13,6 @@ export default scenario(
     points: 3,
     goals: ["succession"],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "cut"],
   },
   async (stage) => {

@@ -4,7 +4,6 @@ import {
   ELECTION_GRACE_MS,
   isUnsolicited,
   LEADER_WITHIN_MS,
-  reliable,
   SAVED_MS,
   scenario,
   untilRequestFrom,
@@ -38,7 +37,6 @@ export default scenario(
     points: 3,
     goals: ["succession", outdatedAsks, followerIsAsked],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "echo", "duplicate", "pause", "hold", "cut", "lose"],
   },
   async (stage) => {

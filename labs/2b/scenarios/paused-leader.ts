@@ -1,4 +1,4 @@
-import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { scenario, type ScenarioContext } from "raftlab/kit";
 import { healAndAgree, pickFollower, sleepBetween, splitOff, submit, submitMany } from "../../shared/cluster-steps";
 import { resumesReplaced, twoLeadersHeard } from "../../shared/goals/former-leaders";
 
@@ -14,7 +14,6 @@ export default scenario(
     points: 4,
     goals: ["succession", resumesReplaced, twoLeadersHeard],
     servers: 5,
-    network: reliable,
     faults: ["pause", "partition", "cut"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario, SWARM_FAULTS } from "raftlab/kit";
+import { scenario, SWARM_FAULTS } from "raftlab/kit";
 import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
 
 /**
@@ -13,7 +13,6 @@ export default scenario(
     points: 5,
     goals: ["succession"],
     servers: 5,
-    network: reliable,
     faults: [...SWARM_FAULTS],
   },
   (stage) => swarmThenAgreement(stage, { crashes: false }),

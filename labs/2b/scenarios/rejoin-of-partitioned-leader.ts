@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { disconnectLeader, submitMany } from "../../shared/cluster-steps";
 
 /**
@@ -13,7 +13,6 @@ export default scenario(
     points: 3,
     goals: ["succession"],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["disconnect"],
   },

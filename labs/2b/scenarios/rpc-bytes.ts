@@ -1,5 +1,5 @@
 /** Tests how often a command is sent to each follower. */
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { anotherLeaderCommits } from "../../shared/cluster-steps";
 
 const COMMANDS = 10;
@@ -25,7 +25,6 @@ export default scenario(
     points: 2,
     goals: ["succession"],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["disconnect"],
   },

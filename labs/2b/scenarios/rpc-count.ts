@@ -1,5 +1,5 @@
 /** Tests how many messages an election, a batch of commands and an idle second need. */
-import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherLeaderCommits, makeCommands } from "../../shared/cluster-steps";
 import { atMostOnEachLink, countLinks, heartbeatsIn, quietSeconds } from "../../shared/message-rates";
 
@@ -24,7 +24,6 @@ export default scenario(
     points: 3,
     goals: ["succession"],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["disconnect"],
   },

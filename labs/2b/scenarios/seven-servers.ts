@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { anotherLeaderCommits, submit } from "../../shared/cluster-steps";
 
 /** Each round disconnects three of seven servers, chosen at random, while an entry is in flight. */
@@ -10,7 +10,6 @@ export default scenario(
     points: 3,
     goals: ["succession"],
     servers: 7,
-    network: reliable,
     faults: ["disconnect"],
   },
   async (stage) => {

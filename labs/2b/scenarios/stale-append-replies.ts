@@ -1,4 +1,4 @@
-import { elect, LEADER_WITHIN_MS, reliable, SAVED_MS, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
+import { elect, LEADER_WITHIN_MS, SAVED_MS, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
 import {
   drawRoles,
   healAndAgree,
@@ -33,7 +33,6 @@ export default scenario(
     points: 4,
     goals: ["succession", oldReplyToNewLeader],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "partition", "cut", "hold", "pause"],
   },
   async (stage) => {

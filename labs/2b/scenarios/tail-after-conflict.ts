@@ -1,4 +1,4 @@
-import { reliable, SAVED_MS, scenario, type ScenarioContext } from "raftlab/kit";
+import { SAVED_MS, scenario, type ScenarioContext } from "raftlab/kit";
 import {
   disconnectLeader,
   drawRoles,
@@ -26,7 +26,6 @@ export default scenario(
     points: 4,
     goals: ["succession", tailReplacedByOne],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "partition"],
   },
   async (stage) => {

@@ -3,7 +3,6 @@ import {
   betweenSaves,
   everyoneRestarts,
   firstOf,
-  reliable,
   SAVED_MS,
   scenario,
   type Cluster,
@@ -65,7 +64,6 @@ export default scenario(
     points: 4,
     goals: ["recovery", followerIsSoleHolder, leaderIsSoleHolder, replacementHasSoleHolder],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "hold", "pause", "crash", "crash within", "restart"],
   },
   async (stage) => {

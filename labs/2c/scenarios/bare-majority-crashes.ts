@@ -1,4 +1,4 @@
-import { ARRIVAL_MS, committed, reliable, SAVED_MS, scenario, type CrashPlan, type ScenarioContext } from "raftlab/kit";
+import { ARRIVAL_MS, committed, SAVED_MS, scenario, type CrashPlan, type ScenarioContext } from "raftlab/kit";
 import { drawRoles, healAndAgree, sleepBetween, untilDown, untilHeld, untilSeen } from "../../shared/cluster-steps";
 import { followerIsSoleHolder, leaderIsSoleHolder } from "../../shared/goals/crashes";
 import { carriesOneOf } from "../../shared/messages";
@@ -23,7 +23,6 @@ export default scenario(
     points: 5,
     goals: ["recovery", followerIsSoleHolder, leaderIsSoleHolder],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "hold", "pause", "crash within", "restart"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { drawCrash, everyoneRestarts, reliable, scenario } from "raftlab/kit";
+import { drawCrash, everyoneRestarts, scenario } from "raftlab/kit";
 import { agreeOnNew, sleepBetween, submit } from "../../shared/cluster-steps";
 import { crashesWithinAnEvent } from "../../shared/goals/crashes";
 
@@ -13,7 +13,6 @@ export default scenario(
     points: 4,
     goals: ["recovery", crashesWithinAnEvent],
     servers: 3,
-    network: reliable,
     faults: ["crash", "crash within", "restart"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { drawCrash, ELECTION_GRACE_MS, everyoneRestarts, isUnsolicited, reliable, scenario } from "raftlab/kit";
+import { drawCrash, ELECTION_GRACE_MS, everyoneRestarts, isUnsolicited, scenario } from "raftlab/kit";
 import { sleepBetween, submit } from "../../shared/cluster-steps";
 import { crashesWithinAnEvent } from "../../shared/goals/crashes";
 
@@ -14,7 +14,6 @@ export default scenario(
     points: 3,
     goals: ["recovery", crashesWithinAnEvent],
     servers: 5,
-    network: reliable,
     faults: ["crash", "crash within", "restart"],
   },
   async (stage) => {

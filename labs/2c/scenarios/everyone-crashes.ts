@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { agreeOnNew, sleepBetween, submitMany } from "../../shared/cluster-steps";
 
 /**
@@ -11,7 +11,6 @@ export default scenario(
     points: 5,
     goals: ["recovery"],
     servers: 3,
-    network: reliable,
     faults: ["crash", "restart"],
   },
   async (stage) => {

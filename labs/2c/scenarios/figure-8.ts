@@ -1,4 +1,4 @@
-import { everyoneRestarts, reliable, scenario } from "raftlab/kit";
+import { everyoneRestarts, scenario } from "raftlab/kit";
 import { submit } from "../../shared/cluster-steps";
 
 /** MIT's test does one run of 1,000 rounds. This test does fewer rounds per run, but runs with many seeds. */
@@ -17,7 +17,6 @@ export default scenario(
     points: 3,
     goals: ["recovery"],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["crash", "restart"],
   },

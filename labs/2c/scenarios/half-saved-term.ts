@@ -7,7 +7,6 @@ import {
   firstOf,
   isUnsolicited,
   LEADER_WITHIN_MS,
-  reliable,
   SAVED_MS,
   scenario,
   type Cluster,
@@ -38,7 +37,6 @@ export default scenario(
     points: 5,
     goals: ["recovery", voteBeforeInterruptedSave, followerCrashesWhileSaving],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "cut", "hold", "pause", "crash", "crash within", "restart", "lose"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { agreeOnNew, sleepBetween } from "../../shared/cluster-steps";
 
 /**
@@ -12,7 +12,6 @@ export default scenario(
     points: 4,
     goals: ["recovery"],
     servers: 1,
-    network: reliable,
     faults: ["crash", "restart"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { drawRoles } from "../../shared/cluster-steps";
 
 /**
@@ -12,7 +12,6 @@ export default scenario(
     points: 3,
     goals: ["recovery"],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["crash", "restart"],
   },

@@ -1,4 +1,4 @@
-import { elect, everyoneRestarts, reliable, scenario } from "raftlab/kit";
+import { elect, everyoneRestarts, scenario } from "raftlab/kit";
 import { releaseShuffled, sleepBetween, submitMany, untilHeld } from "../../shared/cluster-steps";
 import { requestOfAFormerLife } from "../../shared/goals/crashes";
 import { USUAL_HEARTBEAT_MS } from "../../shared/messages";
@@ -18,7 +18,6 @@ export default scenario(
     points: 3,
     goals: ["recovery", requestOfAFormerLife],
     servers: 3,
-    network: reliable,
     faults: ["hold", "pause", "crash", "restart"],
   },
   async (stage) => {

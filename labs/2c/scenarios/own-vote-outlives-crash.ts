@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { Duel } from "../../shared/duel";
 import { winnerIsAsked } from "../../shared/goals/second-vote";
 
@@ -20,7 +20,6 @@ export default scenario(
     points: 7,
     goals: ["recovery", winnerIsAsked],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "hold", "pause", "crash", "restart", "lose"],
   },
   async ({ cluster, demands }) => {

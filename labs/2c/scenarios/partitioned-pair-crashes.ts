@@ -1,4 +1,4 @@
-import { ARRIVAL_MS, reliable, scenario } from "raftlab/kit";
+import { ARRIVAL_MS, scenario } from "raftlab/kit";
 import { drawRoles } from "../../shared/cluster-steps";
 import { followerIsSoleHolder, leaderIsSoleHolder } from "../../shared/goals/crashes";
 
@@ -14,7 +14,6 @@ export default scenario(
     points: 3,
     goals: ["recovery", followerIsSoleHolder, leaderIsSoleHolder],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["disconnect", "crash", "restart"],
   },

@@ -1,4 +1,4 @@
-import { everyoneRestarts, reliable, scenario, SWARM_CRASHES, SWARM_FAULTS } from "raftlab/kit";
+import { everyoneRestarts, scenario, SWARM_CRASHES, SWARM_FAULTS } from "raftlab/kit";
 import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
 
 /**
@@ -13,7 +13,6 @@ export default scenario(
     points: 9,
     goals: ["recovery"],
     servers: 5,
-    network: reliable,
     faults: [...SWARM_FAULTS, ...SWARM_CRASHES],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { churn } from "../../shared/churn";
 
 /**
@@ -13,7 +13,6 @@ export default scenario(
     points: 3,
     goals: ["recovery"],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["disconnect", "crash", "restart"],
   },

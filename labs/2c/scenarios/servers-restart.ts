@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { pickFollower, reboot, restartAll } from "../../shared/cluster-steps";
 
 /**
@@ -14,7 +14,6 @@ export default scenario(
     points: 3,
     goals: ["recovery"],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["crash", "restart"],
   },

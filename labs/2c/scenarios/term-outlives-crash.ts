@@ -1,4 +1,4 @@
-import { everyoneRestarts, reliable, scenario } from "raftlab/kit";
+import { everyoneRestarts, scenario } from "raftlab/kit";
 import { drawRoles, pickFollower, reboot, untilSeen } from "../../shared/cluster-steps";
 import { crashesAfterACandidate, crashesInLeadersTerm } from "../../shared/goals/crashes";
 
@@ -21,7 +21,6 @@ export default scenario(
     points: 4,
     goals: ["recovery", crashesInLeadersTerm, crashesAfterACandidate],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "hold", "crash", "restart"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { scenario, type ScenarioContext } from "raftlab/kit";
 import { healAndAgree, reboot, submit, submitMany, untilApplied } from "../../shared/cluster-steps";
 import { replacementHasSoleHolder, restartsWithOldTail } from "../../shared/goals/crashes";
 import { ANNOUNCED_WITHIN_MS } from "../../shared/messages";
@@ -24,7 +24,6 @@ export default scenario(
     points: 6,
     goals: ["recovery", replacementHasSoleHolder, restartsWithOldTail],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "crash", "restart"],
   },
   async (stage) => {

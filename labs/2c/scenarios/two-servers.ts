@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
+import { ELECTION_GRACE_MS, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
 import { agreeOnNew, reboot, restartAll, submit } from "../../shared/cluster-steps";
 
 /**
@@ -12,7 +12,6 @@ export default scenario(
     points: 3,
     goals: ["recovery"],
     servers: 2,
-    network: reliable,
     faults: ["crash", "restart"],
   },
   async (stage) => {

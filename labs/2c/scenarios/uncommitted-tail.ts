@@ -3,7 +3,6 @@ import {
   betweenSaves,
   everyoneRestarts,
   firstOf,
-  reliable,
   SAVED_MS,
   scenario,
   type ScenarioContext,
@@ -35,7 +34,6 @@ export default scenario(
     points: 3,
     goals: ["recovery", restartsWithOldTail, followerCrashesWhileSaving],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "partition", "crash", "crash within", "restart"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { everyoneRestarts, reliable, SAVED_MS, scenario } from "raftlab/kit";
+import { everyoneRestarts, SAVED_MS, scenario } from "raftlab/kit";
 import { reboot, submit, untilApplied } from "../../shared/cluster-steps";
 import { Duel } from "../../shared/duel";
 import { voteAfterEntries } from "../../shared/goals/second-vote";
@@ -25,7 +25,6 @@ export default scenario(
     points: 5,
     goals: ["recovery", voteAfterEntries],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "hold", "pause", "crash", "restart", "lose"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { hasReached, reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { hasReached, scenario, type ScenarioContext } from "raftlab/kit";
 import { reboot } from "../../shared/cluster-steps";
 import { Duel } from "../../shared/duel";
 import { voteInKnownTerm, voteInNewTerm } from "../../shared/goals/second-vote";
@@ -17,7 +17,6 @@ export default scenario(
     points: 8,
     goals: ["recovery", voteInNewTerm, voteInKnownTerm],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "hold", "echo", "duplicate", "pause", "crash", "crash within", "restart", "lose"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { elect, reliable, scenario } from "raftlab/kit";
+import { elect, scenario } from "raftlab/kit";
 import { disconnectLeader, submitMany } from "../../shared/cluster-steps";
 import { SNAPSHOT_EVERY, twoSnapshots, upToASnapshot } from "../../shared/compaction";
 import { conflictFollowsSnapshot } from "../../shared/goals/compacted-logs";
@@ -16,7 +16,6 @@ export default scenario(
     points: 5,
     goals: ["compaction", conflictFollowsSnapshot],
     servers: 3,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "pause"],
   },

@@ -1,4 +1,4 @@
-import { elect, reliable, scenario, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { elect, scenario, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { disconnectLeader, pickFollower, reboot, submitMany } from "../../shared/cluster-steps";
 import { burst, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, upToASnapshot } from "../../shared/compaction";
 import { snapshotEndsInOldTail, snapshotIsPassedOn } from "../../shared/goals/compacted-logs";
@@ -17,7 +17,6 @@ export default scenario(
     points: 5,
     goals: ["compaction", snapshotIsPassedOn, snapshotEndsInOldTail],
     servers: 5,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "partition", "pause", "crash", "restart", "snapshot"],
   },

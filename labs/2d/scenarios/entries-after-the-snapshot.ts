@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { SNAPSHOT_EVERY } from "../../shared/compaction";
 import { lateSnapshot, snapshotBehindEntries } from "../../shared/late-snapshot";
 import { snapshotOfStoredEntries } from "../../shared/goals/snapshots-in-flight";
@@ -15,7 +15,6 @@ export default scenario(
     points: 5,
     goals: ["compaction", snapshotOfStoredEntries],
     servers: 3,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "cut", "hold", "pause", "snapshot"],
   },

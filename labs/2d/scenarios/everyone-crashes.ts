@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { restartAll, sleepBetween } from "../../shared/cluster-steps";
 import { burst, smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 
@@ -10,7 +10,6 @@ export default scenario(
     points: 4,
     goals: ["compaction"],
     servers: 3,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     classic: true,
     faults: ["crash", "restart"],

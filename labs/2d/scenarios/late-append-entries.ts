@@ -1,4 +1,4 @@
-import { committed, reliable, SAVED_MS, scenario, type ScenarioContext } from "raftlab/kit";
+import { committed, SAVED_MS, scenario, type ScenarioContext } from "raftlab/kit";
 import { drawRoles, makeCommands, restartAll, submit } from "../../shared/cluster-steps";
 import { burst, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots, upToASnapshot } from "../../shared/compaction";
 import { coveredEntryArrivesAgain } from "../../shared/goals/compacted-logs";
@@ -17,7 +17,6 @@ export default scenario(
     points: 5,
     goals: ["compaction", coveredEntryArrivesAgain],
     servers: 3,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "cut", "echo", "duplicate", "crash", "restart"],
   },

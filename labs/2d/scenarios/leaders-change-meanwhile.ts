@@ -1,4 +1,4 @@
-import { LEADER_WITHIN_MS, reliable, scenario } from "raftlab/kit";
+import { LEADER_WITHIN_MS, scenario } from "raftlab/kit";
 import { reboot, releaseShuffled, sleepBetween, untilHeld } from "../../shared/cluster-steps";
 import { burst, smallAtRest, SNAPSHOT_EVERY, snapshotsTo, upToASnapshot } from "../../shared/compaction";
 import { snapshotOfFormerLeader } from "../../shared/goals/snapshots-in-flight";
@@ -22,7 +22,6 @@ export default scenario(
     points: 4,
     goals: ["compaction", snapshotOfFormerLeader],
     servers: 5,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "hold", "crash", "restart", "snapshot"],
   },

@@ -1,4 +1,4 @@
-import { committed, elect, reliable, SAVED_MS, scenario, type ScenarioContext } from "raftlab/kit";
+import { committed, elect, SAVED_MS, scenario, type ScenarioContext } from "raftlab/kit";
 import {
   disconnectFollower,
   drawRoles,
@@ -27,7 +27,6 @@ export default scenario(
     points: 4,
     goals: ["compaction", emptyLogIsAsked, emptyLogLeads],
     servers: 3,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { burst, smallAtRest, SNAPSHOT_EVERY } from "../../shared/compaction";
 
 /** Large enough to expose a log that is never compacted. */
@@ -16,7 +16,6 @@ export default scenario(
     points: 4,
     goals: ["compaction"],
     servers: 3,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "snapshot"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { reboot, sleepBetween } from "../../shared/cluster-steps";
 import { burst, smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 
@@ -11,7 +11,6 @@ export default scenario(
     points: 3,
     goals: ["compaction"],
     servers: 1,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["crash", "restart"],
   },

@@ -54,7 +54,6 @@ export default scenario(
     points: 10,
     goals: ["compaction", answerAfterNextSnapshot, crashesAfterSnapshot, pieceOfAnOlderSnapshot],
     servers: 3,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     snapshotBytes: SNAPSHOT_BYTES,
     faults: [

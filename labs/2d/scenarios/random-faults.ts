@@ -1,4 +1,4 @@
-import { reliable, scenario, SWARM_CRASHES, SWARM_FAULTS } from "raftlab/kit";
+import { scenario, SWARM_CRASHES, SWARM_FAULTS } from "raftlab/kit";
 import { SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 import { swarmThenAgreement } from "../../shared/swarm-then-agreement";
 
@@ -14,7 +14,6 @@ export default scenario(
     points: 5,
     goals: ["compaction"],
     servers: 3,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: [...SWARM_FAULTS, ...SWARM_CRASHES, "snapshot"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { burst, smallAtRest, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 
 /**
@@ -12,7 +12,6 @@ export default scenario(
     points: 3,
     goals: ["compaction"],
     servers: 3,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     classic: true,
   },

@@ -1,4 +1,4 @@
-import { ARRIVAL_MS, elect, reliable, scenario } from "raftlab/kit";
+import { ARRIVAL_MS, elect, scenario } from "raftlab/kit";
 import { disconnectLeader, drawRoles, healAndAgree, submit, untilApplied } from "../../shared/cluster-steps";
 import { fill, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, twoSnapshots } from "../../shared/compaction";
 import { snapshotEndsInOlderTerm } from "../../shared/goals/compacted-logs";
@@ -19,7 +19,6 @@ export default scenario(
     points: 3,
     goals: ["compaction", snapshotEndsInOlderTerm],
     servers: 3,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "pause"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { SNAPSHOT_EVERY } from "../../shared/compaction";
 import { lateSnapshot, overtakenSnapshot } from "../../shared/late-snapshot";
 import { snapshotOfAppliedEntries } from "../../shared/goals/snapshots-in-flight";
@@ -15,7 +15,6 @@ export default scenario(
     points: 4,
     goals: ["compaction", snapshotOfAppliedEntries],
     servers: 3,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "hold", "pause", "snapshot"],
   },

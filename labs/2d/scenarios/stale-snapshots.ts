@@ -1,4 +1,4 @@
-import { elect, reliable, scenario } from "raftlab/kit";
+import { elect, scenario } from "raftlab/kit";
 import { disconnectLeader, drawRoles, healAndAgree } from "../../shared/cluster-steps";
 import { burst, fallsBehind, pieces, smallAtRest, SNAPSHOT_EVERY, upToASnapshot } from "../../shared/compaction";
 import {
@@ -25,7 +25,6 @@ export default scenario(
     points: 5,
     goals: ["compaction", answerAfterNextSnapshot, outdatedSnapshot, snapshotOfFormerLeader],
     servers: 3,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "cut", "hold", "echo", "duplicate", "pause", "snapshot", "lose"],
   },

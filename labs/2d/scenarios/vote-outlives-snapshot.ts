@@ -1,4 +1,4 @@
-import { everyoneRestarts, reliable, SAVED_MS, scenario } from "raftlab/kit";
+import { everyoneRestarts, SAVED_MS, scenario } from "raftlab/kit";
 import { reboot } from "../../shared/cluster-steps";
 import { SNAPSHOT_EVERY, upToASnapshot } from "../../shared/compaction";
 import { Duel } from "../../shared/duel";
@@ -20,7 +20,6 @@ export default scenario(
     points: 4,
     goals: ["recovery", voteBeforeOwnSnapshot, voteBeforeInstalledSnapshot],
     servers: 3,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "hold", "pause", "crash", "restart", "snapshot", "cut", "lose"],
   },

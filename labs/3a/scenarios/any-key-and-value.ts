@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { readAnyText, writeAnyText } from "../../shared/any-text";
 import { anotherServes } from "../../shared/cluster-steps";
 
@@ -12,7 +12,6 @@ export default scenario(
     points: 4,
     goals: ["failover"],
     servers: 3,
-    network: reliable,
     faults: ["disconnect"],
   },
   async (stage) => {

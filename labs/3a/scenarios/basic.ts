@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
 /** One client, five servers and no faults. The client must read what it wrote. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 3,
     goals: ["failover"],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["disconnect"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
 /**
@@ -12,7 +12,6 @@ export default scenario(
     points: 3,
     goals: ["failover"],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["disconnect"],
   },

@@ -1,4 +1,4 @@
-import { beforeAnswer, elect, goal, reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { beforeAnswer, elect, goal, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { anotherServes, reboot, skipTime, untilDown } from "../../shared/cluster-steps";
 import { elections } from "../../shared/goals/history";
 import { isWrite, requestGoal } from "../../shared/goals/requests";
@@ -40,7 +40,6 @@ export default scenario(
     points: 4,
     goals: ["failover", retryAfterCrash, leadsAfterRestart],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "pause", "crash", "crash within", "restart"],
   },
   async (stage) => {

@@ -1,5 +1,5 @@
 /** Tests kill() on a key/value server with a waiting client. */
-import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { scenario, SETTLE_MS } from "raftlab/kit";
 import { killAll, sleepBetween } from "../../shared/cluster-steps";
 import { atLeader, requestGoal } from "../../shared/goals/requests";
 
@@ -21,7 +21,6 @@ export default scenario(
     points: 3,
     goals: ["service", killedWhileWaiting],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "partition", "kill"],
   },
   async ({ cluster, demands, clients }) => {

@@ -1,5 +1,4 @@
 import {
-  reliable,
   scenario,
   type Clerk,
   type Cluster,
@@ -86,7 +85,6 @@ export default scenario(
     points: 5,
     goals: ["failover", lateReplyDuringRead, readAtLaggard],
     servers: 3,
-    network: reliable,
     faults: ["partition", "cut", "hold", "echo", "duplicate"],
   },
   async (stage) => {

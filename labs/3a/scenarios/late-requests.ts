@@ -28,7 +28,6 @@ export default scenario(
     points: 4,
     goals: ["failover", oldWriteAgain],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "echo", "duplicate", "delay", "pause"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario, type Clerk, type Goal, type ScenarioContext } from "raftlab/kit";
+import { ELECTION_GRACE_MS, scenario, type Clerk, type Goal, type ScenarioContext } from "raftlab/kit";
 import { anotherServes } from "../../shared/cluster-steps";
 import { requestGoal } from "../../shared/goals/requests";
 
@@ -28,7 +28,6 @@ export default scenario(
     points: 4,
     goals: ["failover", askedWhileCut("to"), askedWhileCut("from")],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "cut"],
   },
   async (stage) => {

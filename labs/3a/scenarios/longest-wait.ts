@@ -1,4 +1,4 @@
-import { AGREE_WITHIN_MS, LEADER_WITHIN_MS, reliable, scenario } from "raftlab/kit";
+import { AGREE_WITHIN_MS, LEADER_WITHIN_MS, scenario } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
 /** How long a minority is partitioned. */
@@ -19,7 +19,6 @@ export default scenario(
     points: 3,
     goals: ["failover"],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "partition"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario, type RunView } from "raftlab/kit";
+import { scenario, type RunView } from "raftlab/kit";
 import { anotherServes, skipTime, sleepBetween } from "../../shared/cluster-steps";
 import { nextElection } from "../../shared/goals/history";
 import { repeatsAnAppend, requestGoal, type ClientRequest } from "../../shared/goals/requests";
@@ -42,7 +42,6 @@ export default scenario(
     points: 3,
     goals: ["failover", ...RETRIES],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "cut", "pause"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, repartition, scenario } from "raftlab/kit";
+import { repartition, scenario } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
 /** The servers are split into two random groups about once a second. One client can reach all of them. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 3,
     goals: ["failover"],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["disconnect", "partition"],
   },

@@ -1,5 +1,5 @@
 /** Tests that servers tell many clients apart. */
-import { ARRIVAL_MS, reliable, scenario } from "raftlab/kit";
+import { ARRIVAL_MS, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/cluster-steps";
 import { repeatsAnAppend, requestGoal } from "../../shared/goals/requests";
 import { readUntil } from "../../shared/reads";
@@ -23,7 +23,6 @@ export default scenario(
     points: 3,
     goals: ["failover", lateRetry],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "cut"],
   },
   async (stage) => {

@@ -1,5 +1,5 @@
 /** Tests both sides of a single partition. */
-import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { ELECTION_GRACE_MS, scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/cluster-steps";
 import { atDeposedLeader, requestGoal } from "../../shared/goals/requests";
 
@@ -17,7 +17,6 @@ export default scenario(
     points: 4,
     goals: ["failover", askedInMinority],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["disconnect", "partition"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { workloadUnderBlackouts } from "../../shared/workload";
 
 /** All servers crash at once, twice. Every acknowledged write must survive, and must take effect only once. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 3,
     goals: ["failover"],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["disconnect", "crash", "restart"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { workloadUnderFaults } from "../../shared/workload";
 
 /** Partitions come and go, and in between all servers crash at once. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 3,
     goals: ["failover"],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["disconnect", "partition", "crash", "restart"],
   },

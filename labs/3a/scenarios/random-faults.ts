@@ -1,4 +1,4 @@
-import { reliable, scenario, swarm } from "raftlab/kit";
+import { scenario, swarm } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
 /**
@@ -12,7 +12,6 @@ export default scenario(
     points: 5,
     goals: ["failover"],
     servers: 3,
-    network: reliable,
     faults: [
       "disconnect",
       "partition",

@@ -1,7 +1,6 @@
 import {
   hasReached,
   LEADER_WITHIN_MS,
-  reliable,
   SAVED_MS,
   scenario,
   SETTLE_MS,
@@ -79,7 +78,6 @@ export default scenario(
     points: 6,
     goals: ["failover", readAtNewLeader, readAfterHearing, readAfterVoterRestart],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "partition", "cut", "hold", "crash", "restart"],
   },
   async (stage) => {

@@ -1,5 +1,5 @@
 /** Tests the latency of sequential operations. */
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { sequentialAppends } from "../../shared/operation-speed";
 
 /** One client sends each append as soon as the previous one returns. */
@@ -10,7 +10,6 @@ export default scenario(
     points: 2,
     goals: ["failover"],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["disconnect"],
     measuresSpeed: true,

@@ -1,5 +1,5 @@
 /** Tests snapshots of unusual keys and values. */
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { readAnyText, writeAnyText } from "../../shared/any-text";
 import { restartAll } from "../../shared/cluster-steps";
 import { afterBootFromSnapshot, isRead, requestGoal } from "../../shared/goals/requests";
@@ -20,7 +20,6 @@ export default scenario(
     points: 9,
     goals: ["compaction", readFromSnapshot],
     servers: 3,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     faults: ["crash", "restart"],
   },

@@ -1,4 +1,4 @@
-import { drawCrash, reliable, scenario } from "raftlab/kit";
+import { drawCrash, scenario } from "raftlab/kit";
 import { sleepBetween } from "../../shared/cluster-steps";
 import { MAX_RAFT_STATE, smallStateAtRest, walkThenSmallState } from "../../shared/small-state";
 import { workload } from "../../shared/workload";
@@ -16,7 +16,6 @@ export default scenario(
     points: 6,
     goals: ["compaction"],
     servers: 5,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     faults: ["disconnect", "crash within", "restart", "snapshot"],
     aroundWalk: walkThenSmallState,

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { killAll, sleepBetween } from "../../shared/cluster-steps";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
@@ -13,7 +13,6 @@ export default scenario(
     points: 4,
     goals: ["compaction"],
     servers: 3,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     faults: ["disconnect", "kill"],
   },

@@ -1,4 +1,4 @@
-import { elect, reliable, SAVED_MS, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { elect, SAVED_MS, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { pickFollower, reboot, sleepBetween } from "../../shared/cluster-steps";
 import { untilInstalled } from "../../shared/compaction";
 import { afterInstall, atLeader, isRead, readAfterRestart, requestGoal } from "../../shared/goals/requests";
@@ -32,7 +32,6 @@ export default scenario(
     points: 5,
     goals: ["compaction", readAfterInstall, readAfterRestart],
     servers: 5,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     faults: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },

@@ -32,7 +32,6 @@ export default scenario(
     points: 6,
     goals: ["compaction", readAfterRestart, readAfterCrashInSave],
     servers: 3,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     faults: ["disconnect", "cut", "pause", "crash", "crash within", "restart", "snapshot", "delay"],
   },

@@ -1,4 +1,4 @@
-import { elect, reliable, scenario, SETTLE_MS, type Clerk } from "raftlab/kit";
+import { elect, scenario, SETTLE_MS, type Clerk } from "raftlab/kit";
 import { disconnectFollower, reboot, sleepBetween } from "../../shared/cluster-steps";
 import {
   afterBootFromSnapshot,
@@ -40,7 +40,6 @@ export default scenario(
     points: 18,
     goals: ["compaction", retryAfterInstall, retryAfterRestart],
     servers: 3,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     faults: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 import { workloadUnderBlackouts } from "../../shared/workload";
 
@@ -13,7 +13,6 @@ export default scenario(
     points: 5,
     goals: ["compaction"],
     servers: 5,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
     faults: ["disconnect", "crash", "restart", "snapshot"],

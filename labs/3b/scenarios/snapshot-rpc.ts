@@ -1,5 +1,5 @@
 /** Tests that a lagging server catches up from a snapshot. */
-import { goal, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { goal, scenario, SETTLE_MS } from "raftlab/kit";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
 const installed = goal("the lagging server installs a snapshot", (run) => run.all("applySnapshot").length > 0);
@@ -16,7 +16,6 @@ export default scenario(
     points: 4,
     goals: ["compaction", installed],
     servers: 3,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
     faults: ["disconnect", "snapshot"],

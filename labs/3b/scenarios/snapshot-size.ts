@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { anotherServes } from "../../shared/cluster-steps";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
@@ -17,7 +17,6 @@ export default scenario(
     points: 4,
     goals: ["compaction", "failover"],
     servers: 3,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
     faults: ["disconnect"],

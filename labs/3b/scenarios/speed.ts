@@ -1,5 +1,5 @@
 /** Tests the latency of sequential operations, with snapshots. */
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { sequentialAppends } from "../../shared/operation-speed";
 import { MAX_RAFT_STATE, smallStateAtRest } from "../../shared/small-state";
 
@@ -11,7 +11,6 @@ export default scenario(
     points: 4,
     goals: ["compaction", "failover"],
     servers: 3,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
     faults: ["disconnect"],

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { allServersCount, increment } from "../../shared/counter/steps";
 
 /** Each increment returns the next count, and all servers execute it. Corresponds to MIT's TestBasic4A. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 8,
     goals: ["service"],
     servers: 3,
-    network: reliable,
     classic: true,
   },
   async (stage) => {

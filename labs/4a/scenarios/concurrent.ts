@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { allGetResults } from "../../shared/counter/laws";
 import { allServersCount, increment, submitAt } from "../../shared/counter/steps";
 
@@ -12,7 +12,6 @@ export default scenario(
     points: 8,
     goals: ["service"],
     servers: 3,
-    network: reliable,
     classic: true,
   },
   async (stage) => {

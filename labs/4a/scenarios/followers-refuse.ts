@@ -1,4 +1,4 @@
-import { reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { scenario, SETTLE_MS } from "raftlab/kit";
 import { drawRoles, splitOff } from "../../shared/cluster-steps";
 import { allServersCount, increment, submitAt } from "../../shared/counter/steps";
 import { nonLeaderIsAsked } from "../../shared/goals/service-leaders";
@@ -11,7 +11,6 @@ export default scenario(
     points: 6,
     goals: ["service", nonLeaderIsAsked],
     servers: 3,
-    network: reliable,
     faults: ["partition"],
   },
   async (stage) => {

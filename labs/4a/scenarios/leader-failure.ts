@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { disconnectLeader } from "../../shared/cluster-steps";
 import { allServersCount, increment } from "../../shared/counter/steps";
 
@@ -13,7 +13,6 @@ export default scenario(
     points: 8,
     goals: ["failover"],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["disconnect"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { allReturn } from "../../shared/counter/laws";
 import { allServersCount, increment, strand, submitAt } from "../../shared/counter/steps";
 import { leaderIsDeposed } from "../../shared/goals/service-leaders";
@@ -24,7 +24,6 @@ export default scenario(
     points: 12,
     goals: ["failover", leaderIsDeposed],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["partition"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { restartAll } from "../../shared/cluster-steps";
 import { allServersCount, increment, submitAt } from "../../shared/counter/steps";
 
@@ -10,7 +10,6 @@ export default scenario(
     points: 4,
     goals: ["service"],
     servers: 1,
-    network: reliable,
     faults: ["crash", "restart"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario, swarm } from "raftlab/kit";
+import { scenario, swarm } from "raftlab/kit";
 import { sleepBetween } from "../../shared/cluster-steps";
 import { allServersCount, submitAt } from "../../shared/counter/steps";
 
@@ -12,7 +12,6 @@ export default scenario(
     points: 10,
     goals: ["service"],
     servers: 3,
-    network: reliable,
     faults: [
       "disconnect",
       "partition",

@@ -1,4 +1,4 @@
-import { ARRIVAL_MS, reliable, scenario, SETTLE_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { ARRIVAL_MS, scenario, SETTLE_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { splitOff, untilHeld } from "../../shared/cluster-steps";
 import { allServersCount, increment, strand, submitAt } from "../../shared/counter/steps";
 import { leaderIsReelected, oldLeaderIsAsked } from "../../shared/goals/service-leaders";
@@ -37,7 +37,6 @@ export default scenario(
     points: 12,
     goals: ["failover", oldLeaderIsAsked, leaderIsReelected],
     servers: 3,
-    network: reliable,
     faults: ["hold", "partition"],
   },
   async (stage) => {

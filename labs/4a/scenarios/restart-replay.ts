@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { restartAll } from "../../shared/cluster-steps";
 import { allServersCount, increment } from "../../shared/counter/steps";
 
@@ -10,7 +10,6 @@ export default scenario(
     points: 8,
     goals: ["recovery"],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["crash", "restart"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { restartAll } from "../../shared/cluster-steps";
 import { allServersCount, increment, submitAt } from "../../shared/counter/steps";
 import { leaderCrashes } from "../../shared/goals/service-leaders";
@@ -14,7 +14,6 @@ export default scenario(
     points: 10,
     goals: ["recovery", leaderCrashes],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["crash", "restart"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { killAll } from "../../shared/cluster-steps";
 import { allServersCount, strand, submitAt } from "../../shared/counter/steps";
 import { leaderIsKilled } from "../../shared/goals/service-leaders";
@@ -14,7 +14,6 @@ export default scenario(
     points: 6,
     goals: ["service", leaderIsKilled],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["kill", "partition"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { anotherServes, ODD_TEXTS, writeOddTexts } from "../../shared/replicated/index";
 
 /** Writes unusual strings as keys and values. The next leader must return them unchanged. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 3,
     goals: ["failover"],
     servers: 3,
-    network: reliable,
     faults: ["disconnect"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { trafficThenFailover } from "../../shared/replicated/index";
 
 /** One clerk reads and writes. Corresponds to MIT's TestBasic4B. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 4,
     goals: ["failover"],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["disconnect"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { putsRace, trafficThenFailover } from "../../shared/replicated/index";
 
 /** Clerks race for the same versions. Corresponds to MIT's TestConcurrent4B. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 4,
     goals: ["failover", putsRace],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["disconnect"],
   },

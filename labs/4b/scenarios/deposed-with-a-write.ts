@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { anotherServes, beginPut, put, putOutlivesLeader, STEER_MS } from "../../shared/replicated/index";
 
 /**
@@ -13,7 +13,6 @@ export default scenario(
     points: 7,
     goals: ["failover", putOutlivesLeader],
     servers: 3,
-    network: reliable,
     faults: ["cut", "partition", "disconnect"],
   },
   async (stage) => {

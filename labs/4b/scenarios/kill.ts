@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { killAll, splitOff } from "../../shared/cluster-steps";
 import { anotherServes, beginPut, leaderIsKilled, read } from "../../shared/replicated/index";
 
@@ -10,7 +10,6 @@ export default scenario(
     points: 3,
     goals: ["failover", leaderIsKilled],
     servers: 3,
-    network: reliable,
     faults: ["partition", "kill", "disconnect"],
   },
   async (stage) => {

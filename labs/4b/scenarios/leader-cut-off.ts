@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { ELECTION_GRACE_MS, scenario } from "raftlab/kit";
 import { splitOff } from "../../shared/cluster-steps";
 import { anotherServes, oldLeaderIsAsked, put, read } from "../../shared/replicated/index";
 
@@ -14,7 +14,6 @@ export default scenario(
     points: 5,
     goals: ["failover", oldLeaderIsAsked],
     servers: 3,
-    network: reliable,
     faults: ["partition", "disconnect"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { sleepBetween, splitOff } from "../../shared/cluster-steps";
 import { takeTurns } from "../../shared/lock/steps";
 import { anotherServes } from "../../shared/replicated/index";
@@ -12,7 +12,6 @@ export default scenario(
     points: 4,
     goals: ["failover"],
     servers: 3,
-    network: reliable,
     faults: ["partition", "disconnect"],
   },
   async (stage) => {

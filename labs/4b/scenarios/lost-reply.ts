@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { beginPut, holdReply, read, readBack, retryMeetsNewLeader } from "../../shared/replicated/index";
 
 /**
@@ -12,7 +12,6 @@ export default scenario(
     points: 6,
     goals: ["failover", retryMeetsNewLeader],
     servers: 3,
-    network: reliable,
     faults: ["hold", "disconnect", "lose"],
   },
   async (stage) => {

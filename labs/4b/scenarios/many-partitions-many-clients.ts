@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { FIVE_CLERKS, partitions, retryMeetsNewLeader, trafficThenFailover } from "../../shared/replicated/index";
 
 /**
@@ -11,7 +11,6 @@ export default scenario(
     points: 5,
     goals: ["failover", retryMeetsNewLeader],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["disconnect", "partition"],
   },

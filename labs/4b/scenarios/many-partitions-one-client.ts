@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { ONE_CLERK, partitions, retryMeetsNewLeader, trafficThenFailover } from "../../shared/replicated/index";
 
 /** One clerk reads and writes while partitions come and go. Corresponds to MIT's TestManyPartitionsOneClient4B. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 4,
     goals: ["failover", retryMeetsNewLeader],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["disconnect", "partition"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { restartAll } from "../../shared/cluster-steps";
 import { anotherServes, beginPut, clerksPause, clerksWait, put } from "../../shared/replicated/index";
 
@@ -23,7 +23,6 @@ export default scenario(
     points: 4,
     goals: ["failover", clerksWait(DOWN_MS / 2)],
     servers: 3,
-    network: reliable,
     faults: ["partition", "disconnect", "crash", "restart"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario } from "raftlab/kit";
+import { ELECTION_GRACE_MS, scenario } from "raftlab/kit";
 import { anotherServes, beginPut, oldLeaderIsAsked, put, read, write } from "../../shared/replicated/index";
 
 /**
@@ -13,7 +13,6 @@ export default scenario(
     points: 6,
     goals: ["failover", oldLeaderIsAsked],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["partition", "disconnect"],
   },

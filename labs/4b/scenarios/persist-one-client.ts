@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { ONE_CLERK, restarts, retryMeetsRestart, trafficThenFailover } from "../../shared/replicated/index";
 
 /**
@@ -12,7 +12,6 @@ export default scenario(
     points: 4,
     goals: ["failover", retryMeetsRestart],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["disconnect", "crash", "restart"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import {
   FIVE_CLERKS,
   partitionsAndRestarts,
@@ -17,7 +17,6 @@ export default scenario(
     points: 5,
     goals: ["failover", retryMeetsRestart],
     servers: 5,
-    network: reliable,
     classic: true,
     faults: ["disconnect", "crash", "restart", "partition"],
   },

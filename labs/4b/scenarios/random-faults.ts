@@ -1,4 +1,4 @@
-import { reliable, scenario, swarm } from "raftlab/kit";
+import { scenario, swarm } from "raftlab/kit";
 import { trafficThenFailover } from "../../shared/replicated/index";
 
 /** Injects random faults while clerks read and write. Each run picks the fault types and their rates. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 7,
     goals: ["failover"],
     servers: 3,
-    network: reliable,
     faults: [
       "partition",
       "hold",

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { anotherServes, putsInARow } from "../../shared/replicated/index";
 
 /** One clerk sends each put as soon as the previous one returns. Corresponds to MIT's TestSpeed4B. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 4,
     goals: ["failover"],
     servers: 3,
-    network: reliable,
     classic: true,
     faults: ["disconnect"],
     measuresSpeed: true,

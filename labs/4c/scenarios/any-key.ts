@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import {
   MAX_RAFT_STATE,
   ODD_TEXTS,
@@ -16,7 +16,6 @@ export default scenario(
     points: 6,
     goals: ["compaction", restoredServerServes],
     servers: 3,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     faults: ["crash", "restart"],
   },

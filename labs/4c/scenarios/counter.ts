@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { restartAll } from "../../shared/cluster-steps";
 import { increment } from "../../shared/counter/steps";
 import { layerRestores, MAX_RAFT_STATE, restoredServerServes, smallStateAtRest } from "../../shared/replicated/index";
@@ -19,7 +19,6 @@ export default scenario(
     goals: ["compaction", restoredServerServes],
     servers: 3,
     groups: [{ name: "counter", size: 3, runs: "counter" }],
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
     faults: ["crash", "restart"],

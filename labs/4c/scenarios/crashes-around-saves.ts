@@ -1,4 +1,4 @@
-import { drawCrash, reliable, scenario } from "raftlab/kit";
+import { drawCrash, scenario } from "raftlab/kit";
 import { sleepBetween } from "../../shared/cluster-steps";
 import {
   crashSplitsEvent,
@@ -16,7 +16,6 @@ export default scenario(
     points: 8,
     goals: ["compaction", crashSplitsEvent],
     servers: 3,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     faults: ["crash within", "crash", "restart", "snapshot"],
     aroundWalk: walkThenSmallState,

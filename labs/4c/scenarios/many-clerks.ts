@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { MAX_RAFT_STATE, put, snapshotsServe, untilSnapshots } from "../../shared/replicated/index";
 
 /** The allowance for version numbers and indices growing by a few digits. */
@@ -12,7 +12,6 @@ export default scenario(
     points: 6,
     goals: ["compaction"],
     servers: 3,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     faults: ["crash", "restart"],
   },

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { MAX_RAFT_STATE, restarts, retryMeetsRestart, trafficThenSnapshots } from "../../shared/replicated/index";
 
 /**
@@ -12,7 +12,6 @@ export default scenario(
     points: 7,
     goals: ["compaction", retryMeetsRestart],
     servers: 5,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
     faults: ["crash", "restart", "snapshot", "disconnect"],

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import {
   MAX_RAFT_STATE,
   ONE_CLERK,
@@ -18,7 +18,6 @@ export default scenario(
     points: 6,
     goals: ["compaction", retryMeetsRestart],
     servers: 5,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
     faults: ["crash", "restart", "disconnect"],

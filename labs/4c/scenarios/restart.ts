@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { restartAll } from "../../shared/cluster-steps";
 import {
   MAX_RAFT_STATE,
@@ -21,7 +21,6 @@ export default scenario(
     points: 8,
     goals: ["compaction", restoredServerServes],
     servers: 3,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
     faults: ["crash", "restart"],

@@ -58,7 +58,6 @@ export default scenario(
     points: 8,
     goals: ["compaction", snapshotCoversRequest, laggardServes],
     servers: 3,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     faults: ["partition", "snapshot", "crash", "restart", "hold"],
   },

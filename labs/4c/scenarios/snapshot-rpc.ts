@@ -1,4 +1,4 @@
-import { elect, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { elect, scenario, SETTLE_MS } from "raftlab/kit";
 import { disconnectFollower } from "../../shared/cluster-steps";
 import {
   laggardServes,
@@ -21,7 +21,6 @@ export default scenario(
     points: 10,
     goals: ["compaction", laggardServes],
     servers: 3,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
     faults: ["disconnect", "pause", "snapshot", "crash", "restart"],

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { MAX_RAFT_STATE, read, smallStateAtRest, snapshotsServe } from "../../shared/replicated/index";
 
 /** Enough puts that a list of their values exceeds the limit. */
@@ -16,7 +16,6 @@ export default scenario(
     points: 7,
     goals: ["compaction"],
     servers: 3,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
     faults: ["crash", "restart"],

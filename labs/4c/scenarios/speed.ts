@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { MAX_RAFT_STATE, putsInARow, snapshotsServe } from "../../shared/replicated/index";
 
 /** One clerk sends each put as soon as the previous one returns. Corresponds to MIT's TestSpeed4C. */
@@ -9,7 +9,6 @@ export default scenario(
     points: 4,
     goals: ["compaction"],
     servers: 3,
-    network: reliable,
     maxRaftState: MAX_RAFT_STATE,
     classic: true,
     faults: ["crash", "restart"],

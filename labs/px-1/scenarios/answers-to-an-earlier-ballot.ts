@@ -1,4 +1,4 @@
-import { elect, goal, reliable, scenario } from "raftlab/kit";
+import { elect, goal, scenario } from "raftlab/kit";
 import { disconnectLeader, drawRoles, healAndAgree, submit } from "../../shared/cluster-steps";
 import { acceptedIn } from "../../shared/goals/accepted-entries";
 import { appliedAt, elections, releasedMessages } from "../../shared/goals/history";
@@ -37,7 +37,6 @@ export default scenario(
     points: 4,
     goals: ["succession", oldReply],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "partition", "hold", "pause"],
   },
   async (stage) => {

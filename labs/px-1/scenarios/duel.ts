@@ -1,4 +1,4 @@
-import { ARRIVAL_MS, ELECTION_GRACE_MS, goal, reliable, scenario, SETTLE_MS } from "raftlab/kit";
+import { ARRIVAL_MS, ELECTION_GRACE_MS, goal, scenario, SETTLE_MS } from "raftlab/kit";
 import { disconnectLeader, releaseShuffled, sleepBetween } from "../../shared/cluster-steps";
 import { releasedMessages } from "../../shared/goals/history";
 
@@ -26,7 +26,6 @@ export default scenario(
     points: 4,
     goals: ["re-election", "agreement", rivals],
     servers: 5,
-    network: reliable,
     faults: ["hold", "disconnect"],
   },
   async (stage) => {

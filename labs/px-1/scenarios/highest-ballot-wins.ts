@@ -52,7 +52,6 @@ export default scenario(
     points: 6,
     goals: ["succession", ...GOALS],
     servers: 5,
-    network: reliable,
     faults: ["partition", "disconnect", "pause", "delay"],
   },
   async (stage) => {

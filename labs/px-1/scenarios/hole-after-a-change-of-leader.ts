@@ -1,4 +1,4 @@
-import { goal, hasReached, reliable, scenario, SETTLE_MS, type RunView } from "raftlab/kit";
+import { goal, hasReached, scenario, SETTLE_MS, type RunView } from "raftlab/kit";
 import { healAndAgree, untilHeld } from "../../shared/cluster-steps";
 import { acceptedIn, type Accepted } from "../../shared/goals/accepted-entries";
 import { appliedAt, nextElection } from "../../shared/goals/history";
@@ -46,7 +46,6 @@ export default scenario(
     points: 6,
     goals: ["succession", hole],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "hold"],
   },
   async (stage) => {

@@ -1,5 +1,5 @@
 /** Tests proposals that arrive after their slots are decided. */
-import { ARRIVAL_MS, committed, goal, reliable, scenario, SETTLE_MS, type Goal } from "raftlab/kit";
+import { ARRIVAL_MS, committed, goal, scenario, SETTLE_MS, type Goal } from "raftlab/kit";
 import { healAndAgree, releaseShuffled, submit } from "../../shared/cluster-steps";
 import { allAppliedAt } from "../../shared/goals/history";
 import { lateProposals } from "../../shared/goals/proposals";
@@ -27,7 +27,6 @@ export default scenario(
     points: 4,
     goals: ["succession", lateProposal({ isKnown: false }), lateProposal({ isKnown: true })],
     servers: 3,
-    network: reliable,
     faults: ["hold", "disconnect"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { ARRIVAL_MS, goal, hasReached, reliable, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
+import { ARRIVAL_MS, goal, hasReached, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
 import { drawRoles, healAndAgree } from "../../shared/cluster-steps";
 import { appliedAt } from "../../shared/goals/history";
 import { lateProposals } from "../../shared/goals/proposals";
@@ -32,7 +32,6 @@ export default scenario(
     points: 4,
     goals: ["succession", overtaken],
     servers: 5,
-    network: reliable,
     faults: ["hold", "partition", "disconnect", "pause"],
   },
   async (stage) => {

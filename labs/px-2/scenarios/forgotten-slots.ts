@@ -1,5 +1,5 @@
 /** Tests a candidate that is behind the other servers' snapshots. */
-import { elect, goal, reliable, scenario, untilRequestFrom, type Goal } from "raftlab/kit";
+import { elect, goal, scenario, untilRequestFrom, type Goal } from "raftlab/kit";
 import { disconnectFollower, healAndAgree } from "../../shared/cluster-steps";
 import { burst, SNAPSHOT_TAKEN_MS } from "../../shared/compaction";
 import { appliedAt, elections } from "../../shared/goals/history";
@@ -30,7 +30,6 @@ export default scenario(
     points: 6,
     goals: ["succession", asksForForgotten("leader"), asksForForgotten("follower")],
     servers: 3,
-    network: reliable,
     snapshotEvery: 10,
     faults: ["disconnect", "pause", "snapshot"],
   },

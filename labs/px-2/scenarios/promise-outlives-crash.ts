@@ -3,7 +3,6 @@ import {
   beforeSave,
   goal,
   LEADER_WITHIN_MS,
-  reliable,
   scenario,
   SETTLE_MS,
   type Cluster,
@@ -43,7 +42,6 @@ export default scenario(
     points: 4,
     goals: ["recovery", "succession", proposalAfterRestart, leadsAfterCrash],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "hold", "crash", "restart", "crash within", "pause"],
   },
   async (stage) => {

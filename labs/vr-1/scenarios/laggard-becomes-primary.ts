@@ -1,4 +1,4 @@
-import { goal, reliable, scenario } from "raftlab/kit";
+import { goal, scenario } from "raftlab/kit";
 import { healAndAgree, submitMany } from "../../shared/cluster-steps";
 import { acceptedIn } from "../../shared/goals/accepted-entries";
 import { appliedAt, elections, heardFrom } from "../../shared/goals/history";
@@ -30,7 +30,6 @@ export default scenario(
     points: 6,
     goals: ["succession", laggardLeads],
     servers: 3,
-    network: reliable,
     faults: ["disconnect"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { ARRIVAL_MS, committed, goal, reliable, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
+import { ARRIVAL_MS, committed, goal, scenario, SETTLE_MS, type ScenarioContext } from "raftlab/kit";
 import {
   agreeOnNew,
   anotherLeaderCommits,
@@ -38,7 +38,6 @@ export default scenario(
     points: 5,
     goals: ["succession", oldViewChange, repeatedStart],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "hold", "cut", "echo", "duplicate", "lose"],
   },
   async (stage) => {

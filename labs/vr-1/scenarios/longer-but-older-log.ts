@@ -2,7 +2,6 @@ import {
   committed,
   goal,
   LEADER_WITHIN_MS,
-  reliable,
   scenario,
   type Cluster,
   type NodeId,
@@ -46,7 +45,6 @@ export default scenario(
     points: 4,
     goals: ["succession", olderLeads, newerLeads, secondAttempt],
     servers: 3,
-    network: reliable,
     faults: ["disconnect"],
   },
   async (stage) => {

@@ -1,5 +1,5 @@
 /** Tests view changes whose primaries are unreachable. */
-import { goal, reliable, scenario } from "raftlab/kit";
+import { goal, scenario } from "raftlab/kit";
 import { anotherLeaderCommits, submit } from "../../shared/cluster-steps";
 import { elections } from "../../shared/goals/history";
 
@@ -19,7 +19,6 @@ export default scenario(
     points: 6,
     goals: ["succession", skipsTwo],
     servers: 7,
-    network: reliable,
     faults: ["disconnect"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { goal, reliable, scenario, type Cluster, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { goal, scenario, type Cluster, type Hold, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { anotherLeaderCommits, sleepBetween, submit, untilSeen } from "../../shared/cluster-steps";
 import { acceptedIn } from "../../shared/goals/accepted-entries";
 import { heardFrom, nextElection } from "../../shared/goals/history";
@@ -40,7 +40,6 @@ export default scenario(
     points: 4,
     goals: ["succession", afterItsLog, lostOperation],
     servers: 3,
-    network: reliable,
     faults: ["hold", "disconnect", "lose"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { reliable, scenario } from "raftlab/kit";
+import { scenario } from "raftlab/kit";
 import { pickFollower } from "../../shared/cluster-steps";
 import { burst, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 
@@ -24,7 +24,6 @@ export default scenario(
     points: 6,
     goals: ["compaction", "recovery"],
     servers: 3,
-    network: reliable,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["crash", "restart"],
   },

@@ -1,4 +1,4 @@
-import { ARRIVAL_MS, committed, goal, reliable, scenario, type Cluster, type NodeId } from "raftlab/kit";
+import { ARRIVAL_MS, committed, goal, scenario, type Cluster, type NodeId } from "raftlab/kit";
 import { healAndAgree, submit } from "../../shared/cluster-steps";
 import { acceptedIn } from "../../shared/goals/accepted-entries";
 import { appliedAt, heardFrom, nextElection, releasedMessages } from "../../shared/goals/history";
@@ -46,7 +46,6 @@ export default scenario(
     points: 8,
     goals: ["succession", noStateTransfer],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "partition", "cut", "hold", "pause"],
   },
   async (stage) => {

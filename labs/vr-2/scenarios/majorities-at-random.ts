@@ -1,4 +1,4 @@
-import { ARRIVAL_MS, reliable, scenario, type Cluster, type Hold, type ScenarioContext } from "raftlab/kit";
+import { ARRIVAL_MS, scenario, type Cluster, type Hold, type ScenarioContext } from "raftlab/kit";
 import { anotherLeaderCommits, healAndAgree, sleepBetween, submit } from "../../shared/cluster-steps";
 
 /** The number of random events. */
@@ -23,7 +23,6 @@ export default scenario(
     points: 4,
     goals: ["recovery", "succession"],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "hold", "crash", "restart", "lose"],
   },
   async (stage) => {

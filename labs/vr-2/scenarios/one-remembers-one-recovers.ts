@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, goal, LEADER_WITHIN_MS, reliable, scenario, type Goal } from "raftlab/kit";
+import { ELECTION_GRACE_MS, goal, LEADER_WITHIN_MS, scenario, type Goal } from "raftlab/kit";
 import { agreeOnNew, healAndAgree, submit } from "../../shared/cluster-steps";
 import { appliedAt } from "../../shared/goals/history";
 
@@ -36,7 +36,6 @@ export default scenario(
     points: 8,
     goals: ["recovery", asksOutdated("an earlier"), asksOutdated("a later")],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "cut", "crash", "restart"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { goal, reliable, scenario } from "raftlab/kit";
+import { goal, scenario } from "raftlab/kit";
 import { agreeOnNew, anotherLeaderCommits, sleepBetween, submit } from "../../shared/cluster-steps";
 import { nextElection } from "../../shared/goals/history";
 
@@ -27,7 +27,6 @@ export default scenario(
     points: 8,
     goals: ["recovery", "succession", changeDuringRecovery],
     servers: 5,
-    network: reliable,
     faults: ["disconnect", "crash", "restart"],
   },
   async (stage) => {

@@ -1,4 +1,4 @@
-import { ARRIVAL_MS, committed, goal, reliable, scenario, type Cluster, type Hold, type NodeId } from "raftlab/kit";
+import { ARRIVAL_MS, committed, goal, scenario, type Cluster, type Hold, type NodeId } from "raftlab/kit";
 import { healAndAgree, untilSeen } from "../../shared/cluster-steps";
 import { elections, releasedMessages } from "../../shared/goals/history";
 
@@ -30,7 +30,6 @@ export default scenario(
     points: 8,
     goals: ["recovery", "succession", fromFormerLife],
     servers: 3,
-    network: reliable,
     faults: ["disconnect", "hold", "crash", "restart", "lose"],
   },
   async (stage) => {
