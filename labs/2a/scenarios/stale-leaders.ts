@@ -30,9 +30,11 @@ export default scenario(
     cluster.disconnect(first);
     const second = await demands.leader();
     const secondSinceUs = cluster.nowUs;
+    const termsThen = termsOf(cluster);
     cluster.reconnect(first);
     await isHeard(cluster, second);
     capture.close();
+    const termsAtClose = termsOf(cluster);
 
     cluster.disconnect(second);
     const last = await demands.leader();
@@ -51,9 +53,11 @@ export default scenario(
       const leader = cluster.claimant(present);
       return leader !== undefined && cluster.server(leader).term > stale;
     };
-    // The last leader may have taken over so early that its messages were captured too. They aren't old, so leave them
-    // out.
-    const old = capture.seen.filter(({ from, sentAtUs }) => from !== last || sentAtUs < secondSinceUs);
+    // The last term may have begun so early that its messages were captured too. A server rightly obeys those again, so
+    // a message counts as old only if its sender was still in an earlier term afterward.
+    const old = capture.seen.filter(({ from, sentAtUs }) =>
+      sentAtUs < secondSinceUs ? termsThen[from] < stale : from !== last && termsAtClose[from] < stale,
+    );
     const echoes = oneForEach(latestOfEachLink(old)).map(async (group, i) => {
       await cluster.sleep(i * APART_MS);
       await cluster.deliverAgain(group, { everyMs: AGAIN_EVERY_MS, forMs: LEADER_WITHIN_MS + 1_000, until: elected });
@@ -63,6 +67,10 @@ export default scenario(
     cluster.step(`${cluster.name(first, second)} were the former leaders`);
   },
 );
+
+function termsOf(cluster: Cluster): number[] {
+  return cluster.except().map((id) => cluster.server(id).term);
+}
 
 /** Splits messages into groups that have at most one message for each server. */
 function oneForEach(messages: readonly Message[]): Message[][] {
