@@ -252,6 +252,23 @@ test("a message's kind may be a number, and equal numbers are told apart by thei
   expect(world.requestOf({ call: heartbeat })).toMatchObject({ kind: "heartbeat", leaderCommit: 1 });
 });
 
+test("a hint's default isn't read as a yes if a refusal may leave it unset", () => {
+  const stage = new TraceBuilder();
+  stage.state(0, 1, "leader");
+  const exchange = (previous: [number, number], terms: number[], reply: object) => {
+    stage.fire(0);
+    const call = stage.appendEntries(0, 1, 1, previous, terms);
+    stage.answer(call, { term: 1, ...reply });
+    stage.return(call);
+  };
+  exchange([1, 1], [], { code: 3, conflict: 1 });
+  exchange([0, 0], [1], { code: 1, conflict: 0 });
+  stage.apply(0, 1);
+  exchange([5, 1], [], { code: 2, conflict: 0 });
+  const world = new World(stage.events);
+  expect(world.replyOf(stage.events.findLast((event) => event.kind === "answer")!).yes).not.toBe(true);
+});
+
 test("a number that signals success or failure is ignored in a reply from a later term", () => {
   const stage = new TraceBuilder();
   stage.state(0, 1, "leader");

@@ -241,7 +241,8 @@ function shapeOf(all: readonly ReadReply[]): ReplyShape {
     // A string that never changes is the verdict only if no other field qualifies.
     .filter(
       ({ path, values }) => values.size > 1 || typeof all[0].scalars.get(path) !== "string" || telling.length === 1,
-    );
+    )
+    .filter(({ path, values }) => values.get("0") !== true || !mayBeDefault(path, telling, all));
   // If several fields explain the verdicts equally well, choose the one that says yes least often.
   const [verdict] = verdicts.sort((a, b) => b.explained - a.explained || a.yesses - b.yesses);
   return { term, verdict, numbers: numbersIn(all), voted: votedIn(all, term) };
@@ -253,6 +254,19 @@ function shapeOf(all: readonly ReadReply[]): ReplyShape {
  */
 function outrunsTerm(path: string, known: readonly ReadReply[]): boolean {
   return known.some(({ scalars, term, requestTerm }) => Number(scalars.get(path)) > Math.max(term!, requestTerm));
+}
+
+/**
+ * Whether a 0 may only be the default of a hint, which some refusals leave unset too. That shows if a reply with the 0
+ * differs in another field from everything that the certain yeses have there.
+ */
+function mayBeDefault(path: string, others: readonly string[], all: readonly ReadReply[]): boolean {
+  const zeros = all.filter(({ scalars, term = 0, requestTerm }) => scalars.get(path) === 0 && term <= requestTerm);
+  const yesses = zeros.filter(({ isYes }) => isYes === true);
+  return others.some((other) => {
+    const valueOf = ({ scalars }: ReadReply): unknown => scalars.get(other);
+    return !varies(yesses, valueOf) && varies(zeros, valueOf);
+  });
 }
 
 /** Terms 0 and 1 look like no and yes. A reply may hold the term that its server had before the request. */
