@@ -2,6 +2,7 @@
  * Repeats a run to see what happened inside its servers: their fields, the lines that ran, their values and their
  * waits.
  */
+import { GivenUp, MachineFault, throwsHiddenErrors } from "../../base/fault";
 import type { Program } from "../../engine/realm/program";
 import type { RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";
@@ -40,9 +41,18 @@ export class Inspector {
 
   private async inspect(run: RunOutcome): Promise<StatesAndCode | undefined> {
     if (this.isClosed) return undefined;
-    const instrumented = await (this.instrumented ??= this.instrument().catch(() => undefined));
-    return (instrumented && (await replayForStates(run, instrumented))) ?? replayForStates(run, this.graded);
+    const instrumented = await (this.instrumented ??= this.instrument().catch(this.giveUp));
+    const replay = (runnable: Runnable): Promise<StatesAndCode | undefined> =>
+      replayForStates(run, runnable).catch(this.giveUp);
+    return (instrumented && (await replay(instrumented))) ?? replay(this.graded);
   }
+
+  /** A canceled run or a machine error only costs the report its code. The kit's suites see any other error. */
+  private readonly giveUp = (error: unknown): undefined => {
+    const isExpected = this.isClosed || error instanceof GivenUp || error instanceof MachineFault;
+    if (!isExpected && throwsHiddenErrors()) throw error;
+    return undefined;
+  };
 }
 
 /** Probes need stack too, so a stack overflows at another column of the same recursion. */
@@ -54,12 +64,7 @@ function isSameRun(replay: RunOutcome, { traceHash, violation }: RunOutcome): bo
 async function replayForStates(run: RunOutcome, { program, runner }: Runnable): Promise<StatesAndCode | undefined> {
   const { lab, scenario, seed, edits } = run;
   const { branches, probes, texts } = program;
-  try {
-    const { outcome, states } = await runner.run({ lab, scenario, seed, edits, trace: "never", inspects: true });
-    if (states === undefined || !isSameRun(outcome, run)) return undefined;
-    return { states, code: { branches, probes, texts } };
-  } catch {
-    // The run was canceled, or hit a machine error.
-    return undefined;
-  }
+  const { outcome, states } = await runner.run({ lab, scenario, seed, edits, trace: "never", inspects: true });
+  if (states === undefined || !isSameRun(outcome, run)) return undefined;
+  return { states, code: { branches, probes, texts } };
 }

@@ -1,0 +1,16 @@
+import { GivenUp, MachineFault } from "../../base/fault";
+import { FAILED } from "../result.fixture";
+import { Inspector, type Runnable } from "./inspector";
+
+function inspect(error: Error) {
+  const graded = { program: {}, runner: { run: () => Promise.reject(error) } } as unknown as Runnable;
+  return new Inspector(graded, async () => undefined).of(FAILED);
+}
+
+test("a canceled replay or a machine error only costs the report its code", async () => {
+  expect([await inspect(new GivenUp()), await inspect(new MachineFault("full"))]).toEqual([undefined, undefined]);
+});
+
+test("the kit's suites see any other error of a replay", async () => {
+  await expect(inspect(new TypeError("a bug"))).rejects.toThrow("a bug");
+});
