@@ -19,6 +19,8 @@ interface Subject {
   index?: number | undefined;
   /** The event in which a client began the write that went wrong. */
   writeAt?: number | undefined;
+  /** Whether the sentence is about an exchange that keeps repeating, rather than about one event. */
+  repeats?: boolean | undefined;
 }
 
 /** The steps that may hold the mistake, the most likely first. */
@@ -45,7 +47,7 @@ export class Lead {
 
   /** If a storm's recording ends early, an earlier turn of the same exchange stands in. */
   get turn(): LoggedTurn | undefined {
-    return (this.found ??= this.run.lines.turnAt(this.run.recordedLike(this.n)));
+    return (this.found ??= this.run.lines.turnAt(this.subject.repeats ? this.run.recordedLike(this.n) : this.n));
   }
 
   /** The lead at its second event. */

@@ -64,9 +64,13 @@ class Search {
     return { ...stuck, hits: isBare ? this.follow(BY_LAW.get(violation.law), { nodes: violation.servers }) : hits };
   }
 
-  private follow(locator: Locator | undefined, { nodes = [], at, ...more }: Omit<Observation, "text">): Hit[] {
+  private follow(
+    locator: Locator | undefined,
+    { nodes = [], at, ...more }: Omit<Observation, "text">,
+    repeats = false,
+  ): Hit[] {
     const { n, writeAt } = this.violation;
-    const lead = new Lead(this.run, { ...more, nodes, at: at ?? [n], writeAt });
+    const lead = new Lead(this.run, { ...more, nodes, at: at ?? [n], writeAt, repeats });
     return present([...(locator?.(lead) ?? []), lead.focus, lead.earlier.focus]);
   }
 
@@ -120,7 +124,7 @@ class Search {
     if (keeper !== undefined) return { hits: [keeper], stuck: [keeper.says!], isLocked: true };
     if (report.run.stalls !== undefined) return { hits: [] };
     if (fact === undefined) return { hits: [], stuck: this.firstWaiting() };
-    const hits = this.follow(leads[fact.kind], fact);
+    const hits = this.follow(leads[fact.kind], fact, true);
     const [naming, absent] =
       nodes.length > 0
         ? [undefined, absentServers(run.events, at[0], nodes[0])]

@@ -88,7 +88,9 @@ function noteOf(run: Recording, hit: Hit): Pick<Site, "note" | "isOfCondition"> 
     .executionOf(hit)
     .filter(({ probe }) => probe.kind === "test" && probe.line === hit.probe.line);
   const isDecided = tests.length > 0 && !["write", "call"].includes(hit.probe.kind);
-  const outcome = tests.at(-1)?.result as "true" | "false";
+  // The line may also hold a body or a callback with conditions of its own. Those are in branches with higher numbers.
+  const outermost = Math.min(...tests.map(({ probe }) => probe.within ?? -1));
+  const outcome = tests.findLast(({ probe }) => (probe.within ?? -1) === outermost)?.result as "true" | "false";
   const note = isDecided ? conditionNote({ text: run.outline.textAt(hit.probe), outcome }) : undefined;
   return note === undefined ? { note: "this line ran" } : { note, isOfCondition: true };
 }

@@ -1,0 +1,32 @@
+import { inspectLines } from "../replay/lines.fixture";
+import { Recording } from "../replay/recording";
+import { Lead } from "./lead";
+import { sitesOf } from "./site";
+
+const RAFT = `begin() {
+  this.isOwn = true;
+  setInterval(() => this.tick(), 100);
+}
+tick() {
+  if (this.isOwn) this.last = this.last === 7 ? 1 : 2;
+}`;
+
+async function record() {
+  const { events, states, code } = await inspectLines(RAFT);
+  const run = new Recording(events, states, code);
+  const ticks = events.filter((event) => event.kind === "fire" && event.server === 0).map(({ n }) => n);
+  return { run, ticks };
+}
+
+test("a note gives the outcome of the line's own condition, not of one in its body", async () => {
+  const { run, ticks } = await record();
+  const [hit] = new Lead(run, { nodes: [0], at: [ticks[1]] }).steps([({ text }) => text === "this.isOwn"]);
+  expect(sitesOf(run, [{ hit, weight: 1 }])[0].note).toBe("this was true");
+});
+
+test("only a sentence about a repeated exchange gets an earlier turn in place of a lost one", async () => {
+  const { run, ticks } = await record();
+  Object.assign(run.lines.turnAt(ticks[2])!, { isLost: true });
+  const turnFor = (repeats: boolean) => new Lead(run, { nodes: [0], at: [ticks[2]], repeats }).turn?.n;
+  expect([turnFor(true), turnFor(false)]).toEqual([ticks[1], ticks[2]]);
+});
