@@ -44,6 +44,7 @@ test("clusters, protocols, explanations and timelines reach Node only through pl
 test.each([
   ["tester/run/deep/x.ts", "../../explain/index", "only from modules listed above it"],
   ["tester/report/x.ts", "../explain/replay/flow", "through its entry"],
+  ["tester/report/x.ts", "../explain", "name an entry in full"],
   ["tester/go/x.ts", "../engine/realm/mailbox", "through its entry"],
   ["tester/cli/x.ts", "../grade/plan", "through its entry"],
   ["tester/dev/x.ts", "../run/outcome", "through its entry"],

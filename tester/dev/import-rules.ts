@@ -126,6 +126,7 @@ const modulesInOrder: ImportRule = (file, target) => {
   const [from, to] = [rankOf(file), rankOf(target)];
   if (isTest(file) || from === undefined || to === undefined || LOADER.test(target)) return undefined;
   if (from < 0) return "its module isn't listed in tester/dev/import-rules.ts";
+  if (to < 0) return "name an entry in full, as …/index, so that the build can bypass it";
   return to > from ? "a module may import only from modules listed above it" : undefined;
 };
 

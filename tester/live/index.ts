@@ -1,9 +1,9 @@
 /** The entry of `live/`: a cluster of real processes, and its records. */
-export { SECRET } from "./node-messages";
 export { answer, type HttpHandler } from "./http-service";
 export type { DiskKind } from "./live-process";
 export { load } from "./load";
 export { loopback, networkNamed } from "./networks";
+export { SECRET } from "./node-messages";
 export { breachText, PageHandler } from "./page-handler";
 export { testReal, together } from "./real-test";
 export { Guard } from "./record/guard";

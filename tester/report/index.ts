@@ -13,10 +13,10 @@ export { codeSection, failureText, itemLine, logSection, replayLine } from "./fa
 export { labScore, type LabScore } from "./lab-scores";
 export { logText, type LogLayout } from "./log";
 export { documentOf, escape, escapeLines, isolate, table, type PageParts } from "./markup";
-export { redactViolation, redactedText } from "./redaction";
 export { pageParts } from "./page-parts";
 export { perfettoOf } from "./perfetto";
 export { clickableLine, problemLine, problemsText, warningsText } from "./problems";
+export { redactedText, redactViolation } from "./redaction";
 export { deductionSchema, problemSchema, resultsSchema, thoroughnessSchema, violationSchema } from "./results-schema";
 export { resultsOf } from "./results";
 export {
@@ -31,7 +31,6 @@ export {
 } from "./run-commands";
 export { runWarnings } from "./run-warnings";
 export { faultLine } from "./terminal/fault-text";
-export { fitToWidth, wrapHanging } from "./terminal/wrap";
 export { marksText } from "./terminal/marks";
 export { notStartedText, type ReachedGap } from "./terminal/not-started";
 export { isColoured, paintFor, topicPaint, type Paint } from "./terminal/paint";
@@ -42,6 +41,7 @@ export { hiddenLines, HOW_TO_BE_EXACT, summaryText } from "./terminal/summary";
 export { TerminalReport, type TerminalOptions } from "./terminal/terminal";
 export { labName, labTitle, type LabNumbers } from "./terminal/test-lines";
 export { WIDTH, widthOf } from "./terminal/width";
+export { fitToWidth, wrapHanging } from "./terminal/wrap";
 export { testNote } from "./test-note";
 export type { DrawnRun } from "./timeline/page-content";
 export { pageOfRun } from "./timeline/run-page";

@@ -24,6 +24,7 @@ export { checkCommand, Typecheck } from "./gate/typecheck";
 export { WarmChecker } from "./gate/warm-checker";
 export { chooseJobs, JOBS_DEFAULT_MAX, JOBS_MAX } from "./jobs";
 export { builtFile, builtFilePath, kitHashes, kitIdentity, kitVersion, labHashes } from "./kit-identity";
+export { describeLastEvents, printedBefore, withoutKitWarnings } from "./last-events";
 export { useLibrary, type ClassOptions, type Library, type RunResult, type SubmissionGrade } from "./library";
 export {
   COMPARE_TRACE_MAX,
@@ -69,7 +70,6 @@ export { SearchBudget } from "./search/budget";
 export { batchesOf, search, type SearchPlan, type Strategy } from "./search/search";
 export { drawWalk, walkEventsOf } from "./search/walks";
 export type { Situation } from "./situations";
-export { printedBefore, describeLastEvents, withoutKitWarnings } from "./last-events";
 export { runSuite, WarmProcesses } from "./suite-in-children";
 export type { Comparer, SuiteListener, SuiteOptions } from "./suite/options";
 export { faultText, runSuiteWith } from "./suite/suite";

@@ -9,7 +9,7 @@ export {
   type NamedTestScore,
   type PartScore,
 } from "./part-score";
-export { roundPoints, roundedTogether } from "./round-points";
+export { roundedTogether, roundPoints } from "./round-points";
 export { LAB_POINTS, partRulesOf, type PartRules } from "./rules";
 export { breaksOnlyUnchecked, isFailedFollowUp } from "./run";
 export { isRounding, SAFETY } from "./scale";
