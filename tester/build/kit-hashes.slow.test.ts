@@ -118,6 +118,6 @@ test("child.js bundles only the folders that affect verdicts, which excludes exp
   expect(rooms).toContain("laws");
   expect(builtFile("child.js").toString()).not.toContain("// tester/score/sheet.ts");
   // Of score/, the child needs only what counts as a failure, and the points of a lab part.
-  const judging = ["base", "engine", "submission", "laws", "protocols", "stories", "course", "run", "score"];
+  const judging = ["base", "engine", "submission", "laws", "protocols", "stories", "course", "run", "score", "go"];
   expect(rooms.filter((room) => !judging.includes(room))).toEqual([]);
 });
