@@ -54,7 +54,10 @@ describe("with snapshots", () => {
 
   test("reports reapplying an entry that a snapshot covers", () => {
     const again = (name: string) => ({ what: `${name} applies index 1 a second time.`, expected: "index 2" });
-    expect(violationIn([...begun, applySnapshot(1, 1), apply(1, 1, "1")])).toMatchObject(again("S1"));
+    expect(violationIn([...begun, applySnapshot(1, 1), apply(1, 1, "1")])).toMatchObject({
+      what: "S1 applies index 1 after a snapshot that covers it.",
+      expected: "index 2",
+    });
     expect(violationIn([...begun, crash(0), boot(0), apply(0, 1, "1")])).toMatchObject(again("S0"));
   });
 

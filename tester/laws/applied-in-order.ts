@@ -5,6 +5,8 @@ import type { ViolationDetails, Law } from "./law";
 interface ApplyProgress {
   /** The highest index applied since the last boot. Undefined after a boot from a snapshot whose index is unknown. */
   applied: number | undefined;
+  /** The index of the last snapshot that the server delivered since that boot. */
+  covered?: number;
   /** The snapshot on the server's disk, if any. */
   saved: string | undefined;
   /** The snapshot that the server booted from, if any. */
@@ -77,7 +79,8 @@ function onApply(
   const details = { servers: [server], expected: `index ${expected}`, got: `index ${index}` };
   // Time limits grow with the index, so no run may go on after an index above `last`.
   if (index > expected) return { ...details, what: `${name} skips an entry.`, ...(index <= last && { clause: "gap" }) };
-  const what = `${name} applies index ${index} a second time.`;
+  const isCovered = index > 0 && index <= (progress.covered ?? 0);
+  const what = `${name} applies index ${index} ${isCovered ? "after a snapshot that covers it" : "a second time"}.`;
   // No entry has an index below 1, so such an index repeats none.
   return { ...details, what, ...(index > 0 && { clause: "repeated-entry" }) };
 }
@@ -89,6 +92,7 @@ function onSnapshot(
 ): ViolationDetails | undefined {
   const { applied = 0, booted } = progress;
   progress.applied = Math.max(applied, index);
+  progress.covered = index;
   if (index > applied || snapshot === booted) return undefined;
   progress.applied = index;
   return {

@@ -80,7 +80,7 @@ function changesIn(before: TraceEvent[], during: TraceEvent[], events: readonly 
     was && is && `went from ${standingOf(was)} to ${standingOf(is)}`,
     during.some((event) => event.kind === "save" && event.snapshot !== undefined) && "saved a snapshot",
     delivered && `delivered a snapshot up to index ${delivered.index}`,
-    applied && `applied index ${applied.index}`,
+    applied && `delivered the entry at index ${applied.index}`,
   ].filter((change) => typeof change === "string");
   return changes.length > 0 ? changes : inputsIn(during, events);
 }
