@@ -9,6 +9,8 @@ const RAFT = `begin() {
 }
 tick() {
   if (this.isOwn) this.last = this.last === 7 ? 1 : 2;
+  this.left = 1;
+  while (this.left > 0) this.left--;
 }`;
 
 async function record() {
@@ -22,6 +24,13 @@ test("a note gives the outcome of the line's own condition, not of one in its bo
   const { run, ticks } = await record();
   const [hit] = new Lead(run, { nodes: [0], at: [ticks[1]] }).steps([({ text }) => text === "this.isOwn"]);
   expect(sitesOf(run, [{ hit, weight: 1 }])[0].note).toBe("this was true");
+});
+
+test("the last test of a loop that ran doesn't read as if the loop was skipped", async () => {
+  const { run, ticks } = await record();
+  const tests = new Lead(run, { nodes: [0], at: [ticks[1]] }).steps([({ text }) => text === "this.left > 0"]);
+  const notes = tests.map((hit) => sitesOf(run, [{ hit, weight: 1 }])[0].note);
+  expect(notes).toEqual(["this was true", "the loop ran, and ended here"]);
 });
 
 test("only a sentence about a repeated exchange gets an earlier turn in place of a lost one", async () => {

@@ -90,7 +90,12 @@ function noteOf(run: Recording, hit: Hit): Pick<Site, "note" | "isOfCondition"> 
   const isDecided = tests.length > 0 && !["write", "call"].includes(hit.probe.kind);
   // The line may also hold a body or a callback with conditions of its own. Those are in branches with higher numbers.
   const outermost = Math.min(...tests.map(({ probe }) => probe.within ?? -1));
-  const outcome = tests.findLast(({ probe }) => (probe.within ?? -1) === outermost)?.result as "true" | "false";
+  const own = tests.findLast(({ probe }) => (probe.within ?? -1) === outermost);
+  const outcome = own?.result as "true" | "false";
+  const isPassed = ({ probe, result }: (typeof tests)[number]): boolean => probe === own?.probe && result === "true";
+  const isLoop = /^\s*(while|for)\b/.test(run.outline.textAt(hit.probe));
+  if (isDecided && isLoop && outcome === "false" && run.lines.stepsOf(hit.turn).some(isPassed))
+    return { note: "the loop ran, and ended here", isOfCondition: true };
   const note = isDecided ? conditionNote({ text: run.outline.textAt(hit.probe), outcome }) : undefined;
   return note === undefined ? { note: "this line ran" } : { note, isOfCondition: true };
 }
