@@ -44,7 +44,7 @@ export class QuickJSEngine {
       timezoneOffset: 0,
       interruptHandler: () => ++engine.asked > INTERRUPT_CHECKS_MAX,
       onUnhandledRejection: (promise, reason, isHandled) => engine.note(promise, reason, isHandled),
-    });
+    } satisfies QuickJSOptions);
     // The package creates this handle lazily and caches it, so it must exist before any memory image is saved.
     void engine.vm.undefined;
     engine.exports.free(engine.exports.malloc(RESERVED));
