@@ -3,8 +3,10 @@ import { HAS_GO } from "../forms.fixture";
 import { controller, importing, replica, rsm } from "./form-files";
 import { outcomeOf } from "./runs.fixture";
 import { WRONG_FORMS } from "./wrong-forms";
+import { extraTest } from "../../../tester/dev/sample.fixture";
 
 const withGo = HAS_GO ? test : test.skip;
+const extraWithGo = HAS_GO ? extraTest : test.skip;
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 withGo.each([
@@ -28,7 +30,7 @@ withGo.each([
   expect(violation?.evidence?.join("\n")).toMatch(cause);
 });
 
-withGo("a layer that the tester's counter doesn't compile with still runs the store and the lock", async () => {
+extraWithGo("a layer that the tester's counter doesn't compile with still runs the store and the lock", async () => {
   const renamed = [rsm("func MakeRSM(", "func New("), replica("rsm.MakeRSM(", "rsm.New(")];
   expect((await outcomeOf(2025, "4b/lock/1", renamed)).verdict).toBe("pass");
 });

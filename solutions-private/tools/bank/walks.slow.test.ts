@@ -11,6 +11,7 @@ import type { Changed } from "../../programs/change";
 import { WALK_PROOFS } from "../../programs/story-proofs";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { searchByWalks, walkEventsOf } from "../../../tester/run/search/walks";
+import { sampleOf } from "../../../tester/dev/sample.fixture";
 
 /** Plays the walks of a lab part, with a student's budget or with the grader's. */
 async function walk(source: Changed, lab: string, walksFurther?: true) {
@@ -32,10 +33,13 @@ test.each([
   expect((await walk(source, lab)).failed).toBeUndefined();
 });
 
-test.each(Object.keys(WALK_PROOFS))("the grader's walks catch a bug that needs faults like %s", async (name) => {
-  const { lab, program } = WALK_PROOFS[name];
-  expect((await walk(program, lab, true)).failed?.outcome.verdict).toBe("fail");
-});
+test.each(sampleOf(Object.keys(WALK_PROOFS), 2))(
+  "the grader's walks catch a bug that needs faults like %s",
+  async (name) => {
+    const { lab, program } = WALK_PROOFS[name];
+    expect((await walk(program, lab, true)).failed?.outcome.verdict).toBe("fail");
+  },
+);
 
 test("the grader plays several times as many walks as a student", async () => {
   const [student, grader] = [await walk(REFERENCE, "2a"), await walk(REFERENCE, "2a", true)];

@@ -20,7 +20,7 @@ import { strFromU8, unzipSync } from "fflate";
 import { kitRoot } from "../../base/kit-root";
 import { SITE } from "../../base/outputs";
 import { runNode } from "../../cli/command.fixture";
-import { extraTest, IS_LONG } from "../../dev/sample.fixture";
+import { IS_LONG, extraTest } from "../../dev/sample.fixture";
 import type { Provenance } from "../../grade/provenance";
 import type { Grade } from "../../grade/result";
 import { folderWith } from "../course/course.fixture";
@@ -194,7 +194,7 @@ describe("in a course", () => {
     expect(printed).toEqual({ code: 0, stdout: "pass\n", stderr: "" });
   });
 
-  test("the grader for Classroom 50 has no hidden test, and gives the points of the handout", async () => {
+  extraTest("the grader for Classroom 50 has no hidden test, and gives the points of the handout", async () => {
     // Unpack the Docker image's files inside the course, so that the grader finds the course's packages.
     const [zip, image] = [join(top, "public.zip"), join(course, "image")];
     expect(await runInstalled(course, `bundle classroom50 ${zip} --labs 2a --seeds 1`)).toMatchObject(PASSED);

@@ -12,6 +12,7 @@ import { Edits } from "../trace/edits";
 import { anyProgram, INTERPRETER, type ProgramStep } from "./async-programs.fixture";
 import { ClusterEngine } from "./cluster";
 import { forbiddenIn, type HistoryLine } from "./node-order.fixture";
+import { shareOf } from "../../dev/sample.fixture";
 
 const IN_REALM = `handlers = [];
   requestVote(number) { this.handlers[number - 1](); }
@@ -88,7 +89,7 @@ async function simulateRun(
   return history;
 }
 
-test("2,000 programs show no order that Node forbids, even with pauses and early timers", async () => {
+test("generated programs show no order that Node forbids, even with pauses and early timers", async () => {
   const loaded = new LoadedProgram(await programOf({ "raft.ts": raftWith(IN_REALM, INTERPRETER) }));
   let entries = 0;
   const followsNode = fc.asyncProperty(anyProgram, anySchedule, async (program, schedule) => {
@@ -96,7 +97,7 @@ test("2,000 programs show no order that Node forbids, even with pauses and early
     entries += history.length;
     expect(forbiddenIn(history)).toBeUndefined();
   });
-  await fc.assert(followsNode, { numRuns: 2_000, seed: 1 });
+  await fc.assert(followsNode, { numRuns: shareOf(2_000, 4), seed: 1 });
   expect(entries).toBeGreaterThan(50_000);
 });
 
