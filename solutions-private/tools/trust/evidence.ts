@@ -79,7 +79,7 @@ export type PointsEvidence = z.infer<typeof pointsSchema>;
 const firstSightSchema = z.strictObject({
   /** How the bugs were chosen and judged. */
   method: z.array(z.string()),
-  sets: z.array(z.strictObject({ about: z.string(), bugs: count, caught: count })),
+  sets: z.array(z.strictObject({ language: z.string(), about: z.string(), bugs: count, caught: count })),
 });
 
 /**

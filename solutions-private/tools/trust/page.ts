@@ -3,7 +3,6 @@ import { table, thousands } from "../bank/markdown";
 import { boundText, upperBound } from "./bound";
 import { ERROR_NAMES, ERRORS, EVIDENCE_FILE, type Evidence, type FirstSight, type PointsEvidence } from "./evidence";
 import { SALTS, STEADY_POINTS } from "./points";
-import { sumBy } from "../../../tester/base/sum";
 
 export const PAGE_FILE = "docs/instructors/trust.md";
 
@@ -35,11 +34,15 @@ function defectsText(evidence: Evidence): string {
 }
 
 function firstSightText({ method, sets }: FirstSight): string {
-  const [bugs, caught] = [sumBy(sets, (set) => set.bugs), sumBy(sets, (set) => set.caught)];
-  const bySet = sets.map((set) => `${set.caught} of ${set.bugs} ${set.about}`).join(", and ");
-  return `The tests were improved until they caught the bank's bugs, so the table says little about new bugs. In a separate measurement,
-**the tests caught ${caught} of ${bugs} unfamiliar bugs (${Math.round((100 * caught) / bugs)} %)**: ${bySet}.
-With 95 % confidence, they miss at most ${boundText(upperBound(bugs - caught, bugs))} of such bugs.
+  const rows = sets.map(({ language, about, bugs, caught }) => [
+    language,
+    about,
+    `**${caught} of ${bugs} (${Math.round((100 * caught) / bugs)} %)**`,
+    boundText(upperBound(bugs - caught, bugs)),
+  ]);
+  return `The tests were improved until they caught the bank's bugs, so the first table says little about new bugs. These are new:
+
+${table(["Language", "Bugs", "Caught", "Missed at most (95 %)"], rows)}
 
 ${method.map((line) => `- ${line}`).join("\n")}`;
 }
