@@ -77,9 +77,9 @@ export class Twin implements BootState {
         graded.effect(kind, raw);
       },
       write: graded.write.bind(graded),
-      logged: graded.writeLog.bind(graded),
+      writeLog: graded.writeLog.bind(graded),
       sleep: graded.sleep.bind(graded),
-    });
+    } satisfies Partial<BootState>);
   }
 
   /** Makes a call to the graded instance, and then the same call to the twin, even if the first one throws. */
