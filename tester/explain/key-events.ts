@@ -103,7 +103,7 @@ class KeyEventSelector {
     }
   }
 
-  /** Marks the faults of the network, of the given servers, and of every server that has a reply among the key events. */
+  /** Marks the faults of the network, of the given servers, and of every server with a reply among the key events. */
   addFaults(violators: readonly number[], until: number): void {
     const marked = [...this.marks.keys()].map((n) => this.run.events[n]);
     const servers = [...violators, ...marked.flatMap((event) => (event.kind === "answer" ? [event.server] : []))];

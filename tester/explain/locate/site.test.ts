@@ -10,6 +10,10 @@ const RAFT = `begin() {
 tick() {
   if (this.isOwn) this.last = this.last === 7 ? 1 : 2;
   this.left = 1;
+  this.drain();
+  this.drain();
+}
+drain() {
   while (this.left > 0) this.left--;
 }`;
 
@@ -30,7 +34,7 @@ test("the last test of a loop that ran doesn't read as if the loop was skipped",
   const { run, ticks } = await record();
   const tests = new Lead(run, { nodes: [0], at: [ticks[1]] }).steps([({ text }) => text === "this.left > 0"]);
   const notes = tests.map((hit) => sitesOf(run, [{ hit, weight: 1 }])[0].note);
-  expect(notes).toEqual(["this was true", "the loop ran, and ended here"]);
+  expect(notes).toEqual(["this was true", "the loop ran, and ended here", "this was false"]);
 });
 
 test("only a sentence about a repeated exchange gets an earlier turn in place of a lost one", async () => {

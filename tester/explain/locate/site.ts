@@ -92,9 +92,11 @@ function noteOf(run: Recording, hit: Hit): Pick<Site, "note" | "isOfCondition"> 
   const outermost = Math.min(...tests.map(({ probe }) => probe.within ?? -1));
   const own = tests.findLast(({ probe }) => (probe.within ?? -1) === outermost);
   const outcome = own?.result as "true" | "false";
-  const isPassed = ({ probe, result }: (typeof tests)[number]): boolean => probe === own?.probe && result === "true";
+  const earlier = run.lines
+    .stepsOf(hit.turn)
+    .findLast((step) => step.probe === own?.probe && step.position < own.position);
   const isLoop = /^\s*(while|for)\b/.test(run.outline.textAt(hit.probe));
-  if (isDecided && isLoop && outcome === "false" && run.lines.stepsOf(hit.turn).some(isPassed))
+  if (isDecided && isLoop && outcome === "false" && earlier?.result === "true")
     return { note: "the loop ran, and ended here", isOfCondition: true };
   const note = isDecided ? conditionNote({ text: run.outline.textAt(hit.probe), outcome }) : undefined;
   return note === undefined ? { note: "this line ran" } : { note, isOfCondition: true };
