@@ -96,8 +96,8 @@ function noteOf(run: Recording, hit: Hit): Pick<Site, "note" | "isOfCondition"> 
     .stepsOf(hit.turn)
     .findLast((step) => step.probe === own?.probe && step.position < own.position);
   const isLoop = /^\s*(while|for)\b/.test(run.outline.textAt(hit.probe));
-  if (isDecided && isLoop && outcome === "false" && earlier?.result === "true")
-    return { note: "the loop ran, and ended here", isOfCondition: true };
   const note = isDecided ? conditionNote({ text: run.outline.textAt(hit.probe), outcome }) : undefined;
-  return note === undefined ? { note: "this line ran" } : { note, isOfCondition: true };
+  if (note === undefined) return { note: "this line ran" };
+  const hasEnded = isLoop && outcome === "false" && earlier?.result === "true";
+  return { note: hasEnded ? "the loop ran, and ended here" : note, isOfCondition: true };
 }
