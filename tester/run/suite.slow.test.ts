@@ -1,3 +1,10 @@
+import { setImmediate } from "node:timers/promises";
+import { defer } from "../base/deferred";
+import type { Program } from "../engine/realm/program";
+import { loadProgram } from "../submission/load";
+import { perform } from "./perform";
+import type { Runner } from "./runner";
+import { runSuiteWith } from "./suite/suite";
 import type { Problem, ScenarioResult } from "./result";
 import type { SuiteOptions } from "./suite/options";
 import { runSuite } from "./suite-in-children";
@@ -122,4 +129,26 @@ test("a suite stops after the first result that matches endsAfter", async () => 
   const { scenarios, isInterrupted, fault } = await runSuite(options);
   expect(scenarios.map(({ scenario, verdict }) => [scenario, verdict])).toEqual([["initial-election", "fail"]]);
   expect([isInterrupted, fault]).toEqual([false, undefined]);
+});
+
+test("a run that ends after its suite reports no progress", async () => {
+  const late = defer<void>();
+  const runs: Promise<unknown>[] = [];
+  const newRunner = (program: Program): Runner => {
+    const run: Runner["run"] = async (request) => {
+      if (request.scenario === LONE.name) await late.promise;
+      const reply = perform(loadProgram(program), request);
+      runs.push(reply);
+      return reply;
+    };
+    return { run, beside: () => newRunner(program), close: () => undefined };
+  };
+  const progress = jest.fn<void, []>();
+  const options = optionsFor(folders.add(toyRaft("")), { seeds: { kind: "count", count: 1 }, endsAfter: () => true });
+  await runSuiteWith({ ...options, newRunner }, { progress });
+  late.resolve();
+  await setImmediate();
+  expect(await Promise.all(runs)).toHaveLength(2);
+  await setImmediate();
+  expect(progress).toHaveBeenCalledTimes(1);
 });

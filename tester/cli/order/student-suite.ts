@@ -59,10 +59,7 @@ export async function runForStudent(
     inspects: "failed",
     notesBranches: true,
   } as const;
-  const listener = listenerFor(options, output, found);
-  const suite = await runSuite(asked, listener, warm);
-  // A run that is no longer needed may still end, and must not draw a progress bar below the report.
-  delete listener.progress;
+  const suite = await runSuite(asked, listenerFor(options, output, found), warm);
   // After an interrupt, remember the run that was shown, because its test may have no result yet.
   const known = suite.isInterrupted
     ? [...found.early, ...suite.scenarios.filter(isOtherThan(found.early))]

@@ -52,6 +52,8 @@ export class RoleSuite {
   private readonly early: EarlyStep[];
   private readonly typechecked = defer<void>();
   private started: StartedSuite | undefined;
+  /** A run that is no longer needed may end after the suite, and must not draw a progress bar below the report. */
+  private isOver = false;
   hash: string | undefined;
 
   constructor(
@@ -98,6 +100,7 @@ export class RoleSuite {
       if (error instanceof KitFault && this.options.signal?.aborted) return [];
       throw error;
     } finally {
+      this.isOver = true;
       this.started?.inspector.close();
       if (!isDone || this.options.runner === undefined) stop();
       this.options.signal?.removeEventListener("abort", stop);
@@ -163,7 +166,9 @@ export class RoleSuite {
       eventWeight: languageOf(runnable.program)?.eventWeight,
       run: (tally, seed) => runs.run(tally, seed),
       afterRun: () => first.afterRun(),
-      progress: (done) => this.listener.progress?.(Math.min(done, this.total), this.total),
+      progress: (done) => {
+        if (!this.isOver) this.listener.progress?.(Math.min(done, this.total), this.total);
+      },
     };
     return new Workers(work, this.options);
   }
