@@ -2,7 +2,7 @@ import { compare } from "./comparison";
 import { applyAdjustments } from "./folder/adjustments-file";
 import { gradesCsv } from "./formats/grades-csv";
 import { gradeOf, labWith, testWith } from "./grade.fixture";
-import { withHandGrades } from "./hand-graded";
+import { isHandGraded, withHandGrades } from "./hand-graded";
 import { isGraded, type GradesFile } from "./result";
 import { sheetOf } from "./sheet";
 import type { Adjustment } from "../score/corrections";
@@ -38,6 +38,13 @@ test("a total that was set for earlier files settles nothing", () => {
   const adjustments = [{ kind: "total", points: 70, reason: "", madeFor: "earlier files" } as const];
   const grades = OPEN.grades.map((grade) => ({ ...grade, adjustments }));
   expect(outcomeOf(withHandGrades({ ...OPEN, grades }))).toEqual(["open", "no grade"]);
+});
+
+test("a hand grade is known by its field, and one of version 0.6 by its sentence", () => {
+  const [lab] = after(OPEN, "total", 70).grades[0].labs;
+  const old = labWith([], { status: "rejected", because: "The instructor graded this submission by hand." });
+  const [reopened] = after(after(OPEN, "total", 70), "add", 5).grades[0].labs;
+  expect([{ ...lab, because: "Reworded." }, old, reopened].map(isHandGraded)).toEqual([true, true, false]);
 });
 
 test("a total doesn't settle who the author is", () => {

@@ -11,8 +11,9 @@ const WITHDRAWN = "Only its shard has a total for it. To settle this, enter a to
 export const UNSUPPORTED_ADVICE =
   "To grade a submission by hand, enter its total in adjustments.csv. To drop the lab part for the whole class, leave it out of --labs.";
 
-export function isHandGraded({ because }: LabGrade): boolean {
-  return because === BY_HAND;
+/** Grades of versions up to 0.6 say this only in a sentence. */
+export function isHandGraded({ isByHand, because }: LabGrade): boolean {
+  return isByHand ?? because === "The instructor graded this submission by hand.";
 }
 
 /**
@@ -45,9 +46,9 @@ export function withHandGrades(file: GradesFile): GradesFile {
 }
 
 function byHand({ isOpen, openKind, isUnsupported, isInDoubt, ...lab }: LabGrade): LabGrade {
-  return { ...lab, status: "rejected", because: BY_HAND };
+  return { ...lab, status: "rejected", because: BY_HAND, isByHand: true };
 }
 
-function reopenLab(lab: LabGrade): LabGrade {
+function reopenLab({ isByHand, ...lab }: LabGrade): LabGrade {
   return { ...lab, status: "fault", because: WITHDRAWN, isOpen: true };
 }

@@ -159,6 +159,8 @@ const plainLabSchema = z.strictObject({
   isOpen: z.literal(true).optional(),
   /** Set with `isOpen`. Absent in older grades. */
   openKind: z.enum(OPEN_KINDS).optional(),
+  /** Set if the instructor entered a total instead. Read it with `isHandGraded`, because older grades lack it. */
+  isByHand: z.literal(true).optional(),
   problems: z.array(problemSchema),
   tests: z.array(testSchema),
   /** How much of the program's behavior the runs covered. Present only if all tests passed. */
