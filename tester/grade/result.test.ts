@@ -56,6 +56,7 @@ test("full points need a grade", () => {
   expect([100, 99.99].map((earned) => hasAllPoints({ labs: [part("2a", earned)] }))).toEqual([true, false]);
   expect(hasAllPoints({ labs: [part("2a", 100)], adjustments })).toBe(true);
   expect(hasAllPoints({ labs: [{ ...FAULT_LAB, points: 0 }] })).toBe(false);
+  expect(hasAllPoints({ labs: [{ ...FAULT_LAB, status: "rejected", points: 0 }] })).toBe(false);
 });
 
 test("a missing grade says whether grading again can help", () => {

@@ -69,10 +69,10 @@ export function deductionsInWords(lab: LabGrade): string[] {
   return deductionsOf(lab).map(({ reason }) => `Lab ${lab.lab.toUpperCase()}: ${reason}`);
 }
 
-/** Returns whether the submission has a grade with at least full points. */
+/** Returns whether the submission has a grade with at least full points. Without any points to earn, none has. */
 export function hasAllPoints(grade: Counted): boolean {
   const { earned, points, certainty } = sheetOf(grade);
-  return certainty === "final" && earned >= points;
+  return certainty === "final" && points > 0 && earned >= points;
 }
 
 /** Returns whether a test failed only in an audit or a walk, and therefore keeps its points. */

@@ -14,7 +14,6 @@ import { classDataOf, columnsOf } from "./test-column";
 import { BANNER } from "./markup";
 import { thoroughnessSection } from "./sections/thoroughness-section";
 import { nextSection, type FolderFacts } from "./sections/next-section";
-import { statusOf } from "../formats/grades-csv";
 import { medianOf } from "./distribution";
 import { hasAllPoints, sheetOf } from "../sheet";
 import { roundPoints } from "../../score/index";
@@ -89,7 +88,7 @@ export function headlineOf(grades: readonly Grade[], absent = 0): { title: strin
   const median = medianOf(graded.map((grade) => sheetOf(grade).earned));
   const said =
     median === undefined ? "no grade yet" : `median ${roundPoints(median)} of ${sheetOf(grades[0]).points} points`;
-  const full = graded.filter((grade) => hasAllPoints(grade) && statusOf(grade) === "graded");
+  const full = graded.filter(hasAllPoints);
   const sentences = [`${counted(full.length, "submission has", "submissions have")} full points.`];
   const ungraded = grades.length - graded.length;
   if (ungraded > 0) sentences.push(`The median leaves out ${counted(ungraded, "submission")} without a grade.`);
