@@ -25,8 +25,8 @@ function trackChild(child: ChildProcess): ChildProcess {
   return child;
 }
 
-const start = (args: readonly string[]): ChildProcess =>
-  trackChild(spawn(process.execPath, [builtPath("cli.js"), ...args], { cwd: kitRoot(), stdio: "ignore" }));
+const start = (args: readonly string[], stdio: "ignore" | "pipe" = "ignore"): ChildProcess =>
+  trackChild(spawn(process.execPath, [builtPath("cli.js"), ...args], { cwd: kitRoot(), stdio }));
 const redisHere = async (): Promise<ChildProcess> => trackChild(await startRedis(port, join(folder, "redis")));
 
 const url = (): string => `redis://127.0.0.1:${port}`;
@@ -133,12 +133,12 @@ withRedis("two concurrent graders of one class both finish with the same output"
 
 withRedis("a grader can still be stopped after losing Redis", async () => {
   const redis = await redisHere();
-  const grader = start(argsFor("alone", "--queue", url()));
-  // Once this folder exists, the grading has started and will soon listen for signals and Redis.
-  while (!existsSync(join(folder, "alone", "submissions"))) await pause(100);
-  await pause(2_500);
+  const grader = start(argsFor("alone", "--queue", url()), "pipe");
+  let said = "";
+  grader.stderr!.on("data", (text) => (said += String(text)));
+  await until(() => said.includes("No worker"));
   await endProcess(redis, "SIGKILL");
-  await pause(500);
+  await until(() => said.includes("is unreachable"));
   const signaledAtMs = performance.now();
   await endProcess(grader, "SIGTERM");
   expect(grader.exitCode).toBe(2);
