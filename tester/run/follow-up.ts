@@ -1,4 +1,4 @@
-/** The follow-ups of a passing run: its audits and, in some tests, walks (runs with random faults). */
+/** The follow-ups of a passing run: its audits and, in some tests, walks. */
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/realm/mailbox";

@@ -1,5 +1,5 @@
 /**
- * Steers a search toward rarely seen behavior. A run with random faults reaches cluster situations, executes branches
+ * Steers a search toward rarely seen behavior. A walk reaches cluster situations, executes branches
  * of the submission, and may break a diagnosis rule. The search replays a run up to a rare situation, branch or broken
  * rule, and then continues with new faults.
  */

@@ -1,5 +1,5 @@
 /**
- * The search that counts toward a grade: short walks (runs with random faults) after a test's run has passed. Its
+ * The search that counts toward a grade: short walks after a test's run has passed. Its
  * budget is counted in events, so it is a pure function of submission, test, seed and scope.
  */
 import type { Scenario } from "../../course/scenario";
