@@ -1,5 +1,4 @@
 /** Defines a student's own scenario: a file `my-tests/<lab part>/<name>.ts`, which is worth no points. */
-import { reliable } from "../engine/net/profile";
 import type { Law } from "../laws/law";
 import { checkFields, checkNames, checkValue, listOf, optional, TITLE } from "./definition";
 import { isLaw } from "./lab-law";
@@ -61,7 +60,7 @@ export function myScenario(title: string, settings: MySettings, body: ScenarioDe
   checkValue("a scenario", "the title", title, TITLE);
   checkNames(`the scenario "${title}"`, "setting", settings, SETTINGS);
   checkFields(`the scenario "${title}"`, settings, FIELDS);
-  return scenario(title, { network: reliable, shows: [], ...settings, points: 0 }, body);
+  return scenario(title, { shows: [], ...settings, points: 0 }, body);
 }
 
 /**

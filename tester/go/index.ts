@@ -58,7 +58,6 @@ export const go: Language<"go"> = {
   traceMax: 16_000_000,
   polls: true,
   // A send on applyCh blocks until the service receives it.
-  waitsForService: true,
   hasThreads: true,
 
   syntax: GO_SYNTAX,

@@ -119,10 +119,6 @@ interface LanguageRunning {
   traceMax: number;
   /** Whether programs usually poll. If so, only RPCs are counted when detecting a flood of events. */
   polls: boolean;
-  /**
-   * Whether a replica blocks until its service receives an entry. If so, a slow service matters even without snapshots.
-   */
-  waitsForService: boolean;
   /** Whether its realms can stall a thread (`Mailbox.chooseStall`). */
   hasThreads?: boolean;
 }

@@ -1,5 +1,5 @@
 /** The duel of candidates, in both of its versions. */
-import { ELECTION_GRACE_MS, reliable, scenario, type Cluster } from "raftlab/kit";
+import { ELECTION_GRACE_MS, scenario, type Cluster } from "raftlab/kit";
 import { askAtOnce, askersIn, knownLeader } from "../../shared/candidates";
 import { releaseShuffled, sleepBetween } from "../../shared/cluster-steps";
 import { askedByTwo } from "../../shared/goals/elections";
@@ -11,7 +11,6 @@ const SETUP = {
   points: 5,
   goals: ["re-election", askedByTwo],
   servers: 5,
-  network: reliable,
   faults: ["disconnect", "hold", "pause"],
 } as const;
 

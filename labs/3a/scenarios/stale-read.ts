@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, reliable, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { ELECTION_GRACE_MS, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { sleepBetween, untilSeen } from "../../shared/cluster-steps";
 import { atDeposedLeader, atLeader, isRead, lacksAWrite, requestGoal } from "../../shared/goals/requests";
 
@@ -30,7 +30,6 @@ const DATA = {
   points: 3,
   goals: ["failover", readWhileRunning, readWhilePaused],
   servers: 5,
-  network: reliable,
   faults: ["partition", "pause"],
 } as const;
 

@@ -3,7 +3,6 @@ import {
   elect,
   hasReached,
   LEADER_WITHIN_MS,
-  reliable,
   scenario,
   SETTLE_MS,
   type Clerk,
@@ -55,7 +54,6 @@ const DATA = {
   points: 6,
   goals: ["failover", replacedWhileWaiting, retryInLaterTerm, writeAtDeposed],
   servers: 3,
-  network: reliable,
   faults: ["partition", "pause", "cut", "hold"],
 } as const;
 
