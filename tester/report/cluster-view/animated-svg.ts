@@ -19,12 +19,12 @@ interface SvgOptions {
   keyEvents?: readonly PlayerStep[];
   from?: number;
   until?: number;
-  /** The step that the still picture shows. The default is the last frame. */
+  /** The step that the still picture shows. The default is the end of the animation. */
   still?: number;
 }
 
-const FRAME_MS = 50;
-/** How long the last frame stays on screen before the animation repeats. */
+const PICTURE_MS = 50;
+/** How long the last picture stays on screen before the animation repeats. */
 const REST_MS = 2_000;
 /** The maximum length of an animation without key events. A longer one would be too large to play. */
 const LENGTH_MAX_MS = 60_000;
@@ -42,7 +42,7 @@ const OWN_STYLE = `.cv .ground{fill:var(--paper)}
 .cv .legend text.committed{text-anchor:middle;fill:var(--paper)}
 .cv .legend text.pending{text-anchor:middle;fill:var(--c)}`;
 
-/** Records a film frame by frame. `caption` gives the caption's number of lines and its position above the scene. */
+/** Records a film's pictures. `caption` gives the caption's number of lines and its position above the scene. */
 function recordFilm(
   player: Player,
   until: number,
@@ -51,7 +51,7 @@ function recordFilm(
 ) {
   const { film, keyEvents } = player;
   const hasKeyEvents = keyEvents.length > 0;
-  const animation = new Animation(FRAME_MS);
+  const animation = new Animation(PICTURE_MS);
   const said = new Set<string>();
   let height = 0;
   let still: number | undefined;
@@ -61,16 +61,16 @@ function recordFilm(
     const sentence = player.shownStep?.text ?? latestNews(film, player.cursor.place);
     said.add(sentence);
     height = Math.max(height, scene.height);
-    if (hasKeyEvents && player.isStill && player.step === stillStep) still ??= animation.frames;
-    // Update the displayed clock only at events. Otherwise every frame would need its own text element.
+    if (hasKeyEvents && player.isStill && player.step === stillStep) still ??= animation.pictures;
+    // Update the displayed clock only at events. Otherwise every picture would need its own text element.
     const { atUs } = film.events[player.cursor.place];
     animation.add([...scene.layers, captionOf(player, wrapCaption(sentence).slice(0, caption.lines), atUs, caption.y)]);
-    if (player.mode === "paused") restMs += FRAME_MS;
-    player.advance(FRAME_MS);
-    const isOver = player.cursor.place >= until || animation.frames * FRAME_MS >= LENGTH_MAX_MS;
+    if (player.mode === "paused") restMs += PICTURE_MS;
+    player.advance(PICTURE_MS);
+    const isOver = player.cursor.place >= until || animation.pictures * PICTURE_MS >= LENGTH_MAX_MS;
     if (!hasKeyEvents && isOver) player.goTo(Math.min(until, player.cursor.place));
   }
-  return { ...animation.render(still ?? animation.frames - 1), said, height };
+  return { ...animation.render(still ?? animation.pictures - 1), said, height };
 }
 
 /** Returns the file's text, and the index of the last event that it shows. */
@@ -85,9 +85,9 @@ export function animatedSvg(film: Film, options: SvgOptions): { svg: string; rea
   const legend = legendSprites(film, height + 22);
   const [top, bottom] = [-headPx - 8 - MARGIN_PX, Math.ceil(legend[legend.length - 1].y) + 10 + MARGIN_PX];
   const [wide, high] = [WIDTH_PX + 2 * MARGIN_PX, bottom - top];
-  const frame = new Animation(FRAME_MS);
+  const backdrop = new Animation(PICTURE_MS);
   const ground = [box("ground", -MARGIN_PX, top, wide, high, 10), box("panel", 0, -headPx - 8, WIDTH_PX, headPx, 6)];
-  frame.add([[{ key: "ground", x: 0, y: 0, className: "frame", shapes: ground }], legend]);
+  backdrop.add([[{ key: "ground", x: 0, y: 0, className: "frame", shapes: ground }], legend]);
   const description = [...said].slice(0, 30).map((each) => each.replace(/\.?$/, "."));
   const svg = `<svg xmlns="http://www.w3.org/2000/svg" class="cv" width="${wide}" height="${high}" viewBox="${-MARGIN_PX} ${top} ${wide} ${high}" role="img" aria-labelledby="title desc">
 <title id="title">${escapeXml(title)}</title>
@@ -99,7 +99,7 @@ ${OWN_STYLE}
 ${css}
 }
 </style>
-${frame.render(0).elements.replace(/ id="g\d+"/g, "")}
+${backdrop.render(0).elements.replace(/ id="g\d+"/g, "")}
 ${elements}
 </svg>
 `;

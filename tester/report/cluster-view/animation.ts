@@ -1,4 +1,4 @@
-/** Turns a sequence of frames into SVG elements and the CSS that plays them. */
+/** Turns a sequence of pictures into SVG elements and the CSS that plays them. */
 import { shownLine } from "../../base/index";
 import { roundToTenth, type Shape, type Sprite } from "./sprite";
 
@@ -6,7 +6,7 @@ import { roundToTenth, type Shape, type Sprite } from "./sprite";
 interface Track {
   layer: number;
   sprite: Sprite;
-  /** The sprite's position and the elapsed fraction of its countdown, by frame. */
+  /** The sprite's position and the elapsed fraction of its countdown, by picture. */
   poses: Map<number, Pose>;
 }
 
@@ -29,11 +29,11 @@ function markupOf([tag, attributes, text = ""]: Shape): string {
 
 export class Animation {
   private readonly tracks = new Map<string, Track>();
-  frames = 0;
+  pictures = 0;
 
-  constructor(private readonly frameMs: number) {}
+  constructor(private readonly pictureMs: number) {}
 
-  /** Adds the next frame. Its layers are ordered from back to front. */
+  /** Adds the next picture. Its layers are ordered from back to front. */
   add(layers: readonly Sprite[][]): void {
     layers.forEach((sprites, layer) => {
       for (const sprite of sprites) {
@@ -41,13 +41,13 @@ export class Animation {
         const look = JSON.stringify([key, className, shapes]);
         const track = this.tracks.get(look) ?? { layer, sprite, poses: new Map<number, Pose>() };
         this.tracks.set(look, track);
-        track.poses.set(this.frames, [x, y, spent]);
+        track.poses.set(this.pictures, [x, y, spent]);
       }
     });
-    this.frames++;
+    this.pictures++;
   }
 
-  /** Returns the elements and their CSS. Without the CSS, the elements show frame number `still`. */
+  /** Returns the elements and their CSS. Without the CSS, the elements show picture number `still`. */
   render(still: number): { elements: string; css: string } {
     const tracks = [...this.tracks.values()].sort((a, b) => a.layer - b.layer);
     const elements = tracks.map(({ sprite, poses }, id) => {
@@ -61,11 +61,11 @@ export class Animation {
   }
 
   private cssOf({ sprite, poses }: Track, id: number): string[] {
-    const at = (frame: number): string => `${Number(((100 * frame) / this.frames).toFixed(3))}%`;
-    const loop = `${(this.frames * this.frameMs) / 1_000}s infinite`;
+    const at = (picture: number): string => `${Number(((100 * picture) / this.pictures).toFixed(3))}%`;
+    const loop = `${(this.pictures * this.pictureMs) / 1_000}s infinite`;
     const played: [name: string, timing: string, keyframes: string[]][] = [];
-    if (poses.size < this.frames) {
-      const turns = [...Array(this.frames).keys()].filter((i) => i === 0 || poses.has(i) !== poses.has(i - 1));
+    if (poses.size < this.pictures) {
+      const turns = [...Array(this.pictures).keys()].filter((i) => i === 0 || poses.has(i) !== poses.has(i - 1));
       const keyframes = turns.map((i) => `${at(i)}{visibility:${poses.has(i) ? "visible" : "hidden"}}`);
       played.push([`v${id}`, "step-end", [...keyframes, "to{visibility:hidden}"]]);
     }
@@ -75,8 +75,8 @@ export class Animation {
         sprite.spent === undefined
           ? `transform:translate(${roundToTenth(x)}px,${roundToTenth(y)}px)`
           : `stroke-dashoffset:${spent.toFixed(2)}px`;
-      const keyframes = [...corners, [this.frames, corners[corners.length - 1][1]] as const];
-      played.push([`m${id}`, "linear", keyframes.map(([frame, pose]) => `${at(frame)}{${style(pose)}}`)]);
+      const keyframes = [...corners, [this.pictures, corners[corners.length - 1][1]] as const];
+      played.push([`m${id}`, "linear", keyframes.map(([picture, pose]) => `${at(picture)}{${style(pose)}}`)]);
     }
     if (played.length === 0) return [];
     const uses = played.map(([name, timing]) => `${name} ${loop} ${timing}`);
@@ -88,15 +88,15 @@ export class Animation {
 }
 
 /** Returns the first pose, the last pose, and every pose at which the movement changes direction or speed. */
-function cornersOf(poses: readonly [frame: number, pose: Pose][]): [number, Pose][] {
+function cornersOf(poses: readonly [picture: number, pose: Pose][]): [number, Pose][] {
   const corners = [poses[0]];
   for (let i = 1; i < poses.length; i++) {
-    const [[frame, pose], [fromFrame, from], next] = [poses[i], corners[corners.length - 1], poses[i + 1]];
+    const [[picture, pose], [fromPicture, from], next] = [poses[i], corners[corners.length - 1], poses[i + 1]];
     const isOnTheWay = (value: number, axis: number): boolean => {
-      const expected = from[axis] + ((next[1][axis] - from[axis]) * (frame - fromFrame)) / (next[0] - fromFrame);
+      const expected = from[axis] + ((next[1][axis] - from[axis]) * (picture - fromPicture)) / (next[0] - fromPicture);
       return Math.abs(expected - value) <= TOLERANCES[axis];
     };
-    if (next === undefined || next[0] !== frame + 1 || poses[i - 1][0] !== frame - 1 || !pose.every(isOnTheWay))
+    if (next === undefined || next[0] !== picture + 1 || poses[i - 1][0] !== picture - 1 || !pose.every(isOnTheWay))
       corners.push(poses[i]);
   }
   return corners;

@@ -1,4 +1,4 @@
-/** Assembles one frame from the rings, the clerks, the messages and the logs. */
+/** Assembles one picture from the rings, the clerks, the messages and the logs. */
 import type { NodeId } from "../../engine/trace/index";
 import type { Film, FilmGroup } from "./film";
 import { groupBoxSprites } from "./group-boxes";

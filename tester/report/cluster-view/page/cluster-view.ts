@@ -25,8 +25,8 @@ interface ViewOptions {
   onEnd?: (how: "play" | "step") => boolean;
 }
 
-/** The maximum amount by which one frame advances the cursor, no matter how late the frame is. */
-const FRAME_MAX_MS = 100;
+/** The maximum amount by which one repaint advances the cursor, no matter how late the repaint is. */
+const ADVANCE_MAX_MS = 100;
 const WIDTH_MIN_PX = 300;
 
 const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
@@ -43,7 +43,7 @@ export class ClusterViewer {
   private place = 0;
   private widthPx = 0;
   private isDue = false;
-  private lastFrameMs: number | undefined;
+  private lastRepaintMs: number | undefined;
 
   constructor(
     host: HTMLElement,
@@ -129,11 +129,11 @@ export class ClusterViewer {
     this.handleMove(place);
   }
 
-  /** Schedules a redraw for the browser's next frame. Call it after the film has grown. */
+  /** Schedules a redraw for the browser's next repaint. Call it after the film has grown. */
   redraw(): void {
     if (this.isDue) return;
     this.isDue = true;
-    requestAnimationFrame((nowMs) => this.frame(nowMs));
+    requestAnimationFrame((nowMs) => this.repaint(nowMs));
   }
 
   private handleMove(place: number): void {
@@ -142,13 +142,13 @@ export class ClusterViewer {
     this.redraw();
   }
 
-  private frame(nowMs: number): void {
+  private repaint(nowMs: number): void {
     this.isDue = false;
     const { player } = this;
     if (player.film.last < 0) return;
-    const elapsedMs = Math.min(FRAME_MAX_MS, nowMs - (this.lastFrameMs ?? nowMs));
+    const elapsedMs = Math.min(ADVANCE_MAX_MS, nowMs - (this.lastRepaintMs ?? nowMs));
     if (player.mode !== "paused") this.advance(elapsedMs * this.controls.speed);
-    this.lastFrameMs = player.mode === "paused" ? undefined : nowMs;
+    this.lastRepaintMs = player.mode === "paused" ? undefined : nowMs;
     this.draw();
     if (player.mode !== "paused") this.redraw();
   }

@@ -1,4 +1,4 @@
-/** Draws scenes into an SVG element. Each frame updates only the sprites that have changed. */
+/** Draws scenes into an SVG element. It updates only the sprites that have changed. */
 import { shownLine } from "../../../base/index";
 import type { SpriteScene } from "../scene";
 import { roundToTenth, type Shape, type Sprite, type SpriteTarget } from "../sprite";
@@ -13,7 +13,7 @@ export function svgElement([tag, attributes, text]: Shape): SVGElement {
   return made;
 }
 
-/** A sprite's element, and its contents in the previous frame. */
+/** A sprite's element, and its contents in the previous scene. */
 interface DrawnSprite {
   element: SVGElement;
   sprite: Sprite;
