@@ -1,7 +1,6 @@
-import type { Palette } from "../../cluster-view/colours";
 import type { FreeSpace } from "../../cluster-view/free-space";
 import type { DrawnMessage } from "../../cluster-view/messages";
-import { fitting, LABEL_PX, line, plate, SMALL_FONT } from "./canvas";
+import { colours, fitting, LABEL_PX, line, pen, plate, SMALL_FONT } from "./canvas";
 import type { TimelineSelection, PageRun } from "./run";
 import type { View } from "./view";
 
@@ -24,15 +23,14 @@ export class Arrows {
   constructor(
     private readonly run: PageRun,
     private readonly view: View,
-    private readonly pen: CanvasRenderingContext2D,
   ) {}
 
-  draw(colours: Palette, { message: chosen }: TimelineSelection): void {
-    const { pen, view } = this;
+  draw({ message: chosen }: TimelineSelection): void {
+    const { view } = this;
     const isReadable = view.rowPx >= WORDS_PX;
     pen.globalAlpha = isReadable ? 1 : Math.max(0.12, Math.min(0.7, view.rowPx / WORDS_PX));
     // A request and its duplicates share the event that sent them, and are selected together.
-    for (const message of this.inView()) this.arrow(message, message.sent === chosen?.sent, isReadable, colours);
+    for (const message of this.inView()) this.arrow(message, message.sent === chosen?.sent, isReadable);
     pen.globalAlpha = 1;
   }
 
@@ -40,14 +38,14 @@ export class Arrows {
    * Draws the labels for which there is room, starting with the selected message and those that are part of the
    * failure.
    */
-  labels(colours: Palette, { message: chosen }: TimelineSelection, space: FreeSpace): void {
+  labels({ message: chosen }: TimelineSelection, space: FreeSpace): void {
     if (this.view.rowPx < WORDS_PX) return;
     const messages = this.inView();
     const important = messages.filter((message) => message.sent === chosen?.sent || this.isBad(message));
     // Don't label messages that are still in flight when the run ends. There may be many, all crowded into the last
     // row.
     const others = messages.filter((message) => message.end !== undefined && !important.includes(message));
-    for (const message of [...important, ...others]) this.label(message, colours, space);
+    for (const message of [...important, ...others]) this.label(message, space);
   }
 
   private inView(): DrawnMessage[] {
@@ -75,8 +73,7 @@ export class Arrows {
     return { x1: x1 + side, y1, x2: x1 + (x2 - x1) * part - (part === 1 ? side : 0), y2 };
   }
 
-  private arrow(message: DrawnMessage, isChosen: boolean, isReadable: boolean, colours: Palette): void {
-    const { pen } = this;
+  private arrow(message: DrawnMessage, isChosen: boolean, isReadable: boolean): void {
     const at = this.lineOf(message);
     if (at === undefined) return;
     const isBad = this.isBad(message);
@@ -84,7 +81,7 @@ export class Arrows {
     pen.strokeStyle = pen.fillStyle = isChosen ? colours.focus : isBad ? colours.bad : usual;
     pen.lineWidth = isChosen || isBad ? 2.5 : message.part === "request" ? 1.2 : 1;
     pen.setLineDash(message.part === "reply" ? [5, 3] : []);
-    line(pen, at.x1, at.y1, at.x2, at.y2);
+    line(at.x1, at.y1, at.x2, at.y2);
     pen.setLineDash([]);
     if (!isReadable) return;
     if (message.lost !== undefined) this.cross(at, isChosen ? colours.focus : colours.faint);
@@ -92,7 +89,6 @@ export class Arrows {
   }
 
   private head({ x1, y1, x2, y2 }: Segment): void {
-    const { pen } = this;
     const angle = Math.atan2(y2 - y1, x2 - x1);
     pen.save();
     pen.translate(x2, y2);
@@ -106,16 +102,14 @@ export class Arrows {
   }
 
   private cross({ x2, y2 }: Segment, colour: string): void {
-    const { pen } = this;
     pen.strokeStyle = colour;
     pen.lineWidth = 1.2;
-    line(pen, x2 - 5, y2 - 5, x2 + 5, y2 + 5);
-    line(pen, x2 - 5, y2 + 5, x2 + 5, y2 - 5);
+    line(x2 - 5, y2 - 5, x2 + 5, y2 + 5);
+    line(x2 - 5, y2 + 5, x2 + 5, y2 - 5);
   }
 
   /** Draws a message's label near the receiver. Each delivery has its own row, so labels collide less often there. */
-  private label(message: DrawnMessage, colours: Palette, space: FreeSpace): void {
-    const { pen } = this;
+  private label(message: DrawnMessage, space: FreeSpace): void {
     const at = this.lineOf(message);
     if (at === undefined) return;
     const { x1, x2, y2 } = at;
@@ -125,13 +119,13 @@ export class Arrows {
     // A label may be longer than its arrow, because lanes can be narrow.
     const room = Math.max(LABEL_PX, Math.abs(x2 - x1) - 22);
     pen.font = SMALL_FONT;
-    const shown = fitting(pen, text, room);
+    const shown = fitting(text, room);
     if (shown === "") return;
     const width = pen.measureText(shown).width + 4;
     const x = this.view.keptInView(x2, x2 > x1 ? x2 - 12 - width : x2 + 12, width);
     // Put the label above the arrowhead, to leave room for the receiver's notes. If the message never ends, put it
     // below the last row.
     const box = space.claim({ x, y: message.end === undefined ? y2 + 17 : y2 - 19, width, height: 13 });
-    if (box !== undefined) plate(pen, shown, box, lost === undefined ? colours.ink : colours.faint, colours.paper);
+    if (box !== undefined) plate(shown, box, lost === undefined ? colours.ink : colours.faint, colours.paper);
   }
 }

@@ -1,7 +1,6 @@
 /** The timeline page's script. It unpacks the run, draws it, and handles the mouse and the keyboard. */
 import { bytesOf, shownLine } from "../../../base/index";
 import { ALL } from "../../../engine/trace/index";
-import { DARK, LIGHT } from "../../cluster-view/colours";
 import { find } from "../../element";
 import type { TimelineMark } from "../timeline-data";
 import { unpackTimeline } from "../packing";
@@ -9,6 +8,7 @@ import { ClusterViewer } from "../../cluster-view/page/cluster-view";
 import type { MenuAction } from "../../cluster-view/page/menu";
 import type { SpriteTarget } from "../../cluster-view/sprite";
 import { openingOf } from "../steps";
+import { DARK_SCHEME, updateColours } from "./canvas";
 import { fieldLists, serverTable } from "./server-table";
 import { CodeView } from "./code-view";
 import { Detail } from "./detail";
@@ -31,7 +31,6 @@ async function read(): Promise<PageRun> {
 }
 
 const FOLLOW_MS = 200;
-const DARK_SCHEME = matchMedia("(prefers-color-scheme: dark)");
 
 type PanelName = "story" | "detail" | "servers" | "code";
 
@@ -54,7 +53,7 @@ class Timeline {
 
   constructor(readonly run: PageRun) {
     this.view = new View(run);
-    this.painter = new Painter(run, this.view, this.canvas.getContext("2d", { alpha: false })!);
+    this.painter = new Painter(run, this.view);
     this.overview = new Overview(run, this.view, find<HTMLCanvasElement>("overview"), (part) => this.goTo(part));
     this.heads = new LaneHeads(run, this.view, (node) => this.toggleLane(node));
     this.detail = new Detail(run, find("detail"));
@@ -83,9 +82,9 @@ class Timeline {
       this.isDue = false;
       this.view.scrollPx = this.viewport.scrollTop;
       this.view.scrollXPx = this.viewport.scrollLeft;
-      const colours = DARK_SCHEME.matches ? DARK : LIGHT;
-      this.painter.draw(colours, this.choice);
-      this.overview.draw(colours, this.choice.place);
+      updateColours();
+      this.painter.draw(this.choice);
+      this.overview.draw(this.choice.place);
       find("heads").style.transform = `translateX(${-this.viewport.scrollLeft}px)`;
     });
   }

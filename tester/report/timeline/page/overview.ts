@@ -1,6 +1,5 @@
-import type { Palette } from "../../cluster-view/colours";
 import { isBad } from "../timeline-data";
-import { colourOfTerm, SMALL_FONT } from "./canvas";
+import { colourOfTerm, colours, SMALL_FONT } from "./canvas";
 import type { PageRun } from "./run";
 import { SIGNS } from "./remarks";
 import type { View } from "./view";
@@ -34,12 +33,12 @@ export class Overview {
     this.still = undefined;
   }
 
-  draw(colours: Palette, place: number): void {
+  draw(place: number): void {
     const { canvas, pen, view, run } = this;
     const [wide, high] = [canvas.clientWidth, canvas.clientHeight];
     // The minimap is hidden on a phone.
     if (wide === 0 || high === 0) return;
-    this.still ??= this.drawBackground(colours, wide, high);
+    this.still ??= this.drawBackground(wide, high);
     pen.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
     pen.drawImage(this.still, 0, 0, wide, high);
     const scale = high / view.contentHeightPx;
@@ -50,7 +49,7 @@ export class Overview {
     pen.fillRect(0, view.contentY(run.turnOf[place]) * scale - 1, wide, 2);
   }
 
-  private drawBackground(colours: Palette, wide: number, high: number): HTMLCanvasElement {
+  private drawBackground(wide: number, high: number): HTMLCanvasElement {
     const { run, view, canvas } = this;
     canvas.width = wide * devicePixelRatio;
     canvas.height = high * devicePixelRatio;
@@ -62,19 +61,12 @@ export class Overview {
     const scale = high / view.contentHeightPx;
     const servers = view.lanes.filter((node) => node < run.servers);
     const column = (wide - MARGIN_PX) / Math.max(1, servers.length);
-    servers.forEach((node, i) => this.bands(pen, node, i * column, column, scale, colours));
-    this.marks(pen, wide, scale, colours);
+    servers.forEach((node, i) => this.bands(pen, node, i * column, column, scale));
+    this.marks(pen, wide, scale);
     return made;
   }
 
-  private bands(
-    pen: CanvasRenderingContext2D,
-    node: number,
-    left: number,
-    column: number,
-    scale: number,
-    colours: Palette,
-  ): void {
+  private bands(pen: CanvasRenderingContext2D, node: number, left: number, column: number, scale: number): void {
     const { run, view } = this;
     const { places, values } = run.history.spans[node];
     const y = (place: number) => view.contentY(run.turnOf[place]) * scale;
@@ -86,12 +78,12 @@ export class Overview {
       }
       if (!state.isUp) return;
       const part = BAND_PX[state.role.value ?? "follower"];
-      pen.fillStyle = colourOfTerm(colours, state.term.value);
+      pen.fillStyle = colourOfTerm(state.term.value);
       pen.fillRect(left + (column * (1 - part)) / 2, top, column * part, Math.max(0.5, end - top));
     });
   }
 
-  private marks(pen: CanvasRenderingContext2D, wide: number, scale: number, colours: Palette): void {
+  private marks(pen: CanvasRenderingContext2D, wide: number, scale: number): void {
     const { run, view } = this;
     pen.font = SMALL_FONT;
     pen.textBaseline = "middle";

@@ -3,7 +3,7 @@ import type { Palette } from "../../cluster-view/colours";
 import { FreeSpace } from "../../cluster-view/free-space";
 import type { ObservedState } from "../../../explain/index";
 import { Arrows } from "./arrows";
-import { colourOfTerm, fitting, FONT, line, plate, READABLE_PX, SMALL_FONT } from "./canvas";
+import { colourOfTerm, colours, fitting, FONT, line, pen, plate, READABLE_PX, SMALL_FONT } from "./canvas";
 import { Periods } from "./periods";
 import { Remarks } from "./remarks";
 import type { TimelineSelection, TimelineSpan, PageRun } from "./run";
@@ -29,39 +29,38 @@ export class Painter {
   constructor(
     private readonly run: PageRun,
     private readonly view: View,
-    private readonly pen: CanvasRenderingContext2D,
   ) {
-    this.arrows = new Arrows(run, view, pen);
-    this.remarks = new Remarks(run, view, pen);
-    this.periods = new Periods(run, view, pen);
+    this.arrows = new Arrows(run, view);
+    this.remarks = new Remarks(run, view);
+    this.periods = new Periods(run, view);
   }
 
-  draw(colours: Palette, choice: TimelineSelection): void {
-    const { pen, view } = this;
+  draw(choice: TimelineSelection): void {
+    const { view } = this;
     pen.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
     pen.fillStyle = colours.paper;
     pen.fillRect(0, 0, view.widthPx, view.heightPx);
     pen.textBaseline = "middle";
-    this.cursor(colours, choice);
-    this.borders(colours);
-    for (const node of view.lanes) this.lane(node, colours);
-    for (const operation of this.run.operations) this.operation(operation, colours);
-    this.remarks.marks(colours, "boxes");
-    this.arrows.draw(colours, choice);
+    this.cursor(choice);
+    this.borders();
+    for (const node of view.lanes) this.lane(node);
+    for (const operation of this.run.operations) this.operation(operation);
+    this.remarks.marks("boxes");
+    this.arrows.draw(choice);
     // The most important text claims its space first. Text that would cover other text is left out.
     const space = new FreeSpace();
-    this.instants(colours);
-    this.periods.draw(colours, space);
-    this.remarks.banners(colours, space);
-    this.earlierOperations(colours, space);
-    this.remarks.turns(colours, space);
-    this.arrows.labels(colours, choice, space);
-    this.remarks.prints(colours, space);
-    this.remarks.marks(colours, "signs");
+    this.instants();
+    this.periods.draw(space);
+    this.remarks.banners(space);
+    this.earlierOperations(space);
+    this.remarks.turns(space);
+    this.arrows.labels(choice, space);
+    this.remarks.prints(space);
+    this.remarks.marks("signs");
   }
 
-  private cursor(colours: Palette, { place }: TimelineSelection): void {
-    const { pen, view, run } = this;
+  private cursor({ place }: TimelineSelection): void {
+    const { view, run } = this;
     const y = view.y(run.turnOf[place]);
     const half = Math.max(2, Math.min(12, view.rowPx / 2));
     pen.fillStyle = colours.shade;
@@ -70,12 +69,12 @@ export class Painter {
     pen.fillRect(0, y - half, 4, 2 * half);
   }
 
-  private lane(node: NodeId, colours: Palette): void {
-    const { pen, view, run } = this;
+  private lane(node: NodeId): void {
+    const { view, run } = this;
     const x = view.x(node)!;
     pen.strokeStyle = colours.line;
     pen.lineWidth = 1;
-    if (node >= run.servers) return line(pen, x, 0, x, view.heightPx);
+    if (node >= run.servers) return line(x, 0, x, view.heightPx);
     const { first, last } = view.turnsInView();
     const spans = run.history.spans[node];
     let i = spans.indexAt(run.turns[first].first);
@@ -84,28 +83,28 @@ export class Painter {
       const next = spans.places.at(i + 1);
       const until = next === undefined ? view.y(run.turns.length - 1) + 8 : view.y(run.turnOf[next]);
       if (until - y < 0.5 && next !== undefined) continue;
-      this.band(x, y, Math.min(until, view.heightPx + 20), spans.values[i], colours);
+      this.band(x, y, Math.min(until, view.heightPx + 20), spans.values[i]);
       y = until;
     }
   }
 
   /** Draws a period in which a server's state doesn't change. */
-  private band(x: number, from: number, to: number, state: ObservedState, colours: Palette): void {
-    const { pen, view } = this;
+  private band(x: number, from: number, to: number, state: ObservedState): void {
+    const { view } = this;
     const half = view.lanePx / 2 - 3;
     if (state.isPaused || state.isCut) {
       pen.fillStyle = colours.shade;
       pen.fillRect(x - half, from, 2 * half, to - from);
-      this.bars(x, half, from, to, state.isPaused ? PAUSED : CUT_OFF, colours);
+      this.bars(x, half, from, to, state.isPaused ? PAUSED : CUT_OFF);
     }
     if (!state.isUp) {
-      pen.fillStyle = this.hatching(colours);
+      pen.fillStyle = this.hatching();
       if (state.term.value !== undefined) pen.fillRect(x - half, from, 2 * half, to - from);
       return;
     }
     const role = state.role.value ?? "follower";
     const wide = BAND_PX[role];
-    pen.fillStyle = pen.strokeStyle = colourOfTerm(colours, state.term.value);
+    pen.fillStyle = pen.strokeStyle = colourOfTerm(state.term.value);
     if (role === "leader") pen.fillRect(x - wide, from, 2 * wide, to - from);
     else if (role === "follower") pen.fillRect(x - wide / 2, from, wide, to - from);
     else this.drawStripes(x, wide, from, to);
@@ -113,7 +112,6 @@ export class Painter {
 
   /** Draws a candidate's band as an outline with horizontal stripes. */
   private drawStripes(x: number, wide: number, from: number, to: number): void {
-    const { pen } = this;
     pen.lineWidth = 1.5;
     pen.strokeRect(x - wide, from, 2 * wide, to - from);
     pen.beginPath();
@@ -125,31 +123,30 @@ export class Painter {
     pen.stroke();
   }
 
-  private bars(x: number, half: number, from: number, to: number, bars: typeof PAUSED, colours: Palette): void {
-    const { pen } = this;
+  private bars(x: number, half: number, from: number, to: number, bars: typeof PAUSED): void {
     pen.strokeStyle = colours.faint;
     pen.lineWidth = bars.widthPx;
     pen.setLineDash(bars.dash);
-    for (const side of bars.sides) line(pen, x + side * half, from, x + side * half, to);
+    for (const side of bars.sides) line(x + side * half, from, x + side * half, to);
     pen.setLineDash([]);
   }
 
-  private hatching(colours: Palette): CanvasPattern | string {
+  private hatching(): CanvasPattern | string {
     if (this.hatchOf !== colours) {
       const tile = document.createElement("canvas");
       tile.width = tile.height = 8;
-      const pen = tile.getContext("2d")!;
-      pen.strokeStyle = colours.faint;
-      pen.globalAlpha = 0.5;
-      for (const shift of [-8, 0, 8]) line(pen, shift, 8, shift + 8, 0);
-      this.hatch = this.pen.createPattern(tile, "repeat");
+      const tilePen = tile.getContext("2d")!;
+      tilePen.strokeStyle = colours.faint;
+      tilePen.globalAlpha = 0.5;
+      for (const shift of [-8, 0, 8]) line(shift, 8, shift + 8, 0, tilePen);
+      this.hatch = pen.createPattern(tile, "repeat");
       this.hatchOf = colours;
     }
     return this.hatch ?? colours.shade;
   }
 
-  private operation({ node, fromTurn, toTurn, isOpen, column }: TimelineSpan, colours: Palette): void {
-    const { pen, view } = this;
+  private operation({ node, fromTurn, toTurn, isOpen, column }: TimelineSpan): void {
+    const { view } = this;
     const x = view.x(node);
     const [from, to] = [view.y(fromTurn), view.y(toTurn)];
     if (x === undefined || to < -20 || from > view.heightPx + 20) return;
@@ -168,39 +165,39 @@ export class Painter {
   /**
    * Labels the running operations whose start is out of view. The labels go at the top edge, stacked if they collide.
    */
-  private earlierOperations(colours: Palette, space: FreeSpace): void {
-    const { pen, view, run } = this;
+  private earlierOperations(space: FreeSpace): void {
+    const { view, run } = this;
     if (view.rowPx < READABLE_PX) return;
     const earlier = run.operations.filter(({ fromTurn, toTurn }) => view.y(fromTurn) < 0 && view.y(toTurn) > 30);
     pen.font = SMALL_FONT;
     pen.strokeStyle = colours.faint;
     pen.lineWidth = 1;
     for (const { node, label } of earlier.sort((a, b) => a.node - b.node)) {
-      const [x, text] = [view.x(node), fitting(pen, label, OPERATION_PX)];
+      const [x, text] = [view.x(node), fitting(label, OPERATION_PX)];
       if (x === undefined || text === "") continue;
       const width = pen.measureText(text).width + 8;
       const left = view.keptInView(x, x - width / 2, width);
       const box = space.claim(...[3, 22, 41].map((y) => ({ x: left, y, width, height: 16 })));
       if (box === undefined) continue;
-      plate(pen, text, box, colours.ink, colours.panel);
+      plate(text, box, colours.ink, colours.panel);
       pen.strokeRect(box.x, box.y, width, box.height);
     }
   }
 
   /** Draws a line between the lanes of two groups. */
-  private borders(colours: Palette): void {
-    const { pen, view } = this;
+  private borders(): void {
+    const { view } = this;
     pen.strokeStyle = colours.faint;
     pen.lineWidth = 1;
     for (const { nodes } of view.sections.slice(1)) {
       const x = Math.round(view.x(nodes[0])! - view.lanePx / 2) + 0.5;
-      line(pen, x, 0, x, view.heightPx);
+      line(x, 0, x, view.heightPx);
     }
   }
 
   /** Draws the time column. */
-  private instants(colours: Palette): void {
-    const { pen, view, run } = this;
+  private instants(): void {
+    const { view, run } = this;
     pen.fillStyle = colours.paper;
     pen.fillRect(4, 0, GUTTER_PX - 10, view.heightPx);
     pen.textAlign = "right";

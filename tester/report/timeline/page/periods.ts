@@ -1,10 +1,9 @@
 /** Draws the periods between the rows: quiet ones, and folded repeats. */
 import { counted } from "../../../base/index";
-import type { Palette } from "../../cluster-view/colours";
 import type { FreeSpace } from "../../cluster-view/free-space";
 import type { Fold } from "../folds";
 import { QUIET_US } from "../rows";
-import { fitting, FONT, line, plate, READABLE_PX, SMALL_FONT } from "./canvas";
+import { colours, fitting, FONT, line, pen, plate, READABLE_PX, SMALL_FONT } from "./canvas";
 import type { PageRun } from "./run";
 import { GUTTER_PX, type View } from "./view";
 
@@ -22,33 +21,32 @@ export class Periods {
   constructor(
     private readonly run: PageRun,
     private readonly view: View,
-    private readonly pen: CanvasRenderingContext2D,
   ) {}
 
-  draw(colours: Palette, space: FreeSpace): void {
+  draw(space: FreeSpace): void {
     const { view, run } = this;
     if (view.axis !== "rows" || view.rowPx < READABLE_PX) return;
     const { from, to } = view.shownInView();
     const folds = view.foldsInView();
-    for (const fold of folds) this.fold(fold, colours, space);
+    for (const fold of folds) this.fold(fold, space);
     // A period ends at the next row, which may be below the visible part.
     for (const turn of [...view.rows.shown.subarray(from, to + 1), ...folds.map(({ first }) => first)]) {
       const before = view.turnBefore(turn);
       const quietUs = before === undefined ? 0 : run.turns[turn].atUs - run.turns[before].atUs;
-      if (quietUs > QUIET_US) this.quiet(view.y(before!), view.y(turn), quietUs, colours, space);
+      if (quietUs > QUIET_US) this.quiet(view.y(before!), view.y(turn), quietUs, space);
     }
   }
 
-  private quiet(above: number, below: number, us: number, colours: Palette, space: FreeSpace): void {
-    const { pen, view } = this;
+  private quiet(above: number, below: number, us: number, space: FreeSpace): void {
+    const { view } = this;
     const half = view.rowPx / 2;
     if (below - above - view.rowPx >= BAND_ROWS * view.rowPx)
-      return this.band(above + half, below - half, [`A wait of ${lengthOf(us)}`], colours, space);
+      return this.band(above + half, below - half, [`A wait of ${lengthOf(us)}`], space);
     const y = (above + below) / 2;
     pen.strokeStyle = colours.line;
     pen.lineWidth = 1;
     pen.setLineDash([2, 5]);
-    line(pen, GUTTER_PX - 8, y, view.widthPx, y);
+    line(GUTTER_PX - 8, y, view.widthPx, y);
     pen.setLineDash([]);
     pen.fillStyle = colours.faint;
     pen.font = `italic ${SMALL_FONT}`;
@@ -56,18 +54,18 @@ export class Periods {
     pen.fillText(text, GUTTER_PX - 14 - pen.measureText(text).width, y);
   }
 
-  private fold(fold: Fold, colours: Palette, space: FreeSpace): void {
+  private fold(fold: Fold, space: FreeSpace): void {
     const { view, run } = this;
     const us = run.turns[fold.last].atUs - run.turns[fold.first].atUs;
     const title = `▸ For ${lengthOf(us)}, ${counted(fold.rows, "row")} like those above`;
     if (!this.contents.has(fold)) this.contents.set(fold, run.messagesSentIn(fold));
     const [top, bottom] = view.extentOf(fold);
-    this.band(top, bottom, [title, this.contents.get(fold)!], colours, space);
+    this.band(top, bottom, [title, this.contents.get(fold)!], space);
   }
 
   /** Shades a period across all lanes. Its text stays in the visible part. */
-  private band(top: number, bottom: number, texts: readonly string[], colours: Palette, space: FreeSpace): void {
-    const { pen, view } = this;
+  private band(top: number, bottom: number, texts: readonly string[], space: FreeSpace): void {
+    const { view } = this;
     const [left, width] = [GUTTER_PX - 8, view.widthPx - GUTTER_PX + 8];
     pen.globalAlpha = 0.75;
     pen.fillStyle = colours.panel;
@@ -75,15 +73,15 @@ export class Periods {
     pen.globalAlpha = 1;
     pen.strokeStyle = colours.faint;
     pen.lineWidth = 1;
-    for (const y of [top, bottom]) line(pen, left, y, left + width, y);
+    for (const y of [top, bottom]) line(left, y, left + width, y);
     const [from, to] = [Math.max(top, 0), Math.min(bottom, view.heightPx)];
     texts.forEach((whole, i) => {
       pen.font = i === 0 ? `bold ${FONT}` : SMALL_FONT;
-      const text = fitting(pen, whole, width - 20);
+      const text = fitting(whole, width - 20);
       const textPx = pen.measureText(text).width + 12;
       const y = (from + to) / 2 + (i - texts.length / 2) * LINE_PX;
       const box = { x: left + (width - textPx) / 2, y, width: textPx, height: LINE_PX };
-      if (text !== "" && y >= from && space.claim(box)) plate(pen, text, box, colours.ink, colours.panel);
+      if (text !== "" && y >= from && space.claim(box)) plate(text, box, colours.ink, colours.panel);
     });
   }
 }

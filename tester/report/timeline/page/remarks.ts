@@ -1,10 +1,9 @@
-import type { Palette } from "../../cluster-view/colours";
 import { boxAround, type Box, type FreeSpace } from "../../cluster-view/free-space";
 import { notesOf, type Note } from "../notes";
 import { firstFrom } from "../../../base/index";
 import { isBad, type TimelineMark } from "../timeline-data";
 import { ALL } from "../../../engine/trace/index";
-import { colourOfTerm, fitting, FONT, LABEL_PX, line, plate, READABLE_PX, SMALL_FONT } from "./canvas";
+import { colourOfTerm, colours, fitting, FONT, LABEL_PX, line, pen, plate, READABLE_PX, SMALL_FONT } from "./canvas";
 import type { PageRun } from "./run";
 import { GUTTER_PX, type View } from "./view";
 
@@ -43,31 +42,30 @@ export class Remarks {
   constructor(
     private readonly run: PageRun,
     private readonly view: View,
-    private readonly pen: CanvasRenderingContext2D,
   ) {
     this.markTurns = Int32Array.from(run.marks.map(({ n }) => run.turnOf[run.placeOf(n)]));
   }
 
   /** Draws each of the tester's events as a banner across all lanes. */
-  banners(colours: Palette, space: FreeSpace): void {
-    const { pen, view, run } = this;
+  banners(space: FreeSpace): void {
+    const { view, run } = this;
     for (const turn of this.inView().filter((each) => run.turns[each].node === ALL)) {
       const event = run.events[run.turns[turn].first];
       const y = view.y(turn);
       pen.font = `${event.kind === "fault" ? "bold" : "italic"} ${FONT}`;
-      const text = fitting(pen, run.describer.label(event) ?? event.kind, view.widthPx - GUTTER_PX - 40);
+      const text = fitting(run.describer.label(event) ?? event.kind, view.widthPx - GUTTER_PX - 40);
       const box = space.claim({ x: GUTTER_PX + 4, y: y - 6, width: pen.measureText(text).width + 12, height: 12 });
       if (box === undefined) continue;
       pen.strokeStyle = colours.faint;
       pen.lineWidth = event.kind === "fault" ? 2 : 1;
-      line(pen, GUTTER_PX - 8, y, view.widthPx, y);
-      plate(pen, text, box, colours.ink, colours.paper);
+      line(GUTTER_PX - 8, y, view.widthPx, y);
+      plate(text, box, colours.ink, colours.paper);
     }
   }
 
   /** Draws a dot for each turn of a node, and then the notes for which there is room. */
-  turns(colours: Palette, space: FreeSpace): void {
-    const { pen, view, run } = this;
+  turns(space: FreeSpace): void {
+    const { view, run } = this;
     this.unprinted = [];
     if (view.rowPx < READABLE_PX) return;
     const dots = this.inView().flatMap((turn) => {
@@ -85,7 +83,7 @@ export class Remarks {
       pen.fill();
       pen.stroke();
     }
-    for (const { turn, x, y } of dots) this.notes(turn, x, y, colours, space);
+    for (const { turn, x, y } of dots) this.notes(turn, x, y, space);
   }
 
   /** Returns the turns in view. If there are very many, they are sampled evenly. */
@@ -96,7 +94,7 @@ export class Remarks {
   }
 
   /** Draws a turn's notes beside its dot, and sets its prints aside. A new role is highlighted in its term's color. */
-  private notes(turn: number, x: number, y: number, colours: Palette, space: FreeSpace): void {
+  private notes(turn: number, x: number, y: number, space: FreeSpace): void {
     const { view, run } = this;
     const { node, first, last } = run.turns[turn];
     const [before, after] = [first - 1, last].map((place) => run.history.at(place).at(node));
@@ -113,7 +111,6 @@ export class Remarks {
         fits ? whole : this.measureNotes(notes, roomPx, "short"),
         dot,
         isFromRight,
-        colours,
         space,
         after?.term.value,
       ) ?? dot;
@@ -125,10 +122,10 @@ export class Remarks {
   /**
    * Draws the prints of the turns that `turns` has drawn. Call it last, so that they get only the space that is left.
    */
-  prints(colours: Palette, space: FreeSpace): void {
+  prints(space: FreeSpace): void {
     const roomPx = Math.max(PRINT_PX, this.view.lanePx - 16);
     for (const { notes, beside } of this.unprinted)
-      this.place(this.measureNotes(notes, roomPx, "text"), beside, false, colours, space);
+      this.place(this.measureNotes(notes, roomPx, "text"), beside, false, space);
   }
 
   /** Draws notes on one side of a box. Returns their own box, or undefined if there is no room. */
@@ -136,11 +133,10 @@ export class Remarks {
     notes: readonly Measured[],
     beside: Box,
     prefersLeft: boolean,
-    colours: Palette,
     space: FreeSpace,
     term?: number,
   ): Box | undefined {
-    const { pen, view } = this;
+    const { view } = this;
     const width = widthOfAll(notes);
     const sides = [beside.x + beside.width, beside.x - width].filter(
       (left) => left >= GUTTER_PX && left + width <= view.widthPx,
@@ -152,8 +148,8 @@ export class Remarks {
     for (const { text, kind, widthPx } of notes) {
       const own = { ...box, x: left, width: widthPx + 6 };
       pen.font = fontOf(kind);
-      if (kind === "role") plate(pen, text, own, colours.paper, colourOfTerm(colours, term));
-      else plate(pen, text, own, kind === "save" || kind === "print" ? colours.faint : colours.ink, colours.paper);
+      if (kind === "role") plate(text, own, colours.paper, colourOfTerm(term));
+      else plate(text, own, kind === "save" || kind === "print" ? colours.faint : colours.ink, colours.paper);
       left += widthPx + NOTE_GAP_PX;
     }
     return box;
@@ -161,11 +157,10 @@ export class Remarks {
 
   /** Returns the notes that fit into a width, in their full or their short form. */
   private measureNotes(notes: readonly Note[], roomPx: number, form: "text" | "short"): Measured[] {
-    const { pen } = this;
     const found: Measured[] = [];
     for (const note of notes.slice(0, NOTES_MAX)) {
       pen.font = fontOf(note.kind);
-      const text = fitting(pen, note[form] ?? note.text, Math.min(this.view.widthPx, roomPx - widthOfAll(found)));
+      const text = fitting(note[form] ?? note.text, Math.min(this.view.widthPx, roomPx - widthOfAll(found)));
       if (text !== "") found.push({ kind: note.kind, text, widthPx: pen.measureText(text).width });
     }
     return found;
@@ -175,7 +170,7 @@ export class Remarks {
    * Draws the marks' symbols, or the boxes around the cause and the violation. A row shows only its most important
    * mark.
    */
-  marks(colours: Palette, part: "signs" | "boxes"): void {
+  marks(part: "signs" | "boxes"): void {
     const { view, run, markTurns } = this;
     const { first, last } = view.turnsInView();
     let lastY = -100;
@@ -188,20 +183,19 @@ export class Remarks {
       const isCrowded = y - lastY < 4 && WEIGHTS[heaviest.kind] <= WEIGHTS.event;
       if (heaviest.kind === "turning point" || isCrowded) continue;
       lastY = y;
-      if (part === "signs") this.sign(heaviest, y, colours);
-      else if (isBad(heaviest)) this.drawBox(y, colours);
+      if (part === "signs") this.sign(heaviest, y);
+      else if (isBad(heaviest)) this.drawBox(y);
     }
   }
 
-  private sign(mark: TimelineMark, y: number, colours: Palette): void {
-    const { pen } = this;
+  private sign(mark: TimelineMark, y: number): void {
     pen.fillStyle = isBad(mark) ? colours.bad : colours.ink;
     pen.font = "13px system-ui, sans-serif";
     pen.fillText(SIGNS[mark.kind], 8, y);
   }
 
-  private drawBox(y: number, colours: Palette): void {
-    const { pen, view } = this;
+  private drawBox(y: number): void {
+    const { view } = this;
     pen.strokeStyle = colours.bad;
     const half = Math.max(4, Math.min(15, view.rowPx / 2));
     pen.lineWidth = 1.5;
