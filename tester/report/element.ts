@@ -15,12 +15,16 @@ export function element<Name extends keyof HTMLElementTagNameMap>(
   return made;
 }
 
-export function button(text: string, onClick: () => void, className = ""): HTMLButtonElement {
+export function button(text: string, act: () => void, className = ""): HTMLButtonElement {
   const made = element("button", className, text);
-  made.addEventListener("click", onClick);
+  made.addEventListener("click", act);
   return made;
 }
 
 export function find<T extends HTMLElement = HTMLElement>(id: string): T {
   return document.getElementById(id) as T;
+}
+
+export function onClick(id: string, act: () => void): void {
+  find(id).addEventListener("click", act);
 }

@@ -4,7 +4,7 @@ import { button, element } from "../../report/page/index";
 type Request = [method: string, path: string, body?: string];
 
 function field(name: string, value: string): [HTMLElement, HTMLInputElement] {
-  const input = Object.assign(document.createElement("input"), { value, autocomplete: "off" });
+  const input = Object.assign(element("input"), { value, autocomplete: "off" });
   return [element("label", "", name, input), input];
 }
 

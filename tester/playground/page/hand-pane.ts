@@ -2,7 +2,7 @@
 import { allowedMoves, serversByHand } from "../../course/index";
 import { BY_HAND_MAX_US, movesIn } from "../../engine/trace/index";
 import { Film, momentOf, type Moment, type SpriteTarget } from "../../report/index";
-import { button, ClusterViewer, find, type MenuAction } from "../../report/page/index";
+import { button, ClusterViewer, find, onClick, type MenuAction } from "../../report/page/index";
 import type { RunOutcome } from "../../run/index";
 import { AFTERWARDS_US, cursorAt, Drive, type TimedMove } from "../hand/drive";
 import { Offers } from "../hand/offers";
@@ -113,7 +113,6 @@ export class HandPane {
   }
 
   private listen(): void {
-    const onClick = (id: string, act: () => void): void => find(id).addEventListener("click", act);
     onClick("drive", () => this.begin(new Drive()));
     onClick("afresh", () => this.begin(new Drive()));
     onClick("recording", () => this.enqueue(async () => this.showScene()));

@@ -2,7 +2,7 @@
  * The playground page: edit a submission, test it, drive it by hand, and view timelines. Nothing leaves the browser.
  */
 import { showProblem, type Role } from "../../submission/index";
-import { find } from "../../report/page/index";
+import { find, onClick } from "../../report/page/index";
 import type { Kit } from "../kit";
 import type { EditedSubmission } from "../language/language";
 import { linkedIn, type Linked } from "../link";
@@ -63,12 +63,12 @@ class Playground {
       if (!this.drive(typed)) this.begin();
     });
     addEventListener("keydown", (event) => this.handleKey(event), { capture: true });
-    this.stop.addEventListener("click", () => {
+    onClick("stop", () => {
       this.suite?.stop();
       this.results.end("");
       this.setRunning(false, "Stopped.");
     });
-    find("show-old").addEventListener("click", () => {
+    onClick("show-old", () => {
       this.setAge("shown");
       find("scroller").focus();
     });

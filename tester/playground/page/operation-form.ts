@@ -45,7 +45,7 @@ export class OperationForm {
     this.inputs = this.offered[this.choice.selectedIndex].takes.map(([name, type], i) => {
       const value = before.get(name) ?? (type === "number" ? "0" : type !== "string" ? "" : i === 0 ? "x" : "1");
       const size = SIMPLE.includes(type) ? 5 : 28;
-      const input = Object.assign(document.createElement("input"), {
+      const input = Object.assign(element("input"), {
         name,
         value,
         size,

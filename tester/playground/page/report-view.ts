@@ -1,4 +1,5 @@
 /** Renders the text of a report, with ANSI colors and clickable source locations and tokens. */
+import { element } from "../../report/page/index";
 
 /** An ANSI color code. Reports contain no other escape sequences. */
 const COLOUR = /\x1b\[(\d+)m/;
@@ -15,22 +16,21 @@ export class ReportView {
 
   /** @param follow is called with the source location, timeline path or token that the user clicks */
   constructor(
-    private readonly element: HTMLElement,
+    private readonly host: HTMLElement,
     private readonly follow: (link: string) => void,
   ) {}
 
   /** The number of characters that fit on a line. The element must be visible. */
   get columns(): number {
-    const probe = this.element.appendChild(document.createElement("span"));
-    probe.textContent = "0".repeat(10);
+    const probe = this.host.appendChild(element("span", "", "0".repeat(10)));
     const characterPx = probe.getBoundingClientRect().width / 10;
     probe.remove();
-    const { paddingLeft, paddingRight } = getComputedStyle(this.element);
-    return Math.floor((this.element.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight)) / characterPx);
+    const { paddingLeft, paddingRight } = getComputedStyle(this.host);
+    return Math.floor((this.host.clientWidth - parseFloat(paddingLeft) - parseFloat(paddingRight)) / characterPx);
   }
 
   clear(): void {
-    this.element.replaceChildren();
+    this.host.replaceChildren();
     this.colours = [];
   }
 
@@ -47,11 +47,11 @@ export class ReportView {
   private put(text: string): void {
     text.split(LINK).forEach((piece, i) => {
       if (piece === "") return;
-      const made = document.createElement(i % 2 === 0 ? "span" : "button");
+      const made = element(i % 2 === 0 ? "span" : "button");
       made.textContent = piece;
       made.className = this.colours.map((code) => `colour-${code}`).join(" ");
       if (i % 2 === 1) made.addEventListener("click", () => this.follow(piece));
-      this.element.append(made);
+      this.host.append(made);
     });
   }
 }

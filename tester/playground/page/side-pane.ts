@@ -1,5 +1,5 @@
 /** The pane beside the code. It shows the cluster, the handout or a run's timeline. */
-import { find } from "../../report/page/index";
+import { element, find, onClick } from "../../report/page/index";
 import { fragmentOf, type Linked } from "../link";
 import { Tabs } from "./tabs";
 
@@ -22,7 +22,7 @@ export class SidePane {
       if (source === this.iframe?.contentWindow) follow(String(data));
     });
     find("enlarge").hidden = !document.fullscreenEnabled;
-    find("enlarge").addEventListener("click", () => void this.iframe?.requestFullscreen());
+    onClick("enlarge", () => void this.iframe?.requestFullscreen());
     this.clear();
   }
 
@@ -38,7 +38,7 @@ export class SidePane {
   }
 
   draw(page: string, run: Linked): void {
-    this.iframe = document.createElement("iframe");
+    this.iframe = element("iframe");
     this.iframe.title = "Timeline of the run";
     this.iframe.sandbox.add("allow-scripts");
     this.iframe.srcdoc = page;

@@ -1,5 +1,5 @@
 /** The submission's files: their tabs, the editor and their storage. */
-import { find } from "../../report/page/index";
+import { find, onClick } from "../../report/page/index";
 import { foldName, whyNotName } from "../../submission/index";
 import { filesIn } from "../chosen-files";
 import { gapsIn } from "../gaps";
@@ -82,12 +82,12 @@ export class Workspace {
 
   private listen(): void {
     const upload = find<HTMLInputElement>("upload");
-    find("open").addEventListener("click", () => upload.click());
+    onClick("open", () => upload.click());
     upload.addEventListener("change", () => void this.take([...upload.files!]).finally(() => (upload.value = "")));
-    find("download").addEventListener("click", () => download(this.files));
-    find("restart").addEventListener("click", () => this.startOver());
-    find("add").addEventListener("click", () => this.add());
-    find("remove").addEventListener("click", () => {
+    onClick("download", () => download(this.files));
+    onClick("restart", () => this.startOver());
+    onClick("add", () => this.add());
+    onClick("remove", () => {
       if (confirm(`Delete ${this.editor.name}?`)) this.replace({ [this.editor.name]: undefined });
     });
     this.example.addEventListener("change", () => {

@@ -2,7 +2,7 @@
 import type { PageData, PageOperation } from "../history-report";
 import { clientName } from "../words";
 import { Chart } from "./chart";
-import { element, find } from "../../../report/page/index";
+import { element, find, onClick } from "../../../report/page/index";
 
 const data = JSON.parse(find("data").textContent!) as PageData;
 const part = find("part") as HTMLSelectElement;
@@ -38,6 +38,6 @@ function show(): void {
 part.value = String(data.first);
 part.addEventListener("change", show);
 only?.addEventListener("change", show);
-find("closer").addEventListener("click", () => chart.zoom(1.5));
-find("wider").addEventListener("click", () => chart.zoom(1 / 1.5));
+onClick("closer", () => chart.zoom(1.5));
+onClick("wider", () => chart.zoom(1 / 1.5));
 show();

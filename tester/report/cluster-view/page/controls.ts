@@ -54,9 +54,9 @@ export class Controls {
   private readonly toCause: HTMLElement;
   private readonly playKeyEvents: HTMLElement;
   private readonly play: HTMLElement;
-  private readonly slider = Object.assign(document.createElement("input"), { type: "range", min: "0" });
+  private readonly slider = Object.assign(element("input"), { type: "range", min: "0" });
   private readonly clock = element("span", "cv-clock");
-  private readonly speeds = document.createElement("select");
+  private readonly speeds = element("select");
   private cause = -1;
 
   constructor(commands: Commands) {

@@ -23,6 +23,7 @@ export class Detail {
   constructor(
     private readonly run: PageRun,
     private readonly panel: HTMLElement,
+    private readonly onChoose: (place: number) => void,
   ) {}
 
   show({ place, message }: TimelineSelection): void {
@@ -62,7 +63,7 @@ export class Detail {
       const made = element("li", place === chosen ? "chosen" : "", this.line(event));
       const source = this.run.sourceAt(place);
       if (source !== undefined) made.append(" ", element("span", "faint", shown(source)));
-      made.dataset.place = String(place);
+      made.addEventListener("click", () => this.onChoose(place));
       list.append(made);
     }
     return list;

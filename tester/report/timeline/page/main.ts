@@ -1,7 +1,7 @@
 /** The timeline page's script. It unpacks the run, draws it, and handles the mouse and the keyboard. */
 import { bytesOf, shownLine } from "../../../base/index";
 import { ALL } from "../../../engine/trace/index";
-import { find } from "../../element";
+import { find, onClick } from "../../element";
 import type { TimelineMark } from "../timeline-data";
 import { unpackTimeline } from "../packing";
 import { ClusterViewer } from "../../cluster-view/page/cluster-view";
@@ -56,7 +56,7 @@ class Timeline {
     this.painter = new Painter(run, this.view);
     this.overview = new Overview(run, this.view, find<HTMLCanvasElement>("overview"), (part) => this.goTo(part));
     this.heads = new LaneHeads(run, this.view, (node) => this.toggleLane(node));
-    this.detail = new Detail(run, find("detail"));
+    this.detail = new Detail(run, find("detail"), (place) => this.click({ place }));
     this.code = run.listings && new CodeView(run.listings);
     this.keyEvents = new MarkList(run, find("story"), (mark) => this.goToMark(mark));
     this.cluster = new ClusterViewer(find("cluster"), run.film, {
@@ -266,20 +266,17 @@ class Timeline {
     timers.addEventListener("change", () => this.setFilter({ timers: timers.checked }));
     const repeats = find<HTMLInputElement>("repeats");
     repeats.addEventListener("change", () => this.setFilter({ repeats: repeats.checked, unfolded: [] }));
-    find("closer").addEventListener("click", () => this.zoom(1.5));
-    find("wider").addEventListener("click", () => this.zoom(1 / 1.5));
-    find("axis").addEventListener("click", () => this.setAxis());
-    find("sift").addEventListener(
-      "click",
-      () => (find("sift").ariaExpanded = String(!find("filters").toggleAttribute("hidden"))),
-    );
+    onClick("closer", () => this.zoom(1.5));
+    onClick("wider", () => this.zoom(1 / 1.5));
+    onClick("axis", () => this.setAxis());
+    onClick("sift", () => (find("sift").ariaExpanded = String(!find("filters").toggleAttribute("hidden"))));
     for (const tab of find("tabs").children) {
       tab.addEventListener("click", () => this.open(tab.getAttribute("aria-controls") as PanelName));
     }
     const site = this.run.listings?.site;
-    if (site !== undefined) find("site").addEventListener("click", () => this.openCode(site.n));
-    find("ask").addEventListener("click", () => find<HTMLDialogElement>("help").showModal());
-    find("all").addEventListener("click", () => this.setFilter({ hidden: new Set() }));
+    if (site !== undefined) onClick("site", () => this.openCode(site.n));
+    onClick("ask", () => find<HTMLDialogElement>("help").showModal());
+    onClick("all", () => this.setFilter({ hidden: new Set() }));
   }
 
   private listen(): void {
@@ -290,10 +287,6 @@ class Timeline {
       this.redraw();
     });
     this.canvas.addEventListener("click", ({ offsetX, offsetY }) => this.clickAt(offsetX, offsetY));
-    find("detail").addEventListener("click", (event) => {
-      const item = (event.target as HTMLElement).closest("li");
-      if (item?.dataset.place !== undefined) this.click({ place: Number(item.dataset.place) });
-    });
     this.viewport.addEventListener("wheel", (event) => this.wheel(event), { passive: false });
     document.addEventListener("keydown", keysOf(this));
   }

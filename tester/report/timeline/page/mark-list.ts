@@ -1,5 +1,5 @@
 import { secondsOf } from "../../../engine/trace/index";
-import { element } from "../../element";
+import { button, element } from "../../element";
 import { isBad, type TimelineMark } from "../timeline-data";
 import { SIGNS } from "./remarks";
 import type { PageRun } from "./run";
@@ -15,12 +15,8 @@ export class MarkList {
   constructor(
     private readonly run: PageRun,
     private readonly list: HTMLElement,
-    onGo: (mark: TimelineMark) => void,
+    private readonly onGo: (mark: TimelineMark) => void,
   ) {
-    list.addEventListener("click", (event) => {
-      const button = (event.target as HTMLElement).closest("button");
-      if (button !== null) onGo(run.marks[Number(button.dataset.mark)]);
-    });
     new ResizeObserver(() => this.reveal()).observe(list.parentElement!);
   }
 
@@ -41,32 +37,32 @@ export class MarkList {
         list.replaceChildren(...marks.slice(first, first + LISTED_MAX).map((mark) => this.item(mark)));
       this.first = first;
     }
-    const button = chosen === undefined ? undefined : list.querySelector<HTMLElement>(`[data-mark="${now}"]`)!;
-    if (button === this.current) return;
+    const current = chosen === undefined ? undefined : list.querySelector<HTMLElement>(`[data-mark="${now}"]`)!;
+    if (current === this.current) return;
     this.current?.removeAttribute("aria-current");
-    this.current = button;
-    if (button === undefined) return;
-    button.ariaCurrent = "true";
+    this.current = current;
+    if (current === undefined) return;
+    current.ariaCurrent = "true";
     this.reveal();
   }
 
   /** Scrolls only the list. On a phone, `scrollIntoView` would move the page away from the picture. */
   private reveal(): void {
-    const { list, current: button } = this;
-    if (button === undefined || list.hidden) return;
+    const { list, current } = this;
+    if (current === undefined || list.hidden) return;
     const panel = list.parentElement!;
-    const lowest = button.offsetTop + button.offsetHeight - panel.clientHeight;
-    panel.scrollTop = Math.min(button.offsetTop, Math.max(panel.scrollTop, lowest));
+    const lowest = current.offsetTop + current.offsetHeight - panel.clientHeight;
+    panel.scrollTop = Math.min(current.offsetTop, Math.max(panel.scrollTop, lowest));
   }
 
   private item(mark: TimelineMark): HTMLElement {
     const { run } = this;
-    const button = element("button", isBad(mark) ? "bad" : "");
-    button.dataset.mark = String(run.marks.indexOf(mark));
+    const made = button("", () => this.onGo(mark), isBad(mark) ? "bad" : "");
+    made.dataset.mark = String(run.marks.indexOf(mark));
     const words = element("span", "words", mark.text);
     if (mark.rule !== undefined) words.append(element("span", "rule faint", mark.rule));
     const at = element("span", "at faint", secondsOf(run.events[run.placeOf(mark.n)].atUs));
-    button.append(element("span", "sign faint", SIGNS[mark.kind]), at, words);
-    return element("li", "", button);
+    made.append(element("span", "sign faint", SIGNS[mark.kind]), at, words);
+    return element("li", "", made);
   }
 }
