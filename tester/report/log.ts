@@ -21,6 +21,7 @@ import {
   trimmed,
   type Shown,
 } from "../base/index";
+import { nodesIn } from "./nodes";
 import { wrapLine } from "./terminal/wrap";
 import { TOPIC_NAMES, topicOf, type Topic } from "./topics";
 
@@ -48,8 +49,12 @@ function wrap(text: Shown, width: number): Shown[] {
   const [first, ...others] = linesOf(text);
   const further = others.map((each) => line`${blanks(CONTINUATION_INDENT)}${each}`);
   const lines = [first, ...further].flatMap((each) => wrapLine(each, width, CONTINUATION_INDENT) as Shown[]);
-  if (lines.length <= LINES_MAX) return lines;
-  return [...lines.slice(0, LINES_MAX - 1), cutShown(line`${lines[LINES_MAX - 1]}…`, width)];
+  const kept =
+    lines.length <= LINES_MAX
+      ? lines
+      : [...lines.slice(0, LINES_MAX - 1), cutShown(line`${lines[LINES_MAX - 1]}…`, width)];
+  // Escape every piece again, because a wrapped piece may start with text that CI reads as a command.
+  return kept.map((each) => trimmed(shownLine(each)));
 }
 
 function instant(us: number): Shown {
@@ -86,16 +91,17 @@ export function logText(events: readonly TraceEvent[], verdict: readonly string[
   const { topics = new Set(TOPIC_NAMES), paint = (_, text) => text } = layout;
   const describer = new EventDescriber(events, servers);
   const topicOfNext = topicsIn(events, servers);
-  const nodes = Math.max(servers - 1, ...events.flatMap((event) => (event.kind === "boot" ? [event.server] : []))) + 1;
-  const column = columnOf(nodes, layout.width);
-  const names = Array.from({ length: nodes }, (_, id) => nameOf(id, servers));
+  const names = nodesIn(events, servers).map((id) => nameOf(id, servers));
+  const column = columnOf(names.length, layout.width);
   const lines = [...verdict.map(shown), line``];
-  const heads = column === undefined ? [] : names.map((name) => padded(name, column));
-  if (heads.length > 0) lines.push(line`${blanks(TIME_WIDTH)}${joined(heads, "")}`);
+  if (column !== undefined) {
+    const heads = names.map((name) => padded(name, column));
+    lines.push(line`${blanks(TIME_WIDTH)}${joined(heads, "")}`);
+  }
   for (const event of events) {
     const topic = topicOfNext(event);
     if (topic !== undefined && !topics.has(topic)) continue;
-    const painted = topic === undefined ? (text: Shown) => text : (text: Shown) => paint(topic, text);
+    const painted = (text: Shown) => (topic === undefined ? text : paint(topic, text));
     // A lost or held message appears in its sender's column.
     const node = "server" in event ? event.server : "from" in event ? event.from : ALL;
     const description = shown(describer.line(event));
@@ -118,13 +124,11 @@ type Placed = { indent: number; text: Shown }[];
 /** Lays out an event after its server's name, for a log without columns. */
 function placeInList(node: NodeId, names: readonly Shown[], text: Shown, width: number): Placed {
   if (node === ALL) return inColumn(node, text, width);
-  // Escape each piece again, because a wrapped piece may start with text that CI reads as a command.
-  const pieces = wrap(text, width - TIME_WIDTH - NAME).map((each) => trimmed(shownLine(each)));
+  const pieces = wrap(text, width - TIME_WIDTH - NAME);
   return pieces.map((each, i) => ({ indent: 0, text: line`${padded(i === 0 ? names[node] : line``, NAME)}${each}` }));
 }
 
 function inColumn(node: NodeId, text: Shown, column: number): Placed {
   if (node === ALL) return [{ indent: 0, text: line`---- ${joined(linesOf(text), " ")} ----` }];
-  // Escape each piece again, because a wrapped piece may start with text that CI reads as a command.
-  return wrap(text, column - 2).map((each) => ({ indent: node * column, text: trimmed(shownLine(each)) }));
+  return wrap(text, column - 2).map((each) => ({ indent: node * column, text: each }));
 }

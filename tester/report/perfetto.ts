@@ -11,6 +11,7 @@ import {
   type NodeId,
   type TraceEvent,
 } from "../engine/trace/index";
+import { nodesIn } from "./nodes";
 
 /**
  * One record of the Trace Event Format, which Perfetto (ui.perfetto.dev) and chrome://tracing read. Times and durations
@@ -256,10 +257,10 @@ class TraceWriter {
 
   private endHandlersOf(node: NodeId, atUs: number): void {
     for (const waiting of this.handlers.values()) {
-      for (const each of waiting.filter((handler) => handler.node === node)) {
-        if (atUs > each.atUs) this.async(node, "handler", each.method, each.atUs, atUs, { answer: "none" });
-        waiting.splice(waiting.indexOf(each), 1);
-      }
+      // All copies of a request go to the same node.
+      if (waiting[0]?.node !== node) continue;
+      for (const handler of waiting.splice(0))
+        if (atUs > handler.atUs) this.async(node, "handler", handler.method, handler.atUs, atUs, { answer: "none" });
     }
   }
 
@@ -282,8 +283,8 @@ class TraceWriter {
 /** Shortens each event's slice so that it doesn't overlap the same node's next event. */
 function fitSlices(sorted: readonly TraceRecord[]): void {
   const next = new Map<number, { ts: number; after: number }>();
-  for (const record of [...sorted].reverse()) {
-    if (record.ph !== "X" || record.dur !== SLICE_US || record.args?.effects === undefined) continue;
+  for (const record of sorted.toReversed()) {
+    if (record.args?.effects === undefined) continue;
     const seen = next.get(record.tid);
     const after = seen === undefined ? Infinity : seen.ts === record.ts ? seen.after : seen.ts;
     next.set(record.tid, { ts: record.ts!, after });
@@ -291,10 +292,10 @@ function fitSlices(sorted: readonly TraceRecord[]): void {
   }
 }
 
-function metadata(nodes: number, servers: number): TraceRecord[] {
+function metadata(nodes: readonly NodeId[], servers: number): TraceRecord[] {
   const processes = [
     { pid: TESTER, name: "tester" },
-    ...Array.from({ length: nodes }, (_, node) => ({ pid: pidOf(node), name: nameOf(node, servers) })),
+    ...nodes.map((node) => ({ pid: pidOf(node), name: nameOf(node, servers) })),
   ];
   return processes.flatMap(({ pid, name }): TraceRecord[] => {
     return [
@@ -310,7 +311,6 @@ function metadata(nodes: number, servers: number): TraceRecord[] {
 /** Converts a run to a Perfetto file, with one process for each server, each clerk and the tester. */
 export function perfettoOf(events: readonly TraceEvent[], token: string, violation?: Violation): PerfettoFile {
   const servers = events[0]?.kind === "run" ? events[0].servers : 1;
-  const nodes = Math.max(servers - 1, ...events.flatMap((event) => (event.kind === "boot" ? [event.server] : []))) + 1;
   const records = new TraceWriter(events, servers).draw(violation);
   return displayed({
     displayTimeUnit: "ms" as const,
@@ -319,6 +319,6 @@ export function perfettoOf(events: readonly TraceEvent[], token: string, violati
       time: "virtual, in microseconds",
       slices: `events take no time, but are drawn up to ${SLICE_US} µs wide`,
     },
-    traceEvents: [...metadata(nodes, servers), ...records],
+    traceEvents: [...metadata(nodesIn(events, servers), servers), ...records],
   });
 }

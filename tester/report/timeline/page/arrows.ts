@@ -2,19 +2,12 @@ import type { FreeSpace } from "../../cluster-view/free-space";
 import type { DrawnMessage } from "../../cluster-view/messages";
 import { colours, fitting, LABEL_PX, line, pen, plate, SMALL_FONT } from "./canvas";
 import type { TimelineSelection, PageRun } from "./run";
-import type { View } from "./view";
+import type { Segment, View } from "./view";
 
 /** The maximum number of messages to draw. If more are in view, they are sampled evenly. */
 const MOST = 2_500;
 /** Below this row height, arrows have no labels or arrowheads. */
 const WORDS_PX = 15;
-
-export interface Segment {
-  x1: number;
-  y1: number;
-  x2: number;
-  y2: number;
-}
 
 /**
  * Draws messages as arrows between lanes. Requests are solid, replies are dashed, and a lost message ends in a cross.
@@ -62,9 +55,9 @@ export class Arrows {
   /** Returns a message's line, or undefined if it is out of view. */
   private lineOf(message: DrawnMessage): Segment | undefined {
     const { view } = this;
-    const [x1, x2] = [view.x(message.from), view.x(message.to)];
-    if (x1 === undefined || x2 === undefined) return undefined;
-    const [y1, y2] = this.run.turnsOf(message).map((turn) => view.y(turn));
+    const whole = view.segmentOf(message);
+    if (whole === undefined) return undefined;
+    const { x1, y1, x2, y2 } = whole;
     if (Math.max(y1, y2) < 0 || Math.min(y1, y2) > view.heightPx) return undefined;
     // A message that is lost or still in flight stops short of the receiver's lane.
     const isOnItsWay = message.end === undefined && !this.isBad(message);

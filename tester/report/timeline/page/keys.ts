@@ -35,7 +35,6 @@ function beside({ run, view, choice }: KeyboardTarget, direction: 1 | -1): numbe
   const now = run.turnOf[choice.place];
   const lane = view.lanes.indexOf(nodeOf(run.events[choice.place]));
   const node = view.lanes[lane < 0 ? 0 : lane + direction];
-  if (node === undefined) return undefined;
   let best: number | undefined;
   for (const turn of view.rows.shown) {
     if (run.turns[turn].node !== node) continue;

@@ -57,7 +57,7 @@ class Timeline {
     this.overview = new Overview(run, this.view, find<HTMLCanvasElement>("overview"), (part) => this.goTo(part));
     this.heads = new LaneHeads(run, this.view, (node) => this.toggleLane(node));
     this.detail = new Detail(run, find("detail"), (place) => this.click({ place }));
-    this.code = run.listings && new CodeView(run.listings);
+    this.code = run.data.listings && new CodeView(run.data.listings);
     this.keyEvents = new MarkList(run, find("story"), (mark) => this.goToMark(mark));
     this.cluster = new ClusterViewer(find("cluster"), run.film, {
       onMove: (place) => this.followSoon(place),
@@ -155,7 +155,10 @@ class Timeline {
   }
 
   private showServers(place: number): void {
-    find("servers").replaceChildren(serverTable(this.run, this.run.history.at(place)), ...fieldLists(this.run, place));
+    find("servers").replaceChildren(
+      serverTable(this.run, this.run.film.states.at(place)),
+      ...fieldLists(this.run, place),
+    );
   }
 
   private open(panel: PanelName): void {
@@ -180,7 +183,7 @@ class Timeline {
   /** Whether the selected turn is the one that the failure's code frame shows. */
   private get isAtSite(): boolean {
     const { run, choice } = this;
-    const site = run.listings?.site;
+    const site = run.data.listings?.site;
     return site !== undefined && run.turnOf[run.placeOf(site.n)] === run.turnOf[choice.place];
   }
 
@@ -273,7 +276,7 @@ class Timeline {
     for (const tab of find("tabs").children) {
       tab.addEventListener("click", () => this.open(tab.getAttribute("aria-controls") as PanelName));
     }
-    const site = this.run.listings?.site;
+    const site = this.run.data.listings?.site;
     if (site !== undefined) onClick("site", () => this.openCode(site.n));
     onClick("ask", () => find<HTMLDialogElement>("help").showModal());
     onClick("all", () => this.setFilter({ hidden: new Set() }));

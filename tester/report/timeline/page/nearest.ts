@@ -1,7 +1,6 @@
 /** Finds the event or message under a click. */
-import type { Segment } from "./arrows";
 import type { TimelineSelection, PageRun } from "./run";
-import type { View } from "./view";
+import type { Segment, View } from "./view";
 
 /** The maximum distance between a click and the thing that it selects. */
 const REACH_PX = 9;
@@ -18,10 +17,8 @@ export function nearest(run: PageRun, view: View, x: number, y: number): Timelin
   if (row.distancePx <= REACH_PX) return { place: row.place };
   let best = { choice: { place: row.place } as TimelineSelection, distancePx: REACH_PX };
   for (const message of view.messagesInView()) {
-    const [x1, x2] = [view.x(message.from), view.x(message.to)];
-    if (x1 === undefined || x2 === undefined) continue;
-    const [y1, y2] = run.turnsOf(message).map((turn) => view.y(turn));
-    const line = { x1, y1, x2, y2 };
+    const line = view.segmentOf(message);
+    if (line === undefined) continue;
     // A message's label is above its line, and can be clicked too.
     const distancePx = Math.min(distance(x, y, line), distance(x, y + 7, line));
     if (distancePx < best.distancePx) best = { choice: { place: message.end ?? message.sent, message }, distancePx };
@@ -30,11 +27,8 @@ export function nearest(run: PageRun, view: View, x: number, y: number): Timelin
 }
 
 function rowAt(run: PageRun, view: View, x: number, y: number): { place: number; distancePx: number } {
-  const { shown } = view.rows;
   let best: { place: number; distancePx: number; score: number } | undefined;
-  const { from, to } = view.shownInView();
-  for (let i = from; i < to; i++) {
-    const turn = shown[i];
+  for (const turn of view.shownInView()) {
     const dy = Math.abs(view.y(turn) - y);
     if (dy > Math.max(REACH_PX, view.rowPx)) continue;
     const lane = view.x(run.turns[turn].node);

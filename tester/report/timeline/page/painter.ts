@@ -76,7 +76,7 @@ export class Painter {
     pen.lineWidth = 1;
     if (node >= run.servers) return line(x, 0, x, view.heightPx);
     const { first, last } = view.turnsInView();
-    const spans = run.history.spans[node];
+    const spans = run.film.states.spans[node];
     let i = spans.indexAt(run.turns[first].first);
     let y = Math.max(-20, view.y(first));
     for (; spans.places[i] <= run.turns[last].last; i++) {
@@ -95,7 +95,12 @@ export class Painter {
     if (state.isPaused || state.isCut) {
       pen.fillStyle = colours.shade;
       pen.fillRect(x - half, from, 2 * half, to - from);
-      this.bars(x, half, from, to, state.isPaused ? PAUSED : CUT_OFF);
+      const bars = state.isPaused ? PAUSED : CUT_OFF;
+      pen.strokeStyle = colours.faint;
+      pen.lineWidth = bars.widthPx;
+      pen.setLineDash(bars.dash);
+      for (const side of bars.sides) line(x + side * half, from, x + side * half, to);
+      pen.setLineDash([]);
     }
     if (!state.isUp) {
       pen.fillStyle = this.hatching();
@@ -121,14 +126,6 @@ export class Painter {
       pen.lineTo(x + wide, y);
     }
     pen.stroke();
-  }
-
-  private bars(x: number, half: number, from: number, to: number, bars: typeof PAUSED): void {
-    pen.strokeStyle = colours.faint;
-    pen.lineWidth = bars.widthPx;
-    pen.setLineDash(bars.dash);
-    for (const side of bars.sides) line(x + side * half, from, x + side * half, to);
-    pen.setLineDash([]);
   }
 
   private hatching(): CanvasPattern | string {
@@ -203,10 +200,10 @@ export class Painter {
     pen.textAlign = "right";
     let lastY = -100;
     let lastUs = -1;
-    const { from, to } = view.shownInView();
-    const step = Math.max(1, Math.floor((to - from) / 2_000));
-    for (let i = from; i < to; i += step) {
-      const turn = view.rows.shown[i];
+    const turns = view.shownInView();
+    const step = Math.max(1, Math.floor(turns.length / 2_000));
+    for (let i = 0; i < turns.length; i += step) {
+      const turn = turns[i];
       const { atUs } = run.turns[turn];
       const y = view.y(turn);
       if (atUs === lastUs || y - lastY < 16) continue;

@@ -26,11 +26,10 @@ export class Periods {
   draw(space: FreeSpace): void {
     const { view, run } = this;
     if (view.axis !== "rows" || view.rowPx < READABLE_PX) return;
-    const { from, to } = view.shownInView();
     const folds = view.foldsInView();
     for (const fold of folds) this.fold(fold, space);
     // A period ends at the next row, which may be below the visible part.
-    for (const turn of [...view.rows.shown.subarray(from, to + 1), ...folds.map(({ first }) => first)]) {
+    for (const turn of [...view.shownInView(1), ...folds.map(({ first }) => first)]) {
       const before = view.turnBefore(turn);
       const quietUs = before === undefined ? 0 : run.turns[turn].atUs - run.turns[before].atUs;
       if (quietUs > QUIET_US) this.quiet(view.y(before!), view.y(turn), quietUs, space);

@@ -1,6 +1,6 @@
 import { boxAround, type Box, type FreeSpace } from "../../cluster-view/free-space";
 import { notesOf, type Note } from "../notes";
-import { firstFrom } from "../../../base/index";
+import { firstFrom, sumBy } from "../../../base/index";
 import { isBad, type TimelineMark } from "../timeline-data";
 import { ALL } from "../../../engine/trace/index";
 import { colourOfTerm, colours, fitting, FONT, LABEL_PX, line, pen, plate, READABLE_PX, SMALL_FONT } from "./canvas";
@@ -26,7 +26,7 @@ const PRINT_PX = 110;
 type Measured = Note & { widthPx: number };
 
 function widthOfAll(notes: readonly Measured[]): number {
-  return notes.reduce((sum, { widthPx }) => sum + widthPx + NOTE_GAP_PX, 0);
+  return sumBy(notes, ({ widthPx }) => widthPx + NOTE_GAP_PX);
 }
 
 function fontOf(kind: Note["kind"]): string {
@@ -88,16 +88,16 @@ export class Remarks {
 
   /** Returns the turns in view. If there are very many, they are sampled evenly. */
   private inView(): number[] {
-    const { from, to } = this.view.shownInView();
-    const step = Math.ceil((to - from) / 1_500);
-    return [...this.view.rows.shown.subarray(from, to).filter((_, i) => i % step === 0)];
+    const turns = this.view.shownInView();
+    const step = Math.ceil(turns.length / 1_500);
+    return [...turns.filter((_, i) => i % step === 0)];
   }
 
   /** Draws a turn's notes beside its dot, and sets its prints aside. A new role is highlighted in its term's color. */
   private notes(turn: number, x: number, y: number, space: FreeSpace): void {
     const { view, run } = this;
     const { node, first, last } = run.turns[turn];
-    const [before, after] = [first - 1, last].map((place) => run.history.at(place).at(node));
+    const [before, after] = [first - 1, last].map((place) => run.film.states.at(place).at(node));
     const all = notesOf(run.events.slice(first, last + 1), run.describer, before, after);
     const notes = all.filter(({ kind }) => kind !== "print");
     const whole = this.measureNotes(notes, Infinity, "text");

@@ -1,9 +1,9 @@
+import { groupBy } from "../../../base/index";
 import type { ObservedState, StateFact } from "../../../explain/index";
 import {
   EventDescriber,
   formatCall,
   methodName,
-  nameOf,
   spansOf,
   stallsIn,
   type NodeId,
@@ -12,8 +12,8 @@ import {
 } from "../../../engine/trace/index";
 import type { DrawnMessage } from "../../cluster-view/messages";
 import { Film } from "../../cluster-view/film";
-import type { StatesOverTime } from "../../cluster-view/states";
 import { Stretches, type Stretch } from "../../cluster-view/stretches";
+import { nodesIn } from "../../nodes";
 import { AllFields } from "../all-fields";
 import type { Fold } from "../folds";
 import { stepsOf } from "../steps";
@@ -49,7 +49,6 @@ export class PageRun {
   readonly turnOf: Int32Array;
   readonly describer: EventDescriber;
   readonly film: Film;
-  readonly history: StatesOverTime;
   readonly fields: AllFields;
   readonly operations: readonly TimelineSpan[];
   /** The servers, followed by the clerks. */
@@ -61,7 +60,7 @@ export class PageRun {
   /** The messages, by the turns during which they are in flight. */
   private readonly flights = new Stretches<Stretch & { message: DrawnMessage }>();
 
-  constructor(private readonly data: TimelineData) {
+  constructor(readonly data: TimelineData) {
     this.film = new Film(data.protocol, data.servers).append(data.events, data.states);
     this.events = data.events;
     this.servers = data.servers;
@@ -75,26 +74,16 @@ export class PageRun {
       const [from, to] = this.turnsOf(message);
       this.flights.add({ from, until: to + 1, message });
     }
-    this.history = this.film.states;
     this.fields = new AllFields(data.events, data.states);
     const keyEvents = [...data.marks, ...(data.listings?.site === undefined ? [] : [data.listings.site])];
     this.keyTurns = new Set(keyEvents.map(({ n }) => this.turnOf[this.placeOf(n)]));
     this.operations = [...this.operationsOf(), ...this.stallsOf()];
-    const most = this.events.reduce((max, event) => (event.kind === "boot" ? Math.max(max, event.server) : max), 0);
-    this.nodes = Array.from({ length: Math.max(this.servers, most + 1) }, (_, node) => node);
+    this.nodes = nodesIn(this.events, this.servers);
   }
 
   /** Returns the source position at which an event printed or threw, such as `raft.ts:12:3`. */
   sourceAt(place: number): string | undefined {
     return this.data.sources?.[this.events[place].n];
-  }
-
-  get listings(): TimelineData["listings"] {
-    return this.data.listings;
-  }
-
-  get waitUs(): number | undefined {
-    return this.data.waitUs;
   }
 
   /** Returns what a turn's row looks like, in the form that `foldsOf` needs. */
@@ -103,7 +92,7 @@ export class PageRun {
     const events = this.events.slice(first, last + 1);
     if (this.keyTurns.has(turn) || events.some(({ kind }) => !ROUTINE.has(kind))) return undefined;
     const looks = events.flatMap(({ kind }, i) => (SILENT.has(kind) ? [] : this.lookAt(first + i)));
-    const state = this.history.at(last).at(node);
+    const state = this.film.states.at(last).at(node);
     return looks.length === 0 ? "" : [node, state?.role.value, state?.commitIndex.value, ...looks].join();
   }
 
@@ -117,22 +106,16 @@ export class PageRun {
 
   /** Counts the messages of a fold, starting with the most frequent: `200 × heartbeat t1, 100 × refused t1`. */
   messagesSentIn({ first, last }: Fold): string {
-    const counts = new Map<string, number>();
-    for (const message of this.messagesIn(first, last).filter((each) => this.turnsOf(each)[0] >= first))
-      counts.set(this.label(message), (counts.get(this.label(message)) ?? 0) + 1);
-    return [...counts]
-      .sort(([, a], [, b]) => b - a)
-      .map(([label, count]) => `${count} × ${label}`)
+    const sent = this.messagesIn(first, last).filter((each) => this.turnsOf(each)[0] >= first);
+    return [...groupBy(sent, (message) => this.label(message))]
+      .sort(([, a], [, b]) => b.length - a.length)
+      .map(([label, { length }]) => `${length} × ${label}`)
       .join(", ");
   }
 
   /** Returns the index of event number `n`, or the nearest index if that event was omitted. */
   placeOf(n: number): number {
     return Math.min(this.events.length - 1, Math.max(0, n - this.data.omitted));
-  }
-
-  name(node: NodeId): string {
-    return nameOf(node, this.servers);
   }
 
   /** Returns the heading above a node's lane: its group, or its kind of client. Returns "" if the run has neither. */
@@ -144,7 +127,7 @@ export class PageRun {
 
   factsOf(state: ObservedState, id: NodeId): StateFact[] {
     const peers = this.film.groups.last.find(({ servers }) => servers.includes(id))?.servers;
-    return this.film.picture.factsOf(state, (peer) => this.name(peers?.[peer] ?? peer));
+    return this.film.picture.factsOf(state, (peer) => this.film.name(peers?.[peer] ?? peer));
   }
 
   /** Returns the message that the event at index `place` sends, holds, delivers or loses. */
@@ -187,19 +170,16 @@ export class PageRun {
   }
 
   private operationsOf(): TimelineSpan[] {
-    const open = new Map<number, TimelineSpan>();
-    const found: TimelineSpan[] = [];
+    const spans = new Map<number, TimelineSpan>();
     this.events.forEach((event, place) => {
       if (event.kind === "invoke") {
         const [fromTurn, toTurn] = [this.turnOf[place], this.turns.length - 1];
-        const made = { node: event.server, fromTurn, toTurn, isOpen: true, label: formatCall(event) };
-        open.set(event.operation, made);
-        found.push(made);
+        spans.set(event.operation, { node: event.server, fromTurn, toTurn, isOpen: true, label: formatCall(event) });
       } else if (event.kind === "ok") {
-        const made = open.get(event.operation);
+        const made = spans.get(event.operation);
         if (made !== undefined) Object.assign(made, { toTurn: this.turnOf[place], isOpen: false });
       }
     });
-    return found;
+    return [...spans.values()];
   }
 }

@@ -1,5 +1,6 @@
 import type { Known, ObservedState } from "../../../explain/index";
 import { nodeOf } from "../../../engine/trace/index";
+import { titleOf } from "../../cluster-view/moment";
 import { element } from "../../element";
 import type { PageRun } from "./run";
 
@@ -16,10 +17,10 @@ function row(cellName: "th" | "td", head: string, cells: readonly string[]): HTM
 export function serverTable(run: PageRun, states: readonly ObservedState[]): HTMLElement {
   const facts = states.map((state, id) => run.factsOf(state, id));
   const columns = [...facts[0].keys()].filter((i) => i === 0 || facts.some((own) => own[i].text.value !== undefined));
-  const rows = states.map(({ isUp, isPaused, term }, id) => {
+  const rows = states.map((state, id) => {
     const [role, ...rest] = columns.map((i) => word(facts[id][i].text));
-    const down = term.value === undefined ? "not started" : "down";
-    return row("td", run.name(id), [isUp ? `${role}${isPaused ? ", paused" : ""}` : down, ...rest]);
+    const title = state.isUp ? `${role}${state.isPaused ? ", paused" : ""}` : titleOf(run.film, state);
+    return row("td", run.film.name(id), [title, ...rest]);
   });
   const names = columns.map((i) => facts[0][i].name);
   return element("table", "", row("th", "", names), ...rows);
@@ -40,7 +41,7 @@ export function fieldLists(run: PageRun, place: number): HTMLElement[] {
     const rows = [...after].map(([name, text]) =>
       element("tr", text === before.get(name) ? "" : "changed", element("th", "", name), element("td", "", text)),
     );
-    const summary = element("summary", "", `All fields of ${run.name(id)}`);
+    const summary = element("summary", "", `All fields of ${run.film.name(id)}`);
     const list = element("details", "fields", summary, element("table", "", ...rows));
     list.open = toggled.get(id) ?? i === 0;
     summary.addEventListener("click", () => toggled.set(id, !list.open));

@@ -32,6 +32,13 @@ export interface Filter {
   unfolded: readonly number[];
 }
 
+export interface Segment {
+  x1: number;
+  y1: number;
+  x2: number;
+  y2: number;
+}
+
 const NOISE = new Set(["arm", "disarm", "fire"]);
 
 /** The visible part of a run, and its coordinates on the canvas. */
@@ -70,8 +77,8 @@ export class View {
     const isFolded = axis === "rows" && this.isUnfiltered && !filter.repeats;
     const folds = isFolded ? foldsOf(rowsOf(run.turns, isShown, axis).shown, (turn) => run.lookOf(turn)) : [];
     this.folds = folds.filter(({ first }) => !filter.unfolded.includes(first));
-    this.rows = rowsOf(run.turns, isShown, axis, { folds: this.folds, waitUs: run.waitUs });
-    this.zoomTo(this.scale);
+    this.rows = rowsOf(run.turns, isShown, axis, { folds: this.folds, waitUs: run.data.waitUs });
+    this.zoom(1);
   }
 
   setAxis(axis: Axis): void {
@@ -91,10 +98,7 @@ export class View {
   }
 
   zoom(factor: number): void {
-    this.zoomTo(this.scale * factor);
-  }
-
-  private zoomTo(scale: number): void {
+    const scale = this.scale * factor;
     const least = Math.max(1e-6, (this.heightPx - 2 * EDGE_PX) / this.rows.end);
     const most = Math.min(SCALES[this.axis].most, HEIGHT_MAX_PX / this.rows.end);
     this.scale = Math.min(Math.max(scale, Math.min(least, SCALES[this.axis].usual)), Math.max(most, least));
@@ -150,6 +154,14 @@ export class View {
     return lane < 0 ? undefined : GUTTER_PX + (lane + 0.5) * this.lanePx - this.scrollXPx;
   }
 
+  /** Returns the line from the start of a message to its end, or undefined if either has no lane. */
+  segmentOf(message: DrawnMessage): Segment | undefined {
+    const [x1, x2] = [this.x(message.from), this.x(message.to)];
+    if (x1 === undefined || x2 === undefined) return undefined;
+    const [y1, y2] = this.run.turnsOf(message).map((turn) => this.y(turn));
+    return { x1, y1, x2, y2 };
+  }
+
   /** Returns the range of turns in view, including the turns that the filter hides. */
   turnsInView(): { first: number; last: number } {
     const at = (y: number) => firstFrom(this.rows.at, (y + this.scrollPx - EDGE_PX) / this.scale);
@@ -157,10 +169,11 @@ export class View {
     return { first: Math.max(0, at(-EDGE_PX) - 1), last: Math.min(length - 1, at(this.heightPx + EDGE_PX)) };
   }
 
-  /** Returns the range of indexes into `rows.shown` that are in view. */
-  shownInView(): { from: number; to: number } {
+  /** Returns the turns in view that have a row, and the next `more` of them. */
+  shownInView(more = 0): Int32Array {
     const { first, last } = this.turnsInView();
-    return { from: firstFrom(this.rows.shown, first), to: firstFrom(this.rows.shown, last + 1) };
+    const { shown } = this.rows;
+    return shown.subarray(firstFrom(shown, first), firstFrom(shown, last + 1) + more);
   }
 
   foldsInView(): Fold[] {
