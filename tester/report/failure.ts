@@ -93,10 +93,10 @@ export function violationLines(
   const isFramed =
     codeContext?.site !== undefined && frames[0]?.includes(`${codeContext.site.file}:${codeContext.site.line}:`);
   const quoted = isFramed ? [] : quotedFrom(frames[0] ?? what, sources, width);
-  const [first, ...others] = frames.map((frame) => line`      ${withPaths(frame, impl)}`);
+  const places = frames.map((frame) => line`      ${withPaths(frame, impl)}`);
   return {
     what: line`  ${withPaths(what, impl)}`,
-    frames: [...(first === undefined ? [] : [first]), ...quoted, ...others],
+    frames: places.toSpliced(1, 0, ...quoted),
     compared: [
       ...(expected.length > 0 ? [line`    expected  ${expected}`] : []),
       ...(got.length > 0 ? [line`    got       ${got}`] : []),

@@ -1,5 +1,5 @@
 /** Scores the lab parts of a student's test run by the course's rules. */
-import { sumBy } from "../base/index";
+import { groupBy, sumBy } from "../base/index";
 import { courseRules, pointsElsewhere } from "../course/index";
 import { areAuditsMoot, LAB_POINTS, SAFETY, scorePart, type NamedTestScore, type PartScore } from "../score/index";
 
@@ -41,12 +41,5 @@ export function labScores(
   results: readonly (NamedTestScore & { lab: string })[],
   hiddenPoints: (lab: string) => number = pointsElsewhere,
 ): LabScore[] {
-  const labs = [...new Set(results.map(({ lab }) => lab))];
-  return labs.map((lab) =>
-    labScore(
-      lab,
-      results.filter((each) => each.lab === lab),
-      hiddenPoints(lab),
-    ),
-  );
+  return [...groupBy(results, ({ lab }) => lab)].map(([lab, own]) => labScore(lab, own, hiddenPoints(lab)));
 }

@@ -50,15 +50,14 @@ export function sourceLine(impl: string, file: string, number: number): Shown[] 
   return text === undefined || text === "" ? [] : [trimmed(line`${number} | ${shownLine(text)}`)];
 }
 
-/** Wraps a line of code to `width` columns. Later rows start at `column`. */
-function codeRows(code: Shown, width: number, column: number): Shown[] {
-  // A wrapped row may start with text that CI reads as a command. Escaping that widens the row, so cut it again.
-  return wrapLine(cutShown(code, CODE_MAX), width, column).map((row) => cutTo(shownLine(row), width));
-}
-
+/** Quotes a source line, wrapped to `width` columns. */
 export function quotedLine(impl: string, file: string, number: number, width: number): Shown[] {
   const column = `        ${number} | `.length;
-  return sourceLine(impl, file, number).map((source) => paragraph(codeRows(line`        ${source}`, width, column)));
+  return sourceLine(impl, file, number).map((source) => {
+    const rows = wrapLine(cutShown(line`        ${source}`, CODE_MAX), width, column);
+    // A wrapped row may start with text that CI reads as a command. Escaping that widens the row, so cut it again.
+    return paragraph(rows.map((row) => cutTo(shownLine(row), width)));
+  });
 }
 
 /** Quotes the student's source line at the first location that a text mentions. */

@@ -1,11 +1,12 @@
 /** Writes coverage as an lcov tracefile, which editors and `genhtml` read. */
+import { groupBy } from "../../base/index";
 import type { SourceBranch } from "./source-branches";
 
 /** @param pathOf maps a file of the submission to the path that an editor uses for it */
 export function lcovOf(branches: readonly SourceBranch[], pathOf: (file: string) => string): string {
-  const files = [...new Set(branches.map(({ file }) => file))].sort();
-  const records = files.flatMap((file) => {
-    const own = branches.filter((branch) => branch.file === file);
+  const files = groupBy(branches, ({ file }) => file);
+  const records = [...files.keys()].sort().flatMap((file) => {
+    const own = files.get(file)!;
     const functions = functionRecords(own.filter(({ kind }) => kind === "function"));
     const others = branchRecords(own.filter(({ kind }) => kind !== "function" && kind !== "rest"));
     return ["TN:", `SF:${pathOf(file)}`, ...functions, ...others, ...lineRecords(own), "end_of_record"];

@@ -3,7 +3,7 @@
  * picture.
  */
 import { secondsOf } from "../../engine/trace/index";
-import { Animation, escapeXml } from "./animation";
+import { Animation, escapeXml, PICTURE_MS } from "./animation";
 import { headingOf, latestNews } from "./captions";
 import type { Film } from "./film";
 import { legendOf } from "./legend";
@@ -23,7 +23,6 @@ interface SvgOptions {
   still?: number;
 }
 
-const PICTURE_MS = 50;
 /** How long the last picture stays on screen before the animation repeats. */
 const REST_MS = 2_000;
 /** The maximum length of an animation without key events. A longer one would be too large to play. */
@@ -51,7 +50,7 @@ function recordFilm(
 ) {
   const { film, keyEvents } = player;
   const hasKeyEvents = keyEvents.length > 0;
-  const animation = new Animation(PICTURE_MS);
+  const animation = new Animation();
   const said = new Set<string>();
   let height = 0;
   let still: number | undefined;
@@ -85,7 +84,7 @@ export function animatedSvg(film: Film, options: SvgOptions): { svg: string; rea
   const legend = legendSprites(film, height + 22);
   const [top, bottom] = [-headPx - 8 - MARGIN_PX, Math.ceil(legend[legend.length - 1].y) + 10 + MARGIN_PX];
   const [wide, high] = [WIDTH_PX + 2 * MARGIN_PX, bottom - top];
-  const backdrop = new Animation(PICTURE_MS);
+  const backdrop = new Animation();
   const ground = [box("ground", -MARGIN_PX, top, wide, high, 10), box("panel", 0, -headPx - 8, WIDTH_PX, headPx, 6)];
   backdrop.add([[{ key: "ground", x: 0, y: 0, className: "frame", shapes: ground }], legend]);
   const description = [...said].slice(0, 30).map((each) => each.replace(/\.?$/, "."));

@@ -12,6 +12,8 @@ interface Track {
 
 type Pose = [x: number, y: number, spent: number];
 
+/** How long each picture stays on screen. */
+export const PICTURE_MS = 50;
 /** A pose is dropped if interpolating between its neighbors comes at least this close to it. */
 const TOLERANCES: Pose = [0.5, 0.5, 0.01];
 
@@ -30,8 +32,6 @@ function markupOf([tag, attributes, text = ""]: Shape): string {
 export class Animation {
   private readonly tracks = new Map<string, Track>();
   pictures = 0;
-
-  constructor(private readonly pictureMs: number) {}
 
   /** Adds the next picture. Its layers are ordered from back to front. */
   add(layers: readonly Sprite[][]): void {
@@ -62,7 +62,7 @@ export class Animation {
 
   private cssOf({ sprite, poses }: Track, id: number): string[] {
     const at = (picture: number): string => `${Number(((100 * picture) / this.pictures).toFixed(3))}%`;
-    const loop = `${(this.pictures * this.pictureMs) / 1_000}s infinite`;
+    const loop = `${(this.pictures * PICTURE_MS) / 1_000}s infinite`;
     const played: [name: string, timing: string, keyframes: string[]][] = [];
     if (poses.size < this.pictures) {
       const turns = [...Array(this.pictures).keys()].filter((i) => i === 0 || poses.has(i) !== poses.has(i - 1));

@@ -164,7 +164,8 @@ export class Film {
     this.setPace(event, "call" in event ? this.takeMessage(event, place) : undefined);
     this.kinds.take(event);
     if (event.kind === "fault") this.cuts.take(event, place);
-    else if (event.kind === "run" || event.kind === "step") this.takeGroups(event, place);
+    else if (event.kind === "run") this.setGroups(groupsIn(event), place);
+    else if (event.kind === "step" && event.owns !== undefined) this.setGroups(this.groups.last, place, event.owns);
     else if ("server" in event && event.server < this.servers) this.takeOfServer(event, place);
     else if ("server" in event && OF_OPERATIONS.has(event.kind)) this.takeOfClerk(event, place);
     if (this.states.take(event, inspected) || !ROUTINE.has(event.kind)) {
@@ -185,10 +186,8 @@ export class Film {
     if (this.travelling.size === 0 && flight.message.part === "reply") pace.markRest();
   }
 
-  private takeGroups(event: EventOf<"run" | "step">, place: number): void {
-    const groups = event.kind === "run" ? groupsIn(event) : this.groups.last;
-    const owns = event.kind === "run" ? undefined : event.owns;
-    if (groups.length === 0 || (event.kind === "step" && owns === undefined)) return;
+  private setGroups(groups: readonly FilmGroup[], place: number, owns?: EventOf<"step">["owns"]): void {
+    if (groups.length === 0) return;
     const ownedBy = (name: string) => (Array.isArray(owns?.[name]) ? owns[name] : undefined);
     this.groups.set(
       place,

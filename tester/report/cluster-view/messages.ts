@@ -27,8 +27,6 @@ export interface DrawnMessage {
 /** An RPC: its request, and its replies that are still in flight. */
 interface DrawnCall {
   request: DrawnMessage;
-  /** Whether the request has arrived or was lost. Any later arrival is a duplicate. */
-  hasEnded: boolean;
   replies: DrawnMessage[];
 }
 
@@ -57,7 +55,7 @@ export class MessageTracker {
   private send({ n, server, to, call, method, args }: EventOf<"send">): DrawnMessage {
     const sent: DrawnMessage = { call, part: "request", copy: 0, from: server, to, method, json: args, args, sent: n };
     this.found.push(sent);
-    this.calls.set(call, { request: sent, hasEnded: false, replies: [] });
+    this.calls.set(call, { request: sent, replies: [] });
     return sent;
   }
 
@@ -75,20 +73,19 @@ export class MessageTracker {
     ending: Pick<DrawnMessage, "end" | "lost">,
     copy?: number,
   ): DrawnMessage | undefined {
-    const message = part === "reply" ? call.replies.shift() : this.nextCopy(call, copy);
+    const message = part === "reply" ? call.replies.shift() : this.nextCopy(call.request, copy);
     return message && Object.assign(message, ending);
   }
 
   /**
    * Returns the original request the first time that one arrives or is lost, and a new duplicate each time after that.
    */
-  private nextCopy(call: DrawnCall, copy: number | undefined): DrawnMessage {
-    if (!call.hasEnded) {
-      call.hasEnded = true;
-      call.request.copy = copy ?? 0;
-      return call.request;
+  private nextCopy(request: DrawnMessage, copy: number | undefined): DrawnMessage {
+    if (request.end === undefined) {
+      request.copy = copy ?? 0;
+      return request;
     }
-    const { held: _, end: __, lost: ___, ...same } = call.request;
+    const { held: _, end: __, lost: ___, ...same } = request;
     // The trace doesn't say which duplicate was lost, so assume the first.
     const repeated = { ...same, copy: copy ?? 1 };
     this.found.push(repeated);

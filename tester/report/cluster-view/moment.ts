@@ -153,7 +153,7 @@ function countdownOf(timers: readonly FilmTimer[], role: ServerRole, atUs: numbe
 
 /** Counts a candidate's own vote, and the votes that it has received in its latest election. */
 function votesOf(film: Film, id: NodeId, place: number): number {
-  const yeses = new Map<number, NodeId>();
+  const yeses = new Set<number>();
   const voters = new Set([id]);
   let first = Math.max(0, place - ELECTION_MAX);
   for (let at = place; at >= first; at--) {
@@ -161,7 +161,7 @@ function votesOf(film: Film, id: NodeId, place: number): number {
     if (!("server" in event) || event.server !== id) continue;
     const flight = film.flightAt(at);
     if (event.kind === "state") first = Math.max(first, film.turnStart(at));
-    if (event.kind === "return" && flight && film.wordsOf(flight).gist === "yes") yeses.set(event.call, event.from);
+    if (event.kind === "return" && flight && film.wordsOf(flight).gist === "yes") yeses.add(event.call);
     if (event.kind === "send" && yeses.has(event.call)) voters.add(event.to);
   }
   return voters.size;

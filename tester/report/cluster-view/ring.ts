@@ -2,7 +2,7 @@
 import type { NodeId } from "../../engine/trace/index";
 import type { Film } from "./film";
 import { boxAround } from "./free-space";
-import { CLERK, type Layout, type Seat } from "./layout";
+import { CLERK, type Area, type Layout, type Seat } from "./layout";
 import { logWordsOf } from "./logs";
 import { CRASHED, type ClerkLook, type Moment, type ServerLook } from "./moment";
 import { box, clipText, disc, toHueClass, path, text, through, widthOf } from "./sprite";
@@ -128,7 +128,7 @@ function operationLine(call: string, ending: string, widthPx: number): string {
 export function clerkSprite(
   film: Film,
   { id, call, result }: ClerkLook,
-  { x, y, width }: Point & { width: number },
+  { x, y, width }: Area,
   emphasis: Emphasis | undefined,
 ): Sprite {
   const [left, top] = [-width / 2, -CLERK.heightPx / 2];

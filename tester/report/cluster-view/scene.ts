@@ -1,6 +1,6 @@
 /** Assembles one picture from the rings, the clerks, the messages and the logs. */
 import type { NodeId } from "../../engine/trace/index";
-import type { Film, FilmGroup } from "./film";
+import type { Film, FilmGroup, Flight } from "./film";
 import { groupBoxSprites } from "./group-boxes";
 import { CLERK, Layout } from "./layout";
 import { GroupLogs } from "./logs";
@@ -107,7 +107,7 @@ export function emphasisOf(player: Player): Emphasis | undefined {
   return {
     isBad,
     nodes: [...own, ...(step?.nodes ?? [])],
-    messageAt: messageMeant(film, place, step?.kind),
+    flight: messageMeant(film, place, step?.kind),
     // A message that merely triggered the mistake isn't itself wrong.
     isMessageBad: isBad && (isSent || event.kind === "ok"),
     index: "index" in event && event.index > 0 ? event.index : undefined,
@@ -128,22 +128,22 @@ function overdueEntries({ film, keyEvents, shownStep: step }: Player): Map<NodeI
   return new Map(late.map((id) => [id, film.applied.at(id, film.last).last + 1]));
 }
 
-/** Returns the event index of the message that an event sends, or else of the message that triggered its turn. */
-function messageMeant(film: Film, place: number, kind: PlayerStep["kind"] = "event"): number | undefined {
-  if (film.events[place].kind === "ok") return film.turnStart(place);
-  if (film.flightAt(place) === undefined) return kind === "violation" ? undefined : film.turnStart(place);
-  return kind === "event" ? place : arrivingLike(film, place);
+/** Returns the message that an event sends, or else the message that triggered its turn. */
+function messageMeant(film: Film, place: number, kind: PlayerStep["kind"] = "event"): Flight | undefined {
+  const own = film.flightAt(place);
+  if (own !== undefined) return kind === "event" ? own : (arrivingLike(film, place) ?? own);
+  return kind === "violation" && film.events[place].kind !== "ok" ? undefined : film.flightAt(film.turnStart(place));
 }
 
 /**
  * If the request is lost, returns a matching one from the same turn that arrives, if any. Its arrow is more
  * informative.
  */
-function arrivingLike(film: Film, place: number): number {
+function arrivingLike(film: Film, place: number): Flight | undefined {
   const { label } = film.wordsOf(film.flightAt(place)!);
   for (let at = place; film.events[at]?.kind === "send"; at++) {
     const flight = film.flightAt(at)!;
-    if (flight.message.lost === undefined && film.wordsOf(flight).label === label) return at;
+    if (flight.message.lost === undefined && film.wordsOf(flight).label === label) return flight;
   }
-  return place;
+  return undefined;
 }

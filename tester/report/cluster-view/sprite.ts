@@ -2,7 +2,7 @@
 import { abridge, shownLine } from "../../base/index";
 import type { NodeId } from "../../engine/trace/index";
 import { hueOf } from "./colours";
-import type { FilmTimer } from "./film";
+import type { FilmTimer, Flight } from "./film";
 import type { Box } from "./free-space";
 import type { DrawnMessage } from "./messages";
 
@@ -37,8 +37,8 @@ export interface Sprite extends Point {
 export interface Emphasis {
   isBad: boolean;
   nodes: readonly NodeId[];
-  /** The index of the event whose message is highlighted. */
-  messageAt?: number | undefined;
+  /** The highlighted message. */
+  flight?: Flight | undefined;
   isMessageBad: boolean;
   index?: number | undefined;
   disk?: DiskLog | undefined;

@@ -41,9 +41,7 @@ export class StatesOverTime {
       this.all.take({ ...event, kind: "boot", incarnation: 2 }, []);
     this.all.take(event, inspected);
     const from = this.count++;
-    let isNews = false;
-    this.all.states.forEach((state, id) => (isNews = this.note(id, from, state) || isNews));
-    return isNews;
+    return this.all.states.map((state, id) => this.note(id, from, state)).includes(true);
   }
 
   private note(id: NodeId, from: number, state: ObservedState): boolean {

@@ -47,8 +47,8 @@ export class Traffic {
     this.space = new FreeSpace(covered);
   }
 
-  draw(messages: readonly MessageLook[], emphasis: Emphasis | undefined): this {
-    const meant = emphasis?.messageAt === undefined ? undefined : this.film.flightAt(emphasis.messageAt);
+  draw(messages: readonly MessageLook[], emphasis: Emphasis | undefined): void {
+    const meant = emphasis?.flight;
     const route = meant && this.routeOf(meant);
     if (route !== undefined) this.pointAt(meant!, route, emphasis!.isMessageBad);
     for (const look of messages.slice(-MESSAGES_MAX)) {
@@ -61,7 +61,6 @@ export class Traffic {
         this.label(look.flight, way, "label", GAPS_PX.slice(0, 1));
       }
     }
-    return this;
   }
 
   /**
@@ -110,7 +109,7 @@ export class Traffic {
     const isLost = (message.lost === "lost" || message.lost === "cut") && part >= LOST_PART;
     const [from, to] = [way(part), way(part + 0.01)];
     const angle = Math.round((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
-    const shapes = isLost ? LOST : signOf(message.part === "reply" ? (gist ?? "reply") : (gist ?? "request"), angle);
+    const shapes = isLost ? LOST : signOf(gist ?? message.part, angle);
     const [sender, receiver] = [message.from, message.to].map(this.film.name);
     return {
       key: `message ${key}`,

@@ -1,5 +1,5 @@
 /** Counts the terminal rows that text needs, and divides the available rows among the parts of a report. */
-import { line, type Shown } from "../../base/index";
+import { line, sumBy, type Shown } from "../../base/index";
 import { columnsOf, cutTo, fitToWidth } from "./wrap";
 
 /** The most rows that a lab part's report may use, unless it shows a failure. */
@@ -13,7 +13,7 @@ const COPIED_ROWS = 3;
 /** Counts rows, including the extra rows that the terminal uses to wrap a long line such as a command. */
 export function rowsOf(texts: readonly Shown[], width: number): number {
   const lines = texts.flatMap((text) => text.split("\n"));
-  return lines.reduce((sum, each) => sum + Math.max(1, Math.ceil(columnsOf(each) / width)), 0);
+  return sumBy(lines, (each) => Math.max(1, Math.ceil(columnsOf(each) / width)));
 }
 
 /** Whether a line with a command or a path is short enough to show. We never wrap it, because users copy it. */

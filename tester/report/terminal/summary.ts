@@ -1,5 +1,5 @@
 /** The last lines of a report: the points, the tests that were not run, and what to do next. */
-import { counted, fixed, joined, line, paragraph, shownLine, type Shown } from "../../base/index";
+import { counted, fixed, joined, line, paragraph, shownLine, sumBy, type Shown } from "../../base/index";
 import { isOwnResult } from "../../course/index";
 import type { ExplainedResult } from "../../explain/index";
 import { isStuck, type ScenarioResult, type SuiteResult } from "../../run/index";
@@ -123,7 +123,7 @@ function countedOf({ scenarios }: SuiteResult, options: SummaryOptions): Scenari
 function notRun(suite: SuiteResult, options: SummaryOptions): Shown[] {
   const { scenarios, leftOut = 0, isInterrupted, fault } = suite;
   const counting = countedOf(suite, options);
-  const all = labScores(counting).reduce((sum, { lab }) => sum + (options.testCount?.(lab) ?? 0), 0);
+  const all = sumBy(labScores(counting), ({ lab }) => options.testCount?.(lab) ?? 0);
   const missing = all - counting.length;
   if (isInterrupted || fault !== undefined) {
     const count = Math.max(0, missing) + scenarios.filter(isUnfinished).length;

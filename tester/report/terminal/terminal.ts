@@ -112,7 +112,7 @@ export class TerminalReport {
     if (result.lab !== this.part[0]?.lab) this.closePart();
     this.part.push(result);
     if (result.verdict === "pass" && !this.isBrief) this.reportPass(result);
-    if (this.first === undefined) this.choose(this.options.printsAll === true);
+    this.choose(this.options.printsAll === true);
     if (result.verdict === "fail" && this.options.printsAll && !this.hasPrinted(result)) this.reportFailure(result);
   }
 
@@ -161,7 +161,7 @@ export class TerminalReport {
    * @param below the paragraphs that end the report; absent if another lab part follows
    */
   private closePart(below?: readonly Shown[]): void {
-    if (this.first === undefined) this.choose(true);
+    this.choose(true);
     const { part } = this;
     this.part = [];
     if (this.isBrief && this.first !== undefined) return;
@@ -192,6 +192,7 @@ export class TerminalReport {
    * fails.
    */
   private choose(isAll: boolean): void {
+    if (this.first !== undefined) return;
     const first = this.firstInPart(isAll);
     if (first !== undefined) this.printFirst(first);
   }

@@ -9,12 +9,6 @@ export interface Note {
   kind: "role" | "apply" | "commit" | "save" | "call" | "trouble" | "print";
 }
 
-/** Returns `5` or `5 to 7`. */
-function range(indices: readonly number[]): string {
-  const [first, last] = [indices[0], indices[indices.length - 1]];
-  return first === last ? `${first}` : `${first} to ${last}`;
-}
-
 /** The note style for each kind of event. Unlisted kinds get no note, except `apply`, which gets one note per turn. */
 const LOOKS: { readonly [K in TraceEvent["kind"]]?: Note["kind"] } = {
   ...perMethod(() => "call"),
@@ -78,13 +72,15 @@ export function notesOf(
 
 function progressNotes(events: readonly TraceEvent[], before?: ObservedState, after?: ObservedState): Note[] {
   const notes: Note[] = [];
-  const applies = events.flatMap((event) => (event.kind === "apply" ? [event.index] : []));
+  const applies = events.filter((event) => event.kind === "apply");
   const commit = after?.commitIndex.value;
   const hasCommitted = commit !== undefined && commit > 0 && commit !== before?.commitIndex.value;
   if (hasCommitted && events.every(({ kind }) => kind !== "boot"))
     notes.push({ kind: "commit", text: `○ commits ${commit}`, short: `○ ${commit}` });
   if (applies.length > 0) {
-    notes.push({ kind: "apply", text: `● applies ${range(applies)}`, short: `● ${applies[applies.length - 1]}` });
+    const [first, last] = [applies[0].index, applies.at(-1)!.index];
+    const range = first === last ? first : `${first} to ${last}`;
+    notes.push({ kind: "apply", text: `● applies ${range}`, short: `● ${last}` });
   }
   return notes;
 }

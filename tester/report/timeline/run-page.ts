@@ -6,18 +6,13 @@ import { timelineReport } from "./page-content";
 
 /** Returns the timeline page for a test's result as HTML, or undefined if the result has no trace. */
 export function pageOfRun(
-  {
-    runReport,
-    trace,
-    states,
-    code,
-    contrast,
-  }: Pick<ExplainedResult, "runReport" | "trace" | "states" | "code" | "contrast">,
+  result: Pick<ExplainedResult, "runReport" | "trace" | "states" | "code" | "contrast">,
   impl: string,
   parts: PageParts,
 ): string | undefined {
+  const { runReport, trace } = result;
   if (runReport === undefined || trace === undefined) return undefined;
   const { events } = traceOf(runReport.run, trace);
-  const codeContext = codeContextOf({ runReport, trace, states, code });
-  return timelinePage(timelineReport({ runReport, events, states, code, codeContext, contrast, impl }), parts);
+  const codeContext = codeContextOf(result);
+  return timelinePage(timelineReport({ ...result, runReport, events, codeContext, impl }), parts);
 }

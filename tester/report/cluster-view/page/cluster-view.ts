@@ -8,7 +8,7 @@ import { legendOf } from "../legend";
 import { momentOf, type Moment } from "../moment";
 import { Player, type PlayerStep } from "../player";
 import { emphasisOf, featuredNodes, sceneOf } from "../scene";
-import type { SpriteTarget } from "../sprite";
+import type { Point, SpriteTarget } from "../sprite";
 import { STYLE } from "../style";
 import { Controls } from "./controls";
 import { Menu, type MenuAction } from "./menu";
@@ -182,7 +182,7 @@ export class ClusterViewer {
     return (this.moment && this.options.actionsOf?.(target, this.moment)) ?? [];
   }
 
-  private pick(event: Event, at?: { x: number; y: number }): void {
+  private pick(event: Event, at?: Point): void {
     const found = this.stage.targetOf(event);
     const actions = found === undefined ? [] : this.actionsOf(found.target);
     if (actions.length === 0) return;
