@@ -1,5 +1,6 @@
 /** The HTTP interface of a live cluster: its service, and control routes that require the secret. */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import type { ClerkRequest } from "../engine/trace/index";
 import type { Clerks, LogClient } from "./clients";
 import { listen } from "./sockets";
 
@@ -48,12 +49,11 @@ function inTime(answered: Promise<HttpAnswer>): Promise<HttpAnswer> {
 export function keyValueHandler(clerks: Clerks): HttpHandler {
   return ({ method, path: [room, key, verb, ...rest], body }) => {
     if (room !== "kv" || key === undefined || rest.length > 0) return undefined;
-    const done = (value: string | undefined): HttpAnswer => ({ status: 200, text: value ?? "ok\n" });
-    if (method === "GET" && verb === undefined) return inTime(clerks.operate({ op: "get", key }).then(done));
-    if (method === "PUT" && verb === undefined)
-      return inTime(clerks.operate({ op: "put", key, value: body }).then(done));
-    if (method === "POST" && verb === "append")
-      return inTime(clerks.operate({ op: "append", key, value: body }).then(done));
+    const operate = (request: ClerkRequest): Promise<HttpAnswer> =>
+      inTime(clerks.operate(request).then((value) => ({ status: 200, text: value ?? "ok\n" })));
+    if (method === "GET" && verb === undefined) return operate({ op: "get", key });
+    if (method === "PUT" && verb === undefined) return operate({ op: "put", key, value: body });
+    if (method === "POST" && verb === "append") return operate({ op: "append", key, value: body });
     return answer(405, "Use PUT /kv/KEY, GET /kv/KEY or POST /kv/KEY/append.");
   };
 }

@@ -192,7 +192,7 @@ export class LiveCluster {
    * is up.
    */
   async restart(id: NodeId): Promise<void> {
-    const server = this.servers[id] as ServerView;
+    const server = this.servers[id];
     if (server.isUp || this.isOver) return;
     server.isUp = true;
     const started = await this.launch(`S${id}`, this.options.hasSpares).catch((error: unknown) => {
@@ -226,7 +226,7 @@ export class LiveCluster {
   }
 
   pause(id: NodeId): void {
-    const server = this.servers[id] as ServerView;
+    const server = this.servers[id];
     const found = this.processes.get(`S${id}`);
     if (found === undefined || server.isPaused) return;
     found.pause();
@@ -235,7 +235,7 @@ export class LiveCluster {
   }
 
   resume(id: NodeId): void {
-    const server = this.servers[id] as ServerView;
+    const server = this.servers[id];
     if (!server.isPaused) return;
     server.isPaused = false;
     this.note({ kind: "resume", server: id });

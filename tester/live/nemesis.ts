@@ -93,6 +93,11 @@ export class Nemesis {
     return leader !== undefined && this.dice.chance(500_000) ? leader.id : this.dice.pick(servers).id;
   }
 
+  /** Returns the other servers in random order. */
+  private othersThan(server: NodeId): NodeId[] {
+    return this.dice.shuffle([...this.cluster.servers.keys()].filter((id) => id !== server));
+  }
+
   private async kill(id = this.victim(), downMs = this.dice.int(0, 600)): Promise<void> {
     this.kills++;
     await this.cluster.kill(id);
@@ -124,7 +129,7 @@ export class Nemesis {
     const { cluster, dice } = this;
     const { leader } = cluster;
     if (leader === undefined) return;
-    const others = dice.shuffle(cluster.servers.filter(({ id }) => id !== leader.id).map(({ id }) => id));
+    const others = this.othersThan(leader.id);
     const witnesses = others.splice(0, cluster.majority - 1);
     cluster.partition([leader.id, ...witnesses], others);
     await sleep(dice.int(200, 500));
@@ -171,7 +176,7 @@ export class Nemesis {
     cluster.pause(voter);
     await sleep(DRAINED_MS);
     // Split the other servers into two halves. Each half can reach the voter, but not the other half.
-    const others = dice.shuffle(ids.filter((id) => id !== voter));
+    const others = this.othersThan(voter);
     const half = others.splice(0, others.length / 2);
     for (const [a, b] of half.flatMap((one) => others.map((other) => [one, other]))) {
       cluster.cut(a, b);
@@ -227,7 +232,7 @@ export class Nemesis {
   private async partition(): Promise<void> {
     const { cluster, dice } = this;
     const victim = this.victim();
-    const others = dice.shuffle(cluster.servers.map(({ id }) => id).filter((id) => id !== victim));
+    const others = this.othersThan(victim);
     cluster.partition([victim, ...others.slice(cluster.majority)], others.slice(0, cluster.majority));
     await sleep(dice.int(100, 1_500));
     cluster.heal();

@@ -65,8 +65,7 @@ const VERBS: Readonly<Record<string, Verb>> = {
 
 /** Executes a command, and returns a confirmation for the user. @throws UsageError if the command is invalid */
 export async function steer(cluster: LiveCluster, verb: string, words: readonly string[]): Promise<string> {
-  const act = Object.hasOwn(VERBS, verb) ? VERBS[verb] : undefined;
-  if (act === undefined)
+  if (!Object.hasOwn(VERBS, verb))
     throw new UsageError(`There is no command ${verb}. The commands are ${Object.keys(VERBS).join(", ")}.`);
-  return act(cluster, words);
+  return VERBS[verb](cluster, words);
 }

@@ -8,7 +8,7 @@ import { readFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
 import { chooseStackWriters, machineSentence } from "../../base/index";
-import { endIfOrphaned, LoadedProgram, type EventIn, type Program } from "../../engine/index";
+import { endIfOrphaned, LoadedProgram, type Program } from "../../engine/index";
 import type { NodeId } from "../../engine/trace/index";
 import { SECRET, withGaps, type FromNode, type Hello, type ToNode } from "../node-messages";
 import { RecordWriter, startedWith } from "../record/record";
@@ -43,7 +43,7 @@ class NodeProcess {
     if (message.kind === "trap") return this.nodes.get(message.node)?.trap(message.trap);
     const { node, event, sentAtUs, call } = message;
     if (sentAtUs !== undefined) this.clock.see(sentAtUs);
-    this.soon(node, withGaps(event), { call });
+    this.queue(() => this.nodes.get(node)!.turn(withGaps(event), { call }));
   }
 
   private boot({ node, incarnation, setup }: ToNode & { kind: "boot" }): void {
@@ -53,23 +53,20 @@ class NodeProcess {
     const record = (this.record ??= new RecordWriter(join(this.folder, "record.jsonl")));
     const tell = (output: FromNode): void => sendJson(this.socket, output);
     const later = (work: () => Promise<void>): void => this.queue(work);
-    this.nodes.set(node, new LiveNode(node, this.program.realm(), { clock, record, disk, tell, later }));
+    const booting = new LiveNode(node, this.program.realm(), { clock, record, disk, tell, later });
+    this.nodes.set(node, booting);
     const boot = { ...setup, state: disk?.state, snapshot: disk?.snapshot };
-    this.soon(node, ["boot", JSON.stringify(boot)], { incarnation });
-  }
-
-  private soon(node: NodeId, event: EventIn, more: Parameters<LiveNode["turn"]>[1] = {}): void {
-    this.queue(() => this.nodes.get(node)!.turn(event, more));
+    this.queue(() => booting.turn(["boot", JSON.stringify(boot)], { incarnation }));
   }
 
   private queue(turn: () => Promise<void> | void): void {
     this.waiting.push(turn);
-    if (!this.isBusy) void this.work();
+    void this.work();
   }
 
   private setPaused(isPaused: boolean): void {
     this.isPaused = isPaused;
-    if (!this.isBusy) void this.work();
+    void this.work();
   }
 
   private tellMark(): void {
@@ -78,6 +75,7 @@ class NodeProcess {
   }
 
   private async work(): Promise<void> {
+    if (this.isBusy) return;
     this.isBusy = true;
     while (!this.isPaused && this.waiting.length > 0) await this.waiting.shift()!();
     this.isBusy = false;

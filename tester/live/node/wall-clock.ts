@@ -75,8 +75,7 @@ export class WallClock implements RunClock {
 
   private happen(scheduled: Scheduled): void {
     const { action } = scheduled;
-    scheduled.action = undefined;
-    this.timers.delete(scheduled);
+    this.cancel(scheduled);
     void action?.();
   }
 }

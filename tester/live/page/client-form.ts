@@ -1,8 +1,6 @@
 /** The live page's form for sending a command to the cluster. */
 import { button, element } from "../../report/page/index";
 
-type Request = [method: string, path: string, body?: string];
-
 function field(name: string, value: string): [HTMLElement, HTMLInputElement] {
   const input = Object.assign(element("input"), { value, autocomplete: "off" });
   return [element("label", "", name, input), input];
@@ -18,7 +16,7 @@ export function fillClientForm(form: HTMLElement, role: string): void {
   const [valueLabel, value] = field(role === "kv" ? "Value" : "Command", "hello");
   let latest = 0;
 
-  const send = async (call: string, [method, path, body]: Request): Promise<void> => {
+  const send = async (call: string, method: string, path: string, body?: string): Promise<void> => {
     const own = ++latest;
     const say = (text: string): void => void (own === latest && output.replaceChildren(element("span", "", text)));
     say(`${call}: waiting…`);
@@ -35,7 +33,7 @@ export function fillClientForm(form: HTMLElement, role: string): void {
     if (/^\.\.?$/.test(key.value)) return output.replaceChildren('This form can\'t send the keys "." and "..".');
     const args = method === "GET" ? [key.value] : [key.value, value.value];
     const call = `${op}(${args.map((each) => JSON.stringify(each)).join(", ")})`;
-    void send(call, [method, `/kv/${encodeURIComponent(key.value)}${suffix}`, args[1]]);
+    void send(call, method, `/kv/${encodeURIComponent(key.value)}${suffix}`, args[1]);
   };
 
   form.addEventListener("submit", (event) => event.preventDefault());
@@ -47,7 +45,7 @@ export function fillClientForm(form: HTMLElement, role: string): void {
     ];
     form.append(keyLabel, valueLabel, ...asking, output);
   } else if (role === "raft") {
-    const start = (): void => void send(`start(${JSON.stringify(value.value)})`, ["POST", "/log", value.value]);
+    const start = (): void => void send(`start(${JSON.stringify(value.value)})`, "POST", "/log", value.value);
     form.append(valueLabel, button("Add to the log", start), output);
   }
 }

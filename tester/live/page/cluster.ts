@@ -9,21 +9,21 @@ const EVENTS = { most: 40_000, mostWhilePaused: 200_000, kept: 10_000 };
 
 export class LiveView {
   private readonly view: ClusterViewer;
-  private film: Film;
 
   constructor(
     host: HTMLElement,
     private status: ClusterStatus,
     private readonly command: (...words: string[]) => void,
   ) {
-    this.film = new Film(status.protocol, status.servers.length);
-    this.view = new ClusterViewer(host, this.film, { isLive: true, actionsOf: (target) => this.actionsOf(target) });
+    const film = new Film(status.protocol, status.servers.length);
+    this.view = new ClusterViewer(host, film, { isLive: true, actionsOf: (target) => this.actionsOf(target) });
   }
 
   show(status: ClusterStatus): void {
-    const { film, view } = this;
+    const { view } = this;
+    const { film, mode } = view.player;
     this.status = status;
-    const most = view.player.mode === "paused" ? EVENTS.mostWhilePaused : EVENTS.most;
+    const most = mode === "paused" ? EVENTS.mostWhilePaused : EVENTS.most;
     if (status.isAnew || film.last < 0) this.begin(status.events);
     else if (film.last > most) this.begin(condense([...film.events, ...status.events], EVENTS.kept));
     else film.append(status.events);
@@ -31,10 +31,10 @@ export class LiveView {
   }
 
   private begin(events: readonly TraceEvent[]): void {
-    this.film = new Film(this.status.protocol, this.status.servers.length).append(events);
     if (events.length === 0) return;
-    this.view.load(this.film);
-    this.view.goTo(this.film.last);
+    const film = new Film(this.status.protocol, this.status.servers.length).append(events);
+    this.view.load(film);
+    this.view.goTo(film.last);
     this.view.play();
   }
 

@@ -38,11 +38,9 @@ class ServerLane {
   readonly strip = new Strip();
   private readonly life: HTMLElement;
   private readonly pace: HTMLButtonElement;
-  private now: ShownServer;
 
-  constructor(server: ShownServer) {
-    this.now = server;
-    const { name } = server;
+  constructor(private now: ShownServer) {
+    const { name } = now;
     this.life = commandButton("", () => [this.now.isUp ? "kill" : "restart", name]);
     this.pace = commandButton("", () => [this.now.isPaused ? "resume" : "pause", name]);
     const cut = commandButton("Cut off", () => ["cut", name]);

@@ -19,9 +19,7 @@ export class Strip {
 
   draw(atUs: number): void {
     const beginUs = atUs - SPAN_US;
-    this.stretches = this.stretches.filter(
-      (_, i, all) => (all[i + 1]?.fromUs ?? atUs) > beginUs || i === all.length - 1,
-    );
+    this.stretches = this.stretches.filter((_, i, all) => (all[i + 1]?.fromUs ?? atUs) > beginUs);
     const parts = this.stretches.map(({ fromUs, condition: is }, i) => {
       const part = element("span", is);
       const untilUs = this.stretches[i + 1]?.fromUs ?? atUs;

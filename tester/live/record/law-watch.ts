@@ -38,11 +38,6 @@ export class LawWatch {
 
   /** Checks new lines, up to the point in time at which all processes' records are complete. */
   look(records: readonly WatchedRecord[], nowUs: number): CheckResult {
-    const breach = this.firstViolation(records, nowUs);
-    return { events: this.events, breach };
-  }
-
-  private firstViolation(records: readonly WatchedRecord[], nowUs: number): LawResult | undefined {
     let untilUs = nowUs;
     for (const { file, doneUs = Infinity } of records) {
       const { reader, lines } = this.sourceOf(file);
@@ -58,12 +53,12 @@ export class LawWatch {
     for (const line of this.before(untilUs)) {
       for (const event of this.converter.tell(line)) {
         const breach = this.law({ n: this.events++, atUs: line.atUs, ...event });
-        if (breach !== undefined) return breach;
+        if (breach !== undefined) return { events: this.events, breach };
       }
     }
     // Check the clients' history as if the run ended here. An undecided result is left for the final check to report.
     const breach = this.law({ n: this.events, atUs: untilUs, kind: "end" });
-    return breach?.unknown === undefined ? breach : undefined;
+    return { events: this.events, breach: breach?.unknown === undefined ? breach : undefined };
   }
 
   private sourceOf(file: string): RecordTail {

@@ -17,9 +17,11 @@ interface RunningNode {
   incarnation: number;
   /** The RPCs that the node is handling, keyed by the request number that the node's reply will refer to. */
   requests: Map<number, RecordedCall>;
-  /** How many effects of the node's last event happened (`kept`), and how many were cut off by a crash (`cut`). */
-  kept: number;
-  cut: number;
+  /**
+   * If a crash interrupted the node's last event, how many of its effects happened (`kept`) and how many didn't
+   * (`cut`).
+   */
+  cutOff?: { kept: number; cut: number } | undefined;
 }
 
 /** Converts a record's lines, which must come in time order. It numbers RPCs and operations as they appear. */
@@ -36,10 +38,9 @@ export class TraceConverter {
     }
     const { node, effects, kept = effects.length } = line;
     yield this.trigger(line);
-    const known = this.nodes.get(node)!;
     for (const effect of effects.slice(0, kept)) yield this.effect(node, effect);
-    known.kept = kept;
-    known.cut = effects.length - kept;
+    const cut = effects.length - kept;
+    this.nodes.get(node)!.cutOff = cut === 0 ? undefined : { kept, cut };
   }
 
   private action({ happening, call: key }: RecordedAction): EventData | undefined {
@@ -48,14 +49,13 @@ export class TraceConverter {
       return call && { ...happening, call: call.number };
     }
     if (happening.kind !== "crash") return happening;
-    const { kept, cut } = this.nodes.get(happening.server) ?? { kept: 0, cut: 0 };
-    return cut === 0 ? happening : { ...happening, kept, cut };
+    return { ...happening, ...this.nodes.get(happening.server)?.cutOff };
   }
 
   private trigger({ node: server, event, call: key, incarnation }: RecordedTurn): EventData {
     switch (event[0]) {
       case "boot":
-        this.nodes.set(server, { incarnation: incarnation!, requests: new Map(), kept: 0, cut: 0 });
+        this.nodes.set(server, { incarnation: incarnation!, requests: new Map() });
         return { kind: "boot", server, incarnation: incarnation! };
       case "request": {
         const call = this.calls.get(key!)!;

@@ -80,7 +80,8 @@ class Connection {
   }
 
   private refuse(why: string): void {
-    this.socket.end(`${JSON.stringify({ kind: "refused", why } satisfies FromHost)}\n`);
+    this.send({ kind: "refused", why });
+    this.socket.end();
   }
 
   private send(message: FromHost): void {
