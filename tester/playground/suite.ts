@@ -172,11 +172,6 @@ export function hear(message: ToSuite): void {
   else
     void ready!
       .then((assets) => test(message.asked, assets))
-      .then(
-        (ran) => tell({ kind: "end", ran }),
-        (error: unknown) => {
-          tell({ kind: "text", text: faultOf(error) });
-          tell({ kind: "end" });
-        },
-      );
+      .catch((error: unknown) => void tell({ kind: "text", text: faultOf(error) }))
+      .then((ran) => tell({ kind: "end", ran }));
 }

@@ -14,7 +14,7 @@ export type ToLanguage =
   /** Sent once, before any request. */
   | { kind: "load"; declarations: Declarations }
   /** A request. `written` is the current version of the submission. */
-  | { kind: "ask"; id: number; written: EditedSubmission; method: LanguageMethod; given: Arguments<LanguageMethod> };
+  | { kind: "ask"; written: EditedSubmission; method: LanguageMethod; given: Arguments<LanguageMethod> };
 
-/** A reply. It has `error` if the compiler itself crashed. */
-export type FromLanguage = { id: number; answer: MethodResult<LanguageMethod> } | { id: number; error: string };
+/** Each request gets one reply, in order. It has `error` if the compiler itself crashed. */
+export type FromLanguage = { answer: MethodResult<LanguageMethod> } | { error: string };

@@ -9,12 +9,12 @@ addEventListener("message", ({ data }: MessageEvent<ToLanguage>) => {
     language = new EditorLanguage(data.declarations);
     return;
   }
-  const { id, written, method, given } = data;
+  const { written, method, given } = data;
   try {
     language!.take(written);
     const answers = language![method] as (...given: Arguments<LanguageMethod>) => MethodResult<LanguageMethod>;
-    postMessage({ id, answer: answers.apply(language, given) } satisfies FromLanguage);
+    postMessage({ answer: answers.apply(language, given) } satisfies FromLanguage);
   } catch (error) {
-    postMessage({ id, error: String(error) } satisfies FromLanguage);
+    postMessage({ error: String(error) } satisfies FromLanguage);
   }
 });

@@ -7,8 +7,9 @@ const files = new Map<string, string>();
 
 const normalizeSlashes = (path: string): string => `/${path}`.replace(/\/+/g, "/").replace(/(.)\/$/, "$1");
 
-function isFolder(path: string): boolean {
-  return [...files.keys()].some((name) => name.startsWith(`${normalizeSlashes(path)}/`));
+/** Returns the paths of the files in a folder, at any depth. */
+function filesIn(folder: string): string[] {
+  return [...files.keys()].filter((name) => name.startsWith(`${normalizeSlashes(folder)}/`));
 }
 
 function missing(path: string): Error {
@@ -16,7 +17,7 @@ function missing(path: string): Error {
 }
 
 export function existsSync(path: string): boolean {
-  return files.has(normalizeSlashes(path)) || isFolder(path);
+  return files.has(normalizeSlashes(path)) || filesIn(path).length > 0;
 }
 
 /** As in Node, this returns bytes unless the caller names an encoding. */
@@ -42,11 +43,10 @@ export const realpathSync = normalizeSlashes;
 export const mkdirSync = (): void => undefined;
 
 export function rmSync(folder: string): void {
-  for (const name of files.keys()) if (name.startsWith(`${normalizeSlashes(folder)}/`)) files.delete(name);
+  for (const name of filesIn(folder)) files.delete(name);
 }
 
 /** Returns the names in a folder, or an empty list if the folder doesn't exist. */
 export function readdirSync(folder: string): string[] {
-  const inside = [...files.keys()].filter((name) => name.startsWith(`${normalizeSlashes(folder)}/`));
-  return [...new Set(inside.map((name) => name.slice(normalizeSlashes(folder).length + 1).split("/")[0]))];
+  return [...new Set(filesIn(folder).map((name) => name.slice(normalizeSlashes(folder).length + 1).split("/")[0]))];
 }

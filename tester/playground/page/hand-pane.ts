@@ -211,7 +211,7 @@ export class HandPane {
       const setting = { lab: this.lab.lab, servers: Number(this.servers.value), seed: Number(this.seed.value) };
       if (!(await this.runTo(drive, 0, setting))) return;
       this.undone.length = 0;
-      find<HTMLButtonElement>("undo").ariaDisabled = "true";
+      find("undo").ariaDisabled = "true";
       if (!matchMedia("(prefers-reduced-motion: reduce)").matches) this.view.play();
     });
   }
@@ -225,8 +225,10 @@ export class HandPane {
     const asked = { ...setting, files: this.around.files(), moves: drive.moves };
     const driven = await this.around.run(asked);
     if (asked.lab !== this.lab.lab) return false;
-    if ("problem" in driven) this.record.say(driven.problem, "problem");
-    if ("problem" in driven) return false;
+    if ("problem" in driven) {
+      this.record.say(driven.problem, "problem");
+      return false;
+    }
     const { outcome, events, states } = driven;
     const { violation } = outcome;
     if (violation?.todo !== undefined && drive.timed.length === 0) {

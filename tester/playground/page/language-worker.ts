@@ -6,15 +6,12 @@ import { startWorker } from "../start-worker";
 
 export class LanguageWorker {
   private readonly worker: Worker;
-  private readonly waiting = new Map<number, (answer: FromLanguage) => void>();
-  private asked = 0;
+  /** The callbacks of the requests that are waiting for a reply, oldest first. */
+  private readonly waiting: ((answer: FromLanguage) => void)[] = [];
 
   constructor(script: string, declarations: Declarations) {
     this.worker = startWorker(script, "language");
-    this.worker.addEventListener("message", ({ data }: MessageEvent<FromLanguage>) => {
-      this.waiting.get(data.id)!(data);
-      this.waiting.delete(data.id);
-    });
+    this.worker.addEventListener("message", ({ data }: MessageEvent<FromLanguage>) => this.waiting.shift()!(data));
     this.worker.postMessage({ kind: "load", declarations } satisfies ToLanguage);
   }
 
@@ -23,12 +20,11 @@ export class LanguageWorker {
     method: M,
     ...given: Arguments<M>
   ): Promise<MethodResult<M>> {
-    const id = ++this.asked;
     return new Promise((resolve, reject) => {
-      this.waiting.set(id, (heard) =>
+      this.waiting.push((heard) =>
         "error" in heard ? reject(new Error(heard.error)) : resolve(heard.answer as MethodResult<M>),
       );
-      this.worker.postMessage({ kind: "ask", id, written, method, given } satisfies ToLanguage);
+      this.worker.postMessage({ kind: "ask", written, method, given } satisfies ToLanguage);
     });
   }
 }

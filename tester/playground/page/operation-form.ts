@@ -1,4 +1,5 @@
 /** The form that makes a clerk send an operation to the lab part's service. */
+import { parsedJson } from "../../base/index";
 import type { Json } from "../../engine/trace/index";
 import type { HandRules } from "../../course/index";
 import { element, find } from "../../report/page/index";
@@ -67,12 +68,8 @@ export class OperationForm {
 function read(input: HTMLInputElement, type: string): Json | undefined {
   if (type === "string") return input.value;
   const isSimple = SIMPLE.includes(type);
-  try {
-    const value = JSON.parse(input.value) as Json;
-    if (!isSimple || typeof value === type) return value;
-  } catch {
-    // Fall through to the error message.
-  }
+  const value = parsedJson(input.value) as Json | undefined;
+  if (isSimple ? typeof value === type : value !== undefined) return value;
   input.setCustomValidity(isSimple ? `Enter a ${type}.` : `Enter JSON of type ${type}.`);
   return undefined;
 }
