@@ -9,34 +9,21 @@ export const SHOWN_MAX = 80;
 /** The number of characters kept from each end of a string. This is more than is ever displayed. */
 const KEPT = 100;
 
-/** The two ends of a growing string. A key may get 100,000 appends, so the whole string isn't stored. */
-class Ends {
-  private head: string;
-  private tail: string;
-  private length: number;
+/** Drops the middle of a long string. A key may get 100,000 appends, so the whole string isn't stored. */
+function endsOf(text: string): string {
+  return text.length <= 2 * KEPT ? text : text.slice(0, KEPT) + text.slice(-KEPT);
+}
 
-  constructor(text: string) {
-    this.head = text.slice(0, KEPT);
-    this.tail = text.slice(-KEPT);
-    this.length = text.length;
-  }
-
-  append(text: string): void {
-    if (this.head.length < KEPT) this.head = (this.head + text.slice(0, KEPT)).slice(0, KEPT);
-    this.tail = (this.tail + text.slice(-KEPT)).slice(-KEPT);
-    this.length += text.length;
-  }
-
-  /** Returns the string in quotes. A long string has an ellipsis in the middle. */
-  quote(): string {
-    if (this.length <= KEPT) return JSON.stringify(this.head);
-    return `${JSON.stringify(this.head).slice(0, -1)}…${JSON.stringify(this.tail).slice(1)}`;
-  }
+/** Returns a string in quotes. A long string has an ellipsis in the middle. */
+function quoteEnds(text: string): string {
+  if (text.length <= KEPT) return JSON.stringify(text);
+  const [head, tail] = [text.slice(0, KEPT), text.slice(-KEPT)];
+  return `${JSON.stringify(head).slice(0, -1)}…${JSON.stringify(tail).slice(1)}`;
 }
 
 /** Formats the value of a get or a put. A long string is reduced to its two ends. */
 export function heldEnds(state: string): string {
-  return state.startsWith(TEXT_MARK) ? new Ends(state.slice(TEXT_MARK.length)).quote() : spellHeld(state);
+  return state.startsWith(TEXT_MARK) ? quoteEnds(state.slice(TEXT_MARK.length)) : spellHeld(state);
 }
 
 export function holdsAtFirst({ name, model }: ParsedHistory): string {
@@ -54,15 +41,15 @@ export function holdsAfter(history: ParsedHistory, order: readonly AnyOperation[
 }
 
 function keyHolds(inputs: readonly KeyValueInput[]): string[] {
-  let ends = new Ends("");
-  let shown = ends.quote();
+  let ends = "";
+  let shown = quoteEnds(ends);
   return inputs.map(({ op, value }) => {
     if (op === "put") {
-      ends = new Ends(textHeld(value) ?? "");
+      ends = endsOf(textHeld(value) ?? "");
       shown = shorten(heldEnds(value), SHOWN_MAX);
     } else if (op === "append") {
-      ends.append(value);
-      shown = shorten(ends.quote(), SHOWN_MAX);
+      ends = endsOf(ends + value);
+      shown = shorten(quoteEnds(ends), SHOWN_MAX);
     }
     return shown;
   });

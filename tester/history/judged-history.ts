@@ -13,8 +13,8 @@ const DESCRIPTION_MAX = 10_000;
 function bars(history: ParsedHistory, { operations, verdict, order }: JudgedPart, part: number): PageOperation[] {
   const places = new Map(order.map((each, i) => [each, i]));
   const states = holdsAfter(history, order);
-  const [smallest, stuck] = verdict.kind === "not" ? [verdict.smallest, verdict.stuck] : [[], []];
-  const [isSmallest, isStuck] = [new Set<AnyOperation>(smallest), new Set<AnyOperation>(stuck)];
+  const violation = verdict.kind === "not" ? verdict : undefined;
+  const [isSmallest, isStuck] = [new Set(violation?.smallest), new Set(violation?.stuck)];
   return operations.map((each) => {
     const { client, input, output, invokedAt: from, returnedAt: to } = each;
     const place = places.get(each);
@@ -51,14 +51,9 @@ function timeOf({ timesUs }: ParsedHistory, { invokedAt, returnedAt }: AnyOperat
 
 type Conclusion = Pick<HistoryReport, "verdict" | "headline" | "sentences" | "stop">;
 
-function conclusionOfViolation(
-  history: ParsedHistory,
-  bad: readonly JudgedPart[],
-  parts: readonly JudgedPart[],
-): Conclusion {
-  const [firstBad] = bad;
+function conclusionOfViolation(history: ParsedHistory, firstBad: JudgedPart, parts: readonly JudgedPart[]): Conclusion {
   const { name, operations, order, anomaly } = firstBad;
-  const others = parts.filter((part) => part !== firstBad && bad.includes(part)).map((part) => part.name);
+  const others = parts.filter((part) => part !== firstBad && part.verdict.kind === "not").map((part) => part.name);
   const holds = holdsAfter(history, order).at(-1) ?? holdsAtFirst(history);
   return {
     verdict: "not",
@@ -75,14 +70,13 @@ function conclusionOfViolation(
 
 const ALL_FAILED = "Every operation failed, so the history says nothing about what the store holds.";
 
-function conclusionOf(history: ParsedHistory, parts: readonly JudgedPart[]): Conclusion {
-  const bad = rankViolations(parts);
-  if (bad.length > 0) return conclusionOfViolation(history, bad, parts);
-  const open = parts.find(({ verdict }) => verdict.kind === "unknown");
-  if (open?.verdict.kind === "unknown") {
+/** @param worst undefined if the history has no operations */
+function conclusionOf(history: ParsedHistory, worst: JudgedPart | undefined, parts: readonly JudgedPart[]): Conclusion {
+  if (worst?.verdict.kind === "not") return conclusionOfViolation(history, worst, parts);
+  if (worst?.verdict.kind === "unknown") {
     return {
       verdict: "unknown",
-      headline: `Unknown: ${open.verdict.why}, on ${open.name}.`,
+      headline: `Unknown: ${worst.verdict.why}, on ${worst.name}.`,
       sentences: [
         "Use a larger --budget to search longer. This isn't a pass: the history may or may not be linearizable.",
       ],
@@ -100,13 +94,11 @@ function conclusionOf(history: ParsedHistory, parts: readonly JudgedPart[]): Con
 export function judgedHistory(file: string, history: ParsedHistory, budget: CheckBudget): HistoryReport {
   const parts = judge(history, budget);
   const operations = parts.flatMap((part, i) => bars(history, part, i)).sort((a, b) => a.from - b.from);
-  const said = conclusionOf(history, parts);
-  const [firstBad] =
-    said.verdict === "not" ? rankViolations(parts) : parts.filter(({ verdict }) => verdict.kind === said.verdict);
+  const worst = rankViolations(parts).at(0) ?? parts.find(({ verdict }) => verdict.kind === "unknown") ?? parts[0];
   return {
     file,
     model: history.name,
-    ...said,
+    ...conclusionOf(history, worst, parts),
     data: {
       clock: history.clock,
       parts: parts.map(({ name, verdict, operations: { length } }) => ({
@@ -114,7 +106,7 @@ export function judgedHistory(file: string, history: ParsedHistory, budget: Chec
         verdict: verdict.kind,
         operations: length,
       })),
-      first: parts.indexOf(firstBad),
+      first: parts.indexOf(worst),
       operations,
     },
   };

@@ -1,13 +1,14 @@
 import { withPlainLineEnds } from "../../base/index";
+import type { LineProblem } from "./event";
 import { addThousandsSeparators, LINE_MOST } from "./limits";
 
 /** Splits a stream of chunks into lines. It buffers at most {@link LINE_MOST} characters. */
 export class Lines {
   /** The error for a line that is too long. Reading stops once it is set. */
-  fault: { line: number; text: string } | undefined;
+  fault: LineProblem | undefined;
   private line = 1;
-  private pieces: string[] = [];
-  private length = 0;
+  /** The part of the current line that has arrived. */
+  private begun = "";
   /**
    * One or two carriage returns at the end of the previous chunk, held back because the next may start with a line
    * feed.
@@ -20,36 +21,25 @@ export class Lines {
   feed(piece: string): void {
     const text = this.unfinishedEnd + piece;
     this.unfinishedEnd = /\r*$/.exec(text.slice(-2))![0];
-    this.split(withPlainLineEnds(text.slice(0, text.length - this.unfinishedEnd.length)));
-  }
-
-  private split(piece: string): void {
-    for (let from = 0; from < piece.length && this.fault === undefined;) {
-      const end = piece.indexOf("\n", from);
-      this.add(piece.slice(from, end < 0 ? piece.length : end));
-      if (end < 0) return;
-      this.cut();
-      from = end + 1;
+    const parts = withPlainLineEnds(text.slice(0, text.length - this.unfinishedEnd.length)).split("\n");
+    for (let i = 0; i < parts.length && this.fault === undefined; i++) {
+      if (i > 0) this.end();
+      this.add(parts[i]);
     }
   }
 
-  end(): void {
-    this.cut();
-  }
-
   private add(piece: string): void {
-    this.length += piece.length;
-    this.pieces.push(piece);
-    if (this.length <= LINE_MOST) return;
+    this.begun += piece;
+    if (this.begun.length <= LINE_MOST) return;
     const text = `exceeds the limit of ${addThousandsSeparators(LINE_MOST)} characters: write one event per line`;
     this.fault = { line: this.line, text };
-    this.pieces = [];
+    this.begun = "";
   }
 
-  private cut(): void {
+  /** Ends the current line. Call it after the last chunk. */
+  end(): void {
     if (this.fault !== undefined) return;
-    this.take(this.pieces.join(""), this.line++);
-    this.pieces = [];
-    this.length = 0;
+    this.take(this.begun, this.line++);
+    this.begun = "";
   }
 }

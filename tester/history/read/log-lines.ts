@@ -24,23 +24,9 @@ const OPERATION = /(?<![\w.:])\d{1,9}[\s,;|]{0,99}:(?:invoke|ok|fail|info)[\s,;|
 const COLUMNS =
   /^\s{0,99}(?:-|:(?=\s))?\s{0,99}(:?[\w.-]{1,99})\s{1,99}:(invoke|ok|fail|info)\s{1,99}:(\S{1,99})\s{1,99}([^\t]+)/i;
 
-interface Columns {
-  client: string;
-  type: EventType;
-  f: string;
-  value: string;
-}
-
-function columnsAtStart(text: string): Columns | undefined {
-  const found = COLUMNS.exec(text);
-  if (found === null) return undefined;
-  const [, client, type, f, value] = found;
-  return { client, type: type.toLowerCase() as EventType, f: f.toLowerCase(), value };
-}
-
 /** Returns the part of a log line that should be an operation, or undefined if the line is about something else. */
 function operationIn(text: string): string | undefined {
-  if (columnsAtStart(text) !== undefined) return text;
+  if (isBareColumns(text)) return text;
   const logger = LOGGER.exec(text);
   const other = OPERATION.exec(text);
   if (other !== null && (logger === null || other.index < logger.index)) return text.slice(other.index);
@@ -53,13 +39,14 @@ export function isLogged(line: string): boolean {
 
 /** Returns whether a line has only the columns, with no logger prefix. */
 export function isBareColumns(line: string): boolean {
-  return columnsAtStart(line) !== undefined;
+  return COLUMNS.test(line);
 }
 
 function eventOf(operation: string, text: string, line: number): HistoryEvent | string | undefined {
-  const columns = columnsAtStart(operation);
-  if (columns === undefined) return `doesn't have the columns client, :type, :f and value: ${quote(text)}`;
-  const { client, type, f, value: shown } = columns;
+  const columns = COLUMNS.exec(operation);
+  if (columns === null) return `doesn't have the columns client, :type, :f and value: ${quote(text)}`;
+  const [, client, typeName, name, shown] = columns;
+  const [type, f] = [typeName.toLowerCase() as EventType, name.toLowerCase()];
   if (isNemesis(client, f)) return undefined;
   // The value of a `fail` or `info` event doesn't matter, and without tabs it can't be told apart from the error
   // message.

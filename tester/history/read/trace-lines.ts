@@ -67,8 +67,8 @@ export class TraceFormat implements FormatReader {
       return this.sink.problem(line, "is an operation of a lab-specific service: check it with raftlab replay");
     const { data, error } = invoke.safeParse(event);
     if (error) return this.sink.problem(line, complaint("invoke", error));
-    const { op: f, key, value, ...rest } = data;
-    this.push({ line, type: "invoke", f, key, value, ...rest });
+    const { op: f, ...rest } = data;
+    this.push({ line, type: "invoke", f, ...rest });
   }
 
   private ok(event: object, line: number): void {

@@ -74,21 +74,17 @@ function points(bars: readonly Bar[], stepPx: number): void {
 }
 
 /** Orders the clients by name, but puts those involved in the violation first so that they appear together. */
-function clientsOf(bars: readonly Bar[]): string[] {
+function rowsOf(bars: readonly Bar[]): Pick<HistoryLayout, "lanes" | "rows"> {
   const marked = new Set<string>();
   for (const { operation } of bars) if (operation.isSmallest || operation.isStuck) marked.add(operation.client);
   const rank = (client: string) => (marked.has(client) ? 0 : 1);
-  const clients = [...new Set(bars.map(({ operation }) => operation.client))];
-  return clients.sort((a, b) => rank(a) - rank(b) || byName(a, b));
-}
-
-function rowsOf(bars: readonly Bar[]): Pick<HistoryLayout, "lanes" | "rows"> {
-  const clients = clientsOf(bars);
+  const clients = [...groupBy(bars, ({ operation }) => operation.client)];
+  clients.sort(([a], [b]) => rank(a) - rank(b) || byName(a, b));
   const lanes: Lane[] = [];
   let row = 0;
-  for (const client of clients) {
+  for (const [client, ownBars] of clients) {
     const endsPx: number[] = [];
-    for (const bar of bars.filter(({ operation }) => operation.client === client)) {
+    for (const bar of ownBars) {
       const free = endsPx.findIndex((endPx) => endPx <= bar.leftPx);
       const own = free < 0 ? endsPx.length : free;
       endsPx[own] = bar.leftPx + bar.widthPx;

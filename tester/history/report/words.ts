@@ -5,7 +5,7 @@ import type { HistoryReport, PageOperation } from "./history-report";
 export function countsOf({ data, model }: Pick<HistoryReport, "data" | "model">): Shown {
   const clients = new Set(data.operations.map(({ client }) => client)).size;
   const open = data.operations.filter(({ to }) => to === null).length;
-  const parts = model === "register" ? counted(data.parts.length, "register") : counted(data.parts.length, "key");
+  const parts = counted(data.parts.length, model === "register" ? "register" : "key");
   const all = line`${counted(data.operations.length, "operation")} by ${counted(clients, "client")} on ${parts}`;
   return open === 0 ? all : line`${all}; ${open} never returned`;
 }

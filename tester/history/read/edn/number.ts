@@ -1,13 +1,11 @@
 import { DIGITS_MOST } from "../limits";
 
 /** Number syntax as Clojure reads and prints it: EDN's numbers, fractions, and integers in other bases. */
-const INTEGER = /^([+-]?)(?:(0[xX][0-9a-fA-F]+)|0([0-7]+)|([1-9]\d?)[rR]([0-9a-zA-Z]+)|(0|[1-9]\d*))(N?)$/;
+const INTEGER = /^([+-]?)(?:0[xX]([0-9a-fA-F]+)|0([0-7]+)|([1-9]\d?)[rR]([0-9a-zA-Z]+)|(0|[1-9]\d*))(N?)$/;
 const FRACTION = /^([+-]?)(\d+)\/(\d+)$/;
 const DECIMAL = /^([+-]?)(\d+)(?:\.(\d*))?(?:[eE]([+-]?\d+))?(M?)$/;
 
-/** An integer without `N` is a 64-bit long. Clojure reads a larger one as if it had an `N`. */
-const LONG_MOST = 2n ** 63n - 1n;
-const LONG_LEAST = -(2n ** 63n);
+/** The most digits in a long. */
 const LONG_DIGITS = 19;
 /** The maximum number of digits in an exponent. Clojure's decimals can't hold more. */
 const EXPONENT_DIGITS = 9;
@@ -19,11 +17,8 @@ const EXPONENT_DIGITS = 9;
  * @returns undefined if the token isn't a number
  */
 export function spellNumber(token: string): string | undefined {
-  return spellSpecial(token) ?? spellInteger(token) ?? spellFraction(token) ?? spellDecimal(token);
-}
-
-function spellSpecial(token: string): string | undefined {
-  return token === "##Inf" || token === "##-Inf" || token === "##NaN" ? token : undefined;
+  if (["##Inf", "##-Inf", "##NaN"].includes(token)) return token;
+  return spellInteger(token) ?? spellFraction(token) ?? spellDecimal(token);
 }
 
 function spellInteger(token: string): string | undefined {
@@ -31,12 +26,7 @@ function spellInteger(token: string): string | undefined {
   if (parts === null) return undefined;
   const [, sign, hex, octal, radix, digits, plain, suffix] = parts;
   if (plain !== undefined) return integer(sign === "-" && plain !== "0", plain, suffix);
-  const size =
-    hex !== undefined
-      ? digitsOf(hex.slice(2), 16)
-      : octal !== undefined
-        ? digitsOf(octal, 8)
-        : digitsOf(digits, Number(radix));
+  const size = digitsOf(hex ?? octal ?? digits, hex ? 16 : octal ? 8 : Number(radix));
   return size === undefined ? undefined : integer(sign === "-" && size !== 0n, String(size), suffix);
 }
 
@@ -51,6 +41,7 @@ function digitsOf(digits: string, base: number): bigint | undefined {
   return value;
 }
 
+/** An integer without `N` is a 64-bit long. Clojure reads a larger one as if it had an `N`. */
 function integer(isNegative: boolean, digits: string, suffix: string): string {
   const spelled = isNegative ? `-${digits}` : digits;
   if (suffix === "" && (digits.length < LONG_DIGITS || isLong(spelled, digits))) return spelled;
@@ -58,9 +49,7 @@ function integer(isNegative: boolean, digits: string, suffix: string): string {
 }
 
 function isLong(spelled: string, digits: string): boolean {
-  if (digits.length > LONG_DIGITS) return false;
-  const value = BigInt(spelled);
-  return value >= LONG_LEAST && value <= LONG_MOST;
+  return digits.length <= LONG_DIGITS && BigInt.asIntN(64, BigInt(spelled)) === BigInt(spelled);
 }
 
 function spellFraction(token: string): string | undefined {
@@ -114,8 +103,7 @@ function trimZeros(digits: string): string {
 
 /** Formats digits × 10^power: in full if that is short, and otherwise with an exponent. */
 function shift(digits: string, power: number): string {
-  if (power === 0) return digits;
-  if (power > 0) return power <= LONG_DIGITS ? digits + "0".repeat(power) : `${digits}E${power}`;
+  if (power >= 0) return power <= LONG_DIGITS ? digits + "0".repeat(power) : `${digits}E${power}`;
   const places = -power;
   if (places < digits.length) return `${digits.slice(0, -places)}.${digits.slice(-places)}`;
   return places <= LONG_DIGITS ? `0.${"0".repeat(places - digits.length)}${digits}` : `${digits}E${power}`;

@@ -86,10 +86,10 @@ export class EdnReader {
       case "[":
       case "(":
         this.at++;
-        return this.push({ kind: "sequence", end: sign === "[" ? "]" : ")", tag: "", items: [] });
+        return this.push("sequence", sign === "[" ? "]" : ")");
       case "{":
         this.at++;
-        return this.push({ kind: "map", end: "}", tag: "", items: [] });
+        return this.push("map", "}");
       case "]":
       case ")":
       case "}":
@@ -116,8 +116,8 @@ export class EdnReader {
     return atom.kind === "number" || atom.kind === "boolean" ? atom : "malformed";
   }
 
-  private push(open: OpenConstruct): ReadFault | undefined {
-    this.open.push(open);
+  private push(kind: OpenConstruct["kind"], end = "", tag = ""): ReadFault | undefined {
+    this.open.push({ kind, end, tag, items: [] });
     return this.open.length > DEPTH_MOST ? "too deep" : undefined;
   }
 
@@ -147,16 +147,16 @@ export class EdnReader {
     const sign = this.text[++this.at];
     if (sign === "{") {
       this.at++;
-      return this.push({ kind: "set", end: "}", tag: "", items: [] });
+      return this.push("set", "}");
     }
     if (sign === "_") {
       this.at++;
-      return this.push({ kind: "discard", end: "", tag: "", items: [] });
+      return this.push("discard");
     }
     const tag = this.token();
     if (tag.startsWith("#")) return atomOf(`#${tag}`);
     // The tag is empty, as in `#"…"`, which is a Clojure regular expression and not EDN.
-    return tag === "" ? "malformed" : this.push({ kind: "tag", end: "", tag, items: [] });
+    return tag === "" ? "malformed" : this.push("tag", "", tag);
   }
 
   private skipBlank(): void {

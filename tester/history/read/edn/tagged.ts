@@ -4,9 +4,9 @@ import { textValue, type Value } from "../value";
 export function applyTag(tag: string, of: Value): Value {
   // Expand a namespaced map: `#:user{:id 7}` means `{:user/id 7}`.
   if (tag.startsWith(":") && of.kind === "map") return qualifyKeys(tag.slice(1), of.entries);
-  if (of.kind !== "text") return { kind: "tagged", tag, of };
-  if (tag === "inst") return { kind: "tagged", tag, of: textValue(instantOf(of.text) ?? of.text) };
-  return { kind: "tagged", tag, of: tag === "uuid" ? textValue(of.text.toLowerCase()) : of };
+  if (of.kind === "text" && tag === "inst") of = textValue(instantOf(of.text) ?? of.text);
+  if (of.kind === "text" && tag === "uuid") of = textValue(of.text.toLowerCase());
+  return { kind: "tagged", tag, of };
 }
 
 /** Adds the namespace to keys that have none. The namespace `_` means that a key stays unqualified. */

@@ -164,20 +164,20 @@ export class Chart {
     const placed = (wanted: number) =>
       bars.find(({ operation }) => operation.part === from.operation.part && operation.place === wanted);
     const inRow = (row: number) => bars.filter((bar) => bar.row === row);
-    const nearest = (candidates: Bar[]) =>
-      candidates.reduce<Bar | undefined>(
-        (best, bar) => (best && Math.abs(best.leftPx - from.leftPx) <= Math.abs(bar.leftPx - from.leftPx) ? best : bar),
-        undefined,
-      );
+    const distance = (bar: Bar) => Math.abs(bar.leftPx - from.leftPx);
+    const nearestIn = (row: number) =>
+      inRow(row)
+        .sort((a, b) => distance(a) - distance(b))
+        .at(0);
     switch (key) {
       case "ArrowLeft":
         return inRow(from.row).findLast((bar) => bar.leftPx < from.leftPx);
       case "ArrowRight":
         return inRow(from.row).find((bar) => bar.leftPx > from.leftPx);
       case "ArrowUp":
-        return nearest(inRow(from.row - 1));
+        return nearestIn(from.row - 1);
       case "ArrowDown":
-        return nearest(inRow(from.row + 1));
+        return nearestIn(from.row + 1);
       case "Home":
         return bars[0];
       case "End":
