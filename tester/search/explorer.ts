@@ -1,6 +1,6 @@
 /** The strategy of `raftlab explore`, which runs every schedule within given bounds. A journal lets it resume. */
 import { join } from "node:path";
-import { BUILT, projectRoot } from "../base/index";
+import { BUILT, projectRoot, sumBy } from "../base/index";
 import { labPart } from "../course/index";
 import type { Program } from "../engine/index";
 import { isSameEdit, printEdits } from "../engine/trace/index";
@@ -110,7 +110,7 @@ export class Explorer {
     for (let depth = 1; depth <= this.bounds.deviations; depth++) {
       const isLast = depth === this.bounds.deviations;
       const open = level.filter(({ edits }) => !isLast || !this.isDone(textOf(edits)));
-      this.total += open.reduce((sum, { choices }) => sum + choices.length, 0);
+      this.total += sumBy(open, ({ choices }) => choices.length);
       level = [];
       for (const { edits, choices } of open) {
         if (this.isOver) return;

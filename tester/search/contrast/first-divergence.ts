@@ -39,27 +39,16 @@ function* decisionsIn(events: readonly TraceEvent[]): Generator<Decision> {
   const requests = new Map<number, EventOf<"send">>();
   for (const event of events) {
     if (event.kind === "send") requests.set(event.call, event);
-    const decision = decisionIn(event, requests, name);
-    if (decision !== undefined) yield { event, ...decision };
+    else if (event.kind === "state" && event.isLeader) {
+      const what = `the leader of term ${event.term} is`;
+      yield { event, situation: what, what, outcome: name(event.server) };
+    } else if (event.kind === "apply") {
+      const what = `${name(event.server)}'s command at index ${event.index} is`;
+      yield { event, situation: what, what, outcome: event.command };
+    } else if (event.kind === "answer" && requests.has(event.call)) {
+      const { server: from, to, method, args } = requests.get(event.call)!;
+      const what = `${name(to)} answers ${name(from)}'s ${methodName(method)} with`;
+      yield { event, situation: `${what} ${args}`, what, outcome: event.reply };
+    }
   }
-}
-
-function decisionIn(
-  event: TraceEvent,
-  requests: ReadonlyMap<number, EventOf<"send">>,
-  name: (node: NodeId) => string,
-): Omit<Decision, "event"> | undefined {
-  if (event.kind === "state" && event.isLeader) {
-    const what = `the leader of term ${event.term} is`;
-    return { situation: what, what, outcome: name(event.server) };
-  }
-  if (event.kind === "apply") {
-    const what = `${name(event.server)}'s command at index ${event.index} is`;
-    return { situation: what, what, outcome: event.command };
-  }
-  const request = event.kind === "answer" ? requests.get(event.call) : undefined;
-  if (event.kind !== "answer" || request === undefined) return undefined;
-  const { server: from, to, method, args } = request;
-  const what = `${name(to)} answers ${name(from)}'s ${methodName(method)} with`;
-  return { situation: `${what} ${args}`, what, outcome: event.reply };
 }

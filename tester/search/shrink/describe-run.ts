@@ -24,7 +24,7 @@ export function remainingSteps(events: readonly TraceEvent[], servers: number): 
 
 /** Leaves out the faults that change nothing: holds that catch no message, and repairs of what is whole. */
 function withoutIdleFaults(events: readonly TraceEvent[]): TraceEvent[] {
-  const lastHeld = events.filter(({ kind }) => kind === "held").at(-1)?.n ?? 0;
+  const lastHeld = events.findLast(({ kind }) => kind === "held")?.n ?? 0;
   let isWhole = true;
   return events.filter((event) => {
     if (event.kind !== "fault") return true;

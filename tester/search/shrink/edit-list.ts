@@ -1,17 +1,13 @@
-import { isAudit, ofKind, printEdits, rangesOf, type Edit, type EditOf } from "../../engine/trace/index";
+import { groupBy } from "../../base/index";
+import { isAudit, ofKind, printEdits, rangesOf, type Edit } from "../../engine/trace/index";
 
 /**
  * Formats edits, merging consecutive numbers into ranges. Edits of one kind are grouped together, and audits come last.
  */
 export function shortText(edits: readonly Edit[]): string {
-  const alike = new Map<string, EditOf<"fault" | "command" | "wait" | "step" | "node" | "exempt">[]>();
-  const others: Edit[] = [];
-  for (const edit of edits) {
-    if ("range" in edit && edit.range.length === 1) {
-      const key = printEdits([{ ...edit, range: [0] }]);
-      alike.set(key, [...(alike.get(key) ?? []), edit]);
-    } else if (!isAudit(edit)) others.push(edit);
-  }
+  const singles = edits.filter((edit) => "range" in edit).filter(({ range }) => range.length === 1);
+  const others = edits.filter((edit) => ("range" in edit ? edit.range.length > 1 : !isAudit(edit)));
+  const alike = groupBy(singles, (edit) => printEdits([{ ...edit, range: [0] }]));
   const joined = [...alike.values()].flatMap((all) =>
     rangesOf(all.map(({ range }) => range[0])).map((range) => ({ ...all[0], range })),
   );
