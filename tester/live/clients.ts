@@ -68,6 +68,8 @@ export class LogClient {
     // In a cluster of one, the server applies the entry before `start` returns.
     if (leader.applied >= index) return this.entries[index] === json ? index : undefined;
     const isThere = await new Promise<boolean>((applied) => {
+      // A former leader that is cut off may have accepted another command at this index.
+      this.promised.get(index)?.applied(false);
       this.promised.set(index, { server: leader.id, command: json, applied });
     });
     return isThere ? index : undefined;

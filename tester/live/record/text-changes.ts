@@ -18,7 +18,7 @@ export class TextChanges {
     });
   }
 
-  /** Reverses {@link packed}. Call it for the same effects in the same order. */
+  /** Reverses {@link pack}. Call it for the same effects in the same order. */
   unpack(packed: readonly unknown[]): Effect[] {
     return (packed as Effect[]).map((effect) => {
       if (effect[0] !== "save") return effect;
