@@ -1,10 +1,7 @@
-import type { NodeId, TraceEvent } from "../engine/trace/index";
+import { nodeOf, type NodeId, type TraceEvent } from "../engine/trace/index";
 
-/** Returns a run's servers, followed by the clerks. */
+/** Returns a run's servers, followed by the clerks. The events may start after a clerk's boot. */
 export function nodesIn(events: readonly TraceEvent[], servers: number): NodeId[] {
-  const length = events.reduce(
-    (most, event) => (event.kind === "boot" ? Math.max(most, event.server + 1) : most),
-    servers,
-  );
+  const length = events.reduce((most, event) => Math.max(most, nodeOf(event) + 1), servers);
   return Array.from({ length }, (_, node) => node);
 }
