@@ -57,7 +57,6 @@ export const go: Language<"go"> = {
   // Explaining a trace needs many times its size in memory.
   traceMax: 16_000_000,
   polls: true,
-  // A send on applyCh blocks until the service receives it.
   hasThreads: true,
 
   syntax: GO_SYNTAX,

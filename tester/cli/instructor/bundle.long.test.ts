@@ -68,7 +68,10 @@ test("the bundle installs and grades when unpacked elsewhere", async () => {
     writeFileSync(join(ROOT, "source", name), bytes);
   }
   cpSync(join(ROOT, "source", "run_autograder"), join(ROOT, "run_autograder"));
-  expect(await bash(join(ROOT, "source", "setup.sh"))).toMatchObject({ code: 0 });
+  expect(await bash(join(ROOT, "source", "setup.sh"))).toEqual({
+    code: 0,
+    said: expect.stringContaining("This machine can test and grade."),
+  });
   expect(statSync(join(ROOT, "source", "salt")).mode & 0o777).toBe(0o600);
 
   expect(await gradeText(toyRaft(""))).toMatchObject({ code: 0 });

@@ -87,9 +87,11 @@ function settingsOf({ pin, cache }: Toolchain): NodeJS.ProcessEnv {
 
 let found: Toolchain | undefined;
 
-/** @throws MachineFault if Go is missing or too old */
+/** @throws MachineFault if Go is missing or too old, or if this copy of the kit lacks its Go files */
 export async function toolchain(): Promise<Toolchain> {
   if (found !== undefined) return found;
+  if (!existsSync(join(kitRoot(), GO_INSIDE)))
+    throw new MachineFault("This submission is written in Go, but the autograder was bundled without --go.");
   const pin = await readPinnedRelease();
   const printed = await go(["env", "GOVERSION", "GOROOT", "GOTOOLDIR", "GOCACHE"], { ...SETTINGS, GOTOOLCHAIN: pin });
   const [version, root, tools, cache] = printed.split(/\r?\n/);
