@@ -24,6 +24,7 @@ export { FileError, readFileUpTo, readTextFile, STANDARD_INPUT, textIn } from ".
 export { expandTilde, expandTildes } from "./platform/tilde";
 export { utf8Bytes } from "./platform/utf8";
 export { readAt, readPart } from "./read-part";
+export { readFiles, readJson, readText, readTextOrEmpty, readUnixText } from "./read-text";
 export { isWithin, realPath } from "./real-path";
 export { sumBy } from "./sum";
 export { abridge } from "./text/abridge";

@@ -7,7 +7,7 @@ import { dirname, extname, resolve } from "node:path";
 import { packagePath } from "../base/packages";
 import { sha256 } from "../base/platform/sha256";
 import { readSource } from "./entries";
-import { readJson, readUnixText } from "./read-text";
+import { readJson, readUnixText } from "../base/read-text";
 
 interface HashedModule {
   /** The SHA-256, in hex, of the code without its import paths. */

@@ -13,7 +13,7 @@ import { DECLARATIONS } from "../submission/type-check/declarations";
 import { CodeHasher, hashOf, tokensOf } from "./code-hash";
 import { findLabs, type LabFiles } from "./course/lab-files";
 import { insideFiles } from "./inside-files";
-import { readUnixText } from "./read-text";
+import { readUnixText } from "../base/read-text";
 
 /** Matches the modules that determine a verdict. */
 const JUDGING =

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonFile } from "../base/text/json";
 import { findLabs } from "./course/lab-files";
-import { readJson } from "./read-text";
+import { readJson } from "../base/read-text";
 
 type NpmScripts = Readonly<Record<string, string>>;
 

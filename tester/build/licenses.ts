@@ -2,7 +2,7 @@
 import type { Plugin } from "esbuild";
 import { readdirSync } from "node:fs";
 import { resolve } from "node:path";
-import { readUnixText } from "./read-text";
+import { readUnixText } from "../base/read-text";
 
 export const LICENSES = "THIRD-PARTY-LICENSES.txt";
 

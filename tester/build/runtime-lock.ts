@@ -2,9 +2,8 @@
  * Reads the kit's package.json and lock file, and derives smaller ones for a grader or tester that needs only some
  * packages.
  */
-import { jsonFile } from "../base/index";
+import { jsonFile, readJson } from "../base/index";
 import { lockFor, type LockFile } from "./lock-part.cjs";
-import { readJson } from "./read-text";
 
 type PackageVersions = Readonly<Record<string, string>>;
 

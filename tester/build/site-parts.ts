@@ -6,7 +6,16 @@ import { existsSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Plugin } from "esbuild";
-import { outputsOf, packageFolder, sha256, SITE_PARTS, UsageError, writeWholeFile } from "../base/index";
+import {
+  outputsOf,
+  packageFolder,
+  readText,
+  readTextOrEmpty,
+  sha256,
+  SITE_PARTS,
+  UsageError,
+  writeWholeFile,
+} from "../base/index";
 import { bundleInMemory, bundledPackage } from "./bundling";
 import { packedFiles } from "./installed/packed-files";
 import { LICENSES, Licenses } from "./licenses";
@@ -86,13 +95,13 @@ async function builtParts(kit: string, esbuildWasm: string): Promise<Map<string,
 /** Hashes the assets' sources. The lock file stands in for the packages. */
 function hashOfSources(kit: string): string {
   const sources = [LOCK, ...packedFiles(kit).filter((path) => path.startsWith("tester/"))];
-  return sha256(sources.flatMap((path) => [path, "\0", readFileSync(join(kit, path), "utf8"), "\0"]));
+  return sha256(sources.flatMap((path) => [path, "\0", readText(kit, path), "\0"]));
 }
 
 async function buildUnlessFresh(kit: string, esbuildWasm: string | undefined): Promise<void> {
   const folder = join(kit, SITE_PARTS);
   const hash = hashOfSources(kit);
-  const isFresh = () => existsSync(join(folder, BUILT_FROM)) && readFileSync(join(folder, BUILT_FROM), "utf8") === hash;
+  const isFresh = () => readTextOrEmpty(folder, BUILT_FROM) === hash;
   if (isFresh()) return;
   if (esbuildWasm === undefined)
     throw new UsageError(`The site's assets are missing or older than their sources. Run npm ci in ${kit} first.`);
@@ -121,7 +130,7 @@ export async function siteParts(kit: string): Promise<SiteParts> {
     Object.fromEntries(Object.entries(modules).map(([name, module]) => [name, join(folder, modulePath(module))]));
   return {
     files: join(folder, "files"),
-    licenses: readFileSync(join(folder, LICENSES), "utf8"),
+    licenses: readText(folder, LICENSES),
     forHandbook: aliases(FOR_HANDBOOK),
     forWorker: aliases(FOR_WORKER),
   };

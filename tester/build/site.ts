@@ -23,6 +23,8 @@ import {
   expandTilde,
   kitRoot,
   projectRoot,
+  readJson,
+  readText,
   SITE,
   UsageError,
   type FolderContents,
@@ -83,7 +85,6 @@ export function kitOf(release: Release, readings: FolderContents): Kit {
   const names = [...new Set([...defaultLabs(), ...labNames()])].filter((lab) => release.labs.includes(lab));
   const pages = handbookPages(readings);
   const handoutOf = (lab: string): HandbookPage => pages.find(({ path }) => path === `labs/${lab}/README.md`)!;
-  const textOf = (...path: string[]): string => readFileSync(join(root, ...path), "utf8");
   const labs = names.map((lab) => ({
     lab,
     title: labPart(lab).title,
@@ -100,7 +101,9 @@ export function kitOf(release: Release, readings: FolderContents): Kit {
   }));
   const starterIn = (folder: string): Record<string, string> => {
     const users = labs.filter(({ starter }) => starter === folder).map(({ lab }) => lab);
-    return Object.fromEntries(sourcesIn(release, folder, users).map((name) => [name, textOf("starter", folder, name)]));
+    return Object.fromEntries(
+      sourcesIn(release, folder, users).map((name) => [name, readText(root, "starter", folder, name)]),
+    );
   };
   return {
     labs,
@@ -108,8 +111,8 @@ export function kitOf(release: Release, readings: FolderContents): Kit {
       [...new Set(labs.map(({ starter }) => starter))].map((each) => [each, starterIn(each)]),
     ),
     examples: {},
-    files: Object.fromEntries(READ.map((file) => [`/${file}`, textOf(file)])),
-    scenes: JSON.parse(textOf(SCENES)) as DemoScene[],
+    files: Object.fromEntries(READ.map((file) => [`/${file}`, readText(root, file)])),
+    scenes: readJson(root, SCENES) as DemoScene[],
   };
 }
 
@@ -134,7 +137,7 @@ function languageFiles(names: readonly string[]): Map<string, string> {
   const found = new Map<string, string>();
   const add = (name: string): void => {
     if (found.has(name)) return;
-    const text = readFileSync(join(folder, name), "utf8");
+    const text = readText(folder, name);
     found.set(name, text);
     for (const [, lib] of text.matchAll(/^\/\/\/ <reference lib="(.+)" \/>$/gm)) add(`lib.${lib}.d.ts`);
   };
@@ -144,7 +147,7 @@ function languageFiles(names: readonly string[]): Map<string, string> {
 
 function declarationsOf(root: string): Declarations {
   const language = [...languageFiles(LIB_FILES)].map(([name, text]) => [`${LANGUAGE}/${name}`, text]);
-  const own = DECLARATIONS.map((file) => [`/${file}`, readFileSync(join(root, file), "utf8")]);
+  const own = DECLARATIONS.map((file) => [`/${file}`, readText(root, file)]);
   return {
     files: Object.fromEntries([...language, ...own]) as Record<string, string>,
     replicas: Object.fromEntries(

@@ -1,7 +1,6 @@
 /** Passes the course's compiler versions on to new courses, handouts and images. */
-import { jsonFile } from "../base/index";
+import { jsonFile, readJson } from "../base/index";
 import { loadLanguages } from "../submission/index";
-import { readJson } from "./read-text";
 
 const DEV_CONTAINER = ".devcontainer/devcontainer.json";
 

@@ -1,7 +1,6 @@
 /** Stores each test's latest result, for `raftlab progress` and for rerunning failed tests in `--watch`. */
-import { existsSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { BUILT, parsedJson, projectRoot, sha256, unlessRefused, writeWholeFile } from "../base/index";
+import { BUILT, parsedJson, projectRoot, readTextOrEmpty, sha256, unlessRefused, writeWholeFile } from "../base/index";
 import type { ScenarioResult, SuiteResult, Verdict } from "../run/index";
 import { findScenario, scenariosOf, seedCountOf, serviceFiles } from "../course/index";
 import { languageIn, Sources } from "../submission/index";
@@ -41,9 +40,8 @@ const FORMAT = "raftlab/latest/1";
 export const LATEST_FILE = `${BUILT}/latest.json`;
 
 function read(file: string): ResultsBySubmission {
-  if (!existsSync(file)) return {};
   // A truncated file counts as empty. Later runs will rebuild it.
-  const kept = parsedJson(readFileSync(file, "utf8")) as { format: string; results: ResultsBySubmission } | undefined;
+  const kept = parsedJson(readTextOrEmpty(file)) as { format: string; results: ResultsBySubmission } | undefined;
   return kept?.format === FORMAT ? kept.results : {};
 }
 

@@ -3,13 +3,12 @@
  * tests.
  */
 import { basename } from "node:path";
-import { outputsOf, packagesFor, projectRoot } from "../../base/index";
+import { outputsOf, packagesFor, projectRoot, readUnixText } from "../../base/index";
 import { kitVersion } from "../../run/index";
 import { DECLARATIONS } from "../../submission/index";
 import { bundleInMemory, shippedPath } from "../bundling";
 import type { Release } from "../course/release";
 import { insideFiles } from "../inside-files";
-import { readUnixText } from "../read-text";
 import { kitLock, manifestFiles, runtimeManifests } from "../runtime-lock";
 import { versionFiles } from "../version-files";
 

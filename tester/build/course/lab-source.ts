@@ -1,7 +1,7 @@
 /** Finds the imports and definitions of a course's source file, without running or compiling it. */
 import { posix } from "node:path";
 import { UsageError } from "../../base/usage-error";
-import { readText } from "../read-text";
+import { readText } from "../../base/read-text";
 
 /** Matches the extensions of source files, including the `.txt` that some editors append. */
 export const CODE = /\.[cm]?[jt]sx?(\.txt)?$/i;

@@ -2,7 +2,7 @@
 import { zipSync, type Zippable, type ZippableFile } from "fflate";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { builtPath, outputsOf, packagesFor, UsageError } from "../../base/index";
+import { builtPath, outputsOf, packagesFor, readUnixText, UsageError } from "../../base/index";
 import { currentCourse } from "../../course/index";
 import { kitVersion } from "../../run/index";
 import {
@@ -15,7 +15,6 @@ import {
 import { shippedPath } from "../bundling";
 import { insideFiles } from "../inside-files";
 import { LICENSES, licenseSection } from "../licenses";
-import { readUnixText } from "../read-text";
 import { kitLock, manifestFiles, runtimeManifests } from "../runtime-lock";
 import { BUNDLED_NODE, withNode } from "./node";
 

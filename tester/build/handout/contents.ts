@@ -1,7 +1,16 @@
 /** Generates the students' repository from the kit's files alone, so the same kit always gives the same bytes. */
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { builtPath, jsonFile, OUTPUTS, outputsOf, projectRoot, type FolderContents } from "../../base/index";
+import {
+  builtPath,
+  jsonFile,
+  OUTPUTS,
+  outputsOf,
+  projectRoot,
+  readFiles,
+  readJson,
+  readText,
+  type FolderContents,
+} from "../../base/index";
 import { DECLARATIONS } from "../../submission/index";
 import { filesAt } from "../course/lab-files";
 import { LAB_LIST } from "../course/lab-list";
@@ -9,7 +18,6 @@ import type { Release } from "../course/release";
 import { readSource } from "../entries";
 import { insideFiles } from "../inside-files";
 import { LAUNCHER } from "../lab-scripts";
-import { readJson, readText } from "../read-text";
 import { closureOf } from "../sources";
 import { devContainerOf, versionFiles } from "../version-files";
 import type { HandoutForm } from "./earlier";
@@ -30,10 +38,6 @@ const TASKS = ".vscode/tasks.json";
 
 /** Lets an editor resolve the imports of the labs' tests. The jest suites import a bundle, which has no types. */
 const LABS_CONFIG = { extends: "../my-tests/tsconfig.json", include: ["**/*.ts"], exclude: ["**/*.test.ts"] };
-
-function copiesOf(root: string, paths: Iterable<string>): HandoutFile[] {
-  return [...paths].map((path) => [path, readFileSync(join(root, path))]);
-}
 
 function makefileOf(root: string): string {
   const parts = readText(root, "Makefile").split(KIT_TARGETS);
@@ -79,7 +83,7 @@ function testerSourcesOf({ root, texts }: Release): HandoutFile[] {
   const sources = closureOf(root, [...programs.map((name) => OUTPUTS[name].entry), ...DECLARATIONS], texts);
   // The entries also list files that students don't get, so these copies import each file directly.
   const direct = [...sources].map((path): HandoutFile => [path, readSource(root, join(root, path))]);
-  return [...direct, ...copiesOf(root, [...insideFiles(root), LAUNCHER, FORWARDER]), ...texts];
+  return [...direct, ...readFiles(root, [...insideFiles(root), LAUNCHER, FORWARDER]), ...texts];
 }
 
 function contentsOf(files: readonly HandoutFile[]): Map<string, Buffer> {
@@ -95,7 +99,7 @@ export function readableFilesOf(release: Release, { packed }: Pick<HandoutForm, 
   const { root } = release;
   const taken = [...TAKEN.flatMap((path) => filesAt(root, path)), ...starterOf(release), ...labSources(release)];
   const contents = contentsOf([
-    ...copiesOf(root, taken),
+    ...readFiles(root, taken),
     ...(packed ? [] : testerSourcesOf(release)),
     ...readingsOf(release),
     ...toolFilesOf(release),

@@ -1,7 +1,7 @@
 /** Reads the options of the handout in a folder, so that omitting a flag doesn't change what students have. */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { parsedJson, SUMS, UsageError } from "../../base/index";
+import { parsedJson, readTextOrEmpty, SUMS, UsageError } from "../../base/index";
 import { currentCourse, labNames } from "../../course/index";
 import { labsFrom } from "../course/release";
 
@@ -27,7 +27,7 @@ interface HandoutChoice extends HandoutForm {
 
 function hadHints(out: string): boolean {
   const file = join(out, "package.json");
-  const manifest = existsSync(file) && parsedJson(readFileSync(file, "utf8").trimStart());
+  const manifest = parsedJson(readTextOrEmpty(file).trimStart());
   if (!manifest) throw new UsageError(`${file} can't be read. Restore it, or add --hints or --no-hints.`);
   return (manifest as { raftlab?: { hints?: boolean } }).raftlab?.hints !== false;
 }
@@ -37,7 +37,7 @@ function hadHints(out: string): boolean {
  * UsageError
  */
 export function withEarlier(out: string, { labs, force, packed, hints }: HandoutOptions): HandoutChoice {
-  const sums = existsSync(join(out, SUMS)) ? readFileSync(join(out, SUMS), "utf8") : "";
+  const sums = readTextOrEmpty(out, SUMS);
   const isHandout = / {2}labs\/.+\/README\.md$/m.test(sums);
   const before = labNames().filter((lab) => isHandout && existsSync(join(out, "labs", lab, "README.md")));
   return {

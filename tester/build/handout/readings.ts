@@ -6,6 +6,7 @@ import { filesAt, isSecret } from "../course/lab-files";
 import { CODE } from "../course/lab-source";
 import type { Release } from "../course/release";
 import { forCourse } from "./course-text";
+import { readText } from "../../base/index";
 
 const README = "tester/build/handout/README.md";
 
@@ -61,7 +62,7 @@ export function readmeOf(release: Release): string {
     const link = `[${labPart(lab).title.replace(/[|[\]]/g, "\\$&")}](labs/${lab}/README.md)`;
     return `| ${lab.toUpperCase()} | ${link}${lab === first ? ": start here" : ""} |`;
   });
-  return readFileSync(join(release.root, README), "utf8")
+  return readText(release.root, README)
     .replaceAll("test-2a", `test-${first}`)
     .replaceAll("Lab 2A", `Lab ${first.toUpperCase()}`)
     .replace(/^\| 2A .*$/m, () => rows.join("\n"));

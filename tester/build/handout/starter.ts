@@ -1,7 +1,7 @@
 /** Chooses the starter files of the released lab parts. */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
-import { kitRoot, projectRoot, UsageError } from "../../base/index";
+import { kitRoot, projectRoot, readText, UsageError } from "../../base/index";
 import { dependenciesOf, isLab, labNames, labPart } from "../../course/index";
 import { filesAt } from "../course/lab-files";
 import type { Release } from "../course/release";
@@ -29,7 +29,7 @@ export function withDependencies(labs: readonly string[]): string[] {
 function checkGaps(root: string, file: string): void {
   if (!existsSync(join(root, file)))
     throw new UsageError(`A lab part lists ${file} as a starter file, but that file doesn't exist.`);
-  const text = readFileSync(join(root, file), "utf8");
+  const text = readText(root, file);
   const isFilled = (lab: string) => !new RegExp(`todo\\(\\s*["'\`]${lab}["'\`]`).test(text);
   const filled = labNames().filter((lab) => labPart(lab).gaps.includes(file) && isFilled(lab));
   if (filled.length > 0)

@@ -3,9 +3,8 @@
  * bytes.
  */
 import { createHash } from "node:crypto";
-import { readFileSync } from "node:fs";
-import { basename, join } from "node:path";
-import { jsonFile, outputsOf, packagesFor } from "../../base/index";
+import { basename } from "node:path";
+import { jsonFile, outputsOf, packagesFor, readFiles } from "../../base/index";
 import { DECLARATIONS } from "../../submission/index";
 import { bundleInMemory, shippedPath } from "../bundling";
 import type { Release } from "../course/release";
@@ -35,7 +34,7 @@ export async function testerPackageOf(release: Release): Promise<TesterPackage> 
   const copied = ["LICENSE", LAUNCHER, ...DECLARATIONS, ...insideFiles(root)];
   const bytes = packageTarball([
     ["package.json", jsonFile(manifest)],
-    ...copied.map((path) => [path, readFileSync(join(root, path))] as const),
+    ...readFiles(root, copied),
     ...declarationsOf(release),
     ...built.map(({ path, text }) => [shippedPath(basename(path)), withShortPaths(text)] as const),
   ]);

@@ -2,9 +2,7 @@
  * Infers the release of a course that doesn't set `defaults`. Only the course's own sources count. An upgrade rewrites
  * package.json, the lock file and `vendor/`, and a clone lacks `.raftlab/` and the grades.
  */
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
-import { SETTINGS_FILE } from "../../base/index";
+import { readTextOrEmpty, SETTINGS_FILE } from "../../base/index";
 import { LAST_UNRECORDED } from "../../course/index";
 import type { CourseSettings, DefaultsRelease } from "../../settings";
 import { filesAt } from "../course/lab-files";
@@ -19,18 +17,16 @@ const WRITTEN_BY_0_3: readonly (readonly [path: string, phrase: string])[] = [
   ["README.md", "counts for the grade, and stays with you"],
 ];
 
-function contains(file: string, phrase: string): boolean {
-  return existsSync(file) && readFileSync(file, "utf8").includes(phrase);
-}
-
 /** Whether the course uses a setting or a law's field that version 0.3 didn't have. */
 function hasNewerNames(course: string, { scope, continuations, grading }: Partial<CourseSettings>): boolean {
   if ((scope ?? continuations ?? grading?.safetyCap) !== undefined) return true;
-  return filesAt(course, "labs").some((path) => path.endsWith(".ts") && contains(join(course, path), "isSafety:"));
+  return filesAt(course, "labs").some(
+    (path) => path.endsWith(".ts") && readTextOrEmpty(course, path).includes("isSafety:"),
+  );
 }
 
 /** @param given the exports of the course's settings file */
 export function inferredRelease(course: string, given: Partial<CourseSettings>): DefaultsRelease {
-  const isOld = WRITTEN_BY_0_3.some(([path, phrase]) => contains(join(course, path), phrase));
+  const isOld = WRITTEN_BY_0_3.some(([path, phrase]) => readTextOrEmpty(course, path).includes(phrase));
   return isOld && !hasNewerNames(course, given) ? "0.3" : LAST_UNRECORDED;
 }

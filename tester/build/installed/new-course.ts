@@ -1,8 +1,7 @@
 /** The files of a new course. */
 import { resolve } from "node:path";
-import { BUILT, jsonFile, SETTINGS_FILE } from "../../base/index";
+import { BUILT, jsonFile, readText, SETTINGS_FILE } from "../../base/index";
 import type { Scope } from "../../settings";
-import { readText } from "../read-text";
 import { versionFiles } from "../version-files";
 
 const TEMPLATES = {

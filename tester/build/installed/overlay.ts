@@ -1,8 +1,8 @@
 /** Assembles a course's kit by overlaying the course's own files on the package's sources. */
 import { createHash } from "node:crypto";
-import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { BUILT, makeFolder, packageFolder, SETTINGS_FILE, SITE_PARTS, UsageError } from "../../base/index";
+import { BUILT, makeFolder, packageFolder, readFiles, SETTINGS_FILE, SITE_PARTS, UsageError } from "../../base/index";
 import { filesAt } from "../course/lab-files";
 import { packedFiles } from "./packed-files";
 import { manifestIn, wantedBy } from "./find-course";
@@ -10,10 +10,6 @@ import { unpackedFiles } from "./unpacked";
 import { wholeSettings } from "./whole-settings";
 
 const COURSE_FOLDERS = ["labs", "starter"];
-
-function contentsOf(root: string, files: readonly string[]): Map<string, Buffer> {
-  return new Map(files.map((file) => [file, readFileSync(join(root, file))]));
-}
 
 /** A snapshot of a course's kit. The files are read once, so the hash always matches what is written. */
 export class Overlay {
@@ -28,10 +24,10 @@ export class Overlay {
 
   constructor(kit: string, course: string) {
     const shipped = packedFiles(kit).filter((path) => !path.startsWith(BUILT) || path.startsWith(SITE_PARTS));
-    this.sources = new Map([...contentsOf(kit, shipped), ...unpackedFiles(kit)]);
+    this.sources = new Map([...readFiles(kit, shipped), ...unpackedFiles(kit)]);
     const own = COURSE_FOLDERS.flatMap((folder) => filesAt(course, folder));
     const settings = wholeSettings(kit, course, (note) => this.notes.push(note));
-    this.own = contentsOf(course, own).set(SETTINGS_FILE, Buffer.from(settings));
+    this.own = readFiles(course, own).set(SETTINGS_FILE, Buffer.from(settings));
     this.links = Object.keys(wantedBy(manifestIn(kit))).flatMap((name): [string, string][] => {
       const folder = packageFolder(name, kit);
       return folder === undefined || folder === packageFolder(name, course) ? [] : [[name, folder]];

@@ -5,7 +5,7 @@
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { BUILT } from "../../base/outputs";
-import { readJson, readText } from "../read-text";
+import { readJson, readText } from "../../base/read-text";
 
 const NEVER_PACKED = ["package-lock.json", ".gitignore", ".npmrc"];
 const KEPT = `${BUILT}/unpacked.json`;

@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
-import { builtPath, UsageError } from "../../base/index";
+import { builtPath, readFiles, UsageError } from "../../base/index";
 import { packageTarball } from "../tarball";
 import { manifestIn } from "./find-course";
 import { pathOfSpec } from "./new-course";
@@ -20,7 +20,7 @@ function packCheckout(checkout: string): [name: string, bytes: Buffer] {
   const prepare = join(checkout, builtPath("prepare-site.js"));
   if (existsSync(prepare) && spawnSync(process.execPath, [prepare]).status !== 0)
     throw new UsageError(`${checkout} can't build the site's assets: run npm ci there.`);
-  const files = packedFiles(checkout).map((path) => [path, readFileSync(join(checkout, path))] as const);
+  const files = [...readFiles(checkout, packedFiles(checkout))];
   return [`raftlab-${version}.tgz`, packageTarball(files)];
 }
 

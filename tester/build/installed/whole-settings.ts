@@ -1,8 +1,8 @@
 /** Fills in a course's raftlab.config.ts with the kit's defaults, so that existing courses needn't add new settings. */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { builtPath, mistakeAt, SETTINGS_FILE, type UsageError } from "../../base/index";
+import { builtPath, mistakeAt, readTextOrEmpty, SETTINGS_FILE, type UsageError } from "../../base/index";
 import { exportsOfSource, type Settings } from "../../grade/index";
 import type { CourseSettings, DefaultsRelease } from "../../settings";
 import { SETTING_NAMES, settingsText } from "../course/settings-text";
@@ -31,8 +31,7 @@ function fillInDefaults(given: unknown, defaults: unknown, path = ""): unknown {
 
 /** Returns an error for the settings file. Its line is found by searching the file for each of `words` in turn. */
 export function mistakeInSettings(course: string, words: readonly string[], text: string): UsageError {
-  const file = join(course, SETTINGS_FILE);
-  const source = existsSync(file) ? readFileSync(file, "utf8") : "";
+  const source = readTextOrEmpty(course, SETTINGS_FILE);
   const code = source.replace(/^\s*(\/\/.*|\/\*[^]*?\*\/)/gm, (comment) => comment.replace(/[^\n]/g, " "));
   const at = words.reduce((from, word) => Math.max(from, code.indexOf(word, from)), -1);
   return mistakeAt(SETTINGS_FILE, at < 0 ? undefined : code.slice(0, at).split("\n").length, text);

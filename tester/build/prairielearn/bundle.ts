@@ -3,12 +3,11 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { builtPath, jsonFile, outputsOf, sha256 } from "../../base/index";
+import { builtPath, jsonFile, outputsOf, readUnixText, sha256 } from "../../base/index";
 import { shippedPath } from "../bundling";
 import { publicImageFiles } from "../classroom50/bundle";
 import type { Release } from "../course/release";
 import { zipOf } from "../gradescope/bundle";
-import { readUnixText } from "../read-text";
 
 const RECIPES = "docs/instructors/recipes";
 const SCRIPT = "prairielearn-run.sh";

@@ -2,9 +2,8 @@
  * Remembers the runs that failed last time, so that the next command can run them first. Nothing else depends on this
  * cache.
  */
-import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { BUILT, projectRoot, sha256, unlessRefused, writeWholeFile } from "../../base/index";
+import { BUILT, projectRoot, readJson, sha256, unlessRefused, writeWholeFile } from "../../base/index";
 import { bySimplicity, type EarlyRun, type ScenarioResult } from "../../run/index";
 
 function fileOf(impl: string, project: string): string {
@@ -18,7 +17,7 @@ function isRun(value: Partial<EarlyRun> | null): boolean {
 /** Returns the failed runs in the order that the student sees them, or none if the file is damaged. */
 export function lastFailures(impl: string, project = projectRoot()): EarlyRun[] {
   try {
-    return (JSON.parse(readFileSync(fileOf(impl, project), "utf8")) as EarlyRun[]).filter(isRun);
+    return (readJson(fileOf(impl, project)) as EarlyRun[]).filter(isRun);
   } catch {
     return [];
   }

@@ -1,7 +1,7 @@
 /** Finds the files in my-tests/ and loads the scenarios among them. The grading commands never use this module. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { nearest, projectRoot, UsageError } from "../../base/index";
+import { nearest, projectRoot, readText, UsageError } from "../../base/index";
 import {
   checkLab,
   chooseScenarios,
@@ -58,7 +58,7 @@ function isTestOfCourse(lab: string, name: string): boolean {
 function scenarioIn(root: string, file: string): ListedScenario[] {
   const [, lab, stem, ...deeper] = file.replace(/\.ts$/, "").split("/");
   if (!isLab(lab) || stem === undefined || deeper.length > 0) {
-    if (!/^export default (myS|s)cenario\(/m.test(readFileSync(join(root, file), "utf8"))) return [];
+    if (!/^export default (myS|s)cenario\(/m.test(readText(root, file))) return [];
     const folders = labNames().map((each) => `${each}/`);
     throw new UsageError(`Move ${file} into the folder of its lab part in ${OWN_FOLDER}/: ${folders.join(", ")}.`);
   }

@@ -1,7 +1,7 @@
 /** Copies a submission's graded files into a folder of the grader's own, where the tests run them. */
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { join, dirname } from "node:path";
-import { few, machineSentence, makeFolder, systemCode, withFile } from "../../base/index";
+import { few, machineSentence, makeFolder, readText, systemCode, withFile } from "../../base/index";
 import { changedFilesFault, fileNamesUnder, verifyChecksum } from "../../run/index";
 import { asOwn, languageOfFiles, type LentReplica } from "../../submission/index";
 import { folderName } from "./folder-name";
@@ -92,7 +92,7 @@ function stagingFault(files: readonly SubmittedFile[], impl: string): string | u
 /** Reads back the files that {@link stage} wrote. @throws KitFault if they are missing or have changed */
 export function stagedFiles({ impl, hash }: Candidate): SubmittedFile[] {
   verifyChecksum(impl, hash);
-  return fileNamesUnder(impl).map((name) => ({ name, text: readFileSync(join(impl, name), "utf8") }));
+  return fileNamesUnder(impl).map((name) => ({ name, text: readText(impl, name) }));
 }
 
 /** Writes a submission's files to the folder in which they are run, which no other submission may share. */

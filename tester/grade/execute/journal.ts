@@ -2,8 +2,16 @@
  * The grading journal, with one line for each lab part of each submission. A result from a file or from another machine
  * is checked against its plan when it is read.
  */
-import { existsSync, readFileSync } from "node:fs";
-import { indexBy, Journal, MachineFault, parsedJson, parseStored, sumBy, withFile } from "../../base/index";
+import {
+  indexBy,
+  Journal,
+  MachineFault,
+  parsedJson,
+  parseStored,
+  readTextOrEmpty,
+  sumBy,
+  withFile,
+} from "../../base/index";
 import type { LabPlan, PlannedTest } from "../plan";
 import { objectionIn, unitSchema, type Unit, type LabGrade, type TestGrade } from "../result";
 import { scoredLab } from "./unit";
@@ -62,7 +70,7 @@ export class GradeJournal {
    * @param ground if given, only results for its plans are added
    */
   takeOver(file: string, ground?: Ground): void {
-    const lines = existsSync(file) ? withFile(file, () => readFileSync(file, "utf8")).split("\n") : [];
+    const lines = withFile(file, () => readTextOrEmpty(file)).split("\n");
     const read = lines.map((line) => parseStored(unitSchema, parsedJson(line)));
     const units = read.flatMap((each) => (each.success ? [each.data] : []));
     const fits = (unit: Unit): boolean => !ground || (ground.plans.has(unit.groundHash) && !objectionTo(unit, ground));

@@ -1,7 +1,14 @@
 /** Remembers the failure that the student saw last, so that `raftlab hint` and `raftlab fixed` need no token. */
-import { existsSync, readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
-import { BUILT, parsedJson, projectRoot, unlessRefused, UsageError, writeWholeFile } from "../../../base/index";
+import {
+  BUILT,
+  parsedJson,
+  projectRoot,
+  readTextOrEmpty,
+  unlessRefused,
+  UsageError,
+  writeWholeFile,
+} from "../../../base/index";
 import { parseToken } from "../../../course/index";
 import { DEFAULT_IMPL } from "../../../report/index";
 import type { SubmissionAsked } from "../../submission";
@@ -28,8 +35,7 @@ export function keepLastShown({ token, impl }: ShownFailure, project = projectRo
  * @throws UsageError if no failure is remembered
  */
 export function lastShown(project = projectRoot()): ShownFailure {
-  const file = join(project, FILE);
-  const kept = existsSync(file) ? parsedJson(readFileSync(file, "utf8")) : undefined;
+  const kept = parsedJson(readTextOrEmpty(project, FILE));
   const { token, impl } = (kept ?? {}) as Partial<ShownFailure>;
   if (typeof token !== "string" || typeof impl !== "string")
     throw new UsageError("There is no recent failure. Run the tests first, or add the token of a failure.");

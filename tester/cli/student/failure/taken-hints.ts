@@ -1,8 +1,16 @@
 /** Records which hints a student has used, in case an instructor asks. The file is stored next to the code. */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
-import { jsonFile, parsedJson, projectRoot, typedText, UsageError, writeWholeFile } from "../../../base/index";
+import {
+  jsonFile,
+  parsedJson,
+  projectRoot,
+  readTextOrEmpty,
+  typedText,
+  UsageError,
+  writeWholeFile,
+} from "../../../base/index";
 
 export const HINTS_FILE = "hints.json";
 
@@ -40,7 +48,6 @@ export function takeHint(token: string, rule: string, all: number, folder = proj
 
 /** Whether the course allows hints. `raftlab handout --no-hints` disables them in package.json. */
 export function areHintsAllowed(): boolean {
-  const file = join(projectRoot(), "package.json");
-  const manifest = existsSync(file) ? parsedJson(readFileSync(file, "utf8")) : undefined;
+  const manifest = parsedJson(readTextOrEmpty(projectRoot(), "package.json"));
   return (manifest as { raftlab?: { hints?: boolean } } | undefined)?.raftlab?.hints !== false;
 }
