@@ -1,8 +1,8 @@
 /** Builds the outputs listed in base/outputs.ts with esbuild. All their esbuild options are in this file. */
-import { mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build, type BuildOptions, type OutputFile, type Plugin } from "esbuild";
-import { BUILT, builtPath, EXTERNALS, OUTPUTS, type OutputName, type OutputRuntime } from "../base/outputs";
+import { BUILT, builtPath, EXTERNALS, OUTPUTS, outputsOf, type OutputName, type OutputRuntime } from "../base/outputs";
 import { NODE_BUNDLE } from "../engine/realm/node-modules/names";
 import { findLabs, type LabFiles } from "./course/lab-files";
 import { withLabs } from "./course/lab-list";
@@ -97,4 +97,9 @@ export async function buildOutputs(kit: string, names: readonly OutputName[], mo
 export async function bundledPackage(kit: string, module: string, plugins: Plugin[]): Promise<Uint8Array> {
   const options = { ...BUNDLING.node, external: [], entryPoints: [module], absWorkingDir: kit, plugins };
   return (await build({ ...options, write: false })).outputFiles[0].contents;
+}
+
+/** Returns the built files of a grader as they are on disk, with any hidden tests, by their shipped paths. */
+export function builtGrader(kit: string): [path: string, bytes: Buffer][] {
+  return outputsOf("gradescope").map((name) => [shippedPath(name), readFileSync(join(kit, builtPath(name)))]);
 }

@@ -1,4 +1,5 @@
 /** A web server that serves one folder on the loopback interface. */
+import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -24,6 +25,6 @@ export async function serveFolder(folder: string, port: number): Promise<{ serve
       () => response.writeHead(404).end(),
     );
   });
-  await new Promise<void>((resolve, reject) => server.once("error", reject).listen(port, "127.0.0.1", resolve));
+  await once(server.listen(port, "127.0.0.1"), "listening");
   return { server, address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/` };
 }

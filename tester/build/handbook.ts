@@ -25,6 +25,8 @@ markdown.core.ruler.push("anchors", ({ tokens }) => {
 
 export interface HandbookPage {
   path: string;
+  /** The path of the rendered page. */
+  link: string;
   title: string;
   markup: string;
 }
@@ -45,7 +47,7 @@ export function handbookPages(readings: FolderContents): HandbookPage[] {
         .replace(/(<a href="(?!\w+:)[^"#]*)\.md(?=["#])/g, "$1.html")
         // Let keyboard users scroll blocks that are wider than the screen.
         .replace(/<(pre|table)>/g, '<$1 tabindex="0">');
-      return { path, title: /^# (.+)$/m.exec(text)?.[1] ?? path, markup };
+      return { path, link: path.replace(/\.md$/, ".html"), title: /^# (.+)$/m.exec(text)?.[1] ?? path, markup };
     });
 }
 
@@ -65,12 +67,11 @@ export function standalone(readings: FolderContents, { path, markup }: HandbookP
 }
 
 /** Returns the text under each heading, for the search index. */
-function sectionsOf({ path, title, markup }: HandbookPage): FoundSection[] {
+function sectionsOf({ link, title, markup }: HandbookPage): FoundSection[] {
   const [, ...parts] = markup.split(/<h[1-6] id="/);
   return parts.map((part) => {
     const [, anchor, heading, rest] = /^([^"]*)"[^>]*>(.*?)<\/h\d>([^]*)$/.exec(part)!;
-    const link = `${path.replace(/\.md$/, ".html")}#${anchor}`;
-    return { link, page: title, heading: textOf(heading), text: textOf(rest) };
+    return { link: `${link}#${anchor}`, page: title, heading: textOf(heading), text: textOf(rest) };
   });
 }
 
@@ -82,7 +83,7 @@ function textOf(markup: string): string {
 function navigation(pages: readonly HandbookPage[], shown: HandbookPage, up: string): string {
   const items = pages.map((page) => {
     const current = page === shown ? ' aria-current="page"' : "";
-    return `<li><a href="${up}${page.path.replace(/\.md$/, ".html")}"${current}>${escape(page.title)}</a></li>`;
+    return `<li><a href="${up}${page.link}"${current}>${escape(page.title)}</a></li>`;
   });
   return `<ul>${items.join("")}</ul>`;
 }
@@ -114,7 +115,7 @@ function frame(pages: readonly HandbookPage[], page: HandbookPage): string {
 export function writeHandbook(readings: FolderContents, site: string, pages: readonly HandbookPage[]): void {
   const files = [
     ...[...readings].filter(([path]) => !path.endsWith(".md")),
-    ...pages.map((page) => [page.path.replace(/\.md$/, ".html"), frame(pages, page)] as const),
+    ...pages.map((page) => [page.link, frame(pages, page)] as const),
   ];
   for (const [path, contents] of files) writeWholeFile(join(site, path), contents);
   // A script rather than JSON, because a page opened from a file: URL can't fetch data.

@@ -101,8 +101,7 @@ class KitHasher {
    * sources.
    */
   async engine(): Promise<string> {
-    const roots = JUDGES.map((path) => join(this.kit, path));
-    const code = await this.hash(roots, isJudging);
+    const code = await this.hash(JUDGES, isJudging);
     return hashOf(
       code,
       DECLARATIONS.map((path) => tokensOf(join(this.kit, path))),
@@ -114,7 +113,7 @@ class KitHasher {
   async lab({ lab, scenarios, laws, hidden }: LabFiles): Promise<[open: string, hidden: string]> {
     // An added test or law is named after its file, so these paths are part of the hash.
     const hashed = async (paths: readonly string[]): Promise<string> => {
-      const roots = paths.map((path) => join(this.kit, "labs", lab, `${path}.ts`));
+      const roots = paths.map((path) => join("labs", lab, `${path}.ts`));
       return hashOf(paths, await this.hash(roots, (path) => !path.startsWith("tester/")));
     };
     const open = ["lab", ...scenarios.map((name) => `scenarios/${name}`), ...laws.map((name) => `laws/${name}`)];
@@ -122,22 +121,21 @@ class KitHasher {
   }
 
   hashUngraded(): Promise<string> {
-    const roots = UNGRADED_SCENARIOS.map((path) => join(this.kit, path));
-    return this.hash(roots, () => false);
+    return this.hash(UNGRADED_SCENARIOS, () => false);
   }
 
   /**
    * Hashes the code that explains failures. Call it last, because it includes the hints from the engine and the labs.
    */
   async explanations(): Promise<string | undefined> {
-    const roots = EXPLAINERS.map((path) => join(this.kit, path));
-    if (!roots.every((file) => existsSync(file))) return undefined;
-    const code = await this.hash(roots, (path) => path.startsWith("tester/") && !LEFT_OUT.includes(path));
+    if (!EXPLAINERS.every((path) => existsSync(join(this.kit, path)))) return undefined;
+    const code = await this.hash(EXPLAINERS, (path) => path.startsWith("tester/") && !LEFT_OUT.includes(path));
     return hashOf(code, [...this.hints].sort());
   }
 
   private async hash(roots: readonly string[], counts: (path: string) => boolean): Promise<string> {
-    const { code, hints } = await this.hasher.hash(roots, (file) =>
+    const files = roots.map((path) => join(this.kit, path));
+    const { code, hints } = await this.hasher.hash(files, (file) =>
       counts(relative(this.kit, file).replaceAll(sep, "/")),
     );
     for (const hint of hints) this.hints.add(hint);

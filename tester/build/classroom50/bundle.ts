@@ -16,7 +16,7 @@ const DOCKERFILE = "tester/build/classroom50/Dockerfile";
 const AUTOGRADER = "docs/instructors/recipes/classroom50-autograder.py";
 
 /** Returns the Docker build context of an image without hidden tests. */
-export async function publicImageFiles(release: Release): Promise<Map<string, Buffer>> {
+export async function publicImageFiles(release: Release): Promise<Map<string, string>> {
   const textOf = (path: string): string => readUnixText(release.root, path);
   // Build again, because the kit's own build includes all lab parts and the hidden tests.
   const built = await bundleInMemory(
@@ -32,8 +32,7 @@ export async function publicImageFiles(release: Release): Promise<Map<string, Bu
     ...Object.entries(manifestFiles(runtime)),
     ...versionFiles(projectRoot(), release.root),
   ];
-  const texts = [...kit.map(([path, text]) => [`kit/${path}`, text]), ["Dockerfile", textOf(DOCKERFILE)]];
-  return new Map(texts.map(([path, text]) => [path, Buffer.from(text)]));
+  return new Map(kit.map(([path, text]) => [`kit/${path}`, text])).set("Dockerfile", textOf(DOCKERFILE));
 }
 
 /**
@@ -41,8 +40,8 @@ export async function publicImageFiles(release: Release): Promise<Map<string, Bu
  *
  * @param args the arguments of `raftlab grade-one`, without the submission's folder and the output files
  */
-export async function classroom50Files(release: Release, args: readonly string[]): Promise<Map<string, Buffer>> {
+export async function classroom50Files(release: Release, args: readonly string[]): Promise<Map<string, string>> {
   const options = [...args, "--write", "classroom50=result.json"].map((word) => JSON.stringify(word)).join(", ");
   const script = readUnixText(release.root, AUTOGRADER).replace(/^options = .*$/m, () => `options = [${options}]`);
-  return (await publicImageFiles(release)).set("autograder.py", Buffer.from(script));
+  return (await publicImageFiles(release)).set("autograder.py", script);
 }

@@ -1,8 +1,6 @@
 /** Packs the grader as a Gradescope autograder zip. */
 import { zipSync, type Zippable, type ZippableFile } from "fflate";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { builtPath, outputsOf, packagesFor, readUnixText, UsageError } from "../../base/index";
+import { packagesFor, readFiles, readUnixText, UsageError } from "../../base/index";
 import { currentCourse } from "../../course/index";
 import { kitVersion } from "../../run/index";
 import {
@@ -12,7 +10,7 @@ import {
   type ByLanguage,
   type LentReplica,
 } from "../../submission/index";
-import { shippedPath } from "../bundling";
+import { builtGrader } from "../bundling";
 import { insideFiles } from "../inside-files";
 import { LICENSES, licenseSection } from "../licenses";
 import { kitLock, manifestFiles, runtimeManifests } from "../runtime-lock";
@@ -23,6 +21,9 @@ const PROGRAMS = [
   ...SCRIPTS,
   ...loadLanguages().flatMap(({ id, releasePrograms }) => releasePrograms.map((path) => `${id}/${path}`)),
 ];
+
+/** The contents of a bundle, by path. */
+export type BundleFiles = Map<string, string | Buffer>;
 
 export interface BundleOptions {
   /** The arguments of `raftlab grade-one`, without the submission's folder and the output files. */
@@ -35,29 +36,29 @@ export interface BundleOptions {
 }
 
 /** Returns a zip whose bytes depend only on these files. */
-export function zipOf(files: ReadonlyMap<string, Buffer>): Uint8Array {
+export function zipOf(files: BundleFiles): Uint8Array {
   const entries = [...files].sort(([a], [b]) => (a < b ? -1 : 1));
-  return zipSync(Object.fromEntries(entries.map(([name, text]) => [name, entry(name, text)])) as Zippable);
+  return zipSync(
+    Object.fromEntries(
+      entries.map(([name, text]) => [name, entry(name, typeof text === "string" ? Buffer.from(text) : text)]),
+    ) as Zippable,
+  );
 }
 
 /** Returns the autograder zip. Its bytes depend only on the kit and the options. `kit` is the kit's root folder. */
 export function gradescopeBundle(kit: string, { args, salt, compilers = {}, replica }: BundleOptions): Uint8Array {
-  const read = (path: string): Buffer => readFileSync(join(kit, path));
-  const files = new Map<string, Buffer>([
-    ...outputsOf("gradescope").map((name) => [shippedPath(name), read(builtPath(name))] as const),
-    ...["LICENSE", ...DECLARATIONS].map((path) => [path, read(path)] as const),
-  ]);
+  const files: BundleFiles = new Map([...builtGrader(kit), ...readFiles(kit, ["LICENSE", ...DECLARATIONS])]);
   for (const language of loadLanguages().filter(({ id }) => compilers[id] !== undefined)) {
     const release = language.release(compilers[language.id]!);
     const advice = `Pass the course's version, or change ${language.versionFile}.`;
     const difference = versionDifference(language, release.version, `The folder of --${language.id}`, advice);
     if (difference !== undefined && currentCourse().pinsCompilers) throw new UsageError(difference);
-    for (const name of insideFiles(kit)) files.set(name, read(name));
+    for (const [name, content] of readFiles(kit, insideFiles(kit))) files.set(name, content);
     for (const [name, content] of release.files) files.set(`${language.id}/${name}`, content);
     const license = licenseSection(`${language.name}, in the folder ${language.id}/`, release.license);
-    files.set(LICENSES, Buffer.from(`${files.get(LICENSES)!.toString()}${license}`));
+    files.set(LICENSES, files.get(LICENSES)!.toString() + license);
   }
-  for (const name of SCRIPTS) files.set(name, Buffer.from(readUnixText(kit, "tester/build/gradescope", name)));
+  for (const name of SCRIPTS) files.set(name, readUnixText(kit, "tester/build/gradescope", name));
   const runtime = runtimeManifests(kitVersion(), packagesFor("gradescope"), kitLock(kit));
   const texts: Record<string, string> = {
     ...manifestFiles(withNode(runtime)),
@@ -68,8 +69,7 @@ export function gradescopeBundle(kit: string, { args, salt, compilers = {}, repl
     ...(salt === undefined ? {} : { salt }),
   };
   for (const { name, text } of replica?.files ?? []) texts[name] = text;
-  for (const [name, text] of Object.entries(texts)) files.set(name, Buffer.from(text));
-  return zipOf(files);
+  return zipOf(new Map([...files, ...Object.entries(texts)]));
 }
 
 /**

@@ -1,13 +1,11 @@
 /**
  * Generates the grader for PrairieLearn. Its image must be public, so the hidden tests go into the course's own files.
  */
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { builtPath, jsonFile, outputsOf, readUnixText, sha256 } from "../../base/index";
-import { shippedPath } from "../bundling";
+import { jsonFile, readJson, readUnixText, sha256 } from "../../base/index";
+import { builtGrader } from "../bundling";
 import { publicImageFiles } from "../classroom50/bundle";
 import type { Release } from "../course/release";
-import { zipOf } from "../gradescope/bundle";
+import { zipOf, type BundleFiles } from "../gradescope/bundle";
 
 const RECIPES = "docs/instructors/recipes";
 const SCRIPT = "prairielearn-run.sh";
@@ -18,27 +16,27 @@ const COURSE_FILES = "serverFilesCourse/raftlab";
  *
  * @param args the arguments of `raftlab grade-one`, without the submission's folder and the output files
  */
-export async function prairielearnFiles(release: Release, args: readonly string[]): Promise<Map<string, Buffer>> {
+export async function prairielearnFiles(release: Release, args: readonly string[]): Promise<BundleFiles> {
   const { root } = release;
   const image = [...(await publicImageFiles(release))];
-  const wholeKit = new Map([
+  const wholeKit = new Map<string, string | Buffer>([
     ...image.flatMap(([path, content]) => (path.startsWith("kit/") ? [[path.slice(4), content] as const] : [])),
-    ...outputsOf("gradescope").map((name) => [shippedPath(name), readFileSync(join(root, builtPath(name)))] as const),
+    ...builtGrader(root),
   ]);
   const options = args.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(" ");
-  const script = readUnixText(root, `${RECIPES}/${SCRIPT}`).replace(/^options=.*$/m, () => `options=(${options})`);
-  return new Map<string, Buffer>([
+  const script = readUnixText(root, RECIPES, SCRIPT).replace(/^options=.*$/m, () => `options=(${options})`);
+  return new Map<string, string | Buffer>([
     ...image.map(([path, content]) => [`image/${path}`, content] as const),
     [`${COURSE_FILES}/kit.zip`, Buffer.from(zipOf(wholeKit))],
-    [`${COURSE_FILES}/${SCRIPT}`, Buffer.from(script)],
-    ["info.json", Buffer.from(questionInfo(release))],
-    ["question.html", Buffer.from(readUnixText(root, `${RECIPES}/prairielearn-question.html`))],
+    [`${COURSE_FILES}/${SCRIPT}`, script],
+    ["info.json", questionInfo(release)],
+    ["question.html", readUnixText(root, RECIPES, "prairielearn-question.html")],
   ]);
 }
 
 /** Each question of a course needs its own UUID. This one depends only on the lab parts, so a new bundle keeps it. */
 function questionInfo({ root, labs }: Release): string {
-  const info = JSON.parse(readUnixText(root, `${RECIPES}/prairielearn-info.json`)) as object;
+  const info = readJson(root, RECIPES, "prairielearn-info.json") as object;
   const uuid = sha256([`raftlab ${labs.join()}`]).replace(/(.{8})(.{4}).(.{3}).(.{3})(.{12}).*/, "$1-$2-4$3-8$4-$5");
   return jsonFile({ ...info, uuid, title: `Raft, Lab ${labs.join(", ").toUpperCase()}` });
 }
