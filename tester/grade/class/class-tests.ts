@@ -51,8 +51,7 @@ async function executorFor(candidates: readonly Candidate[], context: ExecutorCo
   // In a small class, each submission gets several child processes, so that no core is idle.
   const jobs = Math.max(1, Math.floor(atOnce / candidates.length));
   const local = new LocalExecutor({ jobs, timeoutMs, confinement, signal });
-  const execute: GraderContext["execute"] = (candidate, lab, _key, earlier) => local.execute(candidate, lab, earlier);
-  return { atOnce, execute, close: async () => local.close() };
+  return { atOnce, execute: local.execute.bind(local), close: async () => local.close() };
 }
 
 async function queueExecutor(
@@ -65,9 +64,10 @@ async function queueExecutor(
   const queue = await QueueExecutor.open(address, kit, signal, listener.note, patienceFor(timeoutMs));
   // Collecting a result removes it, so two graders must not share a job. Job keys therefore include the hostname and
   // folder.
-  const grader = `${hostname()}\n${resolve(out)}`;
-  const execute: GraderContext["execute"] = (candidate, lab, key, earlier) =>
-    queue.execute(candidate, lab, `${grader}\n${key}`, earlier);
+  const execute: GraderContext["execute"] = (candidate, lab, earlier) => {
+    const key = [hostname(), resolve(out), candidate.name, candidate.hash, groundHashOf(kit, lab, candidate)];
+    return queue.execute(candidate, lab, key.join("\n"), earlier);
+  };
   // Queue all jobs at once. The workers decide how many run in parallel.
   return { atOnce: Infinity, execute, close: () => queue.close() };
 }

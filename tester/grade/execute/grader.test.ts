@@ -199,7 +199,7 @@ test("a kit with changed hints reruns only the failing runs, once, and updates o
 test("an executor gets earlier results with the same seeds, and with --force only those of this command", async () => {
   const offered = async (names: string[], hash: string, plan: GradingPlan, changes: Partial<GraderContext> = {}) => {
     const heard: boolean[][] = [];
-    const execute: GraderContext["execute"] = async (_, { lab }, _key, earlier) => {
+    const execute: GraderContext["execute"] = async (_, { lab }, earlier) => {
       heard.push(earlier.map(({ isOwn }) => isOwn));
       const program = { compiled: "c1", sources: "s1" };
       return { result: labWith([testWith()], { lab }), cost: { cpuMs: 1, wallMs: 1, attempts: 1 }, program };

@@ -27,16 +27,10 @@ export interface GraderContext {
   /**
    * Grades one lab part, locally or remotely. Returns undefined if it was canceled.
    *
-   * @param key identifies all inputs of the result
    * @param earlier results for the same plan, newest first; a result for the same program is reused instead of running
    *   the tests
    */
-  execute(
-    candidate: Candidate,
-    lab: LabPlan,
-    key: string,
-    earlier: readonly EarlierResult[],
-  ): Promise<Done | undefined>;
+  execute(candidate: Candidate, lab: LabPlan, earlier: readonly EarlierResult[]): Promise<Done | undefined>;
   signal: AbortSignal;
   /** Called when a lab part is done. `isOld` means that the result came from the journal. */
   done(unit: Unit, isOld: boolean): void;
@@ -145,10 +139,9 @@ class GradingState {
       return unit?.result;
     }
     if (signal.aborted) return undefined;
-    const key = `${submission}\n${submissionHash}\n${groundHash}`;
     const graded =
       fault === undefined
-        ? await this.context.execute(this.candidate, lab, key, this.earlier(groundHash))
+        ? await this.context.execute(this.candidate, lab, this.earlier(groundHash))
         : withoutGrade(lab, fault);
     if (graded === undefined) return undefined;
     const unit = journal.add({ submission, submissionHash, groundHash, explanations: kit.explanations, ...graded });
@@ -178,8 +171,7 @@ class GradingState {
     const isCurrent = known.explanations === kit.explanations || failing.tests.length === 0;
     if (isCurrent || this.candidate.fault !== undefined) return known;
     if (signal.aborted) return undefined;
-    const key = `${known.submission}\n${known.submissionHash}\n${groundHashOf(kit, failing, this.candidate)}`;
-    const again = await this.context.execute(this.candidate, failing, key, []);
+    const again = await this.context.execute(this.candidate, failing, []);
     if (again === undefined) return undefined;
     // If the rerun has no verdict, keep the old messages. The next command will retry.
     if (!isLabGraded(again.result)) return known;
@@ -220,7 +212,7 @@ export async function verify(
       const lab = plan.labs.find((each) => each.lab === before.lab)!;
       // A lab part that wasn't run or ended in a fault has no grade to compare.
       if (before.status === "not-run" || before.status === "fault" || signal.aborted) continue;
-      const done = await execute(candidate, planFor(candidate, lab), "", []);
+      const done = await execute(candidate, planFor(candidate, lab), []);
       const what = done && differenceOf(before, done.result);
       if (what !== undefined) differences.push({ submission: candidate.name, lab: lab.lab, what });
     }

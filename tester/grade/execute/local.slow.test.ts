@@ -45,7 +45,7 @@ async function gradeFiles(
       atOnce: 1,
       signal,
       counts: () => true,
-      execute: (candidate, lab, _key, earlier) => executor.execute(candidate, lab, earlier),
+      execute: (candidate, lab, earlier) => executor.execute(candidate, lab, earlier),
       done: (done) => (unit = done),
     },
   );
