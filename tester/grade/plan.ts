@@ -165,10 +165,11 @@ export function planLabs(
   seeds: SeedPlan,
   rules: PartRules,
 ): LabPlan[] {
-  return [...new Set(scenarios.map(({ lab }) => lab))].map((lab) => {
-    const own = scenarios.filter((scenario) => scenario.lab === lab);
-    return { lab, tests: own.map((scenario) => plannedTest(scenario, seeds, rules)), ...rules };
-  });
+  return [...groupBy(scenarios, ({ lab }) => lab)].map(([lab, own]) => ({
+    lab,
+    tests: own.map((scenario) => plannedTest(scenario, seeds, rules)),
+    ...rules,
+  }));
 }
 
 /** Plans the runs that students make themselves: the public tests, on the seeds of the quick tier. */

@@ -1,7 +1,17 @@
 /** `raftlab handout`: writes the students' repository, or adds lab parts to it. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { counted, joined, kitRoot, line, shownLine, updateFolder, type KeptFile, type Shown } from "../../base/index";
+import {
+  counted,
+  joined,
+  kitRoot,
+  line,
+  shownLine,
+  sumBy,
+  updateFolder,
+  type KeptFile,
+  type Shown,
+} from "../../base/index";
 import {
   filesAt,
   handoutOf,
@@ -60,7 +70,7 @@ export async function handout(out: string, options: HandoutOptions): Promise<num
   const isNextStep = before.length > 0 && release.labs.length > before.length;
   const contents = await handoutOf(release, choice);
   const { hash, kept } = updateFolder(out, contents, { force: options.force || isNextStep, isGivenOnce: isStudents });
-  const size = Math.round([...contents.values()].reduce((sum, { length }) => sum + length, 0) / 1_024);
+  const size = Math.round(sumBy([...contents.values()], ({ length }) => length) / 1_024);
   say(line`${shownLine(out)}: ${contents.size} files, ${size} KiB. Try it there: make check, make test.`);
   for (const each of [
     ...releaseLines(release.labs, asked),

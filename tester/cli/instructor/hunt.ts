@@ -3,7 +3,7 @@ import { Roster, rosterFrom, saltFrom, studentKey, type Student } from "../../gr
 import { defaultProtocol } from "../../course/index";
 import { chooseJobs } from "../../run/index";
 import { runBank } from "./mutants";
-import { checkFree, UsageError } from "../../base/index";
+import { checkFree, groupBy, UsageError } from "../../base/index";
 import { printer } from "./grade/printer";
 
 interface HuntOptions {
@@ -57,9 +57,7 @@ function studentsFrom({ roster, names = "" }: HuntOptions): readonly Student[] {
   if ((roster === undefined) === (typed.size === 0))
     throw new UsageError("List the students with either --roster class.csv or --names ada,grace.");
   const { students } = rosterFrom(roster, {}, printer) ?? new Roster(["login", ...typed].join("\n"));
-  const keys = students.map(studentKey);
-  const lastPlaces = new Map(keys.map((key, i) => [key, i]));
-  const double = keys.find((key, i) => lastPlaces.get(key) !== i);
+  const [double] = [...groupBy(students, studentKey)].find(([, same]) => same.length > 1) ?? [];
   if (double === undefined) return students;
   throw new UsageError(`Two students are named ${double}. Add a "login" or "id" column to the roster.`);
 }

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { languageOfFiles, showName, studentsFiles } from "../../submission/index";
 import { collectSubmission, submissionsIn, type SubmittedFile } from "../../grade/index";
-import { kitRoot, line, shown, UsageError, writeFolder } from "../../base/index";
+import { groupBy, kitRoot, line, shown, UsageError, writeFolder } from "../../base/index";
 import { EXIT } from "../../run/index";
 import { say, sayAside } from "../say";
 import { printer } from "./grade/printer";
@@ -54,7 +54,7 @@ export function jplagExport(submissions: string, out: string, options: { force?:
   const all = readableIn(submissions);
   if (all.length < 2)
     throw new UsageError(`${submissions} has fewer than two readable submissions, so there is nothing to compare.`);
-  const languages = new Set(all.map(({ language }) => language));
+  const languages = groupBy(all, ({ language }) => language);
   // Each command compares one language, so a mixed class gets a folder for each.
   const suffixOf = (language: string): string =>
     languages.size === 1 || language === TYPESCRIPT ? "" : `-${language}`;
@@ -63,7 +63,6 @@ export function jplagExport(submissions: string, out: string, options: { force?:
   for (const { name, language, files } of all) addFiles(contents, `${ROOT}${suffixOf(language)}/${name}`, files);
   writeFolder(out, contents, options);
   say(line`${all.length} submissions for JPlag (https://github.com/jplag/JPlag):\n`);
-  for (const language of languages)
-    printCommand(out, language, suffixOf(language), all.filter((each) => each.language === language).length);
+  for (const [language, own] of languages) printCommand(out, language, suffixOf(language), own.length);
   return EXIT.pass;
 }

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { builtPath, kitRoot, line, packageFolder, projectRoot, UsageError } from "../../base/index";
+import { builtPath, groupBy, kitRoot, line, packageFolder, projectRoot, UsageError } from "../../base/index";
 import { OWN_FOLDER, type ListedScenario } from "../../course/index";
 import { DEFAULT_IMPL } from "../../report/index";
 import { EXIT } from "../../run/index";
@@ -31,12 +31,13 @@ async function testScenarios(
   options: OwnTestOptions,
   test: RunByNames,
 ): Promise<number[]> {
-  const protocols = [...new Set(scenarios.map(({ labProtocol }) => labProtocol))];
-  if (protocols.length > 1 && options.json !== undefined)
-    throw new UsageError(`--json supports only one protocol, but your scenarios use ${protocols.join(" and ")}.`);
+  const byProtocol = groupBy(scenarios, ({ labProtocol }) => labProtocol);
+  if (byProtocol.size > 1 && options.json !== undefined)
+    throw new UsageError(
+      `--json supports only one protocol, but your scenarios use ${[...byProtocol.keys()].join(" and ")}.`,
+    );
   const codes: number[] = [];
-  for (const protocol of protocols) {
-    const tests = scenarios.filter(({ labProtocol }) => labProtocol === protocol);
+  for (const tests of byProtocol.values()) {
     const names = tests.map(({ lab, name }) => `${lab}/${name}`);
     if (codes.length > 0) say(line``);
     codes.push(await test(names));

@@ -14,7 +14,7 @@ import {
   type ListedScenario,
   type Tier,
 } from "../../course/index";
-import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/index";
+import { aligned, groupBy, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/index";
 import { checkLabsSupported, editionAt } from "../course-numbers";
 import { say, widthOfOutput } from "../say";
 import { checkExists } from "../submission";
@@ -61,10 +61,9 @@ export function list(what: readonly string[], impl = DEFAULT_IMPL): number {
   const all = edition === undefined ? labNames() : allLabsAbout(defaultProtocol());
   const chosen = chooseScenarios(what.length === 0 ? all.filter((lab) => isInEdition(edition, lab)) : what);
   const width = widthOfOutput();
-  for (const [i, lab] of [...new Set(chosen.map((each) => each.lab))].entries()) {
+  for (const [i, [lab, own]] of [...groupBy(chosen, (each) => each.lab)].entries()) {
     if (i > 0) say(line``);
     if (edition !== undefined) say(labTitle(lab, numbersIn(edition)));
-    const own = chosen.filter((each) => each.lab === lab);
     const isWhole = scenariosOf(lab).every((each) => own.includes(each));
     for (const each of table([...new Set([...own, ...(isWhole ? testsBeyond(lab) : [])])], width)) say(each);
   }

@@ -1,5 +1,5 @@
 /** Grades a bug hunt. The fix must pass the lab part's tests, and the named rule must match the planted bug. */
-import { counted, indexBy, sha256, sumBy } from "../../base/index";
+import { counted, groupBy, indexBy, sha256, sumBy } from "../../base/index";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -62,13 +62,9 @@ function linesIn(sources: Sources): string[] {
 export function changedLines(before: string, impl: string): number {
   const old = linesOf({ stdin: { contents: before, loader: "ts" } });
   const now = linesIn(new Sources(impl));
-  const left = new Map<string, number>();
-  for (const line of old) left.set(line, (left.get(line) ?? 0) + 1);
-  const kept = now.filter((line) => {
-    const times = left.get(line) ?? 0;
-    left.set(line, times - 1);
-    return times > 0;
-  });
+  const copies = groupBy(old, String);
+  // Each old line can match only one new line.
+  const kept = now.filter((line) => copies.get(line)?.pop() !== undefined);
   return Math.max(old.length, now.length) - kept.length;
 }
 

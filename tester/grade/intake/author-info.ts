@@ -1,6 +1,7 @@
 /** Information about a submission's author, besides the submission's name. */
 import type { Student } from "../student";
 import type { PlatformName } from "./platform-name";
+import { groupBy } from "../../base/index";
 
 /** A field is empty if the platform doesn't provide it. */
 export type Submitter = Pick<Student, "name" | "id" | "login">;
@@ -30,9 +31,9 @@ export interface AuthorInfo {
 
 /** Returns the prefix that most submission names share, such as `raft-labs`, or "" if there is none. */
 export function sharedStart(names: readonly string[]): string {
-  const counts = new Map<string, number>();
   const starts = names.flatMap((name) => [...name.matchAll(/[-_]/g)].map(({ index }) => name.slice(0, index)));
-  for (const start of starts) counts.set(start, (counts.get(start) ?? 0) + 1);
-  const shared = [...counts].filter(([, count]) => count > Math.max(1, names.length / 2)).map(([start]) => start);
+  const shared = [...groupBy(starts, String)]
+    .filter(([, same]) => same.length > Math.max(1, names.length / 2))
+    .map(([start]) => start);
   return shared.sort((a, b) => b.length - a.length).at(0) ?? "";
 }

@@ -1,30 +1,36 @@
 /** The class's results on each test, as columns of the class report and as data for its script. */
-import { type Grade, type LabGrade, type TestGrade, hasTotal, noGradeWords } from "../result";
+import { hasTotal, noGradeWords, testsOf, type Grade, type LabGrade, type TestGrade } from "../result";
 import type { GradeMark, TestColumn, ClassData, SubmissionData } from "./class-data";
 import type { FailureCluster } from "./failure-clusters";
 import { pageLink, visibleName } from "./markup";
 import { sheetOf } from "../sheet";
-
-const COUNTED = { pass: "passed", fail: "failed", "not-started": "notStarted", unknown: "unknown" } as const;
+import { groupBy } from "../../base/index";
 
 /** Returns every test that appears in a grade, grouped by lab part, in order of first appearance. */
 export function columnsOf(grades: readonly Grade[]): TestColumn[] {
-  const labs = new Map<string, Map<string, TestColumn>>();
-  for (const { lab, tests } of grades.flatMap((grade) => grade.labs)) {
-    const columns = labs.get(lab) ?? new Map<string, TestColumn>();
-    labs.set(lab, columns);
-    for (const test of tests) enter(columns, lab, test);
-  }
-  return [...labs.values()].flatMap((columns) => [...columns.values()]);
+  const byLab = groupBy(
+    grades.flatMap(({ labs }) => labs),
+    ({ lab }) => lab,
+  );
+  return [...byLab].flatMap(([lab, labs]) =>
+    [...groupBy(testsOf({ labs }), ({ scenario }) => scenario).values()].map((results) => columnOf(lab, results)),
+  );
 }
 
-function enter(columns: Map<string, TestColumn>, lab: string, { scenario, title, points, verdict }: TestGrade): void {
-  const none = { lab, scenario, title, points, ran: 0, passed: 0, failed: 0, notStarted: 0, unknown: 0 };
-  const column = columns.get(scenario) ?? none;
-  columns.set(scenario, column);
-  if (verdict === "not-run") return;
-  column.ran++;
-  column[COUNTED[verdict]]++;
+function columnOf(lab: string, results: readonly TestGrade[]): TestColumn {
+  const { scenario, title, points } = results[0];
+  const count = (wanted: TestGrade["verdict"]): number => results.filter(({ verdict }) => verdict === wanted).length;
+  return {
+    lab,
+    scenario,
+    title,
+    points,
+    ran: results.length - count("not-run"),
+    passed: count("pass"),
+    failed: count("fail"),
+    notStarted: count("not-started"),
+    unknown: count("unknown"),
+  };
 }
 
 /** Returns a name such as `2b/backup`. */

@@ -7,6 +7,7 @@ import { nameLink, visibleName, section, faint } from "../markup";
 import { hasAllPoints, sheetOf } from "../../sheet";
 import { sortHead, scrollable, numberCell, headCells } from "./section";
 import { adjustmentInWords } from "../../../score/index";
+import { groupBy } from "../../../base/index";
 
 export function submissionsSection(grades: readonly Grade[]): string {
   const labs = grades[0].labs.map(({ lab, points }) => ({ title: lab, most: points }));
@@ -34,9 +35,10 @@ export function submissionsSection(grades: readonly Grade[]): string {
 }
 
 function filterOptions(grades: readonly Grade[]): string {
-  const options = new Map<string, number>([["all", grades.length]]);
-  for (const kind of grades.flatMap(kindsOf)) options.set(kind, (options.get(kind) ?? 0) + 1);
-  return [...options].map(([kind, found]) => `<option value="${kind}">${kind} (${found})</option>`).join("");
+  const kinds = grades.flatMap((grade) => ["all", ...kindsOf(grade)]);
+  return [...groupBy(kinds, String)]
+    .map(([kind, same]) => `<option value="${kind}">${kind} (${same.length})</option>`)
+    .join("");
 }
 
 /** Returns the filter options that match a submission. */

@@ -5,6 +5,7 @@
 import { zipSync, Unzip, UnzipInflate } from "fflate";
 import type { Range, SheetJSWorkSheet } from "node-xlsx";
 import { CELLS_MAX, TableError, tooManyCells, type CsvLayout, type Row, type TableSheet } from "./sheet";
+import { sumBy } from "../../../base/index";
 
 /** The CSV layout for writing a gradebook that was read from a workbook. */
 const LAYOUT: CsvLayout = { mark: "", separator: ",", lineEnd: "\n", closing: "\n" };
@@ -120,7 +121,7 @@ function workbookParts(bytes: Uint8Array): Record<string, Uint8Array> {
   if (!parts.has("xl/workbook.xml"))
     throw new TableError("it is neither CSV nor an Excel workbook: save it as .xlsx or as “CSV UTF-8”");
   checkSheets(parts.get("xl/workbook.xml")!, parts.get("xl/_rels/workbook.xml.rels") ?? "");
-  if ([...parts.values()].reduce((cells, xml) => cells + cellsIn(xml), 0) > CELLS_MAX) throw tooManyCells();
+  if (sumBy([...parts.values()], cellsIn) > CELLS_MAX) throw tooManyCells();
   const bytesOf = (xml: string): Uint8Array => new Uint8Array(Buffer.from(withoutRanges(xml), "latin1"));
   return Object.fromEntries([...parts].map(([name, xml]) => [name, bytesOf(xml)]));
 }
