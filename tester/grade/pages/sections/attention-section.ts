@@ -8,7 +8,8 @@ import { hasTotal, isGraded, unsupportedLabs, whyOpen, type Grade, hasRival, tes
 import type { Student } from "../../student";
 import { nameLink, section } from "../markup";
 import { sheetOf, deductionsOf } from "../../sheet";
-import { headCells } from "./section";
+import { cell, headCells, tableRow } from "./section";
+import { labelOf } from "../../roster/match/match";
 
 interface Concern {
   title: string;
@@ -86,7 +87,7 @@ export function attentionSection(grades: readonly Grade[], absent: readonly Stud
   const rows = CONCERNS.flatMap((concern) => rowOf(concern, (byConcern.get(concern) ?? []).map(nameWithPoints)));
   const missing = rowOf(
     { title: "No submission", advice: 'On the roster, but submitted nothing. <a href="#absent">Details</a>' },
-    absent.map(({ name, login, id }) => isolate(name || login || id)),
+    absent.map((student) => isolate(labelOf(student))),
   );
   const all = [...rows, ...missing];
   const none = "<p>Every submission has a grade, and at least half the points.</p>";
@@ -107,5 +108,5 @@ function rowOf({ title, advice }: Omit<Concern, "applies">, names: readonly stri
   const rest = names.slice(NAMES_SHOWN);
   const more = rest.length === 0 ? "" : `<details><summary>${rest.length} more</summary>${rest.join(", ")}</details>`;
   const who = `${names.slice(0, NAMES_SHOWN).join(", ")}${more}`;
-  return [`<tr><th scope="row">${title}: ${names.length}</th><td>${who}</td><td class="faint">${advice}</td></tr>`];
+  return [tableRow(`<th scope="row">${title}: ${names.length}</th>`, cell(who), cell(advice, "faint"))];
 }

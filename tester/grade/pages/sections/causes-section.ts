@@ -5,7 +5,7 @@ import type { FailureCluster, TestCluster } from "../failure-clusters";
 import { testMarkup } from "./tests-section";
 import { nameOfTest } from "../test-column";
 import { nameLink, replayMarkup, section, faint } from "../markup";
-import { headCells } from "./section";
+import { bar, cell, headCells, tableRow } from "./section";
 
 /** The number of names shown before an "and N more" button. */
 const NAMES_SHOWN = 4;
@@ -37,8 +37,7 @@ const TEST_HEADS = headCells(["Test", "Submissions", "Who", "Example run"], ["Su
 function clusterMarkup(cluster: FailureCluster, number: number, context: CausesContext): string {
   const { cause, sources, submissions, failures, tests } = cluster;
   const source = sources.length === 1 ? ` ${faint(sources[0])}` : "";
-  const share = ((submissions.length / context.grades.length) * 100).toFixed(1);
-  const count = `<span class="count">${counted(submissions.length, "submission")}<span class="bar" style="width:${share}%"></span></span>`;
+  const count = `<span class="count">${counted(submissions.length, "submission")}${bar(submissions.length / context.grades.length)}</span>`;
   const rows = tests.slice(0, TESTS_SHOWN).map((test) => testRow(test, number, context));
   return `<details class="cluster">
 <summary>${count} <span><b>${escape(cause)}</b>${source} <span class="counts">${counted(failures, "failed test")}</span></span></summary>
@@ -52,7 +51,12 @@ function testRow(test: TestCluster, cause: number, context: CausesContext): stri
   const name = context.grades[example.submission].submission;
   const impl = context.implOf(name);
   const of = { cause, test: nameOfTest(test) };
-  return `<tr><td>${testMarkup(test)}</td><td class="number">${submissions.length}</td><td class="who">${whoMarkup(submissions, of, context)}</td><td>${impl === undefined ? "" : replayMarkup(example.token, impl)}</td></tr>`;
+  return tableRow(
+    cell(testMarkup(test)),
+    cell(submissions.length, "number"),
+    cell(whoMarkup(submissions, of, context), "who"),
+    cell(impl === undefined ? "" : replayMarkup(example.token, impl)),
+  );
 }
 
 function otherTests(tests: readonly TestCluster[]): string {

@@ -7,7 +7,7 @@ import { escape, isolate, problemLine, table } from "../../../report/index";
 import { dependsOnMachine } from "../../execute/repetition";
 import type { Grade, LabGrade } from "../../result";
 import { nameLink, section, nameMarkup } from "../markup";
-import { headCells, scrollable } from "./section";
+import { cell, headCells, scrollable, tableRow } from "./section";
 import type { Student } from "../../student";
 
 type Reason = [what: string, because: string];
@@ -67,9 +67,8 @@ function list(grades: readonly Grade[], [title, consequence, reasonsIn]: (typeof
   const affected = grades.filter((grade) => reasonsIn(grade).length > 0);
   if (affected.length === 0) return "";
   const rows = affected.flatMap((grade) =>
-    reasonsIn(grade).map(
-      ([what, because]) =>
-        `<tr><td class="name">${nameLink(grade.submission)}</td><td>${escape(what)}</td><td class="because">${escape(because)}</td></tr>`,
+    reasonsIn(grade).map(([what, because]) =>
+      tableRow(cell(nameLink(grade.submission), "name"), cell(escape(what)), cell(escape(because), "because")),
     ),
   );
   return `<details${rows.length <= OPEN_MAX ? " open" : ""}>
@@ -84,9 +83,7 @@ export function absentSection(absent: readonly Student[]): string {
   if (absent.length === 0) return "";
   const columns = COLUMNS.filter((column) => absent.some((student) => student[column] !== ""));
 
-  const rows = absent.map(
-    (student) => `<tr>${columns.map((column) => `<td>${isolate(student[column])}</td>`).join("")}</tr>`,
-  );
+  const rows = absent.map((student) => tableRow(...columns.map((column) => cell(isolate(student[column])))));
   return section(
     "absent",
     "Students without a submission",
@@ -116,7 +113,7 @@ function rowOf(misses: readonly Miss[]): string {
   const [{ test, goal }] = misses;
   const names = misses.slice(0, NAMES_MAX).map(({ submission }) => nameMarkup(submission));
   const more = misses.length > NAMES_MAX ? ` and ${misses.length - NAMES_MAX} more` : "";
-  return `<tr><td>${escape(test)}</td><td>${isolate(goal)}</td><td>${names.join(", ")}${more}</td></tr>`;
+  return tableRow(cell(escape(test)), cell(isolate(goal)), cell(names.join(", ") + more));
 }
 
 export function goalsSection(grades: readonly Grade[]): string {

@@ -6,6 +6,7 @@ import { distributionOf, medianOf, type Bin } from "../distribution";
 import { sheetOf } from "../../sheet";
 import { roundPoints } from "../../../score/index";
 import { section } from "../markup";
+import { track } from "./section";
 
 interface PointsPanel {
   title: string;
@@ -71,7 +72,5 @@ ${bins.map((bin) => binMarkup(bin, highest)).join("\n")}
 }
 
 function binMarkup(bin: Bin, highest: number): string {
-  const share = ((bin.count / highest) * 100).toFixed(1);
-  const bar = bin.count === 0 ? "" : `<span class="bar" style="width:${share}%"></span>`;
-  return `<tr title="${escape(`${counted(bin.count, "submission")} with ${bin.label} points`)}"><th scope="row">${bin.label}</th><td><span class="track">${bar}<span class="value">${bin.count || "·"}</span></span></td></tr>`;
+  return `<tr title="${escape(`${counted(bin.count, "submission")} with ${bin.label} points`)}"><th scope="row">${bin.label}</th><td>${track(bin.count / highest, bin.count || "·")}</td></tr>`;
 }

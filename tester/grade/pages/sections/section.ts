@@ -34,3 +34,21 @@ export function numberCell(value: number, markup: string, because?: string): str
   const title = because === undefined ? "" : ` title="${escape(because)}"`;
   return `<td class="number" data-value="${value}"${title}>${markup}</td>`;
 }
+
+export function tableRow(...cells: string[]): string {
+  return `<tr>${cells.join("")}</tr>`;
+}
+
+export function cell(markup: string | number, kind?: string): string {
+  return `<td${kind ? ` class="${kind}"` : ""}>${markup}</td>`;
+}
+
+/** Returns a bar that fills this share of its track, from 0 to 1. An empty bar isn't drawn. */
+export function bar(share: number): string {
+  return share === 0 ? "" : `<span class="bar" style="width:${(share * 100).toFixed(1)}%"></span>`;
+}
+
+/** Returns a bar with its value beside it. */
+export function track(share: number, value: string | number): string {
+  return `<span class="track">${bar(share)}<span class="value">${value}</span></span>`;
+}

@@ -5,7 +5,7 @@ import { TOGETHER } from "../../intake/gradescope-export";
 import { hasTotal, noGradeWords, type Grade, type LabGrade, isLabGraded } from "../../result";
 import { nameLink, visibleName, section, faint } from "../markup";
 import { hasAllPoints, sheetOf } from "../../sheet";
-import { sortHead, scrollable, numberCell, headCells } from "./section";
+import { cell, headCells, numberCell, scrollable, sortHead, tableRow } from "./section";
 import { adjustmentInWords } from "../../../score/index";
 import { groupBy } from "../../../base/index";
 
@@ -58,7 +58,7 @@ function studentsOf({ students = [] }: Grade): string {
 }
 
 function sectionCell({ students = [] }: Grade): string {
-  return `<td>${escape([...new Set(students.map(({ section }) => section))].join(", "))}</td>`;
+  return cell(escape([...new Set(students.map(({ section }) => section))].join(", ")));
 }
 
 function lateCell({ lateness }: Grade): string {
@@ -73,14 +73,14 @@ function rowOf(grade: Grade, more: readonly ((grade: Grade) => string)[]): strin
     : numberCell(-1, "?");
   const student = studentsOf(grade);
   const name = `<td class="name" data-value="${escape(`${visibleName(grade.submission)} ${student}`.trim())}">${nameLink(grade.submission)}${student === "" ? "" : ` ${faint(student)}`}</td>`;
-  return `<tr data-kinds="${kinds.join(",")}">${name}${total}${grade.labs.map(labCell).join("")}<td>${kinds[0]}${grade.adjustments === undefined ? "" : ", adjusted"}</td>${more.map((cell) => cell(grade)).join("")}</tr>`;
+  return `<tr data-kinds="${kinds.join(",")}">${name}${total}${grade.labs.map(labCell).join("")}<td>${kinds[0]}${grade.adjustments === undefined ? "" : ", adjusted"}</td>${more.map((cellOf) => cellOf(grade)).join("")}</tr>`;
 }
 
 function labCell(lab: LabGrade): string {
   if (!isLabGraded(lab)) return numberCell(-1, "?", lab.because ?? "A test has no verdict.");
   if (lab.status === "graded") return numberCell(lab.earned, String(lab.earned));
   const word = lab.status === "rejected" ? "rejected" : "not run";
-  return numberCell(0, `<span class="faint">${word}</span>`, lab.because);
+  return numberCell(0, faint(word), lab.because);
 }
 
 const HEAD = headCells(["submission", "before", "after", "why"], ["before", "after"]);
@@ -92,9 +92,9 @@ export function adjustmentsSection(grades: readonly Grade[]): string {
 }
 
 function adjustmentRow(grade: Grade): string {
-  const totals = [{ ...grade, adjustments: [] }, grade].map(
-    (each) => `<td class="number">${hasTotal(each) ? sheetOf(each).earned : "?"}</td>`,
+  const totals = [{ ...grade, adjustments: [] }, grade].map((each) =>
+    cell(hasTotal(each) ? sheetOf(each).earned : "?", "number"),
   );
   const why = grade.adjustments!.map((each) => isolate(adjustmentInWords(each))).join("<br>");
-  return `<tr><td class="name">${nameLink(grade.submission)}</td>${totals.join("")}<td class="because">${why}</td></tr>`;
+  return tableRow(cell(nameLink(grade.submission), "name"), ...totals, cell(why, "because"));
 }

@@ -1,6 +1,6 @@
 /** The folded views of the class's results: by test, by law, and as a heat map. */
 import { escape, table } from "../../../report/index";
-import { sortHead, foldedSection, scrollable, numberCell } from "./section";
+import { cell, foldedSection, numberCell, scrollable, sortHead, tableRow, track } from "./section";
 import { type TestColumn, failureRate, mostFailedFirst, MARKS } from "../class-data";
 import { nameOfTest } from "../test-column";
 import { faint } from "../markup";
@@ -31,8 +31,11 @@ function rowOf(test: TestColumn): string {
   const rate = failureRate(test);
   const share = `${Math.round(rate * 100)} %`;
   const counts = [test.points, test.ran, test.passed, test.failed, test.notStarted, test.unknown];
-  const bar = rate === 0 ? "" : `<span class="bar" style="width:${(rate * 100).toFixed(1)}%"></span>`;
-  return `<tr><td class="rate" data-value="${rate.toFixed(4)}"><span class="track">${bar}<span class="value">${share}</span></span></td><td>${testMarkup(test)}</td>${countCells(counts)}</tr>`;
+  return tableRow(
+    `<td class="rate" data-value="${rate.toFixed(4)}">${track(rate, share)}</td>`,
+    cell(testMarkup(test)),
+    countCells(counts),
+  );
 }
 
 /** Returns a test's name, such as `2b/backup`, and its title. */
@@ -64,9 +67,8 @@ function listTests(title: string, tests: readonly TestColumn[]): string {
 export function lawsSection(grades: readonly Grade[]): string {
   const laws = clustersOf(grades, ({ violation }) => violation.title);
   if (laws.length === 0) return "";
-  const rows = laws.map(
-    ({ cause, sources: [source = ""], submissions, failures, tests }) =>
-      `<tr><td>${escape(cause)} ${faint(source)}</td>${countCells([submissions.length, failures, tests.length])}</tr>`,
+  const rows = laws.map(({ cause, sources: [source = ""], submissions, failures, tests }) =>
+    tableRow(cell(`${escape(cause)} ${faint(source)}`), countCells([submissions.length, failures, tests.length])),
   );
   const heads = [
     sortHead("law", ""),

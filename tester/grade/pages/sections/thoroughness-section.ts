@@ -6,7 +6,7 @@ import { escape, table } from "../../../report/index";
 import { unseenText, type Thoroughness } from "../../../run/index";
 import type { Grade } from "../../result";
 import { medianOf } from "../distribution";
-import { scrollable, headCells } from "./section";
+import { cell, headCells, scrollable, tableRow } from "./section";
 import { section } from "../markup";
 
 const EXPLANATION =
@@ -34,6 +34,6 @@ function rowOf(lab: string, all: readonly Thoroughness[]): string {
   const median = (field: keyof Thoroughness): number => medianOf(all.map((each) => each[field]))!;
   const counts = [all.length, median("runs"), median("situations"), median("once")].map(Math.round);
   const shares = [median("unseen"), Math.max(...all.map(({ unseen }) => unseen))].map(unseenText);
-  const cells = [...counts, ...shares].map((each) => `<td class="number">${each}</td>`);
-  return `<tr><td>${escape(lab.toUpperCase())}</td>${cells.join("")}</tr>`;
+  const cells = [...counts, ...shares].map((each) => cell(each, "number"));
+  return tableRow(cell(escape(lab.toUpperCase())), ...cells);
 }
