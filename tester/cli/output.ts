@@ -46,7 +46,7 @@ function rowsAfter({ footer = MAKES_LINE, parts }: Screen, width: number): numbe
 /** Creates a report on standard output, with a progress line on a terminal. A failure is sized to fit `screen`. */
 export function terminalReport(
   impl: string,
-  choice: Pick<SuiteOutputOptions, "verbose" | "printsAll">,
+  choice: Pick<SuiteOutputOptions, "verbose" | "printsAll"> = { verbose: false },
   screen?: Screen,
 ): SuiteOutput {
   const width = widthOfOutput();
@@ -111,8 +111,9 @@ export function writeAsked(file: string, text: string): void {
   writeTyped(file, () => withFile(file, () => writeFileSync(file, text)));
 }
 
-export function writeJson(file: string, value: unknown): void {
-  writeAsked(file, jsonFile(value));
+/** Writes the file that an option such as --json names, if it was given. */
+export function writeJson(file: string | undefined, value: unknown): void {
+  if (file !== undefined) writeAsked(file, jsonFile(value));
 }
 
 /** Writes the results in the format of docs/reference/json.md. */

@@ -2,11 +2,16 @@
  * All output of the commands goes through this module. Text must be {@link Shown} (escaped), so that a submission, a
  * file or an argument can't send control sequences to a terminal or a CI server.
  */
-import { isColoured, paintFor, SCREEN_ROWS, widthOf, type Paint } from "../report/index";
+import { fitToWidth, isColoured, paintFor, SCREEN_ROWS, widthOf, type Paint } from "../report/index";
 import type { Shown } from "../base/index";
 
 export function say(text: Shown): void {
   process.stdout.write(`${text}\n`);
+}
+
+/** Prints a text, wrapped to the width of standard output. */
+export function sayWrapped(text: Shown): void {
+  say(fitToWidth(text, widthOfOutput()));
 }
 
 /** Prints a line to standard error, and remembers it for {@link takeAsides}. */

@@ -57,7 +57,7 @@ export async function testLive(what: readonly string[], asked: LiveTestAsked): P
     {},
   );
   if (simulated.problems.length > 0 || simulated.fault !== undefined || simulated.isInterrupted) {
-    const report = terminalReport(impl, { verbose: false });
+    const report = terminalReport(impl);
     if (simulated.problems.length > 0) report.problems(simulated.problems);
     report.end({ ...simulated, scenarios: [] });
     return exitCodeOf(simulated);
@@ -152,7 +152,7 @@ function printFailures(impl: string, head: Shown, results: readonly ScenarioResu
   const others = results.filter(({ verdict }) => verdict !== "pass");
   if (others.length === 0) return;
   say(line`\n${head}`);
-  const report = terminalReport(impl, { verbose: false });
+  const report = terminalReport(impl);
   for (const each of others) report.scenario(each);
   report.endPart();
 }

@@ -56,7 +56,7 @@ export async function programFor({
   const folder = checkImpl(impl, spoken);
   const compiled = await compile(folder, labPart(lab).role, spoken);
   if (compiled.ok) return compiled.program;
-  terminalReport(folder, { verbose: false }).problems(compiled.problems);
+  terminalReport(folder).problems(compiled.problems);
   return undefined;
 }
 

@@ -123,7 +123,7 @@ function reportUnchecked(
   for (const sentence of sentences) sayAside(line`raftlab: ${shown(sentence)}`);
   const results = uncheckedResults(file, sentences, history);
   sayAside(shown(results.headline));
-  if (json !== undefined) writeJson(json, results);
+  writeJson(json, results);
   return EXIT.unknown;
 }
 

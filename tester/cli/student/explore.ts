@@ -66,10 +66,8 @@ export async function explore(lab: string, options: ExploreFlags): Promise<numbe
     say(line`${failureText(runReportOf(outcome), { impl, paint: paintOfOutput() })}\n`);
   // The summary contains only the kit's own text, so its line breaks can be printed as they are.
   say(shownLines(summaryOf(bounds, coverage, isComplete, wallMs)));
-  if (options.json !== undefined) {
-    const found = coverage.found.map(({ token, violation }) => ({ token, law: violation?.law }));
-    writeJson(options.json, { format: "raftlab/explore/1", ...bounds, isComplete, ...coverage, found, wallMs });
-  }
+  const found = coverage.found.map(({ token, violation }) => ({ token, law: violation?.law }));
+  writeJson(options.json, { format: "raftlab/explore/1", ...bounds, isComplete, ...coverage, found, wallMs });
   if (coverage.found.length > 0) return EXIT.fail;
   return isComplete && coverage.unknown === 0 ? EXIT.pass : EXIT.unknown;
 }
@@ -88,7 +86,7 @@ function summaryOf(
     `${counted(runs, "run")} in ${(wallMs / 1_000).toFixed(1)} s, ${rate} per second. The search skipped ${counted(alike, "redundant schedule")}.`,
     `A deviation is a message that is lost, late or delivered twice, or a timer that fires early${kinds}.`,
   ];
-  if (found.length > 0) lines.unshift(`${found.length} ${found.length === 1 ? "violation" : "violations"} found.`);
+  if (found.length > 0) lines.unshift(`${counted(found.length, "violation")} found.`);
   else if (!isComplete) lines.unshift("The search stopped early. Run the same command again to continue.");
   else lines.unshift(`No violation in ${extent}${unknown > 0 ? `, ${unknown} of them without a verdict` : ""}.`);
   if (bounds.random > 0) lines.splice(1, 0, randomSummary(bounds));

@@ -1,5 +1,5 @@
 /** `raftlab list`: lists the tests with their points and seeds. */
-import { DEFAULT_IMPL, fitToWidth, wrapHanging, labTitle } from "../../report/index";
+import { DEFAULT_IMPL, wrapHanging, labTitle } from "../../report/index";
 import {
   allLabsAbout,
   chooseScenarios,
@@ -16,7 +16,7 @@ import {
 } from "../../course/index";
 import { aligned, groupBy, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/index";
 import { checkLabsSupported, editionAt } from "../course-numbers";
-import { say, widthOfOutput } from "../say";
+import { say, sayWrapped, widthOfOutput } from "../say";
 import { checkExists } from "../submission";
 
 /** The maximum width of the column of names. A longer name gets its own line. */
@@ -67,7 +67,7 @@ export function list(what: readonly string[], impl = DEFAULT_IMPL): number {
     const isWhole = scenariosOf(lab).every((each) => own.includes(each));
     for (const each of table([...new Set([...own, ...(isWhole ? testsBeyond(lab) : [])])], width)) say(each);
   }
-  say(fitToWidth(line`\n${LEGEND}`, width));
-  if (edition !== undefined && what.length === 0) say(fitToWidth(line`\n${shown(edition.untaken)}`, width));
+  sayWrapped(line`\n${LEGEND}`);
+  if (edition !== undefined && what.length === 0) sayWrapped(line`\n${shown(edition.untaken)}`);
   return 0;
 }

@@ -27,7 +27,6 @@ import {
   scenariosOf,
 } from "../../course/index";
 import {
-  fitToWidth,
   hiddenLines,
   HOW_TO_BE_EXACT,
   labName,
@@ -42,7 +41,7 @@ import { editionAt } from "../course-numbers";
 import { checkImpl, starterFor } from "../submission";
 import { latestResults, storedScore } from "../latest-results";
 import { CurrentPrograms } from "../order/current-programs";
-import { paintOfOutput, say, widthOfOutput } from "../say";
+import { paintOfOutput, sayWrapped } from "../say";
 import { isRounding } from "../../score/index";
 
 /** The width of a progress bar, in columns. */
@@ -156,7 +155,6 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
   );
   // A course may skip the elective parts, so they appear only once they have been run.
   const rows = all.filter(({ lab, isRun }) => isRun || !labPart(lab).isElective || defaultLabs().includes(lab));
-  const width = widthOfOutput();
   const digits = Math.max(3, ...rows.map(({ earned }) => String(earned).length));
   const protocols = [...new Set(labs.map(protocolIn))];
   const lines = protocols.flatMap((protocol) => {
@@ -165,11 +163,6 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
   });
   const hidden = rows.flatMap(({ lab }) => hiddenLines(lab, pointsElsewhere(lab)));
   const estimates = rows.some(({ doubt }) => doubt === "about") ? [HOW_TO_BE_EXACT] : [];
-  say(
-    fitToWidth(
-      paragraph([...lines, line``, ...hidden, ...estimates, nextLine(rows, asked, numbersIn(edition))]),
-      width,
-    ),
-  );
+  sayWrapped(paragraph([...lines, line``, ...hidden, ...estimates, nextLine(rows, asked, numbersIn(edition))]));
   return EXIT.pass;
 }

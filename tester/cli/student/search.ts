@@ -47,7 +47,7 @@ export async function search(names: readonly string[], options: SearchOptions): 
   say(shownLines(summaryOf(result)));
   const { failed, ...figures } = result;
   const found = failed && { token: failed.outcome.token, law: failed.outcome.violation?.law };
-  if (options.json !== undefined) writeJson(options.json, { format: "raftlab/search/1", ...figures, found });
+  writeJson(options.json, { format: "raftlab/search/1", ...figures, found });
   if (failed !== undefined) return EXIT.fail;
   return result.unknown === 0 && !signal.aborted ? EXIT.pass : EXIT.unknown;
 }

@@ -107,6 +107,6 @@ export async function submitCheck(names: readonly string[], options: SubmitCheck
   const acceptance = await acceptanceOf(impl, labs, protocol);
   const text = textOf(acceptance, impl, paintOfOutput());
   print(fitToWidth(text, widthOfOutput()));
-  if (options.json !== undefined) writeJson(options.json, jsonOf(acceptance));
+  writeJson(options.json, jsonOf(acceptance));
   return acceptance.parts.every(({ isGradable }) => isGradable) ? EXIT.pass : EXIT.fail;
 }

@@ -1,5 +1,5 @@
 import { checkEdit, type FixFinding } from "../../../search/index";
-import { fitToWidth, problemsText, progressOn } from "../../../report/index";
+import { problemsText, progressOn } from "../../../report/index";
 import { chooseJobs, EXIT, gate } from "../../../run/index";
 import { parseToken, tokenOf } from "../../../course/index";
 import { chooseRun } from "../../choose";
@@ -8,7 +8,7 @@ import { answerText, whyNoAnswer } from "./fixed-answer";
 import { chooseFailure, keepLastShown, type FailureAsked } from "./last-shown";
 import { failuresFolder, keepFailure, keptFailure } from "../../kept-failure";
 import { writeJson } from "../../output";
-import { paintOfOutput, say, widthOfOutput } from "../../say";
+import { paintOfOutput, say, sayWrapped, widthOfOutput } from "../../say";
 import { submissionFolder } from "../../submission";
 import { keepToken } from "../../failure-files";
 
@@ -43,7 +43,7 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
     progress: (done, total) => progress.update(done, total),
   }).finally(() => progress.clear());
   if (found.answer === undefined) {
-    say(fitToWidth(whyNoAnswer(found), width));
+    sayWrapped(whyNoAnswer(found));
     return found.run?.verdict === "not-started" ? EXIT["not-started"] : EXIT.unknown;
   }
   if (found.shows !== undefined) {
@@ -54,7 +54,7 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
     keepLastShown({ token: found.shows.token, impl });
   }
   say(answerText(found, impl, kept?.program.hash === program.hash, width));
-  if (options.json !== undefined) writeJson(options.json, jsonOf(found));
+  writeJson(options.json, jsonOf(found));
   return found.answer === "fixed" ? EXIT.pass : EXIT.fail;
 }
 

@@ -10,7 +10,7 @@ import { chooseRepeatableRun } from "../../choose";
 import { hintsFor, type Hints } from "./hints";
 import { chooseFailure, type FailureAsked } from "./last-shown";
 import { followingPrints } from "./moved-audits";
-import { paintOfOutput, say, widthOfOutput } from "../../say";
+import { paintOfOutput, say, sayWrapped, widthOfOutput } from "../../say";
 import { submissionFolder } from "../../submission";
 import { HUNT_FILE } from "../../../engine/index";
 import { areHintsAllowed, HINTS_FILE, takeHint } from "./taken-hints";
@@ -59,11 +59,11 @@ export async function hint(text: string | undefined, options: FailureAsked): Pro
     return EXIT[verdict];
   }
   if (verdict !== "fail" || run === undefined) {
-    say(fitToWidth(line`${shownLine(token)} doesn't fail now, so there is no hint.`, widthOfOutput()));
+    sayWrapped(line`${shownLine(token)} doesn't fail now, so there is no hint.`);
     return EXIT[verdict];
   }
   const hints = hintsFor(withRunReport(scenarios[0]));
-  if (hints === undefined || hints.hints.length === 0) say(fitToWidth(NONE, widthOfOutput()));
+  if (hints === undefined || hints.hints.length === 0) sayWrapped(NONE);
   else printHints(token, impl, hints);
   return EXIT.pass;
 }

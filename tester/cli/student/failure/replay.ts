@@ -1,6 +1,6 @@
 import { ofKind, parseEdits } from "../../../engine/trace/index";
 import { traceOf, withRunReport } from "../../../explain/index";
-import { fitToWidth, logText, pageOfRun, pageParts, runWarnings } from "../../../report/index";
+import { logText, pageOfRun, pageParts, runWarnings } from "../../../report/index";
 import { EXIT, exitCodeOf, kitIdentity, labHashes, type SuiteResult } from "../../../run/index";
 import { line, paragraph, shown, shownLine } from "../../../base/index";
 import { runAgain, runHere, seedsOf } from "../../rerun";
@@ -8,7 +8,7 @@ import { chooseRun, type ChosenRun } from "../../choose";
 import { differences, readExpected, type Identity } from "./expect";
 import { printRuns, writeAsked, writeResults } from "../../output";
 import { debugLive, isLiveRecord, replayLive } from "../../live/replay";
-import { paintOfOutput, print, say, sayAside, widthOfOutput } from "../../say";
+import { paintOfOutput, print, say, sayAside, sayWrapped, widthOfOutput } from "../../say";
 import { breakpointChoice } from "./breakpoint-choice";
 import { submissionFolder, withSubmissionHash, type SubmissionAsked } from "../../submission";
 import { languageIn, versionDifference } from "../../../submission/index";
@@ -62,12 +62,11 @@ const OLD_AUDITS = shown(
 function printResult(suite: SuiteResult, { verbose }: ReplayOptions): number {
   const { shown: run, trace } = suite.scenarios[0] ?? {};
   if (run !== undefined && passesWithoutItsStalls(run, trace)) {
-    say(fitToWidth(otherStallsText(run.token), widthOfOutput()));
+    sayWrapped(otherStallsText(run.token));
     return EXIT.unknown;
   }
   printRuns(suite, verbose);
-  if (run?.verdict === "pass" && ofKind(parseEdits(run.edits), "continuation").length > 0)
-    say(fitToWidth(OLD_AUDITS, widthOfOutput()));
+  if (run?.verdict === "pass" && ofKind(parseEdits(run.edits), "continuation").length > 0) sayWrapped(OLD_AUDITS);
   return exitCodeOf(suite);
 }
 

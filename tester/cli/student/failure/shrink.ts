@@ -1,13 +1,13 @@
 import { counted, cpuMs, fixed, line, paragraph, shown, shownLine, UsageError, type Shown } from "../../../base/index";
 import { describeRunSize, remainingSteps, shrinkRun, type Shrunk } from "../../../search/index";
-import { fitToWidth, progressOn } from "../../../report/index";
+import { progressOn } from "../../../report/index";
 import { chooseJobs, EXIT, SearchBudget, withPool, type RunReply } from "../../../run/index";
 import { Trace } from "../../../engine/trace/index";
 import { chooseRepeatableRun } from "../../choose";
 import { compiledFor } from "../../compiled-program";
 import { interruptSignal } from "../../interrupt";
 import { writeJson } from "../../output";
-import { say, widthOfOutput } from "../../say";
+import { say, sayWrapped } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { showFound } from "./show-found";
 
@@ -67,8 +67,7 @@ async function report(shrunk: Shrunk, context: ReportContext): Promise<number> {
     say(whyNotShrunk(reply));
     return EXIT[reply.outcome.verdict];
   }
-  if (best === first)
-    say(fitToWidth(line`No smaller run fails in the same way (${effortOf(shrunk, context)}).`, widthOfOutput()));
+  if (best === first) sayWrapped(line`No smaller run fails in the same way (${effortOf(shrunk, context)}).`);
   else await showSmaller(shrunk, context);
   if (options.json !== undefined) {
     const { token, runs, isComplete } = shrunk;
@@ -78,9 +77,8 @@ async function report(shrunk: Shrunk, context: ReportContext): Promise<number> {
       ...sizes(best),
       traceHash: best.reply.outcome.traceHash,
     };
-    const written = { format: "raftlab/shrink/1", from: { token: reply.outcome.token, ...sizes(first) }, smaller };
-    const json = { ...written, runs, isComplete, cpuMs: context.spentMs };
-    writeJson(options.json, json);
+    const from = { token: reply.outcome.token, ...sizes(first) };
+    writeJson(options.json, { format: "raftlab/shrink/1", from, smaller, runs, isComplete, cpuMs: context.spentMs });
   }
   return EXIT.fail;
 }
