@@ -12,7 +12,7 @@ import { BUDGET } from "./laws/linearizability/index";
 import type { SubmissionAsked } from "./cli/submission";
 import type { SearchOptions } from "./cli/student/search";
 import type { TestOptions } from "./cli/student/test";
-import { end, explain, watchOutput } from "./cli/ending";
+import { end, explain, isAboutItself, watchOutput } from "./cli/ending";
 import { collect, exitsWith, jobsOf, MEMORY, SANDBOX } from "./cli/shared-options";
 import { jestCall, runJest } from "./cli/jest/hand-over";
 import { addRenamed } from "./cli/renamed-option";
@@ -621,8 +621,7 @@ export function main(): void {
  */
 export function start(): void {
   const [first = "help", ...rest] = process.argv.slice(2);
-  const isPlain =
-    ["help", "init"].includes(first) || [first, ...rest].some((word) => /^(-[hV]|--help|--version)$/.test(word));
+  const isPlain = ["help", "init"].includes(first) || isAboutItself([first, ...rest]);
   try {
     const cli = isPlain ? undefined : (builtForCourse("cli.js") as { main(): void } | undefined);
     (cli ?? { main }).main();

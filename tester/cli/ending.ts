@@ -36,8 +36,7 @@ const CLOSED_OUTPUT: ReadonlySet<string> = new Set(["EPIPE", "EIO", "ECONNRESET"
  * Whether the command only prints information and has no verdict. Such a command exits silently when piped to `head`.
  */
 function onlyLists([command = "help", ...rest]: readonly string[]): boolean {
-  const isAboutItself = [command, ...rest].some((word) => /^(-[hV]|--help|--version)$/.test(word));
-  return isAboutItself || ["help", "list", "progress"].includes(command);
+  return isAboutItself([command, ...rest]) || ["help", "list", "progress"].includes(command);
 }
 
 /**
@@ -75,4 +74,9 @@ export function end(): void {
   if (process.argv.some((argument) => IN_PROCESS.test(argument))) return;
   // Write errors arrive a few ticks later, and may change the exit code.
   setImmediate(() => whenPrinted(() => process.exit()));
+}
+
+/** Returns whether the arguments ask for help or for the version. */
+export function isAboutItself(words: readonly string[]): boolean {
+  return words.some((word) => /^(-[hV]|--help|--version)$/.test(word));
 }

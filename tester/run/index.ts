@@ -45,7 +45,7 @@ export { bySimplicity, isOwnError } from "./order/simplicity";
 export { SLOW_US, stuckClerk } from "./order/stuck-clerk";
 export type { PlannedScenario } from "./order/tally";
 export { outcomeSchema, verdictSchema, violationSchema } from "./outcome-schema";
-export { EXIT, firstOfEachLine, warningsIn, workOf, type RunOutcome, type Verdict } from "./outcome";
+export { EXIT, firstOfEachLine, warningsIn, workOf, worstExitCode, type RunOutcome, type Verdict } from "./outcome";
 export { loadOwnTest } from "./own/own-test";
 export { BUSY, DROPPED } from "./own/script";
 export { perform } from "./perform";

@@ -16,6 +16,10 @@ export type RunOutcome = z.infer<typeof outcomeSchema>;
  */
 export const EXIT = { pass: 0, fail: 1, "not-started": 1, unknown: 2, testerError: 3 } as const;
 
+export function worstExitCode(codes: readonly number[]): number {
+  return [EXIT.testerError, EXIT.fail, EXIT.unknown].find((each) => codes.includes(each)) ?? EXIT.pass;
+}
+
 /** Setting up a run costs about as much as this many events. */
 const EVENTS_A_RUN = 500;
 

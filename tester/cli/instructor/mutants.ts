@@ -1,10 +1,11 @@
 /** `raftlab mutants`: evaluates the tests on the bank of buggy and correct programs. */
+import { once } from "node:events";
 import { buildOutputs } from "../../build/index";
-import { builtPath, kitRoot, OUTPUTS, UsageError, type OutputName } from "../../base/index";
+import { kitRoot, OUTPUTS, UsageError, type OutputName } from "../../base/index";
 import { fork } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { EXIT } from "../../run/index";
+import { builtFilePath, EXIT } from "../../run/index";
 
 export interface MutantsOptions {
   /** The protocol whose bank to run. Defaults to the protocol of `lab`, or Raft. */
@@ -65,11 +66,9 @@ export async function runBank(program: OutputName, request: object): Promise<num
   await buildOutputs(kitRoot(), [program]);
   // The child is detached so that it gets Ctrl-C only once, forwarded by this process. It exits by itself if we are
   // killed.
-  const child = fork(join(kitRoot(), builtPath(program)), { detached: true });
+  const child = fork(builtFilePath(program), { detached: true });
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => child.kill(signal));
   child.send(request);
-  return new Promise((resolve, reject) => {
-    child.on("error", reject);
-    child.on("exit", (code) => resolve(code ?? EXIT.unknown));
-  });
+  const [code] = (await once(child, "exit")) as [number | null];
+  return code ?? EXIT.unknown;
 }

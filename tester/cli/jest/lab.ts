@@ -2,7 +2,7 @@
 import "../../load-course";
 import { codeContextOf, failureText, notStartedText, paintFor, problemsText, testNote } from "../../report/index";
 import type { Problem, ScenarioResult } from "../../run/index";
-import { shown, UsageError } from "../../base/index";
+import { defer, shown, UsageError } from "../../base/index";
 import { labOptions, type LabOptions } from "./lab-options";
 import { SELECTION, SKIP_REST, type Selection } from "./channel";
 import { isUnwritten } from "../order/unwritten";
@@ -24,20 +24,17 @@ const SILENT = { warnings() {}, progress() {}, early() {}, endPart() {}, reportC
  * results.
  */
 class LabRun {
-  private readonly answers = new Map<string, Promise<TestAnswer>>();
-  private readonly settle = new Map<string, (answer: TestAnswer) => void>();
+  private readonly answers = new Map<string, ReturnType<typeof defer<TestAnswer>>>();
   readonly ended: Promise<void>;
 
   constructor(private readonly asked: LabOptions) {
-    for (const { name } of asked.scenarios) {
-      this.answers.set(name, new Promise((resolve) => this.settle.set(name, resolve)));
-    }
+    for (const { name } of asked.scenarios) this.answers.set(name, defer());
     // Every promise must be settled no matter what goes wrong, or jest would hang.
     this.ended = this.run().finally(() => this.settleAll({ fault: "this test was not run" }));
   }
 
   answer(scenario: string): Promise<TestAnswer> {
-    return this.answers.get(scenario)!;
+    return this.answers.get(scenario)!.promise;
   }
 
   private async run(): Promise<void> {
@@ -46,7 +43,7 @@ class LabRun {
       {
         ...SILENT,
         problems: (problems) => this.settleAll({ problems: [...problems] }),
-        scenario: (result) => this.settle.get(result.scenario)?.(result),
+        scenario: (result) => this.answers.get(result.scenario)?.resolve(result),
       },
     );
     keepLatest(suite);
@@ -54,7 +51,7 @@ class LabRun {
   }
 
   private settleAll(answer: TestAnswer): void {
-    for (const settle of this.settle.values()) settle(answer);
+    for (const { resolve } of this.answers.values()) resolve(answer);
   }
 }
 

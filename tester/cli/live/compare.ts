@@ -12,6 +12,7 @@ import {
   paragraph,
   projectRoot,
   shownLine,
+  sumBy,
   UsageError,
   type Shown,
 } from "../../base/index";
@@ -63,25 +64,24 @@ export async function testLive(what: readonly string[], asked: LiveTestAsked): P
     return exitCodeOf(simulated);
   }
   const programs = await programsFor(scenarios, impl, protocol);
-  const runs = scenarios.map((scenario) => seedsFor(seeds, 1, scenario).map((seed) => ({ scenario, seed })));
-  const count = runs.flat().length;
+  const count = sumBy(scenarios, (scenario) => seedsFor(seeds, 1, scenario).length);
   if (chosen.length > scenarios.length)
     say(line`Skipped ${counted(chosen.length - scenarios.length, "test")} that can run only in the simulator.`);
   const bar = progressOn(process.stderr);
   let done = 0;
-  const make = async ({ scenario, seed }: (typeof runs)[number][number]): Promise<ScenarioResult> => {
+  const make = async (scenario: ListedScenario, seed: number): Promise<ScenarioResult> => {
     const program = programs.get(scenario.role ?? "raft")!;
     const result = await testReal({ program, scenario, seed, file: recordOf(scenario, seed), signal });
     bar.update(++done, count);
     return result;
   };
   const limit = pLimit(jobs);
-  const making = runs.flat().map((run) => limit(make, run));
+  const making = scenarios.map((scenario) => seedsFor(seeds, 1, scenario).map((seed) => limit(make, scenario, seed)));
   // Avoids unhandled rejections. The loop below awaits each promise, possibly much later.
-  for (const each of making) each.catch(() => undefined);
+  for (const each of making.flat()) each.catch(() => undefined);
   const real: ScenarioResult[] = [];
-  for (const [i, own] of runs.entries()) {
-    const result = together(await Promise.all(making.splice(0, own.length)));
+  for (const [i, own] of making.entries()) {
+    const result = together(await Promise.all(own));
     if (signal.aborted) break;
     bar.clear();
     if (result.lab !== real.at(-1)?.lab) say(headOf(result.lab, i === 0));
@@ -126,7 +126,7 @@ function rowOf(simulated: ScenarioResult, real: ScenarioResult): Shown {
 
 function cellOf({ runs, seedsPlanned }: ScenarioResult): Shown {
   const passed = runs.filter(({ verdict }) => verdict === "pass").length;
-  const seconds = runs.reduce((sum, { stats }) => sum + stats.virtualUs / 1_000_000, 0) / runs.length;
+  const seconds = sumBy(runs, ({ stats }) => stats.virtualUs / 1_000_000) / runs.length;
   return line`${passed} of ${seedsPlanned}${aligned(fixed(seconds, 1), 6)} s`;
 }
 
@@ -139,8 +139,8 @@ function conclude(impl: string, simulated: SuiteResult, real: SuiteResult): numb
   printFailures(impl, line`On real processes:`, real.scenarios);
   const isKnown = ({ verdict }: ScenarioResult): boolean => verdict !== "unknown";
   const known = real.scenarios.filter((each, i) => isKnown(each) && isKnown(simulated.scenarios[i]));
-  const differing = known.filter(({ verdict, lab, scenario }) =>
-    simulated.scenarios.some((each) => each.lab === lab && each.scenario === scenario && each.verdict !== verdict),
+  const differing = real.scenarios.filter(
+    (each, i) => known.includes(each) && each.verdict !== simulated.scenarios[i].verdict,
   );
   const names = differing.map(({ lab, scenario }) => line`${shownLine(lab)}/${shownLine(scenario)}`);
   if (names.length > 0) say(line`\nThe simulator and real processes disagree on ${joined(names, ", ")}.`);

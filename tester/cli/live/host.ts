@@ -1,4 +1,5 @@
 /** `raftlab live host`: waits for a cluster on another machine, and runs servers for it. */
+import { once } from "node:events";
 import { join } from "node:path";
 import { BUILT, line, projectRoot, shown, shownLine, UsageError } from "../../base/index";
 import { serveHost } from "../../live/index";
@@ -17,7 +18,7 @@ export async function hostLive({ listen, data = join(projectRoot(), BUILT, "host
   if (address === undefined)
     throw new UsageError(`"${listen}" is not an address and a port. Use the form 127.0.0.1:7110.`);
   const secret = sharedSecret();
-  const ended = new Promise<void>((resolve) => interruptSignal().addEventListener("abort", () => resolve()));
+  const ended = once(interruptSignal(), "abort");
   let opened: number;
   try {
     opened = await serveHost({ address, port: Number(port), data, secret, log: (text) => say(shown(text)) });

@@ -1,10 +1,10 @@
 /** Shows the student's own scenarios as jest tests, for an editor's test view. */
 import { spawnSync } from "node:child_process";
-import { join } from "node:path";
-import { builtPath, isUsageError, kitRoot, projectRoot } from "../../base/index";
+import { isUsageError, projectRoot } from "../../base/index";
 import type { ListedScenario } from "../../course/index";
 import { ownScenarios } from "./own-files";
 import { failing, NEVER_MS } from "../jest/failing";
+import { builtFilePath } from "../../run/index";
 
 /** Rewords the lines that start with "at", because jest would treat them as stack frames. */
 function fail(message: string): never {
@@ -12,7 +12,7 @@ function fail(message: string): never {
 }
 
 function expectPass({ lab, name }: ListedScenario): void {
-  const words = [join(kitRoot(), builtPath("cli.js")), "test", `${lab}/${name}`, "--variables"];
+  const words = [builtFilePath("cli.js"), "test", `${lab}/${name}`, "--variables"];
   const env = { ...process.env, TEST: "", NO_COLOR: "1", FORCE_COLOR: undefined };
   const options = { cwd: projectRoot(), env, encoding: "utf8", maxBuffer: Infinity } as const;
   const { status, stdout, stderr, error } = spawnSync(process.execPath, words, options);

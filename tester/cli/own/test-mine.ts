@@ -3,10 +3,10 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { builtPath, groupBy, kitRoot, line, packageFolder, projectRoot, UsageError } from "../../base/index";
+import { groupBy, line, packageFolder, projectRoot, UsageError } from "../../base/index";
 import { OWN_FOLDER, type ListedScenario } from "../../course/index";
 import { DEFAULT_IMPL } from "../../report/index";
-import { EXIT } from "../../run/index";
+import { builtFilePath, EXIT, worstExitCode } from "../../run/index";
 import { say, whenPrinted } from "../say";
 import { ownJestFiles, ownScenarios } from "./own-files";
 
@@ -22,8 +22,6 @@ interface OwnTestOptions {
 }
 
 type RunByNames = (names: readonly string[]) => Promise<number>;
-
-const WORST_FIRST: readonly number[] = [EXIT.testerError, EXIT.fail, EXIT.unknown];
 
 /** Runs one suite per protocol, since a submission implements only one. */
 async function testScenarios(
@@ -64,7 +62,7 @@ function jestArguments(files: readonly string[], { name, first }: OwnTestOptions
     "--runInBand",
     "--verbose",
     ...(first ? ["--bail"] : []),
-    ...(mustMatch ? ["--reporters=default", `--reporters=${join(kitRoot(), builtPath("no-match-reporter.js"))}`] : []),
+    ...(mustMatch ? ["--reporters=default", `--reporters=${builtFilePath("no-match-reporter.js")}`] : []),
   ];
   return [join(folder, "bin", "jest.js"), ...options, ...pattern, "--runTestsByPath", ...files];
 }
@@ -92,10 +90,10 @@ export async function testMine(options: OwnTestOptions, test: RunByNames): Promi
   const named = all.filter(({ name, title }) => name.includes(wanted) || title.toLowerCase().includes(wanted));
   // If no scenario matches and there are no jest tests, give `test` all scenarios, so that it reports the unknown name.
   const codes = await testScenarios(named.length + files.length === 0 ? all : named, options, test);
-  const goesOn = !options.first || !WORST_FIRST.some((code) => codes.includes(code));
+  const goesOn = !options.first || worstExitCode(codes) === EXIT.pass;
   if (files.length > 0 && goesOn && !options.signal.aborted) {
     if (codes.length > 0) say(line``);
     codes.push(await runJest(files, options, wanted !== "" && named.length === 0));
   }
-  return WORST_FIRST.find((code) => codes.includes(code)) ?? EXIT.pass;
+  return worstExitCode(codes);
 }

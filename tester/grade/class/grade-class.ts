@@ -1,6 +1,6 @@
 /** Grades a class in six stages: download → ledger → plan → results → grades → outputs. */
 import { isWithin } from "../../base/index";
-import { EXIT } from "../../run/index";
+import { EXIT, worstExitCode } from "../../run/index";
 import type { Confined } from "../../run/sandbox/index";
 import { type ExecutorOptions, verifySample } from "./class-tests";
 import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
@@ -75,16 +75,10 @@ export async function gradeClass(
     if (compared !== undefined) tellComparison(compared, grades.graded, listener);
     tellOutdated(grades.graded.grades, past.before ?? compared, listener);
     const isVerified = sample === undefined || (await verifySample(results, tests, sample, context));
-    return { graded: grades.graded, exitCode: worstOf([...codes, isVerified ? EXIT.pass : EXIT.unknown]) };
+    return { graded: grades.graded, exitCode: worstExitCode([...codes, isVerified ? EXIT.pass : EXIT.unknown]) };
   } finally {
     held.release();
   }
-}
-
-/** Returns the worst exit code. From worst to best, the codes are 3, 1, 2 and 0. */
-function worstOf(codes: readonly number[]): number {
-  const order = [EXIT.testerError, EXIT.fail, EXIT.unknown];
-  return order.find((each) => codes.includes(each)) ?? EXIT.pass;
 }
 
 function checkOut(folder: string, out: string): void {
