@@ -124,6 +124,10 @@ export function waysChanged(before: Provenance, now: Provenance): string[] {
 
 type Aspect = [what: string, of: (each: Provenance) => unknown];
 
+function perLab(field: "points" | "tests" | "seeds"): Aspect[1] {
+  return ({ labs }) => labs.map((each) => `${each.lab}: ${each[field]}`).join(", ");
+}
+
 /** Compares two kits. If their versions are equal, it compares only the code of the lab parts that both graded. */
 function kitAspect(one: GraderKit, other: GraderKit): Aspect {
   if (one.version !== other.version || one.labs === undefined || other.labs === undefined)
@@ -149,9 +153,9 @@ function differences(one: Provenance, other: Provenance): [what: string, first: 
     ["a different --credit", ({ labs }) => labs[0]?.credit],
     ["a different --safety-cap", ({ labs }) => labs[0]?.safetyCap ?? "none"],
     ["a different salt", ({ salt }) => (salt === undefined ? "none" : `fingerprint ${salt}`)],
-    ["different points", ({ labs }) => labs.map(({ lab, points }) => `${lab}: ${points}`).join(", ")],
-    ["different tests", ({ labs }) => labs.map(({ lab, tests }) => `${lab}: ${tests}`).join(", ")],
-    ["a different number of seeds", ({ labs }) => labs.map(({ lab, seeds }) => `${lab}: ${seeds}`).join(", ")],
+    ["different points", perLab("points")],
+    ["different tests", perLab("tests")],
+    ["a different number of seeds", perLab("seeds")],
     ["a different bug hunt", ({ hunt }) => hunt ?? "none"],
     ["a different rule for late submissions", ({ late }) => lateInWords(late)],
     ["different settings in raftlab.config.ts", ({ settings }) => hashOfSettings(settings)],

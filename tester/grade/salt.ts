@@ -1,6 +1,6 @@
 /** The salt of a class: the secret from which hidden seeds are derived. */
-import { createHash, createHmac, randomBytes, scryptSync } from "node:crypto";
-import { UsageError } from "../base/index";
+import { createHmac, randomBytes, scryptSync } from "node:crypto";
+import { sha256, UsageError } from "../base/index";
 import type { Listener } from "./listener";
 import type { SeedPlan } from "./plan";
 
@@ -9,7 +9,7 @@ const SECRET_BYTES = 16;
 const CHECK_CHARS = 8;
 
 function checkOf(secret: string): string {
-  return createHash("sha256").update(`raftlab salt ${secret}`).digest("hex").slice(0, CHECK_CHARS);
+  return sha256([`raftlab salt ${secret}`]).slice(0, CHECK_CHARS);
 }
 
 /** Returns a new salt of 40 hex digits: 128 random bits and a checksum. */

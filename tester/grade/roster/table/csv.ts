@@ -2,10 +2,9 @@
 import { CsvError, parse, type Options } from "csv-parse/sync";
 import {
   CELLS_MAX,
-  ROWS_MAX,
+  overLimit,
   RowError,
-  tooManyCells,
-  tooManyRows,
+  ROWS_MAX,
   type Cell,
   type CsvLayout,
   type Row,
@@ -68,7 +67,7 @@ function checkSize(text: string, separator: string): void {
   let cells = 1;
   for (let at = 0; at < text.length; at++)
     if (text[at] === separator || text[at] === "\n" || (text[at] === "\r" && text[at + 1] !== "\n")) cells++;
-  if (cells > CELLS_MAX) throw tooManyCells();
+  if (cells > CELLS_MAX) throw overLimit(CELLS_MAX, "cells");
 }
 
 function rowsIn(text: string, delimiter: string, firstNumber: number): Row[] {
@@ -79,7 +78,7 @@ function rowsIn(text: string, delimiter: string, firstNumber: number): Row[] {
     try {
       // The library's types don't reflect that `cast` returns cells.
       const records = parse(text, { ...options, ...quoting }) as unknown as Cell[][];
-      if (records.length > ROWS_MAX) throw tooManyRows();
+      if (records.length > ROWS_MAX) throw overLimit(ROWS_MAX, "rows");
       return records.map((cells, i) => ({ number: firstNumber + i, cells }));
     } catch (error) {
       if (!(error instanceof CsvError)) throw error;

@@ -44,12 +44,8 @@ export class TableError extends Error {
 /** A row or a cell is unreadable or ambiguous. The message starts with its location. */
 export class RowError extends TableError {}
 
-export function tooManyRows(): TableError {
-  return new TableError(`it exceeds the limit of ${ROWS_MAX.toLocaleString("en-US")} rows`);
-}
-
-export function tooManyCells(): TableError {
-  return new TableError(`it exceeds the limit of ${CELLS_MAX.toLocaleString("en-US")} cells`);
+export function overLimit(limit: number, what: string): TableError {
+  return new TableError(`it exceeds the limit of ${limit.toLocaleString("en-US")} ${what}`);
 }
 
 /** Removes invisible characters, surrounding whitespace, and the `="…"` that keeps Excel from dropping zeros. */

@@ -7,11 +7,10 @@ import {
   cleanCell,
   inQuotes,
   lettersOf,
+  overLimit,
   RowError,
-  TableError,
-  tooManyCells,
   ROWS_MAX,
-  tooManyRows,
+  TableError,
   type Row,
   type TableSheet,
 } from "./sheet";
@@ -100,9 +99,9 @@ export class Table {
     this.header = headerOf(this.sheet, keys)!;
     this.columns = textsOf(this.header).map((name, index) => ({ index, name, meaning: knownAs(name)?.meaning }));
     const filled = this.sheet.rows.filter((row) => row !== this.header && !isEmpty(row));
-    if (filled.length > ROWS_MAX) throw tooManyRows();
+    if (filled.length > ROWS_MAX) throw overLimit(ROWS_MAX, "rows");
     // Short rows count as if they were as wide as the header, because each column is looked up in each row.
-    if (this.columns.length * filled.length > CELLS_MAX) throw tooManyCells();
+    if (this.columns.length * filled.length > CELLS_MAX) throw overLimit(CELLS_MAX, "cells");
     const skipped = new Set(filled.filter((row) => this.isSkipped(row)));
     this.skipped = [...skipped];
     this.rows = filled.filter((row) => !skipped.has(row));

@@ -1,7 +1,7 @@
 /** Reads a roster's extensions and submission times. An unreadable cell is an error, and never counts as empty. */
 import { SystemZone, type DateTime } from "luxon";
 import { few } from "../../../base/index";
-import { extendedTo, latenessOf } from "../../time/deadline";
+import { deadlineWith, extendedTo, latenessOf } from "../../time/deadline";
 import { deadlineOf, type TimeReading } from "../../time/readings";
 import { assignmentIn, keyOf, remarkIn, type Meaning } from "./columns";
 import { LabNames, type LabColumns } from "./lab-columns";
@@ -249,8 +249,7 @@ export class RosterTimes {
       throw this.table.errorAt(row, times.column, "has no time of day, and the late days depend on it: add the time");
     // Don't warn about a time between the class deadline and the student's extended deadline.
     const atMs = moment.toMillis();
-    const afterMs =
-      atMs <= dueMs! ? atMs - dueMs! : Math.max(0, atMs - Math.max(dueMs!, extendedTo(extension, dueMs!, zone)));
+    const afterMs = atMs <= dueMs! ? atMs - dueMs! : Math.max(0, atMs - deadlineWith(extension, dueMs!, zone));
     if (this.odd.checkDistance(row, times.column, afterMs) && atMs > nowMs)
       this.odd.note(row, times.column, "is in the future");
     return (hasTime ? moment : moment.set({ hour: 12 })).toMillis();

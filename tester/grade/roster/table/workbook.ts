@@ -4,7 +4,7 @@
  */
 import { zipSync, Unzip, UnzipInflate } from "fflate";
 import type { Range, SheetJSWorkSheet } from "node-xlsx";
-import { CELLS_MAX, TableError, tooManyCells, type CsvLayout, type Row, type TableSheet } from "./sheet";
+import { CELLS_MAX, overLimit, TableError, type CsvLayout, type Row, type TableSheet } from "./sheet";
 import { sumBy } from "../../../base/index";
 
 /** The CSV layout for writing a gradebook that was read from a workbook. */
@@ -47,7 +47,7 @@ class WorkbookSize {
   private chars = 0;
 
   add(cells: number, chars = 0): void {
-    if ((this.cells += cells) > CELLS_MAX) throw tooManyCells();
+    if ((this.cells += cells) > CELLS_MAX) throw overLimit(CELLS_MAX, "cells");
     // A workbook stores a repeated string only once, so the total text of its cells can be much larger than the file.
     if ((this.chars += chars) > UNPACKED_BYTES_MAX) throw tooLargeUnpacked();
   }
@@ -109,7 +109,7 @@ const EXCEL_ROWS = 2 ** 20;
 const PIECE_BYTES = 4_096;
 
 function tooLargeUnpacked(): TableError {
-  return new TableError(`it exceeds the limit of ${UNPACKED_BYTES_MAX / 2 ** 20} MB when unpacked`);
+  return overLimit(UNPACKED_BYTES_MAX / 2 ** 20, "MB when unpacked");
 }
 
 /**
@@ -121,7 +121,7 @@ function workbookParts(bytes: Uint8Array): Record<string, Uint8Array> {
   if (!parts.has("xl/workbook.xml"))
     throw new TableError("it is neither CSV nor an Excel workbook: save it as .xlsx or as “CSV UTF-8”");
   checkSheets(parts.get("xl/workbook.xml")!, parts.get("xl/_rels/workbook.xml.rels") ?? "");
-  if (sumBy([...parts.values()], cellsIn) > CELLS_MAX) throw tooManyCells();
+  if (sumBy([...parts.values()], cellsIn) > CELLS_MAX) throw overLimit(CELLS_MAX, "cells");
   const bytesOf = (xml: string): Uint8Array => new Uint8Array(Buffer.from(withoutRanges(xml), "latin1"));
   return Object.fromEntries([...parts].map(([name, xml]) => [name, bytesOf(xml)]));
 }
@@ -147,8 +147,7 @@ function unpackParts(bytes: Uint8Array): Map<string, string> {
   for (let at = 0; at < bytes.length; at += PIECE_BYTES) {
     unzip.push(bytes.subarray(at, at + PIECE_BYTES), at + PIECE_BYTES >= bytes.length);
     if (unpackedBytes > UNPACKED_BYTES_MAX) throw tooLargeUnpacked();
-    if (parts.size > PARTS_MAX)
-      throw new TableError(`it exceeds the limit of ${PARTS_MAX.toLocaleString("en-US")} parts`);
+    if (parts.size > PARTS_MAX) throw overLimit(PARTS_MAX, "parts");
   }
   const texts = [...parts].filter(([name]) => /\.(xml|rels|vml)$/i.test(name));
   return new Map(texts.map(([name, pieces]) => [name, Buffer.concat(pieces).toString("latin1")]));
@@ -157,7 +156,7 @@ function unpackParts(bytes: Uint8Array): Map<string, string> {
 /** Limits the number of sheets. The library parses a part again for each sheet that refers to it. @throws TableError */
 function checkSheets(workbook: string, relations: string): void {
   const ids = (workbook.match(/<(?:\w+:)?sheet\s[^<>]*>/g) ?? []).map((tag) => /\s\w+:id=["']([^"']*)/.exec(tag)?.[1]);
-  if (ids.length > SHEETS_MAX) throw new TableError(`it exceeds the limit of ${SHEETS_MAX} sheets`);
+  if (ids.length > SHEETS_MAX) throw overLimit(SHEETS_MAX, "sheets");
   const targets = new Map(
     (relations.match(/<(?:\w+:)?Relationship\s[^<>]*>/g) ?? []).map((tag) => [
       /\sId=["']([^"']*)/.exec(tag)?.[1],
