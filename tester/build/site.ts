@@ -9,6 +9,7 @@ import { DECLARATIONS, LIB_FILES, Sources } from "../submission/index";
 import { interfaceOf } from "../run/index";
 import {
   defaultLabs,
+  fullName,
   handRulesOf,
   labNames,
   labPart,
@@ -93,7 +94,7 @@ export function kitOf(release: Release, readings: FolderContents): Kit {
     entries: [...new Set(serviceFiles())],
     handout: standalone(readings, handoutOf(lab)),
     tests: scenariosOf(lab)
-      .filter(({ name }) => release.tests.includes(`${lab}/${name}`))
+      .filter((test) => release.tests.includes(fullName(test)))
       .map(({ name, title }) => ({ name, title })),
     starter: starterFolderOf(root, lab),
     files: sourcesIn(release, starterFolderOf(root, lab), [lab]),

@@ -2,7 +2,7 @@
  * Chooses a command's scope (which tests count) based on its submission, and finds the extra tests outside that scope.
  */
 import { UsageError } from "../base/index";
-import { currentCourse, testsBeyond, useScope, type ListedScenario } from "../course/index";
+import { currentCourse, labsIn, testsBeyond, useScope, type ListedScenario } from "../course/index";
 import { languageOfFiles } from "../submission/index";
 import { filesAt } from "./course-numbers";
 import type { SubmissionAsked } from "./submission";
@@ -22,7 +22,7 @@ export function chooseScope({ impl, grades }: SubmissionAsked): void {
  * @throws UsageError if there are none
  */
 export function beyondIn(tests: readonly ListedScenario[]): ListedScenario[] {
-  const beyond = [...new Set(tests.map(({ lab }) => lab))].flatMap(testsBeyond);
+  const beyond = labsIn(tests).flatMap(testsBeyond);
   if (beyond.length === 0) throw new UsageError("These lab parts have no tests that go beyond your course.");
   return beyond;
 }

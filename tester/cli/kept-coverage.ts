@@ -1,7 +1,7 @@
 /** Accumulates branch coverage across commands until the code changes, and writes it as lcov for editors. */
 import { join, relative, resolve } from "node:path";
 import { BUILT, Checkpoint, projectRoot, unlessRefused, writeWholeFile, type Shown } from "../base/index";
-import { labPart, labsAbout, scenariosOf, serviceFiles } from "../course/index";
+import { fullName, labPart, labsAbout, labsIn, scenariosOf, serviceFiles } from "../course/index";
 import { lcovOf, sourceBranches, unrunText } from "../report/index";
 import { kitIdentity, withCoverage, type Coverage, type SuiteResult } from "../run/index";
 import { isGivenFile, Sources } from "../submission/index";
@@ -33,14 +33,16 @@ export function keepCoverage(suite: SuiteResult, width: number, project = projec
   });
   if (programs === undefined) return undefined;
   const ran = new Set(scenarios.map(({ lab, scenario }) => `${lab}/${scenario}`));
-  const last = [...new Set(scenarios.map(({ lab }) => lab))].filter((lab) => isWithin(lab, ran)).at(-1);
+  const last = labsIn(scenarios)
+    .filter((lab) => isWithin(lab, ran))
+    .at(-1);
   if (last === undefined || scenarios.some(({ verdict }) => verdict !== "pass")) return undefined;
   return noteAfter(last, coverage, programs, { impl, width, lcov: relative(process.cwd(), lcov) });
 }
 
 /** Whether `tests` includes all tests of the lab part. */
 function isWithin(lab: string, tests: ReadonlySet<string>): boolean {
-  return scenariosOf(lab).every(({ name }) => tests.has(`${lab}/${name}`));
+  return scenariosOf(lab).every((test) => tests.has(fullName(test)));
 }
 
 function noteAfter(

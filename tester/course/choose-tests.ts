@@ -78,8 +78,18 @@ export function filterScenarios(scenarios: readonly ListedScenario[], part: stri
   const fits = ({ name, title }: ListedScenario): boolean =>
     [name, title.toLowerCase()].some((text) => text.includes(wanted));
   if (scenarios.some(fits)) return scenarios.filter(fits);
-  const beyond = [...new Set(scenarios.map(({ lab }) => lab))].flatMap(testsBeyond).filter(fits);
+  const beyond = labsIn(scenarios).flatMap(testsBeyond).filter(fits);
   if (beyond.length > 0) return beyond;
   const words = scenarios.flatMap(({ name }) => name.split("-"));
   throw new UsageError(`No test has "${part}" in its name. Did you mean "${nearest(wanted, words)}"?`);
+}
+
+/** Returns the name that selects a test, such as 2a/initial-election. */
+export function fullName({ lab, name }: { lab: string; name: string }): string {
+  return `${lab}/${name}`;
+}
+
+/** Returns the lab parts of these tests or results, each once, in the order in which they first appear. */
+export function labsIn(tests: readonly { lab: string }[]): string[] {
+  return [...new Set(tests.map(({ lab }) => lab))];
 }

@@ -5,6 +5,8 @@ export {
   checkLab,
   chooseScenarios,
   filterScenarios,
+  fullName,
+  labsIn,
   partsNamed,
   scenarioNamed,
   type ListedScenario,

@@ -40,7 +40,7 @@ export {
   type ChoiceTexts,
   type Rules,
 } from "./options";
-export { labsOf, type GradingPlan, type LabPlan } from "./plan";
+export type { GradingPlan, LabPlan } from "./plan";
 export type { Provenance } from "./provenance";
 export {
   hasTotal,

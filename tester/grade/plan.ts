@@ -141,10 +141,6 @@ function seedsUntilGoals(scenario: PlannedScenario, plan: SeedPlan): Required<Pl
   return { seeds, schedule: { ...first, retries } };
 }
 
-export function labsOf({ labs }: { labs: readonly { lab: string }[] }): string[] {
-  return labs.map(({ lab }) => lab);
-}
-
 export function scheduleOf({ seeds, schedule }: PlannedTest): SeedSchedule {
   return schedule ?? { seeds };
 }

@@ -9,7 +9,7 @@ import { momentFrom } from "./time/parse-date";
 import { objectionIn } from "./result";
 import { exportsOfSource } from "./course-code";
 import { dialects } from "../protocols/index";
-import { everyTestOf, isLab, labNames, RELEASES, scenariosOf, SCOPES } from "../course/index";
+import { everyTestOf, fullName, isLab, labNames, RELEASES, scenariosOf, SCOPES } from "../course/index";
 import type { Bounds, DefaultsRelease, Grading, RaftRules, Scope, TestSettings } from "../settings";
 import { LAB_POINTS } from "../score/index";
 
@@ -78,7 +78,7 @@ function strangeTime({ grading }: Settings, zone?: Zone): string | undefined {
 
 /** Describes the first unknown test or lab part in the settings, if any. */
 function strangeName({ tests, grading }: Settings): string | undefined {
-  const known = labNames().flatMap((lab) => everyTestOf(lab).map(({ name }) => `${lab}/${name}`));
+  const known = labNames().flatMap((lab) => everyTestOf(lab).map(fullName));
   const test = Object.keys(tests).find((name) => !known.includes(name));
   if (test !== undefined) return `there is no test "${test}"; did you mean ${nearest(test, known)}?`;
   const lab = [...Object.keys(grading.labs), ...Object.keys(grading.late.due)].find((name) => !isLab(name));
@@ -94,10 +94,10 @@ export function objectionToSettings(settings: unknown, zone?: Zone): string | un
   const { tests } = read.data;
   // The kit's own points are known to add up, so check only the lab parts that the course changed.
   const changed = labNames().filter((lab) =>
-    scenariosOf(lab).some(({ name, isAdded }) => isAdded || tests[`${lab}/${name}`]?.points !== undefined),
+    scenariosOf(lab).some((test) => test.isAdded || tests[fullName(test)]?.points !== undefined),
   );
   for (const lab of changed) {
-    const points = sumBy(scenariosOf(lab), (test) => tests[`${lab}/${test.name}`]?.points ?? test.points);
+    const points = sumBy(scenariosOf(lab), (test) => tests[fullName(test)]?.points ?? test.points);
     if (points !== LAB_POINTS)
       return `the tests of lab ${lab} add up to ${points} points instead of ${LAB_POINTS}: change the points of another test to make up for it`;
   }

@@ -17,7 +17,7 @@ import {
   type Strategy,
   type Thoroughness,
 } from "../run/index";
-import { findScenario, scenariosOf, type ListedScenario, type RunName } from "../course/index";
+import { findScenario, labsIn, scenariosOf, type ListedScenario, type RunName } from "../course/index";
 import { Randomness, type Program, type Stream } from "../engine/index";
 import { traceOf } from "../explain/index";
 import { auditAt, brokenRulesIn, type Suspicion } from "./suspicions";
@@ -130,7 +130,7 @@ class Guided {
 
 /** Returns the chosen tests, and the walks of each lab part whose tests were all chosen. */
 function groupsOf(chosen: readonly ListedScenario[]): GuidedTest[][] {
-  const labs = [...new Set(chosen.map(({ lab }) => lab))];
+  const labs = labsIn(chosen);
   const walks = labs.filter((lab) => scenariosOf(lab).every((test) => chosen.includes(test))).flatMap(walksOf);
   const tests = chosen.map(({ lab, name: scenario }) => ({ lab, scenario }));
   return walks.length === 0 ? [tests] : [tests, walks];

@@ -4,6 +4,7 @@ import { sumBy, UsageError } from "../../base/index";
 import {
   ELSEWHERE,
   everyTestOf,
+  fullName,
   labNames,
   partsNamed,
   resolveDefaults,
@@ -49,7 +50,7 @@ function isHiddenIn({ hidden }: LabFiles, { name, isHidden }: ListedScenario): b
 /** Returns the public tests of these parts, as `lab/test`. */
 function openTests(parts: readonly LabFiles[]): string[] {
   return parts.flatMap((part) =>
-    everyTestOf(part.lab).flatMap((test) => (isHiddenIn(part, test) ? [] : `${part.lab}/${test.name}`)),
+    everyTestOf(part.lab).flatMap((test) => (isHiddenIn(part, test) ? [] : fullName(test))),
   );
 }
 

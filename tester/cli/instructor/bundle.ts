@@ -20,7 +20,6 @@ import {
   choicesIn,
   isFile,
   isWeighted,
-  labsOf,
   lateRuleFrom,
   machineZoneName,
   namesWith,
@@ -39,7 +38,7 @@ import {
   type LabPlan,
 } from "../../grade/index";
 import { secondsFrom, rulesFrom } from "./grade/options";
-import { currentCourse, scenariosOf } from "../../course/index";
+import { currentCourse, fullName, labsIn, scenariosOf } from "../../course/index";
 import { languageOfFiles, LANGUAGES, type ByLanguage } from "../../submission/index";
 import { say } from "../say";
 import { printer } from "./grade/printer";
@@ -128,7 +127,7 @@ function planImage(options: BundleFlags, refusal: (option: string) => string): G
 
 async function forPrairieLearn(zip: string, options: BundleFlags): Promise<number> {
   const plan = planImage(options, (secret) => `Only the bundle for Gradescope takes --${secret}.`);
-  const labs = labsOf(plan);
+  const labs = labsIn(plan.labs);
   const args = [
     ...graderArgs(options, plan, PLATFORMS.prairielearn),
     ...(options.showHiddenRuns ? ["--show-hidden-runs"] : []),
@@ -159,7 +158,7 @@ function writeBundle(zip: string, bytes: Uint8Array): void {
 
 async function forClassroom50(zip: string, options: BundleFlags): Promise<number> {
   const plan = planImage(options, (secret) => `The image for Classroom 50 is public, so you can't use --${secret}.`);
-  const labs = labsOf(plan);
+  const labs = labsIn(plan.labs);
   const hidden = testsOf(plan).filter(({ isHidden }) => isHidden).length;
   const open = hidden > 0 ? { ...options, labs: plan.labs.flatMap(openNamesIn) } : options;
   const args = graderArgs(open, plan, PLATFORMS.classroom50);
@@ -179,7 +178,7 @@ async function forClassroom50(zip: string, options: BundleFlags): Promise<number
 function openNamesIn({ lab, tests }: LabPlan): string[] {
   const open = tests.filter(({ isHidden }) => !isHidden);
   const isWhole = open.length === scenariosOf(lab).filter(({ isHidden }) => !isHidden).length;
-  return isWhole ? [lab] : open.map(({ name }) => `${lab}/${name}`);
+  return isWhole ? [lab] : open.map(fullName);
 }
 
 function forGradescope(zip: string, options: BundleFlags): number {
@@ -198,7 +197,7 @@ function forGradescope(zip: string, options: BundleFlags): number {
   const hidden = line`${salt === undefined ? "" : ", with hidden seeds"}${hasHiddenTests ? ", with hidden tests" : ""}`;
   const size = Math.round(bytes.length / 1_024);
   say(
-    line`${shownLine(zip)}: ${size} kB, labs ${shown(labsOf(plan).join(", "))}${hidden}, Node ${shown(BUNDLED_NODE)}.`,
+    line`${shownLine(zip)}: ${size} kB, labs ${shown(labsIn(plan.labs).join(", "))}${hidden}, Node ${shown(BUNDLED_NODE)}.`,
   );
   return EXIT.pass;
 }

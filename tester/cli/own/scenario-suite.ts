@@ -1,7 +1,7 @@
 /** Shows the student's own scenarios as jest tests, for an editor's test view. */
 import { spawnSync } from "node:child_process";
 import { isUsageError, projectRoot } from "../../base/index";
-import type { ListedScenario } from "../../course/index";
+import { fullName, type ListedScenario } from "../../course/index";
 import { ownScenarios } from "./own-files";
 import { failing, NEVER_MS } from "../jest/failing";
 import { builtFilePath } from "../../run/index";
@@ -11,8 +11,8 @@ function fail(message: string): never {
   throw failing(message.replace(/^(\s+)at /gm, "$1in "));
 }
 
-function expectPass({ lab, name }: ListedScenario): void {
-  const words = [builtFilePath("cli.js"), "test", `${lab}/${name}`, "--variables"];
+function expectPass(scenario: ListedScenario): void {
+  const words = [builtFilePath("cli.js"), "test", fullName(scenario), "--variables"];
   const env = { ...process.env, TEST: "", NO_COLOR: "1", FORCE_COLOR: undefined };
   const options = { cwd: projectRoot(), env, encoding: "utf8", maxBuffer: Infinity } as const;
   const { status, stdout, stderr, error } = spawnSync(process.execPath, words, options);
@@ -30,5 +30,5 @@ export function testMyScenarios(): void {
   }
   if (scenarios.length === 0) test.todo("write a scenario, as docs/students/own-tests.md shows");
   for (const scenario of scenarios)
-    test(`${scenario.lab}/${scenario.name}: ${scenario.title}`, () => expectPass(scenario), NEVER_MS);
+    test(`${fullName(scenario)}: ${scenario.title}`, () => expectPass(scenario), NEVER_MS);
 }

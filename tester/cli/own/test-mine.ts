@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { groupBy, line, packageFolder, projectRoot, UsageError } from "../../base/index";
-import { OWN_FOLDER, type ListedScenario } from "../../course/index";
+import { fullName, OWN_FOLDER, type ListedScenario } from "../../course/index";
 import { DEFAULT_IMPL } from "../../report/index";
 import { builtFilePath, EXIT, worstExitCode } from "../../run/index";
 import { say, whenPrinted } from "../say";
@@ -36,9 +36,8 @@ async function testScenarios(
     );
   const codes: number[] = [];
   for (const tests of byProtocol.values()) {
-    const names = tests.map(({ lab, name }) => `${lab}/${name}`);
     if (codes.length > 0) say(line``);
-    codes.push(await test(names));
+    codes.push(await test(tests.map(fullName)));
     if (options.signal.aborted || (options.first && codes.at(-1) !== EXIT.pass)) break;
   }
   return codes;

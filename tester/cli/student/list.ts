@@ -5,6 +5,7 @@ import {
   chooseScenarios,
   defaultProtocol,
   endsAtGoals,
+  fullName,
   isInEdition,
   labNames,
   numbersIn,
@@ -24,10 +25,6 @@ const NAME_MAX = 34;
 
 const LEGEND = line`Seeds: by default/when graded. 1+ means one seed, and more if the run misses the situation that the test aims for.`;
 
-function tokenOf({ lab, name }: ListedScenario): Shown {
-  return line`${shownLine(lab)}/${shownLine(name)}`;
-}
-
 function numbers(points: Shown | number, servers: Shown | number, seeds: Shown): Shown {
   return joined([aligned(points, 7), aligned(servers, 8), aligned(seeds, 6)], "");
 }
@@ -37,7 +34,7 @@ function seedsIn(test: ListedScenario, tier: Tier): Shown {
 }
 
 function table(scenarios: readonly ListedScenario[], width: number): Shown[] {
-  const names = scenarios.map((each) => tokenOf(each).length);
+  const names = scenarios.map((each) => fullName(each).length);
   const column = Math.max(...names.filter((length) => length <= NAME_MAX));
   const row = (name: Shown, values: Shown, title: Shown): Shown => {
     const isLong = name.length > column;
@@ -48,7 +45,7 @@ function table(scenarios: readonly ListedScenario[], width: number): Shown[] {
   const rows = scenarios.map((each) => {
     const seeds = line`${seedsIn(each, "quick")}/${seedsIn(each, "grade")}`;
     const title = each.beyond === undefined ? each.title : `${each.title}. Beyond your course: ${each.beyond}`;
-    return row(tokenOf(each), numbers(each.points, each.servers, seeds), shownLine(title));
+    return row(shownLine(fullName(each)), numbers(each.points, each.servers, seeds), shownLine(title));
   });
   return [row(line`test`, numbers(line`points`, line`servers`, line`seeds`), line`title`), ...rows];
 }

@@ -1,6 +1,6 @@
 /** `raftlab test --part-by-part`, which is `make test` in a handout: runs lab parts until one doesn't pass. */
 import { line } from "../../base/index";
-import { defaultLabs, isInEdition, labNames } from "../../course/index";
+import { defaultLabs, fullName, isInEdition, labNames } from "../../course/index";
 import { EXIT } from "../../run/index";
 import { editionAt } from "../course-numbers";
 import { interruptSignal } from "../interrupt";
@@ -16,9 +16,7 @@ export function testsByPart(what: readonly string[], options: TestOptions): stri
   const edition = editionAt(options.impl);
   const labs = [...new Set([...defaultLabs(), ...labNames()])];
   const tests = testsAskedFor(what.length > 0 ? what : labs.filter((lab) => isInEdition(edition, lab)), options);
-  return labs
-    .map((lab) => tests.filter((each) => each.lab === lab).map(({ name }) => `${lab}/${name}`))
-    .filter((names) => names.length > 0);
+  return labs.map((lab) => tests.filter((each) => each.lab === lab).map(fullName)).filter((names) => names.length > 0);
 }
 
 export async function testPartByPart(what: readonly string[], options: TestOptions): Promise<number> {

@@ -3,7 +3,7 @@ import { line, shown, UsageError, type Shown } from "../../base/index";
 import { chooseSeed, chooseSeeds, protocolFor } from "../choose";
 import { beyondIn } from "../choose-scope";
 import { checkLabsSupported, editionAt } from "../course-numbers";
-import { defaultLabs, filterScenarios, isInEdition, type ListedScenario } from "../../course/index";
+import { defaultLabs, filterScenarios, isInEdition, labsIn, type ListedScenario } from "../../course/index";
 import { chooseTests, isMine } from "../own/own-files";
 import { testMine } from "../own/test-mine";
 import { runForStudent } from "../order/student-suite";
@@ -97,7 +97,7 @@ export async function test(what: readonly string[], options: TestOptions, watche
   const base = chooseSeed(options.base);
   const { confinement, notice } = confinementFrom(options.sandbox, options.memory);
   if (notice !== undefined) sayAside(shown(notice));
-  const screen = { footer: watched?.footer, parts: new Set(scenarios.map(({ lab }) => lab)).size, protocol };
+  const screen = { footer: watched?.footer, parts: labsIn(scenarios).length, protocol };
   const report = terminalReport(impl, { verbose: options.verbose === true, printsAll: options.all }, screen);
   const { warm = new WarmProcesses(confinement), signal = options.signal ?? interruptSignal() } = watched ?? {};
   const asked = { impl, protocol, scenarios, seeds, base, confinement, signal, ...howToRun(options) };

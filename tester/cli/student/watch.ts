@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { emitKeypressEvents, type Key } from "node:readline";
 import { line, projectRoot, shownLine } from "../../base/index";
-import { OWN_FOLDER, OWN_PREFIX } from "../../course/index";
+import { fullName, OWN_FOLDER, OWN_PREFIX } from "../../course/index";
 import { confinementFrom } from "../../run/sandbox/index";
 import { WarmChecker, WarmProcesses } from "../../run/index";
 import { explain } from "../ending";
@@ -82,7 +82,7 @@ function listenToKeys(rerun: Rerun, all: readonly string[], impl: string): void 
 /** Runs the tests now and after each change. Never returns. @throws UsageError */
 export function watch(what: readonly string[], options: TestOptions): Promise<never> {
   const folder = checkImpl(options.impl);
-  const all = isMine(what) ? what : testsAskedFor(what, options).map(({ lab, name }) => `${lab}/${name}`);
+  const all = isMine(what) ? what : testsAskedFor(what, options).map(fullName);
   const rerun = new Rerun(all, { ...options, beyond: false }, folder);
   onSave(folder, () => rerun.now());
   if (isMine(what) || all.some((name) => name.includes(`/${OWN_PREFIX}`)))

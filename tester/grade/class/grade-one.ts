@@ -7,13 +7,13 @@ import { gradeAll, withPreviews, type GraderContext } from "../execute/grader";
 import type { Candidate } from "../candidate/candidate";
 import { GradeJournal } from "../execute/journal";
 import { LocalExecutor } from "../execute/local";
-import { planFor, type GradingPlan, labsOf } from "../plan";
+import { planFor, type GradingPlan } from "../plan";
 import { type Grade, exitCodeOf } from "../result";
 import { candidateOf } from "../candidate/candidates";
 import { faultGrade, type UnitConditions } from "../execute/unit";
 import { inScratchFolder, machineSentence } from "../../base/index";
 import { graderKit } from "../execute/grader-kit";
-import { protocolBuiltIn } from "../../course/index";
+import { labsIn, protocolBuiltIn } from "../../course/index";
 import type { Confined } from "../../run/sandbox/index";
 import { contextFrom, type HiddenAsked } from "../formats/formats";
 import { planFrom, type PlanOptions, replicaFrom } from "./plan-options";
@@ -56,7 +56,7 @@ export async function gradeOne(
   const files = new ResultFiles(targets, contextFrom(plan, options, env));
   tellLines(confined.notice, listener);
   return inScratchFolder(async (scratch) => {
-    const protocol = protocolBuiltIn(labsOf(plan));
+    const protocol = protocolBuiltIn(labsIn(plan.labs));
     const staged = candidateOf(options.name ?? nameOf(path), path, join(scratch, "submission"), protocol, lent);
     const open = objectionToUpload(path, protocol, listener);
     if (open !== undefined) listener.note(open);

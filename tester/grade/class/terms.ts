@@ -2,14 +2,14 @@
  * Works out the terms of a grading from the command's options, the folder's saved options and the course's settings.
  */
 import { UsageError } from "../../base/index";
-import { labNames, protocolBuiltIn } from "../../course/index";
+import { labNames, labsIn, protocolBuiltIn } from "../../course/index";
 import type { LentReplica } from "../../submission/index";
 import { pastOf, type EarlierGrading } from "../folder/graded-folder";
 import { inheritedFrom } from "../folder/inheritance";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";
 import { SavedOptions, type MemoryAsked } from "../folder/saved-options";
 import type { Listener } from "../listener";
-import { type GradingPlan, labsOf } from "../plan";
+import type { GradingPlan } from "../plan";
 import type { LateRule } from "../time/deadline";
 import type { Roster } from "../roster/roster";
 import { lateRuleFrom, type Defaults } from "../rules";
@@ -54,7 +54,7 @@ export function termsOf(typed: TermsAsked, listener: Listener): Terms {
   if (typed.gradebookMatch !== undefined && options.gradebook === undefined)
     throw new UsageError("--gradebook-match needs --gradebook. For a roster, use --match.");
   const late = lateRuleFrom(options, savedOptions.zone);
-  const labs = { graded: labsOf(tests), all: labNames() };
+  const labs = { graded: labsIn(tests.labs), all: labNames() };
 
   const roster =
     rosterFrom(options.roster, { ...late, labs, isIndividual: hunt !== undefined }, listener) ?? hunt?.roster;

@@ -1,7 +1,7 @@
 /** For a folder without grading.json, infers the options from its grades and other files. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { isLab, parseToken, scenariosOf } from "../../course/index";
+import { fullName, isLab, parseToken, scenariosOf } from "../../course/index";
 import { FORMAT_NAMES } from "../formats/formats";
 import { failedOnHiddenSeed } from "../hidden";
 import { failedNeeds, type GradingPlan } from "../plan";
@@ -49,7 +49,7 @@ function labsOptionOf(grades: readonly Grade[]): string[] | undefined {
   const names = parts.flatMap(({ lab, points }) => {
     const run = grades.flatMap(({ labs }) => labs.find((each) => each.lab === lab)?.tests ?? []);
     const some = scenariosOf(lab).filter(({ name }) => run.some(({ scenario }) => scenario === name));
-    return points >= LAB_POINTS || some.length === 0 ? [lab] : some.map(({ name }) => `${lab}/${name}`);
+    return points >= LAB_POINTS || some.length === 0 ? [lab] : some.map(fullName);
   });
   return names.length === 0 ? undefined : names;
 }

@@ -17,7 +17,7 @@ import type { Terms } from "../class/terms";
 import { textsOf, choicesIn } from "../options";
 import { tellSummary } from "../listener";
 import { saveFirstOptions } from "../folder/graded-folder";
-import { labsOf } from "../plan";
+import { labsIn } from "../../course/index";
 
 export interface ClassResults {
   ledger: Ledger;
@@ -48,7 +48,7 @@ export async function resultsOf(
   const provenance = provenanceOf(all, tests, graderKit(candidates), circumstances);
   const reasons = before === undefined ? [] : reasonsToRegrade(before, provenance, again);
   tellSummary(`Replacing grades in ${options.out}, with a backup of the old ones. Reasons:`, reasons, listener.note);
-  noteEditions(all, labsOf(tests), listener);
+  noteEditions(all, labsIn(tests.labs), listener);
   noteOtherVersions(provenance.kit, listener);
   noteOwnReplicas(all, listener);
   noteOpenScope(all, listener);

@@ -3,7 +3,7 @@ import { createRequire } from "node:module";
 import type { Command } from "commander";
 import { join } from "node:path";
 import { few, isUsageError, line, MachineFault, shown, shownLine, UsageError } from "../../../base/index";
-import { chooseScenarios, defaultProtocol, isLab, parseToken, protocolOfLab } from "../../../course/index";
+import { chooseScenarios, defaultProtocol, isLab, labsIn, parseToken, protocolOfLab } from "../../../course/index";
 import {
   classListOf,
   folderName,
@@ -56,7 +56,7 @@ export async function useGradedRun(command: Command): Promise<void> {
   if (grade === undefined) return;
 
   const tests = testsOf(command);
-  const labs = [...new Set((tests.length > 0 ? tests : grade.labs).map(({ lab }) => lab))];
+  const labs = labsIn(tests.length > 0 ? tests : grade.labs);
   tell(await notesOnConditions(provenance, impl, labs));
   useDialect(command, provenance?.submissions.find((each) => each.name === grade.submission)?.dialect, labs);
   tell(few(recordsOf(grade, tests), RECORDS_MAX));

@@ -8,6 +8,7 @@ import type { Grade } from "../../result";
 import { medianOf } from "../distribution";
 import { cell, headCells, scrollable, tableRow } from "./section";
 import { section } from "../markup";
+import { labsIn } from "../../../course/index";
 
 const EXPLANATION =
   "<p>A situation is a summary of the cluster’s state: which servers are up, which one leads, which ones lag, and which messages are late. “New” estimates what share of the next run’s situations would be seen for the first time. The numbers are medians over the submissions with full points. They don’t give the probability of a bug. To test further, use <code>raftlab search</code>.</p>";
@@ -20,10 +21,12 @@ const HEADS = ["submissions", "runs", "situations", "seen once", "new (median)",
  */
 export function thoroughnessSection(grades: readonly Grade[]): string {
   const passed = grades.flatMap(({ labs }) => labs).filter(({ earned, points }) => earned === points);
-  const rows = [...new Set(passed.map(({ lab }) => lab))].sort().flatMap((lab) => {
-    const own = passed.flatMap((each) => (each.lab === lab && each.thoroughness) || []);
-    return own.length === 0 ? [] : [rowOf(lab, own)];
-  });
+  const rows = labsIn(passed)
+    .sort()
+    .flatMap((lab) => {
+      const own = passed.flatMap((each) => (each.lab === lab && each.thoroughness) || []);
+      return own.length === 0 ? [] : [rowOf(lab, own)];
+    });
   if (rows.length === 0) return "";
   const link = '<p class="aside"><a href="#thoroughness">How thoroughly were the passing submissions tested?</a></p>';
   const numbers = scrollable("Thoroughness", table('class="lines"', headCells(["lab", ...HEADS], HEADS), rows));
