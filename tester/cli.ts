@@ -13,7 +13,7 @@ import type { SubmissionAsked } from "./cli/submission";
 import type { SearchOptions } from "./cli/student/search";
 import type { TestOptions } from "./cli/student/test";
 import { end, explain, isAboutItself, watchOutput } from "./cli/ending";
-import { collect, exitsWith, jobsOf, MEMORY, SANDBOX } from "./cli/shared-options";
+import { collect, exitsWith, jobsOf, MEMORY, SANDBOX, type Flag } from "./cli/shared-options";
 import { jestCall, runJest } from "./cli/jest/hand-over";
 import { addRenamed } from "./cli/renamed-option";
 import { printAside } from "./cli/say";
@@ -168,6 +168,7 @@ function see(page: string): string {
 }
 
 const IMPL = "the submission: a folder, a copy of the handout, or a zip";
+const RESULT_FILE: Flag = ["--json <file>", `write the result to a file${see("docs/reference/json.md")}`];
 
 interface TestModes {
   watch?: boolean;
@@ -249,7 +250,7 @@ function addReplayCommand(raftlab: Command): void {
     .option("--trace <file>", "write the run's trace, one event per line (JSONL)")
     .option("--log", "print the whole run, with a column for each server")
     .option("--html <file>", "write the run's timeline as a self-contained web page")
-    .option("--json <file>", `write the result to a file${see("docs/reference/json.md")}`)
+    .option(...RESULT_FILE)
     .option(
       "--expect <what>",
       "compare the replay with an earlier --json file or an expected value (kit:HASH, submission:HASH, trace:HASH or node:MAJOR); repeatable",
@@ -293,7 +294,7 @@ function addShrinkCommand(raftlab: Command): void {
   aboutRun(raftlab, "shrink", "find a smaller run that fails in the same way")
     .option("--budget <seconds>", "total CPU time for all runs", "20")
     .option(...jobsOf("runs"))
-    .option("--json <file>", `write the result to a file${see("docs/reference/json.md")}`)
+    .option(...RESULT_FILE)
     .addHelpText("after", EXIT_CODES)
     .action(exitsWith(() => load.shrink().shrink));
 }
@@ -314,7 +315,7 @@ function addLinkCommand(raftlab: Command): void {
 function addFixedCommand(raftlab: Command): void {
   aboutRun(raftlab, "fixed", "check whether your edit fixed a failure or only hid it", "[token]")
     .option(...jobsOf("runs"))
-    .option("--json <file>", `write the result to a file${see("docs/reference/json.md")}`)
+    .option(...RESULT_FILE)
     .addHelpText("after", FIXED_NOTES)
     .action(exitsWith(() => load.fixed().fixed, withoutDefaultImpl));
 }
@@ -362,10 +363,7 @@ The service is reachable only from this machine. From another terminal:
   raftlab live loss 10        (percent of all messages)
   raftlab live network NAME   (any value of --net)`;
 
-const DATA: [string, string] = [
-  "--data <dir>",
-  "folder for the servers' disks and recordings (default: .raftlab/live)",
-];
+const DATA: Flag = ["--data <dir>", "folder for the servers' disks and recordings (default: .raftlab/live)"];
 
 function addLiveCommand(raftlab: Command): void {
   const live = raftlab
@@ -476,9 +474,7 @@ function addListCommand(raftlab: Command): void {
       "--impl <path>",
       `list the tests that count for this submission; fewer may count if it is written in ${LANGUAGE_NAMES}`,
     )
-    .action((what: string[], { impl }: { impl?: string }) => {
-      process.exitCode = load.list().list(what, impl);
-    });
+    .action(exitsWith(() => load.list().list));
 }
 
 function addCheckHistoryCommand(raftlab: Command): void {

@@ -6,7 +6,7 @@ import { compile, EXIT, inQuickJS, runOnce } from "../../run/index";
 import { cutShown, line, paragraph, shownLine, type Shown } from "../../base/index";
 import { firstDifference, type Trace } from "../../engine/trace/index";
 import { runAgain } from "../rerun";
-import { chooseRepeatableRun } from "../choose";
+import { chooseRepeatableRun, type ChosenRun } from "../choose";
 import { say } from "../say";
 import { submissionFolder, type SubmissionAsked } from "../submission";
 
@@ -37,10 +37,7 @@ export async function replayInQuickJS(token: string, options: SubmissionAsked): 
   return EXIT.unknown;
 }
 
-async function traceInQuickJS(
-  impl: string,
-  { run, scenario }: ReturnType<typeof chooseRepeatableRun>,
-): Promise<Trace | undefined> {
+async function traceInQuickJS(impl: string, { run, scenario }: ChosenRun): Promise<Trace | undefined> {
   const compiled = await compile(impl, scenario.role ?? "raft", run.protocol);
   if (!compiled.ok) return undefined;
   const program = await inQuickJS(compiled.program);

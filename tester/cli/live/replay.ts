@@ -1,5 +1,4 @@
 /** `raftlab replay FILE`: replays a live cluster's recording in the simulator, and checks the laws. */
-import { existsSync, statSync } from "node:fs";
 import { counted, line, paragraph, shown, shownLine, UsageError, type Shown } from "../../base/index";
 import {
   headOf,
@@ -17,10 +16,11 @@ import { compile, debuggable, EXIT, exitCodeOf, Stop, type ChooseDelivery, type 
 import { nameOf, secondsOf } from "../../engine/trace/index";
 import { printRuns } from "../output";
 import { say } from "../say";
+import { isFile } from "../../grade/index";
 
 /** Whether the token argument is actually the path of a live cluster's recording. */
 export function isLiveRecord(typed: string): boolean {
-  return existsSync(typed) && statSync(typed).isFile() && isWholeRun(typed);
+  return isFile(typed) && isWholeRun(typed);
 }
 
 /**

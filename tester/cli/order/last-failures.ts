@@ -6,8 +6,8 @@ import { join, resolve } from "node:path";
 import { BUILT, projectRoot, readJson, sha256, unlessRefused, writeWholeFile } from "../../base/index";
 import { bySimplicity, type EarlyRun, type ScenarioResult } from "../../run/index";
 
-function fileOf(impl: string, project: string): string {
-  return join(project, BUILT, "cache", "failed", `${sha256([resolve(impl)]).slice(0, 16)}.json`);
+function fileOf(impl: string): string {
+  return join(projectRoot(), BUILT, "cache", "failed", `${sha256([resolve(impl)]).slice(0, 16)}.json`);
 }
 
 function isRun(value: Partial<EarlyRun> | null): boolean {
@@ -15,9 +15,9 @@ function isRun(value: Partial<EarlyRun> | null): boolean {
 }
 
 /** Returns the failed runs in the order that the student sees them, or none if the file is damaged. */
-export function lastFailures(impl: string, project = projectRoot()): EarlyRun[] {
+export function lastFailures(impl: string): EarlyRun[] {
   try {
-    return (readJson(fileOf(impl, project)) as EarlyRun[]).filter(isRun);
+    return (readJson(fileOf(impl)) as EarlyRun[]).filter(isRun);
   } catch {
     return [];
   }
@@ -28,13 +28,8 @@ export function lastFailures(impl: string, project = projectRoot()): EarlyRun[] 
  *
  * @param first the failure that the student saw. Its lab part goes in front, and it comes first among its equals.
  */
-export function keepLastFailures(
-  impl: string,
-  results: readonly ScenarioResult[],
-  first?: ScenarioResult,
-  project = projectRoot(),
-): void {
-  const before = lastFailures(impl, project);
+export function keepLastFailures(impl: string, results: readonly ScenarioResult[], first?: ScenarioResult): void {
+  const before = lastFailures(impl);
   const isOpen = ({ lab, name, seed }: EarlyRun): boolean =>
     !results.some((each) => {
       const isDecided =
@@ -49,6 +44,6 @@ export function keepLastFailures(
   const runs = failed.map(({ lab, scenario, shown }) => ({ lab, name: scenario, seed: shown!.seed }));
   const text = JSON.stringify([...runs, ...before.filter(isOpen)]);
   unlessRefused(() => {
-    if (text !== JSON.stringify(before)) writeWholeFile(fileOf(impl, project), text);
+    if (text !== JSON.stringify(before)) writeWholeFile(fileOf(impl), text);
   });
 }

@@ -69,13 +69,13 @@ function scenarioIn(root: string, file: string): ListedScenario[] {
   return [loadOwnTest(lab, name, compileOwn(root, file))];
 }
 
-function scenarioFiles(root: string, folder: string): string[] {
-  return filesBelow(root, folder).filter((file) => !isTestFile(file));
+function scenarioFiles(root: string): string[] {
+  return filesBelow(root, OWN_FOLDER).filter((file) => !isTestFile(file));
 }
 
 /** @throws UsageError if a file is invalid */
 export function ownScenarios(root = projectRoot()): ListedScenario[] {
-  return scenarioFiles(root, OWN_FOLDER).flatMap((file) => scenarioIn(root, file));
+  return scenarioFiles(root).flatMap((file) => scenarioIn(root, file));
 }
 
 function isOwn(lab: string, name = ""): boolean {
@@ -87,7 +87,7 @@ export function testNamed(lab: string, name: string, root = projectRoot()): List
   if (!isOwn(lab, name)) return scenarioNamed(lab, name);
   checkLab(lab);
   const file = `${OWN_FOLDER}/${lab}/${name.slice(OWN_PREFIX.length)}.ts`;
-  const files = scenarioFiles(root, OWN_FOLDER);
+  const files = scenarioFiles(root);
   if (files.includes(file)) return scenarioIn(root, file)[0];
   const near = files.length === 0 ? "" : ` Did you mean ${nearest(file, files)}?`;
   throw new UsageError(`The test ${lab}/${name} needs the file ${file}, which doesn't exist.${near}`);

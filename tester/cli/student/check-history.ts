@@ -7,6 +7,7 @@ import {
   shown,
   shownLine,
   STANDARD_INPUT,
+  sumBy,
   UsageError,
 } from "../../base/index";
 import {
@@ -134,15 +135,19 @@ function whyUnchecked(history: ParsedHistory | undefined): string {
 
 function uncheckedResults(file: string, sentences: string[], history?: ParsedHistory): HistoryResults {
   const headline = `Unknown: ${whyUnchecked(history)}, so it was not checked.`;
-  const results = {
+  return {
+    format: "raftlab/history/1",
+    exitCode: EXIT.unknown,
     file,
     model: history?.hasModel ? history.name : "auto",
     verdict: "unknown",
     headline,
     sentences,
-  } as const;
-  const none = { clock: history?.clock ?? "line", operations: 0, parts: [], problems: history?.problems ?? [] };
-  return { format: "raftlab/history/1", exitCode: EXIT.unknown, ...results, ...none };
+    clock: history?.clock ?? "line",
+    operations: 0,
+    parts: [],
+    problems: history?.problems ?? [],
+  };
 }
 
 /** Checks a history for a script, without printing. @throws FileError if the file can't be read */
@@ -185,8 +190,7 @@ function resultsOf(report: HistoryReport): HistoryResults {
 const NO_PICTURE = `none, because it would be too large for a browser. The limit is ${DRAWN_OPERATIONS_MAX.toLocaleString("en-US")} operations.`;
 
 function isDrawable({ data: { operations } }: HistoryReport): boolean {
-  let chars = 0;
-  for (const { text, label, after = "" } of operations) chars += text.length + label.length + after.length;
+  const chars = sumBy(operations, ({ text, label, after = "" }) => text.length + label.length + after.length);
   return operations.length <= DRAWN_OPERATIONS_MAX && chars <= DRAWN_CHARS_MAX;
 }
 

@@ -50,7 +50,7 @@ function table(scenarios: readonly ListedScenario[], width: number): Shown[] {
   return [row(line`test`, numbers(line`points`, line`servers`, line`seeds`), line`title`), ...rows];
 }
 
-export function list(what: readonly string[], impl = DEFAULT_IMPL): number {
+export function list(what: readonly string[], { impl = DEFAULT_IMPL }: { impl?: string }): number {
   // Check only a folder that the user chose: listing the tests doesn't need the default starter folder.
   if (impl !== DEFAULT_IMPL) checkExists(impl);
   const edition = editionAt(impl);

@@ -46,7 +46,7 @@ export async function replay(token: string, options: ReplayOptions): Promise<num
   const suite = withSubmissionHash(ran);
   const exitCode = printResult(suite, options);
   for (const text of runWarnings(suite, impl, widthOfOutput())) say(line`\n${paintOfOutput().doubt(text)}`);
-  writeRun(suite, impl, options);
+  writeRun(suite, options);
   printHashes(suite, expected, options.verbose ?? false);
   options.compareWithGrade?.(suite.scenarios);
   if (options.json !== undefined) writeResults(options.json, suite, seedsOf(chosen), run.seed);
@@ -91,16 +91,16 @@ function replayRecord(file: string, options: ReplayOptions): Promise<number> {
   if (options.break !== undefined) return debugLive(file, impl, breakpointChoice(options.break));
   const isWritten = options.log || (options.trace ?? options.html ?? options.json) !== undefined;
   const write = (suite: SuiteResult): void => {
-    writeRun(suite, impl, options);
+    writeRun(suite, options);
     if (options.json !== undefined) writeResults(options.json, suite, { kind: "count", count: 1 }, 0);
   };
   say(line`This replay runs the code stored in the recording, not your current code.`);
   return replayLive(file, impl, isWritten ? write : undefined);
 }
 
-function writeRun(suite: SuiteResult, impl: string, options: ReplayOptions): void {
+function writeRun(suite: SuiteResult, options: ReplayOptions): void {
   writeTrace(suite, options);
-  if (options.html !== undefined) writePage(suite, impl, options.html);
+  if (options.html !== undefined) writePage(suite, options.html);
 }
 
 function writeTrace({ scenarios }: SuiteResult, options: ReplayOptions): void {
@@ -115,7 +115,7 @@ function writeTrace({ scenarios }: SuiteResult, options: ReplayOptions): void {
   if (options.trace !== undefined) writeAsked(options.trace, trace);
 }
 
-function writePage({ scenarios }: SuiteResult, impl: string, file: string): void {
+function writePage({ scenarios, impl }: SuiteResult, file: string): void {
   const [result] = scenarios;
   const page = result && pageOfRun(withRunReport(result), impl, pageParts("timeline-page"));
   if (page !== undefined) writeAsked(file, page);
