@@ -5,6 +5,7 @@ import { hasTotal, isUnsettled, whyOpen, type Grade, type LabGrade, type TestGra
 import { sheetOf, deductionsInWords, deductionsOf } from "./sheet";
 import { adjustmentInWords, LAB_POINTS, latenessInWords, type Deduction } from "../score/index";
 import { indexBy } from "../base/index";
+import { areSame } from "./folder/adjustments-file";
 
 /** A total that changed. `undefined` means no grade. */
 export interface ChangedTotal {
@@ -93,8 +94,8 @@ function labChanges(before: Grade, after: Grade): string[] {
 }
 
 function adjustmentChanges(before: Grade, after: Grade): string[] {
-  const [was, is] = [before, after].map(({ adjustments = [] }) => adjustments.map(adjustmentInWords));
-  if (was.join("\n") === is.join("\n")) return [];
+  if (areSame(before.adjustments, after.adjustments)) return [];
+  const is = (after.adjustments ?? []).map(adjustmentInWords);
   return is.length === 0 ? ["The adjustment was removed."] : is;
 }
 

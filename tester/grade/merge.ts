@@ -17,6 +17,11 @@ export interface Merged extends Omit<GradesFile, "format"> {
   missing: string[];
 }
 
+interface ShardGrade {
+  grade: Grade;
+  folder: string;
+}
+
 const MISSING_SHOWN = 20;
 
 const REGRADE = "Run grade again for each shard, with the same submissions, options and versions";
@@ -25,7 +30,7 @@ const REGRADE = "Run grade again for each shard, with the same submissions, opti
 export function mergeGrades(shares: readonly Share[]): Merged | { conflict: string } {
   // Prefer a shard that records a compiler version as the baseline. A shard that records none would match any version.
   const first = shares.find(({ provenance }) => versionsIn(provenance?.kit ?? {}).length > 0) ?? shares[0];
-  const known = new Map<string, { grade: Grade; folder: string }>();
+  const known = new Map<string, ShardGrade>();
   for (const share of shares) {
     const conflict = mismatchBetween(first, share) ?? conflictingGradeIn(share, known);
     if (conflict !== undefined) return { conflict };
@@ -76,7 +81,7 @@ function mismatchBetween(first: Share, share: Share): string | undefined {
 }
 
 /** Without provenance data, only the grades themselves can show that the shards used different options. */
-function otherTestsAmong(all: readonly { grade: Grade; folder: string }[]): string | undefined {
+function otherTestsAmong(all: readonly ShardGrade[]): string | undefined {
   const firstSeen = new Map<string, { value: string; folder: string }>();
   for (const { grade, folder } of all) {
     for (const [what, value] of groundsOf(grade)) {
@@ -102,10 +107,7 @@ function groundsOf({ labs }: Grade): [what: string, value: string][] {
   return [["different labs", labs.map(({ lab }) => lab).join()], ...tests];
 }
 
-function conflictingGradeIn(
-  { folder, grades }: Share,
-  known: ReadonlyMap<string, { grade: Grade; folder: string }>,
-): string | undefined {
+function conflictingGradeIn({ folder, grades }: Share, known: ReadonlyMap<string, ShardGrade>): string | undefined {
   const double = grades.find((grade) => {
     const other = known.get(grade.submission);
     return other !== undefined && JSON.stringify(other.grade) !== JSON.stringify(grade);

@@ -3,7 +3,7 @@ import { indexBy, sha256, sumBy } from "../base/index";
 import * as z from "zod";
 import { LANGUAGES } from "../submission/index";
 import type { Candidate } from "./candidate/candidate";
-import { type LateRule, lateRuleSchema, lateInWords } from "./time/deadline";
+import { lateRuleSchema, lateInWords } from "./time/deadline";
 import { planHash, type LabPlan, type GradingPlan } from "./plan";
 import type { GraderKit } from "./execute/grader-kit";
 
@@ -57,19 +57,14 @@ export const provenanceSchema = z.strictObject({
 
 export type Provenance = z.infer<typeof provenanceSchema>;
 
-interface GradingContext {
-  late?: LateRule;
-  shard?: string | undefined;
-  settings?: unknown;
-  hunt?: string | undefined;
-}
+type GradingContext = Pick<Provenance, "late" | "shard" | "settings" | "hunt">;
 
 /** @param all the whole class, even if only one shard is graded here */
 export function provenanceOf(
   all: readonly Pick<Candidate, "name" | "hash" | "dialect">[],
   { labs, runsAll, salt }: GradingPlan,
   kit: GraderKit,
-  { late, shard, settings, hunt }: GradingContext = {},
+  { late, shard, settings, hunt }: GradingContext,
 ): Provenance {
   const hashes = kit.labs && Object.fromEntries(labs.map(({ lab }) => [lab, kit.labs![lab]]));
   return {

@@ -25,3 +25,6 @@ export function studentKey({ login, id, name }: Student): string {
 export function severalSubmissionsInWords({ name, login, id, submissions }: Student): string {
   return `${name || login || id} has ${submissions} submissions, and gets no grade until the instructor chooses one.`;
 }
+
+/** The fields that describe a student in a table. */
+export const STUDENT_COLUMNS = ["name", "id", "login", "section"] as const;

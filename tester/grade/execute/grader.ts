@@ -79,11 +79,10 @@ export function doneBefore(
   const known = candidates.flatMap((candidate) => {
     if (candidate.open !== undefined) return [];
     const key = { submission: candidate.name, submissionHash: candidate.hash };
-    const grounds = labs.map((lab) => ({
-      lab: lab.lab,
-      groundHash: groundHashOf(kit, planFor(candidate, lab), candidate),
-    }));
-    return grounds.flatMap((ground) => journal.get({ ...key, ...ground }) ?? []);
+    return labs.flatMap((lab) => {
+      const groundHash = groundHashOf(kit, planFor(candidate, lab), candidate);
+      return journal.get({ ...key, groundHash, lab: lab.lab }) ?? [];
+    });
   });
   return known.filter(({ submission, result }) => counts(submission, result)).length;
 }

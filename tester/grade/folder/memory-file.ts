@@ -52,17 +52,17 @@ export function memoryText(
   { choices, fromSettings, salt, unnamed, firstParts, carried }: RememberedOptions,
   folder: string,
 ): string {
-  const paths = namesWith("file").flatMap((name): [string, string][] =>
-    choices[name] === undefined ? [] : [[name, resolve(choices[name])]],
-  );
-  const nearby = paths.map(([name, path]): [string, string] => [
-    name,
-    relative(realpathSync(folder), path).split(sep).join("/"),
-  ]);
+  const texts = textsOf(choices);
+  const nearby: Record<string, string> = {};
+  for (const name of namesWith("file")) {
+    if (choices[name] === undefined) continue;
+    texts[name] = resolve(choices[name]);
+    nearby[name] = relative(realpathSync(folder), texts[name]).split(sep).join("/");
+  }
   return jsonFile({
     format: FORMAT,
-    choices: { ...textsOf(choices), ...Object.fromEntries(paths) },
-    nearby: Object.fromEntries(nearby),
+    choices: texts,
+    nearby,
     fromSettings,
     salt,
     unnamed,
@@ -103,15 +103,15 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     );
   const { choices: texts, nearby, fromSettings, salt, unnamed = [], firstParts, carried } = read.data;
   const choices = storedChoices(texts, file, dropped);
-  const found = namesWith("file").flatMap((name) => {
+  for (const name of namesWith("file")) {
     const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);
-    return path && existsSync(path) ? [[name, path]] : [];
-  });
+    if (path && existsSync(path)) choices[name] = path;
+  }
   // A folder that was graded before safety caps existed stays uncapped, until the instructor passes --forget
   // safety-cap.
   const isBeforeCap = texts.safetyCap === undefined;
   return {
-    choices: { safetyCap: "none", ...choices, ...(Object.fromEntries(found) as Choices) },
+    choices: { safetyCap: "none", ...choices },
     fromSettings: CHOICES.filter((name) => fromSettings.includes(name) || (isBeforeCap && name === "safetyCap")),
     salt,
     unnamed: CHOICES.filter((name) => unnamed.includes(name)),

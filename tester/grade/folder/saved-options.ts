@@ -138,10 +138,13 @@ export class SavedOptions<T extends MemoryAsked> {
 
   /** The saved options that apply although the command doesn't mention them. */
   get reused(): Choices {
-    const repeated = namesWith("list").filter((name) =>
+    const repeated: ChoiceName[] = namesWith("list").filter((name) =>
       this.lists()[name]?.every((text) => this.typed[name]?.includes(text)),
     );
-    return choicesIn({ ...this.remembered, ...Object.fromEntries(repeated.map((name) => [name, undefined])) });
+    return choicesIn(
+      this.remembered,
+      CHOICES.filter((name) => !repeated.includes(name)),
+    );
   }
 
   /** Returns the values of --match and --gradebook-match: the remembered ones plus those from the command line. */
@@ -219,12 +222,14 @@ export function joinLists(commands: readonly Choices[]): Choices {
 
 /** Returns the choices with paths relative to the working directory, where that is shorter. */
 function withShortPaths(choices: Choices): Choices {
-  const paths = namesWith("file").flatMap((name) => {
+  const short = { ...choices };
+  for (const name of namesWith("file")) {
     const path = choices[name];
-    const near = path !== undefined && isAbsolute(path) ? relative(process.cwd(), path) : undefined;
-    return near !== undefined && near.length < path!.length ? [[name, near]] : [];
-  });
-  return { ...choices, ...(Object.fromEntries(paths) as Choices) };
+    if (path === undefined || !isAbsolute(path)) continue;
+    const near = relative(process.cwd(), path);
+    if (near.length < path.length) short[name] = near;
+  }
+  return short;
 }
 
 /** Wraps words into lines of at most `width` characters. A longer word gets its own line. */

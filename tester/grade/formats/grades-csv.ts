@@ -15,7 +15,7 @@ import {
   type LabGrade,
   isLabGraded,
 } from "../result";
-import type { Student } from "../student";
+import { STUDENT_COLUMNS, type Student } from "../student";
 import { shortHash } from "../candidate/submission";
 import { sheetOf, deductionsInWords } from "../sheet";
 import { roundPoints } from "../../score/index";
@@ -55,11 +55,9 @@ function reasonsIn({ labs }: Grade): string {
   return [...new Set([...reasons, ...labs.flatMap(deductionsInWords)])].map(shownLine).join(" ");
 }
 
-const STUDENT = ["name", "id", "login", "section"] as const;
-
 /** Returns the cells that identify the students. For a team, each cell lists the values of all members. */
 function studentCells(students: readonly Student[] = []): string[] {
-  return STUDENT.map((column) => students.map((student) => shownLine(student[column])).join(TOGETHER));
+  return STUDENT_COLUMNS.map((column) => students.map((student) => shownLine(student[column])).join(TOGETHER));
 }
 
 /** Returns the days late, rounded up: "" if on time, and `late` if the number is unknown. */
@@ -126,6 +124,6 @@ export function gradesCsv(grades: readonly Grade[], absent: readonly Absent[] = 
       head.map((column) => cells[column] ?? ""),
     );
   });
-  const heads = ["submission", ...(hasStudents ? STUDENT : []), ...(isLate ? ["days late"] : []), ...head];
+  const heads = ["submission", ...(hasStudents ? STUDENT_COLUMNS : []), ...(isLate ? ["days late"] : []), ...head];
   return stringify([heads, ...rows, ...without], { escape_formulas: true });
 }

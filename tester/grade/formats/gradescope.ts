@@ -51,8 +51,8 @@ export function gradescope(grade: Grade, options: GradescopeOptions = {}, sheet:
     return [...open, ...items.map(([number, item]) => scoreDelayedItem(number, item, part, visibility))];
   });
   return jsonFile({
-    ...(isWithheld ? {} : { score: sheet.earned }),
-    ...(executionSeconds === undefined ? {} : { execution_time: Math.round(executionSeconds) }),
+    score: isWithheld ? undefined : sheet.earned,
+    execution_time: executionSeconds && Math.round(executionSeconds),
     output: summary(grade, sheet, visibility),
     output_format: "text",
     visibility: "visible",
@@ -101,7 +101,7 @@ function scoreItem(
     output: message,
     output_format: "text",
     tags: [lab],
-    extra_data: { status, ...(token && { token }), ...(law && { law }) },
+    extra_data: { status, token, law },
     visibility,
   };
   return test;

@@ -124,8 +124,15 @@ function openSeedsOfOldGrade({ seedsPlanned, seedsRun, seedsPassed, verdict }: T
 
 function deductionItems({ lab, deductions }: LabSheet): ScoreItem[] {
   return deductions.map(({ name, points, reason }) => {
-    const names = { lab: shown(lab), key: oneLine(name), name: oneLine(`${labName(lab)}: ${name}`) };
-    return { ...names, status: "failed", earned: -points, points: 0, message: oneLine(reason) };
+    return {
+      lab: shown(lab),
+      key: oneLine(name),
+      name: oneLine(`${labName(lab)}: ${name}`),
+      status: "failed",
+      earned: -points,
+      points: 0,
+      message: oneLine(reason),
+    };
   });
 }
 

@@ -6,7 +6,7 @@ import { stringify } from "csv-stringify/sync";
 import * as z from "zod";
 import type { AuthorInfo } from "../intake/author-info";
 import { Roster } from "../roster/roster";
-import { studentSchema, type Student } from "../student";
+import { STUDENT_COLUMNS, studentSchema, type Student } from "../student";
 import { objectionIn } from "../result";
 
 const exerciseSchema = z.strictObject({
@@ -46,7 +46,7 @@ export function rosterOf({ exercises }: Pick<HuntKey, "exercises">): Roster {
   return new Roster(
     stringify(
       exercises.map(({ student }) => student),
-      { header: true, columns: ["name", "id", "login", "section"] },
+      { header: true, columns: STUDENT_COLUMNS },
     ),
   );
 }

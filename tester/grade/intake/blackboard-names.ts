@@ -57,7 +57,19 @@ export function blackboardNames(names: readonly string[]): [string, PlatformName
     const author = owner.startsWith(shared) ? owner.slice(shared.length) : owner.replace(/^[^_]*(_\d[a-z]?)?_/i, "");
     const [year, month, ...rest] = time.split("-").map(Number);
     const order = Date.UTC(year, month - 1, ...rest);
-    const said = { owner, author, attempt, file, order, datesMs: [order] };
-    return [name, { platform: "Blackboard", ...said, isLate: false, isText: isReceipt }];
+    return [
+      name,
+      {
+        platform: "Blackboard",
+        owner,
+        author,
+        attempt,
+        file,
+        order,
+        datesMs: [order],
+        isLate: false,
+        isText: isReceipt,
+      },
+    ];
   });
 }

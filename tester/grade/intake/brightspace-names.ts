@@ -130,8 +130,20 @@ export function brightspaceNames(names: readonly string[]): [string, PlatformNam
   return [...groupBy(all, ({ owner }) => owner).values()].flatMap((own) => {
     const orders = ordersOf(timesOf(own), dateOrders);
     return own.map(({ name, owner, author, attempt, file, time }, i): [string, PlatformName] => {
-      const said = { owner, author, attempt, file, order: orders[i], datesMs: datesOf(time, dateOrders) };
-      return [name, { platform: "Brightspace", ...said, isLate: false, isText: false }];
+      return [
+        name,
+        {
+          platform: "Brightspace",
+          owner,
+          author,
+          attempt,
+          file,
+          order: orders[i],
+          datesMs: datesOf(time, dateOrders),
+          isLate: false,
+          isText: false,
+        },
+      ];
     });
   });
 }

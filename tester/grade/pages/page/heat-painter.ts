@@ -5,7 +5,7 @@ import { LEGIBLE_PX, type Grid, type GridCell } from "./grid";
 interface HeatPicture {
   grid: Grid;
   /** The size and the scroll offset of the visible area. */
-  view: { widthPx: number; heightPx: number; xPx: number; yPx: number };
+  view: Box;
   /** The indexes of the submissions and the tests, in display order. */
   rows: readonly number[];
   columns: readonly number[];
@@ -17,6 +17,13 @@ interface HeatPicture {
 interface Colours {
   paper: string;
   ink: string;
+}
+
+interface Box {
+  xPx: number;
+  yPx: number;
+  widthPx: number;
+  heightPx: number;
 }
 
 /** The room between a name and its row, which is enough for a total such as 512.34. */
@@ -54,7 +61,7 @@ export class HeatPainter {
     this.page = { paper: style.backgroundColor, ink: style.color, focus: style.outlineColor };
   }
 
-  private fit({ widthPx, heightPx }: HeatPicture["view"]): void {
+  private fit({ widthPx, heightPx }: Box): void {
     const { canvas, context } = this;
     const scale = devicePixelRatio;
     const [width, height] = [Math.round(widthPx * scale), Math.round(heightPx * scale)];
@@ -73,12 +80,11 @@ export class HeatPainter {
     context.textAlign = "center";
     context.textBaseline = "middle";
     context.font = "12px ui-monospace, monospace";
-    const isSigned = Math.min(widthPx, heightPx) >= LEGIBLE_PX;
     for (const row of inView(rows.length, heightPx, view.yPx, view.heightPx - topPx)) {
       const yPx = topPx + row * heightPx - view.yPx;
       for (const column of inView(columns.length, widthPx, view.xPx, view.widthPx - leftPx)) {
         const mark = this.data.submissions[rows[row]].marks[columns[column]] as GradeMark;
-        this.cell(mark, { xPx: leftPx + column * widthPx - view.xPx, yPx, widthPx, heightPx }, isSigned);
+        this.cell(mark, { xPx: leftPx + column * widthPx - view.xPx, yPx, widthPx, heightPx });
       }
     }
     if (chosen === undefined) return;
@@ -91,20 +97,16 @@ export class HeatPainter {
     context.strokeRect(xPx - 1, yPx - 1, widthPx + 2, heightPx + 2);
   }
 
-  private cell(
-    mark: GradeMark,
-    box: { xPx: number; yPx: number; widthPx: number; heightPx: number },
-    isSigned: boolean,
-  ): void {
+  private cell(mark: GradeMark, { xPx, yPx, widthPx, heightPx }: Box): void {
     const { context } = this;
     const { paper, ink } = this.colours.get(mark)!;
-    const { xPx, yPx, widthPx, heightPx } = box;
+
     // Round to whole pixels to avoid seams. Leave a gap between cells if they are large enough.
     const [left, top] = [Math.round(xPx), Math.round(yPx)];
     const [gapX, gapY] = [widthPx > 4 ? 1 : 0, heightPx > 4 ? 1 : 0];
     context.fillStyle = paper;
     context.fillRect(left, top, Math.round(xPx + widthPx) - left - gapX, Math.round(yPx + heightPx) - top - gapY);
-    if (!isSigned || mark === "p") return;
+    if (Math.min(widthPx, heightPx) < LEGIBLE_PX || mark === "p") return;
     context.fillStyle = ink;
     context.fillText(MARKS[mark].sign, xPx + widthPx / 2 - 0.5, yPx + heightPx / 2);
   }

@@ -8,7 +8,7 @@ import { dependsOnMachine } from "../../execute/repetition";
 import type { Grade, LabGrade } from "../../result";
 import { nameLink, section, nameMarkup } from "../markup";
 import { cell, headCells, scrollable, tableRow } from "./section";
-import type { Student } from "../../student";
+import { STUDENT_COLUMNS, type Student } from "../../student";
 
 type Reason = [what: string, because: string];
 
@@ -77,11 +77,9 @@ ${table('class="lines"', headCells(["submission", "lab or test", "why"]), rows)}
 </details>`;
 }
 
-const COLUMNS = ["name", "id", "login", "section"] as const;
-
 export function absentSection(absent: readonly Student[]): string {
   if (absent.length === 0) return "";
-  const columns = COLUMNS.filter((column) => absent.some((student) => student[column] !== ""));
+  const columns = STUDENT_COLUMNS.filter((column) => absent.some((student) => student[column] !== ""));
 
   const rows = absent.map((student) => tableRow(...columns.map((column) => cell(isolate(student[column])))));
   return section(
