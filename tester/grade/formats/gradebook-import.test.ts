@@ -25,6 +25,23 @@ function fillLastRow(
   return { row: parse(csv).at(-1)!, notes };
 }
 
+test.each([
+  [
+    "Lab 2B (41)",
+    ['These grades are for Lab 2A. Check that "Lab 2B (41)" is the right column before you import them.'],
+  ],
+  ["Lab 2A (41)", []],
+  ["Lab 2 (41)", []],
+  ["Raft (41)", []],
+])("grades of Lab 2A in the column %s get the notes %j", (header, notes) => {
+  const rows = [
+    ["Student", "ID", "SIS User ID", header],
+    ["    Points Possible", "", "", "100"],
+    ["Rita Holm", "91", "7001", ""],
+  ];
+  expect(fillLastRow(rows).notes).toEqual(notes);
+});
+
 describe("Canvas", () => {
   const book = (maximum: string, cell = ""): string[][] => [
     ["Student", "ID", "SIS User ID", "SIS Login ID", "Raft (41)"],

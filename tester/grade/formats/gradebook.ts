@@ -15,7 +15,8 @@ import {
   type GradebookEntry,
   type MatchOptions,
 } from "./gradebook-students";
-import { currentCourse } from "../../course/index";
+import { LabNames } from "../roster/table/lab-columns";
+import { currentCourse, labNames, labsIn } from "../../course/index";
 
 export { studentsIn } from "./gradebook-students";
 
@@ -84,10 +85,21 @@ export function fillGradebook(
       ...rows.flatMap(({ notes }) => notes),
       ...outdatedNotes(written.filter(({ row }) => worksheet?.seemsOutdated(row)).map(({ entry }) => entry)),
       ...strays.map(({ submission }) => `The submission ${submission} matches no student in the gradebook.`),
+      ...grades.slice(0, 1).flatMap((grade) => otherLabNotes(column, grade)),
     ],
     guesses,
     filled: new Set(written.map(({ entry }) => entry.grades[0])).size,
   };
+}
+
+/** Warns about a column that names only other lab parts. It is no error, because a course may number its labs anew. */
+function otherLabNotes(column: Column, { labs }: Grade): string[] {
+  const graded = labsIn(labs);
+  const names = new LabNames({ graded, all: labNames() });
+  if (!names.isSpecial(column) || names.isForGraded(column)) return [];
+  return [
+    `These grades are for Lab ${graded.join(", ").toUpperCase()}. Check that ${inQuotes(column.name)} is the right column before you import them.`,
+  ];
 }
 
 function filledRow(entry: GradebookEntry, row: Row, target: TargetColumn): Pick<FilledRow, "texts" | "notes"> {
