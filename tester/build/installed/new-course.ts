@@ -10,6 +10,9 @@ const TEMPLATES = {
   "README.md": "README.txt",
 };
 
+/** The salt and the students' data, under the names that docs/instructors/start.md gives them. */
+const PRIVATE = "grades/\n/grades-*/\n/class/\n/export.csv\n/salt.txt\n";
+
 const SCRIPTS = {
   test: "raftlab test",
   list: "raftlab list",
@@ -57,7 +60,7 @@ export function newCourse(kit: string, spec: string, scope: Scope = "auto"): Map
   return new Map([
     ["package.json", jsonFile(manifest)],
     ["tsconfig.json", jsonFile(TSCONFIG)],
-    [".gitignore", `node_modules/\n${BUILT}/\ngrades/\n`],
+    [".gitignore", `node_modules/\n${BUILT}/\n${PRIVATE}`],
     ...(isUrl(spec) ? [[".npmrc", NPMRC] as const] : []),
     ...versionFiles(kit),
     ...Object.entries(TEMPLATES).map(([path, name]): [string, string] => [path, textOf(name)]),

@@ -39,7 +39,7 @@ npx() {
 }
 npm() { [ "$*" = install ] && mkdir node_modules && ln -s "$KIT" node_modules/raftlab; }`;
 
-/** The page's placeholders, and the variable that a terminal would keep from one block to the next. */
+/** The page's placeholders, and the salt, which the other pages expect in the environment. */
 const reader = { SOURCE: `git+file://${kitRoot()}`, TOKEN: "", salt: "" };
 
 /**
@@ -74,6 +74,7 @@ describe("start.md", () => {
   extraTest("an empty folder gets a course and a handout", () => {
     run(create, 0, scratch);
     run(handOut);
+    expect(readInCourse(".gitignore")).toContain("/salt.txt");
     expect(existsSync(join(scratch, "raft-labs/labs/2a/scenarios/leader-away-twice.ts"))).toBe(true);
   });
 
