@@ -42,7 +42,7 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
   if (suspect !== undefined) {
     const advice = name === undefined ? `save it as ${ADJUSTMENTS_FILES.join(" or ")}` : `copy its rows into ${name}`;
     throw new UsageError(
-      `${join(folder, suspect)} seems to hold adjustments: ${advice} if they count, and move it out of the folder.`,
+      `${join(folder, suspect)} seems to hold adjustments: ${advice} if they count, and move the original out of the folder.`,
     );
   }
   tellList(

@@ -115,7 +115,7 @@ test.each(["test", "explore"])("%s runs in the student's dialect", async (name) 
 
 test("a failed test's token is given first, whichever seed is asked for", async () => {
   record();
-  expect((await replay("2a/re-election/1")).said).toContain(`The graded run is ${FAILED}.`);
+  expect((await replay("2a/re-election/1")).said).toContain(`The grade shows the run ${FAILED}.`);
   expect((await replay("2a/lone-server/1")).said).toContain("wasn't graded");
 });
 

@@ -44,7 +44,7 @@ function resultOf({ verdict, failure, note = "" }: TestGrade): string {
   if (verdict !== "fail") return "got no verdict.";
   if (failure === undefined) return `failed. ${note}`.trim();
   const token = failure.token.length > TOKEN_MAX ? "the failure's token in grades.json" : failure.token;
-  return `failed (${failure.violation.title}). The graded run is ${token}. ${note}`.trim();
+  return `failed (${failure.violation.title}). The grade shows the run ${token}. ${note}`.trim();
 }
 
 /** Returns a message if these runs of one test give another result than the grade has. */

@@ -24,7 +24,7 @@ const DETAILS = '<a href="#left-out">Details</a>';
 const CONCERNS: readonly Concern[] = [
   {
     title: "Open",
-    advice: `It is unclear which files count, or whose they are. ${DETAILS}`,
+    advice: `The files can’t be read, or it is unclear which count or whose they are. ${DETAILS}`,
     applies: (grade) => whyOpen(grade) !== undefined,
   },
   {
