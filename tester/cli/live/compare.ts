@@ -76,7 +76,11 @@ export async function testLive(what: readonly string[], asked: LiveTestAsked): P
     return result;
   };
   const limit = pLimit(jobs);
-  const making = scenarios.map((scenario) => seedsFor(seeds, 1, scenario).map((seed) => limit(make, scenario, seed)));
+  // The simulator groups the tests by role. The real runs take its order, so that the results pair up by position.
+  const ordered = simulated.scenarios.map(({ lab, scenario }) =>
+    scenarios.find((each) => each.lab === lab && each.name === scenario)!,
+  );
+  const making = ordered.map((scenario) => seedsFor(seeds, 1, scenario).map((seed) => limit(make, scenario, seed)));
   // Avoids unhandled rejections. The loop below awaits each promise, possibly much later.
   for (const each of making.flat()) each.catch(() => undefined);
   const real: ScenarioResult[] = [];

@@ -1,0 +1,27 @@
+import type { ListedScenario } from "../../course/choose-tests";
+import { say } from "../say";
+import { testLive } from "./compare";
+
+function mockResult({ lab, name, title }: ListedScenario) {
+  const verdict = lab === "3a" ? "fail" : "pass";
+  return { lab, scenario: name, title, verdict, seedsPlanned: 1, runs: [{ verdict, stats: { virtualUs: 1 } }] };
+}
+
+jest.mock("../say");
+jest.mock("./options");
+jest.mock("../output", () => ({ terminalReport: () => ({ scenario: jest.fn(), endPart: jest.fn() }) }));
+jest.mock("../../run/suite-in-children", () => ({
+  runSuite: ({ scenarios }: { scenarios: ListedScenario[] }) => ({
+    problems: [],
+    scenarios: scenarios.map(mockResult).reverse(),
+  }),
+}));
+jest.mock("../../live/real-test", () => ({
+  testReal: ({ scenario }: { scenario: ListedScenario }) => mockResult(scenario),
+  together: ([only]: unknown[]) => only,
+}));
+
+test("each test is compared with itself, in whichever order the simulator reports them", async () => {
+  await testLive(["2a/initial-election", "3a/basic"], { impl: "starter", seeds: "1" });
+  expect(say).toHaveBeenLastCalledWith("\nThe simulator and real processes agree on 2 tests.");
+});
