@@ -11,7 +11,7 @@ const WITHDRAWN = "Only its shard has a total for it. To settle this, enter a to
 export const UNSUPPORTED_ADVICE =
   "To grade a submission by hand, enter its total in adjustments.csv. To drop the lab part for the whole class, leave it out of --labs.";
 
-/** Grades of versions up to 0.6 say this only in a sentence. */
+/** Grades of versions up to 0.6 say this only in a sentence, which must stay here even if `BY_HAND` is reworded. */
 export function isHandGraded({ isByHand, because }: LabGrade): boolean {
   return isByHand ?? because === "The instructor graded this submission by hand.";
 }

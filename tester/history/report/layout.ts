@@ -73,12 +73,12 @@ function points(bars: readonly Bar[], stepPx: number): void {
   }
 }
 
-/** Orders the clients by name, but puts those involved in the violation first so that they appear together. */
 function rowsOf(bars: readonly Bar[]): Pick<HistoryLayout, "lanes" | "rows"> {
   const marked = new Set<string>();
   for (const { operation } of bars) if (operation.isSmallest || operation.isStuck) marked.add(operation.client);
   const rank = (client: string) => (marked.has(client) ? 0 : 1);
   const clients = [...groupBy(bars, ({ operation }) => operation.client)];
+  // The clients involved in the violation come first, so that they appear together.
   clients.sort(([a], [b]) => rank(a) - rank(b) || byName(a, b));
   const lanes: Lane[] = [];
   let row = 0;

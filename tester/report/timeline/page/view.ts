@@ -78,6 +78,7 @@ export class View {
     const folds = isFolded ? foldsOf(rowsOf(run.turns, isShown, axis).shown, (turn) => run.lookOf(turn)) : [];
     this.folds = folds.filter(({ first }) => !filter.unfolded.includes(first));
     this.rows = rowsOf(run.turns, isShown, axis, { folds: this.folds, waitUs: run.data.waitUs });
+    // Keeps the scale within the limits for the new rows.
     this.zoom(1);
   }
 
