@@ -11,7 +11,6 @@ export {
   printEdits,
   type ContinuationAudit,
   type Edit,
-  type EditOf,
 } from "./edit";
 export { Edits } from "./edits";
 export { EventDescriber, isIdle, type MessageWords } from "./event-describer";
