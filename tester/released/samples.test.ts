@@ -36,6 +36,7 @@ const FAILURE = "2a/initial-election/1";
 const VERSIONS = [
   { version: "0.5", totals: [1.8, 2], shardTotals: [2, 0] },
   { version: "0.6", totals: [1.8, 2], shardTotals: [2, 0] },
+  { version: "0.7", totals: [1.8, 2], shardTotals: [2, 0] },
 ];
 
 function totalsOf({ grades }: GradesFile): number[] {
@@ -115,6 +116,15 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals }) =
     expect(edited.all).toMatchObject([{ kind: "continuation", n: 4, draw: 7, ...audit }]);
     expect(Trace.parse(textOf(`trace-${name}.jsonl`)).events).toEqual(linesOf(`trace-${name}.jsonl`));
   });
+
+  if (!["0.5", "0.6"].includes(version))
+    test("a walk's token still names its test and its edition, and its trace opens", async () => {
+      const [{ lab, scenario, runs }] = jsonOf<Results>("walk.json").scenarios;
+      const { edited, trace } = await play(await toyOf("bob"), runs[0].token);
+      expect(trace.events[0]).toMatchObject({ lab, scenario });
+      expect(edited.all).toMatchObject([{ kind: "walk", edition: 7 }]);
+      expect(Trace.parse(textOf("trace-walk.jsonl")).events).toMatchObject(linesOf("trace-walk.jsonl"));
+    });
 
   test("a saved failure keeps every field, and its program still fails in the same way", async () => {
     // Other suites save this failure too, so use a seed that none of them runs.

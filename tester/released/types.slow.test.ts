@@ -10,6 +10,7 @@ import course3 from "./files/0.3/course.json";
 import course4 from "./files/0.4/course.json";
 import course5 from "./files/0.5/course.json";
 import course6 from "./files/0.6/course.json";
+import course7 from "./files/0.7/course.json";
 
 const COMMITS = {
   "0.1": "dee4477",
@@ -19,7 +20,7 @@ const COMMITS = {
   "0.5": "22279ba5",
   "0.6": "80e2fd33",
 };
-const COURSES = { "0.3": course3, "0.4": course4, "0.5": course5, "0.6": course6 };
+const COURSES = { "0.3": course3, "0.4": course4, "0.5": course5, "0.6": course6, "0.7": course7 };
 const ENTRIES = {
   raftlab: "tester/api.ts",
   "raftlab/settings": "tester/settings.ts",
