@@ -176,7 +176,7 @@ function failureLines({ title, shown: run }: ExplainedResult, { impl, width = WI
   return [...clipToRows([line`Failed: ${name}.`], 1, width), isCopyable(replay, width) ? replay : short];
 }
 
-/** Returns the least height of {@link briefSummary} for one lab part. A stuck run ends the tests, which needs a note. */
+/** Returns the least height of {@link briefSummary} for one lab part. A stuck run needs a note on the skipped tests. */
 export function briefSummaryRows(first: ExplainedResult, options: SummaryOptions): number {
   return (isStuck(first) ? NOTE_ROWS : 1) + rowsOf(failureLines(first, options), options.width ?? WIDTH);
 }
