@@ -1,4 +1,5 @@
 /** `raftlab replay FILE`: replays a live cluster's recording in the simulator, and checks the laws. */
+import { existsSync, statSync } from "node:fs";
 import { counted, line, paragraph, shown, shownLine, UsageError, type Shown } from "../../base/index";
 import {
   headOf,
@@ -16,11 +17,10 @@ import { compile, debuggable, EXIT, exitCodeOf, Stop, type ChooseDelivery, type 
 import { nameOf, secondsOf } from "../../engine/trace/index";
 import { printRuns } from "../output";
 import { say } from "../say";
-import { isFile } from "../../grade/index";
 
 /** Whether the token argument is actually the path of a live cluster's recording. */
 export function isLiveRecord(typed: string): boolean {
-  return isFile(typed) && isWholeRun(typed);
+  return existsSync(typed) && statSync(typed).isFile() && isWholeRun(typed);
 }
 
 /**
