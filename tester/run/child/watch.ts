@@ -1,10 +1,7 @@
-import { cpuMs } from "../../base/platform/cpu-clock";
-
 /** Indexes into the shared memory. */
 const SERVER = 0;
 const AT_US = 1;
-const CPU_BEFORE_MS = 2;
-const FIELDS = 3;
+const FIELDS = 2;
 
 /** A run's current position, for the watcher thread. It uses shared memory because the run may never yield. */
 export class Watch {
@@ -29,14 +26,8 @@ export class Watch {
     this.fields[AT_US] = us;
   }
 
-  /** The CPU time that the process had used before the run. */
-  get cpuBeforeMs(): number {
-    return this.fields[CPU_BEFORE_MS];
-  }
-
   begin(): void {
     this.server = -1;
     this.atUs = 0;
-    this.fields[CPU_BEFORE_MS] = cpuMs();
   }
 }

@@ -4,13 +4,13 @@ import { Watch } from "./watch";
 beforeEach(() => jest.useFakeTimers());
 afterEach(() => jest.useRealTimers());
 
-/** Starts a watcher on a run that is past its CPU time, and whose samples all land in the same event. */
-async function sampledInOneEvent(): Promise<{ watch: Watch; reports: PositionReport[] }> {
+/** Starts a watcher on a run that has spent some CPU time in one event. */
+async function afterOneEvent(ms = 4_000): Promise<{ watch: Watch; reports: PositionReport[] }> {
   const [watch, reports] = [new Watch(), [] as PositionReport[]];
   jest.resetModules();
   jest.doMock("node:worker_threads", () => ({ workerData: { memory: watch.memory, heapMb: Infinity } }));
   jest.doMock("node:fs", () => ({ writeSync: (_: number, line: string) => reports.push(JSON.parse(line) as never) }));
-  jest.doMock("../../base/platform/cpu-clock", () => ({ cpuMs: () => Infinity }));
+  jest.doMock("../../base/platform/cpu-clock", () => ({ cpuMs: () => Date.now() }));
   jest.doMock("./places", () => ({ commonFrames: () => ["tick (submission.js:1:1)"] }));
   jest.doMock("./main-thread", () => ({
     MainThread: class {
@@ -19,18 +19,24 @@ async function sampledInOneEvent(): Promise<{ watch: Watch; reports: PositionRep
     },
   }));
   jest.requireActual("./watcher");
-  await jest.advanceTimersByTimeAsync(1_000);
+  await jest.advanceTimersByTimeAsync(ms);
   return { watch, reports };
 }
 
 test("a run that stays in its event is reported at a line", async () => {
-  const { reports } = await sampledInOneEvent();
+  const { reports } = await afterOneEvent();
   expect(reports.at(-1)).toEqual({ server: 0, atUs: 0, frames: ["tick (submission.js:1:1)"] });
 });
 
 test("a run that moves on after the last sample is only slow", async () => {
-  const { watch, reports } = await sampledInOneEvent();
+  const { watch, reports } = await afterOneEvent();
   watch.atUs = 5;
   await jest.advanceTimersByTimeAsync(100);
   expect(reports.at(-1)).toEqual({ server: 0, atUs: 5, goesOn: true });
+});
+
+test("a run of many slow events is never sampled or called stuck", async () => {
+  const { watch, reports } = await afterOneEvent(500);
+  while (++watch.atUs < 10) await jest.advanceTimersByTimeAsync(500);
+  expect(reports).toEqual(Array.from({ length: 10 }, (_, atUs) => ({ server: 0, atUs, goesOn: true })));
 });

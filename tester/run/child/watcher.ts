@@ -16,8 +16,11 @@ import { cpuMs } from "../../base/platform/cpu-clock";
 import { Watch } from "./watch";
 
 const INTERVAL_MS = 10;
-/** Sampling starts early enough to finish before the parent kills the run. */
-const SAMPLE_AT_CPU_MS = RUN_CPU_LIMIT_MS * 0.5;
+/**
+ * Sampling starts once a single event has taken this long, which leaves time to finish before the parent kills the run.
+ * The debugger can hold up a short event for seconds, so sampling a slow run would make it look stuck.
+ */
+const SAMPLE_AT_CPU_MS = RUN_CPU_LIMIT_MS * 0.4;
 /** Sampling also starts when resident memory reaches this fraction of the heap limit. */
 const SAMPLE_AT_HEAP = 0.7;
 /**
@@ -31,45 +34,41 @@ const SCRIPT = "submission.js";
 
 const { memory, heapMb } = workerData as { memory: SharedArrayBuffer; heapMb: number };
 const watch = new Watch(memory);
-/** The event at which sampling began. */
-let sampled: Pick<PositionReport, "server" | "atUs"> | undefined;
-let lastLine = "";
+/** The event that the last tick saw, and the CPU time at which it was first seen. */
+let event = { server: NaN, atUs: NaN };
+let eventBeganMs = 0;
+let isSampled = false;
 
 function report(location: PositionReport): void {
-  const line = `${JSON.stringify(location)}\n`;
-  if (line === lastLine) return;
-  lastLine = line;
-  writeSync(POSITION_FD, line);
+  writeSync(POSITION_FD, `${JSON.stringify(location)}\n`);
 }
 
 function tick(): void {
-  const position = { server: watch.server, atUs: watch.atUs };
-  if (sampled !== undefined) {
-    // On a busy machine, all samples may land in one short event, so this check goes on after the last one.
-    if (hasMovedOn()) report({ ...position, goesOn: true });
-    return;
+  if (hasLeft(event)) {
+    event = { server: watch.server, atUs: watch.atUs };
+    eventBeganMs = cpuMs();
+    report({ ...event, goesOn: true });
   }
-  report(position);
-  const usedMs = cpuMs() - watch.cpuBeforeMs;
   const residentMb = process.memoryUsage.rss() / 1_048_576;
-  if (usedMs < SAMPLE_AT_CPU_MS && residentMb < heapMb * SAMPLE_AT_HEAP) return;
-  sampled = position;
-  void sampleStacks();
+  if (isSampled || (cpuMs() - eventBeganMs < SAMPLE_AT_CPU_MS && residentMb < heapMb * SAMPLE_AT_HEAP)) return;
+  isSampled = true;
+  report(event);
+  void sampleStacks(event);
 }
 
-function hasMovedOn(): boolean {
-  return watch.server !== sampled?.server || watch.atUs !== sampled.atUs;
+function hasLeft({ server, atUs }: PositionReport): boolean {
+  return watch.server !== server || watch.atUs !== atUs;
 }
 
-async function sampleStacks(): Promise<void> {
+async function sampleStacks(sampled: PositionReport): Promise<void> {
   const thread = new MainThread(SCRIPT);
   const stacks: PausedPosition[][] = [];
   for (let i = 0; i < SAMPLES_MAX && stacks.length < SAMPLES_WANTED; i++) {
     const places = await thread.look();
     if (places.length > 0) stacks.push(places);
-    if (hasMovedOn()) break;
+    if (hasLeft(sampled)) break;
     // Report after every sample, since the parent may kill the run at any time.
-    report({ ...sampled!, frames: commonFrames(stacks) });
+    report({ ...sampled, frames: commonFrames(stacks) });
     await new Promise((resolve) => setTimeout(resolve, SAMPLE_INTERVAL_MS));
   }
   thread.disconnect();
