@@ -7,11 +7,12 @@ import { FAILED, outcomeWith, VIOLATION } from "../result.fixture";
 import type { Runner } from "../runner";
 import { runSuiteWith } from "../suite/suite";
 import type { SuiteOptions } from "../suite/options";
+import type { Chooser } from "./first-failure";
 
 type FakeEnding = "pass" | "audit" | "law" | "error";
 
 function outcomeOf(ending: FakeEnding, { scenario, seed, followsUp }: RunRequest): RunOutcome {
-  const run = { token: `${scenario}/${seed}`, seed, stats: { ...FAILED.stats, events: 2_000 } };
+  const run = { token: `${scenario}/${seed}`, scenario, seed, stats: { ...FAILED.stats, events: 2_000 } };
   if (ending === "pass" || (ending === "audit" && !followsUp)) return outcomeWith({ ...run, verdict: "pass" });
   const violation = { ...VIOLATION, law: ending === "error" ? "submission" : "agreement", frames: ["at raft.ts:1:1"] };
   return { ...FAILED, ...run, violation, followUps: ending === "audit" ? 1 : undefined };
@@ -21,13 +22,13 @@ function outcomeOf(ending: FakeEnding, { scenario, seed, followsUp }: RunRequest
  * Runs one test for each ending, named by its position. Returns the failure that is shown, and the runs made until
  * then.
  */
-async function suiteOf(endings: readonly FakeEnding[], more: Partial<SuiteOptions> = {}) {
+async function suiteOf(endings: readonly FakeEnding[], more: Partial<SuiteOptions> = {}, trace?: string) {
   const made: string[] = [];
   let shown: { token: string; after: string } | undefined;
   const runner: Runner = {
     run: (request) => {
-      made.push(`${request.scenario}${request.followsUp ? "+audits" : ""}`);
-      return Promise.resolve({ outcome: outcomeOf(endings[Number(request.scenario)], request) });
+      made.push(`${request.scenario}${request.followsUp ? "+audits" : ""}${request.inspects ? "+lines" : ""}`);
+      return Promise.resolve({ outcome: outcomeOf(endings[Number(request.scenario)], request), trace });
     },
     beside: () => runner,
     close: () => undefined,
@@ -58,6 +59,16 @@ test.each<[FakeEnding[], string, string]>([
 test("an audit that failed last time yields to an earlier test that now fails by itself", async () => {
   const { shown } = await suiteOf(["pass", "error", "audit"], { early: [{ lab: "2a", name: "2", seed: 1 }] });
   expect(shown).toEqual({ token: "1/1", after: "2+audits 0 1" });
+});
+
+test("a repeated failure's lines are requested before its diagnosis, and only once", async () => {
+  const chooseFirst: Chooser = async ({ failure, others }) => {
+    await others[Symbol.asyncIterator]().next();
+    return failure;
+  };
+  const early = [{ lab: "2a", name: "1", seed: 1 }];
+  const { shown } = await suiteOf(["pass", "law"], { early, chooseFirst, inspects: "failed" }, "a trace");
+  expect(shown).toEqual({ token: "1/1", after: "1+audits 1+lines 0" });
 });
 
 test("a suite that stops at its first failure looks no further", async () => {
