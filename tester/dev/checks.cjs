@@ -87,7 +87,7 @@ async function suitesPass(task, more) {
 
 /** Checks types, lint and format, even if one of them fails. Returns whether all passed. */
 function sourcesPass() {
-  const tuned = `${process.env.NODE_OPTIONS ?? ""} --max-semi-space-size=64 --require=./tester/dev/tuned-v8.cjs`;
+  const tuned = `${process.env.NODE_OPTIONS ?? ""} --max-semi-space-size=64 --require=./tester/base/platform/tuned-v8.cjs`;
   const passes = (script, more) => {
     // On Windows, npm is a script that needs a shell.
     const how = { cwd: KIT, env: { ...environment(), ...more }, shell: true, stdio: "inherit" };
