@@ -34,7 +34,9 @@ export function withInsertions(script: string, insertions: Insertion[]): { text:
 /** Returns a node's direct children, each with the name of its field. */
 export function childrenOf(node: Node): [field: string, child: Node][] {
   const children: [string, Node][] = [];
-  for (const [field, value] of Object.entries(node) as [string, unknown][]) {
+  for (const field in node) {
+    const value: unknown = node[field as keyof Node];
+    if (typeof value !== "object" || field === "loc") continue;
     for (const each of Array.isArray(value) ? (value as unknown[]) : [value])
       if (typeof each === "object" && each !== null && "type" in each) children.push([field, each as Node]);
   }
