@@ -1,8 +1,10 @@
 /** The entry of `base/`: errors, text for people, and files. */
 export { Checkpoint } from "./checkpoint";
 export { defer } from "./deferred";
+export { isFile, isFolder, namesIn } from "./disk";
 export { GAP_ADVICE, GivenUp, KitFault, KitGap, MachineFault, THROW_HIDDEN_ERRORS, throwsHiddenErrors } from "./fault";
 export { firstFrom } from "./first-from";
+export { fnv1a } from "./fnv1a";
 export { groupBy, indexBy } from "./group-by";
 export { Journal } from "./journal";
 export { COURSE_KITS, kitRoot, projectRoot, SETTINGS_FILE } from "./kit-root";

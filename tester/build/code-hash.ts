@@ -1,13 +1,13 @@
 /** Hashes code while ignoring comments, formatting, line endings, types and file paths. */
 import { tokenizer } from "acorn";
 import { transform, type Loader } from "esbuild";
-import { existsSync, statSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { dirname, extname, resolve } from "node:path";
 import { packagePath } from "../base/packages";
 import { sha256 } from "../base/platform/sha256";
 import { readSource } from "./entries";
 import { readJson, readUnixText } from "../base/read-text";
+import { isFile } from "../base/disk";
 
 interface HashedModule {
   /** The SHA-256, in hex, of the code without its import paths. */
@@ -89,9 +89,7 @@ function fileNamed(name: string, importer: string): string | undefined {
   if (!name.startsWith(".")) return undefined;
   const path = resolve(dirname(importer), name);
   const candidates = [`${path}.ts`, path, path.replace(/\.js$/, ".ts"), `${path}.js`, `${path}.json`];
-  return [...candidates, resolve(path, "index.ts"), resolve(path, "index.js")].find(
-    (each) => existsSync(each) && statSync(each).isFile(),
-  );
+  return [...candidates, resolve(path, "index.ts"), resolve(path, "index.js")].find(isFile);
 }
 
 /** Returns the installed version of the package that an import refers to, or "" if it isn't a package. */

@@ -1,9 +1,8 @@
 /** Finds the files and packages that source files import. */
-import { statSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join, posix } from "node:path";
 import ts from "typescript";
-import { UsageError } from "../base/index";
+import { isFile, UsageError } from "../base/index";
 import { isSecret, secretImport } from "./course/lab-files";
 import { readSource } from "./entries";
 
@@ -27,7 +26,7 @@ function importedFile(root: string, importer: string, imported: string): string 
   if (imported === KIT) return "tester/kit.ts";
   const path = posix.join(posix.dirname(importer), imported);
   const found = [path, `${path.replace(/\.js$/, "")}.ts`, `${path}.d.ts`, `${path}/index.ts`].find((each) =>
-    statSync(join(root, each), { throwIfNoEntry: false })?.isFile(),
+    isFile(join(root, each)),
   );
   if (found === undefined) throw new Error(`${importer} imports ${imported}, which doesn't exist`);
   return found;

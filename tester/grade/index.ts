@@ -17,7 +17,6 @@ export { LocalExecutor } from "./execute/local";
 export { queueAddress } from "./execute/queue/redis";
 export { work } from "./execute/queue/worker";
 export { classListOf, type ClassList } from "./folder/class-list";
-export { isFile, namesIn } from "./folder/files";
 export { gradesFileIn, hasGrades } from "./folder/grades-file";
 export type { Forgettable } from "./folder/saved-options";
 export { submissionsIn } from "./intake/handed-in";

@@ -1,5 +1,5 @@
 /** The commands that a report suggests for a run. */
-import { BUILT, line, shownLine, type Shown } from "../base/index";
+import { BUILT, fnv1a, line, shownLine, type Shown } from "../base/index";
 
 export const DEFAULT_IMPL = "starter";
 
@@ -25,14 +25,7 @@ export const TOKEN_FILE = ".token";
 export function tokenFile(token: string): string | undefined {
   if (token.length <= TOKEN_MAX) return undefined;
   const run = token.split("+")[0].replace(/[^\w-]/g, "-");
-  return `${FAILURES}/${run}-${digestOf(token)}${TOKEN_FILE}`;
-}
-
-/** Returns an FNV-1a hash in hex. We avoid node:crypto because this code also runs in browsers. */
-function digestOf(text: string): string {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
-  return (hash >>> 0).toString(16).padStart(8, "0");
+  return `${FAILURES}/${run}-${fnv1a(token).toString(16).padStart(8, "0")}${TOKEN_FILE}`;
 }
 
 export function replayCommand(token: string, impl: string): Shown {

@@ -3,6 +3,7 @@
  * applied entries compare, and which kinds of messages are late. A search continues from rare situations. This module
  * knows nothing about the program.
  */
+import { fnv1a } from "../base/fnv1a";
 import { serverOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import type { Trace } from "../engine/trace/trace";
 import { withoutTimers } from "../engine/trace/timers";
@@ -93,13 +94,6 @@ class Situations {
   }
 }
 
-/** 32-bit FNV-1a. Collisions are rare with only about 10,000 situations. */
-function numberOf(words: string): number {
-  let hash = 0x811c9dc5;
-  for (let i = 0; i < words.length; i++) hash = Math.imul(hash ^ words.charCodeAt(i), 0x01000193);
-  return hash >>> 0;
-}
-
 /** Returns a run's distinct situations, given the start time of each random fault. */
 export function situationsIn({ events }: Trace, servers: NodeId, faultsAtUs: readonly number[]): Situation[] {
   const situations = new Situations(servers);
@@ -108,7 +102,8 @@ export function situationsIn({ events }: Trace, servers: NodeId, faultsAtUs: rea
   for (const event of withoutTimers(events)) {
     while (fault < faultsAtUs.length && faultsAtUs[fault] <= event.atUs) fault++;
     if (!situations.see(event)) continue;
-    const id = numberOf(situations.words(event.atUs));
+    // Collisions are rare with only about 10,000 situations.
+    const id = fnv1a(situations.words(event.atUs));
     if (!found.has(id)) found.set(id, { id, fault });
   }
   return [...found.values()];

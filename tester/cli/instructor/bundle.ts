@@ -3,7 +3,7 @@
  * carry.
  */
 import { readFileSync } from "node:fs";
-import { counted, kitRoot, line, shown, shownLine, UsageError } from "../../base/index";
+import { counted, isFile, kitRoot, line, shown, shownLine, UsageError } from "../../base/index";
 import {
   BUNDLED_NODE,
   classroom50Files,
@@ -18,7 +18,6 @@ import { checkSandboxKind, memoryFrom } from "../../run/sandbox/index";
 import {
   argumentsOf,
   choicesIn,
-  isFile,
   isWeighted,
   lateRuleFrom,
   machineZoneName,

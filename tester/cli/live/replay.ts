@@ -1,6 +1,5 @@
 /** `raftlab replay FILE`: replays a live cluster's recording in the simulator, and checks the laws. */
-import { existsSync, statSync } from "node:fs";
-import { counted, line, paragraph, shown, shownLine, UsageError, type Shown } from "../../base/index";
+import { counted, isFile, line, paragraph, shown, shownLine, UsageError, type Shown } from "../../base/index";
 import {
   headOf,
   isWholeRun,
@@ -20,7 +19,7 @@ import { say } from "../say";
 
 /** Whether the token argument is actually the path of a live cluster's recording. */
 export function isLiveRecord(typed: string): boolean {
-  return existsSync(typed) && statSync(typed).isFile() && isWholeRun(typed);
+  return isFile(typed) && isWholeRun(typed);
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Decides whether a name or a syntax that this Go lacks is a mistake, or may exist in a newer Go. */
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { join, posix } from "node:path";
-import { distance, KitGap, MachineFault, type KitFault } from "../../base/index";
+import { distance, isFolder, KitGap, MachineFault, type KitFault } from "../../base/index";
 import type { Problem, SubmittedFile } from "../../submission/index";
 import type { Use } from "../plan";
 import { isPublicPath, type Toolchain } from "./toolchain";
@@ -79,7 +79,7 @@ export function mayBeNewer({ name, known }: { name: string; known: readonly stri
  */
 export function mayBecomeStandard({ root }: Pick<Toolchain, "root">, path: string): boolean {
   const [parent, name] = [join(root, "src", path, ".."), posix.basename(path)];
-  if (!isPublicPath(path) || !existsSync(parent) || !statSync(parent).isDirectory()) return false;
+  if (!isPublicPath(path) || !isFolder(parent)) return false;
   const siblings = readdirSync(parent).filter(isPublicPath);
   // A number makes a new version, as in math/rand/v2 and crypto/sha3.
   const isVersionOf = (known: string): boolean => /\d$/.test(name) && /\d$/.test(known) && name !== known;

@@ -1,6 +1,6 @@
 /** Combines the graded folders of shards into the folder of the whole class. */
 import { join, basename, dirname } from "node:path";
-import { realPath, UsageError, writeWholeFile } from "../../base/index";
+import { isFile, namesIn, realPath, UsageError, writeWholeFile } from "../../base/index";
 import { applyAdjustments } from "../folder/adjustments-file";
 import { choicesIn } from "../options";
 import type { RememberedOptions } from "../folder/memory-file";
@@ -15,7 +15,6 @@ import { markOutdated, tellOutdated } from "../folder/resubmissions";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
 import { HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
 import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
-import { isFile, namesIn } from "../folder/files";
 import { JOURNAL_FILE } from "../folder/outputs";
 import { Publication, type WantedOutputs } from "./publication";
 import { noListener, type Listener, tellList } from "../listener";

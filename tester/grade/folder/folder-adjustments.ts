@@ -2,7 +2,7 @@
  * Finds a folder's table of adjustments, combines it with those carried over from other folders or from shards, and
  * reports any that don't count. Every other table in the folder is an output, an input, or reported.
  */
-import { counted, groupBy, indexBy, realPath, UsageError } from "../../base/index";
+import { counted, groupBy, indexBy, isFile, namesIn, realPath, UsageError } from "../../base/index";
 import { type Listener, noListener, tellList, tellSummary } from "../listener";
 import { hasTotal, type Grade } from "../result";
 import { listOf, Table } from "../roster/table/table";
@@ -19,7 +19,6 @@ import { spreadsheetIn } from "../roster/spreadsheet";
 import { keyOf } from "../roster/table/columns";
 import { type Choices, namesWith } from "../options";
 import { CANVAS_FILE, GRADEBOOK_FILE, listedOutputs } from "./outputs";
-import { isFile, namesIn } from "./files";
 
 const TABLE = /\.(csv|tsv|xls[xmb]?|f?ods|numbers|gsheet)(\.txt)?$|^adjustments?(\.txt)?$/i;
 /** Matches hidden files, and the lock file of an open workbook. */

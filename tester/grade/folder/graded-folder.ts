@@ -13,11 +13,10 @@ import {
 } from "./outputs";
 import { FolderLock } from "./folder-lock";
 import type { GradesFile } from "../result";
-import { MachineFault, makeFolder, withFile, writeTyped, writeWholeFile } from "../../base/index";
+import { isFolder, MachineFault, makeFolder, withFile, writeTyped, writeWholeFile } from "../../base/index";
 import { gradesFileIn, hasGrades } from "./grades-file";
 import { type Listener, tellLines } from "../listener";
 import { OptionError } from "../options";
-import { isFolder } from "./files";
 
 export interface EarlierGrading {
   /** The previous grades. Absent if no grading has finished in the folder. */

@@ -6,13 +6,12 @@
 import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync, copyFileSync, renameSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import * as z from "zod";
-import { jsonFile, makeFolder, parsedJson, sha256, withFile, writeWholeFile } from "../../base/index";
+import { isFile, jsonFile, makeFolder, namesIn, parsedJson, sha256, withFile, writeWholeFile } from "../../base/index";
 import { MEMORY_FILE } from "./memory-file";
 import { folderName, olderFolderName } from "../candidate/folder-name";
 import { FORMAT_NAMES, formatOf } from "../formats/formats";
 import { PAGE_FOLDERS } from "../pages/markup";
 import type { GradesFile } from "../result";
-import { namesIn, isFile } from "./files";
 
 const EARLIER = "earlier";
 

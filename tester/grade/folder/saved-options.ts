@@ -21,9 +21,8 @@ import { machineZoneName, zoneNamed } from "../time/zone";
 import type { GradingPlan } from "../plan";
 import type { EarlierGrading } from "./graded-folder";
 import { withSettings, type Defaults, pinDeadline } from "../rules";
-import { UsageError } from "../../base/index";
+import { isFile, UsageError } from "../../base/index";
 import { type Listener, tellSummary } from "../listener";
-import { isFile } from "./files";
 import type { RegradeOptions } from "./regrading";
 
 /** The things that `--forget` can drop. */

@@ -2,7 +2,7 @@
  * Opens a download, accounts for each of its entries, and returns one submission for each student or team that uploaded
  * something.
  */
-import { few, groupBy, realPath, UsageError } from "../../base/index";
+import { few, groupBy, isFile, isFolder, realPath, UsageError } from "../../base/index";
 import { archiveEnding, byName, showName, withoutArchiveEnding } from "../../submission/index";
 import type { Directory, KnownStudent } from "../roster/match/directory";
 import { isLooseDocument, type Attempt } from "./attempts";
@@ -14,7 +14,6 @@ import type { LedgerRow } from "../result";
 import type { OpenKind } from "../candidate/candidate";
 import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
 import { type Listener, tellList } from "../listener";
-import { isFile, isFolder } from "../folder/files";
 
 export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs"> {
   /** The submission's name, without an archive's extension. */

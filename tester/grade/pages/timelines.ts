@@ -5,7 +5,7 @@
  */
 import { rmSync } from "node:fs";
 import { basename, join } from "node:path";
-import { readPart, sha256 } from "../../base/index";
+import { isFile, namesIn, readPart, sha256 } from "../../base/index";
 import { LONG_EVENTS } from "../../run/index";
 import { removeIfEmpty } from "../folder/outputs";
 import { failedOnHiddenSeed } from "../hidden";
@@ -16,7 +16,6 @@ import type { Grading } from "../../settings";
 import type { ExplainedResult } from "../../explain/index";
 import { codeContextOf, codeSection, DEFAULT_IMPL, itemLine, paintFor, WIDTH } from "../../report/index";
 import { parseToken } from "../../course/index";
-import { isFile, namesIn } from "../folder/files";
 
 type TimelineChoice = Grading["pages"]["timelines"];
 

@@ -1,8 +1,8 @@
 /** Finds the files that were graded, by the hash in their grade. */
 import { basename, dirname, join, resolve } from "node:path";
-import { nearest, UsageError } from "../../../base/index";
+import { namesIn, nearest, UsageError } from "../../../base/index";
 import { isLab, protocolBuiltIn } from "../../../course/index";
-import { collectSubmission, folderWithin, hashOf, namesIn, shortHash, whyOpen, type Grade } from "../../../grade/index";
+import { collectSubmission, folderWithin, hashOf, shortHash, whyOpen, type Grade } from "../../../grade/index";
 import { mismatchOf, showName } from "../../../submission/index";
 
 interface Copy {
