@@ -46,6 +46,8 @@ test.each([
   ["tester/report/x.ts", "../explain/replay/flow", "through its entry"],
   ["tester/report/x.ts", "../explain", "name an entry in full"],
   ["tester/go/x.ts", "../engine/realm/mailbox", "through its entry"],
+  ["tester/stories/x.ts", "../engine/trace/event", "through its entry"],
+  ["tester/protocols/x.ts", "../laws/law", "through its entry"],
   ["tester/cli/x.ts", "../grade/plan", "through its entry"],
   ["tester/dev/x.ts", "../run/outcome", "through its entry"],
   ["tester/build/build.ts", "../base/index", "runs unbuilt"],

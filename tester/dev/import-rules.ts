@@ -58,8 +58,15 @@ const ENTRIES = [...Object.values(OUTPUTS).map(({ entry }) => entry), "tester/bu
 const IN_BROWSER =
   /^(labs\/|tester\/(api\.ts|base\/text\/|engine\/(sim|trace|net|cluster|faults|realm\/inside)\/|(laws|protocols|stories|explain|report\/(timeline|cluster-view))\/|(.*\/)?page\/))/;
 
-/** Matches the core: the code that decides a verdict. Its modules import each other's files directly. */
+/** Matches the core: the code that decides a verdict. Its modules mostly import each other's files directly. */
 export const CORE = /^tester\/((base|score|engine|submission|laws|protocols|stories|course|run)\/|kit\.ts|load-)/;
+
+/**
+ * Protocols and stories also use the entries of the trace and the laws. Those of `base/` and `engine/` would add Node
+ * and esbuild to the types of `raftlab/kit`.
+ */
+const ON_THE_CORE = /^tester\/(protocols|stories)\//;
+const TRACE_OR_LAWS = /^tester\/(engine\/trace|laws)\//;
 
 /** Matches the files that other modules may import: each `index.ts`, and the files at the top of tester/. */
 const MODULE_ENTRY = /^tester\/([^/]+|.*\/index\.ts)$/;
@@ -211,7 +218,12 @@ function importsPastEntries(imports: ImportGraph): string[] {
     if (!file.startsWith("tester/") || !target.startsWith("tester/") || isTest(file) || isTest(target)) return false;
     const [from, to] = [moduleOf(file), moduleOf(target)];
     const isExempt = from === "dev" ? to !== "core" : OUTPUTS[LOADS_BUILT[file]]?.entry === target;
-    return from !== to && !isExempt && !unbuilt.has(file) && !MODULE_ENTRY.test(target);
+    return (
+      (from !== to || (ON_THE_CORE.test(file) && TRACE_OR_LAWS.test(target))) &&
+      !isExempt &&
+      !unbuilt.has(file) &&
+      !MODULE_ENTRY.test(target)
+    );
   };
   return [...imports].flatMap(([file, targets]) =>
     targets.flatMap((target) => {

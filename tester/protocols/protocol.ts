@@ -1,8 +1,7 @@
-import type { Law } from "../laws/law";
+import type { Law } from "../laws/index";
 import type { Differences } from "../engine/cluster/protocol-differences";
 import type { ProtocolInterface } from "../engine/realm/entries";
-import type { MessageWords } from "../engine/trace/event-describer";
-import type { Voting } from "../engine/trace/majority";
+import type { MessageWords, Voting } from "../engine/trace/index";
 
 /** Titles and sources for laws and demands, keyed by name. */
 export type WordsOfLaws = Readonly<Record<string, Partial<Pick<Law, "title" | "source">>>>;

@@ -8,14 +8,12 @@ import { operationWithinMs } from "../engine/cluster/clients";
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import { Demands } from "../engine/cluster/demands";
 import { ALL_PPM } from "../engine/sim/random";
-import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
-import { argumentsOf, formatCall } from "../engine/trace/operations";
+import { argumentsOf, formatCall, type EventOf, type Json, type NodeId, type TraceEvent } from "../engine/trace/index";
 import { EVENLY } from "./odds";
 import { Operations, readOf } from "./operations";
 import type { OperationCall, Setting } from "./setting";
 import { OPERATION_MS, ROUND_TRIP_MS } from "./times";
 import { mustProgress, type Load, type Workload } from "./workload";
-import type { Json } from "../engine/trace/json-value";
 
 /** The number of most recently written keys that a clerk reads. */
 const KEYS_READ = 4;

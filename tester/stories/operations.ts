@@ -3,8 +3,7 @@
  * over.
  */
 import type { ServiceInterface } from "../engine/realm/entries";
-import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
-import { isWrite } from "../engine/trace/operations";
+import { isWrite, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/index";
 
 export class Operations {
   private readonly byClient = new Map<NodeId, EventOf<"invoke">>();

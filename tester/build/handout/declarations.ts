@@ -3,6 +3,7 @@ import { join, posix } from "node:path";
 import ts from "typescript";
 import { DECLARATIONS } from "../../submission/index";
 import type { Release } from "../course/release";
+import { readSource } from "../entries";
 import { closureOf, importsOf } from "../sources";
 
 const ENTRIES = ["tester/kit.ts", "tester/cli/own/testing.ts"];
@@ -35,7 +36,9 @@ function declarationOf(program: ts.Program, path: string): string {
 export function declarationsOf({ root }: Release): Map<string, string> {
   // One file at a time would be faster, but would lose inferred types, such as those of a trace's events.
   const sources = [...closureOf(root, ENTRIES, undefined, "tester/")].map((file) => join(root, file));
-  const program = ts.createProgram(sources, OPTIONS);
+  const host = ts.createCompilerHost(OPTIONS);
+  host.readFile = (path) => readSource(root, join(path));
+  const program = ts.createProgram(sources, OPTIONS, host);
   const declarations = new Map<string, string>();
   const files = new Set(ENTRIES);
   // Files that are added to the set during the loop are visited too.

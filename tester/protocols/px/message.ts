@@ -1,7 +1,5 @@
 /** Parses Multi-Paxos messages, as the starter declares them. Messages of any other shape are ignored. */
-import { canonicalOf } from "../../engine/trace/canonical";
-import type { EventOf, JsonText } from "../../engine/trace/event";
-import { fieldsOf } from "../../engine/trace/json-text";
+import { canonicalOf, fieldsOf, type EventOf, type JsonText } from "../../engine/trace/index";
 
 export interface SlotCommand {
   slot: number;

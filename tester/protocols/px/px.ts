@@ -1,8 +1,7 @@
 /**
  * Multi-Paxos, as described by Lamport and by van Renesse and Altinbuken. Changes in this folder can affect verdicts.
  */
-import { onlyStartedCommandsOr } from "../../laws/only-started-commands";
-import { showsBehaviors } from "../../laws/shows-its-point";
+import { onlyStartedCommandsOr, showsBehaviors } from "../../laws/index";
 import type { Protocol } from "../protocol";
 import { electedByAMajority } from "../raft/laws/elected-by-a-majority";
 import { lawWords } from "./law-words";

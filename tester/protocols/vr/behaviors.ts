@@ -1,5 +1,5 @@
 /** The behaviors that runs must show, in Viewstamped Replication terms. */
-import { BEHAVIORS, type Behavior, type BehaviorCheck } from "../../laws/behaviors";
+import { BEHAVIORS, type Behavior, type BehaviorCheck } from "../../laws/index";
 
 export const behaviors: Readonly<Record<Behavior, BehaviorCheck>> = {
   election: {

@@ -1,6 +1,5 @@
 /** Parses Viewstamped Replication messages, as the starter declares them. Messages of any other shape are ignored. */
-import type { JsonText } from "../../engine/trace/event";
-import { fieldsOf } from "../../engine/trace/json-text";
+import { fieldsOf, type JsonText } from "../../engine/trace/index";
 
 /** A request between replicas. A field is undefined if it is missing or invalid. */
 export interface VrMessage {

@@ -1,4 +1,4 @@
 /** The Viewstamped Replication names for term and index. */
-import type { Numbers } from "../../engine/trace/numbers";
+import type { Numbers } from "../../engine/trace/index";
 
 export const numbers: Numbers = { term: "view", index: "op-number" };

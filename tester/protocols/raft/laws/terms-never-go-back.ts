@@ -1,6 +1,5 @@
-import type { Law, ViolationDetails } from "../../../laws/law";
-import { stepBack } from "../../../laws/terms-never-go-back";
-import type { EventOf, NodeId } from "../../../engine/trace/event";
+import { stepBack, type Law, type ViolationDetails } from "../../../laws/index";
+import type { EventOf, NodeId } from "../../../engine/trace/index";
 import { RevealedTerms } from "./revealed-terms";
 
 /**
