@@ -101,7 +101,7 @@ export interface PositionReport {
   atUs: number;
   /** The known stack frames in the compiled script, innermost first. Set once the watcher has sampled them. */
   frames?: string[] | undefined;
-  /** Set if the run is slow but still advancing from event to event, so no single server or line is to blame. */
+  /** Set unless the run is known to be stuck in this event. No single server or line is then to blame. */
   goesOn?: true | undefined;
 }
 

@@ -234,10 +234,8 @@ export class ChildRunner {
     return { kind: isFromOutside(end) ? "killed" : "died", how };
   }
 
-  /** The watcher looks at a run within its first CPU limit, so it knows nothing of a run that got more time. */
   private position(): PositionReport | undefined {
-    if (this.mode === "announced") return this.findStuckPosition();
-    return this.extensions > 0 ? NOWHERE : this.location;
+    return this.mode === "announced" ? this.findStuckPosition() : this.location;
   }
 
   /**

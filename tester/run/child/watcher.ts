@@ -17,8 +17,8 @@ import { Watch } from "./watch";
 
 const INTERVAL_MS = 10;
 /**
- * Sampling starts once a single event has taken this long, which leaves time to finish before the parent kills the run.
- * The debugger can hold up a short event for seconds, so sampling a slow run would make it look stuck.
+ * Sampling starts once a single event has taken this long. The debugger can hold up a short event for seconds, so
+ * sampling a slow run would make it look stuck.
  */
 const SAMPLE_AT_CPU_MS = RUN_CPU_LIMIT_MS * 0.4;
 /** Sampling also starts when resident memory reaches this fraction of the heap limit. */
