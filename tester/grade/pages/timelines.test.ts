@@ -33,6 +33,11 @@ test("only the instructor gets hidden-seed timelines; the student gets the first
   expect(filesOf(wantedOf("first", false, turned))).toEqual([instructors, FIRST]);
 });
 
+test("a failure that costs points gets the student's timeline, even after one that costs none", () => {
+  const grade = gradeWith([labWith([{ ...THREW_TEST, points: 0 }, FAILED_TEST])]);
+  expect(filesOf(wantedOf("first", true, grade))).toContain(FIRST);
+});
+
 test("a long hidden failure isn't drawn beside a public one", () => {
   const failure = { ...THREW_TEST.failure!, violation: { ...THREW_TEST.failure!.violation, n: 40_000 } };
   const long = { ...THREW_TEST, failure };

@@ -63,7 +63,7 @@ export function wantedTimelines(
       if (choice === "none") return first.map((test) => codeOnly(planTimeline(grade, lab, test, kit, "students")));
       // Choose the first failure that the student may see, and the first overall. If that is long, hers stands in.
       const isFirst = (test: TestGrade): boolean =>
-        test === open[0] || (test === drawn[0] && (open.length === 0 || test.failure!.violation.n < LONG_EVENTS));
+        test === first[0] || (test === drawn[0] && (open.length === 0 || test.failure!.violation.n < LONG_EVENTS));
       const chosen = choice === "first" ? drawn.filter(isFirst) : drawn;
       return chosen.map((test) => planTimeline(grade, lab, test, kit, open.includes(test) ? "students" : "instructor"));
     }),
