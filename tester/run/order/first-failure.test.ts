@@ -18,12 +18,14 @@ function outcomeOf(ending: FakeEnding, { scenario, seed, followsUp }: RunRequest
   return { ...FAILED, ...run, violation, followUps: ending === "audit" ? 1 : undefined };
 }
 
+let made: string[];
+
 /**
  * Runs one test for each ending, named by its position. Returns the failure that is shown, and the runs made until
  * then.
  */
 async function suiteOf(endings: readonly FakeEnding[], more: Partial<SuiteOptions> = {}, trace?: string) {
-  const made: string[] = [];
+  made = [];
   let shown: { token: string; after: string } | undefined;
   const runner: Runner = {
     run: (request) => {
@@ -63,12 +65,13 @@ test("an audit that failed last time yields to an earlier test that now fails by
 
 test("a repeated failure's lines are requested before its diagnosis, and only once", async () => {
   const chooseFirst: Chooser = async ({ failure, others }) => {
+    made.push("diagnosis");
     await others[Symbol.asyncIterator]().next();
     return failure;
   };
   const early = [{ lab: "2a", name: "1", seed: 1 }];
   const { shown } = await suiteOf(["pass", "law"], { early, chooseFirst, inspects: "failed" }, "a trace");
-  expect(shown).toEqual({ token: "1/1", after: "1+audits 1+lines 0" });
+  expect(shown).toEqual({ token: "1/1", after: "1+audits 1+lines diagnosis 0" });
 });
 
 test("a suite that stops at its first failure looks no further", async () => {

@@ -97,7 +97,7 @@ export class FirstFailure {
   private async *others({ tally: own, failure }: LeadTest): AsyncGenerator<ScenarioResult> {
     const { suite } = this;
     if (suite.endsAfter(failure)) return;
-    // Waiting for that child is faster than starting another.
+    // The preparation may occupy the only child process, and waiting for it is faster than starting another.
     await this.prepared;
     for (const tally of suite.tallies.slice(this.passed)) {
       if (tally === own || tally.scenario.lab !== failure.lab || tally.scenario.points === 0) continue;
