@@ -158,7 +158,7 @@ function seedsOf(kit: string, parts: readonly LabFiles[], tests: VerdictSettings
     .sort();
 }
 
-/** Returns a lab part's tests that the settings give 0 points. Its other tests play their continuation audits. */
+/** Returns a lab part's tests that the settings give 0 points. Under older defaults, others play their audits. */
 function droppedIn(lab: string, tests: VerdictSettings["tests"] = {}): string[] {
   return Object.keys(tests)
     .filter((test) => test.startsWith(`${lab}/`) && tests[test]?.points === 0)

@@ -42,8 +42,8 @@ export interface ScenarioData extends ClusterSetting {
   shows: readonly Behavior[];
   /**
    * What a run must reach to have tested anything. A name such as `"election"` is required, as in `shows`. A `goal()`
-   * may be missed. A test with goals ends as soon as its runs have reached them, unless `quick` or `grade` sets a
-   * number of seeds.
+   * may be missed. For a correct program, a test ends once its runs have reached its goals, unless `quick` or `grade`
+   * sets a number of seeds.
    */
   goals?: readonly (Behavior | Goal)[];
   /** Marks the counterpart of a test in the classic Go labs. */

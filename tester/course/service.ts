@@ -65,7 +65,7 @@ export interface ServiceDefinition<State> {
   outlastsFaults?: boolean;
   /** The model against which the clerks' history must be linearizable, or a law that checks the results itself. */
   model: ServiceModel<State> | Law;
-  /** Enables `raftlab search` in the lab parts that use this service. */
+  /** The operations for walks, audits and `raftlab search`. None of them may wait for another client. */
   walk?: Walk;
   /** The service's names in each language other than TypeScript that students may use. */
   languages?: ServiceTables;

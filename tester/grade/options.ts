@@ -180,7 +180,7 @@ const TABLE = {
   },
   gradebook: {
     argument: "csv",
-    help: "fill in a gradebook exported from Canvas or Moodle, and write it to OUT/gradebook.csv",
+    help: "fill in a gradebook exported from your learning platform, and write it to OUT/gradebook.csv",
     text: plain,
     traits: ["assignment", "file"],
   },

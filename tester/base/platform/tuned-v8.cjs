@@ -1,4 +1,4 @@
-/** Tunes V8 for a short process that shares its cores. By default, it optimizes and collects garbage too eagerly. */
+/** Tunes V8 for a process that shares its cores. By default, it optimizes and collects garbage too eagerly. */
 const { setFlagsFromString } = require("node:v8");
 
 setFlagsFromString("--heap-growing-percent=300");

@@ -207,7 +207,7 @@ longTest("a correct history of over 100,000 operations passes, but isn't rendere
   const { code, stdout } = await raftlab(["check-history", file(lines), "--html", html]);
   expect(code).toBe(0);
   expect(stdout).toContain(
-    "\nPicture:  none, because it would be too large for a browser. The limit is 100,000 operations.\n",
+    "\nPicture:  none, because it would be too large for a browser. The limit is 100,000 operations, or fewer with long values.\n",
   );
   expect(() => readFileSync(html)).toThrow("ENOENT");
 });

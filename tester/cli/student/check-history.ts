@@ -187,7 +187,7 @@ function resultsOf(report: HistoryReport): HistoryResults {
   };
 }
 
-const NO_PICTURE = `none, because it would be too large for a browser. The limit is ${DRAWN_OPERATIONS_MAX.toLocaleString("en-US")} operations.`;
+const NO_PICTURE = `none, because it would be too large for a browser. The limit is ${DRAWN_OPERATIONS_MAX.toLocaleString("en-US")} operations, or fewer with long values.`;
 
 function isDrawable({ data: { operations } }: HistoryReport): boolean {
   const chars = sumBy(operations, ({ text, label, after = "" }) => text.length + label.length + after.length);
