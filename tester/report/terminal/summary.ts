@@ -181,11 +181,20 @@ export function briefSummaryRows(first: ExplainedResult, options: SummaryOptions
   return (isStuck(first) ? NOTE_ROWS : 1) + rowsOf(failureLines(first, options), options.width ?? WIDTH);
 }
 
+/** Adds the failure on the screen if it ran early, and an earlier test of its lab part then ended the suite. */
+function withShown(suite: SuiteResult, { first }: SummaryOptions): SuiteResult {
+  const { scenarios, leftOut } = suite;
+  if (!leftOut || first === undefined || first.lab !== scenarios.at(-1)?.lab) return suite;
+  if (scenarios.some(({ lab, scenario }) => lab === first.lab && scenario === first.scenario)) return suite;
+  return { ...suite, scenarios: scenarios.toSpliced(-1, 0, first), leftOut: leftOut - 1 };
+}
+
 /**
  * Returns the summary that follows the first failure: its name, the points, and the next command. Notes and a blank
  * line get the rows that these leave of `rows`. Further lab parts have their own rows.
  */
-export function briefSummary(suite: SuiteResult, options: SummaryOptions, rows: number): Shown {
+export function briefSummary(ended: SuiteResult, options: SummaryOptions, rows: number): Shown {
+  const suite = withShown(ended, options);
   const { scenarios, leftOut = 0 } = suite;
   const { first, paint, width = WIDTH } = options;
   const scores = labScores(countedOf(suite, options), options.hiddenPoints);

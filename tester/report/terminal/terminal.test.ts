@@ -154,7 +154,7 @@ test("a list of events that is too long keeps its last events, and says that it 
   );
 });
 
-test("a repeat failure that is reported early remains the only one shown in full", () => {
+test.each([0, 1])("an early failure is the only one shown in full, and counts with %i tests left out", (leftOut) => {
   const [basic, remembered] = ["basic", "remembered"].map((name) => {
     const run = { ...FAILED, token: `2a/${name}/7` };
     return {
@@ -164,8 +164,9 @@ test("a repeat failure that is reported early remains the only one shown in full
   });
   const screen = captureOutput((report) => {
     report.early(remembered);
-    for (const result of [basic, remembered]) report.result(result);
-    report.end(suiteWith([basic, remembered]));
+    const results = [basic, remembered].slice(0, 2 - leftOut);
+    for (const result of results) report.result(result);
+    report.end({ ...suiteWith(results), leftOut });
   });
   expect(screen.match(/^FAILED.*|^Failed: \w+|\d failed/gm)).toEqual([
     "FAILED  remembered (Lab 2A, seed 7)",
