@@ -53,7 +53,7 @@ test("a message keeps its line breaks, and text from the submission stays indent
     ...lab,
     tests: lab.tests.map((test) => (test.failure ? { ...test, failure: { ...test.failure, message } } : test)),
   }));
-  expect(studentPage({ ...GRADE, labs }, OPTIONS)).toContain(`<pre class="message">${message}</pre>`);
+  expect(studentPage({ ...GRADE, labs }, OPTIONS)).toContain(`<pre class="message" tabindex="0">${message}</pre>`);
 });
 
 test("the page starts with the failures and shows the seed at which a test stopped", () => {

@@ -104,7 +104,7 @@ test("the costs come in descending order, and add up to the points that were los
     const costs = costsOn(linesOf(grade));
     const { points, of } = csvRowOf({ ...grade, lateness: undefined, adjustments: undefined });
     expect(costs).toEqual([...costs].sort((a, b) => b - a));
-    const rounding = Number(/Rounding down also costs ([\d.]+)/.exec(linesOf(grade).join("\n"))?.[1] ?? 0);
+    const rounding = Number(/Rounding down costs ([\d.]+)/.exec(linesOf(grade).join("\n"))?.[1] ?? 0);
     const missing = Number(of) - Number(points) - sumBy(costs, Number) - rounding;
     expect(Math.abs(missing)).toBeLessThan((costs.length + 2) * CENT);
   }

@@ -99,7 +99,7 @@ function failureParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOpt
   if (failedOnHiddenSeed(test) && !options.showHidden) {
     const more = `npx raftlab test ${lab}/${test.scenario} --seeds 1000`;
     return [
-      `<pre class="message">${escapeLines(outline)}</pre>`,
+      `<pre class="message" tabindex="0">${escapeLines(outline)}</pre>`,
       `<p>This run’s seed is hidden, and so is everything that the program printed or threw.</p>`,
       `<p>To look for the same failure, run more seeds: ${commandMarkup(more)}</p>`,
     ];
@@ -108,8 +108,10 @@ function failureParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOpt
   const link = timeline === undefined ? "" : ` <a href="${escape(timeline)}">Timeline of this run</a>`;
   const code = options.codeOf?.(test);
   return [
-    `<pre class="message">${escapeLines(withoutReplay(message))}</pre>`,
-    ...(code === undefined ? [] : [`<p>Where to look first:</p>`, `<pre class="message">${escapeLines(code)}</pre>`]),
+    `<pre class="message" tabindex="0">${escapeLines(withoutReplay(message))}</pre>`,
+    ...(code === undefined
+      ? []
+      : [`<p>Where to look first:</p>`, `<pre class="message" tabindex="0">${escapeLines(code)}</pre>`]),
     `<p>Token <code>${escape(token)}</code>.${link}</p>`,
     `<p>Replay: ${replayMarkup(token, options.impl ?? DEFAULT_IMPL)}</p>`,
     ...(isOnline(lab) && !test.hidden

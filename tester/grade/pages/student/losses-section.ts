@@ -22,7 +22,7 @@ export function lossesSection(grade: Grade, sheet: GradeSheet, options: FailedTe
   if (losses.length === 0) return [];
   const remarks = [
     ...(losses.length > 1 ? ["The most expensive failure comes first."] : []),
-    ...(rounding > 0 ? [`Rounding down also ${costInWords(rounding)}.`] : []),
+    ...(rounding > 0 ? [`Rounding down ${costInWords(rounding)}.`] : []),
     ...(shownCorrections(sheet).length > 0 ? [`Costs are counted before ${correctionsInWords(sheet)}.`] : []),
   ];
 

@@ -111,5 +111,5 @@ test("rounding is mentioned, but isn't listed as a failure", () => {
   const lab = labWith([testWith({ points: 60.5, earned: 60.5 }), FAILED_TEST], { earned: 60, deductions });
   const grade = gradeWith([lab]);
   expect(costsOf(grade)).toHaveLength(1);
-  expect(linesOf(grade)).toContain("Rounding down also costs 0.5 points.");
+  expect(linesOf(grade)).toContain("Rounding down costs 0.5 points.");
 });
