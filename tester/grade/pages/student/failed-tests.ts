@@ -99,7 +99,7 @@ function failureParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOpt
   if (failedOnHiddenSeed(test) && !options.showHidden) {
     const more = `npx raftlab test ${lab}/${test.scenario} --seeds 1000`;
     return [
-      `<pre class="message" tabindex="0">${escapeLines(outline)}</pre>`,
+      `<pre class="message">${escapeLines(outline)}</pre>`,
       `<p>This run’s seed is hidden, and so is everything that the program printed or threw.</p>`,
       `<p>To look for the same failure, run more seeds: ${commandMarkup(more)}</p>`,
     ];
