@@ -235,7 +235,8 @@ export class ChildRunner {
   }
 
   private position(): PositionReport | undefined {
-    return this.mode === "announced" ? this.findStuckPosition() : this.location;
+    if (this.mode === "announced") return this.findStuckPosition();
+    return this.extensions > 0 && this.location?.goesOn ? NOWHERE : this.location;
   }
 
   /**

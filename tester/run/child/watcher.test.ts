@@ -10,7 +10,7 @@ async function afterOneEvent(ms = 4_000): Promise<{ watch: Watch; reports: Posit
   jest.resetModules();
   jest.doMock("node:worker_threads", () => ({ workerData: { memory: watch.memory, heapMb: Infinity } }));
   jest.doMock("node:fs", () => ({ writeSync: (_: number, line: string) => reports.push(JSON.parse(line) as never) }));
-  jest.doMock("../../base/platform/cpu-clock", () => ({ cpuMs: () => Date.now() }));
+  jest.doMock("../../base/platform/cpu-clock", () => ({ cpuMs: () => jest.now() }));
   jest.doMock("./places", () => ({ commonFrames: () => ["tick (submission.js:1:1)"] }));
   jest.doMock("./main-thread", () => ({
     MainThread: class {
