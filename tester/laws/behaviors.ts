@@ -3,7 +3,7 @@ import type { NodeId, TraceEvent } from "../engine/trace/event";
 import type { Majority } from "../engine/trace/majority";
 import { isWrite } from "../engine/trace/operations";
 
-/** A behavior that a test exercises, such as an election. A run passes only if it shows that behavior. */
+/** A behavior that a test exercises, such as an election. A run without edits must show it to pass. */
 export interface BehaviorCheck {
   /** The section of the paper. */
   source: string;
@@ -101,7 +101,7 @@ export const BEHAVIORS = {
   },
 } as const satisfies { [behavior: string]: BehaviorCheck };
 
-/** The name of a behavior that a test can require, such as an election. A run passes only if it shows that behavior. */
+/** The name of a behavior that a test can require, such as an election. A run without edits must show it to pass. */
 export type Behavior = keyof typeof BEHAVIORS;
 
 /** Tracks each entry from the term in which a leader accepted it until a majority has applied it. */
