@@ -4,11 +4,18 @@ import "./load-course";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";
-import { builtPath, expandTildes, kitRoot, shownLines, UsageError } from "./base/index";
-import { builtForCourse, installRest } from "./build/index";
-import { DEFAULT_IMPL, TOPIC_NAMES } from "./report/index";
-import { kitVersion, SHRINK_WITHIN_S } from "./run/index";
-import { BUDGET } from "./laws/linearizability/index";
+import { builtPath } from "./base/outputs";
+import { expandTildes } from "./base/platform/tilde";
+import { kitRoot } from "./base/kit-root";
+import { shownLines } from "./base/text/shown";
+import { UsageError } from "./base/usage-error";
+import { builtForCourse } from "./build/installed/delegate";
+import { installRest } from "./build/install-rest";
+import { DEFAULT_IMPL } from "./report/run-commands";
+import { TOPIC_NAMES } from "./report/topics";
+import { kitVersion } from "./run/kit-identity";
+import { SHRINK_WITHIN_S } from "./run/limits";
+import { BUDGET } from "./laws/linearizability/budget";
 import type { SubmissionAsked } from "./cli/submission";
 import type { SearchOptions } from "./cli/student/search";
 import type { TestOptions } from "./cli/student/test";
@@ -18,7 +25,7 @@ import { jestCall, runJest } from "./cli/jest/hand-over";
 import { addRenamed } from "./cli/renamed-option";
 import { printAside } from "./cli/say";
 import { optionsIn, VARIABLES } from "./cli/make-variables";
-import { LANGUAGES } from "./submission/index";
+import { LANGUAGES } from "./submission/language-list";
 
 /* oxlint-disable typescript/no-require-imports -- lazily, see above; import() would be asynchronous ESM */
 const load = {
@@ -47,7 +54,7 @@ const load = {
 };
 
 function findReleased(labs: readonly string[]): readonly string[] {
-  const { amongReleased } = require("./course/index") as typeof import("./course/index");
+  const { amongReleased } = require("./course/choose-tests") as typeof import("./course/choose-tests");
   return amongReleased(labs);
 }
 /* oxlint-enable typescript/no-require-imports */

@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { buildOutputs } from "./bundling";
 import { notesOnLabs } from "./course/lab-files";
-import { markBuilt, sourceState } from "./fresh.cjs";
+import { markBuilt, sourceState } from "./build-stamp.cjs";
 import { keepUnpacked } from "./installed/unpacked";
 import { OUTPUTS, outputsOf, type OutputName, type Distribution } from "../base/outputs";
 
@@ -27,11 +27,13 @@ async function build(kit: string, words: readonly string[]): Promise<void> {
   for (const note of notesOnLabs(kit)) process.stderr.write(`Note: ${note}\n`);
 }
 
-// By default, esbuild spends a sixth of its time on garbage collection. Make it collect less often.
-process.env.GOGC ??= "400";
+if (require.main === module) {
+  // By default, esbuild spends a sixth of its time on garbage collection. Make it collect less often.
+  process.env.GOGC ??= "400";
 
-build(join(__dirname, "..", ".."), process.argv.slice(2)).catch((error: Error) => {
-  // Skip esbuild's errors, which it has already printed.
-  if (!("errors" in error)) process.stderr.write(`raftlab: ${error.message}\n`);
-  process.exitCode = 1;
-});
+  build(join(__dirname, "..", ".."), process.argv.slice(2)).catch((error: Error) => {
+    // Skip esbuild's errors, which it has already printed.
+    if (!("errors" in error)) process.stderr.write(`raftlab: ${error.message}\n`);
+    process.exitCode = 1;
+  });
+}

@@ -6,7 +6,6 @@ import { BUILT, builtPath, EXTERNALS, OUTPUTS, outputsOf, type OutputName, type 
 import { NODE_BUNDLE } from "../engine/realm/node-modules/names";
 import { findLabs, type LabFiles } from "./course/lab-files";
 import { withLabs } from "./course/lab-list";
-import { withoutEntries } from "./entries";
 import { hashKit } from "./kit-hashes";
 import { LICENSES, Licenses } from "./licenses";
 import { jsonFile } from "../base/text/json";
@@ -58,7 +57,7 @@ export async function bundleInMemory(
   more: BuildOptions = {},
   parts: readonly LabFiles[] = findLabs(kit),
 ): Promise<OutputFile[]> {
-  const plugins = [...(more.plugins ?? []), withLabs(kit, parts), withOldPaths(kit), withoutEntries(kit)];
+  const plugins = [...(more.plugins ?? []), withLabs(kit, parts), withOldPaths(kit)];
   const licenses = names.includes(LICENSES) ? new Licenses(kit) : undefined;
   if (licenses !== undefined) plugins.push(licenses.plugin);
   const built = (Object.keys(BUNDLING) as OutputRuntime[]).map(async (runner) => {

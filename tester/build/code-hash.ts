@@ -5,7 +5,6 @@ import { isBuiltin } from "node:module";
 import { dirname, extname, resolve } from "node:path";
 import { packagePath } from "../base/packages";
 import { sha256 } from "../base/platform/sha256";
-import { readSource } from "./entries";
 import { readJson, readUnixText } from "../base/read-text";
 import { isFile } from "../base/disk";
 
@@ -40,10 +39,7 @@ export class CodeHasher {
   private readonly modules = new Map<string, Promise<HashedModule>>();
 
   /** @param aliases maps names such as `raftlab/kit` to files */
-  constructor(
-    private readonly kit: string,
-    private readonly aliases: ReadonlyMap<string, string>,
-  ) {}
+  constructor(private readonly aliases: ReadonlyMap<string, string>) {}
 
   /**
    * Hashes `roots` and all their direct and indirect imports. A package is represented by its version.
@@ -74,7 +70,7 @@ export class CodeHasher {
   private async read(file: string): Promise<HashedModule> {
     const loader = LOADERS[extname(file)] ?? "ts";
     const options = { loader, sourcefile: file, minifyWhitespace: true, legalComments: "none" } as const;
-    const { code } = await transform(readSource(this.kit, file).replaceAll("\r\n", "\n"), options);
+    const { code } = await transform(readUnixText(file), options);
     const imports: string[] = [];
     const withoutPaths = code.replace(IMPORT, (whole, keyword: string, name: string) => {
       const imported = this.aliases.get(name) ?? fileNamed(name, file);

@@ -1,6 +1,6 @@
 /** Compares an autograder with the one that it replaces. A forgotten option, such as the salt, would change grades. */
 import { strFromU8, unzipSync } from "fflate";
-import { LANGUAGES } from "../submission/index";
+import { LANGUAGES } from "../submission/language-list";
 
 const RECORDS = ["options", "autograder.py", "serverFilesCourse/raftlab/prairielearn-run.sh", "salt"];
 

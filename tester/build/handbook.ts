@@ -5,9 +5,10 @@
 import { join, posix } from "node:path";
 import hljs from "highlight.js/lib/common";
 import MarkdownIt from "markdown-it";
-import { writeWholeFile, type FolderContents } from "../base/index";
-import type { FoundSection } from "../playground/index";
-import { escape } from "../report/index";
+import { writeWholeFile } from "../base/whole-file";
+import type { FolderContents } from "../base/written-folder";
+import type { FoundSection } from "../playground/handbook/section";
+import { escape } from "../report/markup";
 
 const SEARCH_DATA = "handbook-search.js";
 

@@ -5,7 +5,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { kitRoot } from "../base/index";
+import { kitRoot } from "../base/kit-root";
 
 /** If this environment variable is set, nothing is installed. The demo sets it, because it needs no other packages. */
 export const NEEDS_NO_MORE = "RAFTLAB_NEEDS_NO_MORE";

@@ -93,7 +93,7 @@ class KitHasher {
 
   constructor(private readonly kit: string) {
     const aliases = { raftlab: "tester/api.ts", "raftlab/kit": "tester/kit.ts" };
-    this.hasher = new CodeHasher(kit, new Map(Object.entries(aliases).map(([name, path]) => [name, join(kit, path)])));
+    this.hasher = new CodeHasher(new Map(Object.entries(aliases).map(([name, path]) => [name, join(kit, path)])));
   }
 
   /**

@@ -1,11 +1,7 @@
 /** Generates the labs' npm scripts, which package.json must list one by one. `npm run lab-scripts` regenerates them. */
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { jsonFile } from "../base/text/json";
 import { findLabs } from "./course/lab-files";
-import { readJson } from "../base/read-text";
 
-type NpmScripts = Readonly<Record<string, string>>;
+export type NpmScripts = Readonly<Record<string, string>>;
 
 /** The script that starts the command, relative to the kit. */
 export const LAUNCHER = "tester/build/raftlab.cjs";
@@ -52,12 +48,3 @@ export function withLabScripts(parts: readonly string[], scripts: NpmScripts): N
     ...labHooks(parts, "node tester/build/fresh.cjs"),
   };
 }
-
-function rewrite(root: string): void {
-  const file = join(root, "package.json");
-  const manifest = readJson(file) as { scripts: NpmScripts };
-  const scripts = withLabScripts(labParts(root), manifest.scripts);
-  writeFileSync(file, jsonFile({ ...manifest, scripts }));
-}
-
-if (require.main === module) rewrite(join(__dirname, "..", ".."));

@@ -9,7 +9,7 @@ const { join } = require("node:path");
 // npm leaves the lock file out of every package, and a package is already built.
 const isCheckout = existsSync(join(__dirname, "..", "..", "package-lock.json"));
 
-if (isCheckout && !require("./fresh.cjs").refresh()) process.exitCode = 1;
+if (isCheckout && !require("./refresh.cjs").refresh()) process.exitCode = 1;
 else {
   require("../../.raftlab/cached-start.js");
   require("../../.raftlab/cli.js").start();

@@ -2,7 +2,8 @@
  * Reads the kit's package.json and lock file, and derives smaller ones for a grader or tester that needs only some
  * packages.
  */
-import { jsonFile, readJson } from "../base/index";
+import { jsonFile } from "../base/text/json";
+import { readJson } from "../base/read-text";
 import { lockFor, type LockFile } from "./lock-part.cjs";
 
 type PackageVersions = Readonly<Record<string, string>>;

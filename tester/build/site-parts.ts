@@ -6,16 +6,12 @@ import { existsSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { basename, join, relative } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Plugin } from "esbuild";
-import {
-  outputsOf,
-  packageFolder,
-  readText,
-  readTextOrEmpty,
-  sha256,
-  SITE_PARTS,
-  UsageError,
-  writeWholeFile,
-} from "../base/index";
+import { outputsOf, SITE_PARTS } from "../base/outputs";
+import { packageFolder } from "../base/packages";
+import { readText, readTextOrEmpty } from "../base/read-text";
+import { sha256 } from "../base/platform/sha256";
+import { UsageError } from "../base/usage-error";
+import { writeWholeFile } from "../base/whole-file";
 import { bundleInMemory, bundledPackage } from "./bundling";
 import { packedFiles } from "./installed/packed-files";
 import { LICENSES, Licenses } from "./licenses";

@@ -4,50 +4,32 @@
 import "../load-course";
 import { cpSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
-import { LANGUAGE, SCENES, type Declarations, type DemoScene, type Kit } from "../playground/index";
-import { DECLARATIONS, LIB_FILES, Sources } from "../submission/index";
-import { interfaceOf } from "../run/index";
-import {
-  defaultLabs,
-  fullName,
-  handRulesOf,
-  labNames,
-  labPart,
-  protocolOfLab,
-  scenariosOf,
-  serviceFiles,
-  services,
-} from "../course/index";
-import {
-  BUILT,
-  builtPath,
-  expandTilde,
-  kitRoot,
-  projectRoot,
-  readJson,
-  readText,
-  SITE,
-  UsageError,
-  type FolderContents,
-} from "../base/index";
+import { LANGUAGE, type Declarations } from "../playground/language/declarations";
+import { SCENES, type DemoScene } from "../playground/scenes/scene";
+import type { Kit } from "../playground/kit";
+import { DECLARATIONS } from "../submission/type-check/declarations";
+import { LIB_FILES } from "../submission/type-check/lib";
+import { Sources } from "../submission/sources";
+import { interfaceOf } from "../run/gate/compile";
+import { defaultLabs, labNames, labPart, protocolOfLab, scenariosOf } from "../course/registry";
+import { fullName } from "../course/choose-tests";
+import { handRulesOf } from "../course/by-hand";
+import { serviceFiles, services } from "../course/roles";
+import { builtPath } from "../base/outputs";
+import { expandTilde } from "../base/platform/tilde";
+import { kitRoot, projectRoot } from "../base/kit-root";
+import { readJson, readText } from "../base/read-text";
+import { UsageError } from "../base/usage-error";
+import type { FolderContents } from "../base/written-folder";
 import { bundleInMemory } from "./bundling";
 import { labsFrom, releaseOf, type Release } from "./course/release";
 import { readingsOf } from "./handout/readings";
 import { starterOf } from "./handout/starter";
 import { handbookPages, standalone, writeHandbook, type HandbookPage } from "./handbook";
 import { LICENSES, Licenses } from "./licenses";
+import { siteFolder } from "./site-folder";
 import { packedFile, siteParts } from "./site-parts";
 import { withoutNode } from "./without-node";
-
-/**
- * A site with examples gets a separate folder. Students must not get the examples: a Raft with one bug is nearly a
- * solution.
- */
-const LECTURE_SITE = `${BUILT}/lecture-site`;
-
-export function siteFolder(examples: string | undefined): string {
-  return examples ? LECTURE_SITE : SITE;
-}
 
 /** Every example is a Raft implementation, so it has this file. */
 const EXAMPLE_FILE = "raft.ts";

@@ -2,9 +2,10 @@
 import { isBuiltin } from "node:module";
 import { join, posix } from "node:path";
 import ts from "typescript";
-import { isFile, UsageError } from "../base/index";
+import { isFile } from "../base/disk";
+import { UsageError } from "../base/usage-error";
 import { isSecret, secretImport } from "./course/lab-files";
-import { readSource } from "./entries";
+import { readText } from "../base/read-text";
 
 /** Caches the imports of each scanned source, because building a handout scans most files twice. */
 const scanned = new Map<string, readonly string[]>();
@@ -35,7 +36,7 @@ function importedFile(root: string, importer: string, imported: string): string 
 type SourceTexts = ReadonlyMap<string, string>;
 
 function importsIn(root: string, file: string, texts?: SourceTexts): string[] {
-  return file.endsWith(".ts") ? importsOf(texts?.get(file) ?? readSource(root, join(root, file))) : [];
+  return file.endsWith(".ts") ? importsOf(texts?.get(file) ?? readText(root, file)) : [];
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Creates a tarball for `npm install`. */
 import { gzipSync } from "fflate";
 import { createTar } from "nanotar";
-import { UsageError } from "../base/index";
+import { UsageError } from "../base/usage-error";
 
 /** The maximum length of a name in a tar header. nanotar silently truncates longer names. */
 const NAME_BYTES_MAX = 100;

@@ -5,10 +5,9 @@
 import { dirname, join } from "node:path";
 import type { SyncTransformer, TransformedSource, TransformOptions as JestOptions } from "@jest/transform";
 import { transformSync, version, type TransformOptions } from "esbuild";
-import { kitRoot, sha256 } from "../base/index";
+import { sha256 } from "../base/platform/sha256";
 import { findLabs } from "./course/lab-files";
 import { LAB_LIST, labList } from "./course/lab-list";
-import { bypassEntries } from "./entries";
 
 const OPTIONS = {
   loader: "ts",
@@ -19,10 +18,10 @@ const OPTIONS = {
   tsconfigRaw: { compilerOptions: { strict: true, target: "ES2022" } },
 } satisfies TransformOptions;
 
-/** Returns the source to transform. As in a build, the list of lab parts is regenerated, and entries are bypassed. */
+/** Returns the source to transform. As in a build, the list of lab parts is regenerated. */
 function textAt(path: string, source: string): string {
   const kit = dirname(dirname(path));
-  return path === join(kit, LAB_LIST) ? labList(findLabs(kit)) : bypassEntries(kitRoot(), path, source);
+  return path === join(kit, LAB_LIST) ? labList(findLabs(kit)) : source;
 }
 
 function transformSource(source: string, path: string, { instrument }: JestOptions): TransformedSource {

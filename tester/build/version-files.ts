@@ -1,6 +1,7 @@
 /** Passes the course's compiler versions on to new courses, handouts and images. */
-import { jsonFile, readJson } from "../base/index";
-import { loadLanguages } from "../submission/index";
+import { jsonFile } from "../base/text/json";
+import { readJson } from "../base/read-text";
+import { loadLanguages } from "../submission/languages";
 
 const DEV_CONTAINER = ".devcontainer/devcontainer.json";
 

@@ -3,8 +3,8 @@ import { existsSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join } from "node:path";
 import type { BuildOptions, Plugin } from "esbuild";
-import { packageFolder } from "../base/index";
-import { LANGUAGES } from "../submission/index";
+import { packageFolder } from "../base/packages";
+import { LANGUAGES } from "../submission/language-list";
 
 const NODES = "node";
 

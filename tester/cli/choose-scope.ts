@@ -1,9 +1,11 @@
 /**
  * Chooses a command's scope (which tests count) based on its submission, and finds the extra tests outside that scope.
  */
-import { UsageError } from "../base/index";
-import { currentCourse, labsIn, testsBeyond, useScope, type ListedScenario } from "../course/index";
-import { languageOfFiles } from "../submission/index";
+import { UsageError } from "../base/usage-error";
+import { currentCourse } from "../course/course";
+import { labsIn, type ListedScenario } from "../course/choose-tests";
+import { testsBeyond, useScope } from "../course/registry";
+import { languageOfFiles } from "../submission/languages";
 import { filesAt } from "./course-numbers";
 import type { SubmissionAsked } from "./submission";
 

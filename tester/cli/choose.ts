@@ -1,29 +1,21 @@
 /** Parses the arguments that select runs: tokens, seeds and protocols. */
 import { existsSync, lstatSync } from "node:fs";
 import { join } from "node:path";
-import { isReadableArchive } from "../submission/index";
-import { projectRoot, typedText, UsageError } from "../base/index";
-import { TOKEN_FILE } from "../report/index";
-import { protocols } from "../protocols/index";
-import {
-  defaultLabs,
-  defaultProtocol,
-  labPart,
-  labsAbout,
-  MAX_SEED,
-  parseSeed,
-  parseSeeds,
-  parseToken,
-  protocolOfLab,
-  SEED_FORMS,
-  TOKEN_FORM,
-  type ListedScenario,
-  type RunName,
-  type SeedChoice,
-} from "../course/index";
+import { isReadableArchive } from "../submission/file-name";
+import { projectRoot } from "../base/kit-root";
+import { typedText } from "../base/typed-path";
+import { UsageError } from "../base/usage-error";
+import { TOKEN_FILE } from "../report/run-commands";
+import { protocols } from "../protocols/protocols";
+import { defaultLabs, defaultProtocol, labPart, labsAbout, protocolOfLab } from "../course/registry";
+import { MAX_SEED, parseSeed, parseSeeds, SEED_FORMS, type SeedChoice } from "../course/tiers";
+import { parseToken, TOKEN_FORM } from "../course/token";
+import type { ListedScenario } from "../course/choose-tests";
+import type { RunName } from "../course/run-name";
 import { testNamed } from "./own/own-files";
-import { parseEdits } from "../engine/trace/index";
-import { checkEdits, whyUnrepeatable } from "../stories/index";
+import { parseEdits } from "../engine/trace/edit";
+import { checkEdits } from "../stories/library";
+import { whyUnrepeatable } from "../stories/editions";
 
 const TOKEN_BYTES_MOST = 16 * 1024 * 1024;
 

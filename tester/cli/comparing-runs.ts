@@ -2,9 +2,11 @@
  * Compares a suite's first failure with other runs while showing a status line. Saves the token of any smaller failing
  * run.
  */
-import { line, type Shown } from "../base/index";
-import { SHRINK_WITHIN_S, type Comparer, type ScenarioResult } from "../run/index";
-import { firstFailureComparer } from "../search/index";
+import { line, type Shown } from "../base/text/shown";
+import { SHRINK_WITHIN_S } from "../run/limits";
+import type { Comparer } from "../run/suite/options";
+import type { ScenarioResult } from "../run/result";
+import { firstFailureComparer } from "../search/compare-failure";
 import { failuresFolder } from "./kept-failure";
 import { printAside } from "./say";
 import { keepToken } from "./failure-files";

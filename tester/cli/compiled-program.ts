@@ -1,7 +1,7 @@
-import type { Program } from "../engine/index";
-import { problemsText } from "../report/index";
-import { compileIn } from "../run/index";
-import { labPart } from "../course/index";
+import type { Program } from "../engine/realm/program";
+import { problemsText } from "../report/problems";
+import { compileIn } from "../run/gate/compile-in-child";
+import { labPart } from "../course/registry";
 import { paintOfOutput, say } from "./say";
 
 /** Compiles the submission for a command. If it doesn't compile, prints the errors and returns undefined. */

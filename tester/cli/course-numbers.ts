@@ -3,11 +3,14 @@
  * ours.
  */
 import { existsSync, realpathSync } from "node:fs";
-import { KitGap, UsageError } from "../base/index";
-import { gapOfEdition, labNames, numbersIn } from "../course/index";
-import { collectSubmission, type SubmittedFile } from "../grade/index";
-import { quoteArgument } from "../report/index";
-import { languageOfFiles, loadLanguages, type CourseEdition } from "../submission/index";
+import { KitGap } from "../base/fault";
+import { UsageError } from "../base/usage-error";
+import { gapOfEdition, numbersIn } from "../course/editions";
+import { labNames } from "../course/registry";
+import { collectSubmission, type SubmittedFile } from "../grade/candidate/submission";
+import { quoteArgument } from "../report/run-commands";
+import { languageOfFiles, loadLanguages } from "../submission/languages";
+import type { CourseEdition } from "../submission/language";
 
 /**
  * Returns the files of the submission at `impl`. If the path names one package of a submission, the whole submission is

@@ -1,8 +1,13 @@
 /** Finishes a command: turns any error into a short message and an exit code, and exits the process. */
 import { CommanderError } from "commander";
-import { isUsageError, KitGap, line, machineSentence, shown, systemCode, type Shown } from "../base/index";
-import { faultLine, fitToWidth, widthOf } from "../report/index";
-import { EXIT } from "../run/index";
+import { isUsageError } from "../base/usage-error";
+import { KitGap } from "../base/fault";
+import { line, shown, type Shown } from "../base/text/shown";
+import { machineSentence, systemCode } from "../base/machine-error";
+import { faultLine } from "../report/terminal/fault-text";
+import { fitToWidth } from "../report/terminal/wrap";
+import { widthOf } from "../report/terminal/width";
+import { EXIT } from "../run/outcome";
 import { sayAside, whenPrinted } from "./say";
 
 /** Prints the error and returns its exit code. */

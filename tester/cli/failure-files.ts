@@ -1,8 +1,17 @@
 /** Writes the files of a failed run: its timeline page and its log. */
 import { basename, join, relative, resolve } from "node:path";
-import { kitRoot, projectRoot, sha256, writeTexts } from "../base/index";
-import { traceOf, type ExplainedResult, type RunReport } from "../explain/index";
-import { exportCommand, failureText, logText, pageOfRun, paintFor, tokenFile, type PageParts } from "../report/index";
+import { kitRoot, projectRoot } from "../base/kit-root";
+import { sha256 } from "../base/platform/sha256";
+import { writeTexts } from "../base/platform/files";
+import { traceOf } from "../explain/parsed-trace";
+import type { ExplainedResult } from "../explain/explain";
+import type { RunReport } from "../explain/run-report";
+import { exportCommand, tokenFile } from "../report/run-commands";
+import { failureText } from "../report/failure";
+import { logText } from "../report/log";
+import { pageOfRun } from "../report/timeline/run-page";
+import { paintFor } from "../report/terminal/paint";
+import type { PageParts } from "../report/markup";
 
 /**
  * The maximum length of a file name. Tokens with many edits are long, and file systems don't allow much longer names.

@@ -1,4 +1,4 @@
-import { EXIT } from "../run/index";
+import { EXIT } from "../run/outcome";
 
 /**
  * The time limit for a graceful shutdown. It can be short: children are killed at once, and only the results need

@@ -1,10 +1,22 @@
 /** Accumulates branch coverage across commands until the code changes, and writes it as lcov for editors. */
 import { join, relative, resolve } from "node:path";
-import { BUILT, Checkpoint, projectRoot, unlessRefused, writeWholeFile, type Shown } from "../base/index";
-import { fullName, labPart, labsAbout, labsIn, scenariosOf, serviceFiles } from "../course/index";
-import { lcovOf, sourceBranches, unrunText } from "../report/index";
-import { kitIdentity, withCoverage, type Coverage, type SuiteResult } from "../run/index";
-import { isGivenFile, Sources } from "../submission/index";
+import { BUILT } from "../base/outputs";
+import { Checkpoint } from "../base/checkpoint";
+import { projectRoot } from "../base/kit-root";
+import { unlessRefused } from "../base/machine-error";
+import { writeWholeFile } from "../base/whole-file";
+import type { Shown } from "../base/text/shown";
+import { fullName, labsIn } from "../course/choose-tests";
+import { labPart, labsAbout, scenariosOf } from "../course/registry";
+import { serviceFiles } from "../course/roles";
+import { lcovOf } from "../report/branches/lcov";
+import { sourceBranches } from "../report/branches/source-branches";
+import { unrunText } from "../report/branches/unrun";
+import { kitIdentity } from "../run/kit-identity";
+import { withCoverage, type Coverage } from "../run/coverage";
+import type { SuiteResult } from "../run/result";
+import { isGivenFile } from "../submission/given";
+import { Sources } from "../submission/sources";
 import { codeIn } from "./latest-results";
 
 /** The coverage file, relative to the project's folder. Editors look for this file name. */

@@ -2,11 +2,13 @@
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
-import { projectRoot, unlessRefused, writeWholeFile } from "../base/index";
-import type { Program } from "../engine/index";
-import { FAILURES } from "../report/index";
+import { projectRoot } from "../base/kit-root";
+import { unlessRefused } from "../base/machine-error";
+import { writeWholeFile } from "../base/whole-file";
+import type { Program } from "../engine/realm/program";
+import { FAILURES } from "../report/run-commands";
 import { fileNameOf, filePrefixOf } from "./failure-files";
-import type { ScenarioResult, SuiteResult } from "../run/index";
+import type { ScenarioResult, SuiteResult } from "../run/result";
 
 /** A saved failure. Rerunning the program recovers all other details. */
 export interface KeptFailure {

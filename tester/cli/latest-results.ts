@@ -1,10 +1,21 @@
 /** Stores each test's latest result, for `raftlab progress` and for rerunning failed tests in `--watch`. */
 import { join, resolve } from "node:path";
-import { BUILT, parsedJson, projectRoot, readTextOrEmpty, sha256, unlessRefused, writeWholeFile } from "../base/index";
-import type { ScenarioResult, SuiteResult, Verdict } from "../run/index";
-import { findScenario, scenariosOf, seedCountOf, serviceFiles } from "../course/index";
-import { languageIn, Sources } from "../submission/index";
-import { roundPoints, type Family, type PenalizedRun, type TestScore } from "../score/index";
+import { BUILT } from "../base/outputs";
+import { parsedJson } from "../base/text/json";
+import { projectRoot } from "../base/kit-root";
+import { readTextOrEmpty } from "../base/read-text";
+import { sha256 } from "../base/platform/sha256";
+import { unlessRefused } from "../base/machine-error";
+import { writeWholeFile } from "../base/whole-file";
+import type { ScenarioResult, SuiteResult } from "../run/result";
+import type { Verdict } from "../run/outcome";
+import { findScenario, scenariosOf } from "../course/registry";
+import { seedCountOf } from "../course/tiers";
+import { serviceFiles } from "../course/roles";
+import { languageIn, Sources } from "../submission/sources";
+import { roundPoints } from "../score/round-points";
+import type { Family } from "../score/families";
+import type { PenalizedRun, TestScore } from "../score/test-score";
 
 export interface LatestResult {
   verdict: Verdict;

@@ -1,27 +1,34 @@
 import { writeFileSync } from "node:fs";
-import { marksText, pageParts, progressOn, resultsOf, rowsOf } from "../report/index";
-import { exitCodeOf, kitIdentity, labHashes, verdictOf, type SuiteResult } from "../run/index";
-import { jsonFile, line, machineSentence, shown, withFile, writeTyped, type Shown } from "../base/index";
+import { marksText } from "../report/terminal/marks";
+import { pageParts } from "../report/page-parts";
+import { progressOn } from "../report/terminal/progress";
+import { resultsOf } from "../report/results";
+import { rowsOf } from "../report/terminal/rows";
+import { exitCodeOf, verdictOf } from "../run/verdict";
+import { kitIdentity, labHashes } from "../run/kit-identity";
+import type { SuiteResult } from "../run/result";
+import { jsonFile } from "../base/text/json";
+import { line, shown, type Shown } from "../base/text/shown";
+import { machineSentence, withFile } from "../base/machine-error";
+import { writeTyped } from "../base/typed-path";
 import {
   allLabsAbout,
   electiveLabs,
-  isInEdition,
   isOnline,
   labsAbout,
-  numbersIn,
   pointsElsewhere,
   protocolOfLab,
   scenariosOf,
-  showSeeds,
   testsBeyond,
-  type SeedChoice,
-} from "../course/index";
+} from "../course/registry";
+import { isInEdition, numbersIn } from "../course/editions";
+import { showSeeds, type SeedChoice } from "../course/tiers";
 import { paintOfOutput, print, sayAside, takeAsides, widthOfOutput } from "./say";
 import { firstGapIn } from "./order/unwritten";
-import type { CourseEdition } from "../submission/index";
+import type { CourseEdition } from "../submission/language";
 import { editionAt } from "./course-numbers";
 import { SuiteOutput, type SuiteOutputOptions } from "./suite-output";
-import { withRunReports } from "../explain/index";
+import { withRunReports } from "../explain/explain";
 import { failuresFolder } from "./kept-failure";
 import { hasHint } from "./student/failure/hints";
 import { keepLastShown } from "./student/failure/last-shown";

@@ -1,5 +1,5 @@
 import { Option, type Command } from "commander";
-import { line, shown } from "../base/index";
+import { line, shown } from "../base/text/shown";
 import { sayAside } from "./say";
 
 /** Adds an old name for an option. It is hidden from the help, and prints the name of its successor. */

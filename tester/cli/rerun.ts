@@ -1,6 +1,8 @@
 /** Reruns the run that a token names. */
-import { runSuite, type ChooseDelivery, type SuiteResult } from "../run/index";
-import type { SeedChoice } from "../course/index";
+import { runSuite } from "../run/suite-in-children";
+import type { ChooseDelivery } from "../run/debugger/in-process";
+import type { SuiteResult } from "../run/result";
+import type { SeedChoice } from "../course/tiers";
 import type { ChosenRun } from "./choose";
 import { interruptSignal } from "./interrupt";
 import { keepFailure } from "./kept-failure";
@@ -37,6 +39,6 @@ export function runAgain(
 /** Executes a run in this process, for a debugger. `choose` picks the event at which to pause. */
 export function runHere({ run, scenario }: ChosenRun, impl: string, choose?: ChooseDelivery): Promise<SuiteResult> {
   // oxlint-disable-next-line typescript/no-require-imports -- load the simulator only when it is needed
-  const { runInProcess } = require("../run/index") as typeof import("../run/index");
+  const { runInProcess } = require("../run/debugger/in-process") as typeof import("../run/debugger/in-process");
   return runInProcess(impl, scenario, run.seed, run.edits, { choose, protocol: run.protocol });
 }

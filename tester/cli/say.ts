@@ -2,8 +2,11 @@
  * All output of the commands goes through this module. Text must be {@link Shown} (escaped), so that a submission, a
  * file or an argument can't send control sequences to a terminal or a CI server.
  */
-import { fitToWidth, isColoured, paintFor, SCREEN_ROWS, widthOf, type Paint } from "../report/index";
-import type { Shown } from "../base/index";
+import { fitToWidth } from "../report/terminal/wrap";
+import { isColoured, paintFor, type Paint } from "../report/terminal/paint";
+import { SCREEN_ROWS } from "../report/terminal/rows";
+import { widthOf } from "../report/terminal/width";
+import type { Shown } from "../base/text/shown";
 
 export function say(text: Shown): void {
   process.stdout.write(`${text}\n`);

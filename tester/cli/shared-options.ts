@@ -1,6 +1,7 @@
 /** The options and the action that the commands share. */
 import type { Command } from "commander";
-import { JOBS_DEFAULT_MAX, MEMORY_LIMIT_MB } from "../run/index";
+import { JOBS_DEFAULT_MAX } from "../run/jobs";
+import { MEMORY_LIMIT_MB } from "../run/limits";
 
 /** An option's flag and its help text. */
 export type Flag = readonly [flag: string, help: string];

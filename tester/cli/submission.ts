@@ -1,12 +1,21 @@
 /** Locates the submission for a command: any input that `raftlab grade` accepts, or an already graded submission. */
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { join, relative } from "node:path";
-import { BUILT, kitRoot, line, projectRoot, shown, UsageError } from "../base/index";
-import { collectSubmission, hashOf, stage } from "../grade/index";
-import { DEFAULT_IMPL, fitToWidth, widthOf } from "../report/index";
-import { defaultProtocol, serviceFiles } from "../course/index";
-import type { RunOutcome, SuiteResult } from "../run/index";
-import { languageOfFiles, loadLanguages, Sources } from "../submission/index";
+import { BUILT } from "../base/outputs";
+import { kitRoot, projectRoot } from "../base/kit-root";
+import { line, shown } from "../base/text/shown";
+import { UsageError } from "../base/usage-error";
+import { collectSubmission, hashOf } from "../grade/candidate/submission";
+import { stage } from "../grade/candidate/candidates";
+import { DEFAULT_IMPL } from "../report/run-commands";
+import { fitToWidth } from "../report/terminal/wrap";
+import { widthOf } from "../report/terminal/width";
+import { defaultProtocol } from "../course/registry";
+import { serviceFiles } from "../course/roles";
+import type { RunOutcome } from "../run/outcome";
+import type { SuiteResult } from "../run/result";
+import { languageOfFiles, loadLanguages } from "../submission/languages";
+import { Sources } from "../submission/sources";
 import { sayAside } from "./say";
 
 /** The options that name a submission: `--impl PATH`, or `--grades DIR NAME`. */

@@ -2,9 +2,10 @@
  * Handles a suite's results for a command: explains each result, writes the files for each failure, and prints the
  * report.
  */
-import { withRunReport } from "../explain/index";
-import { TerminalReport, WIDTH, type TerminalOptions } from "../report/index";
-import type { ScenarioResult, SuiteResult } from "../run/index";
+import { withRunReport } from "../explain/explain";
+import { TerminalReport, type TerminalOptions } from "../report/terminal/terminal";
+import { WIDTH } from "../report/terminal/width";
+import type { ScenarioResult, SuiteResult } from "../run/result";
 import { timelinePath, writeTimeline, type FailureFiles } from "./failure-files";
 import { keepCoverage } from "./kept-coverage";
 import { forgetFixed } from "./kept-failure";

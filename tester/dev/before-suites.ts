@@ -5,7 +5,7 @@
 import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { THROW_HIDDEN_ERRORS } from "../base/index";
+import { THROW_HIDDEN_ERRORS } from "../base/fault";
 
 export default function beforeSuites(): void {
   process.env[THROW_HIDDEN_ERRORS] = "1";

@@ -1,25 +1,24 @@
 import { build } from "esbuild";
 import { kitRoot } from "../base/kit-root";
-import { withoutEntries } from "../build/entries";
-import { CORE, violationsIn, importsIn, RUNS, targetsOf } from "./import-rules";
+import { crossesBorder, violationsIn, importsIn, RUNS, targetsOf } from "./import-rules";
+import { findPublic, PUBLIC_FILES } from "./public-files";
+
+const imports = importsIn(kitRoot());
 
 function violationsOf(texts: Readonly<Record<string, string>>): string[] {
   return violationsIn(new Map(Object.entries(texts).map(([file, text]) => [file, targetsOf(file, text)])));
 }
 
 test("the kit follows the import rules", () => {
-  const imports = importsIn(kitRoot());
   expect(imports.get("tester/run/suite/suite.ts")).toContain("tester/run/suite/role-suite.ts");
   expect(RUNS.filter((file) => !imports.has(file))).toEqual([]);
   expect(violationsIn(imports)).toEqual([]);
 });
 
-test("at most 30 of the core's files are imported from outside it", () => {
-  const outside = [...importsIn(kitRoot())].filter(([file]) => !CORE.test(file) && !/\.(test|fixture)\.ts$/.test(file));
-  const imported = outside.flatMap(([, targets]) =>
-    targets.filter((file) => CORE.test(file) && !file.includes(".fixture")),
-  );
-  expect(new Set(imported).size).toBeLessThanOrEqual(30);
+test("another module uses each item in the list of public files", () => {
+  const imported = [...imports].flatMap(([file, targets]) => targets.filter((target) => crossesBorder(file, target)));
+  const used = new Set(imported.map(findPublic));
+  expect(PUBLIC_FILES.filter((listed) => !used.has(listed))).toEqual([]);
 });
 
 test("clusters, protocols, explanations and timelines reach Node only through platform/", async () => {
@@ -31,7 +30,6 @@ test("clusters, protocols, explanations and timelines reach Node only through pl
         name: "platform",
         setup: (on) => on.onResolve({ filter: /\/platform\// }, () => ({ external: true })),
       },
-      withoutEntries(kitRoot()),
     ],
     bundle: true,
     platform: "browser",
@@ -42,23 +40,25 @@ test("clusters, protocols, explanations and timelines reach Node only through pl
 });
 
 test.each([
-  ["tester/run/deep/x.ts", "../../explain/index", "only from modules listed above it"],
-  ["tester/report/x.ts", "../explain/replay/flow", "through its entry"],
-  ["tester/report/x.ts", "../explain", "name an entry in full"],
-  ["tester/go/x.ts", "../engine/realm/mailbox", "through its entry"],
-  ["tester/stories/x.ts", "../engine/trace/event", "through its entry"],
-  ["tester/protocols/x.ts", "../laws/law", "through its entry"],
-  ["tester/cli/x.ts", "../grade/plan", "through its entry"],
-  ["tester/dev/x.ts", "../run/outcome", "through its entry"],
-  ["tester/build/build.ts", "../base/index", "runs unbuilt"],
+  ["tester/run/deep/x.ts", "../../explain/explain", "only from modules listed above it"],
+  ["tester/report/x.ts", "../explain/raft/reading/saves", "private to its module"],
+  ["tester/cli.ts", "./build", "not its folder"],
+  ["tester/go/x.ts", "../engine/cluster/verbs", "private to its module"],
+  ["tester/protocols/x.ts", "../laws/one-leader-a-term", "private to its module"],
+  ["tester/cli/x.ts", "../grade/stages/plan", "private to its module"],
+  ["tester/cli/x.ts", "../go/take", "private to its module"],
+  ["tester/dev/x.ts", "../engine/cluster/verbs", "private to its module"],
+  ["tester/build/x.ts", "./build", "would run it"],
+  ["tester/build/x.ts", "./fresh.cjs", "would run it"],
+  ["tester/run/x.ts", "./child/child", "would run it"],
   ["tester/submission/x.ts", "../go/index", "only from modules listed above it"],
   ["tester/grade/x.ts", "../cli", "only from modules listed above it"],
-  ["tester/api.ts", "./engine/trace/index", "only from modules listed above it"],
-  ["tester/grade/x.ts", "../history/index", "only cli/ and build/"],
-  ["tester/playground/x.ts", "../live/index", "only cli/ and build/"],
+  ["tester/api.ts", "./engine/trace/event", "only from modules listed above it"],
+  ["tester/grade/x.ts", "../history/read/history", "only cli/ and build/"],
+  ["tester/playground/x.ts", "../live/session", "only cli/ and build/"],
   ["tester/dev/x.ts", "../playground/kit", "only cli/ and build/"],
   ["tester/run/x.ts", "#library", "a package.json alias"],
-  ["tester/cellar/x.ts", "../base/index", "its module isn't listed in"],
+  ["tester/cellar/x.ts", "../base/disk", "its module isn't listed in"],
   ["tester/course/x.ts", "../../labs/labs", "from the registry"],
   ["tester/cli/x.ts", "../../raftlab.config", "from the registry"],
   ["tester/cli/x.ts", "../load-course", "only entry points"],
@@ -76,8 +76,8 @@ test.each([
 });
 
 test.each([
-  ["tester/report/x.ts", "../run/index"],
-  ["tester/cli/x.ts", "../live/index"],
+  ["tester/report/x.ts", "../run/outcome"],
+  ["tester/cli/x.ts", "../live/session"],
   ["tester/run/x.ts", "../engine/net/calls"],
   ["tester/cli.ts", "./cli/say"],
   ["tester/build/build.ts", "../base/outputs"],
@@ -119,15 +119,6 @@ test("a run may not reach the registry, even through another file", () => {
 test("an import cycle is detected, even through a type-only import", () => {
   const texts = { "tester/run/a.ts": 'import "./b";', "tester/run/b.ts": 'type A = import("./a").A;' };
   expect(violationsOf(texts)).toEqual(["an import cycle: tester/run/a.ts → tester/run/b.ts → tester/run/a.ts"]);
-});
-
-test("a folder may have 27 source files, and any number of tests or scenarios", () => {
-  const heap = (count: number, path: string) =>
-    violationsOf(Object.fromEntries(Array.from({ length: count }, (_, i) => [path.replace("*", `f${i}`), ""])));
-  expect(heap(28, "tester/run/*.ts")).toEqual(["tester/run has 28 source files: split it"]);
-  expect(
-    [heap(27, "tester/run/*.ts"), heap(40, "tester/run/*.test.ts"), heap(40, "labs/2b/scenarios/*.ts")].flat(),
-  ).toEqual([]);
 });
 
 test("every form of import is detected", () => {

@@ -6,8 +6,9 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join, posix, sep } from "node:path";
 import ts from "typescript";
-import { OUTPUTS, type OutputName } from "../base/index";
+import { OUTPUTS, type OutputName } from "../base/outputs";
 import { importsOf } from "../build/sources";
+import { findPublic } from "./public-files";
 
 /** The top-level modules of tester/, with their jobs. A module may import only from those listed above it. */
 export const MODULES: Readonly<Record<string, string>> = {
@@ -51,28 +52,32 @@ const CURRENT_COURSE = "tester/course/course.ts";
 /** The files that execute a run and its follow-up runs. */
 export const RUNS = ["tester/run/run.ts", "tester/run/follow-up.ts"];
 
-/** The entry points of all bundles. site.ts is built separately, so OUTPUTS doesn't list it. */
-const ENTRIES = [...Object.values(OUTPUTS).map(({ entry }) => entry), "tester/build/site.ts"];
+/** The entry points of all bundles. */
+const ENTRIES = Object.values(OUTPUTS).map(({ entry }) => entry);
 
 /** Matches files that also run in a browser. They use Node only through base/platform/. */
 const IN_BROWSER =
   /^(labs\/|tester\/(api\.ts|base\/text\/|engine\/(sim|trace|net|cluster|faults|realm\/inside)\/|(laws|protocols|stories|explain|report\/(timeline|cluster-view))\/|(.*\/)?page\/))/;
 
 /** Matches the core: the code that decides a verdict. Its modules mostly import each other's files directly. */
-export const CORE = /^tester\/((base|score|engine|submission|laws|protocols|stories|course|run)\/|kit\.ts|load-)/;
+const CORE = /^tester\/((base|score|engine|submission|laws|protocols|stories|course|run)\/|kit\.ts|load-)/;
 
-/**
- * Protocols and stories also use the entries of the trace and the laws. Those of `base/` and `engine/` would add Node
- * and esbuild to the types of `raftlab/kit`.
- */
+/** Within the core, protocols and stories use only the public files of the trace and the laws. */
 const ON_THE_CORE = /^tester\/(protocols|stories)\//;
 const TRACE_OR_LAWS = /^tester\/(engine\/trace|laws)\//;
 
-/** Matches the files that other modules may import: each `index.ts`, and the files at the top of tester/. */
-const MODULE_ENTRY = /^tester\/([^/]+|.*\/index\.ts)$/;
+/** The entry points that only export names, so that importing them is harmless. */
+const LIBRARIES = ["tester/api.ts", SETTINGS, "tester/build/kit-hashes.ts", "tester/build/licenses.ts"];
 
-/** The scripts that run from their sources. Nothing bypasses an entry for them, so they import each file directly. */
-const UNBUILT = ["tester/build/build.ts", "tester/build/lab-scripts.ts", "tester/dev/knip.ts"];
+/** The files that may start working as soon as they are loaded. */
+const SCRIPTS = [
+  ...ENTRIES.filter((file) => !LIBRARIES.includes(file)),
+  "tester/build/build.ts",
+  "tester/build/fresh.cjs",
+  "tester/build/raftlab.cjs",
+  "tester/build/serve-site.ts",
+  "tester/build/write-lab-scripts.ts",
+];
 
 /** Matches the optional modules. The kit builds and grades without them. */
 const LEAF = /^tester\/(history|live|playground)\//;
@@ -108,9 +113,6 @@ const LOADS_FOREIGN: Readonly<Record<string, string>> = {
 /** The placeholder for an import whose target isn't a string literal. */
 const COMPUTED = "a computed name";
 
-/** The maximum number of source files in a folder. */
-const FILES_MAX = 27;
-
 /** The imports of each source file. All of the kit's files are identified by their paths relative to the kit. */
 export type ImportGraph = ReadonlyMap<string, readonly string[]>;
 
@@ -133,9 +135,36 @@ const modulesInOrder: ImportRule = (file, target) => {
   const [from, to] = [rankOf(file), rankOf(target)];
   if (isTest(file) || from === undefined || to === undefined || LOADER.test(target)) return undefined;
   if (from < 0) return "its module isn't listed in tester/dev/import-rules.ts";
-  if (to < 0) return "name an entry in full, as …/index, so that the build can bypass it";
+  if (to < 0) return "import one of the module's public files, not its folder";
   return to > from ? "a module may import only from modules listed above it" : undefined;
 };
+
+function moduleOf(file: string): string {
+  return CORE.test(file) ? "core" : posix.parse(file.split("/")[1]).name;
+}
+
+/** Whether an import needs its target to be public. The fuzzers in dev/ may import any file outside the core. */
+export function crossesBorder(file: string, target: string): boolean {
+  if (!file.startsWith("tester/") || !/^tester\/.*\//.test(target) || isTest(file) || isTest(target)) return false;
+  if (isLoadedBuilt(file, target)) return false;
+  if (moduleOf(file) === "dev") return CORE.test(target);
+  return moduleOf(file) !== moduleOf(target) || (ON_THE_CORE.test(file) && TRACE_OR_LAWS.test(target));
+}
+
+function isLoadedBuilt(file: string, target: string): boolean {
+  return OUTPUTS[LOADS_BUILT[file]]?.entry === target;
+}
+
+const onlyPublicFiles: ImportRule = (file, target) =>
+  crossesBorder(file, target) && findPublic(target) === undefined
+    ? "that file is private to its module (tester/dev/public-files.ts lists the public ones)"
+    : undefined;
+
+// `require.main === module` is no protection, because it holds for every file in a program's bundle.
+const noScripts: ImportRule = (file, target) =>
+  SCRIPTS.includes(target) && !isTest(file) && !isLoadedBuilt(file, target)
+    ? "importing an entry point would run it, so move the shared code to another file"
+    : undefined;
 
 const leavesAreLeaves: ImportRule = (file, target) => {
   const leaf = LEAF.exec(target)?.[0];
@@ -188,6 +217,8 @@ const RULES = [
   modulesInOrder,
   leavesAreLeaves,
   noNodeInBrowsers,
+  noScripts,
+  onlyPublicFiles,
 ];
 
 function forbiddenImports(imports: ImportGraph): string[] {
@@ -205,33 +236,6 @@ function chainsFrom(roots: readonly string[], imports: ImportGraph): Map<string,
   for (const [file, chain] of chains)
     for (const target of imports.get(file) ?? []) if (!chains.has(target)) chains.set(target, [...chain, target]);
   return chains;
-}
-
-function moduleOf(file: string): string {
-  return CORE.test(file) ? "core" : posix.parse(file.split("/")[1]).name;
-}
-
-/** Reports each import that goes past a module's entry. The fuzzers in dev/ may go past all but the core's. */
-function importsPastEntries(imports: ImportGraph): string[] {
-  const unbuilt = chainsFrom(UNBUILT, imports);
-  const isPast = (file: string, target: string): boolean => {
-    if (!file.startsWith("tester/") || !target.startsWith("tester/") || isTest(file) || isTest(target)) return false;
-    const [from, to] = [moduleOf(file), moduleOf(target)];
-    const isExempt = from === "dev" ? to !== "core" : OUTPUTS[LOADS_BUILT[file]]?.entry === target;
-    return (
-      (from !== to || (ON_THE_CORE.test(file) && TRACE_OR_LAWS.test(target))) &&
-      !isExempt &&
-      !unbuilt.has(file) &&
-      !MODULE_ENTRY.test(target)
-    );
-  };
-  return [...imports].flatMap(([file, targets]) =>
-    targets.flatMap((target) => {
-      if (unbuilt.has(file) && target.endsWith("/index.ts"))
-        return [`${file} runs unbuilt, so it can't import ${target}`];
-      return isPast(file, target) ? [`${file} imports ${target}: import another module through its entry`] : [];
-    }),
-  );
 }
 
 function cycles(imports: ImportGraph): string[] {
@@ -276,27 +280,9 @@ function waysToTheClass(imports: ImportGraph): string[] {
   return way === undefined ? [] : [`grading one submission imports the code for a class: ${way}`];
 }
 
-function crowdedFolders(files: readonly string[]): string[] {
-  const folders = files
-    .filter((file) => !isTest(file) && !file.endsWith("/index.ts"))
-    .map((file) => posix.dirname(file));
-  return [...new Set(folders)].flatMap((folder) => {
-    const count = folders.filter((each) => each === folder).length;
-    const isCrowded = count > FILES_MAX && !/^labs\/[^/]+\/scenarios$/.test(folder);
-    return isCrowded ? [`${folder} has ${count} source files: split it`] : [];
-  });
-}
-
 /** Returns a message for each violation. Type imports count like any other import. */
 export function violationsIn(imports: ImportGraph): string[] {
-  return [
-    ...forbiddenImports(imports),
-    ...importsPastEntries(imports),
-    ...cycles(imports),
-    ...waysToTheCourse(imports),
-    ...waysToTheClass(imports),
-    ...crowdedFolders([...imports.keys()]),
-  ];
+  return [...forbiddenImports(imports), ...cycles(imports), ...waysToTheCourse(imports), ...waysToTheClass(imports)];
 }
 
 /** Returns all source files under a folder, relative to `root`, with forward slashes. */
@@ -323,7 +309,7 @@ export function targetsOf(file: string, text: string): string[] {
   const built = file in LOADS_BUILT ? [OUTPUTS[LOADS_BUILT[file]].entry] : [];
   const written = importsOf(text).map((name) => {
     const path = posix.join(posix.dirname(file), name);
-    return !name.startsWith(".") ? name : /\.(json|css|ts)$/.test(path) ? path : `${path}.ts`;
+    return !name.startsWith(".") ? name : /\.(json|css|ts|cjs)$/.test(path) ? path : `${path}.ts`;
   });
   return [...written, ...built, ...(computes ? [COMPUTED] : [])];
 }

@@ -12,7 +12,7 @@ const VIOLATIONS = {
   output: ["raftlab(no-raw-output)", "process.stdout.write(a);", "console.log(a);", "f(a as Shown);"],
   node: ["eslint(no-restricted-globals)", "f(Buffer);", "process.stdout.write(a);"],
   name: ["eslint(no-restricted-imports)", 'export { b } from "../utils";'],
-  files: ["eslint(no-restricted-imports)", 'export { writeTexts } from "../base/index";'],
+  files: ["eslint(no-restricted-imports)", 'export { writeTexts } from "../base/platform/files";'],
   size: ["eslint(complexity)", `f(() => ${"a && ".repeat(15)}a);`],
   promise: ["typescript(no-floating-promises)", "Promise.resolve();"],
   width: ["raftlab(comment-width)", "// ".padEnd(121, "a"), `/** ${"a ".repeat(60)}*/`],

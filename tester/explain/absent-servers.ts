@@ -1,7 +1,7 @@
 /** Names the servers that the tester had taken out of the cluster when a run got stuck. */
-import { listed } from "../base/index";
-import { Links } from "../engine/index";
-import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/index";
+import { listed } from "../base/text/shown";
+import { Links } from "../engine/net/links";
+import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 
 const STATES: Partial<Record<TraceEvent["kind"], string>> = {
   boot: "",

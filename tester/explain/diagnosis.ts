@@ -1,5 +1,5 @@
-import type { NodeId, TraceEvent } from "../engine/trace/index";
-import type { Violation } from "../laws/index";
+import type { NodeId, TraceEvent } from "../engine/trace/event";
+import type { Violation } from "../laws/violation";
 
 /** A rule of a protocol. A law says what must never happen, and a rule says what a server must do to prevent that. */
 export interface Rule {

@@ -2,10 +2,12 @@
  * The commands' only entry point to the diagnosis. They explain a result here, and then pass it to report/ for
  * printing.
  */
-import { line, shown } from "../base/index";
-import type { TraceEvent } from "../engine/trace/index";
-import { protocolIn } from "../protocols/index";
-import { REPLAY_TRACE_MAX, type RunOutcome, type ScenarioResult, type SuiteResult } from "../run/index";
+import { line, shown } from "../base/text/shown";
+import type { TraceEvent } from "../engine/trace/event";
+import { protocolIn } from "../protocols/protocols";
+import { REPLAY_TRACE_MAX } from "../run/limits";
+import type { RunOutcome } from "../run/outcome";
+import type { ScenarioResult, SuiteResult } from "../run/result";
 import { runReportOf, type RunReport } from "./run-report";
 import type { Diagnosis, Explanation } from "./diagnosis";
 import { traceOf } from "./parsed-trace";

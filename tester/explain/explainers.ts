@@ -1,11 +1,15 @@
 /** Finds the explainer for a run's protocol. An explainer describes why a run failed; it never decides the verdict. */
-import type { Violation } from "../laws/index";
+import type { Violation } from "../laws/violation";
 import type { Broken, Explanation, Explainer } from "./diagnosis";
 import { isAboutProgress } from "./ranking";
 import { RunView } from "./run-view";
 import { selectKeyEvents } from "./key-events";
-import { groupsIn, isTrigger, type TraceEvent } from "../engine/trace/index";
-import { dialects, familyOf, protocolIn, type Dialect } from "../protocols/index";
+import { groupsIn } from "../engine/trace/groups";
+import { isTrigger } from "../engine/trace/turns";
+import type { TraceEvent } from "../engine/trace/event";
+import { dialects, protocolIn } from "../protocols/protocols";
+import { familyOf } from "../protocols/family";
+import type { Dialect } from "../protocols/raft/dialects/dialect";
 import * as px from "./px/diagnose";
 import * as raft from "./raft/diagnose";
 import { brokenInWhole, groupTracesIn } from "./groups";

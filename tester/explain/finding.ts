@@ -1,4 +1,4 @@
-import { nameOf, type NodeId, type TraceEvent } from "../engine/trace/index";
+import { nameOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import type { Broken, Rule as RuleWords } from "./diagnosis";
 import type { NodeEvent } from "./run-view";
 

@@ -2,9 +2,13 @@
  * Chooses the failure that a student reads first. Tests are listed in the order in which students implement the
  * features.
  */
-import { bySimplicity, isOwnError, isStuck, LONG_EVENTS, type Candidates, type ScenarioResult } from "../run/index";
-import { isFailedFollowUp } from "../score/index";
-import { sumBy } from "../base/index";
+import { bySimplicity, isOwnError } from "../run/order/simplicity";
+import { isStuck } from "../run/order/early-stop";
+import { LONG_EVENTS } from "../run/limits";
+import type { Candidates } from "../run/order/first-failure";
+import type { ScenarioResult } from "../run/result";
+import { isFailedFollowUp } from "../score/run";
+import { sumBy } from "../base/sum";
 import { withRunReport, type ExplainedResult } from "./explain";
 
 /** How many events of later runs to search for a simpler failure. Unlike a time limit, a count is deterministic. */

@@ -1,5 +1,6 @@
-import { brief, secondsOf } from "../engine/trace/index";
-import type { Violation } from "../laws/index";
+import { brief } from "../engine/trace/brief";
+import { secondsOf } from "../engine/trace/event";
+import type { Violation } from "../laws/violation";
 import type { Finding } from "./finding";
 import type { RunView } from "./run-view";
 

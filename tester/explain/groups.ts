@@ -1,5 +1,6 @@
 /** Splits a run into its groups of replicas, so that each can be diagnosed as if it ran alone. */
-import { groupsIn, GroupView, type EventOf, type TraceEvent } from "../engine/trace/index";
+import { groupsIn, GroupView } from "../engine/trace/groups";
+import type { EventOf, TraceEvent } from "../engine/trace/event";
 import type { Broken } from "./diagnosis";
 
 export interface GroupTrace {

@@ -1,5 +1,6 @@
-import type { Violation } from "../laws/index";
-import { EventDescriber, isIdle, type MessageWords, type NodeId } from "../engine/trace/index";
+import type { Violation } from "../laws/violation";
+import { EventDescriber, isIdle, type MessageWords } from "../engine/trace/event-describer";
+import type { NodeId } from "../engine/trace/event";
 import type { KeyEvent } from "./diagnosis";
 import type { Finding } from "./finding";
 import type { RunView } from "./run-view";

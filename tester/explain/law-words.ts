@@ -1,6 +1,8 @@
-import { fieldsFromPart, labNames, labPart } from "../course/index";
-import { DEMANDS, type Law } from "../laws/index";
-import { lawsOf, protocols } from "../protocols/index";
+import { fieldsFromPart } from "../course/lab-part";
+import { labNames, labPart } from "../course/registry";
+import { DEMANDS } from "../laws/demands";
+import type { Law } from "../laws/law";
+import { lawsOf, protocols } from "../protocols/protocols";
 
 /** The part of a law's text that doesn't depend on the run. */
 export type LawWords = Pick<Law, "title" | "source" | "often">;

@@ -1,7 +1,8 @@
 /** Counts the messages at the end of a stuck VR or Paxos run. */
-import { groupBy } from "../base/index";
-import { brief, methodName, secondsOf } from "../engine/trace/index";
-import type { Violation } from "../laws/index";
+import { groupBy } from "../base/group-by";
+import { brief } from "../engine/trace/brief";
+import { methodName, secondsOf } from "../engine/trace/event";
+import type { Violation } from "../laws/violation";
 import type { Fact } from "./diagnosis";
 import { RECENT_US, type RunView } from "./run-view";
 

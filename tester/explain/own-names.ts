@@ -1,6 +1,6 @@
 /** Gives the methods in a failure's texts the names that they have in the submission's language. */
-import type { RunOutcome } from "../run/index";
-import { languageWithId } from "../submission/index";
+import type { RunOutcome } from "../run/outcome";
+import { languageWithId } from "../submission/languages";
 import type { Diagnosis } from "./diagnosis";
 
 interface RunTexts {

@@ -1,6 +1,6 @@
 /** Caches a run's parsed trace, which the diagnosis, the log and the timeline page all use. */
-import { Trace } from "../engine/trace/index";
-import type { RunOutcome } from "../run/index";
+import { Trace } from "../engine/trace/trace";
+import type { RunOutcome } from "../run/outcome";
 
 const traces = new WeakMap<RunOutcome, WeakRef<Trace>>();
 

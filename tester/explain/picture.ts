@@ -1,6 +1,7 @@
 /** Defines how a protocol's runs are drawn: which server state is shown, and how messages are labeled. */
-import { abridge } from "../base/index";
-import { methodName, type JsonText, type NodeId, type Numbers, type RpcPart } from "../engine/trace/index";
+import { abridge } from "../base/text/abridge";
+import { methodName, type JsonText, type NodeId, type RpcPart } from "../engine/trace/event";
+import type { Numbers } from "../engine/trace/numbers";
 import type { Known, ServerRole, ObservedState } from "./server-state";
 import type { Servers } from "./server-tracker";
 

@@ -2,7 +2,7 @@
  * The picture of each protocol. This list is separate from protocols.ts because every timeline page bundles it, and the
  * laws and the diagnosis would make that bundle several times larger.
  */
-import { familyOf } from "../protocols/index";
+import { familyOf } from "../protocols/family";
 import type { Picture } from "./picture";
 import { picture as plain } from "./plain/picture";
 import { picture as px } from "./px/picture";

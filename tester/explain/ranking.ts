@@ -1,9 +1,12 @@
 /** Decides which findings a diagnosis shows, and in what order. */
-import { budgets, endlessEvent, showsItsPoint, type Violation } from "../laws/index";
+import { budgets } from "../laws/budgets";
+import { endlessEvent } from "../laws/endless-event";
+import { showsItsPoint } from "../laws/shows-its-point";
+import type { Violation } from "../laws/violation";
 import { isSafetyLaw } from "./law-words";
 import type { Finding } from "./finding";
 import type { RunView } from "./run-view";
-import { serverOf, type NodeId } from "../engine/trace/index";
+import { serverOf, type NodeId } from "../engine/trace/event";
 
 const BROKEN_MAX = 6;
 

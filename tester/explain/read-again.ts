@@ -1,4 +1,4 @@
-import { defaultProtocol, labPart, labsAbout } from "../course/index";
+import { defaultProtocol, labPart, labsAbout } from "../course/registry";
 
 /**
  * Returns the handout passage that explains a rule, such as `labs/2b/README.md, "Hints", 7`, or `""` if there is none.

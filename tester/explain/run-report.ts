@@ -1,12 +1,15 @@
 /**
  * Turns a run and its diagnosis into text. The terminal, the timeline page, report files and grades all show this text.
  */
-import { counted, displayed, joined, line, listed, shown, shownLine, type Displayed, type Shown } from "../base/index";
+import { counted } from "../base/text/counted";
+import { displayed, type Displayed } from "../base/text/displayed";
+import { joined, line, listed, shown, shownLine, type Shown } from "../base/text/shown";
 import { waitText, type Diagnosis, type KeyEvent } from "./diagnosis";
 import { withOwnNames } from "./own-names";
-import { dialects } from "../protocols/index";
-import type { RunOutcome, Violation } from "../run/index";
-import { nameOf, secondsOf } from "../engine/trace/index";
+import { dialects } from "../protocols/protocols";
+import type { RunOutcome } from "../run/outcome";
+import type { Violation } from "../run/result";
+import { nameOf, secondsOf } from "../engine/trace/event";
 
 /** The first rule that was broken, or that may have been. */
 interface FirstBrokenRule {

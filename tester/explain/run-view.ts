@@ -1,15 +1,7 @@
 /** A protocol-independent view of a trace: the servers' turns, and the request and reply of each RPC. */
-import {
-  isTurn,
-  nameOf,
-  serverOf,
-  turnsOf,
-  type EventOf,
-  type NodeId,
-  type TraceEvent,
-  type Turn,
-} from "../engine/trace/index";
-import { groupBy } from "../base/index";
+import { isTurn, turnsOf, type Turn } from "../engine/trace/turns";
+import { nameOf, serverOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
+import { groupBy } from "../base/group-by";
 
 export type NodeEvent = TraceEvent & { server: NodeId };
 

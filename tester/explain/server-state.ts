@@ -1,5 +1,5 @@
 /** The protocol-independent state that a picture shows for one server at one point in time. */
-import type { JsonText } from "../engine/trace/index";
+import type { JsonText } from "../engine/trace/event";
 
 /** Each protocol maps its own roles to these three. */
 export type ServerRole = "follower" | "candidate" | "leader";

@@ -2,9 +2,11 @@
  * Replays a run's events and tracks each server's state as the interface shows it. A protocol's subclass can track
  * more.
  */
-import { fieldsOf, type Fault, type Inspected, type NodeId, type TraceEvent } from "../engine/trace/index";
+import { fieldsOf } from "../engine/trace/json-text";
+import type { Fault, NodeId, TraceEvent } from "../engine/trace/event";
+import type { Inspected } from "../engine/trace/inspected";
 import { markInferred, type ObservedState } from "./server-state";
-import { Links } from "../engine/index";
+import { Links } from "../engine/net/links";
 
 export class Servers<S extends ObservedState = ObservedState> {
   states: S[];

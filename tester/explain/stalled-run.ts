@@ -1,5 +1,7 @@
 /** Explains a run whose stalls are named as its cause. */
-import { EventDescriber, stallsIn, type EventOf, type TraceEvent } from "../engine/trace/index";
+import { EventDescriber } from "../engine/trace/event-describer";
+import { stallsIn } from "../engine/trace/stalls";
+import type { EventOf, TraceEvent } from "../engine/trace/event";
 import type { Broken, Explanation } from "./diagnosis";
 
 const STALLS_MAX = 3;

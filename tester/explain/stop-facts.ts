@@ -1,7 +1,8 @@
 /** Collects facts about a run that an error or an exceeded budget has stopped. They hold for every protocol. */
-import { counted } from "../base/index";
-import { isTrigger, methodName, type EventOf, type TraceEvent, type Trigger } from "../engine/trace/index";
-import type { Violation } from "../laws/index";
+import { counted } from "../base/text/counted";
+import { isTrigger, type Trigger } from "../engine/trace/turns";
+import { methodName, type EventOf, type TraceEvent } from "../engine/trace/event";
+import type { Violation } from "../laws/violation";
 import type { Fact } from "./diagnosis";
 import { pendingTimers, RunView } from "./run-view";
 

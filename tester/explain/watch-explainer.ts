@@ -2,9 +2,10 @@
  * Builds the explainer for a protocol, such as VR or Paxos, that has one class to check all of its rules event by
  * event.
  */
-import type { EventOf, MessageWords, NodeId, TraceEvent } from "../engine/trace/index";
-import type { Violation } from "../laws/index";
-import { majorityIn } from "../protocols/index";
+import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
+import type { MessageWords } from "../engine/trace/event-describer";
+import type { Violation } from "../laws/violation";
+import { majorityIn } from "../protocols/protocols";
 import type { Explainer, Rule, ServerWait } from "./diagnosis";
 import { brokenFrom, type Finding, type Findings } from "./finding";
 import { messageFacts } from "./message-facts";

@@ -1,8 +1,10 @@
 /** Detects which skeleton a submission was written for, and which lab parts the kit can test with it. */
 import { posix } from "node:path";
-import type { RoleInterface } from "../engine/index";
+import type { RoleInterface } from "../engine/realm/entries";
 import type { GoProgram, GoFeature } from "./realm/program";
-import type { CourseEdition, GoService, SubmittedFile, TestNeeds } from "../submission/index";
+import type { CourseEdition, TestNeeds } from "../submission/language";
+import type { GoService } from "../submission/language-list";
+import type { SubmittedFile } from "../submission/taken";
 import { gapOfExtension } from "./gaps";
 import { codeOf } from "./header";
 import { isCourseFile, KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";

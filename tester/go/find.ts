@@ -1,17 +1,11 @@
 /** Finds the Go Raft package in a submission. A repository may contain drafts and backups next to the real package. */
 import { existsSync } from "node:fs";
 import { basename, join, resolve, sep } from "node:path";
-import {
-  byName,
-  FolderTree,
-  GO,
-  isDraft,
-  Refusal,
-  textAt,
-  type Path,
-  type Tree,
-  type TreeItem,
-} from "../submission/index";
+import { byName, Refusal, type Path, type Tree, type TreeItem } from "../submission/tree";
+import { FolderTree } from "../submission/folder-tree";
+import { GO } from "../submission/language-list";
+import { isDraft } from "../submission/file-name";
+import { textAt } from "../submission/source-text";
 import { isSourceName, mayBeIncluded } from "./constraints";
 import { headerOf } from "./header";
 import { GO_MOD } from "./module";

@@ -4,7 +4,8 @@
  */
 import { posix } from "node:path";
 import { OWN_COPY } from "./realm/warnings";
-import type { GoService, SubmittedFile } from "../submission/index";
+import type { GoService } from "../submission/language-list";
+import type { SubmittedFile } from "../submission/taken";
 import { codeOf, headerOf } from "./header";
 
 /** The course's packages for which the kit has no stand-in, matched by path suffix. */

@@ -2,7 +2,8 @@
 import type { GoProgram } from "./realm/program";
 import { LoadedGo } from "./realm/realm";
 import { withGoNames, withGoWarnings } from "./realm/warnings";
-import { GO, type Language } from "../submission/index";
+import { GO } from "../submission/language-list";
+import type { Language } from "../submission/language";
 import { buildGo } from "./build/build";
 import { toolchain } from "./build/toolchain";
 import { GO_CONTROL_FILES } from "./control";

@@ -1,18 +1,14 @@
 /** Reads the course's own Go Raft, and substitutes it for the student's package in a submission. */
 import { statSync } from "node:fs";
 import { posix } from "node:path";
-import { typedText, UsageError } from "../base/index";
-import {
-  asLent,
-  byName,
-  FILE_BYTES_MAX,
-  FolderTree,
-  MemoryTree,
-  Refusal,
-  type LentReplica,
-  type SubmittedFile,
-  type Tree,
-} from "../submission/index";
+import { typedText } from "../base/typed-path";
+import { UsageError } from "../base/usage-error";
+import { asLent, type LentReplica } from "../submission/lent";
+import { byName, Refusal, type Tree } from "../submission/tree";
+import { FILE_BYTES_MAX } from "../submission/source-text";
+import { FolderTree } from "../submission/folder-tree";
+import { MemoryTree } from "../submission/memory-tree";
+import type { SubmittedFile } from "../submission/taken";
 import { familyOf, raftFolderIn, skeletonOf } from "./edition";
 import { FolderListings, RAFT_FILE } from "./find";
 import { headerOf } from "./header";

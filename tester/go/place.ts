@@ -1,6 +1,8 @@
 /** Locates a Go submission, and tells the student which raft.go counts. */
-import { few } from "../base/index";
-import { Refusal, showName, type Path, type SourceLocation, type Tree } from "../submission/index";
+import { few } from "../base/text/few";
+import { Refusal, type Path, type Tree } from "../submission/tree";
+import { showName } from "../submission/file-name";
+import type { SourceLocation } from "../submission/taken";
 import { findGo, RAFT_FILE, type GoPlace } from "./find";
 import { takeGo } from "./take";
 

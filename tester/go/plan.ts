@@ -1,6 +1,8 @@
 /** Plans the build of a Go submission: its packages in dependency order, with the files that the kit adds. */
 import { posix } from "node:path";
-import type { GoService, Problem, SubmittedFile } from "../submission/index";
+import type { GoService } from "../submission/language-list";
+import type { Problem } from "../submission/compiler/problem";
+import type { SubmittedFile } from "../submission/taken";
 import { ADDED, CourseFiles, type CoursePackage, type PlannedFile } from "./course-files";
 import { raftFolderIn, skeletonOf, type GoTarget } from "./edition";
 import { embedPatternsIn, isEmbedded } from "./embeds";

@@ -1,7 +1,8 @@
 /** Reads the version of Go that a course has recorded. GitHub's action setup-go reads the same file. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { projectRoot, UsageError } from "../base/index";
+import { projectRoot } from "../base/kit-root";
+import { UsageError } from "../base/usage-error";
 import { MINOR_MIN } from "./constraints";
 
 export const VERSION_FILE = ".go-version";

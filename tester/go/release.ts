@@ -4,8 +4,8 @@
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { UsageError } from "../base/index";
-import type { Language } from "../submission/index";
+import { UsageError } from "../base/usage-error";
+import type { Language } from "../submission/language";
 
 const TOOLS = "pkg/tool/linux_amd64";
 

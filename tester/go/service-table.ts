@@ -1,5 +1,5 @@
 /** Adapts a lab's table of its service in Go to one submission. */
-import type { GoService } from "../submission/index";
+import type { GoService } from "../submission/language-list";
 import type { GoFileSummary } from "./file-summary";
 
 /** Returns the table with the submission's own names for its steps, or what the kit lacks, to complete "raftlab …". */

@@ -1,5 +1,5 @@
 /** Reads lines of Go for the search for the line that caused a failure. */
-import type { Syntax } from "../submission/index";
+import type { Syntax } from "../submission/language";
 
 /** A condition has no parentheses, and may follow a statement. */
 const CONDITION = /^([\s}]*(?:else )?(?:if|for) (?:[^;]*; )?)(.+?)( \{.*)?$/;

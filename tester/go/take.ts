@@ -2,24 +2,10 @@
  * Selects the files of a Go submission: the Raft package, the service packages, and everything they import or embed.
  */
 import { posix } from "node:path";
-import {
-  byName,
-  bytesIn,
-  FILE_BYTES_MAX,
-  FILES_MAX,
-  isPortable,
-  Refusal,
-  showName,
-  sourceText,
-  textAt,
-  TOTAL_BYTES_MAX,
-  Unreadable,
-  type Path,
-  type SubmittedFile,
-  type Taken,
-  type Tree,
-  type TreeItem,
-} from "../submission/index";
+import { byName, Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../submission/tree";
+import { bytesIn, FILE_BYTES_MAX, sourceText, textAt } from "../submission/source-text";
+import { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type Taken } from "../submission/taken";
+import { isPortable, showName } from "../submission/file-name";
 import { isSourceName, isTestName, mayBeIncluded } from "./constraints";
 import { isCourseName } from "./course-names";
 import { embedPatternsIn, isEmbedded } from "./embeds";

@@ -2,7 +2,7 @@
  * Detects code that may have been written for a skeleton that the kit doesn't know. It gets no grade, rather than a
  * zero.
  */
-import { few } from "../base/index";
+import { few } from "../base/text/few";
 import { wordsOfStruct, type SkeletonClues, type Skeleton } from "./skeletons/skeleton";
 
 /** The maximum number of functions that a message names. */

@@ -3,8 +3,10 @@ import { isHandGraded } from "./hand-graded";
 import { studentKey } from "./student";
 import { hasTotal, isUnsettled, whyOpen, type Grade, type LabGrade, type TestGrade } from "./result";
 import { sheetOf, deductionsInWords, deductionsOf } from "./sheet";
-import { adjustmentInWords, LAB_POINTS, latenessInWords, type Deduction } from "../score/index";
-import { indexBy } from "../base/index";
+import { adjustmentInWords, latenessInWords } from "../score/corrections";
+import { LAB_POINTS } from "../score/rules";
+import type { Deduction } from "../score/part-score";
+import { indexBy } from "../base/group-by";
 import { areSame } from "./folder/adjustments-file";
 
 /** A total that changed. `undefined` means no grade. */

@@ -3,7 +3,9 @@ import { createRequire, SourceMap, type SourceMapPayload, type SourceMapping } f
 import { join, posix } from "node:path";
 import { compileFunction } from "node:vm";
 import { buildSync, type BuildOptions } from "esbuild";
-import { BUILT, isUsageError, mistakeAt, mistakeIn, UsageError } from "../base/index";
+import { BUILT } from "../base/outputs";
+import { isUsageError, UsageError } from "../base/usage-error";
+import { mistakeAt, mistakeIn } from "../base/mistake";
 
 /** The bundler options for course code. The source map traces an exception back to the line in the course's source. */
 export const MAPPED = { sourcemap: "inline", sourcesContent: false, logLevel: "silent" } satisfies BuildOptions;

@@ -2,8 +2,8 @@
  * Limits what students see. A run with a hidden seed, which is derived from the salt, shows only a redacted text. A
  * hidden test shows only its number, verdict and points.
  */
-import { redactViolation } from "../report/index";
-import { parseToken } from "../course/index";
+import { redactViolation } from "../report/redaction";
+import { parseToken } from "../course/token";
 import type { Grade, TestGrade, LabGrade } from "./result";
 
 type GradedFailure = NonNullable<TestGrade["failure"]>;

@@ -2,9 +2,9 @@
  * How the grader reports to its caller. Nothing in grade/ prints directly. A sentence is one line, and may quote a
  * submission or a table, so a listener escapes all of it with `shownLine` before anyone sees it.
  */
-import { noProgress, type Progress } from "../report/index";
+import { noProgress, type Progress } from "../report/terminal/progress";
 import type { Unit } from "./result";
-import { shown } from "../base/index";
+import { shown } from "../base/text/shown";
 
 export interface Listener {
   /** Reports an outcome, such as the number of grades, a missing grade, or the path of an output file. */

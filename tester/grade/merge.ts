@@ -1,4 +1,4 @@
-import { few } from "../base/index";
+import { few } from "../base/text/few";
 import { versionsIn } from "./execute/grader-kit";
 import { byEntry } from "./intake/ledger";
 import { differenceBetween } from "./provenance";

@@ -4,11 +4,11 @@
  * uses its value.
  */
 import * as z from "zod";
-import { FLAG, listOf, TEXT, type FieldRule } from "../course/index";
+import { FLAG, listOf, TEXT, type FieldRule } from "../course/definition";
 import { DATE_ORDERS } from "./time/day";
 import { FORMAT_NAMES, type FormatName } from "./formats/formats";
 import { VISIBILITIES } from "./formats/gradescope";
-import { UsageError } from "../base/index";
+import { UsageError } from "../base/usage-error";
 
 type Trait =
   /** It decides a grade. Every command that grades has it, `--compare` takes it over, and a bundle passes it on. */

@@ -1,23 +1,14 @@
 /** The grading plan: the tests, seeds and points for every submission of a class. */
 import { createHash, createHmac } from "node:crypto";
-import {
-  ATTEMPTS,
-  currentScope,
-  defaultProtocol,
-  dependenciesOf,
-  endsAtGoals,
-  inScope,
-  labPart,
-  protocolOfLab,
-  scheduleFor,
-  seedCountOf,
-  SEEDS_MAX,
-  type SeedSchedule,
-} from "../course/index";
-import type { PlannedScenario } from "../run/index";
-import { roundPoints, type PartRules } from "../score/index";
-import { groupBy, sumBy } from "../base/index";
-import { loadLanguages, type ByLanguage } from "../submission/index";
+import { ATTEMPTS, endsAtGoals, scheduleFor, seedCountOf, SEEDS_MAX, type SeedSchedule } from "../course/tiers";
+import { currentScope, defaultProtocol, inScope, labPart, protocolOfLab } from "../course/registry";
+import { dependenciesOf } from "../course/lab-part";
+import type { PlannedScenario } from "../run/order/tally";
+import { roundPoints } from "../score/round-points";
+import type { PartRules } from "../score/rules";
+import { groupBy } from "../base/group-by";
+import { sumBy } from "../base/sum";
+import { loadLanguages, type ByLanguage } from "../submission/languages";
 import type { Candidate } from "./candidate/candidate";
 
 /** A test, with all seeds that it may run. */

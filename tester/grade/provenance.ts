@@ -1,7 +1,9 @@
 /** The provenance of grades: a record of how they were produced. Only grades with matching records can be merged. */
-import { indexBy, sha256, sumBy } from "../base/index";
+import { indexBy } from "../base/group-by";
+import { sha256 } from "../base/platform/sha256";
+import { sumBy } from "../base/sum";
 import * as z from "zod";
-import { LANGUAGES } from "../submission/index";
+import { LANGUAGES } from "../submission/language-list";
 import type { Candidate } from "./candidate/candidate";
 import { lateRuleSchema, lateInWords } from "./time/deadline";
 import { planHash, type LabPlan, type GradingPlan } from "./plan";

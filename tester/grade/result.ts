@@ -3,13 +3,15 @@
  * `cost` and `program` are the same on every machine.
  */
 import * as z from "zod";
-import { sumBy } from "../base/index";
-import { deductionSchema, problemSchema, thoroughnessSchema, violationSchema } from "../report/index";
+import { sumBy } from "../base/sum";
+import { deductionSchema, problemSchema, thoroughnessSchema, violationSchema } from "../report/results-schema";
 import { provenanceSchema } from "./provenance";
 import { studentSchema } from "./student";
-import { FAMILIES, roundPoints, type Adjustment, type Lateness } from "../score/index";
+import { FAMILIES } from "../score/families";
+import { roundPoints } from "../score/round-points";
+import type { Adjustment, Lateness } from "../score/corrections";
 import { OPEN_KINDS } from "./candidate/candidate";
-import { EXIT } from "../run/index";
+import { EXIT } from "../run/outcome";
 
 export const adjustmentSchema = z.object({
   kind: z.enum(["add", "total"]),

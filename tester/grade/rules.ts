@@ -4,7 +4,9 @@ import { type Choices, OptionError, choicesIn, type Rules } from "./options";
 import type { LateRule } from "./time/deadline";
 import { deadlineFrom, instantOf, momentFrom } from "./time/parse-date";
 import { courseSettings } from "./settings";
-import { chooseScenarios, courseRules, currentCourse } from "../course/index";
+import { chooseScenarios } from "../course/choose-tests";
+import { courseRules } from "../course/registry";
+import { currentCourse } from "../course/course";
 
 /** The choices that come from the settings unless an option overrides them. */
 export type Defaults = Required<Pick<Choices, "labs" | "credit" | "safetyCap" | "timelines" | "showHiddenRuns">>;

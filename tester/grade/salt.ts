@@ -1,6 +1,7 @@
 /** The salt of a class: the secret from which hidden seeds are derived. */
 import { createHmac, randomBytes, scryptSync } from "node:crypto";
-import { sha256, UsageError } from "../base/index";
+import { sha256 } from "../base/platform/sha256";
+import { UsageError } from "../base/usage-error";
 import type { Listener } from "./listener";
 import type { SeedPlan } from "./plan";
 

@@ -4,14 +4,20 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import type { Zone } from "luxon";
 import * as z from "zod";
-import { builtPath, kitRoot, nearest, SETTINGS_FILE, sumBy, UsageError } from "../base/index";
+import { builtPath } from "../base/outputs";
+import { kitRoot, SETTINGS_FILE } from "../base/kit-root";
+import { nearest, UsageError } from "../base/usage-error";
+import { sumBy } from "../base/sum";
 import { momentFrom } from "./time/parse-date";
 import { objectionIn } from "./result";
 import { exportsOfSource } from "./course-code";
-import { dialects } from "../protocols/index";
-import { everyTestOf, fullName, isLab, labNames, RELEASES, scenariosOf, SCOPES } from "../course/index";
+import { dialects } from "../protocols/protocols";
+import { everyTestOf, isLab, labNames, scenariosOf } from "../course/registry";
+import { fullName } from "../course/choose-tests";
+import { RELEASES } from "../course/defaults";
+import { SCOPES } from "../course/scope";
 import type { Bounds, DefaultsRelease, Grading, RaftRules, Scope, TestSettings } from "../settings";
-import { LAB_POINTS } from "../score/index";
+import { LAB_POINTS } from "../score/rules";
 
 export interface Settings {
   bounds: Bounds;

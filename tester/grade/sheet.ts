@@ -1,16 +1,8 @@
 /** The score sheet of a stored grade, and its sum in words. */
-import {
-  capDeductions,
-  LAB_POINTS,
-  latenessInWords,
-  scoreSheet,
-  type Deduction,
-  type Lateness,
-  type NamedTestScore,
-  type PartResult,
-  type PartSheet,
-  type Sheet,
-} from "../score/index";
+import { capDeductions, type Deduction, type NamedTestScore } from "../score/part-score";
+import { LAB_POINTS } from "../score/rules";
+import { latenessInWords, type Lateness } from "../score/corrections";
+import { scoreSheet, type PartResult, type PartSheet, type Sheet } from "../score/sheet";
 import { isUnsettled, noGradeWords, type Grade, type LabGrade, type TestGrade, isLabGraded } from "./result";
 
 export type GradeSheet = Sheet<TestGrade>;

@@ -1,6 +1,6 @@
 import { textHeld, spellHeld, TEXT_MARK } from "./read/held";
 import type { ParsedHistory } from "./read/history";
-import type { KeyValueInput } from "../laws/linearizability/index";
+import type { KeyValueInput } from "../laws/linearizability/model-operations";
 import { shorten } from "./report/words";
 import type { AnyOperation } from "./judged-part";
 

@@ -1,9 +1,11 @@
-import { counted, listed } from "../base/index";
+import { counted } from "../base/text/counted";
+import { listed } from "../base/text/shown";
 import type { ParsedHistory } from "./read/history";
-import type { CheckBudget, KeyValueInput } from "../laws/linearizability/index";
+import type { CheckBudget } from "../laws/linearizability/budget";
+import type { KeyValueInput } from "../laws/linearizability/model-operations";
 import type { HistoryReport, PageOperation } from "./report/history-report";
 import { shorten } from "./report/words";
-import { secondsOf } from "../engine/trace/index";
+import { secondsOf } from "../engine/trace/event";
 import { heldEnds, holdsAfter, holdsAtFirst, SHOWN_MAX } from "./held-words";
 import { judge, rankViolations, type AnyOperation, type JudgedPart } from "./judged-part";
 

@@ -1,17 +1,12 @@
 /** Checks each key or register of a history for linearizability. */
-import { groupBy } from "../base/index";
+import { groupBy } from "../base/group-by";
 import type { ParsedHistory } from "./read/history";
 import { plainTexts } from "./read/key-value";
-import {
-  anomalyOf,
-  check,
-  type CheckBudget,
-  type HistoryVerdict,
-  type KeyValueInput,
-  type KeyValueOutput,
-  type Operation,
-  type Spent,
-} from "../laws/linearizability/index";
+import { anomalyOf } from "../laws/linearizability/anomalies";
+import { check, type HistoryVerdict, type Spent } from "../laws/linearizability/check";
+import type { CheckBudget } from "../laws/linearizability/budget";
+import type { KeyValueInput, KeyValueOutput } from "../laws/linearizability/model-operations";
+import type { Operation } from "../laws/linearizability/operation";
 import { clientName } from "./report/words";
 
 export type AnyOperation = Operation<unknown, unknown>;

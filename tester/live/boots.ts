@@ -1,7 +1,7 @@
 /** Counts each node's boots in a file, so that the numbering continues when the whole cluster restarts. */
 import { existsSync, readFileSync } from "node:fs";
-import { writeWholeFile } from "../base/index";
-import type { NodeId } from "../engine/trace/index";
+import { writeWholeFile } from "../base/whole-file";
+import type { NodeId } from "../engine/trace/event";
 
 interface BootCount {
   times: number;

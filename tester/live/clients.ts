@@ -1,6 +1,7 @@
 /** The clients of a live cluster: clerks for the key/value service, or direct callers of `start` for a plain log. */
-import type { Effect } from "../engine/index";
-import type { ClerkRequest, JsonText, NodeId } from "../engine/trace/index";
+import type { Effect } from "../engine/realm/mailbox";
+import type { ClerkRequest } from "../engine/trace/operations";
+import type { JsonText, NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
 
 /** The maximum number of clerks. Adding more doesn't increase throughput. */

@@ -1,5 +1,5 @@
 /** The state of a running cluster that the live page displays. */
-import type { NodeId, TraceEvent } from "../engine/trace/index";
+import type { NodeId, TraceEvent } from "../engine/trace/event";
 
 /** A server's last reported state, and the state of its process. */
 export interface ServerView {

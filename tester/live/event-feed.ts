@@ -2,9 +2,10 @@
  * Collects a running cluster's activity as trace events, only for the live page to animate. The laws don't use these
  * events.
  */
-import type { Effect, EventIn } from "../engine/index";
-import { brief, type EventData, type NodeId, type TraceEvent } from "../engine/trace/index";
-import { condense } from "../report/index";
+import type { Effect, EventIn } from "../engine/realm/mailbox";
+import { brief } from "../engine/trace/brief";
+import type { EventData, NodeId, TraceEvent } from "../engine/trace/event";
+import { condense } from "../report/cluster-view/condense";
 import { openEnvelope, type FromNode } from "./node-messages";
 
 /**

@@ -2,8 +2,8 @@
  * Measures how much a busy machine delayed a real run, so that the program isn't blamed for the resulting late
  * heartbeats.
  */
-import type { NetworkProfile } from "../engine/index";
-import type { EventData, NodeId } from "../engine/trace/index";
+import type { NetworkProfile } from "../engine/net/profile";
+import type { EventData, NodeId } from "../engine/trace/event";
 
 interface DueTimer {
   server: NodeId;

@@ -2,29 +2,19 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import {
-  eventOf,
-  Randomness,
-  type Boot,
-  type Calls,
-  type Effect,
-  type EventIn,
-  type NetworkProfile,
-  type Program,
-  type Started,
-} from "../engine/index";
-import { withFile } from "../base/index";
-import { unreachableMaxMs } from "../run/index";
-import {
-  Majority,
-  nameOf,
-  recordedFault,
-  type ClerkRequest,
-  type EventData,
-  type Fault,
-  type JsonText,
-  type NodeId,
-} from "../engine/trace/index";
+import { eventOf } from "../engine/cluster/clerk";
+import { Randomness } from "../engine/sim/random";
+import type { Boot, Effect, EventIn } from "../engine/realm/mailbox";
+import type { Calls } from "../engine/net/calls";
+import type { NetworkProfile } from "../engine/net/profile";
+import type { Program } from "../engine/realm/program";
+import type { Started } from "../engine/cluster/host";
+import { withFile } from "../base/machine-error";
+import { unreachableMaxMs } from "../run/playthrough";
+import { Majority } from "../engine/trace/majority";
+import { nameOf, type EventData, type Fault, type JsonText, type NodeId } from "../engine/trace/event";
+import { recordedFault } from "../engine/trace/fault-text";
+import type { ClerkRequest } from "../engine/trace/operations";
 import { Boots } from "./boots";
 import { withGaps, type FromNode, type KillTrap } from "./node-messages";
 import { EventFeed } from "./event-feed";
@@ -38,7 +28,7 @@ import { SavedFile } from "./node/saved-file";
 import { DOWN, type ServerView } from "./cluster-status";
 import { Switchboard } from "./switchboard";
 import { steadyUs, WallClock } from "./node/wall-clock";
-import { protocolOf } from "../protocols/index";
+import { protocolOf } from "../protocols/protocols";
 
 export interface LiveOptions {
   program: Program;

@@ -3,9 +3,14 @@ import { mkdirSync } from "node:fs";
 import type { Socket } from "node:net";
 import { join } from "node:path";
 import type { Readable } from "node:stream";
-import { defer, kitRoot, system } from "../base/index";
-import { limitsOf, MEMORY_LIMIT_MB } from "../run/index";
-import { endInWords, launchOf, liveCommand, ProcessGroup, type ProcessEnd } from "../run/sandbox/index";
+import { defer } from "../base/deferred";
+import { kitRoot } from "../base/kit-root";
+import { system } from "../base/platform/system";
+import { limitsOf, MEMORY_LIMIT_MB } from "../run/limits";
+import { endInWords, type ProcessEnd } from "../run/sandbox/process-end";
+import { launchOf } from "../run/sandbox/launch";
+import { liveCommand } from "../run/sandbox/child-command";
+import { ProcessGroup } from "../run/sandbox/process-group";
 import { SECRET, type ToNode } from "./node-messages";
 import { sendJson } from "./sockets";
 

@@ -1,6 +1,6 @@
 /** A load generator. Its clients send HTTP requests to a live cluster as fast as it replies, and record the results. */
 import { Agent } from "node:http";
-import type { Randomness } from "../engine/index";
+import type { Randomness } from "../engine/sim/random";
 import { send } from "./running";
 
 const KEYS = 20;

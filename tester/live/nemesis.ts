@@ -1,7 +1,8 @@
 /** Injects random faults into a live cluster: it kills and pauses processes, and cuts links. */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Selector, Stream } from "../engine/index";
-import type { NodeId } from "../engine/trace/index";
+import type { Selector } from "../engine/net/message";
+import type { Stream } from "../engine/sim/random";
+import type { NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
 import { loopback, NETWORKS } from "./networks";
 import type { ServerView } from "./cluster-status";

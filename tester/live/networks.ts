@@ -1,8 +1,9 @@
 /** The network profiles of a live cluster, chosen by name or read from a file. */
 import { existsSync } from "node:fs";
-import { readTextFile, UsageError } from "../base/index";
+import { readTextFile } from "../base/platform/text-file";
+import { UsageError } from "../base/usage-error";
 import * as z from "zod";
-import { duplicating, reliable, reordering, unreliable, type NetworkProfile } from "../engine/index";
+import { duplicating, reliable, reordering, unreliable, type NetworkProfile } from "../engine/net/profile";
 
 /** A profile that adds no delay, so messages take only their real transit time. */
 export const loopback: NetworkProfile = { ...reliable, minUs: 0, maxUs: 0 };

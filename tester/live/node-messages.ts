@@ -1,6 +1,6 @@
 /** The TCP protocol between a cluster's processes and the switchboard: one line of JSON per message. */
-import type { Boot, Effect, EventIn } from "../engine/index";
-import type { NodeId } from "../engine/trace/index";
+import type { Boot, Effect, EventIn } from "../engine/realm/mailbox";
+import type { NodeId } from "../engine/trace/event";
 
 /** A process's first message: its ID (`word`), and the secret that it was started with. */
 export interface Hello {

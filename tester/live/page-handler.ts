@@ -1,8 +1,9 @@
 /** Serves the page of a live cluster, and streams updates to it. */
 import type { ServerResponse } from "node:http";
-import type { LawResult } from "../laws/index";
-import { secondsOf } from "../engine/trace/index";
-import { documentOf, pageParts } from "../report/index";
+import type { LawResult } from "../laws/violation";
+import { secondsOf } from "../engine/trace/event";
+import { documentOf } from "../report/markup";
+import { pageParts } from "../report/page-parts";
 import { answer, type HttpHandler } from "./http-service";
 import type { Session } from "./session";
 import type { Guard } from "./record/guard";

@@ -1,14 +1,12 @@
 /** Runs a scenario's servers and clerks as real processes. It is the counterpart of the simulator's host. */
-import {
-  Server,
-  type Calls,
-  type Disk,
-  type Effect,
-  type Hosting,
-  type HostOptions,
-  type Started,
-} from "../engine/index";
-import type { ClerkRequest, JsonText, MethodCall, NodeId } from "../engine/trace/index";
+import { Server } from "../engine/cluster/server";
+import type { Calls } from "../engine/net/calls";
+import type { Disk } from "../engine/cluster/disk";
+import type { Effect } from "../engine/realm/mailbox";
+import type { Hosting, HostOptions, Started } from "../engine/cluster/host";
+import type { ClerkRequest } from "../engine/trace/operations";
+import type { JsonText, NodeId } from "../engine/trace/event";
+import type { MethodCall } from "../engine/trace/replica-methods";
 import type { LiveCluster } from "./live-cluster";
 import { SavedFile } from "./node/saved-file";
 

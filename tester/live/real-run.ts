@@ -1,11 +1,15 @@
 /** Runs one of the simulator's scenarios on real processes. */
 import { rmSync } from "node:fs";
-import { ClusterEngine, reliable, type Program } from "../engine/index";
-import { protocolOf } from "../protocols/index";
-import { machineSentence } from "../base/index";
-import { play, unreachableMaxMs } from "../run/index";
-import type { Scenario } from "../course/index";
-import { Edits, type EventData } from "../engine/trace/index";
+import { ClusterEngine } from "../engine/cluster/cluster";
+import { reliable } from "../engine/net/profile";
+import type { Program } from "../engine/realm/program";
+import { protocolOf } from "../protocols/protocols";
+import { machineSentence } from "../base/machine-error";
+import { play } from "../run/play";
+import { unreachableMaxMs } from "../run/playthrough";
+import type { Scenario } from "../course/scenario";
+import { Edits } from "../engine/trace/edits";
+import type { EventData } from "../engine/trace/event";
 import { LiveCluster } from "./live-cluster";
 import { mergeRecords } from "./record/merged-record";
 import { loopback } from "./networks";

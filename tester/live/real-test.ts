@@ -1,6 +1,8 @@
 /** Runs a test on real processes, and judges its runs. */
 import { rmSync } from "node:fs";
-import { judgeRuns, type RunOutcome, type ScenarioResult } from "../run/index";
+import { judgeRuns } from "../run/verdict";
+import type { RunOutcome } from "../run/outcome";
+import type { ScenarioResult } from "../run/result";
 import { judgeRecord, resultOfRecord } from "./record/judged-record";
 import { runReal, type RealRun } from "./real-run";
 

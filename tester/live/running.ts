@@ -6,7 +6,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { request, type IncomingMessage, type RequestOptions } from "node:http";
 import { join } from "node:path";
 import { text as textOf } from "node:stream/consumers";
-import { systemCode, withFile } from "../base/index";
+import { systemCode, withFile } from "../base/machine-error";
 
 /** The HTTP port of a running cluster, and the secret that its control routes require. */
 export interface RunningCluster {

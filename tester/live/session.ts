@@ -1,9 +1,9 @@
 /** A live cluster with its clients and its HTTP service. `raftlab live` runs one until Ctrl-C. */
 import { randomBytes } from "node:crypto";
 import type { Server } from "node:http";
-import { isUsageError } from "../base/index";
-import type { Effect } from "../engine/index";
-import type { NodeId } from "../engine/trace/index";
+import { isUsageError } from "../base/usage-error";
+import type { Effect } from "../engine/realm/mailbox";
+import type { NodeId } from "../engine/trace/event";
 import { Clerks, LogClient } from "./clients";
 import { answer, keyValueHandler, logHandler, serveHttp, type HttpHandler } from "./http-service";
 import { LiveCluster, type LiveOptions } from "./live-cluster";

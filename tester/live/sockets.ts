@@ -1,7 +1,8 @@
 /** Helpers that listen on sockets, and send and receive lines of JSON. */
 import type { AddressInfo, Server } from "node:net";
 import type { Readable, Writable } from "node:stream";
-import { parsedJson, readLines } from "../base/index";
+import { parsedJson } from "../base/text/json";
+import { readLines } from "../base/lines";
 
 /** The maximum length of a line. It is large because a message may carry a whole log. */
 const MESSAGE_MAX_BYTES = 256 * 1_048_576;

@@ -1,8 +1,8 @@
 /**
  * The commands that control a running cluster, from another terminal or from its page. Each is a verb with arguments.
  */
-import { UsageError } from "../base/index";
-import type { NodeId } from "../engine/trace/index";
+import { UsageError } from "../base/usage-error";
+import type { NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
 import { loopback, networkNamed } from "./networks";
 

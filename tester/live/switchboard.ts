@@ -1,6 +1,10 @@
 /** The network of a live cluster. Every message between processes passes through it, and may be delayed or dropped. */
-import { Calls, type Effect, type EventIn, type NetworkProfile, type Nodes, type Randomness } from "../engine/index";
-import { Edits, type EventData, type NodeId } from "../engine/trace/index";
+import { Calls, type Nodes } from "../engine/net/calls";
+import type { Effect, EventIn } from "../engine/realm/mailbox";
+import type { NetworkProfile } from "../engine/net/profile";
+import type { Randomness } from "../engine/sim/random";
+import { Edits } from "../engine/trace/edits";
+import type { EventData, NodeId } from "../engine/trace/event";
 import { openEnvelope, inEnvelope, type FromNode, type ToNode } from "./node-messages";
 import type { WallClock } from "./node/wall-clock";
 

@@ -1,6 +1,6 @@
 /** Runs clients and random faults together for a given time. The cluster must never violate a law. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { Randomness, type Stream } from "../engine/index";
+import { Randomness, type Stream } from "../engine/sim/random";
 import type { Guard } from "./record/guard";
 import { Nemesis, type ToleratedFaults } from "./nemesis";
 import type { Session } from "./session";

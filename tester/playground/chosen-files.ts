@@ -1,16 +1,11 @@
 /** Reads the files that a user opens in the playground. It uses the grader's checks and messages. */
-import {
-  isTestFile,
-  isZip,
-  placeOf,
-  Refusal,
-  sourceText,
-  takeFiles,
-  Unreadable,
-  whyNotName,
-  ZipTree,
-  type SubmittedFile,
-} from "../submission/index";
+import { isTestFile, isZip } from "../submission/file-name";
+import { placeOf } from "../submission/place";
+import { Refusal, Unreadable } from "../submission/tree";
+import { sourceText } from "../submission/source-text";
+import { takeFiles, whyNotName } from "../submission/take";
+import { ZipTree } from "../submission/zip-tree";
+import type { SubmittedFile } from "../submission/taken";
 
 interface Chosen {
   name: string;

@@ -1,5 +1,5 @@
 /** The course data that the playground page loads. */
-import type { HandRules } from "../course/index";
+import type { HandRules } from "../course/hand-rules";
 import type { Expected } from "./chosen-files";
 import type { ListedTest } from "./messages";
 import type { DemoScene } from "./scenes/scene";

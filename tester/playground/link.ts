@@ -1,7 +1,7 @@
 /** Encodes a submission and one of its runs in a URL fragment. Browsers never send the fragment to a server. */
 import { deflateSync, inflateSync, strFromU8, strToU8 } from "fflate";
-import { whyNotName } from "../submission/index";
-import { base64Of, bytesOf } from "../base/index";
+import { whyNotName } from "../submission/take";
+import { base64Of, bytesOf } from "../base/text/base64";
 
 export interface Linked {
   token: string;

@@ -1,9 +1,12 @@
 /** The messages between the page and its workers. */
-import type { Role } from "../submission/index";
-import type { Program } from "../engine/index";
-import type { Inspected, Move, TraceEvent } from "../engine/trace/index";
-import type { FromChild, RunOutcome, RunRequest, Verdict } from "../run/index";
-import type { SeedChoice } from "../course/index";
+import type { Role } from "../submission/compiler/compile";
+import type { Program } from "../engine/realm/program";
+import type { Inspected } from "../engine/trace/inspected";
+import type { Move } from "../engine/trace/moves";
+import type { TraceEvent } from "../engine/trace/event";
+import type { FromChild, RunRequest } from "../run/child/child-messages";
+import type { RunOutcome, Verdict } from "../run/outcome";
+import type { SeedChoice } from "../course/tiers";
 
 /** The files that the workers need. The page loads them once. */
 export interface Assets {

@@ -1,6 +1,7 @@
 /** The runner worker, the browser's counterpart of child.ts. Each server runs in its own QuickJS instance. */
-import { QuickJSProgram } from "../engine/index";
-import { perform, type RunRequest } from "../run/index";
+import { QuickJSProgram } from "../engine/realm/quickjs";
+import { perform } from "../run/perform";
+import type { RunRequest } from "../run/child/child-messages";
 import type { FromRunner, ToRunner } from "./messages";
 
 let program: Promise<QuickJSProgram> | undefined;

@@ -1,5 +1,5 @@
-import { parseSeeds } from "../course/index";
-import { parseEdits } from "../engine/trace/index";
+import { parseSeeds } from "../course/tiers";
+import { parseEdits } from "../engine/trace/edit";
 import type { TestRequest } from "./messages";
 
 /** Parses seeds in the format of `--seeds`, or one seed with edits (`7+f3`). Returns undefined for anything else. */

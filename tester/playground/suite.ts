@@ -4,22 +4,23 @@
  */
 import { rmSync, writeFileSync } from "node:fs";
 import { initialize, transform } from "esbuild";
-import { shownLines } from "../base/index";
-import {
-  codeContextOf,
-  DEFAULT_IMPL,
-  pageOfRun,
-  pageParts,
-  paintFor,
-  problemsText,
-  summaryText,
-  warningsText,
-  widthOf,
-} from "../report/index";
-import { compile, endOf, interfaceOf, runSuiteWith } from "../run/index";
-import { findScenario, labPart, protocolOfLab, scenariosOf, serviceFiles } from "../course/index";
-import { checkEdits } from "../stories/index";
-import { MemoryTree, Sources } from "../submission/index";
+import { shownLines } from "../base/text/shown";
+import { codeContextOf } from "../report/code-context";
+import { DEFAULT_IMPL } from "../report/run-commands";
+import { pageOfRun } from "../report/timeline/run-page";
+import { pageParts } from "../report/page-parts";
+import { paintFor } from "../report/terminal/paint";
+import { problemsText, warningsText } from "../report/problems";
+import { summaryText } from "../report/terminal/summary";
+import { widthOf } from "../report/terminal/width";
+import { compile, interfaceOf } from "../run/gate/compile";
+import { endOf } from "../run/order/early-stop";
+import { runSuiteWith } from "../run/suite/suite";
+import { findScenario, labPart, protocolOfLab, scenariosOf } from "../course/registry";
+import { serviceFiles } from "../course/roles";
+import { checkEdits } from "../stories/library";
+import { MemoryTree } from "../submission/memory-tree";
+import { Sources } from "../submission/sources";
 import { drive } from "./hand/driver";
 import type {
   TestRequest,
@@ -32,7 +33,8 @@ import type {
   ToSuite,
 } from "./messages";
 import { rowOf } from "./test-row";
-import { firstToFix, withRunReport, type ExplainedResult } from "../explain/index";
+import { firstToFix } from "../explain/first-to-fix";
+import { withRunReport, type ExplainedResult } from "../explain/explain";
 import { startRunners, WorkerPool } from "./worker-pool";
 
 const JOBS = Math.min(navigator.hardwareConcurrency, 8);

@@ -1,17 +1,15 @@
 /** Turns a test's result into a row of the page's list of tests. */
-import { counted, line, paragraph } from "../base/index";
-import { traceOf, type ExplainedResult } from "../explain/index";
-import {
-  briefBackground,
-  briefEnding,
-  codeContextOf,
-  DEFAULT_IMPL,
-  logSection,
-  notStartedText,
-  paintFor,
-  printedIn,
-  replayLine,
-} from "../report/index";
+import { counted } from "../base/text/counted";
+import { line, paragraph } from "../base/text/shown";
+import { traceOf } from "../explain/parsed-trace";
+import type { ExplainedResult } from "../explain/explain";
+import { briefBackground, briefEnding } from "../report/brief-failure";
+import { codeContextOf } from "../report/code-context";
+import { DEFAULT_IMPL } from "../report/run-commands";
+import { logSection, replayLine } from "../report/failure";
+import { notStartedText } from "../report/terminal/not-started";
+import { paintFor } from "../report/terminal/paint";
+import { printedIn } from "../report/terminal/server-logs";
 import type { TestRow } from "./messages";
 
 const paint = paintFor(true);

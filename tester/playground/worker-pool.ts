@@ -1,8 +1,9 @@
 /** The playground's `Runner`, which uses web workers instead of child processes. */
 import pLimit from "p-limit";
-import type { Program } from "../engine/index";
-import { GivenUp, KitFault } from "../base/index";
-import type { Runner, RunReply, RunRequest } from "../run/index";
+import type { Program } from "../engine/realm/program";
+import { GivenUp, KitFault } from "../base/fault";
+import type { Runner } from "../run/runner";
+import type { RunReply, RunRequest } from "../run/child/child-messages";
 import type { Assets, FromRunner, ToRunner } from "./messages";
 import { startWorker } from "./start-worker";
 

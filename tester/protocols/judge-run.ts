@@ -2,16 +2,13 @@
  * Checks a run against all laws that apply to it. Each group of replicas is checked separately against the protocol's
  * laws.
  */
-import { groupsIn, GroupView, type EventOf, type TraceEvent } from "../engine/trace/index";
-import {
-  answeredByTheService,
-  judge,
-  LAWS_OF_ANY_CODE,
-  showsItsPoint,
-  type Judgment,
-  type Law,
-  type LawResult,
-} from "../laws/index";
+import { groupsIn, GroupView } from "../engine/trace/groups";
+import type { EventOf, TraceEvent } from "../engine/trace/event";
+import { answeredByTheService } from "../laws/answered-by-the-service";
+import { judge, type Judgment, type Law } from "../laws/law";
+import { LAWS_OF_ANY_CODE } from "../laws/laws";
+import { showsItsPoint } from "../laws/shows-its-point";
+import type { LawResult } from "../laws/violation";
 import type { Protocol } from "./protocol";
 import { lawsOf } from "./protocols";
 

@@ -1,7 +1,8 @@
-import type { Law } from "../laws/index";
+import type { Law } from "../laws/law";
 import type { Differences } from "../engine/cluster/protocol-differences";
 import type { ProtocolInterface } from "../engine/realm/entries";
-import type { MessageWords, Voting } from "../engine/trace/index";
+import type { MessageWords } from "../engine/trace/event-describer";
+import type { Voting } from "../engine/trace/majority";
 
 /** Titles and sources for laws and demands, keyed by name. */
 export type WordsOfLaws = Readonly<Record<string, Partial<Pick<Law, "title" | "source">>>>;

@@ -1,12 +1,9 @@
-import { demands, lawsWith, type Law } from "../laws/index";
-import {
-  Majority,
-  RAFT_NUMBERS,
-  withNumbers,
-  type EventOf,
-  type Numbers,
-  type TraceEvent,
-} from "../engine/trace/index";
+import { demands } from "../laws/demands";
+import { lawsWith } from "../laws/laws";
+import type { Law } from "../laws/law";
+import { Majority } from "../engine/trace/majority";
+import { RAFT_NUMBERS, withNumbers, type Numbers } from "../engine/trace/numbers";
+import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { plain } from "./plain/plain";
 import type { Protocol, WordsOfLaws } from "./protocol";
 import { px } from "./px/px";

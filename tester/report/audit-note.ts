@@ -2,11 +2,16 @@
  * Tells a student that a failed run was an audit (a passing run that the tester extended with faults), and lists the
  * faults.
  */
-import { line, listed, shown, type Shown } from "../base/index";
-import { findScenario, type Scenario } from "../course/index";
-import { Edits, nameOf, parseEdits, secondsOf, THREAD, type ContinuationAudit } from "../engine/trace/index";
-import { isEndedFromOutside, type RunOutcome } from "../run/index";
-import { storyNamed } from "../stories/index";
+import { line, listed, shown, type Shown } from "../base/text/shown";
+import { findScenario } from "../course/registry";
+import type { Scenario } from "../course/scenario";
+import { Edits } from "../engine/trace/edits";
+import { nameOf, secondsOf } from "../engine/trace/event";
+import { parseEdits, type ContinuationAudit } from "../engine/trace/edit";
+import { THREAD } from "../engine/trace/stalls";
+import { isEndedFromOutside } from "../run/child/runaway";
+import type { RunOutcome } from "../run/outcome";
+import { storyNamed } from "../stories/library";
 
 const LOSS_OF_A_GROUP = "cut power to one group and restarted a bare majority first";
 const STALLS_OF_A_LONE_SERVER = `sent overlapping requests while it could delay ${THREAD}s`;

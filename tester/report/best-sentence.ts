@@ -2,8 +2,8 @@
  * Chooses the sentences that explain a failure best. The terminal puts them above the code frame, and the page at its
  * top.
  */
-import { shown, type Shown } from "../base/index";
-import type { Failure, RunReport } from "../explain/index";
+import { shown, type Shown } from "../base/text/shown";
+import type { Failure, RunReport } from "../explain/run-report";
 import type { CodeContext } from "./code-context";
 
 export interface BestSentences {

@@ -2,8 +2,8 @@
  * Fits a failure report into a given number of rows. A terminal scrolls, so the report ends with what matters most: the
  * diagnosis and the code. `replay` and the timeline show everything that is left out.
  */
-import { joined, line, type Shown } from "../base/index";
-import type { Failure, RunReport } from "../explain/index";
+import { joined, line, type Shown } from "../base/text/shown";
+import type { Failure, RunReport } from "../explain/run-report";
 import { auditNote } from "./audit-note";
 import { bestSentences } from "./best-sentence";
 import {

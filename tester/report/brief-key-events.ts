@@ -2,8 +2,8 @@
  * Fits the events that led to a failure, and the servers' output, into a number of rows. The events get their rows
  * first.
  */
-import { line, shown, type Shown } from "../base/index";
-import type { Failure } from "../explain/index";
+import { line, shown, type Shown } from "../base/text/shown";
+import type { Failure } from "../explain/run-report";
 import { itemLine, logSection, listKeyEvents, type FailureOptions } from "./failure";
 import { rowsOf, type ReportPart } from "./terminal/rows";
 import { printLine, type Print } from "./terminal/server-logs";

@@ -1,10 +1,12 @@
 /**
  * Collects what an inspected run adds to a failure's report: the place in the code, and the output up to the mistake.
  */
-import type { EventOf, TraceEvent } from "../engine/trace/index";
-import { findCode, traceOf, type FoundCode, type InspectedResult, type RunReport } from "../explain/index";
-import { withoutKitWarnings } from "../run/index";
-import { IMPORTABLE } from "../submission/index";
+import type { EventOf, TraceEvent } from "../engine/trace/event";
+import { findCode, type FoundCode, type InspectedResult } from "../explain/locate/find-code";
+import { traceOf } from "../explain/parsed-trace";
+import type { RunReport } from "../explain/run-report";
+import { withoutKitWarnings } from "../run/last-events";
+import { IMPORTABLE } from "../submission/imports";
 import { printsIn, type Print } from "./terminal/server-logs";
 
 export interface CodeContext extends FoundCode {

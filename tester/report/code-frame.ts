@@ -1,13 +1,13 @@
 /** Formats code frames: consecutive lines of one function, with a marker and a note under one of them. */
 import { codeFrameColumns } from "@babel/code-frame";
-import { cutShown, line, shownLine, type Shown } from "../base/index";
-import { languageOfFile } from "../submission/index";
+import { cutShown, line, shownLine, type Shown } from "../base/text/shown";
+import { languageOfFile } from "../submission/languages";
 import { chooseFrames, windowsOf } from "./frame-windows";
 import { CODE_MAX, pathIn } from "./source-lines";
 import { columnsOf, cutTo, wrapLine } from "./terminal/wrap";
 import type { Paint } from "./terminal/paint";
 import { clipToRows } from "./terminal/rows";
-import type { Site } from "../explain/index";
+import type { Site } from "../explain/locate/site";
 
 /** The maximum height of a frame, including its heading. */
 const FRAME_ROWS = 20;

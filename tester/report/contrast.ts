@@ -1,7 +1,7 @@
-import type { Contrast } from "../run/index";
+import type { Contrast } from "../run/result";
 import { fitToWidth } from "./terminal/wrap";
-import { cutShown, line, shown, type Shown } from "../base/index";
-import { secondsOf } from "../engine/trace/index";
+import { cutShown, line, shown, type Shown } from "../base/text/shown";
+import { secondsOf } from "../engine/trace/event";
 import { replayCommand } from "./run-commands";
 import { WIDTH } from "./terminal/width";
 import type { TimelineMark } from "./timeline/timeline-data";

@@ -1,5 +1,5 @@
 /** Helpers that create and find DOM elements. */
-import { shownLines } from "../base/index";
+import { shownLines } from "../base/text/shown";
 
 /**
  * Creates an element. Control characters in its text are made visible, so that a submission can't affect the display.

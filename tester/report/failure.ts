@@ -1,9 +1,10 @@
 /** Formats a failed run for the terminal. */
-import type { Contrast, Smaller } from "../run/index";
+import type { Contrast, Smaller } from "../run/result";
 import { fitToWidth } from "./terminal/wrap";
-import { counted, cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/index";
-import { secondsOf } from "../engine/trace/index";
-import type { Failure, RunReport } from "../explain/index";
+import { counted } from "../base/text/counted";
+import { cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
+import { secondsOf } from "../engine/trace/event";
+import type { Failure, RunReport } from "../explain/run-report";
 import { linkCommand, replayCommand } from "./run-commands";
 import type { CodeContext } from "./code-context";
 import { codeFrames } from "./code-frame";

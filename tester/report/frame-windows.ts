@@ -1,6 +1,6 @@
 /** Chooses which lines the code frames show, so that they hold as much suspicion as their rows allow. */
-import { sumBy } from "../base/index";
-import type { Site } from "../explain/index";
+import { sumBy } from "../base/sum";
+import type { Site } from "../explain/locate/site";
 
 /** The most lines of one window. */
 const LINES_MAX = 19;

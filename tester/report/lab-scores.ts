@@ -1,7 +1,10 @@
 /** Scores the lab parts of a student's test run by the course's rules. */
-import { groupBy, sumBy } from "../base/index";
-import { courseRules, pointsElsewhere } from "../course/index";
-import { areAuditsMoot, LAB_POINTS, SAFETY, scorePart, type NamedTestScore, type PartScore } from "../score/index";
+import { groupBy } from "../base/group-by";
+import { sumBy } from "../base/sum";
+import { courseRules, pointsElsewhere } from "../course/registry";
+import { areAuditsMoot, scorePart, type NamedTestScore, type PartScore } from "../score/part-score";
+import { LAB_POINTS } from "../score/rules";
+import { SAFETY } from "../score/scale";
 
 /** `points` leaves out the hidden tests, which a handout doesn't include. */
 export interface LabScore extends PartScore {

@@ -1,13 +1,7 @@
-import {
-  ALL,
-  EventDescriber,
-  methodName,
-  nameOf,
-  secondsOf,
-  type NodeId,
-  type TraceEvent,
-} from "../engine/trace/index";
-import { protocolIn } from "../protocols/index";
+import { ALL } from "../engine/trace/turns";
+import { EventDescriber } from "../engine/trace/event-describer";
+import { methodName, nameOf, secondsOf, type NodeId, type TraceEvent } from "../engine/trace/event";
+import { protocolIn } from "../protocols/protocols";
 import {
   aligned,
   cutShown,
@@ -20,7 +14,7 @@ import {
   shownLine,
   trimmed,
   type Shown,
-} from "../base/index";
+} from "../base/text/shown";
 import { nodesIn } from "./nodes";
 import { wrapLine } from "./terminal/wrap";
 import { TOPIC_NAMES, topicOf, type Topic } from "./topics";

@@ -1,5 +1,6 @@
 /** Helpers for all HTML pages: escaping text, and building a self-contained document. */
-import { sha256, shown, shownLines } from "../base/index";
+import { sha256 } from "../base/platform/sha256";
+import { shown, shownLines } from "../base/text/shown";
 
 export interface PageParts {
   script: string;

@@ -1,4 +1,5 @@
-import { nodeOf, type NodeId, type TraceEvent } from "../engine/trace/index";
+import { nodeOf } from "../engine/trace/turns";
+import type { NodeId, TraceEvent } from "../engine/trace/event";
 
 /** Returns a run's servers, followed by the clerks. The events may start after a clerk's boot. */
 export function nodesIn(events: readonly TraceEvent[], servers: number): NodeId[] {

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { PageParts } from "./markup";
-import type { OutputName } from "../base/index";
-import { builtFilePath } from "../run/index";
+import type { OutputName } from "../base/outputs";
+import { builtFilePath } from "../run/kit-identity";
 
 /** Reads the built script and style sheet of a page. `page` is the name of their bundle. */
 export function pageParts(page: "history-page" | "timeline-page" | "live-page"): PageParts {

@@ -1,16 +1,11 @@
-import type { Violation } from "../run/index";
-import { displayed, shown } from "../base/index";
-import {
-  EventDescriber,
-  formatCall,
-  methodName,
-  nameOf,
-  parseJson,
-  partOf,
-  type JsonText,
-  type NodeId,
-  type TraceEvent,
-} from "../engine/trace/index";
+import type { Violation } from "../run/result";
+import { displayed } from "../base/text/displayed";
+import { shown } from "../base/text/shown";
+import { EventDescriber } from "../engine/trace/event-describer";
+import { formatCall } from "../engine/trace/operations";
+import { methodName, nameOf, type JsonText, type NodeId, type TraceEvent } from "../engine/trace/event";
+import { parseJson } from "../engine/trace/json-text";
+import { partOf } from "../engine/trace/turns";
 import { nodesIn } from "./nodes";
 
 /**

@@ -1,8 +1,8 @@
 /** Formats the problems that keep a submission from being tested: type errors, forbidden imports and missing files. */
-import type { Problem } from "../run/index";
+import type { Problem } from "../run/result";
 import { pathIn, quotedLine } from "./source-lines";
 import { fitToWidth } from "./terminal/wrap";
-import { line as words, paragraph, shown, shownLine, type Shown } from "../base/index";
+import { line as words, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
 import type { Paint } from "./terminal/paint";
 import { clipToRows, rowsOf } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";

@@ -1,6 +1,7 @@
-import { withSource, wordsOfLaw, type RunReport } from "../explain/index";
-import type { Violation } from "../run/index";
-import { line, paragraph, shown, type Shown } from "../base/index";
+import { withSource, type RunReport } from "../explain/run-report";
+import { wordsOfLaw } from "../explain/law-words";
+import type { Violation } from "../run/result";
+import { line, paragraph, shown, type Shown } from "../base/text/shown";
 import { adviceSection } from "./failure";
 
 /**

@@ -4,8 +4,8 @@
  * Readers must check `format` first. Adding a field keeps the format number; changing or removing one increments it.
  */
 import * as z from "zod";
-import { outcomeSchema, verdictSchema, violationSchema as violation } from "../run/index";
-import { count } from "../engine/trace/index";
+import { outcomeSchema, verdictSchema, violationSchema as violation } from "../run/outcome-schema";
+import { count } from "../engine/trace/bounded";
 
 const ms = z.number().nonnegative();
 

@@ -1,5 +1,9 @@
-import { linesOfFailure, waitText, type ExplainedResult, type ExplainedSuite } from "../explain/index";
-import { thoroughnessOfTests, type KitIdentity, type RunOutcome } from "../run/index";
+import { linesOfFailure } from "../explain/replay/failure-lines";
+import { waitText } from "../explain/diagnosis";
+import type { ExplainedResult, ExplainedSuite } from "../explain/explain";
+import { thoroughnessOfTests } from "../run/thoroughness";
+import type { KitIdentity } from "../run/result";
+import type { RunOutcome } from "../run/outcome";
 // Import only the type, so that the schema library is loaded only by code that reads such a file.
 import type { Results } from "./results-schema";
 import { labScores } from "./lab-scores";

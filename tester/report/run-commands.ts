@@ -1,5 +1,7 @@
 /** The commands that a report suggests for a run. */
-import { BUILT, fnv1a, line, shownLine, type Shown } from "../base/index";
+import { BUILT } from "../base/outputs";
+import { fnv1a } from "../base/fnv1a";
+import { line, shownLine, type Shown } from "../base/text/shown";
 
 export const DEFAULT_IMPL = "starter";
 

@@ -1,7 +1,8 @@
 /** Formats the warnings of a suite's runs. */
-import { line, listed, paragraph, shown, type Shown } from "../base/index";
-import { warningsIn, type SuiteResult } from "../run/index";
-import { THREAD, untriedLocksIn } from "../engine/trace/index";
+import { line, listed, paragraph, shown, type Shown } from "../base/text/shown";
+import { warningsIn } from "../run/outcome";
+import type { SuiteResult } from "../run/result";
+import { THREAD, untriedLocksIn } from "../engine/trace/stalls";
 import { warningsText } from "./problems";
 
 /** More warnings would push the results off the screen. */

@@ -1,8 +1,10 @@
 /** Turns locations in a submission's files into clickable paths and quoted source lines. */
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { cutShown, decodeText, dressed, line, paragraph, shownLine, trimmed, type Shown } from "../base/index";
-import { isLent, languageOfFile } from "../submission/index";
+import { cutShown, dressed, line, paragraph, shownLine, trimmed, type Shown } from "../base/text/shown";
+import { decodeText } from "../base/text/decode";
+import { isLent } from "../submission/lent";
+import { languageOfFile } from "../submission/languages";
 import { cutTo, wrapLine } from "./terminal/wrap";
 
 /** A longer source line is cut, so that generated code can't fill the screen. */

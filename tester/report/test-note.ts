@@ -1,10 +1,12 @@
 /** Says what a failed test did, and where to read it. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { line, projectRoot, shownLine, type Shown } from "../base/index";
-import { findScenario, isScenario, labPart, type Scenario } from "../course/index";
-import { parseEdits } from "../engine/trace/index";
-import type { RunOutcome } from "../run/index";
+import { line, shownLine, type Shown } from "../base/text/shown";
+import { projectRoot } from "../base/kit-root";
+import { findScenario, labPart } from "../course/registry";
+import { isScenario, type Scenario } from "../course/scenario";
+import { parseEdits } from "../engine/trace/edit";
+import type { RunOutcome } from "../run/outcome";
 
 /** Returns the file that defines a test, which may be in another lab part. Hidden and generated tests have none. */
 export function fileOfTest({ lab, title, body, script, isHidden }: Scenario): string | undefined {

@@ -1,4 +1,4 @@
-import type { TraceEvent } from "../engine/trace/index";
+import type { TraceEvent } from "../engine/trace/event";
 
 /** The topics of log lines, with their descriptions, in display order. */
 const TOPICS = {

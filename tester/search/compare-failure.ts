@@ -4,20 +4,17 @@
 import { contrastTo } from "./contrast/nearest-pass";
 import { shrinkRun } from "./shrink/shrinker";
 import { describeRunSize } from "./shrink/describe-run";
-import { GivenUp } from "../base/index";
-import {
-  COMPARE_TRACE_MAX,
-  CONTRAST_SHARE,
-  isStuck,
-  SearchBudget,
-  SHRINK_WITHIN_S,
-  type Compared,
-  type Comparer,
-  type Runner,
-  type SearchPlan,
-} from "../run/index";
-import { parseToken, type RunName } from "../course/index";
-import { withRunReport, type ExplainedResult } from "../explain/index";
+import { GivenUp } from "../base/fault";
+import { COMPARE_TRACE_MAX, CONTRAST_SHARE, SHRINK_WITHIN_S } from "../run/limits";
+import { isStuck } from "../run/order/early-stop";
+import { SearchBudget } from "../run/search/budget";
+import type { Compared } from "../run/result";
+import type { Comparer } from "../run/suite/options";
+import type { Runner } from "../run/runner";
+import type { SearchPlan } from "../run/search/search";
+import { parseToken } from "../course/token";
+import type { RunName } from "../course/run-name";
+import { withRunReport, type ExplainedResult } from "../explain/explain";
 
 interface CompareListener {
   begins(): void;

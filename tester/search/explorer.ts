@@ -1,21 +1,17 @@
 /** The strategy of `raftlab explore`, which runs every schedule within given bounds. A journal lets it resume. */
 import { join } from "node:path";
-import { BUILT, projectRoot, sumBy } from "../base/index";
-import { labPart } from "../course/index";
-import type { Program } from "../engine/index";
-import { isSameEdit, printEdits } from "../engine/trace/index";
-import {
-  batchesOf,
-  kitHashes,
-  search,
-  withPool,
-  type Choice,
-  type PoolOptions,
-  type RunOutcome,
-  type RunReply,
-  type RunRequest,
-  type Strategy,
-} from "../run/index";
+import { BUILT } from "../base/outputs";
+import { projectRoot } from "../base/kit-root";
+import { sumBy } from "../base/sum";
+import { labPart } from "../course/registry";
+import type { Program } from "../engine/realm/program";
+import { isSameEdit, printEdits } from "../engine/trace/edit";
+import { batchesOf, search, type Strategy } from "../run/search/search";
+import { kitHashes } from "../run/kit-identity";
+import { withPool, type PoolOptions } from "../run/child/with-pool";
+import type { Choice } from "../run/choices";
+import type { RunOutcome } from "../run/outcome";
+import type { RunReply, RunRequest } from "../run/child/child-messages";
 import { searchJournal } from "./journal";
 
 const BATCH = 100;

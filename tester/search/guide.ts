@@ -3,10 +3,15 @@
  * of the submission, and may break a diagnosis rule. The search replays a run up to a rare situation, branch or broken
  * rule, and then continues with new faults.
  */
-import { isWalkable, scenariosOf, scopeIn, settingOf, type RunName } from "../course/index";
-import { drawWalk, thoroughnessOf, walkEventsOf, type Situation, type Thoroughness } from "../run/index";
-import type { Stream } from "../engine/index";
-import { parseEdits, printEdits } from "../engine/trace/index";
+import { isWalkable } from "../course/walks";
+import { scenariosOf, scopeIn } from "../course/registry";
+import { settingOf } from "../course/setting";
+import type { RunName } from "../course/run-name";
+import { drawWalk, walkEventsOf } from "../run/search/walks";
+import { thoroughnessOf, type Thoroughness } from "../run/thoroughness";
+import type { Situation } from "../run/situations";
+import type { Stream } from "../engine/sim/random";
+import { parseEdits, printEdits } from "../engine/trace/edit";
 
 /** One out of every `FRESH_RUN_EVERY` runs starts from scratch, with a new seed. */
 const FRESH_RUN_EVERY = 2;

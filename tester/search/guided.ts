@@ -3,23 +3,23 @@
  * search.
  */
 import { join } from "node:path";
-import { BUILT, Checkpoint, projectRoot } from "../base/index";
+import { BUILT } from "../base/outputs";
+import { Checkpoint } from "../base/checkpoint";
+import { projectRoot } from "../base/kit-root";
 import { Guide, walksOf, type Knowledge, type Reached, type GuidedTest } from "./guide";
-import {
-  kitIdentity,
-  NEVER,
-  search,
-  SearchBudget,
-  withPool,
-  type PoolOptions,
-  type RunReply,
-  type RunRequest,
-  type Strategy,
-  type Thoroughness,
-} from "../run/index";
-import { findScenario, labsIn, scenariosOf, type ListedScenario, type RunName } from "../course/index";
-import { Randomness, type Program, type Stream } from "../engine/index";
-import { traceOf } from "../explain/index";
+import { kitIdentity } from "../run/kit-identity";
+import { NEVER } from "../run/branch-log";
+import { search, type Strategy } from "../run/search/search";
+import { SearchBudget } from "../run/search/budget";
+import { withPool, type PoolOptions } from "../run/child/with-pool";
+import type { RunReply, RunRequest } from "../run/child/child-messages";
+import type { Thoroughness } from "../run/thoroughness";
+import { findScenario, scenariosOf } from "../course/registry";
+import { labsIn, type ListedScenario } from "../course/choose-tests";
+import type { RunName } from "../course/run-name";
+import { Randomness, type Stream } from "../engine/sim/random";
+import type { Program } from "../engine/realm/program";
+import { traceOf } from "../explain/parsed-trace";
 import { auditAt, brokenRulesIn, type Suspicion } from "./suspicions";
 
 /**

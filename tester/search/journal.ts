@@ -1,4 +1,4 @@
-import { Journal } from "../base/index";
+import { Journal } from "../base/journal";
 
 /**
  * Opens the journal of `raftlab explore`, which lists the schedules whose extensions have all been run. An invalid line

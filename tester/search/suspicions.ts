@@ -1,8 +1,10 @@
 /** Runs the diagnosis on passing runs. A rule that such a run breaks guides the search, but never affects a verdict. */
-import type { Stream } from "../engine/index";
-import { parseEdits, printEdits, type EventOf, type TraceEvent } from "../engine/trace/index";
-import { brokenRules, type Broken } from "../explain/index";
-import { majorityIn, protocolIn } from "../protocols/index";
+import type { Stream } from "../engine/sim/random";
+import { parseEdits, printEdits } from "../engine/trace/edit";
+import type { EventOf, TraceEvent } from "../engine/trace/event";
+import { brokenRules } from "../explain/explainers";
+import type { Broken } from "../explain/diagnosis";
+import { majorityIn, protocolIn } from "../protocols/protocols";
 
 export interface Suspicion extends Pick<Broken, "rule" | "words" | "source" | "what"> {
   token: string;

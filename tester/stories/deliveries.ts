@@ -1,5 +1,5 @@
 /** Reads from a trace which messages arrived late or again, for the goals of stories. */
-import type { Delivery, RunView } from "../laws/index";
+import type { Delivery, RunView } from "../laws/goals/run-view";
 
 export function isCopy({ arrived }: Delivery): boolean {
   return arrived.kind === "deliver" && arrived.copy > 0;

@@ -2,7 +2,7 @@
  * Which runs are generated belongs to the kit's version. This file tells which version can repeat a token that this one
  * can't (docs/reference/stability.md).
  */
-import { ofKind, type Edit } from "../engine/trace/index";
+import { ofKind, type Edit } from "../engine/trace/edit";
 
 /** The minor version that last changed what a walk does. Every walk's token ends in it: `g3.17v7`. */
 export const EDITION = 7;

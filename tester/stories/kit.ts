@@ -1,6 +1,6 @@
 /** What most stories need. */
-export type { NodeId } from "../engine/trace/index";
-export { goal, type Goal } from "../laws/index";
+export type { NodeId } from "../engine/trace/event";
+export { goal, type Goal } from "../laws/goals/goal";
 export * from "./odds";
 export type { Stage } from "./stage";
 export type { Story } from "./story";

@@ -1,5 +1,5 @@
 /** Looks up the stories by their names in tokens. */
-import { ofKind, parseEdits } from "../engine/trace/index";
+import { ofKind, parseEdits } from "../engine/trace/edit";
 import { RETIRED } from "./editions";
 import * as listed from "./list";
 import { stallsIn } from "./stalls/stalls";

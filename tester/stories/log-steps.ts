@@ -1,5 +1,5 @@
 /** The steps that make the logs grow until a server is far behind, or until the servers compact them. */
-import type { NodeId } from "../engine/trace/index";
+import type { NodeId } from "../engine/trace/event";
 import type { Stage } from "./stage";
 import { HEARTBEAT_MS } from "./times";
 

@@ -3,7 +3,8 @@
  * over.
  */
 import type { ServiceInterface } from "../engine/realm/entries";
-import { isWrite, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/index";
+import { isWrite } from "../engine/trace/operations";
+import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 
 export class Operations {
   private readonly byClient = new Map<NodeId, EventOf<"invoke">>();

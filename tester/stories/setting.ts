@@ -1,6 +1,6 @@
 /** What a test's settings allow a story to do. */
 import type { ServiceInterface } from "../engine/realm/entries";
-import type { Json } from "../engine/trace/index";
+import type { Json } from "../engine/trace/json-value";
 
 /** The name of an operation, followed by its arguments: `["put", "x", "1"]`. */
 export type OperationCall = readonly [op: string, ...args: Json[]];

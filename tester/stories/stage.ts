@@ -4,7 +4,7 @@ import type { Hold } from "../engine/cluster/verbs";
 import { giveHeadStart } from "../engine/faults/steering";
 import type { Message, Selector } from "../engine/net/message";
 import type { Stream } from "../engine/sim/random";
-import type { NodeId, TraceEvent } from "../engine/trace/index";
+import type { NodeId, TraceEvent } from "../engine/trace/event";
 import { ClerkWorkload } from "./clerk-workload";
 import { EVENLY } from "./odds";
 import type { Setting } from "./setting";

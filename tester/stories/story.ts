@@ -2,8 +2,8 @@
  * Defines a story: a sequence of faults that checks one property, using none of the program's fields
  * (docs/internals/search.md#stories).
  */
-import type { NodeId } from "../engine/trace/index";
-import type { Goal } from "../laws/index";
+import type { NodeId } from "../engine/trace/event";
+import type { Goal } from "../laws/goals/goal";
 import type { Family } from "../score/families";
 import type { Feature, Setting, Subject } from "./setting";
 import type { Stage } from "./stage";

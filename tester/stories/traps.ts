@@ -6,7 +6,7 @@ import type { ClusterEngine } from "../engine/cluster/cluster";
 import type { Trap, Until } from "../engine/cluster/stalls";
 import type { Window } from "../engine/realm/mailbox";
 import type { Stream } from "../engine/sim/random";
-import type { NodeId } from "../engine/trace/index";
+import type { NodeId } from "../engine/trace/event";
 
 /**
  * The chance of a stall in an untried window. None is certain, because a stall hides its thread's later windows for a

@@ -4,7 +4,7 @@
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import { Demands } from "../engine/cluster/demands";
 import { Groups, type GroupDemands } from "../engine/cluster/groups";
-import type { EventOf, NodeId } from "../engine/trace/index";
+import type { EventOf, NodeId } from "../engine/trace/event";
 import { RARELY } from "./odds";
 import { HEARTBEAT_MS } from "./times";
 

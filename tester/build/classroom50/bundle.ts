@@ -3,9 +3,11 @@
  * tests.
  */
 import { basename } from "node:path";
-import { outputsOf, packagesFor, projectRoot, readUnixText } from "../../base/index";
-import { kitVersion } from "../../run/index";
-import { DECLARATIONS } from "../../submission/index";
+import { outputsOf, packagesFor } from "../../base/outputs";
+import { projectRoot } from "../../base/kit-root";
+import { readUnixText } from "../../base/read-text";
+import { kitVersion } from "../../run/kit-identity";
+import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { bundleInMemory, shippedPath } from "../bundling";
 import type { Release } from "../course/release";
 import { insideFiles } from "../inside-files";

@@ -1,17 +1,11 @@
 /** Computes the students' view of the course: only the released lab parts, with no mention of the hidden tests. */
 import type { Plugin } from "esbuild";
-import { sumBy, UsageError } from "../../base/index";
-import {
-  ELSEWHERE,
-  everyTestOf,
-  fullName,
-  labNames,
-  partsNamed,
-  resolveDefaults,
-  scenariosOf,
-  type ListedScenario,
-} from "../../course/index";
-import { courseSettings, type Settings } from "../../grade/index";
+import { sumBy } from "../../base/sum";
+import { UsageError } from "../../base/usage-error";
+import { ELSEWHERE, everyTestOf, labNames, scenariosOf } from "../../course/registry";
+import { fullName, partsNamed, type ListedScenario } from "../../course/choose-tests";
+import { resolveDefaults } from "../../course/defaults";
+import { courseSettings, type Settings } from "../../grade/settings";
 import type { TestSettings } from "../../settings";
 import { findLabs, type LabFiles } from "./lab-files";
 import { LAB_LIST, labList, withTexts } from "./lab-list";

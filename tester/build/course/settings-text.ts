@@ -2,7 +2,7 @@
  * Generates raftlab.config.ts from its values. This drops the instructor's comments and code, which may mention hidden
  * tests.
  */
-import type { Settings } from "../../grade/index";
+import type { Settings } from "../../grade/settings";
 
 const TYPES: Readonly<Record<keyof Settings, string>> = {
   bounds: "Bounds",

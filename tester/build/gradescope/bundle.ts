@@ -1,15 +1,14 @@
 /** Packs the grader as a Gradescope autograder zip. */
 import { zipSync, type Zippable, type ZippableFile } from "fflate";
-import { packagesFor, readFiles, readUnixText, UsageError } from "../../base/index";
-import { currentCourse } from "../../course/index";
-import { kitVersion } from "../../run/index";
-import {
-  DECLARATIONS,
-  loadLanguages,
-  versionDifference,
-  type ByLanguage,
-  type LentReplica,
-} from "../../submission/index";
+import { packagesFor } from "../../base/outputs";
+import { readFiles, readUnixText } from "../../base/read-text";
+import { UsageError } from "../../base/usage-error";
+import { currentCourse } from "../../course/course";
+import { kitVersion } from "../../run/kit-identity";
+import { DECLARATIONS } from "../../submission/type-check/declarations";
+import { loadLanguages, type ByLanguage } from "../../submission/languages";
+import { versionDifference } from "../../submission/course-version";
+import type { LentReplica } from "../../submission/lent";
 import { builtGrader } from "../bundling";
 import { insideFiles } from "../inside-files";
 import { LICENSES, licenseSection } from "../licenses";

@@ -1,21 +1,13 @@
 /** Generates the students' repository from the kit's files alone, so the same kit always gives the same bytes. */
-import { join } from "node:path";
-import {
-  builtPath,
-  jsonFile,
-  OUTPUTS,
-  outputsOf,
-  projectRoot,
-  readFiles,
-  readJson,
-  readText,
-  type FolderContents,
-} from "../../base/index";
-import { DECLARATIONS } from "../../submission/index";
+import { builtPath, OUTPUTS, outputsOf } from "../../base/outputs";
+import { jsonFile } from "../../base/text/json";
+import { projectRoot } from "../../base/kit-root";
+import { readFiles, readJson, readText } from "../../base/read-text";
+import type { FolderContents } from "../../base/written-folder";
+import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { filesAt } from "../course/lab-files";
 import { LAB_LIST } from "../course/lab-list";
 import type { Release } from "../course/release";
-import { readSource } from "../entries";
 import { insideFiles } from "../inside-files";
 import { LAUNCHER } from "../lab-scripts";
 import { closureOf } from "../sources";
@@ -81,9 +73,7 @@ function labSources({ root, texts }: Release): string[] {
 function testerSourcesOf({ root, texts }: Release): HandoutFile[] {
   const programs = outputsOf("package").filter((name) => OUTPUTS[name].runner !== "build");
   const sources = closureOf(root, [...programs.map((name) => OUTPUTS[name].entry), ...DECLARATIONS], texts);
-  // The entries also list files that students don't get, so these copies import each file directly.
-  const direct = [...sources].map((path): HandoutFile => [path, readSource(root, join(root, path))]);
-  return [...direct, ...readFiles(root, [...insideFiles(root), LAUNCHER, FORWARDER]), ...texts];
+  return [...readFiles(root, [...sources, ...insideFiles(root), LAUNCHER, FORWARDER]), ...texts];
 }
 
 function contentsOf(files: readonly HandoutFile[]): Map<string, Buffer> {

@@ -1,6 +1,6 @@
 /** Adapts the students' pages to the limits and the dialect of their course (raftlab.config.ts). */
-import { dialects } from "../../protocols/index";
-import type { Settings } from "../../grade/index";
+import { dialects } from "../../protocols/protocols";
+import type { Settings } from "../../grade/settings";
 import { withBounds } from "./quoted-limits";
 
 /** Adapts a page to a dialect of Raft. @throws Error if a passage to replace doesn't appear exactly once */

@@ -1,9 +1,8 @@
 /** Generates the types of raftlab/kit and raftlab/testing, for editors in a handout that lacks the tester's sources. */
 import { join, posix } from "node:path";
 import ts from "typescript";
-import { DECLARATIONS } from "../../submission/index";
+import { DECLARATIONS } from "../../submission/type-check/declarations";
 import type { Release } from "../course/release";
-import { readSource } from "../entries";
 import { closureOf, importsOf } from "../sources";
 
 const ENTRIES = ["tester/kit.ts", "tester/cli/own/testing.ts"];
@@ -36,9 +35,7 @@ function declarationOf(program: ts.Program, path: string): string {
 export function declarationsOf({ root }: Release): Map<string, string> {
   // One file at a time would be faster, but would lose inferred types, such as those of a trace's events.
   const sources = [...closureOf(root, ENTRIES, undefined, "tester/")].map((file) => join(root, file));
-  const host = ts.createCompilerHost(OPTIONS);
-  host.readFile = (path) => readSource(root, join(path));
-  const program = ts.createProgram(sources, OPTIONS, host);
+  const program = ts.createProgram(sources, OPTIONS);
   const declarations = new Map<string, string>();
   const files = new Set(ENTRIES);
   // Files that are added to the set during the loop are visited too.

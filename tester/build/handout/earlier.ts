@@ -1,8 +1,12 @@
 /** Reads the options of the handout in a folder, so that omitting a flag doesn't change what students have. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { parsedJson, readTextOrEmpty, SUMS, UsageError } from "../../base/index";
-import { currentCourse, labNames } from "../../course/index";
+import { parsedJson } from "../../base/text/json";
+import { readTextOrEmpty } from "../../base/read-text";
+import { SUMS } from "../../base/written-folder";
+import { UsageError } from "../../base/usage-error";
+import { currentCourse } from "../../course/course";
+import { labNames } from "../../course/registry";
 import { labsFrom } from "../course/release";
 
 export interface HandoutOptions {

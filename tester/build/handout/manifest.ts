@@ -2,7 +2,7 @@
  * Generates a handout's package.json and its lock file. The packages are pinned to the versions that the kit was tested
  * with.
  */
-import { jsonFile } from "../../base/index";
+import { jsonFile } from "../../base/text/json";
 import type { Release } from "../course/release";
 import { labHooks, labScripts } from "../lab-scripts";
 import { lockFor } from "../lock-part.cjs";

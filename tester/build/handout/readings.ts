@@ -1,12 +1,12 @@
 /** Collects the pages and images that students get for the released lab parts. */
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { defaultLabs, labPart } from "../../course/index";
+import { defaultLabs, labPart } from "../../course/registry";
 import { filesAt, isSecret } from "../course/lab-files";
 import { CODE } from "../course/lab-source";
 import type { Release } from "../course/release";
 import { forCourse } from "./course-text";
-import { readText } from "../../base/index";
+import { readText } from "../../base/read-text";
 
 const README = "tester/build/handout/README.md";
 

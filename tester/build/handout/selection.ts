@@ -1,5 +1,5 @@
 /** Lists what a handout gets from the kit. See docs/internals/design/build.md#what-a-handout-contains. */
-import { BUILT } from "../../base/index";
+import { BUILT } from "../../base/outputs";
 
 /**
  * Files and folders that are copied unchanged. The labs and the starter aren't listed, because they depend on the

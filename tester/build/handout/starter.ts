@@ -1,8 +1,11 @@
 /** Chooses the starter files of the released lab parts. */
 import { existsSync } from "node:fs";
 import { join, posix } from "node:path";
-import { kitRoot, projectRoot, readText, UsageError } from "../../base/index";
-import { dependenciesOf, isLab, labNames, labPart } from "../../course/index";
+import { kitRoot, projectRoot } from "../../base/kit-root";
+import { readText } from "../../base/read-text";
+import { UsageError } from "../../base/usage-error";
+import { dependenciesOf } from "../../course/lab-part";
+import { isLab, labNames, labPart } from "../../course/registry";
 import { filesAt } from "../course/lab-files";
 import type { Release } from "../course/release";
 import { WHERE_THEY_BELONG } from "../course/unused-files";

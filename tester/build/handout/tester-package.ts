@@ -4,8 +4,10 @@
  */
 import { createHash } from "node:crypto";
 import { basename } from "node:path";
-import { jsonFile, outputsOf, packagesFor, readFiles } from "../../base/index";
-import { DECLARATIONS } from "../../submission/index";
+import { jsonFile } from "../../base/text/json";
+import { outputsOf, packagesFor } from "../../base/outputs";
+import { readFiles } from "../../base/read-text";
+import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { bundleInMemory, shippedPath } from "../bundling";
 import type { Release } from "../course/release";
 import { insideFiles } from "../inside-files";

@@ -4,16 +4,13 @@
  */
 import { join, relative } from "node:path";
 import ts from "typescript";
-import {
-  isUsageError,
-  machineSentence,
-  mistakeAt,
-  mistakeIn,
-  OUTPUTS,
-  outputsOf,
-  SETTINGS_FILE,
-} from "../../base/index";
-import { exportsOf, exportsOfSource, MAPPED, objectionToShape } from "../../grade/index";
+import { isUsageError } from "../../base/usage-error";
+import { machineSentence } from "../../base/machine-error";
+import { mistakeAt, mistakeIn } from "../../base/mistake";
+import { OUTPUTS, outputsOf } from "../../base/outputs";
+import { SETTINGS_FILE } from "../../base/kit-root";
+import { exportsOf, exportsOfSource, MAPPED } from "../../grade/course-code";
+import { objectionToShape } from "../../grade/settings";
 import { buildOutputs, bundleInMemory } from "../bundling";
 import { mistakeInSettings } from "./whole-settings";
 

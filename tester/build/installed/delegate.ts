@@ -2,7 +2,8 @@
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join, resolve } from "node:path";
-import { builtPath, kitRoot, type OutputName } from "../../base/index";
+import { builtPath, type OutputName } from "../../base/outputs";
+import { kitRoot } from "../../base/kit-root";
 import { findCourse } from "./find-course";
 
 /**

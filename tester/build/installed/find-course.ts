@@ -1,7 +1,9 @@
 /** Finds the course folder that a command or a script belongs to. */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
-import { parsedJson, SETTINGS_FILE, UsageError } from "../../base/index";
+import { parsedJson } from "../../base/text/json";
+import { SETTINGS_FILE } from "../../base/kit-root";
+import { UsageError } from "../../base/usage-error";
 
 export interface Manifest {
   name?: string;

@@ -2,8 +2,9 @@
  * Infers the release of a course that doesn't set `defaults`. Only the course's own sources count. An upgrade rewrites
  * package.json, the lock file and `vendor/`, and a clone lacks `.raftlab/` and the grades.
  */
-import { readTextOrEmpty, SETTINGS_FILE } from "../../base/index";
-import { LAST_UNRECORDED } from "../../course/index";
+import { readTextOrEmpty } from "../../base/read-text";
+import { SETTINGS_FILE } from "../../base/kit-root";
+import { LAST_UNRECORDED } from "../../course/defaults";
 import type { CourseSettings, DefaultsRelease } from "../../settings";
 import { filesAt } from "../course/lab-files";
 

@@ -1,6 +1,9 @@
 /** The files of a new course. */
 import { resolve } from "node:path";
-import { BUILT, jsonFile, readText, SETTINGS_FILE } from "../../base/index";
+import { BUILT } from "../../base/outputs";
+import { jsonFile } from "../../base/text/json";
+import { readText } from "../../base/read-text";
+import { SETTINGS_FILE } from "../../base/kit-root";
 import type { Scope } from "../../settings";
 import { versionFiles } from "../version-files";
 

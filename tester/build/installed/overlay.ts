@@ -2,7 +2,12 @@
 import { createHash } from "node:crypto";
 import { symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { BUILT, makeFolder, packageFolder, readFiles, SETTINGS_FILE, SITE_PARTS, UsageError } from "../../base/index";
+import { BUILT, SITE_PARTS } from "../../base/outputs";
+import { makeFolder } from "../../base/make-folder";
+import { packageFolder } from "../../base/packages";
+import { readFiles } from "../../base/read-text";
+import { SETTINGS_FILE } from "../../base/kit-root";
+import { UsageError } from "../../base/usage-error";
 import { filesAt } from "../course/lab-files";
 import { packedFiles } from "./packed-files";
 import { manifestIn, wantedBy } from "./find-course";

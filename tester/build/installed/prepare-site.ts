@@ -1,5 +1,6 @@
 /** Builds the site's assets before a checkout is packed. npm's `prepare` and `raftlab init` run this. */
-import { kitRoot, UsageError } from "../../base/index";
+import { kitRoot } from "../../base/kit-root";
+import { UsageError } from "../../base/usage-error";
 import { installRest } from "../install-rest";
 import { siteParts } from "../site-parts";
 

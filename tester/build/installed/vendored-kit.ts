@@ -2,7 +2,9 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, join } from "node:path";
-import { builtPath, readFiles, UsageError } from "../../base/index";
+import { builtPath } from "../../base/outputs";
+import { readFiles } from "../../base/read-text";
+import { UsageError } from "../../base/usage-error";
 import { packageTarball } from "../tarball";
 import { manifestIn } from "./find-course";
 import { pathOfSpec } from "./new-course";

@@ -2,12 +2,17 @@
 import { existsSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { builtPath, mistakeAt, readTextOrEmpty, SETTINGS_FILE, type UsageError } from "../../base/index";
-import { exportsOfSource, type Settings } from "../../grade/index";
+import { builtPath } from "../../base/outputs";
+import { mistakeAt } from "../../base/mistake";
+import { readTextOrEmpty } from "../../base/read-text";
+import { SETTINGS_FILE } from "../../base/kit-root";
+import type { UsageError } from "../../base/usage-error";
+import { exportsOfSource } from "../../grade/course-code";
+import type { Settings } from "../../grade/settings";
 import type { CourseSettings, DefaultsRelease } from "../../settings";
 import { SETTING_NAMES, settingsText } from "../course/settings-text";
 import { inferredRelease } from "./inferred-release";
-import { resolveDefaults } from "../../course/index";
+import { resolveDefaults } from "../../course/defaults";
 
 type Values = Record<string, unknown>;
 

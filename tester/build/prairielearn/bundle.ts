@@ -1,7 +1,9 @@
 /**
  * Generates the grader for PrairieLearn. Its image must be public, so the hidden tests go into the course's own files.
  */
-import { jsonFile, readJson, readUnixText, sha256 } from "../../base/index";
+import { jsonFile } from "../../base/text/json";
+import { readJson, readUnixText } from "../../base/read-text";
+import { sha256 } from "../../base/platform/sha256";
 import { builtGrader } from "../bundling";
 import { publicImageFiles } from "../classroom50/bundle";
 import type { Release } from "../course/release";

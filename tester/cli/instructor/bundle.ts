@@ -3,42 +3,34 @@
  * carry.
  */
 import { readFileSync } from "node:fs";
-import { counted, isFile, kitRoot, line, shown, shownLine, UsageError } from "../../base/index";
-import {
-  BUNDLED_NODE,
-  classroom50Files,
-  droppedOptions,
-  gradescopeBundle,
-  prairielearnFiles,
-  releaseOf,
-  zipOf,
-} from "../../build/index";
-import { EXIT } from "../../run/index";
-import { checkSandboxKind, memoryFrom } from "../../run/sandbox/index";
-import {
-  argumentsOf,
-  choicesIn,
-  isWeighted,
-  lateRuleFrom,
-  machineZoneName,
-  namesWith,
-  noteOlderDefaults,
-  pinDeadline,
-  planFrom,
-  replicaFrom,
-  tellList,
-  tellOfUnusedCredit,
-  testsOf,
-  writeWhole,
-  zoneNamed,
-  type Choices,
-  type ChoiceTexts,
-  type GradingPlan,
-  type LabPlan,
-} from "../../grade/index";
+import { counted } from "../../base/text/counted";
+import { isFile } from "../../base/disk";
+import { kitRoot } from "../../base/kit-root";
+import { line, shown, shownLine } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
+import { BUNDLED_NODE } from "../../build/gradescope/node";
+import { classroom50Files } from "../../build/classroom50/bundle";
+import { droppedOptions } from "../../build/earlier-bundle";
+import { gradescopeBundle, zipOf } from "../../build/gradescope/bundle";
+import { prairielearnFiles } from "../../build/prairielearn/bundle";
+import { releaseOf } from "../../build/course/release";
+import { EXIT } from "../../run/outcome";
+import { checkSandboxKind, memoryFrom } from "../../run/sandbox/choose-confinement";
+import { argumentsOf, choicesIn, namesWith, type Choices, type ChoiceTexts } from "../../grade/options";
+import { isWeighted } from "../../grade/settings";
+import { lateRuleFrom, pinDeadline } from "../../grade/rules";
+import { machineZoneName, zoneNamed } from "../../grade/time/zone";
+import { noteOlderDefaults, tellList } from "../../grade/listener";
+import { planFrom, replicaFrom, tellOfUnusedCredit } from "../../grade/class/plan-options";
+import { testsOf } from "../../grade/result";
+import { writeWhole } from "../../grade/class/result-files";
+import type { GradingPlan, LabPlan } from "../../grade/plan";
 import { secondsFrom, rulesFrom } from "./grade/options";
-import { currentCourse, fullName, labsIn, scenariosOf } from "../../course/index";
-import { languageOfFiles, LANGUAGES, type ByLanguage } from "../../submission/index";
+import { currentCourse } from "../../course/course";
+import { fullName, labsIn } from "../../course/choose-tests";
+import { scenariosOf } from "../../course/registry";
+import { languageOfFiles, type ByLanguage } from "../../submission/languages";
+import { LANGUAGES } from "../../submission/language-list";
 import { say } from "../say";
 import { printer } from "./grade/printer";
 

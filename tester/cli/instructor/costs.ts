@@ -1,9 +1,12 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { GradeJournal, type Unit } from "../../grade/index";
-import { EXIT } from "../../run/index";
-import { labNames } from "../../course/index";
-import { aligned, joined, line, padded, shownLine, sumBy, UsageError, type Shown } from "../../base/index";
+import { GradeJournal } from "../../grade/execute/journal";
+import type { Unit } from "../../grade/result";
+import { EXIT } from "../../run/outcome";
+import { labNames } from "../../course/registry";
+import { aligned, joined, line, padded, shownLine, type Shown } from "../../base/text/shown";
+import { sumBy } from "../../base/sum";
+import { UsageError } from "../../base/usage-error";
 import { say } from "../say";
 
 /** The cost of grading a correct program in one lab part. */

@@ -4,11 +4,16 @@
  */
 import { createHmac } from "node:crypto";
 import { stringify } from "csv-stringify/sync";
-import { dialectNamed, handleOf, rosterFrom, saltFrom, studentKey, type Student } from "../../grade/index";
-import { dialects as all, type Dialect } from "../../protocols/index";
-import { EXIT } from "../../run/index";
+import { dialectNamed } from "../../grade/class/dialects";
+import { handleOf } from "../../grade/roster/match/spellings";
+import { rosterFrom } from "../../grade/roster/roster-options";
+import { saltFrom } from "../../grade/salt";
+import { studentKey, type Student } from "../../grade/student";
+import { dialects as all } from "../../protocols/protocols";
+import type { Dialect } from "../../protocols/raft/dialects/dialect";
+import { EXIT } from "../../run/outcome";
 import { printData } from "../say";
-import { UsageError } from "../../base/index";
+import { UsageError } from "../../base/usage-error";
 import { printer } from "./grade/printer";
 
 interface DialectsOptions {

@@ -1,28 +1,18 @@
 /** `raftlab handout`: writes the students' repository, or adds lab parts to it. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import {
-  counted,
-  joined,
-  kitRoot,
-  line,
-  shownLine,
-  sumBy,
-  updateFolder,
-  type KeptFile,
-  type Shown,
-} from "../../base/index";
-import {
-  filesAt,
-  handoutOf,
-  isStudents,
-  releaseOf,
-  withDependencies,
-  withEarlier,
-  type HandoutOptions,
-} from "../../build/index";
-import { labNames, scenariosOf } from "../../course/index";
-import { EXIT } from "../../run/index";
+import { counted } from "../../base/text/counted";
+import { joined, line, shownLine, type Shown } from "../../base/text/shown";
+import { kitRoot } from "../../base/kit-root";
+import { sumBy } from "../../base/sum";
+import { updateFolder, type KeptFile } from "../../base/written-folder";
+import { filesAt } from "../../build/course/lab-files";
+import { handoutOf } from "../../build/handout/contents";
+import { isStudents, withDependencies } from "../../build/handout/starter";
+import { releaseOf } from "../../build/course/release";
+import { withEarlier, type HandoutOptions } from "../../build/handout/earlier";
+import { labNames, scenariosOf } from "../../course/registry";
+import { EXIT } from "../../run/outcome";
 import { say } from "../say";
 
 function keptLines(out: string, kept: readonly KeptFile[]): Shown[] {

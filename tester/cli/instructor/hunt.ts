@@ -1,9 +1,14 @@
 /** `raftlab hunt`: gives each student a buggy program from the bank to debug. */
-import { Roster, rosterFrom, saltFrom, studentKey, type Student } from "../../grade/index";
-import { defaultProtocol } from "../../course/index";
-import { chooseJobs } from "../../run/index";
+import { Roster } from "../../grade/roster/roster";
+import { rosterFrom } from "../../grade/roster/roster-options";
+import { saltFrom } from "../../grade/salt";
+import { studentKey, type Student } from "../../grade/student";
+import { defaultProtocol } from "../../course/registry";
+import { chooseJobs } from "../../run/jobs";
 import { runBank } from "./mutants";
-import { checkFree, groupBy, UsageError } from "../../base/index";
+import { checkFree } from "../../base/written-folder";
+import { groupBy } from "../../base/group-by";
+import { UsageError } from "../../base/usage-error";
 import { printer } from "./grade/printer";
 
 interface HuntOptions {

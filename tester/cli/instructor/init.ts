@@ -1,12 +1,17 @@
 /** `raftlab init DIR`: creates a course, which is a folder that depends on raftlab. */
 import { existsSync, lstatSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
-import { kitRoot, line, makeFolder, projectRoot, shownLine, UsageError } from "../../base/index";
-import { manifestIn, newCourse, ownerOf, pathOfSpec, vendoredKit, wantedBy } from "../../build/index";
-import { quoteArgument } from "../../report/index";
-import { EXIT } from "../../run/index";
+import { kitRoot, projectRoot } from "../../base/kit-root";
+import { line, shownLine } from "../../base/text/shown";
+import { makeFolder } from "../../base/make-folder";
+import { UsageError } from "../../base/usage-error";
+import { manifestIn, ownerOf, wantedBy } from "../../build/installed/find-course";
+import { newCourse, pathOfSpec } from "../../build/installed/new-course";
+import { vendoredKit } from "../../build/installed/vendored-kit";
+import { quoteArgument } from "../../report/run-commands";
+import { EXIT } from "../../run/outcome";
 import type { Scope } from "../../settings";
-import { loadLanguages } from "../../submission/index";
+import { loadLanguages } from "../../submission/languages";
 import { say } from "../say";
 
 interface InitOptions {

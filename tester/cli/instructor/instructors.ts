@@ -5,12 +5,13 @@
 import "../../load-course";
 import { Option, type Command } from "commander";
 import { addOldOptions } from "./grade/old-options";
-import { SCOPES } from "../../course/index";
-import { LANGUAGES } from "../../submission/index";
+import { SCOPES } from "../../course/scope";
+import { LANGUAGES } from "../../submission/language-list";
 import { collect, exitsWith, jobsOf, MEMORY, SANDBOX, type Flag } from "../shared-options";
 import type { SubmissionAsked } from "../submission";
-import { CHOICES, HIDDEN_TESTS_HELP, namesWith, newSalt, optionOf, OPTIONS, type ChoiceName } from "../../grade/index";
-import { shown } from "../../base/index";
+import { CHOICES, HIDDEN_TESTS_HELP, namesWith, optionOf, OPTIONS, type ChoiceName } from "../../grade/options";
+import { newSalt } from "../../grade/salt";
+import { shown } from "../../base/text/shown";
 import { say } from "../say";
 
 /* oxlint-disable typescript/no-require-imports -- lazily, see above; import() would be asynchronous ESM */

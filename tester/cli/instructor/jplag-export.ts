@@ -1,12 +1,18 @@
 /** `raftlab jplag-export`: copies each submission's graded files into the layout that JPlag 6 reads. */
 import { join } from "node:path";
-import { languageOfFiles, showName, studentsFiles } from "../../submission/index";
-import { collectSubmission, submissionsIn, type SubmittedFile } from "../../grade/index";
-import { groupBy, kitRoot, line, shown, UsageError, writeFolder } from "../../base/index";
-import { EXIT } from "../../run/index";
+import { languageOfFiles, studentsFiles } from "../../submission/languages";
+import { showName } from "../../submission/file-name";
+import { collectSubmission, type SubmittedFile } from "../../grade/candidate/submission";
+import { submissionsIn } from "../../grade/intake/handed-in";
+import { groupBy } from "../../base/group-by";
+import { kitRoot } from "../../base/kit-root";
+import { line, shown } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
+import { writeFolder } from "../../base/written-folder";
+import { EXIT } from "../../run/outcome";
 import { say, sayAside } from "../say";
 import { printer } from "./grade/printer";
-import { quoteArgument } from "../../report/index";
+import { quoteArgument } from "../../report/run-commands";
 
 /** The folder that JPlag compares. It must hold one folder per submission and nothing else. */
 const ROOT = "submissions";

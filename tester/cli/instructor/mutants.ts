@@ -1,11 +1,14 @@
 /** `raftlab mutants`: evaluates the tests on the bank of buggy and correct programs. */
 import { once } from "node:events";
-import { buildOutputs } from "../../build/index";
-import { kitRoot, OUTPUTS, UsageError, type OutputName } from "../../base/index";
+import { buildOutputs } from "../../build/bundling";
+import { kitRoot } from "../../base/kit-root";
+import { OUTPUTS, type OutputName } from "../../base/outputs";
+import { UsageError } from "../../base/usage-error";
 import { fork } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { builtFilePath, EXIT } from "../../run/index";
+import { builtFilePath } from "../../run/kit-identity";
+import { EXIT } from "../../run/outcome";
 
 export interface MutantsOptions {
   /** The protocol whose bank to run. Defaults to the protocol of `lab`, or Raft. */

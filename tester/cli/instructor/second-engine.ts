@@ -1,10 +1,13 @@
 /** `raftlab replay TOKEN --engine quickjs`: repeats a run in a second JavaScript engine, and compares the traces. */
-import { collectSubmission } from "../../grade/index";
-import { traceOf } from "../../explain/index";
-import { warningsText } from "../../report/index";
-import { compile, EXIT, inQuickJS, runOnce } from "../../run/index";
-import { cutShown, line, paragraph, shownLine, type Shown } from "../../base/index";
-import { firstDifference, type Trace } from "../../engine/trace/index";
+import { collectSubmission } from "../../grade/candidate/submission";
+import { traceOf } from "../../explain/parsed-trace";
+import { warningsText } from "../../report/problems";
+import { compile } from "../../run/gate/compile";
+import { EXIT } from "../../run/outcome";
+import { inQuickJS } from "../../run/quickjs";
+import { runOnce } from "../../run/run";
+import { cutShown, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
+import { firstDifference, type Trace } from "../../engine/trace/trace";
 import { runAgain } from "../rerun";
 import { chooseRepeatableRun, type ChosenRun } from "../choose";
 import { say } from "../say";
@@ -31,7 +34,7 @@ export async function replayInQuickJS(token: string, options: SubmissionAsked): 
   if (difference === undefined) return EXIT.pass;
   const { engineLint } =
     // oxlint-disable-next-line typescript/no-require-imports -- TypeScript is slow to load
-    require("../../submission/index") as typeof import("../../submission/index");
+    require("../../submission/compiler/engine-lint") as typeof import("../../submission/compiler/engine-lint");
   const warnings = collectSubmission(impl).files.flatMap(({ name, text }) => engineLint(name, text));
   if (warnings.length > 0) say(warningsText(warnings, impl));
   return EXIT.unknown;

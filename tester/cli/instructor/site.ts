@@ -1,9 +1,12 @@
 /** `raftlab site`: writes the playground and the students' pages. */
 import { createRequire } from "node:module";
 import { relative } from "node:path";
-import { kitRoot, line, shownLine } from "../../base/index";
-import { buildOutputs, siteParts } from "../../build/index";
-import { builtFilePath, EXIT } from "../../run/index";
+import { kitRoot } from "../../base/kit-root";
+import { line, shownLine } from "../../base/text/shown";
+import { buildOutputs } from "../../build/bundling";
+import { siteParts } from "../../build/site-parts";
+import { builtFilePath } from "../../run/kit-identity";
+import { EXIT } from "../../run/outcome";
 import { say } from "../say";
 
 /**

@@ -1,7 +1,11 @@
-import { graderKit, findInstalled, LocalExecutor, queueAddress, work } from "../../grade/index";
-import { EXIT } from "../../run/index";
-import { shown, shownLine } from "../../base/index";
-import { loadLanguages } from "../../submission/index";
+import { graderKit } from "../../grade/execute/grader-kit";
+import { findInstalled } from "../../grade/execute/language-versions";
+import { LocalExecutor } from "../../grade/execute/local";
+import { queueAddress } from "../../grade/execute/queue/redis";
+import { work } from "../../grade/execute/queue/worker";
+import { EXIT } from "../../run/outcome";
+import { shown, shownLine } from "../../base/text/shown";
+import { loadLanguages } from "../../submission/languages";
 import { resourcesFrom, type ResourceOptions } from "./grade/options";
 import { interruptSignal } from "../interrupt";
 import { say } from "../say";

@@ -3,8 +3,10 @@ import { spawnSync } from "node:child_process";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import type { Command } from "commander";
-import { packageFolder, projectRoot, UsageError } from "../../base/index";
-import { EXIT } from "../../run/index";
+import { packageFolder } from "../../base/packages";
+import { projectRoot } from "../../base/kit-root";
+import { UsageError } from "../../base/usage-error";
+import { EXIT } from "../../run/outcome";
 import { VARIABLES } from "../make-variables";
 
 /** No test's name has one of these characters, so a name with one is a regular expression. */

@@ -1,9 +1,10 @@
 /** Reads the options of a lab's jest suite from environment variables. */
-import { expandTilde } from "../../base/index";
-import { DEFAULT_IMPL } from "../../report/index";
+import { expandTilde } from "../../base/platform/tilde";
+import { DEFAULT_IMPL } from "../../report/run-commands";
 import { chooseSeed, chooseSeeds, protocolFor } from "../choose";
-import { chooseScenarios, filterScenarios, type ListedScenario } from "../../course/index";
-import { chooseJobs, endOf } from "../../run/index";
+import { chooseScenarios, filterScenarios, type ListedScenario } from "../../course/choose-tests";
+import { chooseJobs } from "../../run/jobs";
+import { endOf } from "../../run/order/early-stop";
 import { beyondIn, chooseScope } from "../choose-scope";
 import { variablesIn } from "../make-variables";
 import { checkImpl } from "../submission";

@@ -1,14 +1,21 @@
 /** Runs a lab part as a jest suite, for `npx jest` and for editors. */
 import "../../load-course";
-import { codeContextOf, failureText, notStartedText, paintFor, problemsText, testNote } from "../../report/index";
-import type { Problem, ScenarioResult } from "../../run/index";
-import { defer, shown, UsageError } from "../../base/index";
+import { codeContextOf } from "../../report/code-context";
+import { failureText } from "../../report/failure";
+import { notStartedText } from "../../report/terminal/not-started";
+import { paintFor } from "../../report/terminal/paint";
+import { problemsText } from "../../report/problems";
+import { testNote } from "../../report/test-note";
+import type { Problem, ScenarioResult } from "../../run/result";
+import { defer } from "../../base/deferred";
+import { shown } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
 import { labOptions, type LabOptions } from "./lab-options";
 import { SELECTION, SKIP_REST, type Selection } from "./channel";
 import { isUnwritten } from "../order/unwritten";
 import { runForStudent } from "../order/student-suite";
 import { keepLatest } from "../latest-results";
-import { withRunReport, type ExplainedResult } from "../../explain/index";
+import { withRunReport, type ExplainedResult } from "../../explain/explain";
 import { failing, NEVER_MS } from "./failing";
 
 /** A test's result, or the reason why there is none. */

@@ -2,7 +2,7 @@
  * The entry point of raftlab/kit for scripts. In a course folder, it exports the kit that was built for that course.
  */
 import "./load-library";
-import { builtForCourse } from "../../build/index";
+import { builtForCourse } from "../../build/installed/delegate";
 
 export * from "../../kit";
 

@@ -1,23 +1,16 @@
 /** The code behind `run`, `checkHistory` and `gradeClass` of raftlab/kit. run/library.ts documents them. */
 import "../../load-course";
-import { shownLine, UsageError } from "../../base/index";
-import {
-  choicesIn,
-  formatFrom,
-  gradeClass as gradeFolder,
-  hasTotal,
-  namesWith,
-  noListener,
-  OptionError,
-  OPTIONS,
-  sheetOf,
-  within,
-  type GradeOptions,
-  type Rules,
-} from "../../grade/index";
-import { chooseJobs, JOBS_MAX, type ClassOptions, type Library, type SubmissionGrade } from "../../run/index";
-import { confinementFrom, SANDBOX_KINDS } from "../../run/sandbox/index";
-import { checkDefinition, COUNT, FUNCTION, listOf, optional, TEXT, type FieldRule } from "../../course/index";
+import { shownLine } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
+import { choicesIn, formatFrom, namesWith, OptionError, OPTIONS, within, type Rules } from "../../grade/options";
+import { gradeClass as gradeFolder, type GradeOptions } from "../../grade/class/grade-class";
+import { hasTotal } from "../../grade/result";
+import { noListener } from "../../grade/listener";
+import { sheetOf } from "../../grade/sheet";
+import { chooseJobs, JOBS_MAX } from "../../run/jobs";
+import type { ClassOptions, Library, SubmissionGrade } from "../../run/library";
+import { confinementFrom, SANDBOX_KINDS } from "../../run/sandbox/choose-confinement";
+import { checkDefinition, COUNT, FUNCTION, listOf, optional, TEXT, type FieldRule } from "../../course/definition";
 import { timeZoneFrom } from "../instructor/grade/options";
 import { historyResults } from "../student/check-history";
 import { runInTurn } from "./one-run";

@@ -4,8 +4,9 @@
  */
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { builtPath, kitRoot } from "../../base/index";
-import { useLibrary } from "../../run/index";
+import { builtPath } from "../../base/outputs";
+import { kitRoot } from "../../base/kit-root";
+import { useLibrary } from "../../run/library";
 
 useLibrary(() => {
   const built = join(kitRoot(), builtPath("library.js"));

@@ -1,24 +1,23 @@
 /** Executes one run for a script, in the script's own process. */
 import { statSync } from "node:fs";
 import pLimit from "p-limit";
-import { UsageError } from "../../base/index";
-import {
-  checkLab,
-  checkValue,
-  defaultProtocol,
-  inheritedFields,
-  isScenario,
-  lab,
-  labPart,
-  parseToken,
-  type LabPart,
-  type Scenario,
-  type ScenarioDefinition,
-} from "../../course/index";
-import { buildInOtherLanguage, interfaceOf, runOnce, type Library, type RunResult } from "../../run/index";
-import { compile, loadProgram, showProblem } from "../../submission/index";
-import { explain } from "../../explain/index";
-import { failureText, paintFor } from "../../report/index";
+import { UsageError } from "../../base/usage-error";
+import { checkLab } from "../../course/choose-tests";
+import { checkValue } from "../../course/definition";
+import { defaultProtocol, inheritedFields, labPart } from "../../course/registry";
+import { isScenario, type Scenario, type ScenarioDefinition } from "../../course/scenario";
+import { lab, type LabPart } from "../../course/lab-part";
+import { parseToken } from "../../course/token";
+import { buildInOtherLanguage } from "../../run/gate/compile-in-child";
+import { interfaceOf } from "../../run/gate/compile";
+import { runOnce } from "../../run/run";
+import type { Library, RunResult } from "../../run/library";
+import { compile } from "../../submission/compiler/compile";
+import { loadProgram } from "../../submission/load";
+import { showProblem } from "../../submission/compiler/problem";
+import { explain } from "../../explain/explain";
+import { failureText } from "../../report/failure";
+import { paintFor } from "../../report/terminal/paint";
 import { chooseProtocol, chooseRun } from "../choose";
 
 /** The name given to a scenario that a script defines, and to its lab part. */

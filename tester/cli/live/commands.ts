@@ -1,12 +1,17 @@
 /** Commands for a running or finished live cluster, such as `raftlab live kill S1`. */
 import { existsSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
-import { counted, fixed, line, shown, shownLine, UsageError, type Shown } from "../../base/index";
-import { ask, load, mergeRecords, runningIn, startedWith } from "../../live/index";
-import { progressOn } from "../../report/index";
-import { EXIT } from "../../run/index";
-import { labPart } from "../../course/index";
-import { Randomness } from "../../engine/index";
+import { counted } from "../../base/text/counted";
+import { fixed, line, shown, shownLine, type Shown } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
+import { ask, runningIn } from "../../live/running";
+import { load } from "../../live/load";
+import { mergeRecords } from "../../live/record/merged-record";
+import { startedWith } from "../../live/record/record";
+import { progressOn } from "../../report/terminal/progress";
+import { EXIT } from "../../run/outcome";
+import { labPart } from "../../course/registry";
+import { Randomness } from "../../engine/sim/random";
 import { integerIn } from "../choose";
 import { checkHistory } from "../student/check-history";
 import { dataFolder } from "./options";

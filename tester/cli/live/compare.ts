@@ -2,27 +2,33 @@
 import { join, relative } from "node:path";
 import {
   aligned,
-  BUILT,
-  counted,
   cutShown,
   fixed,
   joined,
   line,
   padded,
   paragraph,
-  projectRoot,
   shownLine,
-  sumBy,
-  UsageError,
   type Shown,
-} from "../../base/index";
+} from "../../base/text/shown";
+import { BUILT } from "../../base/outputs";
+import { counted } from "../../base/text/counted";
+import { projectRoot } from "../../base/kit-root";
+import { sumBy } from "../../base/sum";
+import { UsageError } from "../../base/usage-error";
 import pLimit from "p-limit";
-import { testReal, together } from "../../live/index";
-import type { Role } from "../../submission/index";
-import type { Program } from "../../engine/index";
-import { labName, progressOn } from "../../report/index";
-import { chooseJobs, exitCodeOf, runSuite, type ScenarioResult, type SuiteResult } from "../../run/index";
-import { canBeReal, chooseScenarios, seedsFor, type ListedScenario } from "../../course/index";
+import { testReal, together } from "../../live/real-test";
+import type { Role } from "../../submission/compiler/compile";
+import type { Program } from "../../engine/realm/program";
+import { labName } from "../../report/terminal/test-lines";
+import { progressOn } from "../../report/terminal/progress";
+import { chooseJobs } from "../../run/jobs";
+import { exitCodeOf } from "../../run/verdict";
+import { runSuite } from "../../run/suite-in-children";
+import type { ScenarioResult, SuiteResult } from "../../run/result";
+import { canBeReal } from "../../course/scenario";
+import { chooseScenarios, type ListedScenario } from "../../course/choose-tests";
+import { seedsFor } from "../../course/tiers";
 import { chooseSeeds, protocolFor } from "../choose";
 import { interruptSignal } from "../interrupt";
 import { programFor } from "./options";

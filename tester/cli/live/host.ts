@@ -1,9 +1,12 @@
 /** `raftlab live host`: waits for a cluster on another machine, and runs servers for it. */
 import { once } from "node:events";
 import { join } from "node:path";
-import { BUILT, line, projectRoot, shown, shownLine, UsageError } from "../../base/index";
-import { serveHost } from "../../live/index";
-import { EXIT } from "../../run/index";
+import { BUILT } from "../../base/outputs";
+import { line, shown, shownLine } from "../../base/text/shown";
+import { projectRoot } from "../../base/kit-root";
+import { UsageError } from "../../base/usage-error";
+import { serveHost } from "../../live/remote/host-agent";
+import { EXIT } from "../../run/outcome";
 import { interruptSignal } from "../interrupt";
 import { sharedSecret } from "./options";
 import { say } from "../say";

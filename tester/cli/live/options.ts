@@ -1,20 +1,20 @@
 /** Code shared by the live commands: options, compiling the program, and the data folder. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { BUILT, line, projectRoot, UsageError } from "../../base/index";
-import {
-  ask,
-  newClusterId,
-  RemoteProcess,
-  SECRET,
-  startedWith,
-  type DiskKind,
-  type LiveFacts,
-  type RemoteServer,
-} from "../../live/index";
-import type { Program } from "../../engine/index";
-import { compile } from "../../run/index";
-import { checkLab, labPart, protocolOfLab } from "../../course/index";
+import { BUILT } from "../../base/outputs";
+import { line } from "../../base/text/shown";
+import { projectRoot } from "../../base/kit-root";
+import { UsageError } from "../../base/usage-error";
+import { ask } from "../../live/running";
+import { newClusterId } from "../../live/remote/host-messages";
+import { RemoteProcess, type RemoteServer } from "../../live/remote/remote-process";
+import { SECRET } from "../../live/node-messages";
+import { startedWith, type LiveFacts } from "../../live/record/record";
+import type { DiskKind } from "../../live/live-process";
+import type { Program } from "../../engine/realm/program";
+import { compile } from "../../run/gate/compile";
+import { checkLab } from "../../course/choose-tests";
+import { labPart, protocolOfLab } from "../../course/registry";
 import { chooseProtocol, chooseSeed, integerIn } from "../choose";
 import { terminalReport } from "../output";
 import { say } from "../say";

@@ -1,8 +1,9 @@
 /** Renders the timeline of a running cluster for its page. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { answer, type HttpHandler, type Session } from "../../live/index";
-import { ProcessGroup } from "../../run/sandbox/index";
+import { answer, type HttpHandler } from "../../live/http-service";
+import type { Session } from "../../live/session";
+import { ProcessGroup } from "../../run/sandbox/process-group";
 
 /** Runs a raftlab command in a separate process, so that this one keeps forwarding the cluster's messages. */
 async function raftlab(...args: readonly string[]): Promise<void> {

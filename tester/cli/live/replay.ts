@@ -1,19 +1,25 @@
 /** `raftlab replay FILE`: replays a live cluster's recording in the simulator, and checks the laws. */
-import { counted, isFile, line, paragraph, shown, shownLine, UsageError, type Shown } from "../../base/index";
+import { counted } from "../../base/text/counted";
+import { isFile } from "../../base/disk";
+import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
+import { headOf, isWholeRun } from "../../live/record/record";
 import {
-  headOf,
-  isWholeRun,
   judgeRecord,
-  replayApart,
-  replayRecord,
   resultOfRecord,
   traceOfRecord,
   turnsOfRecord,
   type RecordVerdict,
-  type Replayed,
-} from "../../live/index";
-import { compile, debuggable, EXIT, exitCodeOf, Stop, type ChooseDelivery, type SuiteResult } from "../../run/index";
-import { nameOf, secondsOf } from "../../engine/trace/index";
+} from "../../live/record/judged-record";
+import { replayApart } from "../../live/record/replay-process";
+import { replayRecord, type Replayed } from "../../live/record/replay";
+import { compile } from "../../run/gate/compile";
+import { debuggable, type ChooseDelivery } from "../../run/debugger/in-process";
+import { EXIT } from "../../run/outcome";
+import { exitCodeOf } from "../../run/verdict";
+import { Stop } from "../../run/debugger/breakpoint";
+import type { SuiteResult } from "../../run/result";
+import { nameOf, secondsOf } from "../../engine/trace/event";
 import { printRuns } from "../output";
 import { say } from "../say";
 

@@ -1,10 +1,18 @@
 /** `raftlab live torture`: starts a cluster, injects faults under client load, and checks the recording. */
 import { join, relative } from "node:path";
-import { BUILT, counted, line, projectRoot, shownLine, UsageError } from "../../base/index";
-import { Guard, loopback, mergeRecords, Session, torture } from "../../live/index";
-import { protocolOf } from "../../protocols/index";
-import { EXIT } from "../../run/index";
-import { labPart } from "../../course/index";
+import { BUILT } from "../../base/outputs";
+import { counted } from "../../base/text/counted";
+import { line, shownLine } from "../../base/text/shown";
+import { projectRoot } from "../../base/kit-root";
+import { UsageError } from "../../base/usage-error";
+import { Guard } from "../../live/record/guard";
+import { loopback } from "../../live/networks";
+import { mergeRecords } from "../../live/record/merged-record";
+import { Session } from "../../live/session";
+import { torture } from "../../live/torture";
+import { protocolOf } from "../../protocols/protocols";
+import { EXIT } from "../../run/outcome";
+import { labPart } from "../../course/registry";
 import { integerIn } from "../choose";
 import { diskFor, factsFor, prepare, programFor, type LiveAsked } from "./options";
 import { replayLive } from "./replay";

@@ -1,9 +1,10 @@
 /** Checks whether saved results are still valid after a submission's files have changed. */
 import pLimit from "p-limit";
-import { KitFault } from "../../base/index";
-import type { Role } from "../../engine/index";
-import { compiledHash, gate } from "../../run/index";
-import { UNCONFINED } from "../../run/sandbox/index";
+import { KitFault } from "../../base/fault";
+import type { Role } from "../../engine/realm/entries";
+import { compiledHash } from "../../run/gate/compiled-hash";
+import { gate } from "../../run/gate/gate";
+import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { codeIn, type LatestResult } from "../latest-results";
 
 /** Recompiles a submission only if its sources have changed, and only once for all lab parts that share a program. */

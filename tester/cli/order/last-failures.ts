@@ -3,8 +3,15 @@
  * cache.
  */
 import { join, resolve } from "node:path";
-import { BUILT, projectRoot, readJson, sha256, unlessRefused, writeWholeFile } from "../../base/index";
-import { bySimplicity, type EarlyRun, type ScenarioResult } from "../../run/index";
+import { BUILT } from "../../base/outputs";
+import { projectRoot } from "../../base/kit-root";
+import { readJson } from "../../base/read-text";
+import { sha256 } from "../../base/platform/sha256";
+import { unlessRefused } from "../../base/machine-error";
+import { writeWholeFile } from "../../base/whole-file";
+import { bySimplicity } from "../../run/order/simplicity";
+import type { EarlyRun } from "../../run/order/early-runs";
+import type { ScenarioResult } from "../../run/result";
 
 function fileOf(impl: string): string {
   return join(projectRoot(), BUILT, "cache", "failed", `${sha256([resolve(impl)]).slice(0, 16)}.json`);

@@ -1,15 +1,11 @@
 /** Runs a suite interactively, and reports each result as soon as it is known. */
-import type { Program } from "../../engine/index";
-import { firstAmong } from "../../explain/index";
-import {
-  compiledHash,
-  runSuite,
-  type Chooser,
-  type ScenarioResult,
-  type SuiteListener,
-  type SuiteOptions,
-  type WarmProcesses,
-} from "../../run/index";
+import type { Program } from "../../engine/realm/program";
+import { firstAmong } from "../../explain/first-to-fix";
+import { compiledHash } from "../../run/gate/compiled-hash";
+import { runSuite, type WarmProcesses } from "../../run/suite-in-children";
+import type { Chooser } from "../../run/order/first-failure";
+import type { ScenarioResult } from "../../run/result";
+import type { SuiteListener, SuiteOptions } from "../../run/suite/options";
 import { comparedForFirst } from "../comparing-runs";
 import { keepFailure } from "../kept-failure";
 import type { StudentResult } from "../latest-results";

@@ -2,10 +2,12 @@
  * Detects that a lab part hasn't been started even if no run reaches its `todo`, as when nothing calls the `persist`
  * stub.
  */
-import { dependenciesOf, labPart, serviceFiles } from "../../course/index";
-import type { ReachedGap } from "../../report/index";
-import { interfaceOf } from "../../run/index";
-import { Sources } from "../../submission/index";
+import { dependenciesOf } from "../../course/lab-part";
+import { labPart } from "../../course/registry";
+import { serviceFiles } from "../../course/roles";
+import type { ReachedGap } from "../../report/terminal/not-started";
+import { interfaceOf } from "../../run/gate/compile";
+import { Sources } from "../../submission/sources";
 
 /**
  * Matches a `todo` call as written in the starter, but not one in a comment. It skips `kill`, which students write

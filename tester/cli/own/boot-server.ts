@@ -1,25 +1,26 @@
 /** Compiles the student's code as the tests do, and boots a single server. */
 import { url } from "node:inspector";
 import { resolve } from "node:path";
-import { expandTilde, projectRoot, UsageError } from "../../base/index";
+import { expandTilde } from "../../base/platform/tilde";
+import { projectRoot } from "../../base/kit-root";
+import { UsageError } from "../../base/usage-error";
 import {
   checkDefinition,
-  checkLab,
   checkValue,
   COUNT,
-  defaultLabs,
   FUNCTION,
   isObject,
-  labPart,
   optional,
-  protocolOfLab,
   TEXT,
   type FieldRule,
-} from "../../course/index";
-import { LoadedProgram } from "../../engine/index";
-import { DEFAULT_IMPL } from "../../report/index";
-import { compile, debuggable } from "../../run/index";
-import { showProblem } from "../../submission/index";
+} from "../../course/definition";
+import { checkLab } from "../../course/choose-tests";
+import { defaultLabs, labPart, protocolOfLab } from "../../course/registry";
+import { LoadedProgram } from "../../engine/realm/realm";
+import { DEFAULT_IMPL } from "../../report/run-commands";
+import { compile } from "../../run/gate/compile";
+import { debuggable } from "../../run/debugger/in-process";
+import { showProblem } from "../../submission/compiler/problem";
 import { checkImpl, starterFor } from "../submission";
 import { SteppedServer } from "./one-server";
 import type { BootOptions, OneServer } from "./testing";

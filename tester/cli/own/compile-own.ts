@@ -1,10 +1,11 @@
 /** Bundles a student's scenario file and its imports into a script that a child process can run. */
 import { parse, type ExpressionStatement, type Node } from "acorn";
-import { mistakeIn } from "../../base/index";
-import type { OwnScript } from "../../course/index";
-import { STEPS_MAX } from "../../engine/index";
-import { BUSY, DROPPED } from "../../run/index";
-import { childrenOf, stepCounts, withInsertions, type Insertion } from "../../submission/index";
+import { mistakeIn } from "../../base/mistake";
+import type { OwnScript } from "../../course/scenario";
+import { STEPS_MAX } from "../../engine/realm/wire";
+import { BUSY, DROPPED } from "../../run/own/script";
+import { childrenOf, withInsertions, type Insertion } from "../../submission/compiler/insertions";
+import { stepCounts } from "../../submission/compiler/step-count";
 
 /** The number of steps that a scenario may execute between two checks that virtual time is advancing. */
 const STEPS_PER_CHECK = 300_000;

@@ -3,7 +3,7 @@
  * succeeds.
  */
 import type { AggregatedResult, Reporter } from "@jest/reporters";
-import { line } from "../../base/index";
+import { line } from "../../base/text/shown";
 import { sayAside } from "../say";
 
 export default class NoMatchReporter implements Pick<Reporter, "onRunComplete" | "getLastError"> {

@@ -1,19 +1,13 @@
 /** A single server in its realm, with a clock, peers and a disk that a test controls. */
 import { join } from "node:path";
 import type { ApplyMsg, Json, Peer, RaftState, StartResult } from "../../api";
-import {
-  Disk,
-  EFFECT_COUNT_MAX,
-  EventLoop,
-  Randomness,
-  thrownOf,
-  type Boot,
-  type Bootable,
-  type Effect,
-  type EventIn,
-  type Mailbox,
-} from "../../engine/index";
-import type { Thrown } from "../../engine/trace/index";
+import { Disk } from "../../engine/cluster/disk";
+import { EFFECT_COUNT_MAX } from "../../engine/realm/wire";
+import { EventLoop } from "../../engine/realm/event-loop";
+import { Randomness } from "../../engine/sim/random";
+import { thrownOf } from "../../engine/realm/thrown";
+import type { Boot, Bootable, Effect, EventIn, Mailbox } from "../../engine/realm/mailbox";
+import type { Thrown } from "../../engine/trace/event";
 import { SteppedClock } from "./stepped-clock";
 import type { OneServer, Received, Saved, SentCall, ServerSurroundings } from "./testing";
 import { turnInJest } from "./turn-in-jest";

@@ -1,22 +1,16 @@
 /** Finds the files in my-tests/ and loads the scenarios among them. The grading commands never use this module. */
 import { existsSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { nearest, projectRoot, readText, UsageError } from "../../base/index";
-import {
-  checkLab,
-  chooseScenarios,
-  everyTestOf,
-  isLab,
-  labNames,
-  NAME,
-  OWN_FOLDER,
-  OWN_PREFIX,
-  scenarioNamed,
-  type ListedScenario,
-} from "../../course/index";
-import { DEFAULT_IMPL } from "../../report/index";
-import { loadOwnTest } from "../../run/index";
-import { isTestFile } from "../../submission/index";
+import { nearest, UsageError } from "../../base/usage-error";
+import { projectRoot } from "../../base/kit-root";
+import { readText } from "../../base/read-text";
+import { checkLab, chooseScenarios, scenarioNamed, type ListedScenario } from "../../course/choose-tests";
+import { everyTestOf, isLab, labNames } from "../../course/registry";
+import { NAME } from "../../course/definition";
+import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
+import { DEFAULT_IMPL } from "../../report/run-commands";
+import { loadOwnTest } from "../../run/own/own-test";
+import { isTestFile } from "../../submission/file-name";
 import { compileOwn } from "./compile-own";
 
 /** The name that selects all of the student's own tests, as in `make test-mine`. */

@@ -1,10 +1,11 @@
 /** Shows the student's own scenarios as jest tests, for an editor's test view. */
 import { spawnSync } from "node:child_process";
-import { isUsageError, projectRoot } from "../../base/index";
-import { fullName, type ListedScenario } from "../../course/index";
+import { isUsageError } from "../../base/usage-error";
+import { projectRoot } from "../../base/kit-root";
+import { fullName, type ListedScenario } from "../../course/choose-tests";
 import { ownScenarios } from "./own-files";
 import { failing, NEVER_MS } from "../jest/failing";
-import { builtFilePath } from "../../run/index";
+import { builtFilePath } from "../../run/kit-identity";
 
 /** Rewords the lines that start with "at", because jest would treat them as stack frames. */
 function fail(message: string): never {

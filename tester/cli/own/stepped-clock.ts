@@ -1,4 +1,5 @@
-import { DueQueue, Scheduled } from "../../engine/index";
+import { DueQueue } from "../../engine/sim/queue";
+import { Scheduled } from "../../engine/sim/simulator";
 
 /** Virtual time that advances only when a test says so. */
 export class SteppedClock {

@@ -1,7 +1,7 @@
 /** Runs one server event inside a jest test, so that the server's unhandled rejections still reach its realm. */
 import { runInThisContext } from "node:vm";
 import pLimit from "p-limit";
-import { endOfEvent } from "../../base/index";
+import { endOfEvent } from "../../base/platform/end-of-event";
 
 /** The real `process`. Jest listens on the real one, and gives tests a copy that never receives rejection events. */
 const real = runInThisContext("process") as NodeJS.Process;

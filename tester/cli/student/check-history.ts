@@ -1,33 +1,21 @@
-import {
-  counted,
-  decodeInPieces,
-  FileError,
-  line,
-  readFileUpTo,
-  shown,
-  shownLine,
-  STANDARD_INPUT,
-  sumBy,
-  UsageError,
-} from "../../base/index";
-import {
-  FILE_MOST,
-  historyPage,
-  HistoryReader,
-  historyText,
-  judgedHistory,
-  MODELS,
-  smallestOf,
-  stuckOf,
-  type HistoryReport,
-  type HistoryResults,
-  type ModelName,
-  type PageOperation,
-  type ParsedHistory,
-} from "../../history/index";
-import { BUDGET } from "../../laws/linearizability/index";
-import { pageParts, quoteArgument } from "../../report/index";
-import { EXIT } from "../../run/index";
+import { counted } from "../../base/text/counted";
+import { decodeInPieces } from "../../base/text/decode";
+import { FileError, readFileUpTo, STANDARD_INPUT } from "../../base/platform/text-file";
+import { line, shown, shownLine } from "../../base/text/shown";
+import { sumBy } from "../../base/sum";
+import { UsageError } from "../../base/usage-error";
+import { FILE_MOST } from "../../history/read/limits";
+import { historyPage } from "../../history/report/html";
+import { HistoryReader, MODELS, type ModelName, type ParsedHistory } from "../../history/read/history";
+import { historyText } from "../../history/report/terminal";
+import { judgedHistory } from "../../history/judged-history";
+import { smallestOf, stuckOf } from "../../history/report/words";
+import type { HistoryReport, PageOperation } from "../../history/report/history-report";
+import type { HistoryResults } from "../../history/report/json";
+import { BUDGET } from "../../laws/linearizability/budget";
+import { pageParts } from "../../report/page-parts";
+import { quoteArgument } from "../../report/run-commands";
+import { EXIT } from "../../run/outcome";
 import { writeAsked, writeJson } from "../output";
 import { paintOfOutput, print, sayAside } from "../say";
 

@@ -1,17 +1,19 @@
 /** `raftlab doctor`: prints machine details for a bug report, and runs a known program in each sandbox. */
 import { availableParallelism, release, tmpdir, totalmem } from "node:os";
-import { runControl } from "../../grade/index";
-import { kitRoot, line, shown, shownLine, system, type System } from "../../base/index";
-import { EXIT, kitIdentity, limitsOf } from "../../run/index";
-import {
-  abilities,
-  findStrict,
-  memoryFrom,
-  missingGuarantees,
-  type Confinement,
-  type Sandbox,
-} from "../../run/sandbox/index";
-import { loadLanguages, versionDifference, type Language } from "../../submission/index";
+import { runControl } from "../../grade/execute/control";
+import { kitRoot } from "../../base/kit-root";
+import { line, shown, shownLine } from "../../base/text/shown";
+import { system, type System } from "../../base/platform/system";
+import { EXIT } from "../../run/outcome";
+import { kitIdentity } from "../../run/kit-identity";
+import { limitsOf } from "../../run/limits";
+import { abilities, missingGuarantees } from "../../run/sandbox/node-abilities";
+import { findStrict } from "../../run/sandbox/self-test";
+import { memoryFrom } from "../../run/sandbox/choose-confinement";
+import type { Confinement, Sandbox } from "../../run/sandbox/sandbox";
+import { loadLanguages } from "../../submission/languages";
+import { versionDifference } from "../../submission/course-version";
+import type { Language } from "../../submission/language";
 import { interruptSignal } from "../interrupt";
 import { say } from "../say";
 

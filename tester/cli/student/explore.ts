@@ -1,15 +1,20 @@
-import { counted, line, listed, shownLines, UsageError } from "../../base/index";
-import { runReportOf } from "../../explain/index";
-import { failureText, progressOn } from "../../report/index";
-import { chooseJobs, EXIT } from "../../run/index";
-import { checkLab, labNames, labPart, protocolOfLab, scenarioNamed } from "../../course/index";
+import { counted } from "../../base/text/counted";
+import { line, listed, shownLines } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
+import { runReportOf } from "../../explain/run-report";
+import { failureText } from "../../report/failure";
+import { progressOn } from "../../report/terminal/progress";
+import { chooseJobs } from "../../run/jobs";
+import { EXIT } from "../../run/outcome";
+import { checkLab, scenarioNamed } from "../../course/choose-tests";
+import { labNames, labPart, protocolOfLab } from "../../course/registry";
 import { chooseProtocol, chooseSeed, integerIn } from "../choose";
 import { compiledFor } from "../compiled-program";
 import { interruptSignal } from "../interrupt";
 import { writeJson } from "../output";
 import { paintOfOutput, say } from "../say";
 import { submissionFolder, type SubmissionAsked } from "../submission";
-import { exploreProgram, type ExploredRuns, type SearchSpace } from "../../search/index";
+import { exploreProgram, type ExploredRuns, type SearchSpace } from "../../search/explorer";
 
 /** The raw command-line options of `raftlab explore`. */
 interface ExploreFlags extends SubmissionAsked {

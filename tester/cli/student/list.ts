@@ -1,21 +1,13 @@
 /** `raftlab list`: lists the tests with their points and seeds. */
-import { DEFAULT_IMPL, wrapHanging, labTitle } from "../../report/index";
-import {
-  allLabsAbout,
-  chooseScenarios,
-  defaultProtocol,
-  endsAtGoals,
-  fullName,
-  isInEdition,
-  labNames,
-  numbersIn,
-  scenariosOf,
-  seedCountOf,
-  testsBeyond,
-  type ListedScenario,
-  type Tier,
-} from "../../course/index";
-import { aligned, groupBy, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/index";
+import { DEFAULT_IMPL } from "../../report/run-commands";
+import { wrapHanging } from "../../report/terminal/wrap";
+import { labTitle } from "../../report/terminal/test-lines";
+import { allLabsAbout, defaultProtocol, labNames, scenariosOf, testsBeyond } from "../../course/registry";
+import { chooseScenarios, fullName, type ListedScenario } from "../../course/choose-tests";
+import { endsAtGoals, seedCountOf, type Tier } from "../../course/tiers";
+import { isInEdition, numbersIn } from "../../course/editions";
+import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
+import { groupBy } from "../../base/group-by";
 import { checkLabsSupported, editionAt } from "../course-numbers";
 import { say, sayWrapped, widthOfOutput } from "../say";
 import { checkExists } from "../submission";

@@ -1,7 +1,9 @@
 /** `raftlab test --part-by-part`, which is `make test` in a handout: runs lab parts until one doesn't pass. */
-import { line } from "../../base/index";
-import { defaultLabs, fullName, isInEdition, labNames } from "../../course/index";
-import { EXIT } from "../../run/index";
+import { line } from "../../base/text/shown";
+import { defaultLabs, labNames } from "../../course/registry";
+import { fullName } from "../../course/choose-tests";
+import { isInEdition } from "../../course/editions";
+import { EXIT } from "../../run/outcome";
 import { editionAt } from "../course-numbers";
 import { interruptSignal } from "../interrupt";
 import { isMine } from "../own/own-files";

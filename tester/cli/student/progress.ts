@@ -1,48 +1,31 @@
 /** `raftlab progress`: shows the points of all lab parts, based on each test's latest result. */
-import {
-  aligned,
-  counted,
-  joined,
-  KitGap,
-  line,
-  padded,
-  paragraph,
-  shown,
-  shownLine,
-  type Shown,
-} from "../../base/index";
-import { EXIT } from "../../run/index";
-import { protocolOf } from "../../protocols/index";
+import { aligned, joined, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
+import { counted } from "../../base/text/counted";
+import { KitGap } from "../../base/fault";
+import { EXIT } from "../../run/outcome";
+import { protocolOf } from "../../protocols/protocols";
 import {
   defaultLabs,
   defaultProtocol,
-  gapOfEdition,
-  isInEdition,
   labNames,
   labPart,
   labsAbout,
-  numbersIn,
   pointsElsewhere,
   protocolOfLab,
   scenariosOf,
-} from "../../course/index";
-import {
-  hiddenLines,
-  HOW_TO_BE_EXACT,
-  labName,
-  labScore,
-  labTitle,
-  type LabNumbers,
-  type LabScore,
-  type Paint,
-} from "../../report/index";
+} from "../../course/registry";
+import { gapOfEdition, isInEdition, numbersIn } from "../../course/editions";
+import { hiddenLines, HOW_TO_BE_EXACT } from "../../report/terminal/summary";
+import { labName, labTitle, type LabNumbers } from "../../report/terminal/test-lines";
+import { labScore, type LabScore } from "../../report/lab-scores";
+import type { Paint } from "../../report/terminal/paint";
 import { chooseProtocol, labsFor } from "../choose";
 import { editionAt } from "../course-numbers";
 import { checkImpl, starterFor } from "../submission";
 import { latestResults, storedScore } from "../latest-results";
 import { CurrentPrograms } from "../order/current-programs";
 import { paintOfOutput, sayWrapped } from "../say";
-import { isRounding } from "../../score/index";
+import { isRounding } from "../../score/scale";
 
 /** The width of a progress bar, in columns. */
 const BAR = 20;

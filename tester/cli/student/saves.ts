@@ -2,8 +2,12 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { join, relative } from "node:path";
 import { watch, type FSWatcher } from "chokidar";
-import { FolderTree, IMPORTABLE, languageOfFile, takeFiles, type Path } from "../../submission/index";
-import { serviceFiles } from "../../course/index";
+import { FolderTree } from "../../submission/folder-tree";
+import { IMPORTABLE } from "../../submission/imports";
+import { languageOfFile } from "../../submission/languages";
+import { takeFiles } from "../../submission/take";
+import type { Path } from "../../submission/tree";
+import { serviceFiles } from "../../course/roles";
 
 /** The debounce delay. Editors write a file in several steps. */
 const SETTLE_MS = 50;

@@ -1,15 +1,22 @@
 /** `raftlab search`: searches for failures for a given duration, resuming the previous search. */
-import { counted, line, paragraph, shownLine, shownLines, UsageError, type Shown } from "../../base/index";
-import { fitToWidth, progressOn, replayCommand } from "../../report/index";
-import { chooseJobs, EXIT, unseenText } from "../../run/index";
+import { counted } from "../../base/text/counted";
+import { line, paragraph, shownLine, shownLines, type Shown } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
+import { fitToWidth } from "../../report/terminal/wrap";
+import { progressOn } from "../../report/terminal/progress";
+import { replayCommand } from "../../report/run-commands";
+import { chooseJobs } from "../../run/jobs";
+import { EXIT } from "../../run/outcome";
+import { unseenText } from "../../run/thoroughness";
 import { protocolFor } from "../choose";
-import { chooseScenarios } from "../../course/index";
+import { chooseScenarios } from "../../course/choose-tests";
 import { compiledFor } from "../compiled-program";
 import { interruptSignal } from "../interrupt";
 import { writeJson } from "../output";
 import { say, widthOfOutput } from "../say";
 import { submissionFolder, type SubmissionAsked } from "../submission";
-import { searchGuided, type GuidedResult, type Suspicion } from "../../search/index";
+import { searchGuided, type GuidedResult } from "../../search/guided";
+import type { Suspicion } from "../../search/suspicions";
 import { showFound } from "./failure/show-found";
 
 export interface SearchOptions extends SubmissionAsked {

@@ -1,16 +1,23 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { counted, few, line, padded, paragraph, shown, shownLine, type Shown } from "../../base/index";
-import { clickableLine, fitToWidth, labName, type Paint } from "../../report/index";
-import { EXIT, type Problem } from "../../run/index";
-import { labNames, partsNamed } from "../../course/index";
+import { counted } from "../../base/text/counted";
+import { few } from "../../base/text/few";
+import { line, padded, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
+import { clickableLine } from "../../report/problems";
+import { fitToWidth } from "../../report/terminal/wrap";
+import { labName } from "../../report/terminal/test-lines";
+import type { Paint } from "../../report/terminal/paint";
+import { EXIT } from "../../run/outcome";
+import type { Problem } from "../../run/result";
+import { labNames } from "../../course/registry";
+import { partsNamed } from "../../course/choose-tests";
 import { checkSubmission, chooseProtocol, labsFor, protocolOfParts } from "../choose";
-import { studentsFiles } from "../../submission/index";
+import { studentsFiles } from "../../submission/languages";
 import { starterFor } from "../submission";
 import { writeJson } from "../output";
 import { paintOfOutput, print, widthOfOutput } from "../say";
 import { acceptanceOf, type AcceptanceReport, type PartAcceptance } from "./submit-check/acceptance";
-import { hashOf, shortHash, type Submission } from "../../grade/index";
+import { hashOf, shortHash, type Submission } from "../../grade/candidate/submission";
 
 /** The raw command-line options of `raftlab submit-check`. */
 interface SubmitCheckOptions {

@@ -1,10 +1,13 @@
 /** `raftlab test … --watch`: reruns the tests after each change to the submission, reusing warm processes. */
 import { join } from "node:path";
 import { emitKeypressEvents, type Key } from "node:readline";
-import { line, projectRoot, shownLine } from "../../base/index";
-import { fullName, OWN_FOLDER, OWN_PREFIX } from "../../course/index";
-import { confinementFrom } from "../../run/sandbox/index";
-import { WarmChecker, WarmProcesses } from "../../run/index";
+import { line, shownLine } from "../../base/text/shown";
+import { projectRoot } from "../../base/kit-root";
+import { fullName } from "../../course/choose-tests";
+import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
+import { confinementFrom } from "../../run/sandbox/choose-confinement";
+import { WarmChecker } from "../../run/gate/warm-checker";
+import { WarmProcesses } from "../../run/suite-in-children";
 import { explain } from "../ending";
 import { latestResults } from "../latest-results";
 import { isMine, ownFilesIn } from "../own/own-files";

@@ -2,8 +2,8 @@
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { kitRoot } from "../../base/index";
-import { markBuilt, sourceState } from "../../build/fresh.cjs";
+import { kitRoot } from "../../base/kit-root";
+import { markBuilt, sourceState } from "../../build/build-stamp.cjs";
 
 const LEFT_OUT = ["node_modules", ".git", ".raftlab", "solutions-private"];
 

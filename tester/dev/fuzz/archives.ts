@@ -5,7 +5,8 @@ import fc from "fast-check";
 import { zipSync, type Zippable } from "fflate";
 import { say } from "../../cli/say";
 import { candidateOf, stagedFiles } from "../../grade/candidate/candidates";
-import { displayed, line, shown } from "../../base/index";
+import { displayed } from "../../base/text/displayed";
+import { line, shown } from "../../base/text/shown";
 import type { Boundary } from "./boundary";
 import { anyEdits, anyTrickyText, mangle, type TextEdit } from "./mangle";
 

@@ -2,8 +2,8 @@
 import { basename } from "node:path";
 import type fc from "fast-check";
 import { explain } from "../../cli/ending";
-import { inScratchFolder } from "../../base/index";
-import { EXIT } from "../../run/index";
+import { inScratchFolder } from "../../base/platform/scratch-folder";
+import { EXIT } from "../../run/outcome";
 import { findControlSequences } from "../../base/text/nasty.fixture";
 
 /** A boundary is a place where the kit reads untrusted input. */

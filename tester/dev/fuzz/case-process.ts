@@ -2,8 +2,10 @@
  * A child process that runs cases one at a time, so that the fuzzer survives an endless loop or an out-of-memory crash.
  */
 import type { Duplex } from "node:stream";
-import { readLines } from "../../base/index";
-import { endInWords, ProcessGroup, usageOf } from "../../run/sandbox/index";
+import { readLines } from "../../base/lines";
+import { endInWords } from "../../run/sandbox/process-end";
+import { ProcessGroup } from "../../run/sandbox/process-group";
+import { usageOf } from "../../run/sandbox/usage";
 
 /** The pipe on which the child receives case numbers and sends results, one per line. */
 export const CASES_FD = 3;

@@ -3,8 +3,8 @@ import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import fc from "fast-check";
 import { printData } from "../../cli/say";
-import { kitRoot } from "../../base/index";
-import { EXIT } from "../../run/index";
+import { kitRoot } from "../../base/kit-root";
+import { EXIT } from "../../run/outcome";
 import type { Boundary } from "./boundary";
 import { anyTrickyText } from "./mangle";
 

@@ -4,7 +4,9 @@
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { jsonFile, kitRoot, writeWholeFile } from "../../base/index";
+import { jsonFile } from "../../base/text/json";
+import { kitRoot } from "../../base/kit-root";
+import { writeWholeFile } from "../../base/whole-file";
 import { BOUNDARIES, type DrawnCase } from "./boundaries";
 import type { CaseAnswer } from "./case-process";
 

@@ -10,7 +10,7 @@ import { GradeJournal, type Ground } from "../../grade/execute/journal";
 import { planLabs } from "../../grade/plan";
 import type { Unit } from "../../grade/result";
 import { FAILED_TEST, labWith, REJECTED_LAB, testWith } from "../../grade/grade.fixture";
-import { line } from "../../base/index";
+import { line } from "../../base/text/shown";
 import type { Boundary } from "./boundary";
 import { anyEdits, mangle, type TextEdit } from "./mangle";
 

@@ -3,15 +3,22 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pageParts } from "../../report/page-parts";
 import { print, say } from "../../cli/say";
-import type { Role } from "../../submission/index";
-import { kitRoot, line, shown } from "../../base/index";
-import { LoadedProgram } from "../../engine/index";
+import type { Role } from "../../submission/compiler/compile";
+import { kitRoot } from "../../base/kit-root";
+import { line, shown } from "../../base/text/shown";
+import { LoadedProgram } from "../../engine/realm/realm";
 import { logText } from "../../report/log";
 import { paintFor } from "../../report/terminal/paint";
-import { compile, messageFrom, runOnce, type MailboxWrapper, type SuiteResult } from "../../run/index";
-import { findScenario, labPart, tokenOf, type RunName } from "../../course/index";
+import { compile } from "../../run/gate/compile";
+import { messageFrom } from "../../run/child/checked-answer";
+import { runOnce } from "../../run/run";
+import type { MailboxWrapper } from "../../run/playthrough";
+import type { SuiteResult } from "../../run/result";
+import { findScenario, labPart } from "../../course/registry";
+import { tokenOf } from "../../course/token";
+import type { RunName } from "../../course/run-name";
 import { resultWith, suiteWith } from "../../run/result.fixture";
-import { Trace } from "../../engine/trace/index";
+import { Trace } from "../../engine/trace/trace";
 import { SuiteOutput } from "../../cli/suite-output";
 
 /** Short tests from each lab that together cover all kinds of effects. */

@@ -1,6 +1,7 @@
 /** Finds the places in a submission that may hold the mistake behind a failure. */
-import { shownLine, throwsHiddenErrors, type Shown } from "../../base/index";
-import type { Inspected } from "../../engine/trace/index";
+import { shownLine, type Shown } from "../../base/text/shown";
+import { throwsHiddenErrors } from "../../base/fault";
+import type { Inspected } from "../../engine/trace/inspected";
 import type { ExplainedResult } from "../explain";
 import { traceOf } from "../parsed-trace";
 import { Recording } from "../replay/recording";

@@ -1,6 +1,7 @@
 /** A place in a run from which to search for steps: a node and an event, given by a finding, a fact or a violation. */
-import { REPORTS_MAX, type Probe } from "../../engine/index";
-import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/index";
+import { REPORTS_MAX } from "../../engine/realm/wire";
+import type { Probe } from "../../engine/realm/program";
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Variant } from "../diagnosis";
 import { chooserOf, conditionsOf, deciderOf, inputsOf, useOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";

@@ -1,7 +1,7 @@
 /** Chooses the leads to follow for a failure, and returns the steps that they make suspect. */
-import { placeIn, secondsOf } from "../../engine/trace/index";
-import type { Violation } from "../../laws/index";
-import { protocolIn } from "../../protocols/index";
+import { placeIn, secondsOf } from "../../engine/trace/event";
+import type { Violation } from "../../laws/violation";
+import { protocolIn } from "../../protocols/protocols";
 import { absentServers } from "../absent-servers";
 import type { Broken, Fact, Observation } from "../diagnosis";
 import { isAboutProgress } from "../ranking";

@@ -1,5 +1,5 @@
 /** Says which steps to suspect for each fact about elections and replication that make no progress. */
-import type { Probe } from "../../engine/index";
+import type { Probe } from "../../engine/realm/program";
 import { chooserOf, conditionsOf } from "../replay/flow";
 import { timerOf } from "../stuck/timers";
 import { ANYTHING, APPENDS, APPLIES, ASKS_FOR_VOTES, builds, calls, changes, reads, TESTS, TIMERS } from "./actions";

@@ -1,5 +1,5 @@
 /** Asks why something didn't happen, and follows the answer back to the field that stood in the way. */
-import { methodName, type NodeId } from "../../engine/trace/index";
+import { methodName, type NodeId } from "../../engine/trace/event";
 import { callerOf, fieldsBehind, readsOf, writerOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { changedField } from "../replay/names";

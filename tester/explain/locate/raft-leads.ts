@@ -1,5 +1,5 @@
 /** Says which steps to suspect for the rules and laws of Raft, where the focus of the event's turn isn't enough. */
-import { fieldsOf } from "../../engine/trace/index";
+import { fieldsOf } from "../../engine/trace/json-text";
 import type { RuleName } from "../raft/rule";
 import { callerOf, conditionsOf, inputsOf, readsOf, withCauses } from "../replay/flow";
 import type { Step } from "../replay/probed";

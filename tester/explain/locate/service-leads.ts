@@ -1,6 +1,6 @@
 /** Says which steps to suspect for each rule, fact and law of a service and its clerks. */
-import type { Branch, Probe } from "../../engine/index";
-import type { EventOf, TraceEvent } from "../../engine/trace/index";
+import type { Branch, Probe } from "../../engine/realm/program";
+import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import type { RuleName } from "../raft/rule";
 import { callerOf, conditionsOf, inputsOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";

@@ -1,5 +1,5 @@
 /** The place in a submission that a code frame shows. */
-import type { Branch } from "../../engine/index";
+import type { Branch } from "../../engine/realm/program";
 import type { ProbedValue } from "../replay/probed";
 import { conditionNote } from "../replay/ran-line";
 import type { Hit, Recording } from "../replay/recording";

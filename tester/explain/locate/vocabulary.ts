@@ -2,9 +2,10 @@
  * Finds a program's own names for the parts of Raft. Most programs keep the names of Figure 2. For the others, the run
  * shows which field plays which part: the base of the log, say, is the field that takes the index of each snapshot.
  */
-import { groupBy } from "../../base/index";
-import type { Probe } from "../../engine/index";
-import { fieldsOf, type EventOf, type TraceEvent } from "../../engine/trace/index";
+import { groupBy } from "../../base/group-by";
+import type { Probe } from "../../engine/realm/program";
+import { fieldsOf } from "../../engine/trace/json-text";
+import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { fieldsBehind, fieldsIn, inputsOf, readsOf } from "../replay/flow";
 import { builtField, changedField } from "../replay/names";
 import type { Step } from "../replay/probed";

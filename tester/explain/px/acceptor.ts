@@ -1,6 +1,6 @@
 /** Tracks the acceptor state that one server has revealed in its messages. */
-import type { JsonText, NodeId } from "../../engine/trace/index";
-import type { Promised, SlotCommand } from "../../protocols/px/index";
+import type { JsonText, NodeId } from "../../engine/trace/event";
+import type { Promised, SlotCommand } from "../../protocols/px/message";
 
 interface BootEvent {
   incarnation: number;

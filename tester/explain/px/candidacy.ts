@@ -1,7 +1,7 @@
 /** One server's attempt to become leader with one ballot: the promises it received, and what they reported. */
-import type { JsonText, NodeId } from "../../engine/trace/index";
+import type { JsonText, NodeId } from "../../engine/trace/event";
 import type { Acceptor, Acceptance } from "./acceptor";
-import type { Promised } from "../../protocols/px/index";
+import type { Promised } from "../../protocols/px/message";
 
 export class Candidacy {
   /** The promises, in order of arrival. */

@@ -2,8 +2,9 @@
  * Records each rule that a Multi-Paxos server certainly breaks. It ignores messages whose format differs from the
  * starter's.
  */
-import { counted } from "../../base/index";
-import { canonical, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/index";
+import { counted } from "../../base/text/counted";
+import { canonical } from "../../engine/trace/canonical";
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { Findings } from "../finding";
 import { Acceptor } from "./acceptor";
 import { Candidacy } from "./candidacy";
@@ -14,7 +15,7 @@ import {
   type PaxosRequest,
   type Promised,
   type SlotCommand,
-} from "../../protocols/px/index";
+} from "../../protocols/px/message";
 import type { PaxosRuleName } from "./rule";
 
 interface PaxosCall {

@@ -1,5 +1,5 @@
 /** Explains a failed run of Multi-Paxos. */
-import { messageWords } from "../../protocols/px/index";
+import { messageWords } from "../../protocols/px/message-words";
 import { watchExplainer } from "../watch-explainer";
 import { PaxosWatch } from "./detector";
 import { progressHint, ruleOf } from "./hints";

@@ -1,7 +1,7 @@
 /** Guesses why a Multi-Paxos run failed or got stuck. */
-import type { Violation } from "../../laws/index";
+import type { Violation } from "../../laws/violation";
 import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
-import type { EventOf, NodeId } from "../../engine/trace/index";
+import type { EventOf, NodeId } from "../../engine/trace/event";
 import { leadersAtEnd, RECENT_US, type RunView } from "../run-view";
 import { lastLifeOf, type Hint } from "../watch-explainer";
 import type { PaxosRuleName } from "./rule";

@@ -1,9 +1,10 @@
 /** Defines how a Multi-Paxos run is drawn. It uses ballots and slots, and labels messages by their content. */
-import { fieldsOf, methodName } from "../../engine/trace/index";
+import { fieldsOf } from "../../engine/trace/json-text";
+import { methodName } from "../../engine/trace/event";
 import { inWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";
 import { BLANK_STATE } from "../server-state";
 import { Servers } from "../server-tracker";
-import { numbers } from "../../protocols/px/index";
+import { numbers } from "../../protocols/px/numbers";
 
 export const picture: Picture = {
   protocol: "px",

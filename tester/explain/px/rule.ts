@@ -1,5 +1,5 @@
 /** The Multi-Paxos rules that a program can break. */
-import { MODERATE, SIMPLE } from "../../protocols/px/index";
+import { MODERATE, SIMPLE } from "../../protocols/px/law-words";
 import { rule, type Rule } from "../diagnosis";
 
 export const RULES = {

@@ -1,6 +1,6 @@
 /** Explains a failed run of Raft. */
-import type { Violation } from "../../laws/index";
-import { isEndless, type NodeId, type TraceEvent } from "../../engine/trace/index";
+import type { Violation } from "../../laws/violation";
+import { isEndless, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { leadersAtEnd } from "../run-view";
 import { withoutHabits } from "./confirming/habits";
 import { detectorsFor } from "./detectors/detectors";

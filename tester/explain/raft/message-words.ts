@@ -1,5 +1,5 @@
 /** Describes Raft's messages for the list of events that led to a failure. */
-import type { MessageWords } from "../../engine/trace/index";
+import type { MessageWords } from "../../engine/trace/event-describer";
 import { positionWords, previousWords, type AppendRequest } from "./message";
 import type { World } from "./world";
 

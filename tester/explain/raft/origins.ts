@@ -1,4 +1,4 @@
-import type { Violation } from "../../laws/index";
+import type { Violation } from "../../laws/violation";
 import { isAboutProgress } from "../ranking";
 import type { RaftFinding, RuleName } from "./rule";
 import type { World } from "./world";

@@ -2,7 +2,8 @@
  * Drops the findings that are unreliable because a program's terms or indices are inconsistent, as when it hides its
  * no-ops.
  */
-import { canonical, type EventOf, type NodeId } from "../../engine/trace/index";
+import { canonical } from "../../engine/trace/canonical";
+import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { RaftFinding, RuleName } from "./rule";
 import type { SeenEntry } from "./message";
 import type { World } from "./world";

@@ -1,5 +1,5 @@
 /** Reads messages using the field names of Figure 2. Case is ignored, because some programs write `VoteGranted`. */
-import { fieldsOf } from "../../engine/trace/index";
+import { fieldsOf } from "../../engine/trace/json-text";
 import type { Fields } from "./reading/json";
 
 const REQUEST_FIELDS = ["term", "candidateId", "prevLogIndex", "entries", "leaderCommit"];

@@ -1,5 +1,6 @@
 /** Defines how a Raft run is drawn. It shows the state from Figure 2, and labels messages by their content. */
-import { fieldsOf, methodName } from "../../engine/trace/index";
+import { fieldsOf } from "../../engine/trace/json-text";
+import { methodName } from "../../engine/trace/event";
 import { inWords, logWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";
 import { paperFieldsOf } from "./paper-names";
 import type { Fields } from "./reading/json";

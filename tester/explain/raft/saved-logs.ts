@@ -1,7 +1,10 @@
 /**
  * Reads servers' logs from their saved state, so that a picture can show a log even if the Raft object's fields don't.
  */
-import { brief, groupsIn, type EventOf, type Inspected, type NodeId, type TraceEvent } from "../../engine/trace/index";
+import { brief } from "../../engine/trace/brief";
+import { groupsIn } from "../../engine/trace/groups";
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
 import type { ObservedEntry } from "../server-state";
 import type { SavedState } from "./saved-state";
 import { SNAPSHOT_INDEX, type SavedLogChange } from "./server-tracker";

@@ -1,4 +1,4 @@
-import type { NodeId } from "../../engine/trace/index";
+import type { NodeId } from "../../engine/trace/event";
 import type { LogEnd, SeenEntry } from "./message";
 
 /** A server's persistent state in the form of Figure 2. reading/saves.ts parses it. */

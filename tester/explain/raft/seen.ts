@@ -1,5 +1,6 @@
 /** The state of each server and each RPC, as far as the trace has revealed it. */
-import type { EventOf, NodeId, Trigger, Turn } from "../../engine/trace/index";
+import type { EventOf, NodeId } from "../../engine/trace/event";
+import type { Trigger, Turn } from "../../engine/trace/turns";
 import type { LogEnd, RaftReply, RaftRequest } from "./message";
 import { logEnd, NOTHING, type SavedState } from "./saved-state";
 import { ReportedLog } from "./reported-log";

@@ -2,7 +2,8 @@
  * Tracks each Raft server's state at each event. A value comes from the server's inspected fields if possible.
  * Otherwise it is inferred from what the server sends, saves and applies, or left unknown.
  */
-import { fieldsOf, type EventOf, type JsonText, type NodeId, type TraceEvent } from "../../engine/trace/index";
+import { fieldsOf } from "../../engine/trace/json-text";
+import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import {
   BLANK_STATE,
   markInferred,

@@ -1,6 +1,7 @@
-import { counted } from "../../base/index";
-import type { Violation } from "../../laws/index";
-import { brief, type EventOf, type NodeId } from "../../engine/trace/index";
+import { counted } from "../../base/text/counted";
+import type { Violation } from "../../laws/violation";
+import { brief } from "../../engine/trace/brief";
+import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { ServerWait } from "../diagnosis";
 import { isAboutProgress } from "../ranking";
 import { appliedBy, type Seen } from "./seen";

@@ -1,19 +1,12 @@
 /** Replays a trace turn by turn, tracks the state of servers and RPCs, and passes each turn to the detectors. */
-import {
-  isTurn,
-  type EventOf,
-  type JsonText,
-  type NodeId,
-  type TraceEvent,
-  type Trigger,
-  type Turn,
-} from "../../engine/trace/index";
+import { isTurn, type Trigger, type Turn } from "../../engine/trace/turns";
+import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
 import { ConfirmedReadings } from "./confirming/confirmed-readings";
 import { endOf, mayCarryMore, type RaftRequest } from "./message";
 import { lastIndex, NOTHING, termOfEntry } from "./saved-state";
 import { isOfTurn, isSettled, Seen, type SeenCall, type ServerSummary } from "./seen";
-import { majorityIn } from "../../protocols/index";
-import { groupBy } from "../../base/index";
+import { majorityIn } from "../../protocols/protocols";
+import { groupBy } from "../../base/group-by";
 
 /** One turn of one server, as a detector sees it. */
 export interface Scene {

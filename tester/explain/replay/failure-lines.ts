@@ -1,5 +1,5 @@
 /** Finds the student's source lines that ran when a failed run broke a rule. */
-import { nameOf, type TraceEvent } from "../../engine/trace/index";
+import { nameOf, type TraceEvent } from "../../engine/trace/event";
 import type { Broken } from "../diagnosis";
 import type { ExplainedResult } from "../explain";
 import { traceOf } from "../parsed-trace";

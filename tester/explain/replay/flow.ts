@@ -2,7 +2,8 @@
  * Follows a step backward: to the steps that produced its values, the conditions that let it run, and the call that led
  * to it. It pairs a read with a write by their last name and their value, so it needs no identities of objects.
  */
-import { REPORTS_MAX, type Probe } from "../../engine/index";
+import { REPORTS_MAX } from "../../engine/realm/wire";
+import type { Probe } from "../../engine/realm/program";
 import { builtField, isMessage, pathOf, targetOf } from "./names";
 import type { Step } from "./probed";
 import type { Recording } from "./recording";

@@ -1,8 +1,9 @@
 /**
  * Finds which of the submission's lines ran during a given event, using the branches logged during an inspected run.
  */
-import type { Branch, Code } from "../../engine/index";
-import { placeIn, type Inspected, type NodeId, type TraceEvent } from "../../engine/trace/index";
+import type { Branch, Code } from "../../engine/realm/program";
+import { placeIn, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
 import { loggedTurns, type LoggedTurn } from "./logged-turns";
 import { Outline } from "./outline";
 import { executionsOf, reportsIn, valuesIn, type ProbedValue, type Step } from "./probed";

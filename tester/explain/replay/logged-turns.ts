@@ -1,5 +1,7 @@
 /** Maps each event of a trace to the logged turn that handled or produced it. */
-import { isTrigger, partOf, type Inspected, type NodeId, type TraceEvent } from "../../engine/trace/index";
+import { isTrigger, partOf } from "../../engine/trace/turns";
+import type { Inspected } from "../../engine/trace/inspected";
+import type { NodeId, TraceEvent } from "../../engine/trace/event";
 
 export interface LoggedTurn {
   server: NodeId;

@@ -1,5 +1,6 @@
 /** Reads what the probes of an inspected run reported. */
-import { EPOCH_MS, type Probe } from "../../engine/index";
+import { EPOCH_MS } from "../../engine/realm/wire";
+import type { Probe } from "../../engine/realm/program";
 import type { LoggedTurn } from "./logged-turns";
 
 /** One evaluation of a probe. `Inspected.probed` describes the result. */

@@ -1,14 +1,7 @@
 /** An inspected run as a sequence of steps: each read, write, call, test and wait of the submission. */
-import type { Code, Probe } from "../../engine/index";
-import {
-  nameOf,
-  secondsOf,
-  serverOf,
-  type EventOf,
-  type Inspected,
-  type NodeId,
-  type TraceEvent,
-} from "../../engine/trace/index";
+import type { Code, Probe } from "../../engine/realm/program";
+import { nameOf, secondsOf, serverOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
 import { RunLines, type SourceLine } from "./lines-that-ran";
 import type { LoggedTurn } from "./logged-turns";
 import { pathOf } from "./names";

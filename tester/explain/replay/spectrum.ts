@@ -3,9 +3,9 @@
  * of branches that a turn took. Drivers and dispatchers lie on most paths, so they say little. Code that is on few
  * paths, or that has only just run for the first time, says much.
  */
-import { groupBy } from "../../base/index";
-import type { Branch } from "../../engine/index";
-import type { Inspected } from "../../engine/trace/index";
+import { groupBy } from "../../base/group-by";
+import type { Branch } from "../../engine/realm/program";
+import type { Inspected } from "../../engine/trace/inspected";
 import type { RunLines } from "./lines-that-ran";
 
 /** Code on a smaller share of the paths than this is hardly any more specific. */

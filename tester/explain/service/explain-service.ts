@@ -2,9 +2,11 @@
  * Adds service-level facts and events to an explanation, because messages between replicas don't explain what a client
  * saw.
  */
-import { brief, EventDescriber, isIdle, type EventOf, type TraceEvent } from "../../engine/trace/index";
-import type { Violation } from "../../laws/index";
-import { protocolIn } from "../../protocols/index";
+import { brief } from "../../engine/trace/brief";
+import { EventDescriber, isIdle } from "../../engine/trace/event-describer";
+import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import type { Violation } from "../../laws/violation";
+import { protocolIn } from "../../protocols/protocols";
 import type { Explanation, KeyEvent } from "../diagnosis";
 import { diagnose } from "../explainers";
 import { stopFacts } from "../stop-facts";

@@ -1,8 +1,10 @@
 /** Collects observations about the failed operation. They name no cause, so they are true whatever the bug is. */
-import { counted } from "../../base/index";
-import { brief, fieldsOf, secondsOf } from "../../engine/trace/index";
-import type { Violation } from "../../laws/index";
-import { stuckClerk } from "../../run/index";
+import { counted } from "../../base/text/counted";
+import { brief } from "../../engine/trace/brief";
+import { fieldsOf } from "../../engine/trace/json-text";
+import { secondsOf } from "../../engine/trace/event";
+import type { Violation } from "../../laws/violation";
+import { stuckClerk } from "../../run/order/stuck-clerk";
 import type { Fact, Observation } from "../diagnosis";
 import { REFUSAL } from "./hints";
 import type { RpcAttempt, ServiceOperation, ServiceRun } from "./service-run";

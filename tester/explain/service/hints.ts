@@ -2,9 +2,10 @@
  * Finds the event that best shows why a clerk got a wrong result. The report quotes only the event. The rule (Raft §8)
  * is a guess, which chooses the code frame.
  */
-import { listed } from "../../base/index";
-import { brief, type EventOf, type TraceEvent } from "../../engine/trace/index";
-import type { Violation } from "../../laws/index";
+import { listed } from "../../base/text/shown";
+import { brief } from "../../engine/trace/brief";
+import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import type { Violation } from "../../laws/violation";
 import type { Finding } from "../finding";
 import type { RunView, NodeEvent } from "../run-view";
 import { ServiceRun, type AnsweredAttempt, type ServiceOperation } from "./service-run";

@@ -1,7 +1,9 @@
 /** Explains a service's run by layer: it says whether the replicas or the service on top of them are at fault. */
-import { groupsIn, placeIn, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/index";
-import type { Violation } from "../../laws/index";
-import { isLawOfReplicas, protocolIn } from "../../protocols/index";
+import { groupsIn } from "../../engine/trace/groups";
+import { placeIn, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import type { Violation } from "../../laws/violation";
+import { isLawOfReplicas } from "../../protocols/judge-run";
+import { protocolIn } from "../../protocols/protocols";
 import type { Broken, Explanation, KeyEvent } from "../diagnosis";
 import { brokenRules, diagnose } from "../explainers";
 import { isAboutProgress } from "../ranking";

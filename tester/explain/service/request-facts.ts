@@ -2,8 +2,9 @@
  * Collects facts about how clerks label their requests, which a server needs in order to tell a retry from a new
  * operation.
  */
-import { brief, fieldsOf } from "../../engine/trace/index";
-import type { Violation } from "../../laws/index";
+import { brief } from "../../engine/trace/brief";
+import { fieldsOf } from "../../engine/trace/json-text";
+import type { Violation } from "../../laws/violation";
 import type { Fact, Observation } from "../diagnosis";
 import { factsFrom } from "./facts";
 import type { RpcAttempt, ServiceOperation, ServiceRun } from "./service-run";

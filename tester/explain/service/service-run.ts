@@ -1,6 +1,7 @@
 /** A run from the clients' point of view: their operations, the RPCs they sent, and the matching log entries. */
-import { groupsIn, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/index";
-import type { Violation } from "../../laws/index";
+import { groupsIn } from "../../engine/trace/groups";
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import type { Violation } from "../../laws/violation";
 import { RunView, type NodeEvent } from "../run-view";
 
 /** One RPC of a client. If the network duplicated the request, this holds the first arrival and the first reply. */

@@ -1,6 +1,8 @@
 /** Finds where slow operations spend their time, by following each one backward from its return, message by message. */
-import { groupBy, sumBy } from "../../base/index";
-import type { TraceEvent, Turn } from "../../engine/trace/index";
+import { groupBy } from "../../base/group-by";
+import { sumBy } from "../../base/sum";
+import type { TraceEvent } from "../../engine/trace/event";
+import type { Turn } from "../../engine/trace/turns";
 import type { Observation } from "../diagnosis";
 import type { ServiceOperation, ServiceRun } from "./service-run";
 

@@ -1,8 +1,10 @@
 /** Says where an operation that took too long was stuck: in its clerk, or in a server. */
-import { counted } from "../../base/index";
-import { brief, fieldsOf, secondsOf, type EventOf } from "../../engine/trace/index";
-import type { Violation } from "../../laws/index";
-import { SLOW_US } from "../../run/index";
+import { counted } from "../../base/text/counted";
+import { brief } from "../../engine/trace/brief";
+import { fieldsOf } from "../../engine/trace/json-text";
+import { secondsOf, type EventOf } from "../../engine/trace/event";
+import type { Violation } from "../../laws/violation";
+import { SLOW_US } from "../../run/order/stuck-clerk";
 import type { Observation } from "../diagnosis";
 import { REFUSAL } from "./hints";
 import type { RpcAttempt, ServiceOperation, ServiceRun } from "./service-run";

@@ -2,8 +2,8 @@
  * Answers the question why a step didn't run. It walks back from the step to its callers, until something stands in the
  * way.
  */
-import type { Probe } from "../../engine/index";
-import type { NodeId } from "../../engine/trace/index";
+import type { Probe } from "../../engine/realm/program";
+import type { NodeId } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { conditionBefore } from "./conditions";
 import type { Period, Wait } from "./period";

@@ -1,6 +1,7 @@
 /** Finds the line at which a thread was held up, by a stall of the tester or in a deadlock. */
-import { placeIn, THREAD, type NodeId } from "../../engine/trace/index";
-import type { Violation } from "../../laws/index";
+import { placeIn, type NodeId } from "../../engine/trace/event";
+import { THREAD } from "../../engine/trace/stalls";
+import type { Violation } from "../../laws/violation";
 import type { Hit, Recording } from "../replay/recording";
 
 /** The report of a deadlock lists threads in place of a stack. */

@@ -1,7 +1,8 @@
 /** Explains a server whose threads wait for a lock that is never released: who took it, and what kept it. */
-import type { Probe } from "../../engine/index";
-import { secondsOf, serverOf, THREAD, type NodeId } from "../../engine/trace/index";
-import { languageOfFile } from "../../submission/index";
+import type { Probe } from "../../engine/realm/program";
+import { secondsOf, serverOf, type NodeId } from "../../engine/trace/event";
+import { THREAD } from "../../engine/trace/stalls";
+import { languageOfFile } from "../../submission/languages";
 import type { SourceLine } from "../replay/lines-that-ran";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { placeOf, type Hit, type Recording } from "../replay/recording";

@@ -1,6 +1,6 @@
 /** What one node did during a part of an inspected run: its turns, and the waits that they left open. */
-import type { Branch, Probe } from "../../engine/index";
-import type { NodeId, TraceEvent } from "../../engine/trace/index";
+import type { Branch, Probe } from "../../engine/realm/program";
+import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
 import type { Outline } from "../replay/outline";
 import type { Step } from "../replay/probed";

@@ -1,5 +1,5 @@
 /** Connects timers with the steps that set them. */
-import type { Probe } from "../../engine/index";
+import type { Probe } from "../../engine/realm/program";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { pathOf } from "../replay/names";
 import type { Outline } from "../replay/outline";

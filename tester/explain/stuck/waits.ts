@@ -1,7 +1,7 @@
 /** Finds the wait that holds up a step, and says what it waits for. */
-import type { Probe } from "../../engine/index";
-import type { EventOf, TraceEvent } from "../../engine/trace/index";
-import { languageOfFile } from "../../submission/index";
+import type { Probe } from "../../engine/realm/program";
+import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import { languageOfFile } from "../../submission/languages";
 import { placeOf, type Hit } from "../replay/recording";
 import type { Period, Wait } from "./period";
 

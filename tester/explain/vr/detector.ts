@@ -2,10 +2,12 @@
  * Records each rule that a Viewstamped Replication replica certainly breaks. It recognizes messages by the names used
  * in the starter code. If a program uses other names, the checks that depend on those messages report nothing.
  */
-import { counted } from "../../base/index";
-import { brief, canonical, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/index";
+import { counted } from "../../base/text/counted";
+import { brief } from "../../engine/trace/brief";
+import { canonical } from "../../engine/trace/canonical";
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { Findings } from "../finding";
-import { commitNumberIn, messageOf, replyOf, type VrMessage, type VrReply } from "../../protocols/vr/index";
+import { commitNumberIn, messageOf, replyOf, type VrMessage, type VrReply } from "../../protocols/vr/message";
 import { begins, executes, type Mistake } from "./new-primary";
 import { ReplicaSeen } from "./replica-seen";
 import type { VrRuleName } from "./rule";

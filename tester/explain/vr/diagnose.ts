@@ -1,5 +1,5 @@
 /** Explains a failed run of Viewstamped Replication. */
-import { messageWords } from "../../protocols/vr/index";
+import { messageWords } from "../../protocols/vr/message-words";
 import { watchExplainer } from "../watch-explainer";
 import { VrWatch } from "./detector";
 import { ofShiftedLog, ruleOf } from "./hints";

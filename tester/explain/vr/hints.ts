@@ -1,7 +1,8 @@
 /** Guesses why a Viewstamped Replication run failed. */
-import type { Violation } from "../../laws/index";
+import type { Violation } from "../../laws/violation";
 import type { RunView } from "../run-view";
-import { canonical, type TraceEvent } from "../../engine/trace/index";
+import { canonical } from "../../engine/trace/canonical";
+import type { TraceEvent } from "../../engine/trace/event";
 import type { VrRuleName } from "./rule";
 import type { Hint } from "../watch-explainer";
 

@@ -1,7 +1,9 @@
 /** Defines how a Viewstamped Replication run is drawn: status, view, op-number, commit-number and message names. */
-import { fieldsOf, methodName } from "../../engine/trace/index";
+import { fieldsOf } from "../../engine/trace/json-text";
+import { methodName } from "../../engine/trace/event";
 import { inWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";
-import { messageOf, numbers, replyOf } from "../../protocols/vr/index";
+import { messageOf, replyOf } from "../../protocols/vr/message";
+import { numbers } from "../../protocols/vr/numbers";
 import { BLANK_STATE, type Known, type ObservedState } from "../server-state";
 import { Servers } from "../server-tracker";
 

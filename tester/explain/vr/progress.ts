@@ -1,7 +1,7 @@
 /** Guesses why a Viewstamped Replication run got stuck. Every guess cites an event. */
-import { secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/index";
-import type { Violation } from "../../laws/index";
-import { replyOf } from "../../protocols/vr/index";
+import { secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import type { Violation } from "../../laws/violation";
+import { replyOf } from "../../protocols/vr/message";
 import { lastLifeOf, type Hint } from "../watch-explainer";
 import type { VrRuleName } from "./rule";
 import { COMMAND_DEMANDS } from "../ranking";

@@ -1,6 +1,6 @@
 /** The state that one replica has revealed in its messages. */
-import type { EventOf, NodeId } from "../../engine/trace/index";
-import type { VrMessage } from "../../protocols/vr/index";
+import type { EventOf, NodeId } from "../../engine/trace/event";
+import type { VrMessage } from "../../protocols/vr/message";
 import type { DescribedLog } from "./view-change-logs";
 
 /** The part of a replica's state that each boot resets. */

@@ -1,5 +1,5 @@
 /** Works out which log a new primary must choose, given the DoViewChange messages for its view. */
-import type { NodeId } from "../../engine/trace/index";
+import type { NodeId } from "../../engine/trace/event";
 
 export interface DescribedLog {
   lastNormalView: number;

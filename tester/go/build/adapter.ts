@@ -4,11 +4,12 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { MachineFault } from "../../base/index";
+import { MachineFault } from "../../base/fault";
 import type { InstrumentedPoint } from "../realm/points";
 import type { GoProbe } from "../realm/program";
-import type { Branch } from "../../engine/index";
-import { asLent, isLent, type SubmittedFile } from "../../submission/index";
+import type { Branch } from "../../engine/realm/program";
+import { asLent, isLent } from "../../submission/lent";
+import type { SubmittedFile } from "../../submission/taken";
 import { courseNamesIn, MISSING_NAMES } from "../course-names";
 import { headerOf } from "../header";
 import type { GoFileSummary } from "../file-summary";

@@ -4,7 +4,9 @@ import { isCourseName } from "../course-names";
 import { gapSentence, missingIn } from "../gaps";
 import { headerOf } from "../header";
 import { RAFT_FOLDERS } from "../packages";
-import { isLent, type Problem, type SubmittedFile } from "../../submission/index";
+import { isLent } from "../../submission/lent";
+import type { Problem } from "../../submission/compiler/problem";
+import type { SubmittedFile } from "../../submission/taken";
 
 export interface FailedBuild {
   files: readonly SubmittedFile[];

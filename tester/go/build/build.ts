@@ -4,21 +4,18 @@
  */
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
-import { inScratchFolder, KitGap, kitRoot, MachineFault } from "../../base/index";
+import { inScratchFolder } from "../../base/platform/scratch-folder";
+import { KitGap, MachineFault } from "../../base/fault";
+import { kitRoot } from "../../base/kit-root";
 import { withClockNotes } from "../realm/clock-notes";
 import { withDirectJumps } from "../realm/direct-jumps";
 import type { GoProgram } from "../realm/program";
-import {
-  byName,
-  checksumOf,
-  isLent,
-  showProblem,
-  type BuildRequest,
-  type Compiled,
-  type Problem,
-  type SubmittedFile,
-  type ToolRunner,
-} from "../../submission/index";
+import { byName } from "../../submission/tree";
+import { checksumOf } from "../../submission/compiler/checksum";
+import { isLent } from "../../submission/lent";
+import { showProblem, type Compiled, type Problem } from "../../submission/compiler/problem";
+import type { BuildRequest, ToolRunner } from "../../submission/language";
+import type { SubmittedFile } from "../../submission/taken";
 import { isIncluded, MINOR_MIN } from "../constraints";
 import { ADDED } from "../course-files";
 import { cluesIn, targetOf, type GoTarget } from "../edition";

@@ -4,7 +4,8 @@
  */
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { BUILT, projectRoot } from "../../base/index";
+import { BUILT } from "../../base/outputs";
+import { projectRoot } from "../../base/kit-root";
 
 const KEPT = 8;
 

@@ -1,8 +1,11 @@
 /** Decides whether a name or a syntax that this Go lacks is a mistake, or may exist in a newer Go. */
 import { existsSync, readdirSync } from "node:fs";
 import { join, posix } from "node:path";
-import { distance, isFolder, KitGap, MachineFault, type KitFault } from "../../base/index";
-import type { Problem, SubmittedFile } from "../../submission/index";
+import { distance } from "../../base/usage-error";
+import { isFolder } from "../../base/disk";
+import { KitGap, MachineFault, type KitFault } from "../../base/fault";
+import type { Problem } from "../../submission/compiler/problem";
+import type { SubmittedFile } from "../../submission/taken";
 import type { Use } from "../plan";
 import { isPublicPath, type Toolchain } from "./toolchain";
 

@@ -1,5 +1,6 @@
 /** Runs the tools of one Go build, which share its sandbox, its limits and its folder. */
-import type { Problem, ToolRunner } from "../../submission/index";
+import type { Problem } from "../../submission/compiler/problem";
+import type { ToolRunner } from "../../submission/language";
 import { TARGET, type Toolchain } from "./toolchain";
 
 export interface BuildSite {

@@ -4,8 +4,10 @@ import { randomUUID } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { BUILT, kitRoot, MachineFault, projectRoot } from "../../base/index";
-import { checksumOf } from "../../submission/index";
+import { BUILT } from "../../base/outputs";
+import { kitRoot, projectRoot } from "../../base/kit-root";
+import { MachineFault } from "../../base/fault";
+import { checksumOf } from "../../submission/compiler/checksum";
 import { MINOR_MIN } from "../constraints";
 import { recordedVersion } from "../recorded-version";
 

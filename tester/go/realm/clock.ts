@@ -2,7 +2,7 @@
  * The clock of one Go server. Go manages its own timers, so the host only needs to wake the server when the first one
  * is due.
  */
-import { TIMER_MAX_MS, type WireField } from "../../engine/index";
+import { TIMER_MAX_MS, type WireField } from "../../engine/realm/wire";
 
 const NS_A_US = 1_000;
 const TIMER_MIN_NS = 1_000_000;

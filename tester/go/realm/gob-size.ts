@@ -2,7 +2,7 @@
  * Estimates the size that saved data would have in gob. Size limits assume gob, but the kit's labgob writes longer
  * JSON.
  */
-import { utf8Bytes } from "../../base/index";
+import { utf8Bytes } from "../../base/platform/utf8";
 
 const BASE64 = "base64:";
 

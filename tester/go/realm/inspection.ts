@@ -2,7 +2,7 @@
  * Reads a Go Raft's fields from its memory, for the visualization of a run. No Go code executes, so the run isn't
  * affected.
  */
-import type { ReplicaClass } from "../../engine/index";
+import type { ReplicaClass } from "../../engine/realm/entries";
 import { valueText, type ValueShape } from "./values";
 
 /** A Go type, as described by inside/realm/layout.go. */

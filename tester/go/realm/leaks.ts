@@ -1,6 +1,6 @@
 /** Finds leaked goroutines in the dump of a server that has come to rest. */
-import { groupBy } from "../../base/index";
-import type { RunWarning } from "../../engine/index";
+import { groupBy } from "../../base/group-by";
+import type { RunWarning } from "../../engine/realm/mailbox";
 import { goroutinesIn, type Goroutine } from "./stacks";
 
 /** Fewer goroutines at one line may be a few for each peer or each term. */

@@ -2,7 +2,7 @@
  * Follows a server's goroutines through the scheduling points that the build inserts
  * (inside/adapter/rewrite/stalls.go).
  */
-import type { Window } from "../../engine/index";
+import type { Window } from "../../engine/realm/mailbox";
 
 /** What a goroutine does at each kind of point. `%` stands for the point's subject. */
 const ACTIONS = {

@@ -2,7 +2,7 @@
  * Limits a Go server's output. The Go labs allow unlimited printing, so excess output is dropped and never fails a run.
  */
 import { isUtf8 } from "node:buffer";
-import { BUDGETS } from "../../engine/index";
+import { BUDGETS } from "../../engine/cluster/budget";
 
 /**
  * The fraction of the print budget that each boot of a Go server may use. The margin keeps printing from failing a run.

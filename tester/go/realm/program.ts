@@ -1,5 +1,5 @@
 /** A compiled submission in Go. Its script is a WebAssembly module in base64. */
-import type { Probe, Program } from "../../engine/index";
+import type { Probe, Program } from "../../engine/realm/program";
 import type { InstrumentedPoint } from "./points";
 import type { ValueShape } from "./values";
 

@@ -2,8 +2,11 @@
  * The messages between the host and a Go module. Each has a kind, up to three numbers, and some strings. The Go side is
  * in inside/.
  */
-import { parametersOf, type MethodCall } from "../../engine/trace/index";
-import type { Boot, EventIn, ServerClass, ServiceInterface, WireField } from "../../engine/index";
+import { parametersOf } from "../../engine/trace/method-calls";
+import type { MethodCall } from "../../engine/trace/replica-methods";
+import type { Boot, EventIn } from "../../engine/realm/mailbox";
+import type { ServerClass, ServiceInterface } from "../../engine/realm/entries";
+import type { WireField } from "../../engine/realm/wire";
 
 /** The event kinds, in the same order as in inside/realm/realm.go. */
 const EVENTS = [

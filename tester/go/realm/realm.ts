@@ -1,10 +1,9 @@
 /** A realm for a Go submission: an instance of its WebAssembly module, with a virtual clock and seeded randomness. */
 import { createHash } from "node:crypto";
 import { StringDecoder } from "node:string_decoder";
+import { EFFECT_COUNT_MAX, EFFECTS_MAX, type WireField } from "../../engine/realm/wire";
+import { EffectChecker } from "../../engine/realm/effects";
 import {
-  EFFECT_COUNT_MAX,
-  EffectChecker,
-  EFFECTS_MAX,
   misuse,
   type Boot,
   type Bootable,
@@ -12,8 +11,7 @@ import {
   type EventIn,
   type Mailbox,
   type RunWarning,
-  type WireField,
-} from "../../engine/index";
+} from "../../engine/realm/mailbox";
 import { GoClock } from "./clock";
 import { Descriptors } from "./descriptors";
 import { environmentWith } from "./environment";

@@ -2,7 +2,7 @@
  * Examines a Go server or client after its run, for likely mistakes that cost no points. Nothing here reaches the
  * trace.
  */
-import type { RunWarning } from "../../engine/index";
+import type { RunWarning } from "../../engine/realm/mailbox";
 import type { BootState } from "./imports";
 import type { Instance } from "./instances";
 import { LEAKED_MIN, leaksIn } from "./leaks";

@@ -1,5 +1,6 @@
 /** Converts the Go runtime's goroutine dumps to failures that cite the student's files and lines. */
-import { THROWN_TEXT_MAX, type Effect, type ThrownHow } from "../../engine/index";
+import { THROWN_TEXT_MAX } from "../../engine/realm/wire";
+import type { Effect, ThrownHow } from "../../engine/realm/mailbox";
 
 /** The maximum number of frames per goroutine, and of lines in a deadlock report. */
 const [FRAMES_MAX, LINES_MAX] = [10, 40];

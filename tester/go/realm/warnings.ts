@@ -1,5 +1,5 @@
 /** Adds Go-specific details to a failure message, and replaces its advice about TypeScript. */
-import type { TraceEvent } from "../../engine/trace/index";
+import type { TraceEvent } from "../../engine/trace/event";
 import { GO_KILL_GRACE_US } from "./protocol";
 
 /** The maximum number of warnings in one message. */

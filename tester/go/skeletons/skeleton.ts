@@ -1,6 +1,6 @@
 /** Describes the code that a course hands out, and what its own tester requires (docs/extending/a-go-skeleton.md). */
 import type { GoFeature } from "../realm/program";
-import type { Liberty, UncheckedLaws } from "../../engine/index";
+import type { Liberty, UncheckedLaws } from "../../engine/realm/program";
 
 /** What a submission's files show of their skeleton. */
 export interface SkeletonClues {

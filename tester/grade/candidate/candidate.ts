@@ -1,4 +1,5 @@
-import type { ByLanguage, LanguageId } from "../../submission/index";
+import type { ByLanguage } from "../../submission/languages";
+import type { LanguageId } from "../../submission/language-list";
 
 /** What is in doubt about an open submission. Unlike the reason, this is safe to tell the student. */
 export const OPEN_KINDS = ["unreadable", "files", "attempts", "author"] as const;

@@ -1,13 +1,17 @@
 /** Copies a submission's graded files into a folder of the grader's own, where the tests run them. */
 import { rmSync, writeFileSync } from "node:fs";
 import { join, dirname } from "node:path";
-import { few, machineSentence, makeFolder, readText, systemCode, withFile } from "../../base/index";
-import { changedFilesFault, fileNamesUnder, verifyChecksum } from "../../run/index";
-import { asOwn, languageOfFiles, type LentReplica } from "../../submission/index";
+import { few } from "../../base/text/few";
+import { machineSentence, systemCode, withFile } from "../../base/machine-error";
+import { makeFolder } from "../../base/make-folder";
+import { readText } from "../../base/read-text";
+import { changedFilesFault, fileNamesUnder, verifyChecksum } from "../../run/gate/checksum";
+import { asOwn, type LentReplica } from "../../submission/lent";
+import { languageOfFiles } from "../../submission/languages";
 import { folderName } from "./folder-name";
 import type { Candidate } from "./candidate";
 import { collectSubmission, hashOf, type SubmittedFile, type UploadPath } from "./submission";
-import { currentCourse } from "../../course/index";
+import { currentCourse } from "../../course/course";
 
 /** Empties `staging`, copies each submission's graded files into its own folder there, and returns the candidates. */
 export function candidatesOf(

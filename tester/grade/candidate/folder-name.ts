@@ -1,5 +1,5 @@
 /** The name of a submission's folder in a graded folder, today and in version 0.1. */
-import { sha256 } from "../../base/index";
+import { sha256 } from "../../base/platform/sha256";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 

@@ -1,20 +1,16 @@
 /**
  * Finds a second version of the main file, which the student may have meant instead of the one that the rules select.
  */
-import { kitRoot, withPlainLineEnds } from "../../base/index";
-import {
-  filesIn,
-  foldName,
-  isDraft,
-  isMainFile,
-  isTestFile,
-  originalName,
-  surveyOf,
-  textAt,
-  type Path,
-  type SubmittedFile,
-  type Tree,
-} from "../../submission/index";
+import { kitRoot } from "../../base/kit-root";
+import { withPlainLineEnds } from "../../base/text/decode";
+import { filesIn } from "../../submission/sources";
+import { foldName, isDraft, isTestFile } from "../../submission/file-name";
+import { isMainFile } from "../../submission/take";
+import { originalName } from "../../submission/restored-names";
+import { surveyOf } from "../../submission/survey";
+import { textAt } from "../../submission/source-text";
+import type { Path, Tree } from "../../submission/tree";
+import type { SubmittedFile } from "../../submission/taken";
 
 /** The maximum number of files that are compared with the main file. */
 const COMPARED_MAX = 50;

@@ -4,40 +4,27 @@
  */
 import { lstatSync } from "node:fs";
 import { join, basename, dirname } from "node:path";
-import { few, machineSentence, systemCode } from "../../base/index";
-import { checksumOf, interfaceOf } from "../../run/index";
-import { defaultProtocol, serviceFiles } from "../../course/index";
-import {
-  archiveEnding,
-  FolderTree,
-  isDocument,
-  isDraft,
-  isMachineError,
-  isMainFile,
-  isTestFile,
-  openArchive,
-  openBytes,
-  openInnerArchive,
-  originalName,
-  pathOnDisk,
-  placeOf,
-  Refusal,
-  RestoredNames,
-  showName,
-  surveyOf,
-  takeFiles,
-  textAt,
-  Unreadable,
-  type Path,
-  type SubmittedFile,
-  type Survey,
-  type Taken,
-  type Tree,
-  type TreeItem,
-} from "../../submission/index";
+import { few } from "../../base/text/few";
+import { machineSentence, systemCode } from "../../base/machine-error";
+import { checksumOf } from "../../run/gate/checksum";
+import { interfaceOf } from "../../run/gate/compile";
+import { defaultProtocol } from "../../course/registry";
+import { serviceFiles } from "../../course/roles";
+import { archiveEnding, isDocument, isDraft, isTestFile, showName } from "../../submission/file-name";
+import { FolderTree, isMachineError, openBytes } from "../../submission/folder-tree";
+import { isMainFile, takeFiles } from "../../submission/take";
+import { openArchive, openInnerArchive } from "../../submission/archive";
+import { originalName, RestoredNames } from "../../submission/restored-names";
+import { pathOnDisk } from "../../submission/disk-name";
+import { placeOf } from "../../submission/place";
+import { Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../../submission/tree";
+import { surveyOf, type Survey } from "../../submission/survey";
+import { textAt } from "../../submission/source-text";
+import type { SubmittedFile, Taken } from "../../submission/taken";
 import { declaresRaft, hasNoWork, rivalIn } from "./rivals";
 
-export { isEntryFile, type SubmittedFile } from "../../submission/index";
+export { isEntryFile } from "../../submission/take";
+export type { SubmittedFile } from "../../submission/taken";
 
 const STRAYS_MAX = 20;
 /** The maximum number of text files that are searched for code. */

@@ -1,6 +1,6 @@
 /** Runs a class's tests that have no result in the journal yet: in child processes, or on the workers of a queue. */
 import { join, resolve } from "node:path";
-import { counted } from "../../base/index";
+import { counted } from "../../base/text/counted";
 import type { RegradeOptions } from "../folder/regrading";
 import { JOURNAL_FILE } from "../folder/outputs";
 import {
@@ -17,13 +17,13 @@ import { graderKit, type GraderKit } from "../execute/grader-kit";
 import { GradeJournal } from "../execute/journal";
 import { planFor, type GradingPlan } from "../plan";
 import { type Grade, type LabGrade, isLabGraded } from "../result";
-import { labNames } from "../../course/index";
+import { labNames } from "../../course/registry";
 import type { Listener } from "../listener";
 import { hostname } from "node:os";
 import { LocalExecutor } from "../execute/local";
 import { queueAddress } from "../execute/queue/redis";
 import { patienceFor, QueueExecutor } from "../execute/queue/executor";
-import type { Confinement } from "../../run/sandbox/index";
+import type { Confinement } from "../../run/sandbox/sandbox";
 
 export interface ExecutorOptions {
   out: string;

@@ -1,11 +1,13 @@
 /** Assigns each submission its student's dialect of Raft, as listed on the roster. */
-import { defaultProtocol } from "../../course/index";
+import { defaultProtocol } from "../../course/registry";
 import type { Candidate } from "../candidate/candidate";
 import type { HandedIn } from "../intake/handed-in";
 import type { Roster } from "../roster/roster";
 import { Teams } from "../roster/teams";
-import { dialects as all, type Dialect } from "../../protocols/index";
-import { indexBy, nearest, UsageError } from "../../base/index";
+import { dialects as all } from "../../protocols/protocols";
+import type { Dialect } from "../../protocols/raft/dialects/dialect";
+import { indexBy } from "../../base/group-by";
+import { nearest, UsageError } from "../../base/usage-error";
 
 /** @throws UsageError */
 export function dialectNamed(name: string): Dialect {

@@ -1,17 +1,28 @@
 /** Draws the timelines of a class's failed runs by repeating those runs, and reports the outcome. */
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { counted, KitFault, machineSentence, sumBy, writeWholeFile } from "../../base/index";
-import { showName } from "../../submission/index";
+import { counted } from "../../base/text/counted";
+import { KitFault } from "../../base/fault";
+import { machineSentence } from "../../base/machine-error";
+import { sumBy } from "../../base/sum";
+import { writeWholeFile } from "../../base/whole-file";
+import { showName } from "../../submission/file-name";
 import { missingTimelines, type WantedTimeline, codeFileFor, codeLine, codeTextOf, lastLine } from "../pages/timelines";
-import { compileIn, EXIT, GRADED_TRACE_MAX, runSuite, type PlannedScenario } from "../../run/index";
-import { DEFAULT_IMPL, pageOfRun, pageParts } from "../../report/index";
+import { compileIn } from "../../run/gate/compile-in-child";
+import { EXIT } from "../../run/outcome";
+import { GRADED_TRACE_MAX } from "../../run/limits";
+import { runSuite } from "../../run/suite-in-children";
+import type { PlannedScenario } from "../../run/order/tally";
+import { DEFAULT_IMPL } from "../../report/run-commands";
+import { pageOfRun } from "../../report/timeline/run-page";
+import { pageParts } from "../../report/page-parts";
 import { type Listener, tellLines } from "../listener";
 import pLimit from "p-limit";
-import { labPart, parseToken, protocolOfLab } from "../../course/index";
-import type { Confinement } from "../../run/sandbox/index";
+import { labPart, protocolOfLab } from "../../course/registry";
+import { parseToken } from "../../course/token";
+import type { Confinement } from "../../run/sandbox/sandbox";
 import { folderName } from "../candidate/folder-name";
-import { withRunReport } from "../../explain/index";
+import { withRunReport } from "../../explain/explain";
 import { timelineFor } from "../pages/markup";
 
 /** Draws the missing timelines. Each run is repeated under the same conditions, and must fail in the same way. */

@@ -1,7 +1,7 @@
 /** Grades a class in six stages: download → ledger → plan → results → grades → outputs. */
-import { isWithin } from "../../base/index";
-import { EXIT, worstExitCode } from "../../run/index";
-import type { Confined } from "../../run/sandbox/index";
+import { isWithin } from "../../base/real-path";
+import { EXIT, worstExitCode } from "../../run/outcome";
+import type { Confined } from "../../run/sandbox/choose-confinement";
 import { type ExecutorOptions, verifySample } from "./class-tests";
 import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
 import { HeldFolder, makeOut } from "../folder/graded-folder";

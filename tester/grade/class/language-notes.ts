@@ -1,8 +1,12 @@
 /** Notes for the instructor about submissions that aren't in TypeScript. */
 import { someNames } from "../intake/handed-in";
-import { counted, groupBy } from "../../base/index";
-import { currentCourse, isInEdition } from "../../course/index";
-import { filesIn, languageOfFiles, loadLanguages, versionDifference, type ByLanguage } from "../../submission/index";
+import { counted } from "../../base/text/counted";
+import { groupBy } from "../../base/group-by";
+import { currentCourse } from "../../course/course";
+import { isInEdition } from "../../course/editions";
+import { filesIn } from "../../submission/sources";
+import { languageOfFiles, loadLanguages, type ByLanguage } from "../../submission/languages";
+import { versionDifference } from "../../submission/course-version";
 import type { Candidate } from "../candidate/candidate";
 import { type Listener, tellList, tellLines } from "../listener";
 

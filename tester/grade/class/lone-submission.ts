@@ -12,10 +12,12 @@ import { lateRuleFrom } from "../rules";
 import type { Rules } from "../options";
 import { zoneNamed } from "../time/zone";
 import { courseSettings, isWeighted } from "../settings";
-import type { Lateness } from "../../score/index";
-import { currentCourse } from "../../course/index";
+import type { Lateness } from "../../score/corrections";
+import { currentCourse } from "../../course/course";
 import * as z from "zod";
-import { parsedJson, typedText, UsageError } from "../../base/index";
+import { parsedJson } from "../../base/text/json";
+import { typedText } from "../../base/typed-path";
+import { UsageError } from "../../base/usage-error";
 import { momentFrom } from "../time/parse-date";
 
 /**

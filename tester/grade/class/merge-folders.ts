@@ -1,6 +1,9 @@
 /** Combines the graded folders of shards into the folder of the whole class. */
 import { join, basename, dirname } from "node:path";
-import { isFile, namesIn, realPath, UsageError, writeWholeFile } from "../../base/index";
+import { isFile, namesIn } from "../../base/disk";
+import { realPath } from "../../base/real-path";
+import { UsageError } from "../../base/usage-error";
+import { writeWholeFile } from "../../base/whole-file";
 import { applyAdjustments } from "../folder/adjustments-file";
 import { choicesIn } from "../options";
 import type { RememberedOptions } from "../folder/memory-file";

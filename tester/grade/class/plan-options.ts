@@ -2,23 +2,23 @@
  * The options that determine the grading plan, and `--replica`: the course's own Raft, which the students' services run
  * on.
  */
-import { counted, typedText, UsageError } from "../../base/index";
+import { counted } from "../../base/text/counted";
+import { typedText } from "../../base/typed-path";
+import { UsageError } from "../../base/usage-error";
 import { inEachScope, openSeedsOf, planLabs, type GradingPlan, planPreview } from "../plan";
 import { fingerprintOf, saltFrom } from "../salt";
-import { chooseScenarios, currentCourse, labPart, protocolOfLab } from "../../course/index";
+import { chooseScenarios } from "../../course/choose-tests";
+import { currentCourse } from "../../course/course";
+import { labPart, protocolOfLab } from "../../course/registry";
 import type { Choices, Rules } from "../options";
 import { type Listener, noteOlderDefaults } from "../listener";
-import { partRulesOf } from "../../score/index";
+import { partRulesOf } from "../../score/rules";
 import { testsOf } from "../result";
-import { protocolOf } from "../../protocols/index";
-import {
-  FILE_BYTES_MAX,
-  languageOfFiles,
-  loadLanguages,
-  specifiersIn,
-  withLent,
-  type LentReplica,
-} from "../../submission/index";
+import { protocolOf } from "../../protocols/protocols";
+import { FILE_BYTES_MAX } from "../../submission/source-text";
+import { languageOfFiles, loadLanguages } from "../../submission/languages";
+import { specifiersIn } from "../../submission/imports";
+import { withLent, type LentReplica } from "../../submission/lent";
 
 export interface PlanOptions extends Rules, Pick<Choices, "replica" | "hiddenTests" | "format"> {
   salt?: string | undefined;

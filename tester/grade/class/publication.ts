@@ -1,7 +1,9 @@
 /** Writes all outputs of a grades folder, and reports what it replaces. Both `grade` and `merge` use it. */
 import { join } from "node:path";
 import type { FilledGradebook, GradebookOptions } from "../formats/gradebook";
-import { counted, few, jsonFile } from "../../base/index";
+import { counted } from "../../base/text/counted";
+import { few } from "../../base/text/few";
+import { jsonFile } from "../../base/text/json";
 import { compare, pairGrades, type ChangedTotal } from "../comparison";
 import { type RememberedOptions, MEMORY_FILE, memoryText } from "../folder/memory-file";
 import type { Copies, EarlierGrading } from "../folder/graded-folder";

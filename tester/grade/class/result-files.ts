@@ -2,7 +2,8 @@
 import { existsSync, lstatSync, rmSync } from "node:fs";
 import { canWrite, formatGrade, type FormatContext, type FormatName } from "../formats/formats";
 import type { Grade } from "../result";
-import { writeTyped, writeWholeFile } from "../../base/index";
+import { writeTyped } from "../../base/typed-path";
+import { writeWholeFile } from "../../base/whole-file";
 
 /** A format and its destination: a file, or `-` for standard output. */
 export interface ResultTarget {

@@ -1,9 +1,10 @@
 /**
  * Works out the terms of a grading from the command's options, the folder's saved options and the course's settings.
  */
-import { UsageError } from "../../base/index";
-import { labNames, labsIn, protocolBuiltIn } from "../../course/index";
-import type { LentReplica } from "../../submission/index";
+import { UsageError } from "../../base/usage-error";
+import { labNames, protocolBuiltIn } from "../../course/registry";
+import { labsIn } from "../../course/choose-tests";
+import type { LentReplica } from "../../submission/lent";
 import { pastOf, type EarlierGrading } from "../folder/graded-folder";
 import { inheritedFrom } from "../folder/inheritance";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";

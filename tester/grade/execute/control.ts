@@ -4,25 +4,23 @@
  */
 import { mkdtempSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import {
-  checkCommand,
-  CONTROL_FILES,
-  CONTROL_PROTOCOL,
-  CONTROL_REQUEST,
-  CONTROL_TRACE_HASH,
-  freshRuns,
-  gate,
-  GATE_CPU_LIMIT_MS,
-  isEndedFromOutside,
-  isTimedOut,
-  type Problem,
-  type ScenarioResult,
-} from "../../run/index";
-import { KitFault, kitRoot, MachineFault, makeFolder } from "../../base/index";
-import { roleInterface } from "../../course/index";
-import { fillSandboxCache, runCommand, type Confinement } from "../../run/sandbox/index";
-import type { Program } from "../../engine/index";
-import type { Language } from "../../submission/index";
+import { checkCommand } from "../../run/gate/typecheck";
+import { CONTROL_FILES, CONTROL_PROTOCOL, CONTROL_TRACE_HASH } from "../../run/control/program";
+import { CONTROL_REQUEST } from "../../run/control/scenario";
+import { freshRuns } from "../../run/fresh-runs";
+import { gate } from "../../run/gate/gate";
+import { GATE_CPU_LIMIT_MS } from "../../run/gate/gate-child";
+import { isEndedFromOutside, isTimedOut } from "../../run/child/runaway";
+import type { Problem, ScenarioResult } from "../../run/result";
+import { KitFault, MachineFault } from "../../base/fault";
+import { kitRoot } from "../../base/kit-root";
+import { makeFolder } from "../../base/make-folder";
+import { roleInterface } from "../../course/roles";
+import { fillSandboxCache } from "../../run/sandbox/sandbox-cache";
+import { runCommand } from "../../run/sandbox/child-command";
+import type { Confinement } from "../../run/sandbox/sandbox";
+import type { Program } from "../../engine/realm/program";
+import type { Language } from "../../submission/language";
 import { stage } from "../candidate/candidates";
 import { collectSubmission, hashOf } from "../candidate/submission";
 import pLimit from "p-limit";

@@ -2,17 +2,22 @@
  * Explains failed tests. Diagnosis takes an eighth of the CPU time needed to grade a class, so long traces go to worker
  * threads. Otherwise every submission's child processes would sit idle while they waited for their next run.
  */
-import { DEFAULT_IMPL, failureText, fitToWidth, redactedText, paintFor, WIDTH } from "../../report/index";
-import { explain, runReportOf, type RunReport } from "../../explain/index";
-import {
-  builtFilePath,
-  GRADED_TRACE_MAX,
-  type Runner,
-  type RunOutcome,
-  type ScenarioResult,
-  type SuiteResult,
-} from "../../run/index";
-import { cutShown, GivenUp, groupBy, KitFault, paragraph, shown } from "../../base/index";
+import { DEFAULT_IMPL } from "../../report/run-commands";
+import { failureText } from "../../report/failure";
+import { fitToWidth } from "../../report/terminal/wrap";
+import { redactedText } from "../../report/redaction";
+import { paintFor } from "../../report/terminal/paint";
+import { WIDTH } from "../../report/terminal/width";
+import { explain } from "../../explain/explain";
+import { runReportOf, type RunReport } from "../../explain/run-report";
+import { builtFilePath } from "../../run/kit-identity";
+import { GRADED_TRACE_MAX } from "../../run/limits";
+import type { Runner } from "../../run/runner";
+import type { RunOutcome } from "../../run/outcome";
+import type { ScenarioResult, SuiteResult } from "../../run/result";
+import { cutShown, paragraph, shown } from "../../base/text/shown";
+import { GivenUp, KitFault } from "../../base/fault";
+import { groupBy } from "../../base/group-by";
 import type { TestGrade } from "../result";
 import { once } from "node:events";
 import { Worker } from "node:worker_threads";

@@ -1,8 +1,10 @@
 /**
  * Identifies the kit for grading, with separate hashes for the code that judges and the code that explains failures.
  */
-import { kitHashes, kitIdentity, labHashes, type KitIdentity } from "../../run/index";
-import { LANGUAGES, type ByLanguage } from "../../submission/index";
+import { kitHashes, kitIdentity, labHashes } from "../../run/kit-identity";
+import type { KitIdentity } from "../../run/result";
+import { LANGUAGES } from "../../submission/language-list";
+import type { ByLanguage } from "../../submission/languages";
 
 /**
  * The kit's hashes, and the compiler version of each language other than TypeScript that a submission uses. The hashes

@@ -2,17 +2,19 @@
  * Grades each submission's lab parts in order, and reuses results from the journal. `verify` grades a sample again
  * without it.
  */
-import { indexBy, listed, sha256 } from "../../base/index";
+import { indexBy } from "../../base/group-by";
+import { listed } from "../../base/text/shown";
+import { sha256 } from "../../base/platform/sha256";
 import pLimit from "p-limit";
 import type { GradeJournal } from "./journal";
 import { failedNeeds, planFor, planHash, type LabPlan, type GradingPlan, shareOfPrerequisite } from "../plan";
 import { type Grade, type LabGrade, type Unit, isLabGraded, type TestGrade } from "../result";
 import { faultGrade, makeUngraded, unsupportedGrade, withoutGrade } from "./unit";
-import type { ByLanguage } from "../../submission/index";
+import type { ByLanguage } from "../../submission/languages";
 import type { Candidate } from "../candidate/candidate";
 import { groundOf, versionsIn, type GraderKit } from "./grader-kit";
 import { failingRuns, withMessages, type EarlierResult } from "./reuse";
-import { labName } from "../../report/index";
+import { labName } from "../../report/terminal/test-lines";
 import { isDeepStrictEqual } from "node:util";
 
 export type Done = Pick<Unit, "result" | "cost" | "program">;

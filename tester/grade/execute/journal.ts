@@ -2,20 +2,18 @@
  * The grading journal, with one line for each lab part of each submission. A result from a file or from another machine
  * is checked against its plan when it is read.
  */
-import {
-  indexBy,
-  Journal,
-  MachineFault,
-  parsedJson,
-  parseStored,
-  readTextOrEmpty,
-  sumBy,
-  withFile,
-} from "../../base/index";
+import { indexBy } from "../../base/group-by";
+import { Journal } from "../../base/journal";
+import { MachineFault } from "../../base/fault";
+import { parsedJson } from "../../base/text/json";
+import { parseStored } from "../../base/text/stored";
+import { readTextOrEmpty } from "../../base/read-text";
+import { sumBy } from "../../base/sum";
+import { withFile } from "../../base/machine-error";
 import type { LabPlan, PlannedTest } from "../plan";
 import { objectionIn, unitSchema, type Unit, type LabGrade, type TestGrade } from "../result";
 import { scoredLab } from "./unit";
-import { earnedBySeeds } from "../../score/index";
+import { earnedBySeeds } from "../../score/test-score";
 
 type UnitKey = Pick<Unit, "submission" | "submissionHash" | "groundHash"> & { lab: string };
 

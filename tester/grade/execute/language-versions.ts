@@ -1,6 +1,8 @@
 /** Finds the compiler version for each submission. Traces depend on the compiler, so grades record its version. */
-import { faultText } from "../../run/index";
-import { languageIn, type ByLanguage, type Language } from "../../submission/index";
+import { faultText } from "../../run/suite/suite";
+import { languageIn } from "../../submission/sources";
+import type { ByLanguage } from "../../submission/languages";
+import type { Language } from "../../submission/language";
 import type { Candidate } from "../candidate/candidate";
 
 type Installed = ByLanguage<string> & Pick<Candidate, "fault">;

@@ -1,11 +1,12 @@
 /** Grades lab parts on this machine. */
 import { tmpdir } from "node:os";
 import { dirname } from "node:path";
-import { labPart, protocolOfLab } from "../../course/index";
-import type { Role } from "../../engine/trace/index";
-import { KitGap } from "../../base/index";
-import { faultText, gapInLab, gate, type Gated } from "../../run/index";
-import type { Program } from "../../engine/index";
+import { labPart, protocolOfLab } from "../../course/registry";
+import type { Role } from "../../engine/trace/event";
+import { KitGap } from "../../base/fault";
+import { faultText } from "../../run/suite/suite";
+import { gapInLab, gate, type Gated } from "../../run/gate/gate";
+import type { Program } from "../../engine/realm/program";
 import type { Done } from "./grader";
 import type { Candidate } from "../candidate/candidate";
 import type { LabPlan } from "../plan";
@@ -13,7 +14,8 @@ import type { LabGrade } from "../result";
 import { programOf, reuseFor, withRest, type EarlierResult } from "./reuse";
 import { faultGrade, NO_COST, runUnit, makeUngraded, unsupportedGrade, type UnitConditions } from "./unit";
 import { WaitingChildren } from "./waiting-children";
-import { languageIn, type Language } from "../../submission/index";
+import { languageIn } from "../../submission/sources";
+import type { Language } from "../../submission/language";
 import { controlReasonForProblems, ControlRuns } from "./control";
 
 /** The number of compiled programs to cache. Normally only a long-running worker reaches this limit. */

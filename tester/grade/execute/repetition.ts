@@ -5,10 +5,16 @@
  * recursion depth depends on which functions V8 has optimized. Repeating runs ensures that such a program gains
  * nothing.
  */
-import { indexBy, line, paragraph, sha256, shown, sumBy } from "../../base/index";
-import { wordsOfLaw } from "../../explain/index";
-import { DEFAULT_IMPL, replayCommand } from "../../report/index";
-import type { FreshRuns, RunOutcome, RunRequest, ScenarioResult } from "../../run/index";
+import { indexBy } from "../../base/group-by";
+import { line, paragraph, shown } from "../../base/text/shown";
+import { sha256 } from "../../base/platform/sha256";
+import { sumBy } from "../../base/sum";
+import { wordsOfLaw } from "../../explain/law-words";
+import { DEFAULT_IMPL, replayCommand } from "../../report/run-commands";
+import type { FreshRuns } from "../../run/fresh-runs";
+import type { RunOutcome } from "../../run/outcome";
+import type { RunRequest } from "../../run/child/child-messages";
+import type { ScenarioResult } from "../../run/result";
 import { planHash, scheduleOf, type LabPlan } from "../plan";
 import type { TestGrade } from "../result";
 

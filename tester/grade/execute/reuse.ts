@@ -2,12 +2,12 @@
  * Avoids grading a program twice. An earlier result is also valid for other files that compile to the same program. If
  * the kit's explanations have changed, only its failing runs are repeated, for their messages.
  */
-import type { Program } from "../../engine/index";
-import { compiledHash } from "../../run/index";
+import type { Program } from "../../engine/realm/program";
+import { compiledHash } from "../../run/gate/compiled-hash";
 import type { LabPlan } from "../plan";
 import { type Unit, type LabGrade, type TestGrade, isLabGraded } from "../result";
 import { faultGrade, gradeSoFar, type UnitRun } from "./unit";
-import { parseToken } from "../../course/index";
+import { parseToken } from "../../course/token";
 
 type KeptUnit = Pick<Unit, "result" | "program">;
 

@@ -1,9 +1,11 @@
 /** Turns the runs of one test into its result in a grade. */
-import { sha256 } from "../../base/index";
-import { notExercisedIn, warningsIn, type RunOutcome, type ScenarioResult } from "../../run/index";
+import { sha256 } from "../../base/platform/sha256";
+import { notExercisedIn } from "../../run/order/schedule";
+import { warningsIn, type RunOutcome } from "../../run/outcome";
+import type { ScenarioResult } from "../../run/result";
 import { isHiddenSeed, scheduleOf, type LabPlan, type PlannedTest } from "../plan";
 import type { TestGrade } from "../result";
-import { seedsPassedIn } from "../../score/index";
+import { seedsPassedIn } from "../../score/test-score";
 
 const OUT_OF_TIME = "grading ran out of time";
 

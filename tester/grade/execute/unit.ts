@@ -1,16 +1,16 @@
-import { GivenUp, indexBy, KitFault, sumBy } from "../../base/index";
-import {
-  compiledHash,
-  freshRuns,
-  FURTHER_TRACE_MAX,
-  runSuite,
-  thoroughnessOfTests,
-  type SuiteOptions,
-  type SuiteResult,
-} from "../../run/index";
-import type { Confinement } from "../../run/sandbox/index";
-import type { Program } from "../../engine/index";
-import { languageOf } from "../../submission/index";
+import { GivenUp, KitFault } from "../../base/fault";
+import { indexBy } from "../../base/group-by";
+import { sumBy } from "../../base/sum";
+import { compiledHash } from "../../run/gate/compiled-hash";
+import { freshRuns } from "../../run/fresh-runs";
+import { FURTHER_TRACE_MAX } from "../../run/limits";
+import { runSuite } from "../../run/suite-in-children";
+import { thoroughnessOfTests } from "../../run/thoroughness";
+import type { SuiteOptions } from "../../run/suite/options";
+import type { SuiteResult } from "../../run/result";
+import type { Confinement } from "../../run/sandbox/sandbox";
+import type { Program } from "../../engine/realm/program";
+import { languageOf } from "../../submission/languages";
 import { failureOf, failureInThread, withFirstTraces } from "./failure";
 import { scheduleOf, type LabPlan, type PlannedTest } from "../plan";
 import { afterRepetition, plannedSample, repeatSome, type Repetition } from "./repetition";
@@ -19,8 +19,9 @@ import { outOfTime, testGrade } from "./test-grade";
 import type { WaitingChildren } from "./waiting-children";
 import type { Candidate } from "../candidate/candidate";
 import { controlReasonForTests, type ControlReason } from "./control";
-import { scorePart, type NamedTestScore, type PartRules } from "../../score/index";
-import { currentCourse } from "../../course/index";
+import { scorePart, type NamedTestScore } from "../../score/part-score";
+import type { PartRules } from "../../score/rules";
+import { currentCourse } from "../../course/course";
 import { scoreOf } from "../sheet";
 
 /** The maximum number of attempts at a lab part before a machine or kit error is reported as a fault. */

@@ -1,6 +1,7 @@
-import type { Program } from "../../engine/index";
-import { Pool, SpareChildren } from "../../run/index";
-import type { Confinement } from "../../run/sandbox/index";
+import type { Program } from "../../engine/realm/program";
+import { Pool } from "../../run/child/pool";
+import { SpareChildren } from "../../run/child/spare-children";
+import type { Confinement } from "../../run/sandbox/sandbox";
 
 /**
  * A child process that uses more memory than this is stopped between lab parts, to make room for the fresh process that

@@ -4,7 +4,7 @@ import { keyOf } from "../roster/table/columns";
 import { inQuotes, lettersOf, RowError, TableError, type Row } from "../roster/table/sheet";
 import { listOf, Table, type Column, type TableSource } from "../roster/table/table";
 import type { ClassList, NameLookup } from "./class-list";
-import { adjustmentInWords, type Adjustment } from "../../score/index";
+import { adjustmentInWords, type Adjustment } from "../../score/corrections";
 
 export const ADJUSTMENTS_FILES = ["adjustments.csv", "adjustments.xlsx"];
 

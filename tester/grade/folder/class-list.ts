@@ -1,5 +1,5 @@
 /** Finds a submission by its name, or by a student's name, id or login. */
-import { groupBy } from "../../base/index";
+import { groupBy } from "../../base/group-by";
 import { Directory, type KnownStudent } from "../roster/match/directory";
 import { handleOf } from "../roster/match/spellings";
 import type { GradesFile, Grade } from "../result";

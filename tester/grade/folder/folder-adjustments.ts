@@ -2,7 +2,11 @@
  * Finds a folder's table of adjustments, combines it with those carried over from other folders or from shards, and
  * reports any that don't count. Every other table in the folder is an output, an input, or reported.
  */
-import { counted, groupBy, indexBy, isFile, namesIn, realPath, UsageError } from "../../base/index";
+import { counted } from "../../base/text/counted";
+import { groupBy, indexBy } from "../../base/group-by";
+import { isFile, namesIn } from "../../base/disk";
+import { realPath } from "../../base/real-path";
+import { UsageError } from "../../base/usage-error";
 import { type Listener, noListener, tellList, tellSummary } from "../listener";
 import { hasTotal, type Grade } from "../result";
 import { listOf, Table } from "../roster/table/table";

@@ -2,7 +2,9 @@ import { closeSync, fstatSync, ftruncateSync, openSync, readFileSync, rmSync, st
 import { hostname } from "node:os";
 import { resolve } from "node:path";
 import * as z from "zod";
-import { parsedJson, unlessRefused, UsageError, withFile } from "../../base/index";
+import { parsedJson } from "../../base/text/json";
+import { unlessRefused, withFile } from "../../base/machine-error";
+import { UsageError } from "../../base/usage-error";
 
 /** The lock's holder, as recorded in the lock file. */
 const holderSchema = z.object({

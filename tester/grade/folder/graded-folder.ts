@@ -13,7 +13,12 @@ import {
 } from "./outputs";
 import { FolderLock } from "./folder-lock";
 import type { GradesFile } from "../result";
-import { isFolder, MachineFault, makeFolder, withFile, writeTyped, writeWholeFile } from "../../base/index";
+import { isFolder } from "../../base/disk";
+import { MachineFault } from "../../base/fault";
+import { makeFolder } from "../../base/make-folder";
+import { withFile } from "../../base/machine-error";
+import { writeTyped } from "../../base/typed-path";
+import { writeWholeFile } from "../../base/whole-file";
 import { gradesFileIn, hasGrades } from "./grades-file";
 import { type Listener, tellLines } from "../listener";
 import { OptionError } from "../options";

@@ -14,7 +14,11 @@ import {
   exitCodeOf,
   testsOf,
 } from "../result";
-import { counted, MachineFault, parsedJson, parseStored, UsageError } from "../../base/index";
+import { counted } from "../../base/text/counted";
+import { MachineFault } from "../../base/fault";
+import { parsedJson } from "../../base/text/json";
+import { parseStored } from "../../base/text/stored";
+import { UsageError } from "../../base/usage-error";
 import { UNSUPPORTED_ADVICE } from "../hand-graded";
 import type { Listener } from "../listener";
 import { hasAllPoints } from "../sheet";

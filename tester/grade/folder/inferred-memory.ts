@@ -1,7 +1,9 @@
 /** For a folder without grading.json, infers the options from its grades and other files. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { fullName, isLab, parseToken, scenariosOf } from "../../course/index";
+import { fullName } from "../../course/choose-tests";
+import { isLab, scenariosOf } from "../../course/registry";
+import { parseToken } from "../../course/token";
 import { FORMAT_NAMES } from "../formats/formats";
 import { failedOnHiddenSeed } from "../hidden";
 import { failedNeeds, type GradingPlan } from "../plan";
@@ -9,7 +11,7 @@ import type { Provenance } from "../provenance";
 import { type Grade, type GradesFile, type TestGrade, testsOf } from "../result";
 import { withValues, choicesIn, type Choices, namesWith } from "../options";
 import { SOME_SALT, type RememberedOptions } from "./memory-file";
-import { LAB_POINTS } from "../../score/index";
+import { LAB_POINTS } from "../../score/rules";
 
 /** @param outputs the paths of the files that the grading left in the folder */
 export function inferredMemory(file: GradesFile, folder: string, outputs: readonly string[]): RememberedOptions {

@@ -1,6 +1,6 @@
 /** What a new folder takes over from the one that `--compare` names, so that only the tests can change a total. */
-import { UsageError } from "../../base/index";
-import { chooseScenarios } from "../../course/index";
+import { UsageError } from "../../base/usage-error";
+import { chooseScenarios } from "../../course/choose-tests";
 import { noListener, type Listener } from "../listener";
 import type { GradesFile } from "../result";
 import { adjustmentsOf, areSame } from "./adjustments-file";

@@ -2,10 +2,13 @@
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import * as z from "zod";
-import { jsonFile, MachineFault, parsedJson, UsageError, withFile } from "../../base/index";
+import { jsonFile, parsedJson } from "../../base/text/json";
+import { MachineFault } from "../../base/fault";
+import { UsageError } from "../../base/usage-error";
+import { withFile } from "../../base/machine-error";
 import { adjustmentSchema, objectionIn } from "../result";
 import { CHOICES, textsOf, withValues, optionOf, type Choices, type ChoiceName, namesWith } from "../options";
-import type { Adjustment } from "../../score/index";
+import type { Adjustment } from "../../score/corrections";
 
 export const MEMORY_FILE = "grading.json";
 const FORMAT = "raftlab/grading/1";

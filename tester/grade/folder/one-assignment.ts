@@ -1,5 +1,5 @@
 /** A graded folder is one assignment. These checks keep its options and adjustments from passing to another one. */
-import { UsageError } from "../../base/index";
+import { UsageError } from "../../base/usage-error";
 import type { GradesFile } from "../result";
 import { areSame, type Adjustments } from "./adjustments-file";
 import { optionOf, type ChoiceName, type Choices, OPTIONS, CHOICES } from "../options";

@@ -6,7 +6,12 @@
 import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync, copyFileSync, renameSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import * as z from "zod";
-import { isFile, jsonFile, makeFolder, namesIn, parsedJson, sha256, withFile, writeWholeFile } from "../../base/index";
+import { isFile, namesIn } from "../../base/disk";
+import { jsonFile, parsedJson } from "../../base/text/json";
+import { makeFolder } from "../../base/make-folder";
+import { sha256 } from "../../base/platform/sha256";
+import { withFile } from "../../base/machine-error";
+import { writeWholeFile } from "../../base/whole-file";
 import { MEMORY_FILE } from "./memory-file";
 import { folderName, olderFolderName } from "../candidate/folder-name";
 import { FORMAT_NAMES, formatOf } from "../formats/formats";

@@ -1,5 +1,5 @@
 /** Explains why a command is about to replace a folder's grades. */
-import { few } from "../../base/index";
+import { few } from "../../base/text/few";
 import { waysChanged, type Provenance, compareClasses } from "../provenance";
 import type { GradesFile } from "../result";
 import { groundOf } from "../execute/grader-kit";

@@ -1,6 +1,6 @@
 /** Finds the adjustments and the submission times that have outlived the files that they were entered for. */
-import { sha256 } from "../../base/index";
-import { adjustmentInWords, type Adjustment } from "../../score/index";
+import { sha256 } from "../../base/platform/sha256";
+import { adjustmentInWords, type Adjustment } from "../../score/corrections";
 import { pairGrades } from "../comparison";
 import { isHandGraded } from "../hand-graded";
 import { type Listener, tellList } from "../listener";

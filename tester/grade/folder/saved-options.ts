@@ -21,7 +21,8 @@ import { machineZoneName, zoneNamed } from "../time/zone";
 import type { GradingPlan } from "../plan";
 import type { EarlierGrading } from "./graded-folder";
 import { withSettings, type Defaults, pinDeadline } from "../rules";
-import { isFile, UsageError } from "../../base/index";
+import { isFile } from "../../base/disk";
+import { UsageError } from "../../base/usage-error";
 import { type Listener, tellSummary } from "../listener";
 import type { RegradeOptions } from "./regrading";
 

@@ -1,6 +1,7 @@
 /** The output of an Autolab autograder (docs.autolabproject.com, "Guide for Lab Authors"). */
-import { displayed, line, paragraph, shown, trimmed, type Shown } from "../../base/index";
-import { labTitle } from "../../report/index";
+import { displayed } from "../../base/text/displayed";
+import { line, paragraph, shown, trimmed, type Shown } from "../../base/text/shown";
+import { labTitle } from "../../report/terminal/test-lines";
 import type { Grade } from "../result";
 import { sheetLines, sheetOf, type GradeSheet } from "../sheet";
 import { notesOf, partItems } from "./item";

@@ -1,8 +1,9 @@
 /** Classroom 50's result.json (`classroom50/result/v1`; see "Advanced Autograding" in its wiki). */
 import { type Grade } from "../result";
 import { itemsOf, type ScoreItem } from "./item";
-import { jsonFile, shown } from "../../base/index";
-import { roundPoints } from "../../score/index";
+import { jsonFile } from "../../base/text/json";
+import { shown } from "../../base/text/shown";
+import { roundPoints } from "../../score/round-points";
 import { sheetOf, sheetLines, type GradeSheet } from "../sheet";
 
 /** Weights may leave too few points to round, or a fraction of one. The score is then out of this number. */

@@ -10,9 +10,9 @@ import { junit } from "./junit";
 import { prairielearn } from "./prairielearn";
 import { sheetOf, type GradeSheet } from "../sheet";
 import { sheetWithoutWeights, withPointsSoFar } from "./lab-scores";
-import { currentCourse } from "../../course/index";
+import { currentCourse } from "../../course/course";
 import { type GradingPlan, isHiddenSeed } from "../plan";
-import { DEFAULT_IMPL } from "../../report/index";
+import { DEFAULT_IMPL } from "../../report/run-commands";
 
 export interface FormatContext {
   gradescope: GradescopeOptions;

@@ -1,18 +1,9 @@
 /** Output for GitHub Actions: a Markdown summary, and annotations on lines of code. */
-import {
-  displayed,
-  dressed,
-  joined,
-  line,
-  paragraph,
-  shown,
-  shownLines,
-  type Displayed,
-  type Shown,
-} from "../../base/index";
+import { displayed, type Displayed } from "../../base/text/displayed";
+import { dressed, joined, line, paragraph, shown, shownLines, type Shown } from "../../base/text/shown";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { itemsOf, type ScoreItem, notesOf, cut, oneLine } from "./item";
-import { labTitle } from "../../report/index";
+import { labTitle } from "../../report/terminal/test-lines";
 import { sheetOf, sheetLines, totalInWords } from "../sheet";
 
 /**

@@ -2,7 +2,7 @@
 import { assignmentIn, IDENTITY, keyOf } from "../roster/table/columns";
 import { inQuotes, TableError, type Row } from "../roster/table/sheet";
 import { listOf, type Column, type Table } from "../roster/table/table";
-import { roundPoints } from "../../score/index";
+import { roundPoints } from "../../score/round-points";
 import type { GradeSheet } from "../sheet";
 
 /**

@@ -7,7 +7,7 @@ import { Info } from "luxon";
 import { assignmentIn, keyOf } from "../roster/table/columns";
 import type { Row } from "../roster/table/sheet";
 import type { Column, Table } from "../roster/table/table";
-import { escape } from "../../report/index";
+import { escape } from "../../report/markup";
 import { PARTICIPANT } from "../roster/table/person";
 
 const ENGLISH = { changeable: "gradecanbechanged", modified: "lastmodifiedgrade", feedback: "feedbackcomments" };

@@ -1,5 +1,5 @@
 /** Finds the students in a gradebook, and gives each the grades that belong to them. */
-import { groupBy, indexBy } from "../../base/index";
+import { groupBy, indexBy } from "../../base/group-by";
 import { sharedStart, type AuthorInfo, type InGradebook } from "../intake/author-info";
 import { TOGETHER } from "../intake/gradescope-export";
 import { Confirmed } from "../roster/match/confirmed";

@@ -16,7 +16,9 @@ import {
   type MatchOptions,
 } from "./gradebook-students";
 import { LabNames } from "../roster/table/lab-columns";
-import { currentCourse, labNames, labsIn } from "../../course/index";
+import { currentCourse } from "../../course/course";
+import { labNames } from "../../course/registry";
+import { labsIn } from "../../course/choose-tests";
 
 export { studentsIn } from "./gradebook-students";
 

@@ -1,7 +1,8 @@
 /** grades.csv, the instructor's table of all grades. */
 import { stringify } from "csv-stringify/sync";
-import { problemLine } from "../../report/index";
-import { shownLine, sumBy } from "../../base/index";
+import { problemLine } from "../../report/problems";
+import { shownLine } from "../../base/text/shown";
+import { sumBy } from "../../base/sum";
 import { isHandGraded } from "../hand-graded";
 import { TOGETHER } from "../intake/gradescope-export";
 import {
@@ -18,7 +19,7 @@ import {
 import { STUDENT_COLUMNS, type Student } from "../student";
 import { shortHash } from "../candidate/submission";
 import { sheetOf, deductionsInWords } from "../sheet";
-import { roundPoints } from "../../score/index";
+import { roundPoints } from "../../score/round-points";
 
 export function statusOf(grade: Grade): "graded" | "rejected" | "grade again" | "no grade" | "open" {
   if (whyOpen(grade) !== undefined) return "open";

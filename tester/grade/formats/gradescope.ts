@@ -1,5 +1,8 @@
 /** Gradescope's results.json (gradescope-autograders.readthedocs.io, "Autograder Specifications"). */
-import { displayed, jsonFile, line, paragraph, sumBy, type Shown } from "../../base/index";
+import { displayed } from "../../base/text/displayed";
+import { jsonFile } from "../../base/text/json";
+import { line, paragraph, type Shown } from "../../base/text/shown";
+import { sumBy } from "../../base/sum";
 import { type Grade, type LabGrade, testsOf } from "../result";
 import { sheetLines, sheetOf, type GradeSheet, type LabSheet } from "../sheet";
 import { itemsOf, notesOf, partItems, type ScoreItem } from "./item";

@@ -1,18 +1,11 @@
-import {
-  counted,
-  displayed,
-  line,
-  paragraph,
-  shown,
-  shownLine,
-  shownLines,
-  type Displayed,
-  type Shown,
-} from "../../base/index";
-import { labName, labTitle, problemLine } from "../../report/index";
+import { counted } from "../../base/text/counted";
+import { displayed, type Displayed } from "../../base/text/displayed";
+import { line, paragraph, shown, shownLine, shownLines, type Shown } from "../../base/text/shown";
+import { labName, labTitle } from "../../report/terminal/test-lines";
+import { problemLine } from "../../report/problems";
 import { HIDDEN_TOKEN, failedOnHiddenSeed, HIDDEN_TEST_WORDS } from "../hidden";
 import { type Grade, type LabGrade, type TestGrade, isUnsettled } from "../result";
-import { breaksOnlyUnchecked } from "../../score/index";
+import { breaksOnlyUnchecked } from "../../score/run";
 import { keepsPoints, sheetOf, type GradeSheet, type LabSheet } from "../sheet";
 
 /** An item's result. `unjudged` means that a machine error or a timeout prevented a verdict. */

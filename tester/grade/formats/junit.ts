@@ -1,8 +1,9 @@
 /** JUnit XML for CI servers, with one `testsuite` element for each lab part of each submission. */
-import { displayed, dressed, joined, line, shown, shownLines, type Shown } from "../../base/index";
+import { displayed } from "../../base/text/displayed";
+import { dressed, joined, line, shown, shownLines, type Shown } from "../../base/text/shown";
 import type { Grade } from "../result";
 import { itemsOf, type ScoreItem, type Status, oneLine } from "./item";
-import { labTitle } from "../../report/index";
+import { labTitle } from "../../report/terminal/test-lines";
 import { sheetOf, sheetLines } from "../sheet";
 
 const ELEMENT: Readonly<Record<Exclude<Status, "passed">, string>> = {

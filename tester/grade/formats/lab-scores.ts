@@ -1,6 +1,7 @@
 /** Reshapes a score sheet for platforms that add up the lab parts, and for courses with defaults before 0.6. */
-import { roundPoints, roundedTogether, type Sheet } from "../../score/index";
-import { sumBy } from "../../base/index";
+import { roundPoints, roundedTogether } from "../../score/round-points";
+import type { Sheet } from "../../score/sheet";
+import { sumBy } from "../../base/sum";
 import type { Grade } from "../result";
 import { sheetOf, type GradeSheet } from "../sheet";
 

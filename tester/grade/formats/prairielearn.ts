@@ -1,8 +1,10 @@
 /** PrairieLearn's results.json (prairielearn.readthedocs.io, "External Grading"). */
-import { displayed, jsonFile, line, paragraph, type Shown } from "../../base/index";
+import { displayed } from "../../base/text/displayed";
+import { jsonFile } from "../../base/text/json";
+import { line, paragraph, type Shown } from "../../base/text/shown";
 import type { Grade } from "../result";
 import { itemsOf, type ScoreItem, notesOf, cut } from "./item";
-import { labTitle } from "../../report/index";
+import { labTitle } from "../../report/terminal/test-lines";
 import { sheetOf, sheetLines, type GradeSheet } from "../sheet";
 
 /** PrairieLearn rejects larger files. */

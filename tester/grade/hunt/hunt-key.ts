@@ -1,7 +1,11 @@
 /**
  * A bug hunt's answer key, with each student's buggy program. `raftlab hunt` writes it, and `raftlab grade` reads it.
  */
-import { parsedJson, parseStored, sha256, typedText, UsageError } from "../../base/index";
+import { parsedJson } from "../../base/text/json";
+import { parseStored } from "../../base/text/stored";
+import { sha256 } from "../../base/platform/sha256";
+import { typedText } from "../../base/typed-path";
+import { UsageError } from "../../base/usage-error";
 import { stringify } from "csv-stringify/sync";
 import * as z from "zod";
 import type { AuthorInfo } from "../intake/author-info";

@@ -1,17 +1,11 @@
 /** Groups the entries of one student or team into attempts, and reads each attempt. */
-import { groupBy } from "../../base/index";
-import {
-  foldName,
-  isDocument,
-  isDraft,
-  isMainFile,
-  isTestFile,
-  languageOfFile,
-  originalName,
-  showName,
-  specifiersIn,
-  textAt,
-} from "../../submission/index";
+import { groupBy } from "../../base/group-by";
+import { foldName, isDocument, isDraft, isTestFile, showName } from "../../submission/file-name";
+import { isMainFile } from "../../submission/take";
+import { languageOfFile } from "../../submission/languages";
+import { originalName } from "../../submission/restored-names";
+import { specifiersIn } from "../../submission/imports";
+import { textAt } from "../../submission/source-text";
 import type { DownloadEntry } from "./download";
 import { LooseFiles, collectSubmission, type Submission, type UploadPath, isEntryFile } from "../candidate/submission";
 import { declaresRaft, mainFileOf } from "../candidate/rivals";

@@ -1,7 +1,7 @@
 /** Information about a submission's author, besides the submission's name. */
 import type { Student } from "../student";
 import type { PlatformName } from "./platform-name";
-import { groupBy } from "../../base/index";
+import { groupBy } from "../../base/group-by";
 
 /** A field is empty if the platform doesn't provide it. */
 export type Submitter = Pick<Student, "name" | "id" | "login">;

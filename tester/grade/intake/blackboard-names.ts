@@ -1,5 +1,5 @@
 /** Parses the names in a download from Blackboard, which dates each attempt. The dates have no time zone. */
-import { groupBy } from "../../base/index";
+import { groupBy } from "../../base/group-by";
 import { sharedStart } from "./author-info";
 import { platformNames, type PlatformName } from "./platform-name";
 

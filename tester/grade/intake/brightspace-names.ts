@@ -3,8 +3,8 @@
  * a file's name. The dates, such as `7 déc. 2026 21 h 12` and `2026년 12월 7일 오후 912`, have no time zone and follow the
  * locale of whoever downloads. Their formats are those of D2L's library BrightspaceUI/intl.
  */
-import { groupBy } from "../../base/index";
-import { withoutArchiveEnding } from "../../submission/index";
+import { groupBy } from "../../base/group-by";
+import { withoutArchiveEnding } from "../../submission/file-name";
 import type { PlatformName } from "./platform-name";
 import { DATE_ORDERS, daysFrom, type DateOrder, type Day } from "../time/day";
 

@@ -1,15 +1,9 @@
 /** Lists the files and folders of a download, and says who uploaded each one. */
 import { join } from "node:path";
-import {
-  archiveEnding,
-  byName,
-  FolderTree,
-  isDocument,
-  isSystemFile,
-  surveyOf,
-  withoutArchiveEnding,
-  type TreeItem,
-} from "../../submission/index";
+import { archiveEnding, isDocument, isSystemFile, withoutArchiveEnding } from "../../submission/file-name";
+import { byName, type TreeItem } from "../../submission/tree";
+import { FolderTree } from "../../submission/folder-tree";
+import { surveyOf } from "../../submission/survey";
 import type { Directory, KnownStudent } from "../roster/match/directory";
 import { matchOf } from "../roster/match/owners";
 import { isCollection } from "./folder-words";

@@ -3,7 +3,8 @@ import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { parseDocument } from "yaml";
 import * as z from "zod";
-import { FileError, readTextFile, withPlainLineEnds } from "../../base/index";
+import { FileError, readTextFile } from "../../base/platform/text-file";
+import { withPlainLineEnds } from "../../base/text/decode";
 import { momentFrom } from "../time/parse-date";
 import type { Submitter } from "./author-info";
 

@@ -2,8 +2,13 @@
  * Opens a download, accounts for each of its entries, and returns one submission for each student or team that uploaded
  * something.
  */
-import { few, groupBy, isFile, isFolder, realPath, UsageError } from "../../base/index";
-import { archiveEnding, byName, showName, withoutArchiveEnding } from "../../submission/index";
+import { few } from "../../base/text/few";
+import { groupBy } from "../../base/group-by";
+import { isFile, isFolder } from "../../base/disk";
+import { realPath } from "../../base/real-path";
+import { UsageError } from "../../base/usage-error";
+import { archiveEnding, showName, withoutArchiveEnding } from "../../submission/file-name";
+import { byName } from "../../submission/tree";
 import type { Directory, KnownStudent } from "../roster/match/directory";
 import { isLooseDocument, type Attempt } from "./attempts";
 import { sharedStart, type AuthorInfo } from "./author-info";

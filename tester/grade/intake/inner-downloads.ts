@@ -1,6 +1,6 @@
 /** Finds a download inside the class folder, such as `late/` or `submissions.zip`, which may hold newer attempts. */
 import { basename } from "node:path";
-import { showName } from "../../submission/index";
+import { showName } from "../../submission/file-name";
 import type { Listener } from "../listener";
 import { isAssignmentName, matchOf } from "../roster/match/owners";
 import type { Enrolled, Roster } from "../roster/roster";

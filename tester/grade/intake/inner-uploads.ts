@@ -2,22 +2,14 @@
  * Looks into a folder or an archive, and lists the uploads if it is a download for a class rather than one submission.
  */
 import { lstatSync } from "node:fs";
-import { decodeText, FileError, systemCode } from "../../base/index";
-import {
-  archiveEnding,
-  FolderTree,
-  isDocument,
-  isReadableArchive,
-  openArchive,
-  openBytes,
-  pathOnDisk,
-  Refusal,
-  Unreadable,
-  withoutArchiveEnding,
-  type Path,
-  type Tree,
-  type TreeItem,
-} from "../../submission/index";
+import { decodeText } from "../../base/text/decode";
+import { FileError } from "../../base/platform/text-file";
+import { systemCode } from "../../base/machine-error";
+import { archiveEnding, isDocument, isReadableArchive, withoutArchiveEnding } from "../../submission/file-name";
+import { FolderTree, openBytes } from "../../submission/folder-tree";
+import { openArchive } from "../../submission/archive";
+import { pathOnDisk } from "../../submission/disk-name";
+import { Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../../submission/tree";
 import type { Directory, KnownStudent } from "../roster/match/directory";
 import type { AuthorInfo } from "./author-info";
 import { isHousekeeping } from "./download";

@@ -1,6 +1,6 @@
 /** The ledger of a download: one row for each of its files and folders, in exactly one state. */
 import { stringify } from "csv-stringify/sync";
-import { shownLine } from "../../base/index";
+import { shownLine } from "../../base/text/shown";
 import { type LedgerRow, ledgerRowSchema } from "../result";
 
 export const LEDGER_FILE = "ledger.csv";

@@ -2,8 +2,10 @@
  * Decides which attempt of one student or team counts. An older attempt never stands in for a newer one that may hold
  * code.
  */
-import { few } from "../../base/index";
-import { isEntryFile, lookupAmong, meantBy, ownPath, showName, specifiersIn } from "../../submission/index";
+import { few } from "../../base/text/few";
+import { isEntryFile } from "../../submission/take";
+import { lookupAmong, meantBy, ownPath, specifiersIn } from "../../submission/imports";
+import { showName } from "../../submission/file-name";
 import { attemptsOf, isLooseDocument, type Attempt } from "./attempts";
 import type { DownloadEntry } from "./download";
 import type { LedgerRow } from "../result";

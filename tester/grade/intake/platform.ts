@@ -2,8 +2,8 @@
  * Decides how to read the names of a download. Only Canvas is in doubt, because `lab_2_7001_ada.zip` fits its pattern
  * too.
  */
-import { groupBy } from "../../base/index";
-import { archiveEnding, withoutArchiveEnding } from "../../submission/index";
+import { groupBy } from "../../base/group-by";
+import { archiveEnding, withoutArchiveEnding } from "../../submission/file-name";
 import type { Directory, KnownStudent } from "../roster/match/directory";
 import { isAssignmentName, matchOf } from "../roster/match/owners";
 import { blackboardNames } from "./blackboard-names";

@@ -1,6 +1,6 @@
 /** Opens each submission whose author is in doubt, and withholds the grade of every student it may belong to. */
-import { few } from "../../base/index";
-import { showName } from "../../submission/index";
+import { few } from "../../base/text/few";
+import { showName } from "../../submission/file-name";
 import { labelOf, shellWord } from "../roster/match/match";
 import { matchOf } from "../roster/match/owners";
 import type { Enrolled, Roster } from "../roster/roster";

@@ -1,6 +1,7 @@
 /** Assembles the class report from its sections. */
-import { documentOf, escape, type PageParts } from "../../report/index";
-import { counted, displayed } from "../../base/index";
+import { documentOf, escape, type PageParts } from "../../report/markup";
+import { counted } from "../../base/text/counted";
+import { displayed } from "../../base/text/displayed";
 import { type Grade, hasTotal } from "../result";
 import type { Student } from "../student";
 import { absentSection, goalsSection, leftOutSection } from "./sections/left-out-section";
@@ -16,7 +17,7 @@ import { thoroughnessSection } from "./sections/thoroughness-section";
 import { nextSection, type FolderFacts } from "./sections/next-section";
 import { medianOf } from "./distribution";
 import { hasAllPoints, sheetOf } from "../sheet";
-import { roundPoints } from "../../score/index";
+import { roundPoints } from "../../score/round-points";
 
 interface ClassPageOptions extends PageParts {
   /** Returns a submission's folder for use in commands, or undefined in an anonymous report. */

@@ -1,4 +1,4 @@
-import { groupBy } from "../../base/index";
+import { groupBy } from "../../base/group-by";
 import type { Grade, TestGrade } from "../result";
 import { sheetOf } from "../sheet";
 

@@ -1,6 +1,7 @@
 /** What the pages share: the folders for the student and for the instructor, and the markup of names and commands. */
-import { escape, replayCommand } from "../../report/index";
-import { cutShown, shownLine, type Shown } from "../../base/index";
+import { escape } from "../../report/markup";
+import { replayCommand } from "../../report/run-commands";
+import { cutShown, shownLine, type Shown } from "../../base/text/shown";
 import { folderName } from "../candidate/folder-name";
 
 /** The folders next to the class report, one for each audience. Only `students` may be shared. */

@@ -1,8 +1,9 @@
 /** Builds the class report and the submissions' pages. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { sha256, type OutputName } from "../../base/index";
-import { builtFile } from "../../run/index";
+import { sha256 } from "../../base/platform/sha256";
+import type { OutputName } from "../../base/outputs";
+import { builtFile } from "../../run/kit-identity";
 import { withoutHiddenTests, withholdRuns, labWithoutHiddenTests } from "../hidden";
 import { folderName } from "../candidate/folder-name";
 import { type Absent, type Grade, type TestGrade, isUnsettled, type LabGrade } from "../result";

@@ -1,5 +1,6 @@
 /** Assembles the page with one submission's results. Its numbers come from the score sheet. */
-import { DEFAULT_IMPL, documentOf, escape, isolate } from "../../report/index";
+import { DEFAULT_IMPL } from "../../report/run-commands";
+import { documentOf, escape, isolate } from "../../report/markup";
 import { forStudents } from "../hidden";
 import { shortHash } from "../candidate/submission";
 import { hasTotal, isUnsettled, noGradeWords, type Grade } from "../result";

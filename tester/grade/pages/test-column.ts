@@ -4,7 +4,7 @@ import type { GradeMark, TestColumn, ClassData, SubmissionData } from "./class-d
 import type { FailureCluster } from "./failure-clusters";
 import { pageLink, visibleName } from "./markup";
 import { sheetOf } from "../sheet";
-import { groupBy } from "../../base/index";
+import { groupBy } from "../../base/group-by";
 
 /** Returns every test that appears in a grade, grouped by lab part, in order of first appearance. */
 export function columnsOf(grades: readonly Grade[]): TestColumn[] {

@@ -5,17 +5,23 @@
  */
 import { rmSync } from "node:fs";
 import { basename, join } from "node:path";
-import { isFile, namesIn, readPart, sha256 } from "../../base/index";
-import { LONG_EVENTS } from "../../run/index";
+import { isFile, namesIn } from "../../base/disk";
+import { readPart } from "../../base/read-part";
+import { sha256 } from "../../base/platform/sha256";
+import { LONG_EVENTS } from "../../run/limits";
 import { removeIfEmpty } from "../folder/outputs";
 import { failedOnHiddenSeed } from "../hidden";
 import { PAGE_FOLDERS, pageFolder, type PageAudience } from "./markup";
 import type { Grade, TestGrade } from "../result";
 import { groundOf, type GraderKit } from "../execute/grader-kit";
 import type { Grading } from "../../settings";
-import type { ExplainedResult } from "../../explain/index";
-import { codeContextOf, codeSection, DEFAULT_IMPL, itemLine, paintFor, WIDTH } from "../../report/index";
-import { parseToken } from "../../course/index";
+import type { ExplainedResult } from "../../explain/explain";
+import { codeContextOf } from "../../report/code-context";
+import { codeSection, itemLine } from "../../report/failure";
+import { DEFAULT_IMPL } from "../../report/run-commands";
+import { paintFor } from "../../report/terminal/paint";
+import { WIDTH } from "../../report/terminal/width";
+import { parseToken } from "../../course/token";
 
 type TimelineChoice = Grading["pages"]["timelines"];
 

@@ -1,5 +1,5 @@
 /** Adds each grade's students and lateness, from the roster and the platform. */
-import { showName } from "../../submission/index";
+import { showName } from "../../submission/file-name";
 import type { HandedIn } from "../intake/handed-in";
 import type { LateRule } from "../time/deadline";
 import type { Grade } from "../result";
@@ -12,7 +12,7 @@ import { Teams, type Ownership } from "./teams";
 import { longestExtension, timesOf, timingOf } from "./timing";
 import { unusedCells } from "./unused-cells";
 import { withCircumstances } from "../sheet";
-import { indexBy } from "../../base/index";
+import { indexBy } from "../../base/group-by";
 
 interface Double {
   student: Student;

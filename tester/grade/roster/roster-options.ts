@@ -1,12 +1,14 @@
 /** Reads the roster and the late penalty from the options, and reports problems in matching submissions to students. */
 import type { Attributed } from "./attribution";
-import { showName } from "../../submission/index";
+import { showName } from "../../submission/file-name";
 import { Roster, type RosterOptions } from "./roster";
 import { studentKey, type Student } from "../student";
 import { spreadsheetIn } from "./spreadsheet";
 import { RowError, TableError } from "./table/sheet";
 import type { TableSource } from "./table/table";
-import { counted, few, UsageError } from "../../base/index";
+import { counted } from "../../base/text/counted";
+import { few } from "../../base/text/few";
+import { UsageError } from "../../base/usage-error";
 import { type Listener, tellSummary, tellList } from "../listener";
 import { labelOf } from "./match/match";
 

@@ -1,5 +1,5 @@
 /** Opens the file of a table: CSV in any encoding, or an Excel workbook. */
-import { readFileUpTo, textIn } from "../../base/index";
+import { readFileUpTo, textIn } from "../../base/platform/text-file";
 import { TableError } from "./table/sheet";
 import type { TableSource } from "./table/table";
 import { workbookSheets } from "./table/workbook";

@@ -1,5 +1,5 @@
 /** Decides who shares a submission. This is the only place where a roster's teams are resolved. */
-import { groupBy } from "../../base/index";
+import { groupBy } from "../../base/group-by";
 import type { AuthorInfo } from "../intake/author-info";
 import { NOBODY } from "./match/match";
 import { matchOf } from "./match/owners";

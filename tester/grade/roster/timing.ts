@@ -1,11 +1,11 @@
 /** Chooses the submission time and the extension that count, among those of the platform and of a team's members. */
-import { counted } from "../../base/index";
+import { counted } from "../../base/text/counted";
 import type { HandedIn } from "../intake/handed-in";
 import type { Grade } from "../result";
 import { instantOf, inZone } from "../time/parse-date";
 import { deadlineWith, extendedTo, latenessOf, type LateRule } from "../time/deadline";
 import type { Times } from "./table/times";
-import type { Lateness } from "../../score/index";
+import type { Lateness } from "../../score/corrections";
 
 type Dated = Pick<HandedIn, "isLate" | "submittedAtMs" | "datesMs" | "gradebookMs">;
 

@@ -1,5 +1,6 @@
 /** Accounts for a roster's cells: each one that is filled either reaches a grade, or is listed with the reason. */
-import { few, groupBy } from "../../base/index";
+import { few } from "../../base/text/few";
+import { groupBy } from "../../base/group-by";
 import type { LateRule } from "../time/deadline";
 import { fullLabelOf } from "./match/match";
 import type { Enrolled, Roster } from "./roster";

@@ -1,5 +1,5 @@
 /** The first stage of grading a class: lists the folder of submissions. */
-import { UsageError } from "../../base/index";
+import { UsageError } from "../../base/usage-error";
 import { entriesOf, type Download } from "../intake/download";
 import { openDownload } from "../intake/handed-in";
 

@@ -16,7 +16,7 @@ import { labelOf } from "../roster/match/match";
 import { studentKey } from "../student";
 import type { Terms } from "../class/terms";
 import type { Choices } from "../options";
-import { UsageError } from "../../base/index";
+import { UsageError } from "../../base/usage-error";
 
 export interface Ledger {
   /** The whole class, even if only one shard is graded. */

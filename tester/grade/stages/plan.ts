@@ -1,5 +1,5 @@
 /** The third stage of grading a class: decides which submissions take which tests. */
-import { nearest, UsageError } from "../../base/index";
+import { nearest, UsageError } from "../../base/usage-error";
 import type { Choices } from "../options";
 import { ClassList } from "../folder/class-list";
 import type { RegradeOptions } from "../folder/regrading";

@@ -17,7 +17,7 @@ import type { Terms } from "../class/terms";
 import { textsOf, choicesIn } from "../options";
 import { tellSummary } from "../listener";
 import { saveFirstOptions } from "../folder/graded-folder";
-import { labsIn } from "../../course/index";
+import { labsIn } from "../../course/choose-tests";
 
 export interface ClassResults {
   ledger: Ledger;

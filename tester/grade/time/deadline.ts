@@ -1,7 +1,7 @@
 /** The late rule: a student's individual deadline, and how many days late a submission is. */
 import type { Zone } from "luxon";
 import { daysAfter, momentFrom, type DateLocale } from "./parse-date";
-import type { Lateness } from "../../score/index";
+import type { Lateness } from "../../score/corrections";
 import * as z from "zod";
 import { DATE_ORDERS } from "./day";
 

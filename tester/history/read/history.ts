@@ -1,5 +1,6 @@
 /** Reads a history of client operations from a file. */
-import type { Model, SearchHints } from "../../laws/linearizability/index";
+import type { Model } from "../../laws/linearizability/model";
+import type { SearchHints } from "../../laws/linearizability/search-hints";
 import { AnyFormat } from "./any-format";
 import type { HistoryEvent, LineProblem } from "./event";
 import { keyValueWords } from "./key-value";

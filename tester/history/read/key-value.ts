@@ -1,12 +1,7 @@
 /** Interprets a history's events as operations on a key/value store. */
-import {
-  formatKeyValue,
-  keyValueStore,
-  keyValueStoreHints,
-  type KeyValueInput,
-  type KeyValueOutput,
-  type Operation,
-} from "../../laws/linearizability/index";
+import { formatKeyValue, keyValueStore, keyValueStoreHints } from "../../laws/linearizability/key-value";
+import type { KeyValueInput, KeyValueOutput } from "../../laws/linearizability/model-operations";
+import type { Operation } from "../../laws/linearizability/operation";
 import type { HistoryEvent } from "./event";
 import { encodeHeld, spellHeld, textHeld, TEXT_MARK } from "./held";
 import { spell } from "./value";

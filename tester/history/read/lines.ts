@@ -1,4 +1,4 @@
-import { withPlainLineEnds } from "../../base/index";
+import { withPlainLineEnds } from "../../base/text/decode";
 import type { LineProblem } from "./event";
 import { addThousandsSeparators, LINE_MOST } from "./limits";
 

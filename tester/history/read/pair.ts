@@ -1,5 +1,5 @@
 /** Pairs the invocations in a history with their completions. */
-import type { Operation } from "../../laws/linearizability/index";
+import type { Operation } from "../../laws/linearizability/operation";
 import type { HistoryEvent, LineProblem } from "./event";
 import { spell } from "./value";
 import type { Vocabulary } from "./vocabulary";

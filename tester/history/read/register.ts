@@ -1,5 +1,6 @@
 /** Interprets a history's events as operations on registers. */
-import { register, registerHints, type RegisterInput, type RegisterOutput } from "../../laws/linearizability/index";
+import { register, registerHints } from "../../laws/linearizability/register";
+import type { RegisterInput, RegisterOutput } from "../../laws/linearizability/model-operations";
 import type { HistoryEvent } from "./event";
 import { NIL, spell, type Value } from "./value";
 import type { Vocabulary } from "./vocabulary";

@@ -1,6 +1,7 @@
-import { parsedJson } from "../../base/index";
+import { parsedJson } from "../../base/text/json";
 import * as z from "zod";
-import { formatVersionError, nameOf } from "../../engine/trace/index";
+import { formatVersionError } from "../../engine/trace/shape";
+import { nameOf } from "../../engine/trace/event";
 import { quote, type FormatReader, type HistoryEvent, type Sink } from "./event";
 import { DEPTH_MOST, TOO_DEEP } from "./limits";
 import { textValue } from "./value";

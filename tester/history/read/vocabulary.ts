@@ -1,4 +1,6 @@
-import type { Model, Operation, SearchHints } from "../../laws/linearizability/index";
+import type { Model } from "../../laws/linearizability/model";
+import type { Operation } from "../../laws/linearizability/operation";
+import type { SearchHints } from "../../laws/linearizability/search-hints";
 import type { HistoryEvent } from "./event";
 
 /** A model, and the rules for reading its operations from a file. */

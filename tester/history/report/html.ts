@@ -1,6 +1,6 @@
 /** The HTML report for a history: its verdict, its tables of operations, and its chart. */
-import { displayed } from "../../base/index";
-import { documentOf, escape, type PageParts } from "../../report/index";
+import { displayed } from "../../base/text/displayed";
+import { documentOf, escape, type PageParts } from "../../report/markup";
 import type { HistoryReport, PageOperation } from "./history-report";
 import { countsOf, shorten, smallestOf, spanOf, stuckOf } from "./words";
 

@@ -1,4 +1,4 @@
-import { groupBy } from "../../base/index";
+import { groupBy } from "../../base/group-by";
 import type { PageOperation } from "./history-report";
 
 /** The chart's widths at zoom 1. */

@@ -1,6 +1,7 @@
 /** Formats a history's report for a terminal. */
-import { displayed, joined, line, padded, paragraph, shown, shownLine, trimmed, type Shown } from "../../base/index";
-import type { Paint } from "../../report/index";
+import { displayed } from "../../base/text/displayed";
+import { joined, line, padded, paragraph, shown, shownLine, trimmed, type Shown } from "../../base/text/shown";
+import type { Paint } from "../../report/terminal/paint";
 import type { HistoryReport, PageOperation } from "./history-report";
 import { countsOf, shorten, smallestOf, spanOf, stuckOf } from "./words";
 

@@ -1,4 +1,5 @@
-import { counted, line, type Shown } from "../../base/index";
+import { counted } from "../../base/text/counted";
+import { line, type Shown } from "../../base/text/shown";
 import type { HistoryReport, PageOperation } from "./history-report";
 
 /** Returns a summary such as `405 operations by 10 clients on 10 keys; 3 never returned`. */

@@ -1,6 +1,6 @@
 /** The file operations that an atomic write needs, on a real disk or on one that loses unsynced data. */
 import { closeSync, fdatasyncSync, fsyncSync, openSync, renameSync, writeFileSync } from "node:fs";
-import { system } from "../../base/index";
+import { system } from "../../base/platform/system";
 
 export interface FileStore {
   write(file: string, text: string): void;

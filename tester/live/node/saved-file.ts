@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { withFile } from "../../base/index";
+import { withFile } from "../../base/machine-error";
 import { realStore, type FileStore } from "./file-store";
 
 /**

@@ -1,6 +1,6 @@
 /** Real time, in microseconds since the start of a run. */
-import { defer } from "../../base/index";
-import type { RunClock, Scheduled } from "../../engine/index";
+import { defer } from "../../base/deferred";
+import type { RunClock, Scheduled } from "../../engine/sim/simulator";
 
 /** Returns the machine's monotonic clock in µs. All processes on a machine share it. */
 export function steadyUs(): number {

@@ -1,5 +1,5 @@
 /** The live page's form for sending a command to the cluster. */
-import { button, element } from "../../report/page/index";
+import { button, element } from "../../report/element";
 
 function field(name: string, value: string): [HTMLElement, HTMLInputElement] {
   const input = Object.assign(element("input"), { value, autocomplete: "off" });

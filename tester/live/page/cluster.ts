@@ -1,7 +1,10 @@
 /** The cluster view of the live page. It follows the running cluster, and its menus inject faults. */
-import type { TraceEvent } from "../../engine/trace/index";
-import { condense, Film, type SpriteTarget } from "../../report/index";
-import { ClusterViewer, type MenuAction } from "../../report/page/index";
+import type { TraceEvent } from "../../engine/trace/event";
+import { condense } from "../../report/cluster-view/condense";
+import { Film } from "../../report/cluster-view/film";
+import type { SpriteTarget } from "../../report/cluster-view/sprite";
+import { ClusterViewer } from "../../report/cluster-view/page/cluster-view";
+import type { MenuAction } from "../../report/cluster-view/page/menu";
 import type { ClusterStatus } from "../cluster-status";
 
 /** When the view holds more than `most` events, it keeps the last `kept` and drops nearly all older ones. */

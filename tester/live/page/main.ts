@@ -1,12 +1,13 @@
 /** The live cluster's page. It displays the streamed updates, and sends the commands of its buttons. */
-import { button, element, find } from "../../report/page/index";
-import { shownLines } from "../../base/index";
-import { pictureOf, roleWord } from "../../explain/index";
+import { button, element, find } from "../../report/element";
+import { shownLines } from "../../base/text/shown";
+import { pictureOf } from "../../explain/pictures";
+import { roleWord } from "../../explain/picture";
 import { conditionOf, type ClusterStatus } from "../cluster-status";
 import { fillClientForm } from "./client-form";
 import { LiveView } from "./cluster";
 import { Strip } from "./strip";
-import { Majority } from "../../engine/trace/index";
+import { Majority } from "../../engine/trace/majority";
 
 const NEWS_MAX = 200;
 const GONE = "The cluster has stopped or is unreachable.";

@@ -1,5 +1,5 @@
 /** A strip that shows one server's status over the last minute, from left to right. */
-import { element } from "../../report/page/index";
+import { element } from "../../report/element";
 import type { Condition } from "../cluster-status";
 
 const SPAN_US = 60_000_000;

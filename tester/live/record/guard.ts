@@ -2,11 +2,11 @@
 import { resolve } from "node:path";
 import type { Duplex, Readable } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { LawResult } from "../../laws/index";
+import type { LawResult } from "../../laws/violation";
 import type { CheckRequest, CheckResult } from "./law-watch";
 import type { LiveCluster } from "../live-cluster";
 import { childLaunch } from "../live-process";
-import { ProcessGroup } from "../../run/sandbox/index";
+import { ProcessGroup } from "../../run/sandbox/process-group";
 import { onJson, sendJson } from "../sockets";
 
 /**

@@ -1,18 +1,19 @@
 /** Checks the record of a real run against the same laws as a simulated run. */
-import { judgeRun, protocolOf } from "../../protocols/index";
-import { showsItsPoint, type LawResult } from "../../laws/index";
-import { reliable } from "../../engine/index";
-import {
-  firstEvent,
-  printedBefore,
-  describeLastEvents,
-  verdictOfLawResult,
-  type DeliveredEvent,
-  type RunOutcome,
-  type ScenarioResult,
-} from "../../run/index";
-import { findScenario, inheritedFields, type Scenario } from "../../course/index";
-import { Trace, type EventData, type EventOf } from "../../engine/trace/index";
+import { judgeRun } from "../../protocols/judge-run";
+import { protocolOf } from "../../protocols/protocols";
+import { showsItsPoint } from "../../laws/shows-its-point";
+import type { LawResult } from "../../laws/violation";
+import { reliable } from "../../engine/net/profile";
+import { firstEvent } from "../../run/playthrough";
+import { printedBefore, describeLastEvents } from "../../run/last-events";
+import { verdictOfLawResult } from "../../run/verdict";
+import type { DeliveredEvent } from "../../run/debugger/deliveries";
+import type { RunOutcome } from "../../run/outcome";
+import type { ScenarioResult } from "../../run/result";
+import { findScenario, inheritedFields } from "../../course/registry";
+import type { Scenario } from "../../course/scenario";
+import { Trace } from "../../engine/trace/trace";
+import type { EventData, EventOf } from "../../engine/trace/event";
 import { TimerLateness } from "../lateness";
 import { headOf, readRecord, type LiveFacts, type RecordedHead } from "./record";
 import { TraceConverter } from "./trace-converter";

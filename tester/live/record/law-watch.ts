@@ -1,5 +1,5 @@
 /** Checks a running cluster against the laws while its processes are still writing their records. */
-import type { LawResult } from "../../laws/index";
+import type { LawResult } from "../../laws/violation";
 import { lawsFor } from "./judged-record";
 import { RecordReader, type Recorded, type RecordedHead } from "./record";
 import { TraceConverter } from "./trace-converter";

@@ -4,9 +4,13 @@
  */
 import { appendFileSync, closeSync, existsSync, fstatSync, ftruncateSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { readAt, readPart, sha256, withFile } from "../../base/index";
-import type { Effect, EventIn, Program } from "../../engine/index";
-import { withFault, type EventData, type NodeId } from "../../engine/trace/index";
+import { readAt, readPart } from "../../base/read-part";
+import { sha256 } from "../../base/platform/sha256";
+import { withFile } from "../../base/machine-error";
+import type { Effect, EventIn } from "../../engine/realm/mailbox";
+import type { Program } from "../../engine/realm/program";
+import { withFault } from "../../engine/trace/fault-text";
+import type { EventData, NodeId } from "../../engine/trace/event";
 import { withGaps } from "../node-messages";
 import { upgradedAction, upgradedEffect } from "./older-records";
 import { TextChanges } from "./text-changes";

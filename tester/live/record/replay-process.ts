@@ -2,8 +2,9 @@
 import { resolve } from "node:path";
 import type { Readable } from "node:stream";
 import { childLaunch } from "../live-process";
-import { KitFault } from "../../base/index";
-import { endInWords, ProcessGroup } from "../../run/sandbox/index";
+import { KitFault } from "../../base/fault";
+import { endInWords } from "../../run/sandbox/process-end";
+import { ProcessGroup } from "../../run/sandbox/process-group";
 import type { Replayed } from "./replay";
 
 /** @throws KitFault if the child process crashes */

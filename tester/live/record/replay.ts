@@ -1,9 +1,12 @@
 /** Replays a record: each node gets the same events again, and must produce the same effects, byte for byte. */
-import { endOfEvent } from "../../base/index";
-import { IMMEDIATE_US, LoadedProgram, TIMER_MIN_US, type Effect, type Program, type Realm } from "../../engine/index";
-import type { NodeId } from "../../engine/trace/index";
+import { endOfEvent } from "../../base/platform/end-of-event";
+import { IMMEDIATE_US, TIMER_MIN_US } from "../../engine/realm/wire";
+import { LoadedProgram, type Realm } from "../../engine/realm/realm";
+import type { Effect } from "../../engine/realm/mailbox";
+import type { Program } from "../../engine/realm/program";
+import type { NodeId } from "../../engine/trace/event";
 import { DamagedRecord, readRecord, type RecordedTurn } from "./record";
-import { roleInterface } from "../../course/index";
+import { roleInterface } from "../../course/roles";
 
 export interface Replayed {
   /** The number of events replayed. `effects` counts the effects that were compared. */

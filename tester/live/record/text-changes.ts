@@ -2,8 +2,8 @@
  * Delta-encodes saved state for a record. A server saves its whole log for each new entry, so successive saves barely
  * differ.
  */
-import { ChangingText, type TextChange } from "../../base/index";
-import type { Effect } from "../../engine/index";
+import { ChangingText, type TextChange } from "../../base/text/changing-text";
+import type { Effect } from "../../engine/realm/mailbox";
 
 export class TextChanges {
   private readonly state = new ChangingText();

@@ -1,7 +1,11 @@
 /** Converts the record of a real run to the events of a simulator trace. */
-import { utf8Bytes } from "../../base/index";
-import { answerOf, thrownOf, type Effect } from "../../engine/index";
-import { recordOf, type ClerkRequest, type EventData, type NodeId } from "../../engine/trace/index";
+import { utf8Bytes } from "../../base/platform/utf8";
+import { answerOf } from "../../engine/cluster/clerk";
+import { thrownOf } from "../../engine/realm/thrown";
+import type { Effect } from "../../engine/realm/mailbox";
+import { recordOf } from "../../engine/trace/method-calls";
+import type { ClerkRequest } from "../../engine/trace/operations";
+import type { EventData, NodeId } from "../../engine/trace/event";
 import type { Recorded, RecordedAction, RecordedTurn } from "./record";
 
 interface RecordedCall {

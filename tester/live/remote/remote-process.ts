@@ -2,9 +2,10 @@
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { connect, type Socket } from "node:net";
 import { join } from "node:path";
-import { defer, UsageError } from "../../base/index";
-import type { Program } from "../../engine/index";
-import { kitIdentity } from "../../run/index";
+import { defer } from "../../base/deferred";
+import { UsageError } from "../../base/usage-error";
+import type { Program } from "../../engine/realm/program";
+import { kitIdentity } from "../../run/kit-identity";
 import { onJson, sendJson } from "../sockets";
 import type { FromHost, ToHost } from "./host-messages";
 import type { FromNode, ToNode } from "../node-messages";

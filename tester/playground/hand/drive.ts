@@ -1,6 +1,8 @@
 /** The timed moves of a run that the user drives by hand. Making a move at an earlier time discards all later moves. */
-import { BY_HAND_MAX_US, type Move, type TraceEvent } from "../../engine/trace/index";
-import type { Cursor, Film } from "../../report/index";
+import { BY_HAND_MAX_US, type Move } from "../../engine/trace/moves";
+import type { TraceEvent } from "../../engine/trace/event";
+import type { Cursor } from "../../report/cluster-view/moment";
+import type { Film } from "../../report/cluster-view/film";
 
 /** How long a run continues after the last move. This is enough for an election with slow timers. */
 export const AFTERWARDS_US = 2_000_000;

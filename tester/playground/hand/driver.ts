@@ -1,22 +1,17 @@
 /** Executes hand-driven runs in the suite worker. It caches the compiled program, so a move doesn't recompile. */
-import {
-  allowedMoves,
-  byHandIn,
-  byHandName,
-  handRulesOf,
-  handSettingOf,
-  inheritedFields,
-  labPart,
-  OWN_FOLDER,
-  OWN_PREFIX,
-  protocolOfLab,
-} from "../../course/index";
-import { QuickJSProgram } from "../../engine/index";
-import { printEdits, type Inspected } from "../../engine/trace/index";
-import { protocolOf } from "../../protocols/index";
-import { DEFAULT_IMPL } from "../../report/index";
-import { compile, runOnce } from "../../run/index";
-import { MemoryTree, showProblem } from "../../submission/index";
+import { allowedMoves, byHandName } from "../../course/hand-rules";
+import { byHandIn, handRulesOf, handSettingOf } from "../../course/by-hand";
+import { inheritedFields, labPart, protocolOfLab } from "../../course/registry";
+import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
+import { QuickJSProgram } from "../../engine/realm/quickjs";
+import { printEdits } from "../../engine/trace/edit";
+import type { Inspected } from "../../engine/trace/inspected";
+import { protocolOf } from "../../protocols/protocols";
+import { DEFAULT_IMPL } from "../../report/run-commands";
+import { compile } from "../../run/gate/compile";
+import { runOnce } from "../../run/run";
+import { MemoryTree } from "../../submission/memory-tree";
+import { showProblem } from "../../submission/compiler/problem";
 import type { Assets, DriveResult, DriveRequest } from "../messages";
 import { testFile } from "./test-file";
 import { nameFor } from "./test-name";

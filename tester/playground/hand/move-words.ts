@@ -1,5 +1,5 @@
 /** Describes a move for the list of moves. */
-import type { NodeId } from "../../engine/trace/index";
+import type { NodeId } from "../../engine/trace/event";
 import type { TimedMove } from "./drive";
 
 export function wordsOf(move: TimedMove["move"], name: (node: NodeId) => string): string {

@@ -1,7 +1,9 @@
 /** Lists the moves that the user can make on a server, link, message or timer at one point in a run. */
-import { mayRestart, type HandRules } from "../../course/index";
-import type { NodeId, TraceEvent } from "../../engine/trace/index";
-import type { Film, Moment, ServerLook, SpriteTarget } from "../../report/index";
+import { mayRestart, type HandRules } from "../../course/hand-rules";
+import type { NodeId, TraceEvent } from "../../engine/trace/event";
+import type { Film } from "../../report/cluster-view/film";
+import type { Moment, ServerLook } from "../../report/cluster-view/moment";
+import type { SpriteTarget } from "../../report/cluster-view/sprite";
 import { placeAt, type Drive, type TimedMove } from "./drive";
 
 /** One menu item. Its move is computed only if the user chooses it. */

@@ -1,7 +1,9 @@
 /** Writes moves as a test for the student's my-tests/ folder. The test makes the same calls as course/by-hand.ts. */
-import { COMMAND_LABEL, OWN_FOLDER, OWN_PREFIX } from "../../course/index";
-import type { ClusterSetting } from "../../engine/index";
-import type { Move, NodeId } from "../../engine/trace/index";
+import { COMMAND_LABEL } from "../../course/by-hand";
+import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
+import type { ClusterSetting } from "../../engine/cluster/cluster";
+import type { Move } from "../../engine/trace/moves";
+import type { NodeId } from "../../engine/trace/event";
 
 export interface SavedTest {
   lab: string;

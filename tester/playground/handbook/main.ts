@@ -1,7 +1,7 @@
 /** The handbook's search box, which finds sections as the user types. */
 import MiniSearch from "minisearch";
 import type { FoundSection } from "./section";
-import { element, find } from "../../report/page/index";
+import { element, find } from "../../report/element";
 
 declare const raftlabSections: readonly FoundSection[];
 

@@ -1,18 +1,14 @@
 /** The editor's TypeScript service: completions, type information and errors for a submission. */
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import * as ts from "typescript";
-import { entriesOf, type ReplicaClass } from "../../engine/index";
-import {
-  engineLint,
-  findTypeErrors,
-  MemoryTree,
-  optionsFor,
-  OWN_FOLDER,
-  resolverFor,
-  Sources,
-  type Problem,
-  type Role,
-} from "../../submission/index";
+import { entriesOf, type ReplicaClass } from "../../engine/realm/entries";
+import { engineLint } from "../../submission/compiler/engine-lint";
+import { findTypeErrors, optionsFor } from "../../submission/type-check/type-errors";
+import { MemoryTree } from "../../submission/memory-tree";
+import { OWN_FOLDER, resolverFor } from "../../submission/type-check/type-host";
+import { Sources } from "../../submission/sources";
+import type { Problem } from "../../submission/compiler/problem";
+import type { Role } from "../../submission/compiler/compile";
 import type { Declarations } from "./declarations";
 import { useMemory } from "./typescript-system";
 

@@ -1,7 +1,7 @@
 /** A synchronous SHA-256 that replaces `node:crypto`. The browser's built-in one is asynchronous. */
 import { sha256 } from "@noble/hashes/sha2";
 import { bytesToHex } from "@noble/hashes/utils";
-import { base64Of } from "../../base/index";
+import { base64Of } from "../../base/text/base64";
 
 export function createHash() {
   const hash = sha256.create();

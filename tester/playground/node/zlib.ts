@@ -1,6 +1,6 @@
 /** A browser replacement for `deflateRawSync` of `node:zlib`. */
 import { deflateSync, strToU8 } from "fflate";
-import { base64Of } from "../../base/index";
+import { base64Of } from "../../base/text/base64";
 
 export function deflateRawSync(text: string): { toString(as: "base64"): string } {
   const bytes = deflateSync(strToU8(text), { level: 6 });

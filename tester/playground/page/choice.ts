@@ -1,6 +1,7 @@
 /** The form that selects the lab part, test and seeds. The browser remembers the selection. */
-import { find } from "../../report/page/index";
-import { SEED_FORMS, serversByHand } from "../../course/index";
+import { find } from "../../report/element";
+import { SEED_FORMS } from "../../course/tiers";
+import { serversByHand } from "../../course/hand-rules";
 import type { Kit, ListedLab } from "../kit";
 import type { TestRequest } from "../messages";
 import { seedsIn } from "../seeds";

@@ -1,9 +1,13 @@
 /** The Cluster tab. It plays a recorded scene, or lets the user drive their own servers by hand. */
-import { allowedMoves, serversByHand } from "../../course/index";
-import { BY_HAND_MAX_US, movesIn } from "../../engine/trace/index";
-import { Film, momentOf, type Moment, type SpriteTarget } from "../../report/index";
-import { button, ClusterViewer, find, onClick, type MenuAction } from "../../report/page/index";
-import type { RunOutcome } from "../../run/index";
+import { allowedMoves, serversByHand } from "../../course/hand-rules";
+import { BY_HAND_MAX_US, movesIn } from "../../engine/trace/moves";
+import { Film } from "../../report/cluster-view/film";
+import { momentOf, type Moment } from "../../report/cluster-view/moment";
+import type { SpriteTarget } from "../../report/cluster-view/sprite";
+import { button, find, onClick } from "../../report/element";
+import { ClusterViewer } from "../../report/cluster-view/page/cluster-view";
+import type { MenuAction } from "../../report/cluster-view/page/menu";
+import type { RunOutcome } from "../../run/outcome";
 import { AFTERWARDS_US, cursorAt, Drive, type TimedMove } from "../hand/drive";
 import { Offers } from "../hand/offers";
 import { nameFor } from "../hand/test-name";

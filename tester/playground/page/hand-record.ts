@@ -1,8 +1,8 @@
 /** The text around the picture of a hand-driven run: the verdict, the moves, the token and the link. */
-import { shownLines } from "../../base/index";
-import { secondsOf, type NodeId } from "../../engine/trace/index";
-import { button, element, find } from "../../report/page/index";
-import type { RunOutcome } from "../../run/index";
+import { shownLines } from "../../base/text/shown";
+import { secondsOf, type NodeId } from "../../engine/trace/event";
+import { button, element, find } from "../../report/element";
+import type { RunOutcome } from "../../run/outcome";
 import { gapsIn } from "../gaps";
 import type { Drive } from "../hand/drive";
 import { wordsOf } from "../hand/move-words";

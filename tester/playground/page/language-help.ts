@@ -8,10 +8,10 @@ import {
 import { linter, type Diagnostic } from "@codemirror/lint";
 import type { EditorState, Extension } from "@codemirror/state";
 import { hoverTooltip } from "@codemirror/view";
-import type { Problem } from "../../submission/index";
+import type { Problem } from "../../submission/compiler/problem";
 import type { SymbolInfo } from "../language/language";
 import type { MethodResult, Arguments, LanguageMethod } from "../language/messages";
-import { element } from "../../report/page/index";
+import { element } from "../../report/element";
 
 export type Ask = <M extends LanguageMethod>(method: M, ...given: Arguments<M>) => Promise<MethodResult<M>>;
 

@@ -1,8 +1,9 @@
 /**
  * The playground page: edit a submission, test it, drive it by hand, and view timelines. Nothing leaves the browser.
  */
-import { showProblem, type Role } from "../../submission/index";
-import { find, onClick } from "../../report/page/index";
+import { showProblem } from "../../submission/compiler/problem";
+import type { Role } from "../../submission/compiler/compile";
+import { find, onClick } from "../../report/element";
 import type { Kit } from "../kit";
 import type { EditedSubmission } from "../language/language";
 import { linkedIn, type Linked } from "../link";
@@ -17,7 +18,7 @@ import { loadAssets, loadKit, loadLanguage, loadWasm } from "./site-files";
 import { SuiteWorker } from "./suite-worker";
 import { Workspace } from "./workspace";
 import { isSameCode } from "./zip";
-import { counted } from "../../base/index";
+import { counted } from "../../base/text/counted";
 
 class Playground {
   /** Undefined until all assets are loaded. */

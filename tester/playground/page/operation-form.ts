@@ -1,8 +1,8 @@
 /** The form that makes a clerk send an operation to the lab part's service. */
-import { parsedJson } from "../../base/index";
-import type { Json } from "../../engine/trace/index";
-import type { HandRules } from "../../course/index";
-import { element, find } from "../../report/page/index";
+import { parsedJson } from "../../base/text/json";
+import type { Json } from "../../engine/trace/json-value";
+import type { HandRules } from "../../course/hand-rules";
+import { element, find } from "../../report/element";
 
 const SIMPLE = ["string", "number", "boolean"];
 

@@ -1,5 +1,5 @@
 /** Renders the text of a report, with ANSI colors and clickable source locations and tokens. */
-import { element } from "../../report/page/index";
+import { element } from "../../report/element";
 
 /** An ANSI color code. Reports contain no other escape sequences. */
 const COLOUR = /\x1b\[(\d+)m/;

@@ -1,5 +1,5 @@
 /** The results below the editor: type errors, a summary, and the list of tests. Each test opens to show its report. */
-import { element, find } from "../../report/page/index";
+import { element, find } from "../../report/element";
 import type { ListedTest, TestRow } from "../messages";
 import { ReportView } from "./report-view";
 

@@ -1,4 +1,4 @@
-import { button } from "../../report/page/index";
+import { button } from "../../report/element";
 
 /** A row of tabs that supports the arrow keys. */
 export class Tabs {

@@ -1,6 +1,7 @@
 /** The submission's files: their tabs, the editor and their storage. */
-import { find, onClick } from "../../report/page/index";
-import { foldName, whyNotName } from "../../submission/index";
+import { find, onClick } from "../../report/element";
+import { foldName } from "../../submission/file-name";
+import { whyNotName } from "../../submission/take";
 import { filesIn } from "../chosen-files";
 import { gapsIn } from "../gaps";
 import type { Kit, ListedLab } from "../kit";

@@ -1,6 +1,6 @@
 /** The recorded scenes that the playground plays before a student has written any code. */
-import type { TraceEvent } from "../../engine/trace/index";
-import type { PlayerStep } from "../../report/index";
+import type { TraceEvent } from "../../engine/trace/event";
+import type { PlayerStep } from "../../report/cluster-view/player";
 
 /** A run of a correct Raft, reduced to what Figure 2 of the paper specifies. */
 export interface DemoScene {

@@ -1,5 +1,5 @@
 /** The behaviors that runs must show, in Multi-Paxos terms. */
-import { BEHAVIORS, type Behavior, type BehaviorCheck } from "../../laws/index";
+import { BEHAVIORS, type Behavior, type BehaviorCheck } from "../../laws/behaviors";
 import { MODERATE, SIMPLE } from "./law-words";
 
 export const behaviors: Readonly<Record<Behavior, BehaviorCheck>> = {

@@ -1,5 +1,5 @@
 /** Describes Multi-Paxos messages for a failure's list of events. */
-import type { MessageWords } from "../../engine/trace/index";
+import type { MessageWords } from "../../engine/trace/event-describer";
 import { replyOf, requestOf, type SlotCommand } from "./message";
 import { numbers } from "./numbers";
 

@@ -1,5 +1,7 @@
 /** Parses Multi-Paxos messages, as the starter declares them. Messages of any other shape are ignored. */
-import { canonicalOf, fieldsOf, type EventOf, type JsonText } from "../../engine/trace/index";
+import { canonicalOf } from "../../engine/trace/canonical";
+import { fieldsOf } from "../../engine/trace/json-text";
+import type { EventOf, JsonText } from "../../engine/trace/event";
 
 export interface SlotCommand {
   slot: number;

@@ -1,7 +1,8 @@
 /**
  * Multi-Paxos, as described by Lamport and by van Renesse and Altinbuken. Changes in this folder can affect verdicts.
  */
-import { onlyStartedCommandsOr, showsBehaviors } from "../../laws/index";
+import { onlyStartedCommandsOr } from "../../laws/only-started-commands";
+import { showsBehaviors } from "../../laws/shows-its-point";
 import type { Protocol } from "../protocol";
 import { electedByAMajority } from "../raft/laws/elected-by-a-majority";
 import { lawWords } from "./law-words";

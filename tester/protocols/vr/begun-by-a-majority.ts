@@ -1,6 +1,6 @@
 import { counted } from "../../base/text/counted";
-import type { Law } from "../../laws/index";
-import { nameOf, type NodeId } from "../../engine/trace/index";
+import type { Law } from "../../laws/law";
+import { nameOf, type NodeId } from "../../engine/trace/event";
 
 /** A replica, and its logical time (see HappenedBefore) when it entered a view. */
 interface Joined {

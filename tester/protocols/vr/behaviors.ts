@@ -1,5 +1,5 @@
 /** The behaviors that runs must show, in Viewstamped Replication terms. */
-import { BEHAVIORS, type Behavior, type BehaviorCheck } from "../../laws/index";
+import { BEHAVIORS, type Behavior, type BehaviorCheck } from "../../laws/behaviors";
 
 export const behaviors: Readonly<Record<Behavior, BehaviorCheck>> = {
   election: {

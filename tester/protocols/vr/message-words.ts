@@ -1,5 +1,5 @@
 /** Describes Viewstamped Replication messages for a failure's list of events. */
-import type { MessageWords } from "../../engine/trace/index";
+import type { MessageWords } from "../../engine/trace/event-describer";
 import { messageOf, replyOf } from "./message";
 import { numbers } from "./numbers";
 

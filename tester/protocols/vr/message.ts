@@ -1,5 +1,6 @@
 /** Parses Viewstamped Replication messages, as the starter declares them. Messages of any other shape are ignored. */
-import { fieldsOf, type JsonText } from "../../engine/trace/index";
+import { fieldsOf } from "../../engine/trace/json-text";
+import type { JsonText } from "../../engine/trace/event";
 
 /** A request between replicas. A field is undefined if it is missing or invalid. */
 export interface VrMessage {

@@ -1,4 +1,4 @@
 /** The Viewstamped Replication names for term and index. */
-import type { Numbers } from "../../engine/trace/index";
+import type { Numbers } from "../../engine/trace/numbers";
 
 export const numbers: Numbers = { term: "view", index: "op-number" };

@@ -1,6 +1,6 @@
 /** Viewstamped Replication (Liskov and Cowling 2012). Changes in this folder can affect verdicts. */
 import { begunByAMajority } from "./begun-by-a-majority";
-import { showsBehaviors } from "../../laws/index";
+import { showsBehaviors } from "../../laws/shows-its-point";
 import type { Protocol } from "../protocol";
 import { lawWords } from "./law-words";
 import { messageWords } from "./message-words";

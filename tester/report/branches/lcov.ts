@@ -1,5 +1,5 @@
 /** Writes coverage as an lcov tracefile, which editors and `genhtml` read. */
-import { groupBy } from "../../base/index";
+import { groupBy } from "../../base/group-by";
 import type { SourceBranch } from "./source-branches";
 
 /** @param pathOf maps a file of the submission to the path that an editor uses for it */

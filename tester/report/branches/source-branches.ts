@@ -2,8 +2,8 @@
  * Merges branch coverage across programs. A file that several programs load, such as raft.ts under a service, counts
  * once.
  */
-import type { Branch } from "../../engine/index";
-import type { Coverage } from "../../run/index";
+import type { Branch } from "../../engine/realm/program";
+import type { Coverage } from "../../run/coverage";
 
 export interface SourceBranch extends Omit<Branch, "within"> {
   /** The number of test seeds on which the branch ran. */

@@ -1,6 +1,6 @@
 /** Shows a student a few branches that no test ran, leaving out code meant for later lab parts. */
-import { cutShown, line, paragraph, shownLine, type Shown } from "../../base/index";
-import { isGivenLine } from "../../submission/index";
+import { cutShown, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
+import { isGivenLine } from "../../submission/given";
 import { pathIn } from "../source-lines";
 import { fitToWidth } from "../terminal/wrap";
 import { labName } from "../terminal/test-lines";

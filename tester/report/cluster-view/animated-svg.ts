@@ -2,7 +2,7 @@
  * Writes a film as one SVG file that plays without a script. If the reader prefers reduced motion, it is a still
  * picture.
  */
-import { secondsOf } from "../../engine/trace/index";
+import { secondsOf } from "../../engine/trace/event";
 import { Animation, escapeXml, PICTURE_MS } from "./animation";
 import { headingOf, latestNews } from "./captions";
 import type { Film } from "./film";

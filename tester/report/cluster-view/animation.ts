@@ -1,5 +1,5 @@
 /** Turns a sequence of pictures into SVG elements and the CSS that plays them. */
-import { shownLine } from "../../base/index";
+import { shownLine } from "../../base/text/shown";
 import { roundToTenth, type Shape, type Sprite } from "./sprite";
 
 /** One appearance of one sprite. Its shapes never change: it only moves, appears and disappears. */

@@ -1,8 +1,8 @@
 /**
  * Tracks the entries that each server has applied. These are known for every program, even if its log is unreadable.
  */
-import type { JsonText, NodeId, TraceEvent } from "../../engine/trace/index";
-import type { ObservedEntry } from "../../explain/index";
+import type { JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
+import type { ObservedEntry } from "../../explain/server-state";
 import { Changes } from "./changes";
 
 /** The entries that one server has applied since its latest boot. */

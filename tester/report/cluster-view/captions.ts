@@ -1,15 +1,10 @@
 /** Writes the caption of the cluster view: one sentence about the current event. */
-import { abridge, firstFrom } from "../../base/index";
-import {
-  brief,
-  EventDescriber,
-  formatCall,
-  isIdle,
-  secondsOf,
-  type EventOf,
-  type NodeId,
-  type TraceEvent,
-} from "../../engine/trace/index";
+import { abridge } from "../../base/text/abridge";
+import { firstFrom } from "../../base/first-from";
+import { brief } from "../../engine/trace/brief";
+import { EventDescriber, isIdle } from "../../engine/trace/event-describer";
+import { formatCall } from "../../engine/trace/operations";
+import { secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Film, FilmGroup } from "./film";
 import { titleOf } from "./moment";
 import type { Player, PlayerStep } from "./player";

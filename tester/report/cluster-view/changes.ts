@@ -1,5 +1,5 @@
 /** The history of one value during a run. */
-import { firstFrom } from "../../base/index";
+import { firstFrom } from "../../base/first-from";
 
 export class Changes<T> {
   /** The event indices at which the value changes, in ascending order. `values` has the new value for each. */

@@ -2,7 +2,7 @@
  * Names the clients that aren't clerks. The name of each kind comes from the service, through the client's `boot`
  * event.
  */
-import { nameOf, type NodeId, type TraceEvent } from "../../engine/trace/index";
+import { nameOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 
 /**
  * Matches a client's name such as `C4` and the word before it. It also matches JSON strings, which must stay unchanged.

@@ -1,5 +1,5 @@
 /** Drops old events from a cluster that has run for hours, but keeps those that the current picture depends on. */
-import type { TraceEvent } from "../../engine/trace/index";
+import type { TraceEvent } from "../../engine/trace/event";
 
 /** For each kind of event, how many old events to keep per node. Kinds that aren't listed have no lasting effect. */
 const LASTING: { readonly [K in TraceEvent["kind"]]?: number } = {

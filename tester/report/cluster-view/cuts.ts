@@ -1,6 +1,6 @@
 /** Tracks which links are cut at each event. */
-import { Links } from "../../engine/index";
-import type { Fault, NodeId } from "../../engine/trace/index";
+import { Links } from "../../engine/net/links";
+import type { Fault, NodeId } from "../../engine/trace/event";
 import { Changes } from "./changes";
 
 export type IsOpen = (from: NodeId, to: NodeId) => boolean;

@@ -1,14 +1,10 @@
 /** The model that the cluster view plays. It grows as events are appended, and knows the state at each of them. */
-import {
-  groupsIn,
-  nameOf,
-  partOf,
-  type EventOf,
-  type Inspected,
-  type NodeId,
-  type TraceEvent,
-} from "../../engine/trace/index";
-import { pictureOf, type Gist, type Picture } from "../../explain/index";
+import { groupsIn } from "../../engine/trace/groups";
+import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { partOf } from "../../engine/trace/turns";
+import type { Inspected } from "../../engine/trace/inspected";
+import { pictureOf } from "../../explain/pictures";
+import type { Gist, Picture } from "../../explain/picture";
 import { AppliedLogs } from "./applied";
 import { Changes } from "./changes";
 import { ClientKinds } from "./client-kinds";

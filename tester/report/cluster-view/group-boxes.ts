@@ -1,5 +1,5 @@
 /** Draws a box around each group, with its name and the items that it owns. */
-import { rangesOf } from "../../engine/trace/index";
+import { rangesOf } from "../../engine/trace/ranges";
 import type { FilmGroup } from "./film";
 import type { GroupBox } from "./layout";
 import { box, clipText, text, widthOf, type Shape, type Sprite } from "./sprite";

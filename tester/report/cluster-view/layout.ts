@@ -1,5 +1,5 @@
 /** Positions the servers, clients, logs and boxes. One unit is one pixel, so text has the same size at every width. */
-import type { NodeId } from "../../engine/trace/index";
+import type { NodeId } from "../../engine/trace/event";
 import type { FilmGroup } from "./film";
 import type { Point } from "./sprite";
 

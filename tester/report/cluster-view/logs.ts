@@ -1,7 +1,9 @@
 /** Draws the servers' logs, with one row for each server and one column for each index. */
-import { shownLine } from "../../base/index";
-import { brief, RAFT_NUMBERS, type NodeId } from "../../engine/trace/index";
-import type { PeerProgress } from "../../explain/index";
+import { shownLine } from "../../base/text/shown";
+import { brief } from "../../engine/trace/brief";
+import { RAFT_NUMBERS } from "../../engine/trace/numbers";
+import type { NodeId } from "../../engine/trace/event";
+import type { PeerProgress } from "../../explain/picture";
 import type { Film } from "./film";
 import type { Area } from "./layout";
 import type { LogRow, ServerLook } from "./moment";

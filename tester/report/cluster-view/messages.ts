@@ -1,5 +1,5 @@
 /** Pairs the events of a run into messages, for the timeline and the cluster view. */
-import type { EventOf, JsonText, LossReason, NodeId, RpcPart, TraceEvent } from "../../engine/trace/index";
+import type { EventOf, JsonText, LossReason, NodeId, RpcPart, TraceEvent } from "../../engine/trace/event";
 
 export interface DrawnMessage {
   call: number;

@@ -1,12 +1,8 @@
 /** Computes everything that the view draws at one cursor position, without any geometry. */
-import { formatCall, formatResult, type EventOf, type NodeId } from "../../engine/trace/index";
-import {
-  roleWord,
-  type ObservedEntry,
-  type ObservedState,
-  type PeerProgress,
-  type ServerRole,
-} from "../../explain/index";
+import { formatCall, formatResult } from "../../engine/trace/operations";
+import type { EventOf, NodeId } from "../../engine/trace/event";
+import { roleWord, type PeerProgress } from "../../explain/picture";
+import type { ObservedEntry, ObservedState, ServerRole } from "../../explain/server-state";
 import type { Applied } from "./applied";
 import type { IsOpen, Reach } from "./cuts";
 import type { Film, Flight, FilmGroup, FilmTimer } from "./film";

@@ -2,7 +2,7 @@
  * Assigns each event a screen time. A message takes a millisecond and a timeout takes hundreds, so no single speed
  * suits both. Every message gets enough time to be seen, while idle time is slowed down only a little.
  */
-import { firstFrom } from "../../base/index";
+import { firstFrom } from "../../base/first-from";
 
 /** The minimum time that a message takes to cross the screen. */
 export const FLIGHT_MS = 700;

@@ -2,7 +2,7 @@
  * Moves a cursor through a film: by single steps, at the film's pace, or along the key events. It uses no clock and no
  * DOM.
  */
-import type { NodeId } from "../../engine/trace/index";
+import type { NodeId } from "../../engine/trace/event";
 import type { DiskLog } from "./sprite";
 import type { Film } from "./film";
 import type { Cursor } from "./moment";

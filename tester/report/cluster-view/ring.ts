@@ -1,5 +1,5 @@
 /** Draws the servers with their timers, the links between them, and the clerks. */
-import type { NodeId } from "../../engine/trace/index";
+import type { NodeId } from "../../engine/trace/event";
 import type { Film } from "./film";
 import { boxAround } from "./free-space";
 import { CLERK, type Area, type Layout, type Seat } from "./layout";

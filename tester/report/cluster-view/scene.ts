@@ -1,5 +1,5 @@
 /** Assembles one picture from the rings, the clerks, the messages and the logs. */
-import type { NodeId } from "../../engine/trace/index";
+import type { NodeId } from "../../engine/trace/event";
 import type { Film, FilmGroup, Flight } from "./film";
 import { groupBoxSprites } from "./group-boxes";
 import { CLERK, Layout } from "./layout";

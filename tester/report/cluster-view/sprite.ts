@@ -1,6 +1,7 @@
 /** The building blocks of the cluster's picture. A page and an SVG file draw the same sprites. */
-import { abridge, shownLine } from "../../base/index";
-import type { NodeId } from "../../engine/trace/index";
+import { abridge } from "../../base/text/abridge";
+import { shownLine } from "../../base/text/shown";
+import type { NodeId } from "../../engine/trace/event";
 import { hueOf } from "./colours";
 import type { FilmTimer, Flight } from "./film";
 import type { Box } from "./free-space";

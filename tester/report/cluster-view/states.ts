@@ -1,6 +1,8 @@
 /** Tracks the state of each server at each event. */
-import type { ObservedState, Servers } from "../../explain/index";
-import type { Inspected, NodeId, TraceEvent } from "../../engine/trace/index";
+import type { ObservedState } from "../../explain/server-state";
+import type { Servers } from "../../explain/server-tracker";
+import type { Inspected } from "../../engine/trace/inspected";
+import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { Changes } from "./changes";
 
 function looksAlike(a: ObservedState, b: ObservedState): boolean {

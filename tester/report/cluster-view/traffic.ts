@@ -1,5 +1,5 @@
 /** Draws the messages in flight and their labels. */
-import type { NodeId } from "../../engine/trace/index";
+import type { NodeId } from "../../engine/trace/event";
 import type { Film, Flight } from "./film";
 import { boxAround, FreeSpace, type Box } from "./free-space";
 import type { MessageLook } from "./moment";

@@ -1,6 +1,7 @@
 /** Words the reason why a command has no verdict. */
-import { GAP_ADVICE, line, shown, type Shown } from "../../base/index";
-import type { SuiteResult } from "../../run/index";
+import { GAP_ADVICE } from "../../base/fault";
+import { line, shown, type Shown } from "../../base/text/shown";
+import type { SuiteResult } from "../../run/result";
 
 /** A fault without a known cause is a bug in the kit. */
 export function faultLine(text: string, cause?: SuiteResult["faultCause"]): Shown {

@@ -1,7 +1,10 @@
 /** Says where a lab part's missing points went. It doesn't guess how many mistakes are behind them. */
-import { line, sumBy, type Shown } from "../../base/index";
-import type { ScenarioResult, Verdict } from "../../run/index";
-import { isRounding, roundPoints, SAFETY } from "../../score/index";
+import { line, type Shown } from "../../base/text/shown";
+import { sumBy } from "../../base/sum";
+import type { ScenarioResult } from "../../run/result";
+import type { Verdict } from "../../run/outcome";
+import { isRounding, SAFETY } from "../../score/scale";
+import { roundPoints } from "../../score/round-points";
 import type { LabScore } from "../lab-scores";
 
 type Loss = [cause: Shown, points: number];

@@ -2,9 +2,12 @@
  * Reports the goals that tests missed, and the table of `raftlab test --marks` with all goals and the steps toward
  * them.
  */
-import { aligned, counted, line, paragraph, shownLine, type Shown } from "../../base/index";
-import { marksOfRuns, type Mark } from "../../engine/index";
-import { notExercisedIn, type RunOutcome, type ScenarioResult } from "../../run/index";
+import { aligned, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
+import { counted } from "../../base/text/counted";
+import { marksOfRuns, type Mark } from "../../engine/cluster/marks";
+import { notExercisedIn } from "../../run/order/schedule";
+import type { RunOutcome } from "../../run/outcome";
+import type { ScenarioResult } from "../../run/result";
 import { wrapHanging } from "./wrap";
 import type { Paint } from "./paint";
 

@@ -1,7 +1,7 @@
 /** Tells a student what to write first when a run reaches a `todo`. */
-import type { Violation } from "../../run/index";
+import type { Violation } from "../../run/result";
 import { fitToWidth } from "./wrap";
-import { line, paragraph, shown, shownLine, type Shown } from "../../base/index";
+import { line, paragraph, shown, shownLine, type Shown } from "../../base/text/shown";
 import type { Paint } from "./paint";
 import { pathIn } from "../source-lines";
 import { labName } from "./test-lines";

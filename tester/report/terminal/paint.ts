@@ -1,5 +1,5 @@
 import { createColors } from "picocolors";
-import { dressed, type Shown } from "../../base/index";
+import { dressed, type Shown } from "../../base/text/shown";
 import type { Topic } from "../topics";
 
 /** Colors text. The text must already be escaped, because escaping it afterward would destroy the color codes. */

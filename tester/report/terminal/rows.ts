@@ -1,5 +1,6 @@
 /** Counts the terminal rows that text needs, and divides the available rows among the parts of a report. */
-import { line, sumBy, type Shown } from "../../base/index";
+import { line, type Shown } from "../../base/text/shown";
+import { sumBy } from "../../base/sum";
 import { columnsOf, cutTo, fitToWidth } from "./wrap";
 
 /** The most rows that a lab part's report may use, unless it shows a failure. */

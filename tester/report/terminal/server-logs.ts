@@ -1,5 +1,6 @@
 /** Collects what the servers printed in a run. */
-import { nameOf, secondsOf, type Trace } from "../../engine/trace/index";
+import { nameOf, secondsOf } from "../../engine/trace/event";
+import type { Trace } from "../../engine/trace/trace";
 
 /** The output of one call, which may have several lines. */
 export interface Print {

@@ -1,9 +1,12 @@
 /** The last lines of a report: the points, the tests that were not run, and what to do next. */
-import { counted, fixed, joined, line, paragraph, shownLine, sumBy, type Shown } from "../../base/index";
-import { isOwnResult } from "../../course/index";
-import type { ExplainedResult } from "../../explain/index";
-import { isStuck, type ScenarioResult, type SuiteResult } from "../../run/index";
-import { parseEdits } from "../../engine/trace/index";
+import { counted } from "../../base/text/counted";
+import { fixed, joined, line, paragraph, shownLine, type Shown } from "../../base/text/shown";
+import { sumBy } from "../../base/sum";
+import { isOwnResult } from "../../course/own-scenario";
+import type { ExplainedResult } from "../../explain/explain";
+import { isStuck } from "../../run/order/early-stop";
+import type { ScenarioResult, SuiteResult } from "../../run/result";
+import { parseEdits } from "../../engine/trace/edit";
 import { auditNote } from "../audit-note";
 import { replayCommand, testCommand } from "../run-commands";
 import { fitToWidth } from "./wrap";
@@ -13,7 +16,8 @@ import { clipToRows, isCopyable, rowsOf } from "./rows";
 import { WIDTH } from "./width";
 import { labName, labTitle, type LabNumbers } from "./test-lines";
 import type { Paint } from "./paint";
-import { isRounding, LAB_POINTS } from "../../score/index";
+import { isRounding } from "../../score/scale";
+import { LAB_POINTS } from "../../score/rules";
 import { labScores, type LabScore } from "../lab-scores";
 
 export interface SummaryOptions {

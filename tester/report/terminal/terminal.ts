@@ -1,10 +1,12 @@
 /** Prints a suite's results. The caller supplies the explanations, and this module writes no files. */
-import type { Problem, ScenarioResult, SuiteResult } from "../../run/index";
-import { isOwnResult } from "../../course/index";
+import type { Problem, ScenarioResult, SuiteResult } from "../../run/result";
+import { isOwnResult } from "../../course/own-scenario";
 import { faultLine } from "./fault-text";
 import { fitToWidth } from "./wrap";
-import { line, paragraph, shownLine, type Shown } from "../../base/index";
-import { firstToFix, traceOf, type ExplainedResult } from "../../explain/index";
+import { line, paragraph, shownLine, type Shown } from "../../base/text/shown";
+import { firstToFix } from "../../explain/first-to-fix";
+import { traceOf } from "../../explain/parsed-trace";
+import type { ExplainedResult } from "../../explain/explain";
 import { codeContextOf } from "../code-context";
 import { briefBackground, briefEnding } from "../brief-failure";
 import { comparedLines, failureText, indentLines, logSection, type FailureOptions } from "../failure";

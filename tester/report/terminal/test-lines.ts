@@ -1,23 +1,13 @@
 /** Formats tests as one line each: passed tests in a table, and the others grouped by cause. */
-import {
-  aligned,
-  counted,
-  cutShown,
-  fixed,
-  groupBy,
-  joined,
-  line,
-  padded,
-  shown,
-  shownLine,
-  type Shown,
-} from "../../base/index";
-import type { ScenarioResult } from "../../run/index";
-import { secondsOf } from "../../engine/trace/index";
+import { aligned, cutShown, fixed, joined, line, padded, shown, shownLine, type Shown } from "../../base/text/shown";
+import { counted } from "../../base/text/counted";
+import { groupBy } from "../../base/group-by";
+import type { ScenarioResult } from "../../run/result";
+import { secondsOf } from "../../engine/trace/event";
 import { fitToWidth } from "./wrap";
 import type { Paint } from "./paint";
 import { WIDTH } from "./width";
-import type { ExplainedResult } from "../../explain/index";
+import type { ExplainedResult } from "../../explain/explain";
 
 /** Test titles in the table are truncated to this width, so that a line fits in 80 columns. */
 const TITLE_WIDTH = 41;

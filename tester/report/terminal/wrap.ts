@@ -1,6 +1,6 @@
 /** Wraps and truncates text to the width of a terminal. */
 import stringWidth from "string-width";
-import { cutShown, HANGING, paragraph, type Shown } from "../../base/index";
+import { cutShown, HANGING, paragraph, type Shown } from "../../base/text/shown";
 
 /** Matches printable ASCII, where each character is one column wide. Measuring other text is much slower. */
 const PLAIN = /^[ -~]*$/;

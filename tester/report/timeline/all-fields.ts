@@ -1,5 +1,7 @@
 /** Tracks all fields of each server over a run, as text. */
-import { fieldsOf, type Inspected, type NodeId, type TraceEvent } from "../../engine/trace/index";
+import { fieldsOf } from "../../engine/trace/json-text";
+import type { Inspected } from "../../engine/trace/inspected";
+import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import { Changes } from "../cluster-view/changes";
 
 export class AllFields {

@@ -1,6 +1,6 @@
-import { deflate } from "../../base/index";
-import { pictureOf } from "../../explain/index";
-import { RAFT_NUMBERS, withNumbers, type Numbers } from "../../engine/trace/index";
+import { deflate } from "../../base/platform/deflate";
+import { pictureOf } from "../../explain/pictures";
+import { RAFT_NUMBERS, withNumbers, type Numbers } from "../../engine/trace/numbers";
 import { documentOf, escape, type PageParts } from "../markup";
 import { packTimeline } from "./packing";
 import type { TimelineReport } from "./timeline-data";

@@ -1,4 +1,4 @@
-import type { NodeId } from "../../engine/trace/index";
+import type { NodeId } from "../../engine/trace/event";
 import type { Film } from "../cluster-view/film";
 import type { PlayerStep } from "../cluster-view/player";
 import { featuredNodes, nodesOf } from "../cluster-view/scene";

@@ -1,7 +1,9 @@
 /**
  * Collects the values that each line read in each event, within a budget that keeps a page small and quick to write.
  */
-import type { LoggedTurn, ProbedValue, RunLines } from "../../explain/index";
+import type { LoggedTurn } from "../../explain/replay/logged-turns";
+import type { ProbedValue } from "../../explain/replay/probed";
+import type { RunLines } from "../../explain/replay/lines-that-ran";
 import { VALUES_LEFT_OUT, type Listings } from "./timeline-data";
 
 /** The characters of probes' reports to read. A turn that reports the same as another costs nothing. */

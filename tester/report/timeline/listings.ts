@@ -1,7 +1,10 @@
 /** Collects the source lines that ran in each event, in the compact form that the page stores. */
-import type { Code } from "../../engine/index";
-import type { Inspected, TraceEvent } from "../../engine/trace/index";
-import { conditionNote, isSameFunction, LINE_BREAK, RunLines, type RanLine } from "../../explain/index";
+import type { Code } from "../../engine/realm/program";
+import type { Inspected } from "../../engine/trace/inspected";
+import type { TraceEvent } from "../../engine/trace/event";
+import { conditionNote, isSameFunction } from "../../explain/replay/ran-line";
+import { LINE_BREAK } from "../../explain/replay/outline";
+import { RunLines, type RanLine } from "../../explain/replay/lines-that-ran";
 import type { CodeContext } from "../code-context";
 import { lineValuesOf, valuesText } from "./line-values";
 import type { Listings, MarkedLine } from "./timeline-data";

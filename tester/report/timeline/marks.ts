@@ -1,18 +1,12 @@
 /** Chooses the events that the page marks. For a failure, they lead from the cause to the violation. */
-import {
-  brief,
-  EventDescriber,
-  formatResult,
-  groupsIn,
-  isIdle,
-  isWrite,
-  secondsOf,
-  type EventOf,
-  type NodeId,
-  type TraceEvent,
-} from "../../engine/trace/index";
-import type { Diagnosis, Failure, RunReport } from "../../explain/index";
-import { protocolIn } from "../../protocols/index";
+import { brief } from "../../engine/trace/brief";
+import { EventDescriber, isIdle } from "../../engine/trace/event-describer";
+import { formatResult, isWrite } from "../../engine/trace/operations";
+import { groupsIn } from "../../engine/trace/groups";
+import { secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import type { Diagnosis } from "../../explain/diagnosis";
+import type { Failure, RunReport } from "../../explain/run-report";
+import { protocolIn } from "../../protocols/protocols";
 import { callOf, actionOf, groupNote } from "../cluster-view/captions";
 import { KEY_EVENTS_MAX, type TimelineMark } from "./timeline-data";
 import { TIMEOUTS } from "./wait";

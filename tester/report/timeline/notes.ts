@@ -1,6 +1,9 @@
 /** The notes beside a turn in the timeline. */
-import type { ObservedState } from "../../explain/index";
-import { formatCall, formatResult, perMethod, type EventDescriber, type TraceEvent } from "../../engine/trace/index";
+import type { ObservedState } from "../../explain/server-state";
+import { formatCall, formatResult } from "../../engine/trace/operations";
+import { perMethod } from "../../engine/trace/method-calls";
+import type { EventDescriber } from "../../engine/trace/event-describer";
+import type { TraceEvent } from "../../engine/trace/event";
 
 export interface Note {
   text: string;

@@ -3,8 +3,8 @@
  * to the next, so each long string is stored as a diff against the previous one of the same kind. The packed data is
  * then deflated.
  */
-import { ChangingText, type TextChange } from "../../base/index";
-import type { TraceEvent } from "../../engine/trace/index";
+import { ChangingText, type TextChange } from "../../base/text/changing-text";
+import type { TraceEvent } from "../../engine/trace/event";
 import type { TimelineData } from "./timeline-data";
 
 /** Strings up to this length are stored in full. */

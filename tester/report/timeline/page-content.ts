@@ -1,10 +1,14 @@
 /** Collects the text and data for a run's page. */
-import { placeIn, spansOf, type Inspected, type TraceEvent } from "../../engine/trace/index";
-import { familyOf, protocolIn } from "../../protocols/index";
-import { savedAt, withSavedLogs, type Failure, type RunReport } from "../../explain/index";
-import type { Contrast } from "../../run/index";
-import { cutShown, line, shown, type Shown } from "../../base/index";
-import type { Code } from "../../engine/index";
+import { placeIn, type TraceEvent } from "../../engine/trace/event";
+import { spansOf } from "../../engine/trace/turns";
+import type { Inspected } from "../../engine/trace/inspected";
+import { familyOf } from "../../protocols/family";
+import { protocolIn } from "../../protocols/protocols";
+import { savedAt, withSavedLogs } from "../../explain/raft/saved-logs";
+import type { Failure, RunReport } from "../../explain/run-report";
+import type { Contrast } from "../../run/result";
+import { cutShown, line, shown, type Shown } from "../../base/text/shown";
+import type { Code } from "../../engine/realm/program";
 import { auditNote } from "../audit-note";
 import { bestSentences } from "../best-sentence";
 import type { CodeContext } from "../code-context";

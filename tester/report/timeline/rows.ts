@@ -1,5 +1,5 @@
 /** Computes the vertical position of each turn in the timeline. */
-import type { Span } from "../../engine/trace/index";
+import type { Span } from "../../engine/trace/turns";
 import type { Fold } from "./folds";
 
 /** The spacing of turns. `rows` gives each turn one row and shortens quiet periods. `time` draws time to scale. */

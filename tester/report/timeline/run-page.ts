@@ -1,4 +1,5 @@
-import { traceOf, type ExplainedResult } from "../../explain/index";
+import { traceOf } from "../../explain/parsed-trace";
+import type { ExplainedResult } from "../../explain/explain";
 import { codeContextOf } from "../code-context";
 import type { PageParts } from "../markup";
 import { timelinePage } from "./html";

@@ -1,5 +1,5 @@
 /** Turns the marks of a failed run into the key events that the cluster view plays. */
-import type { TraceEvent } from "../../engine/trace/index";
+import type { TraceEvent } from "../../engine/trace/event";
 import { causeOf, type PlayerStep } from "../cluster-view/player";
 import { isBad, KEY_EVENTS_MAX, type TimelineMark, type TimelineData } from "./timeline-data";
 

@@ -1,6 +1,7 @@
 /** The types of the data in a timeline page. */
 import type { PlayerStep } from "../cluster-view/player";
-import type { Inspected, TraceEvent } from "../../engine/trace/index";
+import type { Inspected } from "../../engine/trace/inspected";
+import type { TraceEvent } from "../../engine/trace/event";
 
 export interface TimelineMark extends Omit<PlayerStep, "place" | "kind"> {
   n: number;

@@ -1,5 +1,5 @@
 /** Measures the wait that made a run fail. */
-import type { DemandName, TraceEvent } from "../../engine/trace/index";
+import type { DemandName, TraceEvent } from "../../engine/trace/event";
 
 /** The demands that fail by timing out. A quiet period is suspicious only if it precedes one of these failures. */
 export const TIMEOUTS: readonly DemandName[] = [

@@ -6,7 +6,7 @@ import { UsageError } from "../../base/usage-error";
 import { checksumToArg } from "../../submission/compiler/checksum";
 import type { Role } from "../../submission/compiler/compile";
 import { kitRoot } from "../../base/kit-root";
-import type { TypecheckReply } from "../../submission/type-check/typecheck-child";
+import type { TypecheckReply } from "../../submission/type-check/messages";
 import { interfaceOf } from "./compile";
 import { folderAt, GateStep, type StepResult, type StepOptions } from "./gate-step";
 import type { Problem } from "../result";

@@ -5,7 +5,7 @@
 import type { Duplex, Readable } from "node:stream";
 import { kitRoot } from "../../base/kit-root";
 import { readLines } from "../../base/lines";
-import type { TypecheckReply, TypecheckRequest } from "../../submission/type-check/typecheck-child";
+import type { TypecheckReply, TypecheckRequest } from "../../submission/type-check/messages";
 import { typecheckCommand } from "../sandbox/child-command";
 import { launchOf } from "../sandbox/launch";
 import { ProcessGroup } from "../sandbox/process-group";

@@ -2,9 +2,10 @@
  * Finds where a failing run diverges from a passing one: the first time that a server acts differently in the same
  * situation.
  */
-import type { Divergence } from "../../run/index";
-import { brief, methodName, nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/index";
-import { groupBy } from "../../base/index";
+import type { Divergence } from "../../run/result";
+import { brief } from "../../engine/trace/brief";
+import { methodName, nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { groupBy } from "../../base/group-by";
 
 /** A server's action in a situation that can also occur in another run. */
 interface Decision {

@@ -2,17 +2,14 @@
  * Looks for the passing run that is most similar to a failing one: the same run with one fault removed, or another
  * seed.
  */
-import {
-  batchesOf,
-  search,
-  type Contrast,
-  type RunReply,
-  type RunSize,
-  type SearchPlan,
-  type Strategy,
-} from "../../run/index";
-import { isAudit, nameOf, ofKind, parseEdits, Trace, type TraceEvent } from "../../engine/trace/index";
-import type { RunName } from "../../course/index";
+import { batchesOf, search, type SearchPlan, type Strategy } from "../../run/search/search";
+import type { Contrast } from "../../run/result";
+import type { RunReply } from "../../run/child/child-messages";
+import type { RunSize } from "../../run/run-size";
+import { isAudit, ofKind, parseEdits } from "../../engine/trace/edit";
+import { nameOf, type TraceEvent } from "../../engine/trace/event";
+import { Trace } from "../../engine/trace/trace";
+import type { RunName } from "../../course/run-name";
 import { shortText } from "../shrink/edit-list";
 import { divergenceOf } from "./first-divergence";
 

@@ -2,22 +2,17 @@
  * Checks whether a code change fixed a failure. It reruns the failed run, then similar runs, then the lab part as in
  * grading.
  */
-import { KitFault, MachineFault, sumBy } from "../../base/index";
-import type { RunName } from "../../course/index";
-import { isAudit, parseEdits } from "../../engine/trace/index";
-import { explain, type RunReport } from "../../explain/index";
-import {
-  batchesOf,
-  isStuck,
-  search,
-  workOf,
-  type RunOutcome,
-  type RunReply,
-  type RunRequest,
-  type ScenarioResult,
-  type Strategy,
-  type SuiteResult,
-} from "../../run/index";
+import { KitFault, MachineFault } from "../../base/fault";
+import { sumBy } from "../../base/sum";
+import type { RunName } from "../../course/run-name";
+import { isAudit, parseEdits } from "../../engine/trace/edit";
+import { explain } from "../../explain/explain";
+import type { RunReport } from "../../explain/run-report";
+import { batchesOf, search, type Strategy } from "../../run/search/search";
+import { isStuck } from "../../run/order/early-stop";
+import { workOf, type RunOutcome } from "../../run/outcome";
+import type { RunReply, RunRequest } from "../../run/child/child-messages";
+import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { passesWithoutItsStalls } from "./missed-stalls";
 import { neighboursOf } from "./neighbours";
 import { likenessOf, type Likeness } from "./same-cause";

@@ -1,6 +1,8 @@
 /** Detects a run that passes without the stalls that its token lists. Such a pass says nothing about the failure. */
-import { isStall, ofKind, parseEdits, stallsIn, Trace } from "../../engine/trace/index";
-import type { RunOutcome } from "../../run/index";
+import { isStall, stallsIn } from "../../engine/trace/stalls";
+import { ofKind, parseEdits } from "../../engine/trace/edit";
+import { Trace } from "../../engine/trace/trace";
+import type { RunOutcome } from "../../run/outcome";
 
 /** A stall's number depends on the program's code, and older versions of the kit numbered stalls differently. */
 export function passesWithoutItsStalls({ verdict, edits }: RunOutcome, trace: string | undefined): boolean {

@@ -1,7 +1,7 @@
 /** Generates runs similar to a failed one: with one more edit to the schedule, or on other seeds. */
-import type { RunSize } from "../../run/index";
-import type { RunName } from "../../course/index";
-import { ofKind, parseEdits, printEdits } from "../../engine/trace/index";
+import type { RunSize } from "../../run/run-size";
+import type { RunName } from "../../course/run-name";
+import { ofKind, parseEdits, printEdits } from "../../engine/trace/edit";
 import { editsWith, shortText } from "../shrink/edit-list";
 
 /** The maximum number of runs that remove one more step from the failed run. */

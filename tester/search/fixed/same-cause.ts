@@ -1,8 +1,8 @@
 /**
  * Decides whether a run with the new code shows the bug that the old code had. Different bugs often break the same law.
  */
-import type { RunReport } from "../../explain/index";
-import { errorKey } from "../../laws/index";
+import type { RunReport } from "../../explain/run-report";
+import { errorKey } from "../../laws/submission-errors";
 
 /** `same`: both runs have the same error, or provably break the same rule. `unknown`: they only break the same law. */
 export type Likeness = "same" | "unknown" | "different";

@@ -1,10 +1,13 @@
 /** Connects the check of a fix to child processes that run the old and the new code. */
 import pLimit from "p-limit";
-import { GivenUp } from "../../base/index";
-import { protocolOfLab, scenariosOf, type RunName, type SeedChoice } from "../../course/index";
-import type { Program } from "../../engine/index";
-import { ofKind, parseEdits } from "../../engine/trace/index";
-import { Pool, runSuiteWith } from "../../run/index";
+import { GivenUp } from "../../base/fault";
+import { protocolOfLab, scenariosOf } from "../../course/registry";
+import type { RunName } from "../../course/run-name";
+import type { SeedChoice } from "../../course/tiers";
+import type { Program } from "../../engine/realm/program";
+import { ofKind, parseEdits } from "../../engine/trace/edit";
+import { Pool } from "../../run/child/pool";
+import { runSuiteWith } from "../../run/suite/suite";
 import { checkFix, type FixFinding, type NoAnswer } from "./fix-check";
 
 export interface FixPlan {

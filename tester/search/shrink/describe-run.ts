@@ -1,8 +1,10 @@
 /** Describes a shrunk run for the student. */
-import { counted } from "../../base/index";
-import { formatCall, nameOf, secondsOf, THREAD, type TraceEvent } from "../../engine/trace/index";
-import type { RunSize } from "../../run/index";
-import { foldRepeats } from "../../explain/index";
+import { counted } from "../../base/text/counted";
+import { formatCall } from "../../engine/trace/operations";
+import { nameOf, secondsOf, type TraceEvent } from "../../engine/trace/event";
+import { THREAD } from "../../engine/trace/stalls";
+import type { RunSize } from "../../run/run-size";
+import { foldRepeats } from "../../explain/key-events";
 
 const LINES_MAX = 20;
 

@@ -1,5 +1,6 @@
-import { groupBy } from "../../base/index";
-import { isAudit, ofKind, printEdits, rangesOf, type Edit } from "../../engine/trace/index";
+import { groupBy } from "../../base/group-by";
+import { isAudit, ofKind, printEdits, type Edit } from "../../engine/trace/edit";
+import { rangesOf } from "../../engine/trace/ranges";
 
 /**
  * Formats edits, merging consecutive numbers into ranges. Edits of one kind are grouped together, and audits come last.

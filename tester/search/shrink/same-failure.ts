@@ -1,7 +1,7 @@
 /** Decides whether a smaller run still shows the original failure. */
-import type { RunReply } from "../../run/index";
-import { Trace } from "../../engine/trace/index";
-import { diagnose } from "../../explain/index";
+import type { RunReply } from "../../run/child/child-messages";
+import { Trace } from "../../engine/trace/trace";
+import { diagnose } from "../../explain/explainers";
 
 const certainRules = new WeakMap<RunReply, string | undefined>();
 

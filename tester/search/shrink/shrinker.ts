@@ -1,7 +1,12 @@
 /** The strategy that shrinks a failing run. */
-import { allowsServers, tokenOf, type RunName } from "../../course/index";
-import { hasStalls, isAudit, isSameEdit, isStall, ofKind, parseEdits, type Edit } from "../../engine/trace/index";
-import { search, type RunReply, type RunRequest, type RunSize, type SearchPlan, type Strategy } from "../../run/index";
+import { allowsServers } from "../../course/registry";
+import { tokenOf } from "../../course/token";
+import type { RunName } from "../../course/run-name";
+import { hasStalls, isAudit, isSameEdit, ofKind, parseEdits, type Edit } from "../../engine/trace/edit";
+import { isStall } from "../../engine/trace/stalls";
+import { search, type SearchPlan, type Strategy } from "../../run/search/search";
+import type { RunReply, RunRequest } from "../../run/child/child-messages";
+import type { RunSize } from "../../run/run-size";
 import { editsWith, shortText } from "./edit-list";
 import { failsAlike } from "./same-failure";
 

@@ -1,6 +1,6 @@
 /** Checks that nothing committed is lost when only a bare majority, without the leader, keeps running. */
 import { LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
-import type { Audit } from "../../engine/trace/index";
+import type { Audit } from "../../engine/trace/edit";
 import { mustProgress } from "../workload";
 import { silence } from "./silence";
 import { OPERATION_MS, SOMETIMES, type NodeId, type Stage, type Story } from "../kit";

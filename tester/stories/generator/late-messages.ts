@@ -2,7 +2,7 @@
 import type { Hold } from "../../engine/cluster/verbs";
 import { repeatSome } from "../../engine/faults/swarm";
 import type { Message, Selector } from "../../engine/net/message";
-import type { NodeId } from "../../engine/trace/index";
+import type { NodeId } from "../../engine/trace/event";
 import { EVENLY, OFTEN } from "../odds";
 import type { Stage } from "../stage";
 import type { Mix } from "./mix";

@@ -2,7 +2,7 @@
  * Checks that a vote lasts for its whole term: two candidates run in one term, and the loser's requests arrive late.
  */
 import type { Hold } from "../../engine/cluster/verbs";
-import type { Delivery, RunView } from "../../laws/index";
+import type { Delivery, RunView } from "../../laws/goals/run-view";
 import { lateIn } from "../deliveries";
 import { SAVED_MS } from "../../engine/faults/steering";
 import { ELECTION_MS, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Stage, type Story } from "../kit";

@@ -5,7 +5,7 @@
  */
 import { isUnsolicited, SAVED_MS } from "../../engine/faults/steering";
 import { compact } from "../log-steps";
-import type { RunView } from "../../laws/index";
+import type { RunView } from "../../laws/goals/run-view";
 import { ELECTION_MS, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Stage, type Story } from "../kit";
 
 export const bareSnapshot: Story = {

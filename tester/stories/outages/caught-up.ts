@@ -1,7 +1,7 @@
 /** Checks that a server is fully functional after it misses many entries and catches up. */
 import { SETTLE_MS } from "../../engine/cluster/bounds";
 import type { Capture } from "../../engine/cluster/verbs";
-import type { RunView } from "../../laws/index";
+import type { RunView } from "../../laws/goals/run-view";
 import { demandCatchingUp } from "../checks/silence";
 import { LONG, stretch } from "../log-steps";
 import { EVENLY, goal, HEARTBEAT_MS, OFTEN, ROUND_TRIP_MS, USUALLY, type NodeId, type Stage, type Story } from "../kit";

@@ -1,7 +1,8 @@
 /** Checks recovery from a long outage: one server and the clerks get no replies for up to two minutes. */
 import { ELECTION_GRACE_MS, LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
-import { isAboutTimers, type EventOf, type TraceEvent } from "../../engine/trace/index";
-import type { RunView } from "../../laws/index";
+import { isAboutTimers } from "../../engine/trace/timers";
+import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import type { RunView } from "../../laws/goals/run-view";
 import { goal, type Story } from "../kit";
 
 const OUTAGE_MS = 120_000;

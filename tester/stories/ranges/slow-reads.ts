@@ -2,7 +2,7 @@
  * Checks that a read waits until its index is applied. A new leader's service lacks a write that the old leader
  * acknowledged.
  */
-import type { RunView } from "../../laws/index";
+import type { RunView } from "../../laws/goals/run-view";
 import { SLOW_MS } from "../outages/slow-service";
 import { goal, HEARTBEAT_MS, type Story } from "../kit";
 

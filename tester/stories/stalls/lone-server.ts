@@ -2,7 +2,8 @@
  * Stalls on a server without replicas. A write and a read are stalled in each window, while the same write overtakes
  * them.
  */
-import type { ContinuationAudit, TraceEvent } from "../../engine/trace/index";
+import type { ContinuationAudit } from "../../engine/trace/edit";
+import type { TraceEvent } from "../../engine/trace/event";
 import type { Race } from "../setting";
 import { OPERATION_MS, ROUND_TRIP_MS, type Stage } from "../kit";
 

@@ -2,7 +2,7 @@
  * Checks that a delayed thread does no harm. Each round plays a story with traps, which stall some threads, and
  * releases them.
  */
-import { THREAD } from "../../engine/trace/index";
+import { THREAD } from "../../engine/trace/stalls";
 import { playStory, type Story } from "../story";
 import { stallLoneServer } from "./lone-server";
 import { demandWakeUps } from "./wake-ups";

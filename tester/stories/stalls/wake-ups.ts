@@ -1,7 +1,7 @@
 /** Checks for lost wake-ups after all stalls have ended: pending work must finish without a new command. */
 import { CLERK_STUCK_MS } from "../../engine/cluster/bounds";
 import { Demands } from "../../engine/cluster/demands";
-import { methodName, secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/index";
+import { methodName, secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { demandCatchingUp } from "../checks/silence";
 import type { Stage } from "../stage";
 import { mustProgress } from "../workload";

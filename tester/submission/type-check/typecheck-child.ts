@@ -10,16 +10,8 @@ import { createInterface } from "node:readline";
 import type { ProtocolInterface, RoleInterface } from "../../engine/realm/entries";
 import { endIfOrphaned } from "../../engine/realm/orphan";
 import { checksumFromArg, withVerifiedFiles } from "../compiler/checksum";
+import type { TypecheckReply, TypecheckRequest } from "./messages";
 import { checkUncached, typecheck, type TypeErrors } from "./typecheck";
-
-/** The result of the type check, or the error with which the compiler crashed on the submission. */
-export type TypecheckReply = TypeErrors | { broken: string };
-
-export interface TypecheckRequest {
-  role: RoleInterface;
-  protocol: ProtocolInterface;
-  folder: string;
-}
 
 /** Whether an error is the kit's fault, such as a missing or unreadable compiler. */
 function isKitError(error: Error): boolean {

@@ -1,18 +1,17 @@
 /** `raftlab grade-one`. It loads none of the code that takes in a class. */
-import {
-  formatFrom,
-  gradeOne,
-  totalInWords,
-  type ChoiceTexts,
-  type Listener,
-  type ResultTarget,
-} from "../../../grade/index";
+import { formatFrom, type ChoiceTexts } from "../../../grade/options";
+import { gradeOne } from "../../../grade/class/grade-one";
+import { totalInWords } from "../../../grade/sheet";
+import type { Listener } from "../../../grade/listener";
+import type { ResultTarget } from "../../../grade/class/result-files";
 import { type ResourceOptions, rulesFrom, resourcesFrom } from "./options";
 import { checkSubmission } from "../../choose";
 import { printer, lineOf } from "./printer";
 import { sayAside, printData } from "../../say";
 import { interruptSignal } from "../../interrupt";
-import { line, readFileUpTo, shownLine, STANDARD_INPUT, textIn, UsageError } from "../../../base/index";
+import { line, shownLine } from "../../../base/text/shown";
+import { readFileUpTo, STANDARD_INPUT, textIn } from "../../../base/platform/text-file";
+import { UsageError } from "../../../base/usage-error";
 
 type GradeOneAsked = ChoiceTexts &
   ResourceOptions & { write?: string[]; name?: string; submitted?: string; salt?: string; saltFile?: string };

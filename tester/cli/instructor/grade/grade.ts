@@ -1,13 +1,8 @@
 /** `raftlab grade` and `merge`. These commands parse options and print; tester/grade/ does the work. */
-import {
-  countFrom,
-  gradeClass,
-  mergeFolders,
-  withSettings,
-  type ChoiceTexts,
-  type GradeOptions,
-  type MergeOptions,
-} from "../../../grade/index";
+import { countFrom, type ChoiceTexts } from "../../../grade/options";
+import { gradeClass, type GradeOptions } from "../../../grade/class/grade-class";
+import { mergeFolders, type MergeOptions } from "../../../grade/class/merge-folders";
+import { withSettings } from "../../../grade/rules";
 import { interruptSignal } from "../../interrupt";
 import { forgottenFrom, resourcesFrom, type ResourceOptions, valuesFrom } from "./options";
 import { printer } from "./printer";

@@ -3,7 +3,7 @@
  */
 import { join } from "node:path";
 import { Option, type Command } from "commander";
-import { line, shownLine } from "../../../base/index";
+import { line, shownLine } from "../../../base/text/shown";
 import { addRenamed } from "../../renamed-option";
 import { sayAside } from "../../say";
 

@@ -1,22 +1,21 @@
 /** Parses the options of the grading commands. */
 import { IANAZone } from "luxon";
-import { nearest, UsageError } from "../../../base/index";
+import { nearest, UsageError } from "../../../base/usage-error";
 import {
   CHOICES,
   countFrom,
   OptionError,
   optionOf,
-  withSettings,
   withValues,
-  zoneNamed,
   type ChoiceName,
   type Choices,
   type ChoiceTexts,
-  type Defaults,
-  type Forgettable,
-} from "../../../grade/index";
-import { chooseJobs } from "../../../run/index";
-import { confinementFrom } from "../../../run/sandbox/index";
+} from "../../../grade/options";
+import { withSettings, type Defaults } from "../../../grade/rules";
+import { zoneNamed } from "../../../grade/time/zone";
+import type { Forgettable } from "../../../grade/folder/saved-options";
+import { chooseJobs } from "../../../run/jobs";
+import { confinementFrom } from "../../../run/sandbox/choose-confinement";
 
 export interface ResourceOptions {
   jobs?: string;

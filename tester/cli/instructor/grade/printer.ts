@@ -1,7 +1,11 @@
 /** Prints a grading's results to standard output, and its notes and progress to standard error. */
-import { counted, fixed, line, shown, shownLine, type Shown } from "../../../base/index";
-import { isLabGraded, type Listener, type Unit } from "../../../grade/index";
-import { fitToWidth, progressOn, widthOf } from "../../../report/index";
+import { counted } from "../../../base/text/counted";
+import { fixed, line, shown, shownLine, type Shown } from "../../../base/text/shown";
+import { isLabGraded, type Unit } from "../../../grade/result";
+import type { Listener } from "../../../grade/listener";
+import { fitToWidth } from "../../../report/terminal/wrap";
+import { progressOn } from "../../../report/terminal/progress";
+import { widthOf } from "../../../report/terminal/width";
 import { say, sayAside } from "../../say";
 
 /** Shows progress as a bar on a terminal, and otherwise as one line per lab part. */

@@ -1,9 +1,13 @@
 /** Finds the files that were graded, by the hash in their grade. */
 import { basename, dirname, join, resolve } from "node:path";
-import { namesIn, nearest, UsageError } from "../../../base/index";
-import { isLab, protocolBuiltIn } from "../../../course/index";
-import { collectSubmission, folderWithin, hashOf, shortHash, whyOpen, type Grade } from "../../../grade/index";
-import { mismatchOf, showName } from "../../../submission/index";
+import { namesIn } from "../../../base/disk";
+import { nearest, UsageError } from "../../../base/usage-error";
+import { isLab, protocolBuiltIn } from "../../../course/registry";
+import { collectSubmission, hashOf, shortHash } from "../../../grade/candidate/submission";
+import { folderWithin } from "../../../grade/candidate/folder-name";
+import { whyOpen, type Grade } from "../../../grade/result";
+import { mismatchOf } from "../../../submission/compiler/checksum";
+import { showName } from "../../../submission/file-name";
 
 interface Copy {
   impl: string;

@@ -1,8 +1,9 @@
 /** Compares the kit, the settings and the tools of a grading with those on this machine. */
 import { isDeepStrictEqual } from "node:util";
-import { SETTINGS_FILE } from "../../../base/index";
-import { shortHash, type GraderKit } from "../../../grade/index";
-import { LANGUAGES } from "../../../submission/index";
+import { SETTINGS_FILE } from "../../../base/kit-root";
+import { shortHash } from "../../../grade/candidate/submission";
+import type { GraderKit } from "../../../grade/execute/grader-kit";
+import { LANGUAGES } from "../../../submission/language-list";
 
 interface Conditions {
   kit: GraderKit;

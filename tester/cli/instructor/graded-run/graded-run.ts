@@ -2,23 +2,24 @@
 import { createRequire } from "node:module";
 import type { Command } from "commander";
 import { join } from "node:path";
-import { few, isUsageError, line, MachineFault, shown, shownLine, UsageError } from "../../../base/index";
-import { chooseScenarios, defaultProtocol, isLab, labsIn, parseToken, protocolOfLab } from "../../../course/index";
-import {
-  classListOf,
-  folderName,
-  folderWithin,
-  graderKit,
-  gradesFileIn,
-  hasGrades,
-  findInstalled,
-  type ClassList,
-  type Grade,
-  type GradesFile,
-  type Provenance,
-} from "../../../grade/index";
-import { builtFilePath } from "../../../run/index";
-import { isLent, languageOfFiles, showName } from "../../../submission/index";
+import { few } from "../../../base/text/few";
+import { isUsageError, UsageError } from "../../../base/usage-error";
+import { line, shown, shownLine } from "../../../base/text/shown";
+import { MachineFault } from "../../../base/fault";
+import { chooseScenarios, labsIn } from "../../../course/choose-tests";
+import { defaultProtocol, isLab, protocolOfLab } from "../../../course/registry";
+import { parseToken } from "../../../course/token";
+import { classListOf, type ClassList } from "../../../grade/folder/class-list";
+import { folderName, folderWithin } from "../../../grade/candidate/folder-name";
+import { graderKit } from "../../../grade/execute/grader-kit";
+import { gradesFileIn, hasGrades } from "../../../grade/folder/grades-file";
+import { findInstalled } from "../../../grade/execute/language-versions";
+import type { Grade, GradesFile } from "../../../grade/result";
+import type { Provenance } from "../../../grade/provenance";
+import { builtFilePath } from "../../../run/kit-identity";
+import { isLent } from "../../../submission/lent";
+import { languageOfFiles } from "../../../submission/languages";
+import { showName } from "../../../submission/file-name";
 import { chooseRun } from "../../choose";
 import { chooseScope } from "../../choose-scope";
 import { filesAt } from "../../course-numbers";

@@ -1,7 +1,7 @@
 /** Says what a grade records about a test, and where new runs disagree with it. */
-import { parseToken } from "../../../course/index";
-import type { Grade, TestGrade } from "../../../grade/index";
-import type { RunOutcome } from "../../../run/index";
+import { parseToken } from "../../../course/token";
+import type { Grade, TestGrade } from "../../../grade/result";
+import type { RunOutcome } from "../../../run/outcome";
 
 export interface TestName {
   lab: string;

@@ -1,7 +1,11 @@
 /** Parses `--break`, which selects the event at which the debugger pauses. */
-import { deliveryOf, type ChooseDelivery, type DeliveredEvent } from "../../../run/index";
-import { EventDescriber, nameOf, secondsOf, type Trace, type TraceEvent } from "../../../engine/trace/index";
-import { line, shown, UsageError } from "../../../base/index";
+import { deliveryOf, type DeliveredEvent } from "../../../run/debugger/deliveries";
+import type { ChooseDelivery } from "../../../run/debugger/in-process";
+import { EventDescriber } from "../../../engine/trace/event-describer";
+import { nameOf, secondsOf, type TraceEvent } from "../../../engine/trace/event";
+import type { Trace } from "../../../engine/trace/trace";
+import { line, shown } from "../../../base/text/shown";
+import { UsageError } from "../../../base/usage-error";
 import { sayAside } from "../../say";
 
 const EVENT_FORMS = `an event number (n in the trace), "violation", or a time such as 1.204s`;

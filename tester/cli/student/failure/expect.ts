@@ -1,5 +1,8 @@
 import { existsSync } from "node:fs";
-import { parsedJson, parseStored, typedText, UsageError } from "../../../base/index";
+import { parsedJson } from "../../../base/text/json";
+import { parseStored } from "../../../base/text/stored";
+import { typedText } from "../../../base/typed-path";
+import { UsageError } from "../../../base/usage-error";
 
 /** The values that `--expect` compares with a replay. */
 export interface Identity {
@@ -36,7 +39,7 @@ function readOne(text: string, token: string): Partial<Identity> {
 function readSaved(file: string, token: string): Partial<Identity> {
   const { resultsSchema } =
     // oxlint-disable-next-line typescript/no-require-imports -- slow to load, and needed only here
-    require("../../../report/index") as typeof import("../../../report/index");
+    require("../../../report/results-schema") as typeof import("../../../report/results-schema");
   const read = parseStored(resultsSchema, parsedJson(typedText(file, SAVED_BYTES_MOST)));
   if (!read.success) throw new UsageError(`${file} is not a file that --json wrote ("format": "raftlab/results/1").`);
   const { kit, submission, scenarios } = read.data;

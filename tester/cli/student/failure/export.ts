@@ -1,19 +1,17 @@
-import { EXIT, exitCodeOf, type RunOutcome, type SuiteResult } from "../../../run/index";
-import {
-  isColoured,
-  logText,
-  perfettoOf,
-  svgOfRun,
-  TOPIC_NAMES,
-  topicPaint,
-  type Between,
-  type DrawnRun,
-  type LogLayout,
-  type Topic,
-} from "../../../report/index";
-import { line, nearest, shownLine, shownLines, UsageError } from "../../../base/index";
-import { secondsOf, Trace } from "../../../engine/trace/index";
-import { explain } from "../../../explain/index";
+import { EXIT, type RunOutcome } from "../../../run/outcome";
+import { exitCodeOf } from "../../../run/verdict";
+import type { SuiteResult } from "../../../run/result";
+import { isColoured, topicPaint } from "../../../report/terminal/paint";
+import { logText, type LogLayout } from "../../../report/log";
+import { perfettoOf } from "../../../report/perfetto";
+import { svgOfRun, type Between } from "../../../report/timeline/run-svg";
+import { TOPIC_NAMES, type Topic } from "../../../report/topics";
+import type { DrawnRun } from "../../../report/timeline/page-content";
+import { line, shownLine, shownLines } from "../../../base/text/shown";
+import { nearest, UsageError } from "../../../base/usage-error";
+import { secondsOf } from "../../../engine/trace/event";
+import { Trace } from "../../../engine/trace/trace";
+import { explain } from "../../../explain/explain";
 import { runAgain } from "../../rerun";
 import { chooseRepeatableRun } from "../../choose";
 import { printRuns, writeAsked } from "../../output";

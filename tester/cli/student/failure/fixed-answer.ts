@@ -1,8 +1,12 @@
 /** The messages of `raftlab fixed`, which compares the code before and after an edit. */
-import { counted, line, paragraph, shownLine, type Shown } from "../../../base/index";
-import type { FixFinding, NoAnswer } from "../../../search/index";
-import { wrapHanging, labName, replayCommand } from "../../../report/index";
-import { isOwnError, type RunOutcome } from "../../../run/index";
+import { counted } from "../../../base/text/counted";
+import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
+import type { FixFinding, NoAnswer } from "../../../search/fixed/fix-check";
+import { wrapHanging } from "../../../report/terminal/wrap";
+import { labName } from "../../../report/terminal/test-lines";
+import { replayCommand } from "../../../report/run-commands";
+import { isOwnError } from "../../../run/order/simplicity";
+import type { RunOutcome } from "../../../run/outcome";
 
 export function otherStallsText(token: string): Shown {
   return line`No result: ${shownLine(token)} lists stalls that didn't happen, so this isn't the run that failed. Your code has changed, or the token is from an older tester. Run the test again.`;

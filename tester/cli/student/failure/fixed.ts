@@ -1,7 +1,11 @@
-import { checkEdit, type FixFinding } from "../../../search/index";
-import { problemsText, progressOn } from "../../../report/index";
-import { chooseJobs, EXIT, gate } from "../../../run/index";
-import { parseToken, tokenOf } from "../../../course/index";
+import { checkEdit } from "../../../search/fixed/with-programs";
+import type { FixFinding } from "../../../search/fixed/fix-check";
+import { problemsText } from "../../../report/problems";
+import { progressOn } from "../../../report/terminal/progress";
+import { chooseJobs } from "../../../run/jobs";
+import { EXIT } from "../../../run/outcome";
+import { gate } from "../../../run/gate/gate";
+import { parseToken, tokenOf } from "../../../course/token";
 import { chooseRun } from "../../choose";
 import { interruptSignal } from "../../interrupt";
 import { answerText, whyNoAnswer } from "./fixed-answer";

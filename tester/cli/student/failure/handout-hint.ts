@@ -1,8 +1,9 @@
 /** Quotes the hint of a lab's handout that concerns a failure. */
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { kitRoot, line, projectRoot, shownLine, type Shown } from "../../../base/index";
-import { labPart, labsAbout } from "../../../course/index";
+import { kitRoot, projectRoot } from "../../../base/kit-root";
+import { line, shownLine, type Shown } from "../../../base/text/shown";
+import { labPart, labsAbout } from "../../../course/registry";
 
 /** Returns the hint that a lab's handout has for a rule. */
 export function handoutHint(rule: string, protocol: string): Shown | undefined {

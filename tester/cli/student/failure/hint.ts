@@ -1,10 +1,14 @@
 /** `raftlab hint` reruns a failure, and prints its next hint. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { fitToWidth, notStartedText, problemsText, replayCommand } from "../../../report/index";
-import { EXIT } from "../../../run/index";
-import { tokenOf } from "../../../course/index";
-import { line, paragraph, shownLine, UsageError } from "../../../base/index";
+import { fitToWidth } from "../../../report/terminal/wrap";
+import { notStartedText } from "../../../report/terminal/not-started";
+import { problemsText } from "../../../report/problems";
+import { replayCommand } from "../../../report/run-commands";
+import { EXIT } from "../../../run/outcome";
+import { tokenOf } from "../../../course/token";
+import { line, paragraph, shownLine } from "../../../base/text/shown";
+import { UsageError } from "../../../base/usage-error";
 import { runAgain } from "../../rerun";
 import { chooseRepeatableRun } from "../../choose";
 import { hintsFor, type Hints } from "./hints";
@@ -12,10 +16,10 @@ import { chooseFailure, type FailureAsked } from "./last-shown";
 import { followingPrints } from "./moved-audits";
 import { paintOfOutput, say, sayWrapped, widthOfOutput } from "../../say";
 import { submissionFolder } from "../../submission";
-import { HUNT_FILE } from "../../../engine/index";
+import { HUNT_FILE } from "../../../engine/realm/entries";
 import { areHintsAllowed, HINTS_FILE, takeHint } from "./taken-hints";
-import { languageIn } from "../../../submission/index";
-import { withRunReport } from "../../../explain/index";
+import { languageIn } from "../../../submission/sources";
+import { withRunReport } from "../../../explain/explain";
 
 const NONE = line`The tester has no hint that the failure's report doesn't already give.`;
 

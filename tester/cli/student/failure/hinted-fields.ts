@@ -1,5 +1,5 @@
 /** Maps each rule to the Figure 2 fields that it concerns. */
-import type { RuleName } from "../../../explain/index";
+import type { RuleName } from "../../../explain/raft/rule";
 
 const FIELDS: Readonly<Partial<Record<RuleName, readonly string[]>>> = {
   "one-vote-a-term": ["votedFor"],

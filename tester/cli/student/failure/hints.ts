@@ -1,9 +1,14 @@
 /** Works out the hints for a failure. Each one says something that the failure's report doesn't. */
-import { joined, line, shownLine, type Shown } from "../../../base/index";
-import { nameOf, secondsOf, type TraceEvent } from "../../../engine/trace/index";
-import { changedField, RunLines, traceOf, type ExplainedResult, type RanLine } from "../../../explain/index";
-import { codeContextOf, failureText, paintFor, type CodeContext } from "../../../report/index";
-import { protocolIn } from "../../../protocols/index";
+import { joined, line, shownLine, type Shown } from "../../../base/text/shown";
+import { nameOf, secondsOf, type TraceEvent } from "../../../engine/trace/event";
+import { changedField } from "../../../explain/replay/names";
+import { RunLines, type RanLine } from "../../../explain/replay/lines-that-ran";
+import { traceOf } from "../../../explain/parsed-trace";
+import type { ExplainedResult } from "../../../explain/explain";
+import { codeContextOf, type CodeContext } from "../../../report/code-context";
+import { failureText } from "../../../report/failure";
+import { paintFor } from "../../../report/terminal/paint";
+import { protocolIn } from "../../../protocols/protocols";
 import { handoutHint } from "./handout-hint";
 import { fieldsOf, fieldsReadIn } from "./hinted-fields";
 

@@ -1,16 +1,14 @@
 /** Remembers the failure that the student saw last, so that `raftlab hint` and `raftlab fixed` need no token. */
 import { join, relative, resolve } from "node:path";
-import {
-  BUILT,
-  parsedJson,
-  projectRoot,
-  readTextOrEmpty,
-  unlessRefused,
-  UsageError,
-  writeWholeFile,
-} from "../../../base/index";
-import { parseToken } from "../../../course/index";
-import { DEFAULT_IMPL } from "../../../report/index";
+import { BUILT } from "../../../base/outputs";
+import { parsedJson } from "../../../base/text/json";
+import { projectRoot } from "../../../base/kit-root";
+import { readTextOrEmpty } from "../../../base/read-text";
+import { unlessRefused } from "../../../base/machine-error";
+import { UsageError } from "../../../base/usage-error";
+import { writeWholeFile } from "../../../base/whole-file";
+import { parseToken } from "../../../course/token";
+import { DEFAULT_IMPL } from "../../../report/run-commands";
 import type { SubmissionAsked } from "../../submission";
 
 /** The options of a command whose default submission is that of the last failure. */

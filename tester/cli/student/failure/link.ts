@@ -1,12 +1,13 @@
 /** `raftlab link TOKEN`: prints a URL that opens a submission and one of its runs in the course's playground. */
-import { currentCourse, tokenOf } from "../../../course/index";
-import { collectSubmission } from "../../../grade/index";
-import { fragmentOf } from "../../../playground/index";
-import { EXIT } from "../../../run/index";
+import { currentCourse } from "../../../course/course";
+import { tokenOf } from "../../../course/token";
+import { collectSubmission } from "../../../grade/candidate/submission";
+import { fragmentOf } from "../../../playground/link";
+import { EXIT } from "../../../run/outcome";
 import { chooseRepeatableRun } from "../../choose";
 import { printData } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
-import { UsageError } from "../../../base/index";
+import { UsageError } from "../../../base/usage-error";
 
 /**
  * The longest URL that Chromium displays in full, according to its URL display guidelines. Other browsers allow more.

@@ -2,11 +2,14 @@
  * Keeps an audit at its place when a program prints more or less. Its token counts events, and each printed line is
  * one.
  */
-import { line, shownLine } from "../../../base/index";
-import { tokenOf } from "../../../course/index";
-import type { Program } from "../../../engine/index";
-import { isAudit, parseEdits, printEdits, Trace, type Edit, type TraceEvent } from "../../../engine/trace/index";
-import { gate, withPool } from "../../../run/index";
+import { line, shownLine } from "../../../base/text/shown";
+import { tokenOf } from "../../../course/token";
+import type { Program } from "../../../engine/realm/program";
+import { isAudit, parseEdits, printEdits, type Edit } from "../../../engine/trace/edit";
+import { Trace } from "../../../engine/trace/trace";
+import type { TraceEvent } from "../../../engine/trace/event";
+import { gate } from "../../../run/gate/gate";
+import { withPool } from "../../../run/child/with-pool";
 import type { ChosenRun } from "../../choose";
 import { interruptSignal } from "../../interrupt";
 import { keptFailure } from "../../kept-failure";

@@ -2,15 +2,12 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
-import {
-  jsonFile,
-  parsedJson,
-  projectRoot,
-  readTextOrEmpty,
-  typedText,
-  UsageError,
-  writeWholeFile,
-} from "../../../base/index";
+import { jsonFile, parsedJson } from "../../../base/text/json";
+import { projectRoot } from "../../../base/kit-root";
+import { readTextOrEmpty } from "../../../base/read-text";
+import { typedText } from "../../../base/typed-path";
+import { UsageError } from "../../../base/usage-error";
+import { writeWholeFile } from "../../../base/whole-file";
 
 export const HINTS_FILE = "hints.json";
 

@@ -2,8 +2,9 @@
  * Replays a run with extra environment variables for the servers. These usually enable logging and don't change the
  * run.
  */
-import { line, UsageError } from "../../../base/index";
-import type { SuiteResult } from "../../../run/index";
+import { line } from "../../../base/text/shown";
+import { UsageError } from "../../../base/usage-error";
+import type { SuiteResult } from "../../../run/result";
 import type { ChosenRun } from "../../choose";
 import { runAgain } from "../../rerun";
 import { sayAside } from "../../say";

@@ -1,12 +1,16 @@
 /** Determines, for each lab part, whether the grader will accept a submission. */
 import { realpathSync } from "node:fs";
-import { collectSubmission, stage, type Submission, type SubmittedFile } from "../../../grade/index";
-import { GAP_ADVICE, inScratchFolder, KitGap } from "../../../base/index";
-import type { Problem } from "../../../submission/index";
-import { compileIn, gapInLab, Typecheck } from "../../../run/index";
-import { labPart, protocolBuiltIn } from "../../../course/index";
+import { collectSubmission, type Submission, type SubmittedFile } from "../../../grade/candidate/submission";
+import { stage } from "../../../grade/candidate/candidates";
+import { GAP_ADVICE, KitGap } from "../../../base/fault";
+import { inScratchFolder } from "../../../base/platform/scratch-folder";
+import type { Problem } from "../../../submission/compiler/problem";
+import { compileIn } from "../../../run/gate/compile-in-child";
+import { gapInLab } from "../../../run/gate/gate";
+import { Typecheck } from "../../../run/gate/typecheck";
+import { labPart, protocolBuiltIn } from "../../../course/registry";
 import { gapsIn, type RemainingGap } from "./gaps";
-import type { Program } from "../../../engine/index";
+import type { Program } from "../../../engine/realm/program";
 
 export interface PartAcceptance {
   lab: string;

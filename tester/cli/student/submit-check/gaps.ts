@@ -1,5 +1,5 @@
 import ts from "typescript";
-import type { SubmittedFile } from "../../../grade/index";
+import type { SubmittedFile } from "../../../grade/candidate/submission";
 
 /** A `todo` call that remains in a submission. */
 export interface RemainingGap {

@@ -1,5 +1,5 @@
 /** Decides whether a program's own behavior confirms the way we read one of its fields. */
-import { groupBy } from "../../../base/index";
+import { groupBy } from "../../../base/group-by";
 
 /** One comparison of a value that we read with what the run shows by other means. */
 export interface Check {

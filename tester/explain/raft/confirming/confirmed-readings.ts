@@ -1,5 +1,5 @@
 /** Hides each field whose reading the run doesn't confirm, so that no finding or fact can rest on it. */
-import type { EventOf, TraceEvent } from "../../../engine/trace/index";
+import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import type { RaftReply, RaftRequest } from "../message";
 import { readingsOf, type Readings } from "../reading/readings";
 import type { SavedState } from "../saved-state";

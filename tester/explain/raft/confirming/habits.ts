@@ -1,7 +1,8 @@
 /** Tests every detector against the healthy part of a run, whichever fields it reads. */
-import { groupBy } from "../../../base/index";
-import { isTrigger, type NodeId, type TraceEvent } from "../../../engine/trace/index";
-import type { Violation } from "../../../laws/index";
+import { groupBy } from "../../../base/group-by";
+import { isTrigger } from "../../../engine/trace/turns";
+import type { NodeId, TraceEvent } from "../../../engine/trace/event";
+import type { Violation } from "../../../laws/violation";
 import type { RaftFinding } from "../rule";
 
 /**

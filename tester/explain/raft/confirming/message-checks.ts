@@ -1,5 +1,5 @@
 /** Compares the indices that we read in requests with what their senders and receivers do. */
-import type { EventOf, NodeId } from "../../../engine/trace/index";
+import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { endOf, type AppendRequest, type LogEnd } from "../message";
 import type { Readings } from "../reading/readings";
 import { lastIndex, type SavedState } from "../saved-state";

@@ -1,5 +1,6 @@
 /** Compares the successes that we read with what leaders do next, and the saved votes with those that are cast. */
-import { parseJson, type EventOf, type NodeId, type TraceEvent } from "../../../engine/trace/index";
+import { parseJson } from "../../../engine/trace/json-text";
+import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { VoteRequest, AppendRequest } from "../message";
 import type { Readings } from "../reading/readings";
 import { check, type Check } from "./check";

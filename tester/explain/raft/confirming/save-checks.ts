@@ -2,8 +2,8 @@
  * Compares the start of each compacted log, as we read it, with the snapshot beside it and with what a restart
  * recovers.
  */
-import { groupBy } from "../../../base/index";
-import type { EventOf, TraceEvent } from "../../../engine/trace/index";
+import { groupBy } from "../../../base/group-by";
+import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import type { Readings } from "../reading/readings";
 import { termOfEntry, type SavedState } from "../saved-state";
 import type { Check } from "./check";

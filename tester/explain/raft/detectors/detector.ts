@@ -1,4 +1,5 @@
-import type { EventOf, NodeId, TraceEvent, Turn } from "../../../engine/trace/index";
+import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
+import type { Turn } from "../../../engine/trace/turns";
 import type { Observer, Scene, World } from "../world";
 import type { RaftFindings } from "../rule";
 import type { RaftReply, RaftRequest } from "../message";

@@ -1,6 +1,6 @@
 /** Collects facts about why a cluster fails to elect a leader. */
-import { counted } from "../../../base/index";
-import { secondsOf, type TraceEvent } from "../../../engine/trace/index";
+import { counted } from "../../../base/text/counted";
+import { secondsOf, type TraceEvent } from "../../../engine/trace/event";
 import type { Observation, Fact } from "../../diagnosis";
 import type { Seen, SeenCall } from "../seen";
 import { ms, REPEATS_MIN, fact, LATELY, type Ending } from "./ending";

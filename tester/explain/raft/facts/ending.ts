@@ -1,6 +1,6 @@
 /** A view of the end of a failed run, shared by the functions that collect facts. */
-import type { NodeId, TraceEvent } from "../../../engine/trace/index";
-import type { Violation } from "../../../laws/index";
+import type { NodeId, TraceEvent } from "../../../engine/trace/event";
+import type { Violation } from "../../../laws/violation";
 import type { Fact } from "../../diagnosis";
 import type { Seen, SeenCall } from "../seen";
 import type { World } from "../world";

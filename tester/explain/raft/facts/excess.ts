@@ -1,6 +1,7 @@
 /** Collects facts about exceeded limits: too many messages, or too many entries in a saved log. */
-import { counted, groupBy } from "../../../base/index";
-import { methodName } from "../../../engine/trace/index";
+import { counted } from "../../../base/text/counted";
+import { groupBy } from "../../../base/group-by";
+import { methodName } from "../../../engine/trace/event";
 import type { Fact, Variant } from "../../diagnosis";
 import { endOf } from "../message";
 import { lastIndex } from "../saved-state";

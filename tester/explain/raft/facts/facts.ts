@@ -1,6 +1,7 @@
 /** Chooses which facts to collect for each law. */
-import { brief, secondsOf } from "../../../engine/trace/index";
-import type { Violation } from "../../../laws/index";
+import { brief } from "../../../engine/trace/brief";
+import { secondsOf } from "../../../engine/trace/event";
+import type { Violation } from "../../../laws/violation";
 import type { Fact } from "../../diagnosis";
 import { sentForeignSnapshot } from "../../foreign-snapshot";
 import type { World } from "../world";

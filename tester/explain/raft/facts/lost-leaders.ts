@@ -1,6 +1,7 @@
 /** Describes how a recent leader lost its leadership, when no fault affected it or its links. */
-import { counted } from "../../../base/index";
-import type { EventOf, NodeId, Trigger, Turn } from "../../../engine/trace/index";
+import { counted } from "../../../base/text/counted";
+import type { EventOf, NodeId } from "../../../engine/trace/event";
+import type { Trigger, Turn } from "../../../engine/trace/turns";
 import type { Fact } from "../../diagnosis";
 import { termOfTrigger, type SeenCall } from "../seen";
 import { REPEATS_MIN, fact, ms, type Ending } from "./ending";

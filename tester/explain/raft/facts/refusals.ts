@@ -1,5 +1,5 @@
 /** Counts the AppendEntries that a follower rejected, and quotes what it has saved or confirmed at prevLogIndex. */
-import { fieldsOf } from "../../../engine/trace/index";
+import { fieldsOf } from "../../../engine/trace/json-text";
 import type { Fact, Observation } from "../../diagnosis";
 import { endOf, previousWords, type AppendRequest } from "../message";
 import { lastIndex, termOfEntry } from "../saved-state";

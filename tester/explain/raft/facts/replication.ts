@@ -1,6 +1,8 @@
 /** Follows a command from a stable leader to its followers, and collects facts about the step where it is stuck. */
-import { counted } from "../../../base/index";
-import { brief, canonical, secondsOf, type EventOf, type TraceEvent } from "../../../engine/trace/index";
+import { counted } from "../../../base/text/counted";
+import { brief } from "../../../engine/trace/brief";
+import { canonical } from "../../../engine/trace/canonical";
+import { secondsOf, type EventOf, type TraceEvent } from "../../../engine/trace/event";
 import type { Fact } from "../../diagnosis";
 import { endOf } from "../message";
 import { appliedBy, type Seen, type SeenCall } from "../seen";

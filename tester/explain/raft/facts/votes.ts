@@ -1,5 +1,6 @@
 /** Says what became of the requests for votes in a cluster that has no leader. */
-import { groupBy, listed } from "../../../base/index";
+import { groupBy } from "../../../base/group-by";
+import { listed } from "../../../base/text/shown";
 import type { Fact } from "../../diagnosis";
 import { isBehind } from "../message";
 import { logEnd } from "../saved-state";

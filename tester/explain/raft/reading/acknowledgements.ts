@@ -1,11 +1,13 @@
 /** Some followers acknowledge entries later, in a separate message. This module treats that message as the reply. */
-import { isTurn, parseJson, turnsOf, type EventOf, type TraceEvent } from "../../../engine/trace/index";
+import { isTurn, turnsOf } from "../../../engine/trace/turns";
+import { parseJson } from "../../../engine/trace/json-text";
+import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import { MOST, type Evidence } from "./evidence";
 import { isInteger, scalarsIn, varies } from "./json";
 import { endOf, type RaftRequest } from "../message";
 import type { Messages } from "./messages";
 import { answeredBy, isNothing } from "./one-way";
-import { groupBy } from "../../../base/index";
+import { groupBy } from "../../../base/group-by";
 
 /** A message from a follower to its leader that may be an acknowledgment. */
 interface PossibleAcknowledgement {

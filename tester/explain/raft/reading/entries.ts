@@ -1,4 +1,4 @@
-import { parseJson } from "../../../engine/trace/index";
+import { parseJson } from "../../../engine/trace/json-text";
 import type { SeenEntry } from "../message";
 import { MOST, type Evidence } from "./evidence";
 import { commonest, isInteger, isObject, valueAt, varies, type List } from "./json";

@@ -1,12 +1,6 @@
-import {
-  canonical,
-  canonicalOf,
-  type EventOf,
-  type JsonText,
-  type NodeId,
-  type TraceEvent,
-  type Turn,
-} from "../../../engine/trace/index";
+import { canonical, canonicalOf } from "../../../engine/trace/canonical";
+import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
+import type { Turn } from "../../../engine/trace/turns";
 import type { SeenEntry } from "../message";
 
 /**

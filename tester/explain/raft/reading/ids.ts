@@ -1,5 +1,5 @@
-import { groupBy } from "../../../base/index";
-import type { NodeId } from "../../../engine/trace/index";
+import { groupBy } from "../../../base/group-by";
+import type { NodeId } from "../../../engine/trace/event";
 import { commonest } from "./json";
 
 /** The values that programs use for "no server". */

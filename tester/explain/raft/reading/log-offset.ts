@@ -1,5 +1,5 @@
 /** Infers the log index of each item in a saved log, from the indices that the run shows for its commands. */
-import type { NodeId } from "../../../engine/trace/index";
+import type { NodeId } from "../../../engine/trace/event";
 import { commandOf, entryOf, shiftOf, type EntryShape } from "./entries";
 import { MOST, type Evidence } from "./evidence";
 import { commonest, isInteger, isObject, listOf, nameAt, scalarsIn, valueAt, type Fields, type List } from "./json";

@@ -1,8 +1,8 @@
 /**
  * Classifies messages by form: the method, plus the kind if one method carries several, as in `{ type: "vote", … }`.
  */
-import { groupBy } from "../../../base/index";
-import type { EventOf, TraceEvent } from "../../../engine/trace/index";
+import { groupBy } from "../../../base/group-by";
+import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import { isInteger, nameAt, scalarsIn, valueAt } from "./json";
 
 /** The nesting depth to search for the kind field, which may be in an envelope around the message. */

@@ -1,6 +1,7 @@
 /** Parses the requests that the servers of one run send each other, whatever their fields are called. */
-import { groupBy } from "../../../base/index";
-import { parseJson, type EventOf, type NodeId, type TraceEvent } from "../../../engine/trace/index";
+import { groupBy } from "../../../base/group-by";
+import { parseJson } from "../../../engine/trace/json-text";
+import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { LogEnd, RaftRequest, SeenEntry } from "../message";
 import type { SavedState } from "../saved-state";
 import { entryOf } from "./entries";

@@ -1,7 +1,9 @@
 /**
  * Rewrites the trace of a program that replies with separate one-way messages, so that it looks like RPCs with replies.
  */
-import { methodName, parseJson, type EventOf, type TraceEvent, type Turn } from "../../../engine/trace/index";
+import { methodName, type EventOf, type TraceEvent } from "../../../engine/trace/event";
+import { parseJson } from "../../../engine/trace/json-text";
+import type { Turn } from "../../../engine/trace/turns";
 import { MessageForms } from "./message-forms";
 import { isObject, scalarsIn, valueAt } from "./json";
 import { RunView } from "../../run-view";

@@ -2,7 +2,8 @@
  * Finds the replies that must have been a yes or a no, judging by what the servers did next. This assumes a correct
  * program.
  */
-import { isTrigger, type EventOf, type JsonText, type NodeId, type TraceEvent } from "../../../engine/trace/index";
+import { isTrigger } from "../../../engine/trace/turns";
+import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { RaftRequest } from "../message";
 import type { Evidence } from "./evidence";
 

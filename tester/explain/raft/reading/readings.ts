@@ -1,5 +1,6 @@
 /** The formats of a program's messages and saved states, as inferred from one run. */
-import { isTurn, turnsOf, type EventOf, type NodeId, type TraceEvent, type Turn } from "../../../engine/trace/index";
+import { isTurn, turnsOf, type Turn } from "../../../engine/trace/turns";
+import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { withAcknowledgements } from "./acknowledgements";
 import { Evidence } from "./evidence";
 import { Messages } from "./messages";

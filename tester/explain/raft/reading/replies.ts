@@ -1,12 +1,14 @@
 /** Parses a reply's term and its verdict (yes or no), whatever the program calls these fields. */
-import { parseJson, type EventOf, type JsonText, type NodeId, type TraceEvent } from "../../../engine/trace/index";
+import { parseJson } from "../../../engine/trace/json-text";
+import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import { endOf, type RaftReply, type RaftRequest } from "../message";
 import { MOST, type Evidence } from "./evidence";
 import { commonest, isInteger, scalarsIn, isId, varies } from "./json";
 import type { Messages } from "./messages";
 import { IS_NO, NAMES, pathBy } from "./request-reader";
 import { provenAnswersIn } from "./proven-answers";
-import { groupBy, sumBy } from "../../../base/index";
+import { groupBy } from "../../../base/group-by";
+import { sumBy } from "../../../base/sum";
 
 /** Matches words that mean no. We rely on it only after another value of the same field is proven to mean yes. */
 const NO_WORD =

@@ -1,5 +1,5 @@
 /** Infers the layout of one form of request: which of Raft's requests it is, and where its fields are. */
-import type { EventOf } from "../../../engine/trace/index";
+import type { EventOf } from "../../../engine/trace/event";
 import type { RaftRequest } from "../message";
 import { lastIndex, logEnd, type SavedState } from "../saved-state";
 import { entryShapeOf, shiftOf, type EntryShape } from "./entries";

@@ -2,7 +2,7 @@
  * Parses a saved state that isn't JSON, but lines of words and JSON values, such as `3 1` followed by a line for each
  * entry.
  */
-import { parseJson } from "../../../engine/trace/index";
+import { parseJson } from "../../../engine/trace/json-text";
 
 const BETWEEN = /[\s,;|:=]/;
 const OPENS = /[[{]/;

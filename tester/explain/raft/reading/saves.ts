@@ -1,5 +1,6 @@
-import { parseJson, type EventOf, type NodeId } from "../../../engine/trace/index";
-import { bytesOf } from "../../../base/index";
+import { parseJson } from "../../../engine/trace/json-text";
+import type { EventOf, NodeId } from "../../../engine/trace/event";
+import { bytesOf } from "../../../base/text/base64";
 import type { SavedState } from "../saved-state";
 import { entryOf, entryShapeOf, isSupported, type EntryShape } from "./entries";
 import { MOST, type Evidence } from "./evidence";

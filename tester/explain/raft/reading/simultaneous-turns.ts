@@ -1,5 +1,6 @@
 /** Merges the events that reach a server at the same time into one turn. */
-import { isTurn, type TraceEvent, type Trigger, type Turn } from "../../../engine/trace/index";
+import { isTurn, type Trigger, type Turn } from "../../../engine/trace/turns";
+import type { TraceEvent } from "../../../engine/trace/event";
 
 const WAKES: readonly Trigger["kind"][] = ["deliver", "return", "noreply", "fire"];
 

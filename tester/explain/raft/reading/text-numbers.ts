@@ -1,7 +1,7 @@
 /**
  * Converts terms and indices to plain numbers, for programs that send or save them as strings or in wrapper objects.
  */
-import type { TraceEvent } from "../../../engine/trace/index";
+import type { TraceEvent } from "../../../engine/trace/event";
 
 /** Matches `"term":"12"` and `"term":{"nr":12}`, for any field that is named like one of Raft's numbers. */
 const COUNTED =

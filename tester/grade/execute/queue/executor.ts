@@ -2,10 +2,10 @@
  * The grader's side of a queue. The grader owns the list of pending lab parts, and Redis holds only a copy. The grader
  * polls Redis, collects the finished jobs, and adds the missing ones.
  */
-import { sha256 } from "../../../base/index";
+import { sha256 } from "../../../base/platform/sha256";
 import type { Job, JobsOptions, JobType, Queue } from "bullmq";
 import type { Redis } from "ioredis";
-import { faultText } from "../../../run/index";
+import { faultText } from "../../../run/suite/suite";
 import { stagedFiles } from "../../candidate/candidates";
 import type { Done } from "../grader";
 import type { Candidate } from "../../candidate/candidate";

@@ -1,5 +1,5 @@
 /** The contract between the grader and the workers: the queue's name and the contents of a job. */
-import { LANGUAGES } from "../../../submission/index";
+import { LANGUAGES } from "../../../submission/language-list";
 import type { LabPlan } from "../../plan";
 import { versionsIn, type GraderKit } from "../grader-kit";
 import type { EarlierResult } from "../reuse";

@@ -1,6 +1,7 @@
 /** The address of a queue's Redis, the connection to it, and the optional packages that talk to it. */
 import type { Redis, RedisOptions } from "ioredis";
-import { counted, UsageError } from "../../../base/index";
+import { counted } from "../../../base/text/counted";
+import { UsageError } from "../../../base/usage-error";
 
 export interface QueueAddress {
   /** The address as typed. It may contain the password, so use it only to connect. */

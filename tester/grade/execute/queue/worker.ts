@@ -2,7 +2,9 @@
 import type { Job } from "bullmq";
 import pLimit from "p-limit";
 import { once } from "node:events";
-import { inScratchFolder, MachineFault, machineSentence } from "../../../base/index";
+import { inScratchFolder } from "../../../base/platform/scratch-folder";
+import { MachineFault } from "../../../base/fault";
+import { machineSentence } from "../../../base/machine-error";
 import type { Done } from "../grader";
 import type { LocalExecutor } from "../local";
 import { stage } from "../../candidate/candidates";

@@ -1,5 +1,5 @@
 /** The class report's heat map of submissions and tests: its order, scrolling and selection. */
-import { element, find } from "../../../report/page/index";
+import { element, find } from "../../../report/element";
 import {
   MARKS,
   type ClassData,

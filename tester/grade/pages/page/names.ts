@@ -1,4 +1,4 @@
-import { element } from "../../../report/page/index";
+import { element } from "../../../report/element";
 import type { ClassData, SubmissionData } from "../class-data";
 
 /** Makes each "and 12 more" button expand to the full list of submissions. */

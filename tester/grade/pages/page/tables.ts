@@ -1,5 +1,5 @@
 /** Sorts and filters the tables of the class report. */
-import { find } from "../../../report/page/index";
+import { find } from "../../../report/element";
 
 function valueOf(row: HTMLTableRowElement, column: number): string {
   const cell = row.cells[column];

@@ -1,7 +1,7 @@
 /** The first section of the class report: the students who need the instructor's attention, and why. */
-import { groupBy } from "../../../base/index";
-import { isolate, table } from "../../../report/index";
-import { isRounding } from "../../../score/index";
+import { groupBy } from "../../../base/group-by";
+import { isolate, table } from "../../../report/markup";
+import { isRounding } from "../../../score/scale";
 import { dependsOnMachine } from "../../execute/repetition";
 import { hasOutdatedAdjustment } from "../../folder/resubmissions";
 import { hasTotal, isGraded, unsupportedLabs, whyOpen, type Grade, hasRival, testsOf } from "../../result";

@@ -1,5 +1,5 @@
-import { counted } from "../../../base/index";
-import { escape, table } from "../../../report/index";
+import { counted } from "../../../base/text/counted";
+import { escape, table } from "../../../report/markup";
 import type { Grade } from "../../result";
 import type { FailureCluster, TestCluster } from "../failure-clusters";
 import { testMarkup } from "./tests-section";

@@ -2,8 +2,10 @@
  * The class report's lists of what it has no regular result for: lab parts and tests, with the reason for each;
  * students who submitted nothing; and goals that a passing test didn't reach, so that a bug there went unnoticed.
  */
-import { counted, groupBy } from "../../../base/index";
-import { escape, isolate, problemLine, table } from "../../../report/index";
+import { counted } from "../../../base/text/counted";
+import { groupBy } from "../../../base/group-by";
+import { escape, isolate, table } from "../../../report/markup";
+import { problemLine } from "../../../report/problems";
 import { dependsOnMachine } from "../../execute/repetition";
 import type { Grade, LabGrade } from "../../result";
 import { nameLink, section, nameMarkup } from "../markup";

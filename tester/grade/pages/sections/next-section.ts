@@ -1,6 +1,7 @@
 /** The last section of the class report: what the instructor should do now. */
-import { counted, listed } from "../../../base/index";
-import { escape } from "../../../report/index";
+import { counted } from "../../../base/text/counted";
+import { listed } from "../../../base/text/shown";
+import { escape } from "../../../report/markup";
 import { hasOutdatedAdjustment, OUTDATED_ADVICE } from "../../folder/resubmissions";
 import { UNSUPPORTED_ADVICE } from "../../hand-graded";
 import { LEDGER_FILE } from "../../intake/ledger";

@@ -1,10 +1,10 @@
 /** The class report's histograms of points. */
-import { escape } from "../../../report/index";
-import { counted } from "../../../base/index";
+import { escape } from "../../../report/markup";
+import { counted } from "../../../base/text/counted";
 import { hasTotal, type Grade, isLabGraded } from "../../result";
 import { distributionOf, medianOf, type Bin } from "../distribution";
 import { sheetOf } from "../../sheet";
-import { roundPoints } from "../../../score/index";
+import { roundPoints } from "../../../score/round-points";
 import { section } from "../markup";
 import { track } from "./section";
 

@@ -1,5 +1,5 @@
 /** The markup that the sections of the class report share. */
-import { escape } from "../../../report/index";
+import { escape } from "../../../report/markup";
 import { faint } from "../markup";
 
 /** Returns a section that starts folded. The page's script opens it for a link to it, and for printing. */

@@ -1,13 +1,13 @@
 /** The class report's table of submissions, and its list of the totals that the instructor adjusted. */
-import { escape, isolate, table } from "../../../report/index";
+import { escape, isolate, table } from "../../../report/markup";
 import { statusOf } from "../../formats/grades-csv";
 import { TOGETHER } from "../../intake/gradescope-export";
 import { hasTotal, noGradeWords, type Grade, type LabGrade, isLabGraded } from "../../result";
 import { nameLink, visibleName, section, faint } from "../markup";
 import { hasAllPoints, sheetOf } from "../../sheet";
 import { cell, headCells, numberCell, scrollable, sortHead, tableRow } from "./section";
-import { adjustmentInWords } from "../../../score/index";
-import { groupBy } from "../../../base/index";
+import { adjustmentInWords } from "../../../score/corrections";
+import { groupBy } from "../../../base/group-by";
 
 export function submissionsSection(grades: readonly Grade[]): string {
   const labs = grades[0].labs.map(({ lab, points }) => ({ title: lab, most: points }));

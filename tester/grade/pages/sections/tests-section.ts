@@ -1,12 +1,12 @@
 /** The folded views of the class's results: by test, by law, and as a heat map. */
-import { escape, table } from "../../../report/index";
+import { escape, table } from "../../../report/markup";
 import { cell, foldedSection, numberCell, scrollable, sortHead, tableRow, track } from "./section";
 import { type TestColumn, failureRate, mostFailedFirst, MARKS } from "../class-data";
 import { nameOfTest } from "../test-column";
 import { faint } from "../markup";
 import type { Grade } from "../../result";
 import { clustersOf } from "../failure-clusters";
-import { counted } from "../../../base/index";
+import { counted } from "../../../base/text/counted";
 
 /** Returns the table of tests, sorted by failure rate, and lists the tests that everyone or no one passed. */
 export function testsSection(tests: readonly TestColumn[]): string {

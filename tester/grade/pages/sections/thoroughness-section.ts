@@ -2,13 +2,13 @@
  * The class report's estimate of how thoroughly the passing submissions were tested. It is hidden until a link is
  * clicked.
  */
-import { escape, table } from "../../../report/index";
-import { unseenText, type Thoroughness } from "../../../run/index";
+import { escape, table } from "../../../report/markup";
+import { unseenText, type Thoroughness } from "../../../run/thoroughness";
 import type { Grade } from "../../result";
 import { medianOf } from "../distribution";
 import { cell, headCells, scrollable, tableRow } from "./section";
 import { section } from "../markup";
-import { labsIn } from "../../../course/index";
+import { labsIn } from "../../../course/choose-tests";
 
 const EXPLANATION =
   "<p>A situation is a summary of the cluster’s state: which servers are up, which one leads, which ones lag, and which messages are late. “New” estimates what share of the next run’s situations would be seen for the first time. The numbers are medians over the submissions with full points. They don’t give the probability of a bug. To test further, use <code>raftlab search</code>.</p>";

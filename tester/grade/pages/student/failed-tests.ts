@@ -1,6 +1,7 @@
 /** Explains a group of failed tests to their author: one run in full, and how to replay the others. */
-import { isOnline } from "../../../course/index";
-import { DEFAULT_IMPL, escape, escapeLines, isolate, linkCommand } from "../../../report/index";
+import { isOnline } from "../../../course/registry";
+import { DEFAULT_IMPL, linkCommand } from "../../../report/run-commands";
+import { escape, escapeLines, isolate } from "../../../report/markup";
 import { failedOnHiddenSeed, HIDDEN_TOKEN, HIDDEN_TEST_WORDS, isMasked } from "../../hidden";
 import type { LabGrade, TestGrade } from "../../result";
 import { keepsPoints } from "../../sheet";

@@ -1,13 +1,13 @@
 /** The section of a student's page that leads from a lab part's tests to its score. */
-import { escape, isolate } from "../../../report/index";
+import { escape, isolate } from "../../../report/markup";
 import { hiddenTitle, isMasked } from "../../hidden";
 import { type LabGrade, type TestGrade, isAwaited } from "../../result";
 import { type LabSheet, keepsPoints } from "../../sheet";
 import { sumTable, type SumRow, amountWith } from "./total-table";
 import { labAnchor, labsInWords, markFor, NO_GRADE_ANCHOR, testAnchor } from "./words";
-import { SEEDS_MAX } from "../../../course/index";
-import { breaksOnlyUnchecked } from "../../../score/index";
-import { isOutOfControl } from "../../../run/index";
+import { SEEDS_MAX } from "../../../course/tiers";
+import { breaksOnlyUnchecked } from "../../../score/run";
+import { isOutOfControl } from "../../../run/order/early-stop";
 import { section } from "../markup";
 
 /** Returns nothing for a lab part in which no test ran. */

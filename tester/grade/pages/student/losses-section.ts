@@ -2,9 +2,11 @@
  * The sections of a student's page that list what went wrong and what each thing costs, and the warnings that cost
  * nothing.
  */
-import { sumBy } from "../../../base/index";
-import { escape, escapeLines, isolate, problemLine } from "../../../report/index";
-import { isRounding, roundPoints } from "../../../score/index";
+import { sumBy } from "../../../base/sum";
+import { escape, escapeLines, isolate } from "../../../report/markup";
+import { problemLine } from "../../../report/problems";
+import { isRounding } from "../../../score/scale";
+import { roundPoints } from "../../../score/round-points";
 import { type Grade, type LabGrade, testsOf } from "../../result";
 import type { GradeSheet } from "../../sheet";
 import { explainTests, type FailedTestOptions } from "./failed-tests";
@@ -12,7 +14,7 @@ import { lossesOf, type FailedTests, type LoneDeduction, type Loss, type Unteste
 import { shownCorrections } from "./total-table";
 import { labAnchor, labsInWords, pointsInWords, testAnchor, weightInWords } from "./words";
 import { section, replayMarkup } from "../markup";
-import { firstOfEachLine } from "../../../run/index";
+import { firstOfEachLine } from "../../../run/outcome";
 
 /** Returns nothing if nothing went wrong. */
 export function lossesSection(grade: Grade, sheet: GradeSheet, options: FailedTestOptions): string[] {

@@ -1,6 +1,7 @@
 /** Sorts the points that a submission lost by what caused the loss. Each lost point belongs to exactly one loss. */
-import { groupBy, sumBy } from "../../../base/index";
-import type { Deduction } from "../../../score/index";
+import { groupBy } from "../../../base/group-by";
+import { sumBy } from "../../../base/sum";
+import type { Deduction } from "../../../score/part-score";
 import { isHandGraded } from "../../hand-graded";
 import { type LabGrade, type TestGrade, isAwaited } from "../../result";
 import type { GradeSheet, LabSheet } from "../../sheet";

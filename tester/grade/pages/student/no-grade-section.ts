@@ -3,8 +3,9 @@
  * may name other students, hidden tests or paths of the grader's machine, so students get fixed sentences instead. The
  * exception is the reason why the kit can't test their code, which they can often fix.
  */
-import { few, groupBy } from "../../../base/index";
-import { escape, isolate } from "../../../report/index";
+import { few } from "../../../base/text/few";
+import { groupBy } from "../../../base/group-by";
+import { escape, isolate } from "../../../report/markup";
 import type { OpenKind } from "../../candidate/candidate";
 import { hasTotal, isUnsettled, noGradeWords, type Grade, type LabGrade, isAwaited } from "../../result";
 import { labsInWords, NO_GRADE_ANCHOR } from "./words";

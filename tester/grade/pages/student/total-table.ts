@@ -2,9 +2,11 @@
  * Tables that lay out a sum like an invoice, with the decimal points aligned. The one at the top of a student's page
  * leads from the lab parts' scores to the total.
  */
-import { counted } from "../../../base/index";
-import { escape, isolate, table } from "../../../report/index";
-import { roundPoints, type Certainty, type Correction } from "../../../score/index";
+import { counted } from "../../../base/text/counted";
+import { escape, isolate, table } from "../../../report/markup";
+import { roundPoints } from "../../../score/round-points";
+import type { Certainty } from "../../../score/sheet";
+import type { Correction } from "../../../score/corrections";
 import { isHandGraded } from "../../hand-graded";
 import { noGradeWords, type LabGrade } from "../../result";
 import type { GradeSheet, LabSheet } from "../../sheet";

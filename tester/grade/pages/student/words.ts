@@ -1,6 +1,7 @@
 /** The names, marks, anchors and amounts that the sections of a student's page share. */
-import { counted, listed } from "../../../base/index";
-import { roundPoints } from "../../../score/index";
+import { counted } from "../../../base/text/counted";
+import { listed } from "../../../base/text/shown";
+import { roundPoints } from "../../../score/round-points";
 import type { LabGrade, TestGrade } from "../../result";
 import { keepsPoints } from "../../sheet";
 import { MARKS, type GradeMark } from "../class-data";

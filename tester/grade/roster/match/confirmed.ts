@@ -1,5 +1,6 @@
 /** The matches that an instructor has confirmed with `--match` or `--gradebook-match`, such as `mary-ann=mstone`. */
-import { nearest, shownLine, UsageError } from "../../../base/index";
+import { nearest, UsageError } from "../../../base/usage-error";
+import { shownLine } from "../../../base/text/shown";
 import type { AuthorInfo } from "../../intake/author-info";
 import type { Directory, KnownStudent } from "./directory";
 import { confirmedOwners } from "./owners";

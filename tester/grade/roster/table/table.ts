@@ -1,5 +1,6 @@
 /** A table of students. It finds the header below any title rows, and rejects rows whose cells may have shifted. */
-import { counted, few } from "../../../base/index";
+import { counted } from "../../../base/text/counted";
+import { few } from "../../../base/text/few";
 import { IDENTITY, keyOf, knownAs, type Meaning } from "./columns";
 import { csvSheet } from "./csv";
 import {

@@ -8,7 +8,7 @@ import type { Labs } from "./lab-columns";
 import { inQuotes, TableError, type Row, RowError } from "./sheet";
 import type { Column, Table } from "./table";
 import type { LateRule } from "../../time/deadline";
-import { few } from "../../../base/index";
+import { few } from "../../../base/text/few";
 
 /**
  * The furthest that a plausible date is from the deadline. A date further away has the wrong year, or year and day

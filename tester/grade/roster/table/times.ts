@@ -1,6 +1,6 @@
 /** Reads a roster's extensions and submission times. An unreadable cell is an error, and never counts as empty. */
 import { SystemZone, type DateTime } from "luxon";
-import { few } from "../../../base/index";
+import { few } from "../../../base/text/few";
 import { deadlineWith, extendedTo, latenessOf } from "../../time/deadline";
 import { deadlineOf, type TimeReading } from "../../time/readings";
 import { assignmentIn, keyOf, remarkIn, type Meaning } from "./columns";

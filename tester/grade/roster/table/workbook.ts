@@ -5,7 +5,7 @@
 import { zipSync, Unzip, UnzipInflate } from "fflate";
 import type { Range, SheetJSWorkSheet } from "node-xlsx";
 import { CELLS_MAX, overLimit, TableError, type CsvLayout, type Row, type TableSheet } from "./sheet";
-import { sumBy } from "../../../base/index";
+import { sumBy } from "../../../base/sum";
 
 /** The CSV layout for writing a gradebook that was read from a workbook. */
 const LAYOUT: CsvLayout = { mark: "", separator: ",", lineEnd: "\n", closing: "\n" };

@@ -1,7 +1,7 @@
 import { layOut, type Bar, type HistoryLayout } from "../layout";
 import type { PageOperation } from "../history-report";
 import { clientName } from "../words";
-import { element } from "../../../report/page/index";
+import { element } from "../../../report/element";
 
 /** The height of a row, and the space above the first row. Both must match page.css. */
 const ROW_PX = 44;

@@ -2,7 +2,7 @@
 import type { PageData, PageOperation } from "../history-report";
 import { clientName } from "../words";
 import { Chart } from "./chart";
-import { element, find, onClick } from "../../../report/page/index";
+import { element, find, onClick } from "../../../report/element";
 
 const data = JSON.parse(find("data").textContent!) as PageData;
 const part = find("part") as HTMLSelectElement;

@@ -1,6 +1,6 @@
 /** A dialect in which terms increase by three: 3, 6, 9, … */
-import type { Law } from "../../../laws/index";
-import { nameOf } from "../../../engine/trace/index";
+import type { Law } from "../../../laws/law";
+import { nameOf } from "../../../engine/trace/event";
 import { dialect } from "./dialect";
 
 const STEP = 3;

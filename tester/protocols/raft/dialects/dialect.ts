@@ -2,7 +2,7 @@
  * A dialect is Raft with one rule changed, for one course or semester. A standard Raft solution fails it, but a student
  * who understands the solution can adapt it in a few lines.
  */
-import type { Law } from "../../../laws/index";
+import type { Law } from "../../../laws/law";
 import type { Protocol } from "../../protocol";
 import { raft } from "../raft";
 

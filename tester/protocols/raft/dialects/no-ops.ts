@@ -1,6 +1,9 @@
 /** A dialect in which a leader starts its term with a no-op entry, which is applied as `null`. */
-import { onlyStartedCommandsOr, type Law } from "../../../laws/index";
-import { brief, canonical, nameOf, type EventOf, type JsonText, type NodeId } from "../../../engine/trace/index";
+import { onlyStartedCommandsOr } from "../../../laws/only-started-commands";
+import type { Law } from "../../../laws/law";
+import { brief } from "../../../engine/trace/brief";
+import { canonical } from "../../../engine/trace/canonical";
+import { nameOf, type EventOf, type JsonText, type NodeId } from "../../../engine/trace/event";
 import { dialect } from "./dialect";
 
 const NO_OP = "null";

@@ -1,6 +1,6 @@
 /** A dialect in which each term belongs to one server, and only that server may lead it. */
-import type { Law } from "../../../laws/index";
-import { nameOf } from "../../../engine/trace/index";
+import type { Law } from "../../../laws/law";
+import { nameOf } from "../../../engine/trace/event";
 import { dialect } from "./dialect";
 
 /** Checks that server i of n leads only the terms t with t % n = i. */

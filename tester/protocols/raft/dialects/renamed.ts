@@ -1,6 +1,7 @@
 /** A dialect in which terms are called epochs, and the RPCs have different names. */
-import type { Law } from "../../../laws/index";
-import { methodName, nameOf, parseJson, type JsonText, type NodeId } from "../../../engine/trace/index";
+import type { Law } from "../../../laws/law";
+import { methodName, nameOf, type JsonText, type NodeId } from "../../../engine/trace/event";
+import { parseJson } from "../../../engine/trace/json-text";
 import { dialect } from "./dialect";
 
 /** For each RPC, a pattern that matches any spelling of the paper's name, and the name that this dialect requires. */

@@ -1,5 +1,5 @@
 /** A dialect in which half of an even-sized cluster counts as a majority if that half includes S0. */
-import type { Law } from "../../../laws/index";
+import type { Law } from "../../../laws/law";
 import { dialect } from "./dialect";
 
 /**

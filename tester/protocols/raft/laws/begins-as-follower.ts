@@ -1,5 +1,5 @@
-import { nameOf, secondsOf, type NodeId } from "../../../engine/trace/index";
-import type { Law } from "../../../laws/index";
+import { nameOf, secondsOf, type NodeId } from "../../../engine/trace/event";
+import type { Law } from "../../../laws/law";
 
 /** When, and in which incarnation, a server first became the leader of a term. */
 interface Reign {

@@ -1,7 +1,9 @@
 /** The law that a leader needs the votes of a majority. */
 import { counted } from "../../../base/text/counted";
-import { nameOf, type EventOf, type Majority, type NodeId } from "../../../engine/trace/index";
-import type { HappenedBefore, Law, ViolationDetails } from "../../../laws/index";
+import { nameOf, type EventOf, type NodeId } from "../../../engine/trace/event";
+import type { Majority } from "../../../engine/trace/majority";
+import type { HappenedBefore } from "../../../laws/happened-before";
+import type { Law, ViolationDetails } from "../../../laws/law";
 
 interface Standing {
   term: number;

@@ -2,7 +2,7 @@
  * Finds the terms that a server has revealed to other servers. It reads the replies that arrived, regardless of their
  * format.
  */
-import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/index";
+import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 
 /** A field must match this many different terms to count as the term field. A constant could match a single term. */
 const TERMS_MIN = 2;

@@ -1,5 +1,6 @@
-import { stepBack, type Law, type ViolationDetails } from "../../../laws/index";
-import type { EventOf, NodeId } from "../../../engine/trace/index";
+import { stepBack } from "../../../laws/terms-never-go-back";
+import type { Law, ViolationDetails } from "../../../laws/law";
+import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { RevealedTerms } from "./revealed-terms";
 
 /**

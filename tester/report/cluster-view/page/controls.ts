@@ -1,6 +1,6 @@
 /** The caption above the picture and the buttons below it. They only display the player's state and report clicks. */
-import { shownLines } from "../../../base/index";
-import { secondsOf } from "../../../engine/trace/index";
+import { shownLines } from "../../../base/text/shown";
+import { secondsOf } from "../../../engine/trace/event";
 import { button, element } from "../../element";
 import { headingOf, latestNews, turnCaption } from "../captions";
 import { causeOf, type Player, type PlayerStep } from "../player";

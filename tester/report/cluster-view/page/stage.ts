@@ -1,5 +1,5 @@
 /** Draws scenes into an SVG element. It updates only the sprites that have changed. */
-import { shownLine } from "../../../base/index";
+import { shownLine } from "../../../base/text/shown";
 import type { SpriteScene } from "../scene";
 import { roundToTenth, type Shape, type Sprite, type SpriteTarget } from "../sprite";
 

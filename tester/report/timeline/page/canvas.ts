@@ -1,5 +1,6 @@
 /** The timeline's canvas, its colors, and helpers for drawing on it. */
-import { abridge, shownLine } from "../../../base/index";
+import { abridge } from "../../../base/text/abridge";
+import { shownLine } from "../../../base/text/shown";
 import { DARK, hueOf, LIGHT, type Palette } from "../../cluster-view/colours";
 import type { Box } from "../../cluster-view/free-space";
 import { find } from "../../element";

@@ -1,5 +1,5 @@
 /** The panel that shows a whole source file, and marks the lines that ran in the selected event. */
-import { shownLine } from "../../../base/index";
+import { shownLine } from "../../../base/text/shown";
 import { button, element, find } from "../../element";
 import { VALUES_LEFT_OUT, type FileLine, type Listings, type MarkedLine } from "../timeline-data";
 

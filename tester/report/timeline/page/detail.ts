@@ -1,5 +1,8 @@
-import { parsedJson, shown } from "../../../base/index";
-import { ALL, brief, methodName, nodeOf, secondsOf, type TraceEvent } from "../../../engine/trace/index";
+import { parsedJson } from "../../../base/text/json";
+import { shown } from "../../../base/text/shown";
+import { ALL, nodeOf } from "../../../engine/trace/turns";
+import { brief } from "../../../engine/trace/brief";
+import { methodName, secondsOf, type TraceEvent } from "../../../engine/trace/event";
 import type { DrawnMessage } from "../../cluster-view/messages";
 import { element } from "../../element";
 import { isBad } from "../timeline-data";

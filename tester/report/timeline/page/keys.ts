@@ -1,5 +1,5 @@
 /** The keyboard shortcuts of the timeline page. */
-import { nodeOf } from "../../../engine/trace/index";
+import { nodeOf } from "../../../engine/trace/turns";
 import { find } from "../../element";
 import type { ClusterViewer } from "../../cluster-view/page/cluster-view";
 import { isBad, type TimelineMark } from "../timeline-data";

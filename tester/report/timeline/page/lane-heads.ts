@@ -1,5 +1,5 @@
 /** The headings above the lanes, and the buttons that hide and show lanes. */
-import type { NodeId } from "../../../engine/trace/index";
+import type { NodeId } from "../../../engine/trace/event";
 import { button, element, find } from "../../element";
 import type { PageRun } from "./run";
 import type { View } from "./view";

@@ -1,6 +1,7 @@
 /** The timeline page's script. It unpacks the run, draws it, and handles the mouse and the keyboard. */
-import { bytesOf, shownLine } from "../../../base/index";
-import { ALL } from "../../../engine/trace/index";
+import { bytesOf } from "../../../base/text/base64";
+import { shownLine } from "../../../base/text/shown";
+import { ALL } from "../../../engine/trace/turns";
 import { find, onClick } from "../../element";
 import type { TimelineMark } from "../timeline-data";
 import { unpackTimeline } from "../packing";

@@ -1,4 +1,4 @@
-import { secondsOf } from "../../../engine/trace/index";
+import { secondsOf } from "../../../engine/trace/event";
 import { button, element } from "../../element";
 import { isBad, type TimelineMark } from "../timeline-data";
 import { SIGNS } from "./remarks";

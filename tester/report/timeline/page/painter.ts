@@ -1,7 +1,7 @@
-import type { NodeId } from "../../../engine/trace/index";
+import type { NodeId } from "../../../engine/trace/event";
 import type { Palette } from "../../cluster-view/colours";
 import { FreeSpace } from "../../cluster-view/free-space";
-import type { ObservedState } from "../../../explain/index";
+import type { ObservedState } from "../../../explain/server-state";
 import { Arrows } from "./arrows";
 import { colourOfTerm, colours, fitting, FONT, line, pen, plate, READABLE_PX, SMALL_FONT } from "./canvas";
 import { Periods } from "./periods";

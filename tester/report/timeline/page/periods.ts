@@ -1,5 +1,5 @@
 /** Draws the periods between the rows: quiet ones, and folded repeats. */
-import { counted } from "../../../base/index";
+import { counted } from "../../../base/text/counted";
 import type { FreeSpace } from "../../cluster-view/free-space";
 import type { Fold } from "../folds";
 import { QUIET_US } from "../rows";

@@ -1,8 +1,9 @@
 import { boxAround, type Box, type FreeSpace } from "../../cluster-view/free-space";
 import { notesOf, type Note } from "../notes";
-import { firstFrom, sumBy } from "../../../base/index";
+import { firstFrom } from "../../../base/first-from";
+import { sumBy } from "../../../base/sum";
 import { isBad, type TimelineMark } from "../timeline-data";
-import { ALL } from "../../../engine/trace/index";
+import { ALL } from "../../../engine/trace/turns";
 import { colourOfTerm, colours, fitting, FONT, LABEL_PX, line, pen, plate, READABLE_PX, SMALL_FONT } from "./canvas";
 import type { PageRun } from "./run";
 import { GUTTER_PX, type View } from "./view";

@@ -1,15 +1,11 @@
-import { groupBy } from "../../../base/index";
-import type { ObservedState, StateFact } from "../../../explain/index";
-import {
-  EventDescriber,
-  formatCall,
-  methodName,
-  spansOf,
-  stallsIn,
-  type NodeId,
-  type Span,
-  type TraceEvent,
-} from "../../../engine/trace/index";
+import { groupBy } from "../../../base/group-by";
+import type { ObservedState } from "../../../explain/server-state";
+import type { StateFact } from "../../../explain/picture";
+import { EventDescriber } from "../../../engine/trace/event-describer";
+import { formatCall } from "../../../engine/trace/operations";
+import { methodName, type NodeId, type TraceEvent } from "../../../engine/trace/event";
+import { spansOf, type Span } from "../../../engine/trace/turns";
+import { stallsIn } from "../../../engine/trace/stalls";
 import type { DrawnMessage } from "../../cluster-view/messages";
 import { Film } from "../../cluster-view/film";
 import { Stretches, type Stretch } from "../../cluster-view/stretches";

@@ -1,5 +1,5 @@
-import type { Known, ObservedState } from "../../../explain/index";
-import { nodeOf } from "../../../engine/trace/index";
+import type { Known, ObservedState } from "../../../explain/server-state";
+import { nodeOf } from "../../../engine/trace/turns";
 import { titleOf } from "../../cluster-view/moment";
 import { element } from "../../element";
 import type { PageRun } from "./run";

@@ -1,5 +1,6 @@
-import { ALL, type NodeId, type Span } from "../../../engine/trace/index";
-import { firstFrom } from "../../../base/index";
+import { ALL, type Span } from "../../../engine/trace/turns";
+import type { NodeId } from "../../../engine/trace/event";
+import { firstFrom } from "../../../base/first-from";
 import type { DrawnMessage } from "../../cluster-view/messages";
 import { foldsOf, type Fold } from "../folds";
 import { rowsOf, type Axis, type Rows } from "../rows";

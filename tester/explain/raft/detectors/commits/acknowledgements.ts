@@ -1,5 +1,5 @@
 /** Tracks how much of each leader's log its followers have acknowledged: the upper bound for matchIndex (Figure 2). */
-import type { EventOf, NodeId } from "../../../../engine/trace/index";
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { endOf } from "../../message";
 import type { World } from "../../world";
 import { NOTHING, lastIndex } from "../../saved-state";

@@ -2,7 +2,7 @@
  * Checks that a server applies each entry once, in order, and only when it can know that the entry is committed (Raft
  * §5.3).
  */
-import type { EventOf, NodeId } from "../../../../engine/trace/index";
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { isOfTurn, type Seen } from "../../seen";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";

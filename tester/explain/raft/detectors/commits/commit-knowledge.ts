@@ -1,5 +1,5 @@
 /** Tracks which entries one server can know to be committed, during one incarnation. */
-import type { NodeId } from "../../../../engine/trace/index";
+import type { NodeId } from "../../../../engine/trace/event";
 import type { AppendRequest } from "../../message";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import { isSettled, type Seen, type SeenCall } from "../../seen";

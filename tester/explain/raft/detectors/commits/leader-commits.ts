@@ -2,7 +2,7 @@
  * Checks that a leader commits only after a majority has acknowledged an entry from its own term (Raft §5.3, §5.4.2).
  * We observe a commit when the leader applies the entry.
  */
-import type { EventOf, NodeId } from "../../../../engine/trace/index";
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { mayCarryMore, endOf } from "../../message";
 import { lastIndex, termOfEntry } from "../../saved-state";
 import type { World, Scene } from "../../world";

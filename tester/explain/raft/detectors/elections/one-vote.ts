@@ -1,5 +1,5 @@
 /** Checks that a server votes for one candidate per term, and keeps that vote even across a crash (Raft §5.2). */
-import type { EventOf, NodeId } from "../../../../engine/trace/index";
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { VoteRequest } from "../../message";
 import type { Seen } from "../../seen";
 import type { Scene } from "../../world";

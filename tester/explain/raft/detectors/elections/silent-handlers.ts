@@ -1,6 +1,6 @@
 /** Finds RequestVote handlers that never return, or that return nothing. */
-import { groupBy } from "../../../../base/index";
-import { methodName, type NodeId } from "../../../../engine/trace/index";
+import { groupBy } from "../../../../base/group-by";
+import { methodName, type NodeId } from "../../../../engine/trace/event";
 import type { SeenCall } from "../../seen";
 import type { World } from "../../world";
 import { Detector } from "../detector";

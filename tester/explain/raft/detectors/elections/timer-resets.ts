@@ -1,5 +1,5 @@
 /** Checks that only a message from the current leader or a granted vote resets the election timer (Raft §5.2). */
-import type { Turn } from "../../../../engine/trace/index";
+import type { Turn } from "../../../../engine/trace/turns";
 import type { Seen } from "../../seen";
 import type { Scene } from "../../world";
 import { Detector, firstIn } from "../detector";

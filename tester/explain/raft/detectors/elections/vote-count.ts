@@ -1,5 +1,5 @@
 /** Checks that a candidate becomes leader when a majority has voted for it in this term, and not before (Raft §5.2). */
-import type { EventOf, NodeId } from "../../../../engine/trace/index";
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { Seen, SeenCall } from "../../seen";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";

@@ -1,7 +1,8 @@
 /**
  * Checks that a follower reports success only if it has saved the previous entry and the new ones, unaltered (§5.3).
  */
-import { brief, type EventOf, type NodeId } from "../../../../engine/trace/index";
+import { brief } from "../../../../engine/trace/brief";
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { previousWords, type SeenEntry, type AppendRequest } from "../../message";
 import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import { isAnsweredAlone, isSettled, type Seen } from "../../seen";

@@ -2,7 +2,9 @@
  * Checks that a follower applies the command that its leader sends for that index, since a leader has all committed
  * entries.
  */
-import { brief, canonical, type EventOf } from "../../../../engine/trace/index";
+import { brief } from "../../../../engine/trace/brief";
+import { canonical } from "../../../../engine/trace/canonical";
+import type { EventOf } from "../../../../engine/trace/event";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 

@@ -1,4 +1,4 @@
-import type { EventOf, TraceEvent } from "../../../../engine/trace/index";
+import type { EventOf, TraceEvent } from "../../../../engine/trace/event";
 import { savedEntry } from "../../saved-state";
 import type { Seen } from "../../seen";
 import type { World } from "../../world";

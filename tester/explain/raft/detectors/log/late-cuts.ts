@@ -2,7 +2,7 @@
  * Checks that a follower truncates its log only on a conflict (Raft §5.3), for truncations that are saved in a later
  * turn.
  */
-import type { EventOf, NodeId } from "../../../../engine/trace/index";
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { endOf, type AppendRequest } from "../../message";
 import { savedEntry, lastIndex, type SavedState } from "../../saved-state";
 import type { SeenCall } from "../../seen";

@@ -2,7 +2,9 @@
  * Checks that a saved command never changes, and that one call to `start` adds its command to a log only once (Raft
  * §5.3).
  */
-import { brief, parseJson, type EventOf, type JsonText } from "../../../../engine/trace/index";
+import { brief } from "../../../../engine/trace/brief";
+import { parseJson } from "../../../../engine/trace/json-text";
+import type { EventOf, JsonText } from "../../../../engine/trace/event";
 import { isObject } from "../../reading/json";
 import { savedEntry, type SavedState } from "../../saved-state";
 import type { Scene, World } from "../../world";

@@ -1,5 +1,7 @@
 /** Checks that a leader sends entries from its own log, which it never truncates during its term (Raft §5.3). */
-import { brief, canonical, type EventOf, type JsonText } from "../../../../engine/trace/index";
+import { brief } from "../../../../engine/trace/brief";
+import { canonical } from "../../../../engine/trace/canonical";
+import type { EventOf, JsonText } from "../../../../engine/trace/event";
 import type { SeenEntry } from "../../message";
 import { savedEntry } from "../../saved-state";
 import type { Scene, World } from "../../world";

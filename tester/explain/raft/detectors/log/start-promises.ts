@@ -2,7 +2,8 @@
  * Checks that `start` accepts a command only on a leader, and that the entry gets the returned index and term (Raft
  * §5.3).
  */
-import { brief, type EventOf, type JsonText, type NodeId } from "../../../../engine/trace/index";
+import { brief } from "../../../../engine/trace/brief";
+import type { EventOf, JsonText, NodeId } from "../../../../engine/trace/event";
 import { lastIndex, type SavedState } from "../../saved-state";
 import type { Scene } from "../../world";
 import { Detector, firstIn } from "../detector";

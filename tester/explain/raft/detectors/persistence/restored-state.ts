@@ -2,7 +2,7 @@
  * Checks that a restarted server continues with the state that it saved, and reapplies the entries after its snapshot
  * (§5.5).
  */
-import type { EventOf } from "../../../../engine/trace/index";
+import type { EventOf } from "../../../../engine/trace/event";
 import { lastIndex, type SavedState } from "../../saved-state";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";

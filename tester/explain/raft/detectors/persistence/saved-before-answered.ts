@@ -1,5 +1,5 @@
 /** Checks that a server saves its term, its vote and a leader's snapshot before it replies (Raft §5.5). */
-import type { EventOf } from "../../../../engine/trace/index";
+import type { EventOf } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
 import { lastIndex } from "../../saved-state";
 import type { Seen, SeenCall } from "../../seen";

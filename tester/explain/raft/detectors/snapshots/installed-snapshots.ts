@@ -2,7 +2,8 @@
  * Checks that a leader's snapshot replaces the entries it covers. Later entries may stay only if the log matches
  * (Figure 13).
  */
-import { parseJson, type EventOf } from "../../../../engine/trace/index";
+import { parseJson } from "../../../../engine/trace/json-text";
+import type { EventOf } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
 import { listsIn } from "../../reading/json";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";

@@ -1,7 +1,7 @@
 /**
  * Checks that log compaction keeps the entries after the snapshot, and the term of the last discarded entry (Raft §7).
  */
-import type { EventOf } from "../../../../engine/trace/index";
+import type { EventOf } from "../../../../engine/trace/event";
 import { mayCarryMore, type SeenEntry } from "../../message";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import { isSettled } from "../../seen";

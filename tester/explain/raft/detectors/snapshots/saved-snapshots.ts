@@ -1,5 +1,5 @@
 /** Checks that a saved log starts where its snapshot ends, and that this index never decreases (Raft §7, Figure 13). */
-import type { EventOf } from "../../../../engine/trace/index";
+import type { EventOf } from "../../../../engine/trace/event";
 import { lastIndex, type SavedState } from "../../saved-state";
 import type { Seen } from "../../seen";
 import type { Scene } from "../../world";

@@ -1,5 +1,5 @@
 /** Checks that a leader sends a saved snapshot with that snapshot's index and term (Raft §7, Figure 13). */
-import type { EventOf, NodeId } from "../../../../engine/trace/index";
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
 import type { Seen } from "../../seen";
 import type { Scene, World } from "../../world";

@@ -1,5 +1,6 @@
 /** Checks that a server adopts any higher term that it sees, and clears its vote when it does (Raft §5.1). */
-import type { EventOf, NodeId, Trigger } from "../../../../engine/trace/index";
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
+import type { Trigger } from "../../../../engine/trace/turns";
 import { isBehind, type AppendRequest, type RaftRequest } from "../../message";
 import { ownEnd, termOfTrigger, type Seen, type SeenCall } from "../../seen";
 import type { Scene, World } from "../../world";

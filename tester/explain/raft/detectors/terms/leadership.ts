@@ -1,5 +1,5 @@
 /** Checks that a leader stays leader until it learns of a higher term, and no longer (Raft §5.1, §5.2). */
-import type { NodeId } from "../../../../engine/trace/index";
+import type { NodeId } from "../../../../engine/trace/event";
 import { APPEND_ENTRIES } from "../../reading/request-reader";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";

@@ -1,6 +1,6 @@
 /** Checks that a server rejects a request from a lower term, and doesn't change its role because of it (Raft §5.1). */
-import { counted } from "../../../../base/index";
-import type { Trigger } from "../../../../engine/trace/index";
+import { counted } from "../../../../base/text/counted";
+import type { Trigger } from "../../../../engine/trace/turns";
 import type { Scene } from "../../world";
 import { Detector, type Answered } from "../detector";
 

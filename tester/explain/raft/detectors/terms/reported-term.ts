@@ -2,7 +2,7 @@
  * Checks that getState and a server's messages report the same term, and that this term comes from a message or from
  * the server's own election. If these sources disagree, no check that compares terms can be trusted.
  */
-import type { NodeId } from "../../../../engine/trace/index";
+import type { NodeId } from "../../../../engine/trace/event";
 import { paperFieldsOf } from "../../paper-names";
 import { termOfTrigger } from "../../seen";
 import type { Scene } from "../../world";

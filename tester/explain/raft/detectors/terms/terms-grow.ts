@@ -1,5 +1,5 @@
 /** Checks that a server's term never decreases (Raft §5.1). */
-import type { EventOf, NodeId } from "../../../../engine/trace/index";
+import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
 import type { SavedState } from "../../saved-state";

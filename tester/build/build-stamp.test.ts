@@ -1,7 +1,7 @@
 import { rmSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { folderWith } from "./course/course.fixture";
-import { installStep, isStale, markBuilt, sourceState } from "./fresh.cjs";
+import { isStale, markBuilt, sourceState } from "./build-stamp.cjs";
 
 const FILES = { "tester/run/run.ts": "a", "labs/2a/lab.ts": "b", "raftlab.config.ts": "c", ".raftlab/cli.js": "" };
 
@@ -43,8 +43,3 @@ test.each(["course/index.ts", "course/points.ts", "course/due.json"])(
     expect(isStale(kit)).toBe(true);
   },
 );
-
-test("the smaller installation never replaces a node_modules that is already there", () => {
-  expect(installStep(folderWith(FILES))).toBe("first");
-  expect(installStep(folderWith({ ...FILES, "node_modules/mine/index.js": "" }))).toBe("rest");
-});

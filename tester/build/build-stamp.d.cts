@@ -5,5 +5,3 @@ export function sourceState(kit: string): string;
 export function markBuilt(kit: string, state: string): void;
 
 export function isStale(kit: string): boolean;
-
-export function installStep(kit: string): "first" | "rest";

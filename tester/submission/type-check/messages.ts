@@ -1,0 +1,12 @@
+/** The messages between the tester and the process that checks types. */
+import type { ProtocolInterface, RoleInterface } from "../../engine/realm/entries";
+import type { TypeErrors } from "./typecheck";
+
+/** The result of the type check, or the error with which the compiler crashed on the submission. */
+export type TypecheckReply = TypeErrors | { broken: string };
+
+export interface TypecheckRequest {
+  role: RoleInterface;
+  protocol: ProtocolInterface;
+  folder: string;
+}
