@@ -4,7 +4,8 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Browser, Page } from "playwright-core";
 import { serveFolder } from "./folder-server";
-import { buildSite, siteFolder } from "./site";
+import { buildSite } from "./site";
+import { siteFolder } from "./site-folder";
 import { raftlab, runNode } from "../cli/command.fixture";
 import { collectSubmission } from "../grade/candidate/submission";
 import { KeyboardDriver } from "../playground/hand/driver.fixture";
@@ -340,12 +341,11 @@ else
         await page.setViewportSize({ width: 1400, height: 850 });
         await page.evaluate(`document.getElementById("cluster").scrollTop = 0`);
         await driver.waitForDrawing();
-        const [picture, player] = [
-          await page.locator(".cv-picture").boundingBox(),
-          await page.locator(".cv-bar").boundingBox(),
-        ];
+        const picture = await page.locator(".cv-picture").boundingBox();
+        const player = await page.locator(".cv-bar").boundingBox();
         expect(picture!.y + picture!.height).toBeLessThanOrEqual(player!.y);
-        const [token, hash] = [await page.innerText("#token"), await page.innerText("#hash")];
+        const token = await page.innerText("#token");
+        const hash = await page.innerText("#hash");
         expect(await replayToken(token, wrong)).toEqual({ code: 1, hash });
         expect(linkedIn((await page.getAttribute("#hand-link", "href"))!)?.token).toBe(token);
 
@@ -387,7 +387,8 @@ else
         expect(await own.innerText("#token")).toMatch(/^vr-2\/by-hand-5\/1\+uw[\d.]+_c0_h0\.1\.\d_w[\d.]+_f0_w2000$/);
         await driver.press("give S0 a command");
         await driver.choose(/^link between S0 and S2/, "Cut the link");
-        const [token, hash] = [await own.innerText("#token"), await own.innerText("#hash")];
+        const token = await own.innerText("#token");
+        const hash = await own.innerText("#hash");
         expect(token).toMatch(/_h0\.1\.\d_k0\.2_w2000$/);
         await own.goto(new URL((await own.getAttribute("#hand-link", "href"))!, served.address).href);
         await own.waitForSelector("#linked:visible");

@@ -4,7 +4,6 @@ import { dirname, join } from "node:path";
 import { build, buildSync, type Plugin } from "esbuild";
 import { findLabs } from "../../../tester/build/course/lab-files";
 import { withLabs } from "../../../tester/build/course/lab-list";
-import { withoutEntries } from "../../../tester/build/entries";
 
 /** The bundle's path in Stryker's copy of the kit. */
 export const BUNDLE = ".raftlab/judge-suites.js";
@@ -32,7 +31,7 @@ export async function bundleSuites(suites: readonly string[]): Promise<void> {
     stdin: { contents: lines.join("\n"), resolveDir: kit },
     outfile: join(kit, BUNDLE),
     ...FOR_NODE,
-    plugins: [ownFolders, withLabs(kit, findLabs(kit)), withoutEntries(kit)],
+    plugins: [ownFolders, withLabs(kit, findLabs(kit))],
   });
 }
 
