@@ -239,7 +239,8 @@ export async function lateAnswer(stage: ScenarioContext, leader: NodeId, absent:
   cluster.reconnect(absent);
   // A program may deliver the snapshot to its service before it saves it, or only after it has replied.
   const server = cluster.server(absent);
-  const [{ restored }, { snapshot }] = [server, server.disk];
+  const { restored } = server;
+  const { snapshot } = server.disk;
   const isInstalled = (): boolean => server.restored > restored;
   await cluster.reach(
     "the lagging server accepts a snapshot",

@@ -28,7 +28,8 @@ export class Sleeper {
     this.cluster = cluster;
     cluster.pause(id);
     this.requests = { from: leader, to: id, part: "request" };
-    const [isPiece, hasEntries] = [pieces(stage).where!, carriesOneOf(commands)];
+    const isPiece = pieces(stage).where!;
+    const hasEntries = carriesOneOf(commands);
     this.snapshots = cluster.hold({ ...this.requests, where: (message) => !hasEntries(message) && isPiece(message) });
     this.entries = cluster.hold({ ...this.requests, where: hasEntries });
     this.answers = cluster.hold({ from: id, to: leader });

@@ -43,7 +43,8 @@ func operands(n int) bool { return n < 0 && skipped() || reached() || n > 0 || s
       const { outcome } = await runOnce(await loadProgram(compiled.program), SCENARIO, 1, "", { states });
       return { outcome, states, probes: compiled.program.probes };
     };
-    const [plain, { outcome, states, probes }] = [await run(false), await run(true)];
+    const plain = await run(false);
+    const { outcome, states, probes } = await run(true);
     expect([outcome.traceHash, plain.probes]).toEqual([plain.outcome.traceHash, undefined]);
     expect(states.filter(({ ran }) => ran === undefined)).toEqual([]);
     const reports = states.flatMap(({ probed = "" }) => reportsIn(probed, probes!));

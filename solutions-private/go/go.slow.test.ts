@@ -79,7 +79,8 @@ withGo("a slow service catches a Raft that holds its lock to deliver a snapshot;
     "\t\trf.mu.Unlock()\n\t\trf.applyCh <- message\n",
     "if message.SnapshotValid { rf.applyCh <- message; continue }\nrf.mu.Unlock()\nrf.applyCh <- message\n",
   ];
-  const [right, wrong] = [await loaded(GO_REFERENCE, "2d"), await loaded(writeForm([underTheLock], newFolder()), "2d")];
+  const right = await loaded(GO_REFERENCE, "2d");
+  const wrong = await loaded(writeForm([underTheLock], newFolder()), "2d");
   const scenario = findScenario("2d", "snapshot-basic")!;
   for (let draw = 1; ; draw++) {
     expect(draw).toBeLessThan(40);
@@ -170,7 +171,8 @@ withGo.each([
 });
 
 withGo("a class may mix Go and TypeScript, and a compile error has its original line and column", async () => {
-  const [submissions, grades] = [newFolder(), join(newFolder(), "grades")];
+  const submissions = newFolder();
+  const grades = join(newFolder(), "grades");
   cpSync(join(GO_REFERENCE, "..", "..", "reference"), join(submissions, "typescript"), { recursive: true });
   writeEdition(2022, join(submissions, "go"));
   writeForm([["raft/election.go", "for !rf.killed {", "for !rf.killed { nothing()"]], join(submissions, "broken"));

@@ -14,7 +14,8 @@ const using = (name: string): GoChange[] => [["raft/election.go", "for !rf.kille
 
 withGo("a kit limitation gives no grade, and a student's error scores 0", () =>
   inScratchFolder(async (scratch) => {
-    const [submissions, grades] = [join(scratch, "class"), join(scratch, "grades")];
+    const submissions = join(scratch, "class");
+    const grades = join(scratch, "grades");
     writeForm(using("make_config"), join(submissions, "course-name"));
     writeEdition(2025, join(submissions, "newer"));
     writeForm(using("nothing"), join(submissions, "typo"));

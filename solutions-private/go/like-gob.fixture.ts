@@ -10,7 +10,8 @@ import { gobSize } from "../../tester/go/realm/gob-size";
 import { TARGET } from "../../tester/go/build/toolchain";
 import { GO_REFERENCE } from "./forms.fixture";
 
-const [OK, BAD_DESCRIPTOR] = [0, 8];
+const OK = 0;
+const BAD_DESCRIPTOR = 8;
 
 function built(): Promise<WebAssembly.Module> {
   return inScratchFolder(async (folder) => {
@@ -28,7 +29,8 @@ export async function comparedWithGob(seeds: number): Promise<string[]> {
   const text = (at: number, length: number): string => memory().toString("utf8", at, at + length);
   const put = (at: number, number: number): number => memory().writeUInt32LE(number, at) && OK;
   const exit = new Error("exit");
-  let [printed, nowNs] = ["", 0];
+  let printed = "";
+  let nowNs = 0;
   const functions = {
     ...Object.fromEntries(WebAssembly.Module.imports(module).map(({ name }) => [name, () => OK])),
     args_sizes_get: (countAt: number, sizeAt: number) => put(countAt, 1) + put(sizeAt, 16),

@@ -11,7 +11,8 @@ import type { GoChange } from "./wrong-forms";
 const [RAFT, ELECTION, LOG, SNAPSHOT] = ["raft", "election", "replication", "snapshot"].map(
   (name) => `raft/${name}.go`,
 );
-const [SERVER, CLIENT] = ["kvraft/server.go", "kvraft/client.go"];
+const SERVER = "kvraft/server.go";
+const CLIENT = "kvraft/client.go";
 
 const textOf = (name: string): string => readFileSync(join(dirname(GO_REFERENCE), "stand-ins", name), "utf8");
 const newFile = (name: string, text: string): GoChange => [name, "", text];

@@ -5,7 +5,9 @@ import type { GoChange } from "./wrong-forms";
 
 type Files = { name: string; text: string }[];
 
-const [RAFT, SNAPSHOT, SERVER] = ["raft/raft.go", "raft/snapshot.go", "kvraft/server.go"];
+const RAFT = "raft/raft.go";
+const SNAPSHOT = "raft/snapshot.go";
+const SERVER = "kvraft/server.go";
 
 /** Removes the interface for snapshots, and gives a message only a command and its `Index`. */
 const WITH_INDEX: GoChange[] = [

@@ -34,7 +34,8 @@ async function runs(folder: string, tests: readonly string[], holdsToSkeleton = 
   const { files } = go.take(new FolderTree(folder), [])!;
   const built = await buildGo(files, { role, protocol: interfaceOf("raft"), holdsToSkeleton }, runner);
   if (!built.ok) throw new Error(JSON.stringify(built.problems));
-  const [program, all] = [loadProgram(built.program), [] as Run[]];
+  const program = loadProgram(built.program);
+  const all = [] as Run[];
   for (const [lab, name, edits = ""] of tests.map((test) => test.split(/[/+]/)))
     all.push(await runOnce(program, findScenario(lab, name)!, 1, edits));
   return all;
@@ -184,7 +185,8 @@ withGo.each<[string, GoChange, RegExp]>([
 extraWithGo(
   "an unknown skeleton, newer syntax and ids from a global leave the total blank until it is adjusted",
   async () => {
-    const [folder, out] = [newFolder(), join(newFolder(), "grades")];
+    const folder = newFolder();
+    const out = join(newFolder(), "grades");
     writeForm([["raft/raft.go", "func Make(", "func NewNode("]], join(folder, "ada"));
     writeForm(
       [

@@ -10,12 +10,10 @@ export interface StallProof {
   changes: GoChange[];
 }
 
-const [ELECTIONS, LOG, SNAPSHOTS, SERVICE] = [
-  "2a/initial-election",
-  "2b/basic-agreement",
-  "2d/snapshot-basic",
-  "3a/speed",
-];
+const ELECTIONS = "2a/initial-election";
+const LOG = "2b/basic-agreement";
+const SNAPSHOTS = "2d/snapshot-basic";
+const SERVICE = "3a/speed";
 
 const RELOCK = "rf.mu.Unlock()\nrf.mu.Lock()";
 

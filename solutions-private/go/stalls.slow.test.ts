@@ -47,7 +47,8 @@ withGo("a correct program passes although the tester's calls wait for a stalled 
     ["raft/raft.go", "(int, int, bool) {", "(int, int, bool) {\ndefer relay()"],
     ["raft/relay.go", "", `package raft\n${relay}`],
   ]);
-  const [program, scenario] = [await loaded(files, "2b"), findScenario("2b", "basic-agreement")!];
+  const program = await loaded(files, "2b");
+  const scenario = findScenario("2b", "basic-agreement")!;
   const places = new Set<string>();
   const failed = await firstFailure(4, async (draw) => {
     const run = await runOnce(program, scenario, 1, `q20.${draw}.stalls`);
@@ -63,7 +64,8 @@ withGo("a service's lost wake-up is found without a stall in the lent Raft", asy
     ["kvraft/server.go", "\town := waiter", "kv.mu.Unlock()\nkv.mu.Lock()\nown := waiter"],
     ["kvraft/server.go", "500 * time.Millisecond", "time.Hour"],
   ]).map(({ name, text }) => ({ name, text: name.startsWith("raft/") ? asLent(text) : text }));
-  const [program, scenario] = [await loaded(files, "3a"), findScenario("3a", "speed")!];
+  const program = await loaded(files, "3a");
+  const scenario = findScenario("3a", "speed")!;
   expect((program.program as GoProgram).go.points!.filter(({ isInRaft }) => isInRaft)).toEqual([]);
   // The sweep reaches this window in every audit.
   for (const draw of [1, 2, 3]) {
@@ -82,7 +84,8 @@ withGo("a service may get entries again after a snapshot that rolls it back", as
       "go func(i int, s []byte) { time.Sleep(patience / 25); kv.rf.Snapshot(i, s) }(",
     ],
   ]);
-  const [program, scenario] = [await loaded(files, "3b"), findScenario("3b", "snapshot-rpc")!];
+  const program = await loaded(files, "3b");
+  const scenario = findScenario("3b", "snapshot-rpc")!;
   const { outcome } = await runOnce(program, scenario, 1, "");
   expect([outcome.verdict, outcome.violation]).toEqual(["pass", undefined]);
 });
@@ -93,7 +96,8 @@ withGo("a sweep finds a race behind ten other locks and ten other steps, and red
     ["raft/election.go", "\t\tcount()", "rf.mu.Unlock()\nrf.mu.Lock()\ncount()"],
     ["raft/election.go", "&reply) {\n\t\treturn\n\t}\n", `&reply) {\nreturn\n}\n${helpers}`],
   ]);
-  const [program, scenario] = [await loaded(files, "2a"), findScenario("2a", "initial-election")!];
+  const program = await loaded(files, "2a");
+  const scenario = findScenario("2a", "initial-election")!;
   for (const seed of [1, 2, 3]) {
     const { outcome } = await followUp(program, scenario, await runOnce(program, scenario, seed, ""), {});
     expect(outcome.violation?.law).toBe("one-leader-a-term");

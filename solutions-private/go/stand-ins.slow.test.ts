@@ -62,7 +62,8 @@ withGo("a 2024 program may rely on the course's APIs and their behavior", async 
 });
 
 withGo("the 2026 services may rely on the course's APIs and their behavior", async () => {
-  const [folder, printed] = [writeChecks(newFolder()), [] as string[]];
+  const folder = writeChecks(newFolder());
+  const printed = [] as string[];
   for (const test of ["1b/basic", "4a/basic", "5a/delete"])
     printed.push(...(await printedBy(await built(folder, test.split("/")[0]), test)));
   expectEveryLine("The services from 2025 on", printed);

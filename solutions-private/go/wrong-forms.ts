@@ -13,7 +13,8 @@ export interface WrongForm {
 const [RAFT, ELECTION, LOG, SNAPSHOT] = ["raft", "election", "replication", "snapshot"].map(
   (name) => `raft/${name}.go`,
 );
-const [SERVER, CLIENT] = ["kvraft/server.go", "kvraft/client.go"];
+const SERVER = "kvraft/server.go";
+const CLIENT = "kvraft/client.go";
 
 function form(lab: string, name: string, ...changes: GoChange[]): WrongForm {
   return { name, lab, changes };

@@ -17,8 +17,10 @@ const FORM = "messages-have-the-form-of-the-handout";
 const REPORT = "a-clerk-reports-what-a-server-has-answered";
 const STORE = ["each-key-has-one-history-of-versions", FORM, REPORT];
 const ONCE = "a-version-is-accepted-only-once";
-const [HOLDER, GET_AND_PUT] = ["a-lock-has-one-holder", "a-lock-uses-only-get-and-put"];
-const [PROMPT, IN_TIME] = ["a-server-without-the-lead-lets-nobody-wait", "every-operation-ends-in-time"];
+const HOLDER = "a-lock-has-one-holder";
+const GET_AND_PUT = "a-lock-uses-only-get-and-put";
+const PROMPT = "a-server-without-the-lead-lets-nobody-wait";
+const IN_TIME = "every-operation-ends-in-time";
 
 test.each<[Part[], string[], string[]]>([
   [["1a"], [...STORE, ONCE], [IN_TIME]],

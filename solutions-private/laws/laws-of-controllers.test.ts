@@ -9,7 +9,8 @@ import { crash } from "../../tester/laws/made-trace.fixture";
 import { C0, C1, C2, G1, G2, OK, STORE } from "./script.fixture";
 import { config, moving, row, Shards } from "./shards.fixture";
 
-const [STALE, NOT_LEADER] = [{ status: "ErrStale" }, { status: "ErrWrongLeader" }];
+const STALE = { status: "ErrStale" };
+const NOT_LEADER = { status: "ErrWrongLeader" };
 const rivals = (rival = config(2, 1), own = config(2, 0)): Shards => moving(own).begin(C1, "changeConfigTo", rival);
 const published = (): Shards => moving().freeze().install().publish();
 const recovered = (script: Shards): Shards => script.add(crash(C0)).begin(C2, "initController").end(C2);

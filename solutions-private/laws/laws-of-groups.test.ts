@@ -10,7 +10,9 @@ import { apply, applySnapshot, boot } from "../../tester/laws/made-trace.fixture
 import { C2, G1, G2, OK } from "./script.fixture";
 import { config, KEY, moving, row } from "./shards.fixture";
 
-const [PENDING, STALE, NOT_LEADER] = [{ status: "pending" }, { status: "ErrStale" }, { status: "ErrWrongLeader" }];
+const PENDING = { status: "pending" };
+const STALE = { status: "ErrStale" };
+const NOT_LEADER = { status: "ErrWrongLeader" };
 const PUBLISHED = "C0 publishes configuration 1: shard 0 is at G1";
 const FROZEN = "C0: freeze shard 0 at G1 for configuration 2 → OK";
 const WRITTEN = `C2: put("${KEY}", "v", 1) at S1 → OK`;

@@ -10,7 +10,10 @@ function config(num: number, owner: string): Config {
   return { num, shards: ALL_SHARDS.map(() => owner), groups: { G1: ["S1"], G2: ["S2"] } };
 }
 
-const [FIRST, SECOND, RIVAL, THIRD] = [config(1, "G1"), config(2, "G2"), config(2, "G1"), config(3, "G1")];
+const FIRST = config(1, "G1");
+const SECOND = config(2, "G2");
+const RIVAL = config(2, "G1");
+const THIRD = config(3, "G1");
 const OK = { status: "OK" };
 
 /** A script in which C0 and C1 are controllers, and C2 sends queries. */

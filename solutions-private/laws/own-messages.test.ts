@@ -20,11 +20,10 @@ import { C0, G1, G2, Script, STORE } from "./script.fixture";
 
 const KEY = keyIn(0);
 const PUT = { key: KEY, value: "v", version: 0 };
-const [OK, REFUSED] = [{ status: "OK" }, { status: "ErrVersion" }];
-const [MOVE, FROZEN] = [
-  { shard: 0, num: 2 },
-  { ...OK, data: [] },
-];
+const OK = { status: "OK" };
+const REFUSED = { status: "ErrVersion" };
+const MOVE = { shard: 0, num: 2 };
+const FROZEN = { ...OK, data: [] };
 
 const sends = (to: number, method: string, args: Json, reply?: Json): Script =>
   new Script().call(C0, to, method, args, reply);

@@ -34,7 +34,8 @@ function historyOf(steps: readonly Step[]): EventData[] {
   const open = new Map<number, { operation: number; op: string; args: Json[]; result?: Json }>();
   let seen = 0;
   for (const [i, { clerk, isPut, age, fault }] of steps.entries()) {
-    const [server, own] = [3 + clerk, open.get(clerk)];
+    const server = 3 + clerk;
+    const own = open.get(clerk);
     if (own === undefined) {
       const begun = {
         operation: i + 1,
@@ -63,7 +64,8 @@ function breaks(law: Law, history: readonly EventData[]): boolean {
 }
 
 test("the version-based linearizability check agrees with the general search", () => {
-  const [online, twin] = [versionsAreLinearizable(), linearizableAs(model)];
+  const online = versionsAreLinearizable();
+  const twin = linearizableAs(model);
   const histories = fc
     .sample(fc.array(step, { minLength: 30, maxLength: 60 }), { numRuns: 1_500, seed: 1 })
     .map(historyOf);

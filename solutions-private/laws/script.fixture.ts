@@ -9,7 +9,12 @@ import { judge, type Law } from "../../tester/laws/law";
 import type { TimedEventData } from "../../tester/laws/made-trace.fixture";
 
 /** The only server of each group, and the clients. */
-export const [STORE, G1, G2, C0, C1, C2] = [0, 1, 2, 3, 4, 5];
+export const STORE = 0;
+export const G1 = 1;
+export const G2 = 2;
+export const C0 = 3;
+export const C1 = 4;
+export const C2 = 5;
 
 const GROUPS: Group[] = [
   { name: "store", servers: [STORE], runs: "store", isPlain: true },

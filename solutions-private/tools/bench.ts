@@ -80,7 +80,8 @@ function runsIn(checkout: string, { lab, name }: Scenario, impl: string): Promis
 
 /** Alternates between the checkouts, so that both see the same machine load. The times include audits and search. */
 async function compare(test: Scenario, impl: string, checkout: string): Promise<void> {
-  const [own, other] = [await runsIn(kitRoot(), test, impl), await runsIn(checkout, test, impl)];
+  const own = await runsIn(kitRoot(), test, impl);
+  const other = await runsIn(checkout, test, impl);
   if (own.length === 0) throw new UsageError(`${impl} doesn't run in ${test.lab}/${test.name}.`);
   const otherCpuMs = medianMs(other);
   if (otherCpuMs === undefined) return sayCost(test, own, "doesn't run in the other checkout");

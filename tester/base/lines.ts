@@ -22,7 +22,9 @@ export function readLines(from: Readable, maxBytes: number, line: (text: string)
       parts.push(part);
       if (end < 0) return;
       const text = Buffer.concat(parts).toString("utf8");
-      [parts, bytes, begin] = [[], 0, end + 1];
+      parts = [];
+      bytes = 0;
+      begin = end + 1;
       line(text);
     }
   });

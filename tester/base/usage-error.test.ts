@@ -7,6 +7,7 @@ test("suggests the closest name, and the first one on a tie", () => {
 });
 
 test("very long input is compared by its prefix", () => {
-  const [beginning, end] = ["x".repeat(100), "y".repeat(200)];
+  const beginning = "x".repeat(100);
+  const end = "y".repeat(200);
   expect(nearest(beginning + end, [end, beginning])).toBe(beginning);
 });

@@ -38,7 +38,10 @@ export function nearest(wanted: string, names: readonly string[]): string | unde
   let least = Infinity;
   for (const name of names) {
     const far = distance(typed, name);
-    if (far < least) [best, least] = [name, far];
+    if (far < least) {
+      best = name;
+      least = far;
+    }
   }
   return best;
 }

@@ -84,7 +84,8 @@ function hasAll(record, lock) {
 }
 
 function installRest() {
-  const [record, isPartial] = ["node_modules/.package-lock.json", existsSync(FIRST_MARK)];
+  const record = "node_modules/.package-lock.json";
+  const isPartial = existsSync(FIRST_MARK);
   if (!isPartial && existsSync(join(KIT, record)) && hasAll(read(record), read("package-lock.json"))) return true;
   process.stderr.write(`Installing the ${isPartial ? "other " : ""}packages in package-lock.json ...\n`);
   // `npm ci` would first delete the packages of the first step, leaving none if the network is down.

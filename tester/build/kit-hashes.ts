@@ -186,6 +186,7 @@ export async function hashKit(kit: string, parts: readonly LabFiles[] = findLabs
       },
     ]),
   );
-  const [ungraded, explanations] = [await hasher.hashUngraded(), await hasher.explanations()];
+  const ungraded = await hasher.hashUngraded();
+  const explanations = await hasher.explanations();
   return { kit: hashOf(engine, labs, seedsOf(kit, parts, tests)), labs, ungraded, explanations };
 }

@@ -82,7 +82,8 @@ test("list shows every scenario with its points, 100 per lab, within 80 columns"
 });
 
 test("replay gives the same trace for a token in a child process, in-process, and in the trace file", async () => {
-  const [json, trace] = [join(scratch, "r.json"), join(scratch, "t.jsonl")];
+  const json = join(scratch, "r.json");
+  const trace = join(scratch, "t.jsonl");
   const first = await raftlab([
     "replay",
     "2a/initial-election/7",

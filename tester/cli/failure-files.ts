@@ -39,7 +39,8 @@ const COMMON_FOLDER = /^(src|starter|raft1?|vr|px)$/;
  * (`ada-src-`).
  */
 export function filePrefixOf(impl: string): string {
-  const [name, parent] = [basename(resolve(impl)), resolve(impl, "..")];
+  const name = basename(resolve(impl));
+  const parent = resolve(impl, "..");
   const needsParent = COMMON_FOLDER.test(name) && ![projectRoot(), kitRoot()].includes(parent);
   return `${needsParent ? filePrefixOf(parent) : ""}${name.replace(/[^\w.-]/g, "-")}-`;
 }

@@ -30,7 +30,8 @@ test("a failure stands until its seed passes or the code changes", () => {
       Array.from({ length: 5 }, (_, i) => outcomeWith({ seed: first + i })),
       { scenario },
     );
-  const [others, same] = [passing(FAILED.seed + 1), passing(FAILED.seed)];
+  const others = passing(FAILED.seed + 1);
+  const same = passing(FAILED.seed);
   expect([FAILED_RESULT, others, same, FAILED_RESULT].map(verdictAfter)).toEqual(["fail", "fail", "pass", "fail"]);
   writeFileSync(join(project, "raft.ts"), "export {};");
   expect(verdictAfter(others)).toBe("pass");

@@ -53,7 +53,8 @@ export function handRulesOf(part: LabPart): HandRules {
 export function handSettingOf(part: LabPart, servers: number): ClusterSetting {
   const first = (field: "snapshotEvery" | "maxRaftState"): number | undefined =>
     openTests(part).find((test) => test[field] !== undefined)?.[field];
-  const [snapshotEvery, maxRaftState] = [first("snapshotEvery"), first("maxRaftState")];
+  const snapshotEvery = first("snapshotEvery");
+  const maxRaftState = first("maxRaftState");
   const groups = openTests(part).find((test) => test.servers === servers && test.groups !== undefined)?.groups;
   return { servers, groups, network: slow, bootWithinMs: 0, snapshotEvery, maxRaftState };
 }

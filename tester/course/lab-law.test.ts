@@ -111,7 +111,8 @@ test.each(["that", "atMost"] as const)("a failed %s() names its law, and the tra
     const part = lab({ title: "mine", scenarios: { failing }, laws: [named] });
     return runOnce(program, { ...failing, ...fieldsFromPart(part), lab: "mine", name: "failing" }, 1, "");
   };
-  const [plain, chosen] = [await runWith(), await runWith(named)];
+  const plain = await runWith();
+  const chosen = await runWith(named);
   expect(plain.outcome.violation?.law).toBe(verb === "that" ? "own" : "traffic");
   expect(chosen.outcome.violation?.law).toBe("named");
   expect(chosen.trace.jsonl()).toBe(plain.trace.jsonl());

@@ -206,7 +206,8 @@ const known = new WeakMap<Course, Map<string, Tests>>();
 
 function testsIn(lab: string): Tests {
   if (!isLab(lab)) return { counted: [], beyond: [], foreign: [] };
-  const [course, scope] = [currentCourse(), currentScope()];
+  const course = currentCourse();
+  const scope = currentScope();
   const lists = known.get(course) ?? known.set(course, new Map()).get(course)!;
   const key = `${scope} ${lab}`;
   return lists.get(key) ?? lists.set(key, testsOf(lab, labPart(lab), scope)).get(key)!;

@@ -48,7 +48,8 @@ test.each(["1000001", "5..1000005", "2..1", "9007199254740991..9007199254740992"
 );
 
 test("each tier has its own count, and a list of seeds replaces only the tiers", () => {
-  const [grade, seeds] = [{ kind: "tier", tier: "grade" } as const, [10, 9, 10, 11]];
+  const grade = { kind: "tier", tier: "grade" } as const;
+  const seeds = [10, 9, 10, 11];
   expect(seedsFor(grade, 5, { quick: 1, grade: 2 })).toEqual([5, 6]);
   expect(seedsFor(grade, 5, { grade: 2, seeds })).toEqual([9, 10, 11]);
   expect(seedsFor({ kind: "count", count: 2 }, 5, { seeds })).toEqual([5, 6]);

@@ -132,7 +132,8 @@ function rankOf(file: string): number | undefined {
 }
 
 const modulesInOrder: ImportRule = (file, target) => {
-  const [from, to] = [rankOf(file), rankOf(target)];
+  const from = rankOf(file);
+  const to = rankOf(target);
   if (isTest(file) || from === undefined || to === undefined || LOADER.test(target)) return undefined;
   if (from < 0) return "its module isn't listed in tester/dev/import-rules.ts";
   if (to < 0) return "import one of the module's public files, not its folder";

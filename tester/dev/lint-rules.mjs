@@ -10,6 +10,9 @@ function forbid(message, selectors) {
 
 const WAIT = "AwaitExpression > CallExpression[callee.property.name=/^until(Over)?$/]";
 
+const ARRAY_DECLARATION = "VariableDeclarator[id.type='ArrayPattern']";
+const FIXED_ARRAY = "ArrayExpression:not(:has(> SpreadElement))";
+
 /** The `printWidth` of `.oxfmtrc.json`. */
 const WIDTH = 120;
 /** Matches a line that can't be wrapped, because it has a directive or a URL. */
@@ -37,6 +40,10 @@ export default {
       "SpreadElement > ObjectExpression",
       "SpreadElement > ArrayExpression",
       "SpreadElement > TSAsExpression[typeAnnotation.typeName.name='const']",
+    ]),
+    "no-paired-declarations": forbid("Declare each name on its own line, next to its value.", [
+      `${ARRAY_DECLARATION} > ${FIXED_ARRAY}`,
+      `${ARRAY_DECLARATION} > TSAsExpression > ${FIXED_ARRAY}`,
     ]),
     deterministic: forbid("Use sim/random and virtual time, or performance.now() for time that reaches no trace.", [
       "MemberExpression[object.name='Math'][property.name='random']",

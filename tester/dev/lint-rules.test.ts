@@ -7,6 +7,7 @@ import { folderWith } from "../build/course/course.fixture";
 
 const VIOLATIONS = {
   spread: ["raftlab(no-literal-spread)", "f({ ...{ a } });", "f(...[a]);", "f(...([a] as const));"],
+  pairs: ["raftlab(no-paired-declarations)", "const [c, d] = [1, 2];", "const [e] = [[...a]] as const;"],
   chance: ["raftlab(deterministic)", "f(Math.random());", "f(Date.now);"],
   wait: ["raftlab(no-dropped-wait)", "await a.until(f);", "void (await a.untilOver(f));"],
   output: ["raftlab(no-raw-output)", "process.stdout.write(a);", "console.log(a);", "f(a as Shown);"],
@@ -22,6 +23,7 @@ type ViolationKind = keyof typeof VIOLATIONS;
 const ALLOWED = [
   "declare function f(...all: unknown[]): void;",
   "f(...a, await a.until(f), Math.PI);",
+  "const [first] = [...a, 1];",
   "// ".padEnd(120, "a"),
   "// https://".padEnd(121, "a"),
   `f("// ${"a ".repeat(60)}");`,
@@ -29,7 +31,7 @@ const ALLOWED = [
 const LINES = [...ALLOWED, ...new Set(Object.values(VIOLATIONS).flatMap(([, ...lines]) => lines))];
 
 const EVERYWHERE: ViolationKind[] = ["spread", "name"];
-const KIT: ViolationKind[] = [...EVERYWHERE, "width"];
+const KIT: ViolationKind[] = [...EVERYWHERE, "width", "pairs"];
 const PRODUCT: ViolationKind[] = [...KIT, "chance", "size", "promise"];
 const EXPECTED: Record<string, ViolationKind[]> = {
   "labs/2a/a.ts": [...PRODUCT, "wait", "node"],

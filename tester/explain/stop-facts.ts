@@ -13,7 +13,8 @@ export function stopFacts(events: readonly TraceEvent[], { n }: Violation): Fact
   const last = events.at(n);
   if (last?.kind !== "throw" && last?.kind !== "overrun") return [];
   const run = new RunView(events.slice(0, n));
-  const [own, name] = [run.between(last.server), run.name(last.server)];
+  const own = run.between(last.server);
+  const name = run.name(last.server);
   if (last.kind === "throw") return failedCall(run, own.findLast(isTrigger));
   return ["bytes", "volume"].includes(last.budget) ? sizes(own, name) : manyTimers(pendingTimers(own), name);
 }

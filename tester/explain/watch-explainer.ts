@@ -52,7 +52,8 @@ export function watchExplainer<Name extends string, Watch extends Watching<Name>
   };
   const hintsOf = (run: RunView, violation: Violation, watch: Watch): Finding<Name>[] => {
     const { n, atUs, servers, what } = violation;
-    const [sent, rule] = [sentForeignSnapshot(run, violation), protocol.ruleOf(violation, run)];
+    const sent = sentForeignSnapshot(run, violation);
+    const rule = protocol.ruleOf(violation, run);
     if (sent !== undefined) return [{ ...sent, rule: protocol.snapshotRule }];
     const hint =
       rule === undefined
@@ -62,7 +63,8 @@ export function watchExplainer<Name extends string, Watch extends Watching<Name>
   };
   return {
     diagnose(events, violation) {
-      const [run, watch] = [new RunView(events), watchOf(events)];
+      const run = new RunView(events);
+      const watch = watchOf(events);
       const found = [...watch.findings.all, ...hintsOf(run, violation, watch)];
       const broken = rankFindings(found, run, violation);
       const waiting = (isAboutProgress(violation) ? run.ids : []).map((server) => {

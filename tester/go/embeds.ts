@@ -13,7 +13,8 @@ export function embedPatternsIn(source: string): string[] {
  * ones.
  */
 export function isEmbedded(pattern: string, path: string): boolean {
-  const [wanted, steps] = [pattern.replace(/^all:/, "").split("/"), path.split("/")];
+  const wanted = pattern.replace(/^all:/, "").split("/");
+  const steps = path.split("/");
   const isHidden = !pattern.startsWith("all:") && steps.slice(wanted.length).some((step) => /^[._]/.test(step));
   return !isHidden && wanted.every((glob, i) => i < steps.length && matches(glob, steps[i]));
 }

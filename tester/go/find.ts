@@ -14,7 +14,9 @@ import { KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
 export const RAFT_FILE = GO.entryFile;
 
 /** Limits on the search for raft.go: its depth, the folders searched, and the packages compared. */
-const [DEPTH_MAX, FOLDERS_MAX, COMPARED_MAX] = [6, 1_000, 20];
+const DEPTH_MAX = 6;
+const FOLDERS_MAX = 1_000;
+const COMPARED_MAX = 20;
 
 /**
  * The maximum number of entries in a folder. It is high because a package may contain the logs of thousands of test
@@ -92,7 +94,8 @@ function rootOf(folders: FolderListings, top: Path, raft: Path): Path {
 function meritsOf(folders: FolderListings, top: Path, raft: Path): number[] {
   const sources = folders.items(raft).filter(({ name, kind }) => kind === "file" && isSourceName(name));
   const main = textAt(folders.tree, [...raft, RAFT_FILE]);
-  const [steps, root] = [raft.slice(top.length), rootOf(folders, top, raft)];
+  const steps = raft.slice(top.length);
+  const root = rootOf(folders, top, raft);
   const others = sources.filter(({ name }) => name !== RAFT_FILE).slice(0, COMPARED_MAX);
   const texts = [main, ...others.map(({ name }) => textAt(folders.tree, [...raft, name]))];
   // Since 2025 the folder is called raft1. In earlier editions, a folder with this name is a student's copy.

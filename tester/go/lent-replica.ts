@@ -16,7 +16,8 @@ import { API_FOLDER, importedBy, isCourseFile } from "./packages";
 import { takeGo } from "./take";
 
 /** The package's name, and its folder in a bundle. */
-const [PACKAGE, BUNDLED] = ["raft", "replica"];
+const PACKAGE = "raft";
+const BUNDLED = "replica";
 
 /** Reads the Raft at `path`, which is a .go file or the package's folder. @throws UsageError */
 export function lentReplicaAt(path: string): LentReplica | undefined {

@@ -20,7 +20,8 @@ export const TESTER_FOLDER = "tester1";
 export const RAFT_FOLDERS: readonly string[] = ["raft1", "raft"];
 
 /** The folder of Lab 3's package, and the other name that older skeletons give to the package in it. */
-export const [KV_FOLDER, OLDER_KV_PACKAGE] = ["kvraft", "raftkv"];
+export const KV_FOLDER = "kvraft";
+export const OLDER_KV_PACKAGE = "raftkv";
 
 /** The folders, other than Raft's, in which students write code in the editions since 2025. */
 export const SERVICE_FOLDERS: readonly string[] = [

@@ -213,7 +213,8 @@ class Planner {
       return void this.plan.packages.push({ path: `submission/${folder}`, files });
     }
     const name = own.length === 0 ? "tester" : own[0].package || "raft";
-    const [isRaft, hasPersister] = [folder === this.raft, folder === this.persisterFolder];
+    const isRaft = folder === this.raft;
+    const hasPersister = folder === this.persisterFolder;
     const files: PlannedFile[] = [
       ...own.map((file) => this.planSubmittedFile(file)),
       { name: `${folder}/${ADDED}`, text: glueOf({ name, hasPersister }), origin: "kit" },

@@ -98,7 +98,8 @@ class GoFileSelector {
    * graded.
    */
   private takeService(folder: string): void {
-    const [count, seen] = [this.files.length, new Set(this.seen)];
+    const count = this.files.length;
+    const seen = new Set(this.seen);
     try {
       this.takePackage(folder);
     } catch (error) {

@@ -12,7 +12,8 @@ import { gradesFileSchema } from "./result";
 const TEST = { lab: "2a", name: "duel", title: "a duel", points: 10, goals: ["election"] };
 const SALTED = { key: Buffer.from("a key") };
 const WITHHELD = { ...SALTED, runsPublicSeed: true };
-const [HIT, MISS] = ["reaches its goal", "misses its goal"] as const;
+const HIT = "reaches its goal";
+const MISS = "misses its goal";
 
 function gradeEndings(seeds: SeedPlan, endings: PlayedEnding[]) {
   const [plan] = planLabs([TEST], seeds, { credit: "all", safetyCap: 80 });

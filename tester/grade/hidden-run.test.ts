@@ -89,7 +89,8 @@ test("a law is described in the kit's wording, whatever the run's process report
 });
 
 test("a run is recognized as hidden by its seed, both before and after redaction", () => {
-  const [open, hidden] = [failedOn(7), failedOn(SEED)];
+  const open = failedOn(7);
+  const hidden = failedOn(SEED);
   expect([failedOnHiddenSeed(open), failedOnHiddenSeed(hidden)]).toEqual([false, true]);
   const [first, second] = forStudents(gradeOf(open, hidden)).labs[0].tests;
   expect(first).toEqual(open);

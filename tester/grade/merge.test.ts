@@ -28,7 +28,8 @@ test("shards are merged in name order, as if the class had been graded in one ru
 
 test("shards must agree on the Go version, and a shard without Go is compatible with any", () => {
   const withGo = (go: string) => ({ kit: { ...provenanceWith([]).kit, go } });
-  const [plain, older] = [shareOf("g1", "ada"), shareOf("g2", "ben", withGo("go1.25.1"))];
+  const plain = shareOf("g1", "ada");
+  const older = shareOf("g2", "ben", withGo("go1.25.1"));
   expect(mergeGrades([plain, older])).toMatchObject({ provenance: withGo("go1.25.1") });
   expect(mergeGrades([plain, older, shareOf("g3", "ben", withGo("go1.26.3"))])).toEqual({
     conflict: expect.stringContaining(

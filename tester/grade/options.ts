@@ -37,7 +37,9 @@ export interface OptionRow {
   field?: FieldRule;
 }
 
-const [plain, list, flag] = [z.string(), z.array(z.string()), z.boolean()];
+const plain = z.string();
+const list = z.array(z.string());
+const flag = z.boolean();
 
 /** Returns a reader of text that refuses whatever `parse` returns no value for. */
 function reader<const T>(wanted: string, parse: (typed: string) => T | false | undefined) {

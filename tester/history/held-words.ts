@@ -17,7 +17,8 @@ function endsOf(text: string): string {
 /** Returns a string in quotes. A long string has an ellipsis in the middle. */
 function quoteEnds(text: string): string {
   if (text.length <= KEPT) return JSON.stringify(text);
-  const [head, tail] = [text.slice(0, KEPT), text.slice(-KEPT)];
+  const head = text.slice(0, KEPT);
+  const tail = text.slice(-KEPT);
   return `${JSON.stringify(head).slice(0, -1)}…${JSON.stringify(tail).slice(1)}`;
 }
 

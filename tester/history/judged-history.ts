@@ -16,7 +16,8 @@ function bars(history: ParsedHistory, { operations, verdict, order }: JudgedPart
   const places = new Map(order.map((each, i) => [each, i]));
   const states = holdsAfter(history, order);
   const violation = verdict.kind === "not" ? verdict : undefined;
-  const [isSmallest, isStuck] = [new Set(violation?.smallest), new Set(violation?.stuck)];
+  const isSmallest = new Set(violation?.smallest);
+  const isStuck = new Set(violation?.stuck);
   return operations.map((each) => {
     const { client, input, output, invokedAt: from, returnedAt: to } = each;
     const place = places.get(each);

@@ -11,7 +11,8 @@ import {
   type TimedEventData,
 } from "./made-trace.fixture";
 
-const [a, b]: TimedEventData[] = [start(0, "1"), start(0, "2")];
+const a: TimedEventData = start(0, "1");
+const b: TimedEventData = start(0, "2");
 
 test("reports a skipped entry", () => {
   expect(wordsOf(violationIn([a, b, apply(1, 2, "2")]))).toEqual({

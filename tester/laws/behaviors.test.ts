@@ -69,7 +69,8 @@ test("service requires a completed write, and failover requires writes in two te
     invoke(3, "put", "x", "1", operation),
     ok(3, undefined, operation),
   ];
-  const [one, other] = [state(0, 1, true), state(1, 2, true)];
+  const one = state(0, 1, true);
+  const other = state(1, 2, true);
   expect(shows("service", invoke(3, "get", "x"), ok(3, ""))).toBe(false);
   expect(shows("service", ...write(1))).toBe(true);
   expect(shows("failover", one, ...write(1), ...write(2))).toBe(false);

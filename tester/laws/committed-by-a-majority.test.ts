@@ -62,7 +62,8 @@ test("an entry needs three different servers of five, however often its command 
 });
 
 test("each start of a command counts only the messages that follow it", () => {
-  const [here, elsewhere] = [start(1, '"x"'), start(0, '"x"')];
+  const here = start(1, '"x"');
+  const elsewhere = start(0, '"x"');
   const applied = apply(1, 1, '"x"');
   const before = [start(1, '"y"'), ...heard(1, 2)];
   expect(violationIn(elsewhere, ...before, here, applied)).toMatchObject({ got: "S1" });

@@ -18,7 +18,8 @@ export const oneLeaderATerm: Law = {
         return undefined;
       }
       if (first.server === server) return undefined;
-      const [a, b] = [nameOf(first.server, servers), nameOf(server, servers)];
+      const a = nameOf(first.server, servers);
+      const b = nameOf(server, servers);
       return {
         servers: [first.server, server],
         what: `${a} and ${b} are both leaders of term ${term}.`,

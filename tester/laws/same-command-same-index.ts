@@ -17,9 +17,11 @@ export const sameCommandSameIndex: Law = {
       const earlier = first.get(index);
       if (earlier === undefined) first.set(index, event);
       if (earlier === undefined || earlier.command === command) return undefined;
-      const [earlierText, text] = [canonical(earlier.command), canonical(command)];
+      const earlierText = canonical(earlier.command);
+      const text = canonical(command);
       if (earlierText === text) return undefined;
-      const [a, b] = [earlier.server === server ? "it" : nameOf(earlier.server, servers), nameOf(server, servers)];
+      const a = earlier.server === server ? "it" : nameOf(earlier.server, servers);
+      const b = nameOf(server, servers);
       const [expected, got] = truncateToDifference(earlierText, text);
       return {
         servers: [earlier.server, server],

@@ -315,8 +315,10 @@ export class LiveCluster {
 
   private track(node: NodeId, effect: Effect): void {
     const server = this.servers[node];
-    if (effect[0] === "state") [server.term, server.isLeader] = [effect[1], effect[2]];
-    else if (effect[0] === "apply" || effect[0] === "applySnapshot") server.applied = effect[1];
+    if (effect[0] === "state") {
+      server.term = effect[1];
+      server.isLeader = effect[2];
+    } else if (effect[0] === "apply" || effect[0] === "applySnapshot") server.applied = effect[1];
     else if (effect[0] === "started")
       this.starting.get(node)?.shift()?.({ index: effect[1], term: effect[2], isLeader: effect[3] });
     else if (effect[0] === "done") {

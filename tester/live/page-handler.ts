@@ -107,14 +107,18 @@ export class PageHandler {
   /** Streams server-sent events until the page closes. */
   private stream(response: ServerResponse): undefined {
     response.writeHead(200, { "content-type": "text/event-stream", "cache-control": "no-store" });
-    let [news, moments, seen] = [0, 0, -1];
+    let news = 0;
+    let moments = 0;
+    let seen = -1;
     const tell = (): void => {
       // Skip the update if the page isn't reading. Otherwise the buffer would grow without limit.
       if (response.writableNeedDrain) return;
       const { events, isAnew, next } = this.session.cluster.feed.since(seen);
       const fresh = { events, isAnew, news: this.news.since(news), moments: this.moments.since(moments) };
       response.write(`data: ${JSON.stringify({ ...this.status(), ...fresh })}\n\n`);
-      [news, moments, seen] = [this.news.count, this.moments.count, next];
+      news = this.news.count;
+      moments = this.moments.count;
+      seen = next;
     };
     const timer = setInterval(tell, EVERY_MS);
     response.on("close", () => clearInterval(timer));

@@ -166,7 +166,8 @@ describe("version 0.4", () => {
 
   test("a graded folder keeps every field, with its cap, matches and adjustments", () => {
     const out = at("0.4/graded");
-    const [grades, { choices, salt }] = [jsonOf("graded/grades.json"), jsonOf("graded/grading.json")];
+    const grades = jsonOf("graded/grades.json");
+    const { choices, salt } = jsonOf("graded/grading.json");
     const units = textOf("0.4/graded/journal.jsonl")
       .trimEnd()
       .split("\n")
@@ -190,7 +191,8 @@ describe("version 0.4", () => {
   });
 
   test("merged shards keep their grades", () => {
-    const [out, shards] = [at("0.4/merged"), ["shard-1", "shard-2"]];
+    const out = at("0.4/merged");
+    const shards = ["shard-1", "shard-2"];
     expect(
       mergeFolders(
         shards.map((shard) => at(`0.4/${shard}`)),

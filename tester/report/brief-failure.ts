@@ -38,7 +38,8 @@ function lawPart(
   const { paint, width = WIDTH } = options;
   const heading = clipToRows([line`  Broken law: ${title}, ${place}`], 3, width);
   const { what, frames, compared } = violationLines(violation, options);
-  const [ownLine, callers] = [frames.slice(0, 2), frames.slice(2)];
+  const ownLine = frames.slice(0, 2);
+  const callers = frames.slice(2);
   const law: ReportPart = (rows) => {
     const room = rows - 1 - heading.length;
     // Clip a long message, so that the student's source line still fits.
@@ -92,7 +93,8 @@ const SPACED_FRAME_ROWS = 17;
 
 /** Returns the code in at most `rows` rows. */
 function codeLines(options: FailureOptions, rows: number): Shown[] {
-  const [spaced, tight] = [codeSection(options, rows), codeSection(options, rows + 1).slice(1)];
+  const spaced = codeSection(options, rows);
+  const tight = codeSection(options, rows + 1).slice(1);
   return rows > SPACED_FRAME_ROWS || spaced.length > tight.length ? spaced : tight;
 }
 
@@ -120,7 +122,8 @@ export function briefBackground(
   const { width = WIDTH } = options;
   const { law, lawRows, rule, facts } = explanationParts(run, failure, options);
   const test = attachToPrevious(textPart(indentLines([testNote(run), auditNote(run)]), width));
-  const [keyEvents, prints] = [keyEventsPart(failure, options), printsPart(failure, options)];
+  const keyEvents = keyEventsPart(failure, options);
+  const prints = printsPart(failure, options);
   const unexplained = failure.facts.length > 0 ? { ...failure, waiting: [] } : failure;
   const { evidence, waiting, hidden, advice } = sharedParts(unexplained, options);
   const copied: ReportPart = () => commands;

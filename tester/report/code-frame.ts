@@ -151,7 +151,8 @@ function annotate(marker: string, { note = "", values = [] }: Site, width: numbe
  * Puts the note after the marker, which shrinks to make room. If that isn't enough, the note goes before the marker.
  */
 function addNote(marker: string, note: string, width: number): string {
-  const [start, room] = [marker.indexOf("^"), width - note.length - 1];
+  const start = marker.indexOf("^");
+  const room = width - note.length - 1;
   if (start < room) return `${marker.slice(0, room)} ${note}`;
   return `${marker.slice(0, Math.max(marker.indexOf("|") + 2, start - note.length - 1))}${note} ${marker.slice(start)}`;
 }

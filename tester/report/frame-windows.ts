@@ -7,7 +7,8 @@ const LINES_MAX = 19;
 /** A window with fewer lines says too little, unless its function is shorter still. */
 const LINES_MIN = 3;
 /** The share of a suspect's weight that reaches the next line, and the share that a line without code keeps. */
-const [NEIGHBOR_SHARE, EMPTY_SHARE] = [0.65, 0.3];
+const NEIGHBOR_SHARE = 0.65;
+const EMPTY_SHARE = 0.3;
 const FRAMES_MAX = 3;
 
 export interface LineWindow {
@@ -33,7 +34,8 @@ function weightsOf({ weights, within, source }: Site, lines: readonly number[]):
 /** Returns the most suspect window of each length around a site's line, within its function. The shortest is first. */
 export function windowsOf(site: Site): LineWindow[] {
   const { line: marked, within } = site;
-  const [from, to] = [Math.max(within.first, marked - LINES_MAX), Math.min(within.last, marked + LINES_MAX)];
+  const from = Math.max(within.first, marked - LINES_MAX);
+  const to = Math.min(within.last, marked + LINES_MAX);
   const lines = Array.from({ length: to - from + 1 }, (_, i) => from + i);
   const weights = weightsOf(site, lines);
   return lines.slice(0, LINES_MAX).map((_, more) =>

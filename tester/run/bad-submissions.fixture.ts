@@ -494,7 +494,8 @@ function badSource(name: string): string {
 export function badSubmission(name: string): string {
   if (!BAD_NAMES.includes(name)) throw new Error(`there is no bad submission "${name}"`);
   const folder = join(kitRoot(), ".raftlab", "wrong-submissions", name);
-  const [file, text] = [join(folder, CHANGES[name].file ?? BASE.file), badSource(name)];
+  const file = join(folder, CHANGES[name].file ?? BASE.file);
+  const text = badSource(name);
   if (existsSync(file) && readFileSync(file, "utf8") === text) return folder;
   // Another suite may be reading the folder, so write the file atomically.
   const draft = `${folder}.${process.pid}`;

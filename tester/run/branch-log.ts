@@ -48,7 +48,8 @@ export class BranchLog implements Bootable {
     const { firstUs } = this;
     const numbers = JSON.parse(`[${realm.branches?.().slice(1) ?? ""}]`) as number[];
     for (let i = 0; i < numbers.length; i += 2) {
-      const [branch, atUs] = [numbers[i], numbers[i + 1]];
+      const branch = numbers[i];
+      const atUs = numbers[i + 1];
       if (firstUs[branch] === NEVER || atUs < firstUs[branch]) firstUs[branch] = atUs;
     }
   }

@@ -63,11 +63,9 @@ test("runs have the same shape if each server sees the same event sequence, rega
   const shape = (events: readonly EventData[], stepUs?: number): string =>
     choicesIn(traceOf(events, stepUs), 0, false).shape;
   const sends = [send(0, 1, 1), send(1, 0, 2), send(2, 1, 3)];
-  const [a, b, c]: EventData[] = [
-    { kind: "deliver", server: 1, from: 0, call: 1, copy: 0 },
-    { kind: "deliver", server: 0, from: 1, call: 2, copy: 0 },
-    { kind: "deliver", server: 1, from: 2, call: 3, copy: 0 },
-  ];
+  const a: EventData = { kind: "deliver", server: 1, from: 0, call: 1, copy: 0 };
+  const b: EventData = { kind: "deliver", server: 0, from: 1, call: 2, copy: 0 };
+  const c: EventData = { kind: "deliver", server: 1, from: 2, call: 3, copy: 0 };
   expect(shape([...sends, b, a, c], 7)).toBe(shape([...sends, a, b, c]));
   expect(shape([...sends, c, a, b])).not.toBe(shape([...sends, a, b, c]));
   expect(shape([...sends, a, b])).not.toBe(shape([...sends, a, b, c]));

@@ -70,7 +70,8 @@ if (!existsSync(REFERENCE)) {
       const { faults = [], lab } = scenario;
       // When another protocol reuses a test, there may be no message to hold or repeat.
       const isBorrowed = all.find(({ body }) => body === scenario.body) !== scenario;
-      let [broken, forgotten]: FaultKind[][] = [[], []];
+      let broken: FaultKind[] = [];
+      let forgotten: FaultKind[] = [];
       for (const count of SEED_COUNTS) {
         const rates = await ratesOf(scenario, await referenceFor(lab), count);
         broken = isBorrowed ? [] : faults.filter((kind) => !rates.has(kind));

@@ -75,7 +75,8 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
     if (again.kit !== before.kit) throw new Error("the kit was built anew while its runs were compared: test again");
     for (const [token, hash] of before.traces) {
       if (again.traces.get(token) === hash) continue;
-      const [a, b] = [await traceOf(impl, token), await traceOf(impl, token, environment)];
+      const a = await traceOf(impl, token);
+      const b = await traceOf(impl, token, environment);
       throw new Error(`${token} isn't the same: ${differenceBetween(a, b) ?? "and is when it is replayed"}`);
     }
     expect(again.traces).toEqual(before.traces);

@@ -36,7 +36,9 @@ afterAll(() => children.forEach((each) => each.close()));
 const checked = new Set<string>();
 
 (existsSync(SOLUTIONS) ? test : test.skip).each(labNames())("lab %s", async (lab) => {
-  const [impl, { role }, protocol] = [referenceFor(lab), labPart(lab), protocolOfLab(lab)];
+  const impl = referenceFor(lab);
+  const { role } = labPart(lab);
+  const protocol = protocolOfLab(lab);
   if (!checked.has(`${impl} ${role}`)) {
     const { diagnostics, contract } = typecheck(impl, roleInterface(role), interfaceOf(protocol).replica);
     expect([...diagnostics, ...contract]).toEqual([]);

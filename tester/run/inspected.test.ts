@@ -35,7 +35,8 @@ async function playElection(states?: Inspected[]): ReturnType<typeof runOnce> {
 
 test("inspecting a run doesn't change its trace, and each state is attached to its event", async () => {
   const states: Inspected[] = [];
-  const [plain, inspected] = [await playElection(), await playElection(states)];
+  const plain = await playElection();
+  const inspected = await playElection(states);
   expect(plain.trace.events.length).toBeGreaterThan(500);
   expect(firstDifference(plain.trace, inspected.trace)).toBeUndefined();
   expect(inspected.outcome.traceHash).toBe(plain.outcome.traceHash);

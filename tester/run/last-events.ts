@@ -46,7 +46,8 @@ function isFollowedBy(event: TraceEvent, next: TraceEvent): boolean {
 }
 
 function linesOf(burst: readonly TraceEvent[], describer: EventDescriber, servers: number): string[] {
-  const [first, last] = [burst[0], burst.at(-1)!];
+  const first = burst[0];
+  const last = burst.at(-1)!;
   const words = burst.length < BURST_MIN ? undefined : burstWords(first, last, servers);
   const sentences = words === undefined ? burst.map((event) => describer.sentence(event)!) : [words];
   return sentences.map((sentence) => `${secondsOf(first.atUs)}  ${sentence}`);

@@ -12,7 +12,9 @@ export const RUN_CPU_LIMIT_MS = 5_000;
  * budget or a deadline, at the same event on every machine. A save or a request counts as one more event for each
  * `BYTES_AN_EVENT`.
  */
-export const [EXTENSION_EVENTS, EXTENSIONS_MAX, BYTES_AN_EVENT] = [25_000, 5, 2_000];
+export const EXTENSION_EVENTS = 25_000;
+export const EXTENSIONS_MAX = 5;
+export const BYTES_AN_EVENT = 2_000;
 export const MEMORY_LIMIT_MB = 1_024;
 /**
  * The time limit for comparing the first failure with other runs and shrinking it. `raftlab shrink` has its own budget.

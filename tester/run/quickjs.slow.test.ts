@@ -14,10 +14,8 @@ import { longTest } from "../dev/sample.fixture";
 async function inBoth(program: Program, lab: string, name: string, seed = 1) {
   const quickjs = await inQuickJS(program);
   const scenario = findScenario(lab, name)!;
-  const [v8, other] = [
-    await runOnce(new LoadedProgram(program), scenario, seed, ""),
-    await runOnce(quickjs, scenario, seed, ""),
-  ];
+  const v8 = await runOnce(new LoadedProgram(program), scenario, seed, "");
+  const other = await runOnce(quickjs, scenario, seed, "");
   quickjs.end();
   return { v8, quickjs: other, difference: firstDifference(v8.trace, other.trace) };
 }

@@ -52,11 +52,9 @@ test("a run's outcome includes its marks, and a missed mark changes neither verd
 
 test("the same seed gives an identical trace, and another seed gives a different one", async () => {
   const program = await loadRaft(TALKATIVE);
-  const [one, again, other] = [
-    await runOnce(program, lossy(), 4, ""),
-    await runOnce(program, lossy(), 4, ""),
-    await runOnce(program, lossy(), 6, ""),
-  ];
+  const one = await runOnce(program, lossy(), 4, "");
+  const again = await runOnce(program, lossy(), 4, "");
+  const other = await runOnce(program, lossy(), 6, "");
   expect(one.outcome.verdict).toBe("pass");
   expect(one.outcome.stats.rpcs).toBeGreaterThan(9);
   expect(firstDifference(one.trace, again.trace)).toBeUndefined();
@@ -136,7 +134,8 @@ describe("a leak of the host's clock", () => {
   }
 
   test("is found, and the first event that differs is named", async () => {
-    const [one, other] = [await recordTrace(true), await recordTrace(true)];
+    const one = await recordTrace(true);
+    const other = await recordTrace(true);
     const difference = firstDifference(one, other)!;
     expect(one.events[difference.n]).toMatchObject({ kind: "log", text: expect.stringMatching(/^\d+$/) });
     expect(difference.a).toContain('"kind":"log"');

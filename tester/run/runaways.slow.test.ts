@@ -28,7 +28,8 @@ longTest(
       return { outcome, limits: Math.round(cpuMs / RUN_CPU_LIMIT_MS) };
     };
     try {
-      const [first, next] = [await run(), await run()];
+      const first = await run();
+      const next = await run();
       expect(first.outcome.violation!.what).toMatch(/^S1 is stuck at \S*raft\.ts:31 and never/);
       expect(next.outcome).toEqual(first.outcome);
       expect([first.limits, next.limits]).toEqual([2, 1]);

@@ -160,7 +160,8 @@ test("the trace records each operation's invocation and return in order", async 
     [1, "put"],
     [2, "get"],
   ]);
-  const [asked, answered] = [events("invoke"), events("ok")];
+  const asked = events("invoke");
+  const answered = events("ok");
   expect(answered.map(({ operation }) => operation).sort()).toEqual(asked.map(({ operation }) => operation).sort());
   for (const { operation, n } of answered)
     expect(asked.find((each) => each.operation === operation)!.n).toBeLessThan(n);

@@ -62,7 +62,8 @@ class Situations {
         server.condition = "up";
         return true;
       case "state":
-        [server.term, server.isLeader] = [event.term, event.isLeader];
+        server.term = event.term;
+        server.isLeader = event.isLeader;
         return true;
       case "apply":
       case "applySnapshot":

@@ -61,8 +61,10 @@ export function scoreSheet<Test extends NamedTestScore>(
 ): Sheet<Test> {
   const parts = results.parts.map((part) => partSheetOf(part, (weights[part.lab] ?? LAB_POINTS) / LAB_POINTS));
   const [earned, points] = (["earned", "points"] as const).map((of) => parts.map((part) => part[of] * part.weight));
-  const [shownEarned, shownPoints] = [roundedTogether(earned), roundedTogether(points)];
-  const [subtotal, most] = [sumBy(earned, Number), sumBy(points, Number)];
+  const shownEarned = roundedTogether(earned);
+  const shownPoints = roundedTogether(points);
+  const subtotal = sumBy(earned, Number);
+  const most = sumBy(points, Number);
   const { total, corrections } = applyCorrections(subtotal, results);
   // An instructor who sets a total sees only the rounded maximum.
   const outOf = results.adjustments?.some(({ kind }) => kind === "total") ? roundPoints(most) : most;

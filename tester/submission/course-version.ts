@@ -16,7 +16,8 @@ export function versionDifference(
   advice?: string,
 ): string | undefined {
   const { name, versionFile } = language;
-  const [wanted, found] = [language.recordedVersion(), /\d[\w.]*/.exec(actual)?.[0] ?? actual];
+  const wanted = language.recordedVersion();
+  const found = /\d[\w.]*/.exec(actual)?.[0] ?? actual;
   if (wanted === undefined || wanted === found) return undefined;
   return `${holder} has ${name} ${found}, but the course uses ${name} ${wanted} (${versionFile}). Runs may differ between the two. ${advice ?? `Install ${name} ${wanted}, and put it first on your PATH.`}`;
 }

@@ -136,7 +136,8 @@ function longNamesIn({ type, body }: TarRecord): Partial<Names> | undefined {
   if (type === "NextFileHasLongPath") return { path: textOf(body) };
   if (type === "NextFileHasLongLinkpath") return { linkpath: textOf(body) };
   if (type !== "ExtendedHeader") return type === "GlobalExtendedHeader" ? {} : undefined;
-  const [path, linkpath] = [paxNameIn(body, "path"), paxNameIn(body, "linkpath")];
+  const path = paxNameIn(body, "path");
+  const linkpath = paxNameIn(body, "linkpath");
   return { ...(path && { path }), ...(linkpath && { linkpath }) };
 }
 

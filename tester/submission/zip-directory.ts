@@ -90,7 +90,8 @@ function endOf(zip: Bytes): End {
   for (let at = tail.byteLength - END_BYTES; at >= 0; at--) {
     const isEnd = tail.getUint32(at, true) === END_SIGNATURE;
     if (!isEnd || tail.getUint16(at + 20, true) !== tail.byteLength - at - END_BYTES) continue;
-    const [listBytes, offset] = [tail.getUint32(at + 12, true), tail.getUint32(at + 16, true)];
+    const listBytes = tail.getUint32(at + 12, true);
+    const offset = tail.getUint32(at + 16, true);
     return { count: tail.getUint16(at + 10, true), listBytes, offset, at: from + at };
   }
   throw makeZipError("its table of contents is missing");

@@ -88,12 +88,14 @@ async function whenAsked(cluster: Cluster, { first, second, voter }: Duel): Prom
 async function whileAppending(stage: ScenarioContext): Promise<void> {
   const { cluster, demands } = stage;
   const [leader, holder, absent] = await drawRoles(stage);
-  const [first, second] = [cluster.command("set c"), cluster.command("set d")];
+  const first = cluster.command("set c");
+  const second = cluster.command("set d");
   cluster.disconnect(absent);
   // The first entry is delayed, so the leader resends it with the second.
   const withFirst = (hasSecond: boolean): Hold =>
     cluster.hold({ to: holder, where: ({ text }) => text.includes(first) && text.includes(second) === hasSecond });
-  const [alone, both] = [withFirst(false), withFirst(true)];
+  const alone = withFirst(false);
+  const both = withFirst(true);
   const taken = await demands.tryAt(leader, first);
   await untilHeld(cluster, "the first entry is held", alone, HEARTBEAT_WITHIN_MS);
   await demands.tryAt(leader, second);

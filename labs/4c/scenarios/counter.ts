@@ -4,7 +4,8 @@ import { increment } from "../../shared/counter/steps";
 import { layerRestores, MAX_RAFT_STATE, restoredServerServes, smallStateAtRest } from "../../shared/replicated/index";
 
 /** MIT's test has the same number of increments, and allows the same multiple of `maxRaftState`. */
-const [INCREMENTS, SLACK] = [100, 2];
+const INCREMENTS = 100;
+const SLACK = 2;
 
 /**
  * The counter of Lab 4A replaces the store. It never touches the persister, so the state machine layer alone must take

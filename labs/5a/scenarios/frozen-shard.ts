@@ -31,7 +31,8 @@ export default scenario(
     const { cluster } = stage;
     const [shard, other] = cluster.dice.sample(ALL_SHARDS, 2);
     const store = await Deployment.start(stage, [shard]);
-    const [reader, writer] = [await store.warmClerk(keyIn(shard)), await store.warmClerk(keyIn(shard))];
+    const reader = await store.warmClerk(keyIn(shard));
+    const writer = await store.warmClerk(keyIn(shard));
     const installs = await holdInstall(store, store.moving({ [shard]: "G2" }));
     const gets = cluster.capture({ from: reader.id, method: "ShardServer.get" });
     void store.begin(reader, "get", keyIn(shard));

@@ -30,7 +30,8 @@ export default scenario(
     const { cluster } = stage;
     const [store, shard] = await startWithShard(stage);
     const key = keyIn(shard);
-    const [reader, writer] = [await store.warmClerk(key), await store.warmClerk(key)];
+    const reader = await store.warmClerk(key);
+    const writer = await store.warmClerk(key);
     const leader = await store.leader("G1");
     cluster.partition(
       [leader],

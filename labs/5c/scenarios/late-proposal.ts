@@ -15,7 +15,8 @@ export default scenario(
   },
   async (stage) => {
     const [store, shard] = await startWithShard(stage);
-    const [late, proposal] = [store.controller, store.moving({ [shard]: "G3" })];
+    const late = store.controller;
+    const proposal = store.moving({ [shard]: "G3" });
     await store.newController();
     for (const owner of ["G2", "G1"]) {
       await store.change(store.moving({ [shard]: owner }));

@@ -49,7 +49,8 @@ class Order {
   constructor(private readonly history: History) {}
 
   note(id: unknown, count: number, answer: Answer): LawFinding | undefined {
-    const [there, elsewhere] = [this.byCount.get(count), this.byId.get(id)];
+    const there = this.byCount.get(count);
+    const elsewhere = this.byId.get(id);
     if (there !== undefined && there === elsewhere) return undefined;
     const says = `${this.history.run.nameOf(answer.server)} executed ${show(id)} as request ${count}`;
     const place = { id, count, line: { ...answer, text: says } };

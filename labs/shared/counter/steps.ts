@@ -26,7 +26,8 @@ export function submitAt({ cluster }: ScenarioContext, clerk: Clerk, server: Nod
 export async function allServersCount(stage: ScenarioContext, clerk: Clerk): Promise<void> {
   const { cluster, demands, clients } = stage;
   if (cluster.isLossy) cluster.become(reliable);
-  let [count, index] = [0, Infinity];
+  let count = 0;
+  let index = Infinity;
   const hasIt = (id: NodeId): boolean => cluster.server(id).applied >= index;
   const members = demands.owing();
   for (let attempt = 0; attempt < ATTEMPTS && !members.every(hasIt); attempt++) {

@@ -45,14 +45,16 @@ export function clientsIn(run: RunView): ClientIndex {
 
 function indexOf({ events }: RunView): ClientIndex {
   const operations: ClientOperation[] = [];
-  const [latest, rpcs] = [new Map<NodeId, ClientOperation>(), new Map<number, ClientRpc>()];
+  const latest = new Map<NodeId, ClientOperation>();
+  const rpcs = new Map<number, ClientRpc>();
   for (const event of events) {
     if (event.kind === "invoke") {
       operations.push({ client: event.server, op: event.op, began: event.n, ended: NEVER, rpcs: [] });
       latest.set(event.server, operations.at(-1)!);
     } else if (event.kind === "ok") latest.get(event.server)!.ended = event.n;
     else if (event.kind === "send" && latest.has(event.server)) {
-      const [operation, { call, to, method, args, n: sent }] = [latest.get(event.server)!, event];
+      const operation = latest.get(event.server)!;
+      const { call, to, method, args, n: sent } = event;
       rpcs.set(call, { operation, call, to, method, args, sent, delivered: NEVER, answered: NEVER, copies: [] });
       operation.rpcs.push(rpcs.get(call)!);
     } else if ("call" in event && rpcs.has(event.call)) update(rpcs.get(event.call)!, event);
@@ -63,7 +65,10 @@ function indexOf({ events }: RunView): ClientIndex {
 function update(rpc: ClientRpc, event: RunView["events"][number]): void {
   if (event.kind === "deliver" && event.copy > 0) rpc.copies.push(event);
   if (event.kind === "deliver" && event.copy === 0) rpc.delivered = event.n;
-  if (event.kind === "answer" && rpc.reply === undefined) [rpc.answered, rpc.reply] = [event.n, event.reply];
+  if (event.kind === "answer" && rpc.reply === undefined) {
+    rpc.answered = event.n;
+    rpc.reply = event.reply;
+  }
   if (event.kind === "lose" && event.why !== "late" && (event.part === "reply" || rpc.delivered === NEVER))
     rpc.lost ??= event.part;
 }

@@ -63,8 +63,10 @@ export async function groupAwayAt(
   shard: number,
   clerks?: [Clerk, Clerk],
 ): Promise<void> {
-  const [key, config] = [keyIn(shard), store.shuffling([shard])];
-  const [group, version] = [groupAt(store, verb, shard, config), await store.readVersion(key)];
+  const key = keyIn(shard);
+  const config = store.shuffling([shard]);
+  const group = groupAt(store, verb, shard, config);
+  const version = await store.readVersion(key);
   if (await changeUntil(store, config, { method: METHODS[verb] })) {
     if (clerks !== undefined) {
       void store.begin(clerks[0], "get", key);

@@ -35,7 +35,8 @@ export const oneConfigPerNumber = lawOnMessages(
   (history) => {
     const moves = movesIn(history);
     const fits = (config: Config, { verb, shard, num, group }: Step): boolean => {
-      const [from, to] = [moves.findPublished(num - 1)?.shards[shard], config.shards[shard]];
+      const from = moves.findPublished(num - 1)?.shards[shard];
+      const to = config.shards[shard];
       return from !== undefined && from !== to && group === (verb === "install" ? to : from);
     };
     /** The distinct steps so far, by configuration number. */

@@ -28,7 +28,8 @@ export const onlyOwnersAnswer = lawOnMessages("A group answers only for the shar
   answered(call, answer) {
     if (!isOnKey(call) || !RESULTS.includes(answer.reply.status)) return undefined;
     const moves = movesIn(history);
-    const [key, group] = [call.args.key as string, moves.groupOf(answer.server)];
+    const key = call.args.key as string;
+    const group = moves.groupOf(answer.server);
     const shard = shardOf(key);
     const frozen = frozenBy(moves, shard, group);
     const installs = moves.stepsOf(shard, { verb: "install", group });
@@ -101,7 +102,8 @@ function onFreeze(history: History, step: Step, answer: Answer): LawFinding | un
 
 function onWrite(history: History, put: Call, { server }: Answer): LawFinding | undefined {
   const moves = movesIn(history);
-  const [shard, group] = [shardOf(put.args.key as string), moves.groupOf(server)];
+  const shard = shardOf(put.args.key as string);
+  const group = moves.groupOf(server);
   const frozen = frozenBy(moves, shard, group);
   const difference = frozen && lacks(frozen.answer.reply.data as Row[], put);
   if (difference === undefined) return undefined;

@@ -199,7 +199,8 @@ function lastQueried({ operations }: History): Config | undefined {
 
 export const locateKey: KeyLocator = (history, key) => {
   const moves = movesIn(history);
-  const [shard, config] = [shardOf(key), history.run.hasOwnMessages ? lastQueried(history) : moves.findPublished()];
+  const shard = shardOf(key);
+  const config = history.run.hasOwnMessages ? lastQueried(history) : moves.findPublished();
   const which = history.run.hasOwnMessages ? "the last queried configuration" : "configuration";
   const owner = config === undefined ? "" : `, which ${which} ${config.num} gives to ${config.shards[shard]}`;
   return { sentence: ` The key is in shard ${shard}${owner}.`, lines: moves.listMoves(shard) };

@@ -32,8 +32,10 @@ export async function retriesAfterSnapshots(store: Deployment): Promise<void> {
   const shard = store.config.shards.indexOf("G1");
   await store.write(keyIn(shard));
   for (const verb of VERBS) {
-    const [config, owner] = [store.shuffling([shard]), store.config.shards[shard]];
-    const [group, get] = [groupAt(store, verb, shard, config), await recordGet(store, keyIn(shard))];
+    const config = store.shuffling([shard]);
+    const owner = store.config.shards[shard];
+    const group = groupAt(store, verb, shard, config);
+    const get = await recordGet(store, keyIn(shard));
     if (
       await changeUntil(store, config, {
         method: METHODS[verb],
@@ -60,7 +62,8 @@ export async function retriesAfterSnapshots(store: Deployment): Promise<void> {
  */
 export async function laggardMissesChange(store: Deployment, gained: number, lost: number): Promise<void> {
   const { cluster } = store.stage;
-  const [unaware, get] = [await store.warmClerk(keyIn(lost)), await recordGet(store, keyIn(lost))];
+  const unaware = await store.warmClerk(keyIn(lost));
+  const get = await recordGet(store, keyIn(lost));
   const first = await store.leader("G1");
   const laggard = store.servers("G1").find((id) => id !== first)!;
   const others = store.servers("G1").filter((id) => id !== laggard);

@@ -205,7 +205,8 @@ export async function interruptedChanges(
   const [store, shards] = await startWithShards(stage, 2);
   await withTraffic(store, { clerks, shards, thinkMs: cluster.isLossy ? 800 : 250 }, async () => {
     for (let round = 0; round < rounds; round++) {
-      const [old, config] = [store.controller, store.shuffling(shards)];
+      const old = store.controller;
+      const config = store.shuffling(shards);
       // The old owner and the new owner take turns being down.
       await hangingChange(store, config, [store.config, config][round % 2].shards[Math.max(...shards)]);
       cluster.disconnect(old.id);

@@ -144,7 +144,9 @@ export class History {
   lineOfCall(call: Call, servers: readonly NodeId[] = [call.to]): Line {
     const { nameOf } = this.run;
     const { sent, client, method, operation, answers, isReturned, replyFate } = call;
-    const [answer, request, outcome] = [answers.at(-1), showRequest(call), showOutcome(call)];
+    const answer = answers.at(-1);
+    const request = showRequest(call);
+    const outcome = showOutcome(call);
     if (answer?.isToCopy) {
       const copy = `a copy of ${nameOf(client)}'s ${request} reaches ${nameOf(answer.server)}`;
       return { ...answer, text: `net: ${copy}: ${outcome}` };

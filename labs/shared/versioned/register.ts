@@ -94,7 +94,8 @@ export class Register {
   }
 
   private checkRefusal(put: Operation): Contradiction | undefined {
-    const [version, floor] = [versionOf(put), this.floors.get(put)!];
+    const version = versionOf(put);
+    const floor = this.floors.get(put)!;
     const returned = `returned ${showResult(put.result)}`;
     const known = this.writers.get(version + 1);
     if (

@@ -60,7 +60,8 @@ test.each([
   ["2d", "install-after-crash"],
   ["3b", "retry-over-a-snapshot"],
 ])("a power cut simulated from the saves of %s/%s matches a full replay of its token", async (lab, name) => {
-  const [program, scenario] = [await load(REFERENCE, lab), findScenario(lab, name)!];
+  const program = await load(REFERENCE, lab);
+  const scenario = findScenario(lab, name)!;
   const { events } = (await runOnce(program, scenario, 1, "")).trace;
   const { n } = lastApply(events);
   const quick = new Playthrough(program, scenario, 1, `a${n}.2-0`, {});
@@ -81,7 +82,8 @@ test.each([
   ["i", bankOf("vr").variants[0], "vr-2", "servers-restart"],
   ["a", bankOf("px").variants[0], "px-2", "servers-restart"],
 ])("a correct program passes an audit at any event: %s, case %#", async (letter, changed, lab, name) => {
-  const [program, scenario] = [await load(changed, lab), findScenario(lab, name)!];
+  const program = await load(changed, lab);
+  const scenario = findScenario(lab, name)!;
   const { length } = (await runOnce(program, scenario, 1, "")).trace.events;
   for (let step = 0; step <= 6; step++) {
     const edits = `${letter}${Math.floor((length * step) / 6)}.${step % 3}`;

@@ -34,7 +34,8 @@ function fatesOf({ mutants, variants }: Pick<Matrix, "mutants" | "variants">): M
  * Counts the equal results and lists the changed ones. Results that appear in only one matrix are counted separately.
  */
 export function comparisonText(before: Matrix, after: Matrix): string {
-  const [was, is] = [fatesOf(before), fatesOf(after)];
+  const was = fatesOf(before);
+  const is = fatesOf(after);
   const common = [...is.keys()].filter((name) => was.has(name));
   const changed = common.filter((name) => was.get(name) !== is.get(name));
   const alone = was.size + is.size - 2 * common.length;

@@ -24,7 +24,8 @@ export function drawEdits(draw: number, servers: number): string {
 }
 
 function exemption(dice: Stream, servers: number): string {
-  const [from, to] = [dice.int(0, servers - 1), dice.int(0, servers)];
+  const from = dice.int(0, servers - 1);
+  const to = dice.int(0, servers);
   const first = dice.int(0, 100);
   return `m${from}-${to}.${first}-${first + dice.int(0, 100)}`;
 }

@@ -43,7 +43,8 @@ export function shareOf(
     ...field,
     isIn: (scenario) => field.isIn(scenario) && tests.includes(nameOfTest(scenario)),
   });
-  const [field, rightField] = [limited(selection.field), limited(selection.rightField)];
+  const field = limited(selection.field);
+  const rightField = limited(selection.rightField);
   const isMet = (parts: readonly Part[]): boolean => {
     for (const { runs } of parts) for (const { lab, scenario } of runs) met.add(`${lab}/${scenario}`);
     return parts.length > 0;

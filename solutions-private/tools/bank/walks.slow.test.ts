@@ -42,7 +42,8 @@ test.each(sampleOf(Object.keys(WALK_PROOFS), 2))(
 );
 
 test("the grader plays several times as many walks as a student", async () => {
-  const [student, grader] = [await walk(REFERENCE, "2a"), await walk(REFERENCE, "2a", true)];
+  const student = await walk(REFERENCE, "2a");
+  const grader = await walk(REFERENCE, "2a", true);
   expect(grader.runs).toBeGreaterThan(4 * student.runs);
 });
 

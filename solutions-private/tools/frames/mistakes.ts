@@ -56,7 +56,8 @@ function applyEdits(correct: Record<string, string>, edits: readonly Edit[]): Pi
   for (const { file, find, replace } of edits) {
     if (!files[file]?.includes(find)) throw new UsageError(`${file} doesn't contain ${JSON.stringify(find)}.`);
     const text = files[file].replace(find, () => replace);
-    const [before, after] = [files[file].split("\n"), text.split("\n")];
+    const before = files[file].split("\n");
+    const after = text.split("\n");
     const lines = changedLines(before, after);
     const moved = (place: Place): Place =>
       place.file === file && place.line > lines[0] ? { file, line: place.line + after.length - before.length } : place;
@@ -69,7 +70,8 @@ function applyEdits(correct: Record<string, string>, edits: readonly Edit[]): Pi
 /** Returns the numbers of the lines of code that are new, or else those around the lines that are gone. */
 export function changedLines(before: readonly string[], after: readonly string[]): number[] {
   const shorter = Math.min(before.length, after.length);
-  let [same, sameAtEnd] = [0, 0];
+  let same = 0;
+  let sameAtEnd = 0;
   while (same < shorter && before[same] === after[same]) same++;
   while (same + sameAtEnd < shorter && before.at(-1 - sameAtEnd) === after.at(-1 - sameAtEnd)) sameAtEnd++;
   const code = after.flatMap((text, i) => (NO_CODE.test(text) ? [] : i + 1));

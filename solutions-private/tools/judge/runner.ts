@@ -12,10 +12,12 @@ interface MutantRun {
 }
 
 /** Stryker's codes for the result of a test. */
-const [PASSED, FAILED] = [0, 1];
+const PASSED = 0;
+const FAILED = 1;
 
 /** A mutant counts as an infinite loop if a test does this many times its usual work, plus a fixed allowance. */
-const [WORK_FACTOR, WORK_ALLOWANCE] = [20, 2_000_000];
+const WORK_FACTOR = 20;
+const WORK_ALLOWANCE = 2_000_000;
 
 export class Runner {
   /** The tests, from modules that were loaded with no mutant. */
@@ -38,7 +40,8 @@ export class Runner {
   async dryRun(): Promise<object> {
     const tests: object[] = [];
     for (const test of this.load()) {
-      const [{ id, name }, startMs] = [test, performance.now()];
+      const { id, name } = test;
+      const startMs = performance.now();
       this.instruments.currentTestId = id;
       const failureMessage = await failureOf(test);
       const status = failureMessage === undefined ? PASSED : FAILED;

@@ -54,7 +54,8 @@ export async function failureOf({ blocks, body }: Test): Promise<string | undefi
   const after = (["afterEach", "afterAll"] as const).flatMap((name) =>
     blocks.toReversed().flatMap((block) => block[name]),
   );
-  const [failure, later] = [await firstError([...before, body]), await firstError(after)];
+  const failure = await firstError([...before, body]);
+  const later = await firstError(after);
   return failure ?? later;
 }
 

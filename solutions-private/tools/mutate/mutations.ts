@@ -121,7 +121,8 @@ function mutantOf({ operator, node, text: put, from = node.getStart(), to = node
   const { text: original } = node.getSourceFile();
   const lineAt = (position: number): number => original.slice(0, position).split("\n").length;
   const lineOf = (each: ts.Node | undefined): number | undefined => each && lineAt(each.getStart());
-  const [first, last] = [lineAt(from), lineAt(to)];
+  const first = lineAt(from);
+  const last = lineAt(to);
   const lostLines = "\n".repeat(last - first + 1 - put.split("\n").length);
   // A line break right after `return` would end the statement, so the returned value is put in parentheses.
   const isReturned = lostLines !== "" && /\breturn\s*$/.test(original.slice(0, from));

@@ -99,7 +99,8 @@ test.each([
 });
 
 test("an applier that stops early isn't blamed on a request to an absent follower", async () => {
-  const [loop, exit] = ["while (this.lastApplied < this.commitIndex) {", "if (this.lastApplied === 1) return;"];
+  const loop = "while (this.lastApplied < this.commitIndex) {";
+  const exit = "if (this.lastApplied === 1) return;";
   const { says, line } = await stuck("2b/disconnected-follower", raft(loop, `${loop}\n${exit}`));
   expect(says).not.toContain("has waited");
   expect(line).toBe(exit);

@@ -97,7 +97,8 @@ export class Study {
   async run(tell: (tried: number, failed: number) => void): Promise<boolean> {
     const { jobs, failing, deadlineMs } = this.plan;
     const queue = [...this.mutants];
-    let [tried, failed] = [0, 0];
+    let tried = 0;
+    let failed = 0;
     const work = async (): Promise<void> => {
       while (queue.length > 0 && failed < failing) {
         const mutant = queue.shift()!;

@@ -88,7 +88,8 @@ export async function askOracle(count: number): Promise<number> {
   const planned = sampleOf(runsWith(Math.ceil(count / runsWith(1).length)), count);
   const schedules = schedulesOf(DEPTH);
   const work = async (changed: Changed, number: number): Promise<Tally[]> => {
-    const [tests, model] = [new Judged(changed), new Judged(changed)];
+    const tests = new Judged(changed);
+    const model = new Judged(changed);
     const own = planned.filter((run) => run.changed === changed);
     for (const { lab, scenario, seed } of own) await tests.run(findScenario(lab, scenario)!, seed);
     const played = changed === REFERENCE ? schedules : sampleOf(schedules.slice(number), SCHEDULES_EACH);

@@ -43,15 +43,20 @@ function actionsIn({ servers }: State): Action[] {
 
 function after(before: State, { kind, by, peer }: Action): State {
   const state = { ...before, servers: before.servers.map((server) => ({ ...server })) };
-  const [own, other] = [state.servers[by], state.servers[peer]];
+  const own = state.servers[by];
+  const other = state.servers[peer];
   if (kind === "start") own.log = [...own.log, own.term];
   else if (kind === "crash") own.isLeader = false;
   else if (kind === "campaign") {
     own.term = other.term = Math.max(own.term, other.term) + 1;
-    [own.isLeader, other.isLeader] = [isUpToDate(own.log, other.log), false];
-  } else if (other.term > own.term) [own.term, own.isLeader] = [other.term, false];
-  else {
-    [other.term, other.isLeader] = [own.term, false];
+    own.isLeader = isUpToDate(own.log, other.log);
+    other.isLeader = false;
+  } else if (other.term > own.term) {
+    own.term = other.term;
+    own.isLeader = false;
+  } else {
+    other.term = own.term;
+    other.isLeader = false;
     if (!isPrefix(own.log, other.log)) other.log = own.log;
     // §5.4.2: only an entry from the leader's own term is committed by counting replicas.
     if (own.log.at(-1) === own.term) state.committed = own.log;

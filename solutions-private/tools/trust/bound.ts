@@ -20,7 +20,8 @@ function chanceOfAtMost(count: number, trials: number, rate: number): number {
  */
 export function upperBound(count: number, trials: number): number {
   if (count >= trials) return 1;
-  let [low, high] = [count / trials, 1];
+  let low = count / trials;
+  let high = 1;
   for (let i = 0; i < HALVINGS; i++) {
     const rate = (low + high) / 2;
     if (chanceOfAtMost(count, trials, rate) > 1 - CONFIDENCE) low = rate;

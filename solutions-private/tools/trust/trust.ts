@@ -82,7 +82,8 @@ export function writePage(): number {
 }
 
 export function showStatus(minutes: number): number {
-  const [plan, ledger] = [planFor(frozenKit()), openLedger(false)];
+  const plan = planFor(frozenKit());
+  const ledger = openLedger(false);
   const evidence = evidenceIn(plan, ledger);
   say(`The campaign of kit ${evidence.kit} has used ${evidence.minutes} of ${minutes} minutes.`);
   show(evidence, pointsIn(plan, ledger, evidence));

@@ -65,7 +65,8 @@ async function throughNpm({ kits, rounds }: Bench, impl: string, makeS: number):
     edit(impl);
     times.push((await finished(["npm", "run", "test-2a", "--", "--impl", impl], kits[1], ALL_POINTS)).s);
   }
-  const [values, target] = [[makeS, median(times)] as const, (makeS + NPM_EXTRA_S) / makeS];
+  const values = [makeS, median(times)] as const;
+  const target = (makeS + NPM_EXTRA_S) / makeS;
   return { what: "npm run test-2a", unit: "s", target, values, note: "against this kit's make test-2a" };
 }
 

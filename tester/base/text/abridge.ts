@@ -11,7 +11,8 @@ const CLOSERS: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}"
  */
 export function abridge(text: string, fits: (form: string) => boolean): string {
   if (fits(text)) return text;
-  let [longest, closers] = ["…", ""];
+  let longest = "…";
+  let closers = "";
   for (const { 0: token, index } of text.matchAll(TOKEN)) {
     if (token === closers[0]) closers = closers.slice(1);
     if (/^[")\]}]/.test(token)) continue;

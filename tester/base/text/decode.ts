@@ -40,7 +40,8 @@ function byteOrderOf(bytes: Uint8Array): keyof typeof UTF16_MARKS | undefined {
   if (startsWith(bytes, UTF16_MARKS["utf-16be"])) return "utf-16be";
   const sample = bytes.subarray(0, SAMPLE_BYTES);
   const zerosAt = (side: number): number => sample.filter((byte, at) => byte === 0 && at % 2 === side).length;
-  const [first, second] = [zerosAt(0), zerosAt(1)];
+  const first = zerosAt(0);
+  const second = zerosAt(1);
   // Require over a tenth of the characters to look like ASCII in UTF-16, so that a stray zero in UTF-8 text is ignored.
   if (Math.abs(first - second) <= sample.length / 20) return undefined;
   return second > first ? "utf-16le" : "utf-16be";

@@ -60,7 +60,8 @@ export function manifestsOf(
   { locked }: TesterPackage,
   form: HandoutForm,
 ): Record<string, string> {
-  const [kit, whole] = [kitManifest(root), kitLock(root)];
+  const kit = kitManifest(root);
+  const whole = kitLock(root);
   const tools = versionsOf(FOR_JEST, whole);
   const title = { name: "raft-labs", version: "1.0.0" };
   const needs = { license: kit.license, engines: kit.engines, dependencies: { ...tools, raftlab: locked.resolved } };

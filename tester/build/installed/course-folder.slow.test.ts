@@ -196,7 +196,8 @@ describe("in a course", () => {
 
   extraTest("the grader for Classroom 50 has no hidden test, and gives the points of the handout", async () => {
     // Unpack the Docker image's files inside the course, so that the grader finds the course's packages.
-    const [zip, image] = [join(top, "public.zip"), join(course, "image")];
+    const zip = join(top, "public.zip");
+    const image = join(course, "image");
     expect(await runInstalled(course, `bundle classroom50 ${zip} --labs 2a --seeds 1`)).toMatchObject(PASSED);
     const files = Object.entries(unzipSync(readFileSync(zip))).map(([name, bytes]) => [name, strFromU8(bytes)]);
     expect(files.filter(([, text]) => text.includes(hiddenName)).map(([name]) => name)).toEqual([]);
@@ -235,7 +236,8 @@ describe("in a course", () => {
   });
 
   extraTest("the manual's commands upgrade a course, and its handout keeps its lab parts", async () => {
-    const [out, { version }] = [join(top, "raft-labs"), manifestIn(kitRoot())];
+    const out = join(top, "raft-labs");
+    const { version } = manifestIn(kitRoot());
     renameSync(join(top, `${LAST_SOURCE}-handout`), out);
     const before = textOf(out, "SHA256SUMS");
     folderWith({ "package-lock.json": lock() }, course);

@@ -42,7 +42,8 @@ test("omitted fields of a settings group keep their defaults, but a list of lab 
   });
 });
 
-const [OLD, NEWER] = [course3["raftlab.config.ts"], course4["raftlab.config.ts"]];
+const OLD = course3["raftlab.config.ts"];
+const NEWER = course4["raftlab.config.ts"];
 const README = { "README.md": "The next command uses what you changed. To upgrade, change raftlab's line" };
 
 test.each([

@@ -81,7 +81,8 @@ function commit(folder: string): void {
 }
 
 test("a later handout merges into a student's clone, and neither step has the hidden test", async () => {
-  const [out, clone] = [folderWith({}), folderWith({})];
+  const out = folderWith({});
+  const clone = folderWith({});
   const first = await raftlab("handout", out, "--labs", "2A", "--no-packed");
   expect(first.stdout).toContain("Lab parts: 2a.\nLeft out: 1 hidden test.\n");
   expect(leaksIn(out, [".", ".vscode"])).toEqual([]);

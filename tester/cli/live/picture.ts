@@ -17,7 +17,8 @@ export function pictureHandler(session: Session, impl: string): HttpHandler {
   return async ({ method, path, secret }) => {
     if (path[0] !== "run" || path.length > 1 || method !== "GET") return undefined;
     if (secret !== session.secret) return answer(403, "Use the address that raftlab live printed.");
-    const [record, page] = [join(data, "so-far.jsonl"), join(data, "so-far.html")];
+    const record = join(data, "so-far.jsonl");
+    const page = join(data, "so-far.html");
     await raftlab("live", "record", record, "--data", data);
     await raftlab("replay", record, "--impl", impl, "--html", page);
     return { status: 200, text: readFileSync(page, "utf8"), type: "text/html; charset=utf-8" };

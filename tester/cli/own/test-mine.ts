@@ -86,7 +86,8 @@ async function runJest(files: readonly string[], options: OwnTestOptions, mustMa
 }
 
 export async function testMine(options: OwnTestOptions, test: RunByNames): Promise<number> {
-  const [all, files] = [ownScenarios(), ownJestFiles()];
+  const all = ownScenarios();
+  const files = ownJestFiles();
   if (all.length + files.length === 0)
     throw new UsageError(
       `There are no tests in ${OWN_FOLDER}/ yet. docs/students/own-tests.md shows how to write one.`,

@@ -27,7 +27,8 @@ test.each([
   ["c10-ok", 0],
   ["c10-bad", 1],
 ])("%s: exits with %i, and the text, JSON and HTML outputs agree", async (name, code) => {
-  const [html, json] = [join(scratch, `${name}.html`), join(scratch, `${name}.json`)];
+  const html = join(scratch, `${name}.html`);
+  const json = join(scratch, `${name}.json`);
   const printed = await raftlab(["check-history", `${SAMPLES}/${name}.txt`, "--html", html, "--json", json]);
   expect(printed).toMatchObject({ code, stderr: "" });
   const headline = code === 0 ? "\nLinearizable: the operations have an order" : "\nNot linearizable: no order";

@@ -32,7 +32,8 @@ function textOf(node: ts.Node): string | undefined {
   if (ts.isTemplateExpression(node))
     return node.head.text + node.templateSpans.map((span) => `…${span.literal.text}`).join("");
   if (!ts.isBinaryExpression(node) || node.operatorToken.kind !== ts.SyntaxKind.PlusToken) return undefined;
-  const [left, right] = [textOf(node.left), textOf(node.right)];
+  const left = textOf(node.left);
+  const right = textOf(node.right);
   return left === undefined || right === undefined ? undefined : left + right;
 }
 

@@ -42,7 +42,8 @@ function applyDiff(text: string, diff: string): string {
   const lines = text.split("\n");
   let at = 0;
   for (const each of diff.trimEnd().split("\n")) {
-    const [sign, line] = [each[0], each.slice(1)];
+    const sign = each[0];
+    const line = each.slice(1);
     if (sign === "+") lines.splice(at++, 0, line);
     else {
       const found = lines.indexOf(line, at);

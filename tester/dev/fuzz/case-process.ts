@@ -40,7 +40,8 @@ export class CaseProcess {
   judge(number: number): Promise<CaseAnswer> {
     const group = (this.group ??= this.start());
     const usedMs = (): number => usageOf(group.worker ?? 0)?.cpuMs ?? 0;
-    const [beganAtMs, before] = [performance.now(), usedMs()];
+    const beganAtMs = performance.now();
+    const before = usedMs();
     return new Promise((resolve) => {
       const look = setInterval(() => {
         if (usedMs() - before > this.limitMs) this.giveUp(`it takes more than ${this.limitMs / 1_000} s of CPU time`);

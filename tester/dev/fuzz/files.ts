@@ -41,7 +41,8 @@ const READERS = {
   grades: {
     text: () => JSON.stringify({ format: "raftlab/grades/1", provenance: PROVENANCE, grades: GRADES }, null, 2),
     read(text: string, folder: string): void {
-      const [before, out] = [join(folder, "before"), join(folder, "out")];
+      const before = join(folder, "before");
+      const out = join(folder, "out");
       mkdirSync(before);
       writeFileSync(join(before, "grades.json"), text);
       mergeFolders([before], { out }, noListener);

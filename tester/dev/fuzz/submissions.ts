@@ -38,7 +38,9 @@ const cases: fc.Arbitrary<SubmissionCase> = fc.record({
  * it.
  */
 function stageCorrupted({ base, file, edits, encoding, mark }: SubmissionCase, folder: string): string | undefined {
-  const [source, submitted, impl] = [join(kitRoot(), base), join(folder, "ada"), join(folder, "staged")];
+  const source = join(kitRoot(), base);
+  const submitted = join(folder, "ada");
+  const impl = join(folder, "staged");
   cpSync(existsSync(source) ? source : join(kitRoot(), "starter"), submitted, { recursive: true });
   const path = join(submitted, file);
   const text = existsSync(path) ? readFileSync(path, "utf8") : "";

@@ -18,7 +18,8 @@ const DELAYS = "0 0 1 1 1.1 1.9 2 2 2.5 3 5 20 -1 0.5 NaN Infinity 2147483648".s
 
 function steps(depth: number, minLength = 0): fc.Arbitrary<ProgramStep[]> {
   if (depth === 0) return fc.constant([]);
-  const [verb, delay] = [fc.constantFrom(...VERBS), fc.constantFrom(...DELAYS)];
+  const verb = fc.constantFrom(...VERBS);
+  const delay = fc.constantFrom(...DELAYS);
   return fc.array(fc.record({ verb, delay, back: fc.nat(3), body: steps(depth - 1) }), { minLength, maxLength: 3 });
 }
 

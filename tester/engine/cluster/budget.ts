@@ -132,7 +132,8 @@ export class Budget implements Record<Exclude<BudgetName, "volume">, BudgetMeter
   }
 
   private busyNow(): BusySecond[] {
-    const [timers, calls] = [this.timers.spent, this.calls.spent];
+    const timers = this.timers.spent;
+    const calls = this.calls.spent;
     return timers + calls >= STORM_PER_SECOND ? [{ second: this.secondEndsUs / 1_000_000 - 1, timers, calls }] : [];
   }
 }

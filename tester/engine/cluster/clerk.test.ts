@@ -54,7 +54,8 @@ test.each<[string, LoneScript, LoneOptions]>([
 test("edits omit a clerk and its operations, but never another kind of client", async () => {
   const lone = await play(
     async (cluster) => {
-      const [clerk, admin] = [await cluster.clerk(), await new Clients(cluster, new Demands(cluster)).other("admin")];
+      const clerk = await cluster.clerk();
+      const admin = await new Clients(cluster, new Demands(cluster)).other("admin");
       expect([await clerk.get("k"), await admin.ask("total")]).toEqual(["", 7]);
     },
     { edits: "k3-4" },

@@ -381,7 +381,8 @@ export class ClusterEngine implements Cluster {
 
   /** Returns the majority rule of the cluster, or of one group. */
   majorityOf(group?: readonly NodeId[]): Majority {
-    const [first, size] = [group?.[0] ?? 0, group?.length ?? this.size];
+    const first = group?.[0] ?? 0;
+    const size = group?.length ?? this.size;
     return ((this.majorities[first] ??= [])[size] ??= new Majority(size, this.options.voting, first));
   }
 

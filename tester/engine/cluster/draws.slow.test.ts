@@ -97,7 +97,8 @@ async function play(injure: (typeof FAULTS)[string], edits: string): Promise<Lon
 }
 
 test.each(Object.entries(FAULTS))("removing one %s leaves all other random draws unchanged", async (_, injure) => {
-  const [whole, without] = [await play(injure, ""), await play(injure, "f1")];
+  const whole = await play(injure, "");
+  const without = await play(injure, "f1");
   expect(without.trace.hash()).not.toBe(whole.trace.hash());
   expect(befell(without)).toEqual(befell(whole));
 });

@@ -33,7 +33,8 @@ const listHandled = (lone: LoneCluster): string =>
     .join(" ");
 
 test("dropping a message fails its call and doesn't change when other messages arrive", async () => {
-  const [plain, edited] = [await play(""), await play("l0-1.1")];
+  const plain = await play("");
+  const edited = await play("l0-1.1");
   expect([listHandled(plain), listHandled(edited)]).toEqual(["1 2 3", "1 3"]);
   const instants = (lone: LoneCluster): number[] => lone.events("deliver").map(({ atUs }) => atUs);
   expect(instants(edited)).toEqual([instants(plain)[0], instants(plain)[2]]);
@@ -63,7 +64,8 @@ test("an edit crashes a server before a given effect, and the server restarts au
 });
 
 test("a timer expires at once, after those that are due before it", async () => {
-  const [boot, fires] = [(lone: LoneCluster) => lone.events("boot", 0)[0].atUs, await play("e0.3")];
+  const boot = (lone: LoneCluster) => lone.events("boot", 0)[0].atUs;
+  const fires = await play("e0.3");
   expect(fires.events("fire").map(({ timer }) => timer)).toEqual([1, 2, 3]);
   expect(fires.events("fire")[2].atUs - boot(fires)).toBeLessThanOrEqual(2_000);
 });

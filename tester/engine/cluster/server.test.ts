@@ -3,7 +3,9 @@ import { Simulator } from "../sim/simulator";
 import { Server } from "./server";
 
 test("a crash resets everything except the disk, the clock and the totals of the run", () => {
-  const [server, loop, ended] = [new Server(1), new EventLoop(new Simulator(), () => undefined), jest.fn()];
+  const server = new Server(1);
+  const loop = new EventLoop(new Simulator(), () => undefined);
+  const ended = jest.fn();
   const kept = { incarnation: 2, timersSet: 3, visibleEffects: 4, aheadUs: 5, disk: { state: "s" } };
   Object.assign(server, kept, {
     realm: { ended },

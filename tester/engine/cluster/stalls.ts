@@ -148,7 +148,8 @@ export class Stalls {
     if (pass > PASSES_MAX) return undefined;
     this.passes.set(`${id} ${window.key}`, pass);
     const dice = options.dice.restart(trap.draw, window.key, trap.servers.indexOf(id) * PASSES_MAX + pass);
-    const [number, until] = [this.round + dice.int(1, NUMBERS_A_ROUND - 1), dice.pick(trap.untils)];
+    const number = this.round + dice.int(1, NUMBERS_A_ROUND - 1);
+    const until = dice.pick(trap.untils);
     if (this.used.has(number)) return undefined;
     this.used.add(number);
     // A trap's choice depends on the earlier stalls, so `only` overrules it. The trap still has to see the window.

@@ -58,7 +58,8 @@ test("excess marks and overlong names are truncated without affecting the run", 
 
 test("a closed hold passes later messages, a dropped hold loses its messages, and a closed capture stops", async () => {
   const lone = await playBusy(async (cluster) => {
-    const [hold, sent] = [cluster.hold({ from: 0 }), cluster.capture({ from: 0 })];
+    const hold = cluster.hold({ from: 0 });
+    const sent = cluster.capture({ from: 0 });
     await cluster.waitUpTo(500, () => hold.caught.length > 0);
     hold.close();
     sent.close();

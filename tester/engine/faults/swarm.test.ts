@@ -47,7 +47,8 @@ test("a swarm is determined by its seed, and ends with a working majority on a r
       "resume",
     ].sort(),
   );
-  const [one, again] = [await faults(3), await faults(3)];
+  const one = await faults(3);
+  const again = await faults(3);
   expect(again.lone.trace.jsonl()).toBe(one.lone.trace.jsonl());
 });
 
@@ -60,7 +61,8 @@ test("when enabled, commands go mostly to servers that claim to be leader and so
 });
 
 test("when crashes are enabled, servers crash singly and all at once, then restart", async () => {
-  let [crashes, atOnce] = [0, 0];
+  let crashes = 0;
+  let atOnce = 0;
   for (let seed = 0; seed < 40; seed++) {
     const { lone } = await faults(seed, { commands: true, crashes: true });
     const events = lone.events("crash");
@@ -78,7 +80,9 @@ test("an edit regenerates the faults from a given one onward and keeps the earli
     const { lone } = await faults(3, { commands: true }, edits);
     return lone.trace.events.map((event) => JSON.stringify(event));
   };
-  const [plain, branched, again] = [await eventsWith(""), await eventsWith("r6.7"), await eventsWith("r6.7")];
+  const plain = await eventsWith("");
+  const branched = await eventsWith("r6.7");
+  const again = await eventsWith("r6.7");
   expect(again).toEqual(branched);
   const parts = plain.findIndex((event, i) => event !== branched[i]);
   const early = (await eventsWith("r2.7")).findIndex((event, i) => event !== plain[i]);

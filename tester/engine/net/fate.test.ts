@@ -54,13 +54,15 @@ test.each<[string, NetworkProfile, (keyof Fate)[]]>([
   ["duplicates otherwise", { ...rough, duplicatePpm: 0, duplicateWithinUs: 0 }, ["lost", "delayUs", "unreachableUs"]],
   ["is reliable", reliable, ["unreachableUs"]],
 ])("a network that %s leaves the other random draws unchanged", (_, other, same) => {
-  const [before, after] = [fates(rough, 200), fates(other, 200)];
+  const before = fates(rough, 200);
+  const after = fates(other, 200);
   const moved = before.filter((fate, i) => same.some((field) => fate[field] !== after[i][field]));
   expect(moved).toHaveLength(0);
 });
 
 test("undoing a loss doesn't change the delay or duplication of other messages", () => {
-  const [lossy, lossless] = [fates(rough, 100), fates({ ...rough, losePpm: 0 }, 100)];
+  const lossy = fates(rough, 100);
+  const lossless = fates({ ...rough, losePpm: 0 }, 100);
   for (const [i, fate] of lossy.entries()) if (!fate.lost) expect(lossless[i]).toEqual(fate);
   expect(share(lossy, ({ lost }) => lost)).toBeGreaterThan(0);
 });

@@ -54,7 +54,8 @@ test("a copy starts with the same cuts, and changes independently", () => {
   links.apply({ verb: "cut", link: [0, 1] });
   links.apply({ verb: "partition", sides: [[1], [2]] });
   links.apply({ verb: "disconnect", nodes: [3] });
-  const [copy, before] = [links.copy(), listClosed(links, 4)];
+  const copy = links.copy();
+  const before = listClosed(links, 4);
   links.apply({ verb: "heal" });
   expect(listClosed(copy, 4)).toEqual(before);
 });

@@ -191,7 +191,8 @@ test.each([
   ["h0-1.0", [400_000]],
   ["d0-1.0", [0, 400_000]],
 ])("with the edit %s, a message arrives %j µs later than usual", async (edits, laterUs) => {
-  const [plain, edited] = [new Wire(), new Wire(reliable, edits)];
+  const plain = new Wire();
+  const edited = new Wire(reliable, edits);
   for (const wire of [plain, edited]) {
     wire.send("a");
     await wire.sim.run();
@@ -270,7 +271,8 @@ test("a hold catches what is sent at the instant it closes, and closing it again
 
 test("the network is catching until the last hold closes, and holding until the last is released", () => {
   const { network } = new Wire();
-  const [one, other] = [network.hold({ from: 0 }), network.hold({ from: 1, to: 1 })];
+  const one = network.hold({ from: 0 });
+  const other = network.hold({ from: 1, to: 1 });
   network.close(one);
   expect([network.isCatching, network.isHolding, network.isBlocked([0, 1])]).toEqual([true, true, false]);
   network.release(other);
@@ -282,7 +284,9 @@ test("the network is catching until the last hold closes, and holding until the 
 test("ending a capture leaves the others, and abandon ends all captures and holds", () => {
   const wire = new Wire();
   const { network } = wire;
-  const [one, other, hold] = [network.capture({}), network.capture({}), network.hold({})];
+  const one = network.capture({});
+  const other = network.capture({});
+  const hold = network.hold({});
   network.endCapture(one);
   wire.send("a");
   expect(network.abandon()).toEqual([hold]);

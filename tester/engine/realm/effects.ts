@@ -78,7 +78,8 @@ const HOWS: readonly ThrownHow[] = [
 
 function readThrow(raw: readonly unknown[]): Effect {
   const how = oneOf(raw[1], HOWS, "kind of error");
-  const [said, frames] = [text(raw[2]), text(raw[3])];
+  const said = text(raw[2]);
+  const frames = text(raw[3]);
   if (said.length > 2 * THROWN_TEXT_MAX) throw new Malformed("contain an error whose message is too long");
   if (frames.length > FRAMES_MAX * THROWN_TEXT_MAX) throw new Malformed("contain an error whose stack is too long");
   return ["throw", how, said, frames, optional(raw[4]), optional(raw[5])];

@@ -41,7 +41,8 @@ test("a removed item is never popped, and the others keep their order", () => {
 });
 
 test("a queue ignores the removal of another queue's item", () => {
-  const [one, other] = [new DueQueue<Due>(), new DueQueue<Due>()];
+  const one = new DueQueue<Due>();
+  const other = new DueQueue<Due>();
   one.push({ atUs: 1, order: 0 });
   other.push({ atUs: 2, order: 0 });
   one.remove(other.peek()!);

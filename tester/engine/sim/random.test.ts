@@ -50,7 +50,8 @@ test("a different seed, name or number gives a different stream", () => {
 
 test("equal labels give the same stream, and drawing from one stream doesn't affect another", () => {
   const randomness = new Randomness(7);
-  const [one, other] = [randomness.stream("boot"), randomness.stream("scenario")];
+  const one = randomness.stream("boot");
+  const other = randomness.stream("scenario");
   draws(one, 3);
   expect(draws(other)).toEqual(draws(scenario(7)));
 });
@@ -63,7 +64,8 @@ test("a restarted stream matches a new stream with the same labels", () => {
 
 test("each draw consumes one word, so changing its range doesn't affect later draws", () => {
   for (let seed = 0; seed < 5; seed++) {
-    const [small, large] = [scenario(seed), scenario(seed)];
+    const small = scenario(seed);
+    const large = scenario(seed);
     small.int(0, 9);
     large.int(0, 2 ** 31);
     expect(draws(small)).toEqual(draws(large));
@@ -144,7 +146,8 @@ test("pick can return any item, and can't pick from an empty list", () => {
 });
 
 test("chance is true only if a draw from 0 to 999,999 is below the rate", () => {
-  const [at, above] = [scenario(1), scenario(1)];
+  const at = scenario(1);
+  const above = scenario(1);
   for (const drawn of draws(scenario(1))) expect([at.chance(drawn), above.chance(drawn + 1)]).toEqual([false, true]);
 });
 
@@ -170,7 +173,8 @@ test("a seed's streams and dice are cached, but for at most 16 seeds", () => {
   expect(randomnessOf(1).dice(0, 1)).toBe(first.dice(0, 1));
   let seed = 1_000;
   const othersUntilEvicted = (): number => {
-    const [cached, from] = [randomnessOf(1), seed];
+    const cached = randomnessOf(1);
+    const from = seed;
     while (randomnessOf(1) === cached && seed < from + 20) randomnessOf(seed++);
     return seed - from;
   };

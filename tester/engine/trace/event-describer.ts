@@ -190,7 +190,8 @@ const VOCABULARY: EventVocabulary = {
   send: {
     line: ({ to, method, call, args }, { name }) => `-> ${name(to)} ${methodName(method)} #${call} ${args}`,
     sentence(event, { name, words }) {
-      const [who, whom] = [name(event.server), name(event.to)];
+      const who = name(event.server);
+      const whom = name(event.to);
       return words.request?.(event, who, whom) ?? `${who} calls ${event.method} on ${whom}`;
     },
   },
@@ -201,7 +202,8 @@ const VOCABULARY: EventVocabulary = {
   answer: {
     line: ({ to, call, reply }, { name }) => `-> ${name(to)} reply #${call} ${reply}`,
     sentence(event, { name, words, sent }) {
-      const [who, whom] = [name(event.server), name(event.to)];
+      const who = name(event.server);
+      const whom = name(event.to);
       return (
         words.reply?.(event, sent.get(event.call), who, whom) ?? `${who} replies to ${whom}: ${brief(event.reply)}`
       );

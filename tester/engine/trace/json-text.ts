@@ -6,11 +6,25 @@
  */
 import { JSON_DEPTH_MAX } from "./json-depth";
 
-const [TAB, NEWLINE, RETURN, SPACE] = [9, 10, 13, 32];
-const [QUOTE, PLUS, COMMA, MINUS, POINT, ZERO, NINE, COLON] = [34, 43, 44, 45, 46, 48, 57, 58];
-const [OPEN_ARRAY, BACKSLASH, CLOSE_ARRAY, LOWER_E, LOWER_U, OPEN_OBJECT, CLOSE_OBJECT] = [
-  91, 92, 93, 101, 117, 123, 125,
-];
+const TAB = 9;
+const NEWLINE = 10;
+const RETURN = 13;
+const SPACE = 32;
+const QUOTE = 34;
+const PLUS = 43;
+const COMMA = 44;
+const MINUS = 45;
+const POINT = 46;
+const ZERO = 48;
+const NINE = 57;
+const COLON = 58;
+const OPEN_ARRAY = 91;
+const BACKSLASH = 92;
+const CLOSE_ARRAY = 93;
+const LOWER_E = 101;
+const LOWER_U = 117;
+const OPEN_OBJECT = 123;
+const CLOSE_OBJECT = 125;
 
 const UPPER_E = 69;
 const ESCAPES = '"\\/bfnrt';

@@ -88,8 +88,10 @@ function moveIn(text: string): Move | undefined {
 function parseNumberedMove(letter: string, [first, ...more]: readonly number[]): Move | undefined {
   const kindIn = <Kind extends string>(letters: Readonly<Record<Kind, string>>, count: number): Kind | undefined =>
     (Object.keys(letters) as Kind[]).find((kind) => letters[kind] === letter && more.length + 1 === count);
-  const [atNode, atHeld] = [kindIn(AT_NODE, 1), kindIn(AT_HELD, 1)];
-  const [atLink, atMessage] = [kindIn(AT_LINK, 2), kindIn(AT_MESSAGE, 3)];
+  const atNode = kindIn(AT_NODE, 1);
+  const atHeld = kindIn(AT_HELD, 1);
+  const atLink = kindIn(AT_LINK, 2);
+  const atMessage = kindIn(AT_MESSAGE, 3);
   if (atNode !== undefined) return { kind: atNode, node: first };
   if (atHeld !== undefined) return { kind: atHeld, hold: first };
   if (atLink !== undefined) return { kind: atLink, from: first, to: more[0] };

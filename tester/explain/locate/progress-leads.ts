@@ -9,7 +9,8 @@ import { compacts, restores, locateUnsaved, wins, wrongSnapshot } from "./raft-l
 
 /** A timer that nothing has set again is the fault of the code that should have set it. */
 function silent(lead: Lead): Hits {
-  const [blockers, role] = [whyNot(lead, ASKS_FOR_VOTES), lead.last(changes("role"))];
+  const blockers = whyNot(lead, ASKS_FOR_VOTES);
+  const role = lead.last(changes("role"));
   const cleared = lead.back("disarm");
   const reset = lead.is("timer-cleared") ? lead.deciderOf(cleared.final(TIMERS)) : undefined;
   const message = reset && messageOf(lead, reset.turn);
@@ -22,7 +23,8 @@ function silent(lead: Lead): Hits {
 
 /** Suspects the handler of the leader's last message, unless that handler did reset the timer. */
 function heardLeader(lead: Lead): Hits {
-  const [heard, resets] = [lead.back("deliver"), timerResets(lead)];
+  const heard = lead.back("deliver");
+  const resets = timerResets(lead);
   const reset = heard.first(resets);
   if (reset !== undefined) return [reset, lead.guardOf(lead.first(changes("term")))];
   return [whyNotHere(heard, resets, 1), heard.final(changes("role")), heard.check("previous"), heard.first(TESTS)];

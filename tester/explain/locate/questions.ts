@@ -82,7 +82,8 @@ function renewal(lead: Lead, period: Period, blocker: Blocker): Blocker | undefi
 /** Describes the message that began a turn, if one did. */
 export function messageOf({ run, names }: Lead, { trigger, effects }: LoggedTurn): string | undefined {
   if (trigger?.kind !== "deliver" && trigger?.kind !== "return") return undefined;
-  const [sender, method] = [run.nameOf(trigger.from), methodName(run.requestOf(trigger.call)?.method ?? "")];
+  const sender = run.nameOf(trigger.from);
+  const method = methodName(run.requestOf(trigger.call)?.method ?? "");
   if (trigger.kind === "return") return `${sender}'s reply to ${method}`;
   const refusals = [...names.namesOf("verdict")].map((name) => `"${name}":false`);
   const isRefused = effects.some(

@@ -79,7 +79,8 @@ function secondVote(lead: Lead): Hits {
 
 /** A change that wasn't saved points to the change. If a save followed, it points to the list of what to save. */
 export function locateUnsaved(lead: Lead, part: StatePart): Hits {
-  const [change, encoder] = [lead.last(changes(part)), lead.last(calls("encode"))];
+  const change = lead.last(changes(part));
+  const encoder = lead.last(calls("encode"));
   if (change === undefined) return [encoder];
   const isSaved = change.turn.effects.some(({ kind }) => kind === "save" || kind === "crash");
   const own = [
@@ -97,7 +98,8 @@ function notSaved(lead: Lead): Hits {
 
 /** The record of a follower is wrong if it reaches an index that wasn't confirmed. Otherwise the count is. */
 function earlyCommit(lead: Lead): Hits {
-  const [match, commit] = [lead.lastChange("match"), commits(lead)];
+  const match = lead.lastChange("match");
+  const commit = commits(lead);
   if (lead.is("earlier-term")) return [...match, lead.earlier.final(changes("next"))];
   const isAhead =
     lead.is("unfit-reply") && lead.event?.kind === "apply" && !(Number(match[1]?.result || NaN) < lead.event.index);
@@ -106,7 +108,8 @@ function earlyCommit(lead: Lead): Hits {
 
 /** Returns the last comparison with the previous entry before the handler went on to the new ones. */
 function previousCheck(lead: Lead): Step | undefined {
-  const [previous, end] = [lead.probesOf(reads("previous")), lead.first(reads("entries"))?.position ?? Infinity];
+  const previous = lead.probesOf(reads("previous"));
+  const end = lead.first(reads("entries"))?.position ?? Infinity;
   const compares = (test: Step): boolean => inputsOf(lead.run, test).some(({ probe }) => previous.includes(probe));
   return lead.steps(TESTS).findLast((test) => test.position < end && compares(test));
 }

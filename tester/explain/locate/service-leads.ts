@@ -79,7 +79,8 @@ function locateSkippedWrite(lead: Lead): Hits {
 }
 
 const snapshots: Locator = (lead) => {
-  const [all, decodes] = [lead.on().atEnd, inService(lead, calls("decode"))];
+  const all = lead.on().atEnd;
+  const decodes = inService(lead, calls("decode"));
   return [restoredBy(lead, lead.last(decodes) ?? all.last(decodes)), all.last(inService(lead, calls("encode")))];
 };
 

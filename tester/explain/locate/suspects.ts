@@ -33,7 +33,8 @@ const SHARES = {
 
 const WEIGHT_MIN = 0.002;
 /** The extra weight of code that has just run for the first time. It halves after this many new paths. */
-const [NOVELTY, NOVELTY_PATHS] = [4, 3];
+const NOVELTY = 4;
+const NOVELTY_PATHS = 3;
 /** A change of the state is more often wrong, or lacks a neighbor, than another step. */
 const CHANGE_WEIGHT = 1.6;
 

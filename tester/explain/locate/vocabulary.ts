@@ -117,10 +117,8 @@ export class Vocabulary {
 
   namesOf(part: Part): ReadonlySet<string> {
     if (!this.known.has(part)) {
-      const [fieldOf, pattern] = [
-        part in STATE_NAMES ? changedField : builtField,
-        { ...STATE_NAMES, ...MESSAGE_NAMES }[part],
-      ];
+      const fieldOf = part in STATE_NAMES ? changedField : builtField;
+      const pattern = { ...STATE_NAMES, ...MESSAGE_NAMES }[part];
       const usual = this.run.outline.probes
         .flatMap((probe) => fieldOf(probe) ?? [])
         .filter((name) => pattern.test(name));

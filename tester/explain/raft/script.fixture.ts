@@ -118,7 +118,8 @@ class ScriptPlayer {
     follow: (s, id) => this.trace.state(id, s.number("term")),
     lead: (s, id) => this.trace.state(id, s.number("term"), "leader"),
     save: (s, id) => {
-      const [log, [base, baseTerm]] = [s.log("log"), s.position("base")];
+      const log = s.log("log");
+      const [base, baseTerm] = s.position("base");
       this.trace.save(id, s.number("term"), { log, base, baseTerm, ...s.fields() });
     },
     "save-text": (s, id) => this.trace.saveText(id, s.words[1], s.fields().snapshot as string | undefined),
@@ -130,7 +131,9 @@ class ScriptPlayer {
     vote: (s, from, to) =>
       this.name(s, () => this.trace.requestVote(from, to, s.number("term"), ...s.position("last"))),
     append: (s, from, to) => {
-      const [term, prev, entries] = [s.number("term"), s.position("prev"), s.log("entries")];
+      const term = s.number("term");
+      const prev = s.position("prev");
+      const entries = s.log("entries");
       this.name(s, () => this.trace.appendEntries(from, to, term, prev, entries, s.number("commit", "0")));
     },
     install: (s, from, to) =>
@@ -168,7 +171,8 @@ class ScriptPlayer {
 
   /** Diagnoses a violation at a new event or, with `here`, at the last event. */
   private diagnose(s: Statement): void {
-    const [law, isHere] = [s.words[0], s.words.includes("here")];
+    const law = s.words[0];
+    const isHere = s.words.includes("here");
     const violation = isHere ? this.trace.violationAtLast(law, s.servers) : this.trace.violation(law, s.servers);
     const atUs = violation.atUs + 1_000 * s.number("laterMs", "0");
     const { broken, facts = [], story, waiting, hidden } = diagnose(this.trace.events, { ...violation, atUs });

@@ -294,7 +294,8 @@ function growLog(before: Log | undefined, first: number, entries: readonly Obser
     return { first, length, entries: [...entries] };
   }
   for (let i = 0; i < before.length; i++) {
-    const [a, b] = [before.entries[i], entries[i]];
+    const a = before.entries[i];
+    const b = entries[i];
     if (a !== b && (a.term !== b.term || a.command !== b.command)) return { first, length, entries: [...entries] };
   }
   (before.entries as ObservedEntry[]).push(...entries.slice(before.length));

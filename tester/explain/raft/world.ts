@@ -164,7 +164,10 @@ export class World extends ConfirmedReadings {
     const isUnknown = mayCarryMore(request) && send.server < this.servers;
     if (isUnknown) now[now.isLeader ? "unreadAsLeader" : "unreadCandidacy"] = now.term;
     const isUnread = isUnknown && this.readings.messages.isOfLeaders(send.call);
-    if (isUnread) [now.cutAfter, now.hasUnread] = [-1, true];
+    if (isUnread) {
+      now.cutAfter = -1;
+      now.hasUnread = true;
+    }
     if (isUnread || request?.kind === "install") {
       now.reportedLog.forget();
       now.pending.add(send.call);

@@ -55,7 +55,8 @@ export function readsOf(run: Recording, step: Step): Step[] {
 /** Returns the step that produced a value that was read: the end of a function, a write, or a call that passed it. */
 export function sourceOf(run: Recording, read: Step): Step | undefined {
   const { outline } = run;
-  const [path, host] = [pathOf(read.probe), outline.hostOf(read.probe)];
+  const path = pathOf(read.probe);
+  const host = outline.hostOf(read.probe);
   const previous: Step | undefined = run.lines.stepsOf(read.turn)[read.position - 1];
   const callee = previous && outline.hostOf(previous.probe);
   if (callee !== host && callee?.name === path.at(-1)) return previous;

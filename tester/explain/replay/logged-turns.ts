@@ -61,7 +61,8 @@ function endTurn(
   { server, n, ran, probed = "" }: Inspected,
   atUs: number,
 ): LoggedTurn {
-  const [trigger, effects = []] = [node?.triggers.shift(), node?.effects.splice(0)];
+  const trigger = node?.triggers.shift();
+  const effects = node?.effects.splice(0) ?? [];
   const frames = effects.flatMap((effect) => (effect.kind === "throw" ? effect.error.frames : []));
   const place = { server, n: (trigger ?? effects.at(0))?.n ?? n, atUs, previous: node?.latest };
   const turn = { ...place, trigger, effects, ran: ran ?? "", probed, frames, isLost: ran === undefined };

@@ -37,7 +37,8 @@ function observationsOf(run: ServiceRun, violation: Violation): Record<string, O
 }
 
 function appliedAndMissed(run: ServiceRun, get: ServiceOperation): Observation | undefined {
-  const [write, answer] = [run.missedBy(get), get.endedBy?.answer];
+  const write = run.missedBy(get);
+  const answer = get.endedBy?.answer;
   if (write === undefined || answer === undefined) return undefined;
   const { index } = write.entries[0];
   const applied = run.eventsOf("apply", answer.server, 0, answer.n).findLast((apply) => apply.index === index);

@@ -49,7 +49,8 @@ function skipsItself(run: Recording, test: Step): boolean {
 function blockerIn(run: Recording, turn: LoggedTurn, { branch, result }: Fork, target: Probe): Blocker | undefined {
   const when = `At ${run.timeOf(turn)}, ${run.nameOf(turn.server)}`;
   const hasRun = run.lines.branchesOf(turn).includes(branch);
-  const [steps, tests] = [run.lines.stepsOf(turn), run.outline.testsOf(branch)];
+  const steps = run.lines.stepsOf(turn);
+  const tests = run.outline.testsOf(branch);
   const isReached = run.lines.branchesOf(turn).includes(run.outline.around(target)[0]);
   if (branch.test === undefined) {
     const exit = { file: branch.file, line: branch.lines.at(-1) ?? branch.line };

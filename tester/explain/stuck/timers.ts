@@ -23,7 +23,8 @@ export function timerSetters(outline: Outline, places: readonly Probe[]): Probe[
 export function timerAt(period: Period, setters: readonly Probe[]): Blocker | undefined {
   const set = period.lastStepAt(setters);
   if (set === undefined) return undefined;
-  const [place, time] = [placeOf(set.probe), period.run.timeOf(set.turn)];
+  const place = placeOf(set.probe);
+  const time = period.run.timeOf(set.turn);
   const timers = set.turn.effects.filter((event) => event.kind === "arm");
   const isPending = timers.length === 1 && !period.life.some((each) => endsTimer(each, timers[0].timer));
   const isIdle = period.turns.every(({ trigger, n }) => trigger?.kind !== "fire" || n <= period.from);

@@ -31,7 +31,8 @@ function precedes(period: Period, wait: Probe, target: Probe, isForReply: boolea
 
 /** A language with threads has no `await` at the call of a function that blocks. Returns such calls. */
 export function blockingCallers({ outline }: Period, probe: Probe): Probe[] {
-  const [language, own] = [languageOfFile(probe.file), outline.around(probe).at(-1)];
+  const language = languageOfFile(probe.file);
+  const own = outline.around(probe).at(-1);
   if (!language?.hasThreads || own === undefined) return [];
   return outline.callersOf(own).filter((caller) => !language.syntax.startsThread(outline.textAt(caller)));
 }

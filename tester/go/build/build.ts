@@ -39,7 +39,8 @@ const NO_MAP = '{"version":3,"sources":[],"names":[],"mappings":""}';
  * Since Go 1.23, a timer's channel never holds a stale value. Go 1.27 removes the setting that restores the old
  * behavior.
  */
-const [FRESH_TIMERS, ONLY_FRESH_TIMERS] = [23, 27];
+const FRESH_TIMERS = 23;
+const ONLY_FRESH_TIMERS = 27;
 
 /** Probes are generic functions. Go 1.21 has those, and is the last version in which older code keeps its meaning. */
 const FOR_PROBES = 21;

@@ -66,7 +66,8 @@ export function newerSyntaxIn(
 
 /** Whether two names differ only in case, and in one missing, extra or wrong letter or two swapped ones. */
 function isTypo(name: string, known: string): boolean {
-  const [typed, meant] = [name.toLowerCase(), known.toLowerCase()];
+  const typed = name.toLowerCase();
+  const meant = known.toLowerCase();
   if (Math.abs(typed.length - meant.length) > 1) return false;
   const swappedAt = (i: number): string => meant.slice(0, i) + meant.charAt(i + 1) + meant[i] + meant.slice(i + 2);
   return distance(typed, meant) <= 1 || [...meant].some((_, i) => swappedAt(i) === typed);
@@ -81,7 +82,8 @@ export function mayBeNewer({ name, known }: { name: string; known: readonly stri
  * Whether a newer Go may have this package: a new folder in an existing one, unlike `fmtt`, or `rand` for `math/rand`.
  */
 export function mayBecomeStandard({ root }: Pick<Toolchain, "root">, path: string): boolean {
-  const [parent, name] = [join(root, "src", path, ".."), posix.basename(path)];
+  const parent = join(root, "src", path, "..");
+  const name = posix.basename(path);
   if (!isPublicPath(path) || !isFolder(parent)) return false;
   const siblings = readdirSync(parent).filter(isPublicPath);
   // A number makes a new version, as in math/rand/v2 and crypto/sha3.

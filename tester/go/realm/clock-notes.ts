@@ -6,7 +6,10 @@
 import { ByteReader, HEADER_BYTES, SECTION } from "./module-bytes";
 
 const OP = { localGet: 0x20, globalSet: 0x24, constant: 0x41, isZero: 0x45, end: 0x0b };
-const [I32, MUTABLE, GLOBAL_EXPORT, FUNCTION_NAMES] = [0x7f, 1, 3, 1];
+const I32 = 0x7f;
+const MUTABLE = 1;
+const GLOBAL_EXPORT = 3;
+const FUNCTION_NAMES = 1;
 
 const EXPORTED = "isTimeAsked";
 const ASKING: readonly unknown[] = ["time.runtimeNow", "time.runtimeNano", "time.Sleep"];
@@ -44,7 +47,8 @@ function withNote(body: Buffer, global: number): Buffer {
 export function withClockNotes(module: Buffer): Buffer {
   const sections = new ByteReader(module.subarray(HEADER_BYTES)).sections();
   const lengthOf = (wanted: number): number => new ByteReader(sections.find(({ id }) => id === wanted)!.bytes).number();
-  const [imports, globals] = [lengthOf(SECTION.imports), lengthOf(SECTION.globals)];
+  const imports = lengthOf(SECTION.imports);
+  const globals = lengthOf(SECTION.globals);
   const names = new Map(sections.flatMap(({ id, bytes }) => (id === SECTION.custom ? namesIn(bytes) : [])));
   const exported = [...Buffer.concat(prefixWithSize(Buffer.from(EXPORTED))), GLOBAL_EXPORT, ...encodeLeb128(globals)];
   const noted = (code: Buffer): Buffer => {

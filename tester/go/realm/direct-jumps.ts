@@ -40,7 +40,8 @@ function simplify(code: Buffer): void {
   reader.at = dispatch.length;
   const entries = Array.from({ length: reader.number() + 1 }, () => ({ at: reader.at, block: reader.number() }));
   const used = new Set<number>();
-  let [ended, nested] = [0, 0];
+  let ended = 0;
+  let nested = 0;
   for (const stretch of reader.rest().toString("latin1").matchAll(STRETCH) as Iterable<(string | undefined)[]>) {
     const [all, target, label = "", start, afterCall] = stretch;
     reader.at += all!.length;

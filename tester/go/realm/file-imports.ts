@@ -18,8 +18,14 @@ export interface FileUser {
 }
 
 const FILE_TYPES: Record<FileNode["kind"], number> = { null: 2, console: 2, folder: 3, file: 4 };
-const [CREATE, FOLDER, EXCLUSIVE, TRUNCATE, APPEND, MAY_WRITE] = [1, 2, 4, 8, 1, 64n];
-const [STAT_BYTES, ENTRY_BYTES] = [64, 24];
+const CREATE = 1;
+const FOLDER = 2;
+const EXCLUSIVE = 4;
+const TRUNCATE = 8;
+const APPEND = 1;
+const MAY_WRITE = 64n;
+const STAT_BYTES = 64;
+const ENTRY_BYTES = 24;
 
 type SystemCalls = Record<string, (...args: never[]) => unknown>;
 
@@ -69,7 +75,8 @@ function contents(user: FileUser): SystemCalls {
 /** Encodes a folder's entries, starting at index `first`. Each entry contains the index of the next one. */
 function entriesOf({ system }: Descriptors, folder: string, first: number): Buffer {
   const entries = system.list(folder).map((path, i) => {
-    const [name, { kind, number }] = [Buffer.from(posix.basename(path)), system.get(path)];
+    const name = Buffer.from(posix.basename(path));
+    const { kind, number } = system.get(path);
     const head = Buffer.alloc(ENTRY_BYTES);
     head.writeUInt32LE(i + 1, 0);
     head.writeUInt32LE(number, 8);

@@ -58,16 +58,26 @@ export class Exit extends Error {
   }
 }
 
-const [OK, AGAIN, NOT_SUPPORTED] = [0, 6, 52];
-const [REAL_TIME, CHARACTER_DEVICE, FILE, NON_BLOCKING, CLOCK_EVENT, READ_EVENT] = [0, 2, 4, 4, 0, 1];
-const [SUBSCRIPTION_BYTES, EVENT_BYTES, STAT_BYTES] = [48, 32, 24];
+const OK = 0;
+const AGAIN = 6;
+const NOT_SUPPORTED = 52;
+const REAL_TIME = 0;
+const CHARACTER_DEVICE = 2;
+const FILE = 4;
+const NON_BLOCKING = 4;
+const CLOCK_EVENT = 0;
+const READ_EVENT = 1;
+const SUBSCRIPTION_BYTES = 48;
+const EVENT_BYTES = 32;
+const STAT_BYTES = 24;
 const WORD = 2 ** 32;
 /**
  * The wall-clock time at the start of a run, 2020-01-01T00:00Z, as for TypeScript programs. It is split into two 32-bit
  * halves, because BigInt is too slow to use in every clock read.
  */
 const ORIGIN_NS = 1_577_836_800n * 1_000_000_000n;
-const [ORIGIN_HIGH, ORIGIN_LOW] = [Number(ORIGIN_NS / BigInt(WORD)), Number(ORIGIN_NS % BigInt(WORD))];
+const ORIGIN_HIGH = Number(ORIGIN_NS / BigInt(WORD));
+const ORIGIN_LOW = Number(ORIGIN_NS % BigInt(WORD));
 const PROGRAM_NAME = "raft";
 
 type Functions = Record<string, (...args: never[]) => number | void>;

@@ -4,7 +4,8 @@ import { GoInspection } from "./inspection";
 const ENTRY = { kind: "struct", size: 8, fields: [["Term", 0, { kind: "int", size: 8 }]] };
 const LOG = { kind: "slice", size: 24, elem: { kind: "pointer", size: 8, elem: ENTRY } };
 const RAFT = JSON.stringify({ kind: "struct", size: 24, fields: [["logs", 0, LOG]] });
-const [ARRAY_AT, ENTRIES_AT] = [64, 100_000];
+const ARRAY_AT = 64;
+const ENTRIES_AT = 100_000;
 
 /** Fake memory for a Raft whose log is a `[]*Entry`. It counts the reads of entries. */
 class FakeMemory {

@@ -42,14 +42,17 @@ interface Places {
 }
 
 /** The maximum reported lengths of a string, a list (in a field or an entry), and the log. */
-const [TEXT_MAX, ITEMS_MAX, ENTRIES_MAX] = [120, 64, 100_000];
+const TEXT_MAX = 120;
+const ITEMS_MAX = 64;
+const ENTRIES_MAX = 100_000;
 
 /**
  * The inspection's budget, which keeps it much cheaper than the run: the number of values that it may read initially,
  * and the number added per event. When the budget runs out, the inspection skips events, and reports the accumulated
  * changes later.
  */
-const [VALUES_AT_FIRST, VALUES_AN_EVENT] = [20_000, 80];
+const VALUES_AT_FIRST = 20_000;
+const VALUES_AN_EVENT = 80;
 
 /**
  * The number of trailing entries to reread on every event if entries are pointers, because they may be modified in
@@ -172,7 +175,8 @@ export class GoInspection {
   private changedLog(log: MemoryValue | undefined): string[] {
     const elem = log?.shape.elem;
     if (log === undefined || elem === undefined || elem.size === 0) return [];
-    const [first, length] = [this.word(log.at), Math.min(this.word(log.at + 8), ENTRIES_MAX)];
+    const first = this.word(log.at);
+    const length = Math.min(this.word(log.at + 8), ENTRIES_MAX);
     const bytes = this.bytes.subarray(first, first + length * elem.size);
     const sameBytes = commonLength(bytes, this.logBytes);
     const same = Math.max(0, Math.floor(sameBytes / elem.size) - (elem.kind === "pointer" ? REREAD : 0));
@@ -251,7 +255,8 @@ export class GoInspection {
 
 /** Returns the length of the common prefix of two buffers. */
 function commonLength(a: Buffer, b: Buffer): number {
-  let [same, most] = [0, Math.min(a.length, b.length)];
+  let same = 0;
+  let most = Math.min(a.length, b.length);
   for (let end = most; same < most; end = Math.ceil((same + most) / 2)) {
     if (a.compare(b, same, end, same, end) === 0) same = end;
     else most = end - 1;

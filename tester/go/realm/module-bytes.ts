@@ -10,7 +10,8 @@ export class ByteReader {
 
   /** Reads an unsigned LEB128 integer. */
   number(): number {
-    let [value, scale] = [0, 1];
+    let value = 0;
+    let scale = 1;
     for (; this.bytes[this.at] >= 0x80; scale *= 0x80) value += (this.bytes[this.at++] - 0x80) * scale;
     return value + this.bytes[this.at++] * scale;
   }

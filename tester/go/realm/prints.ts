@@ -22,7 +22,11 @@ export class PrintAllowance {
    */
   take(line: string, nowUs: number): string | undefined {
     const second = Math.floor(nowUs / 1_000_000);
-    if (second !== this.second) [this.second, this.lines, this.characters] = [second, 0, 0];
+    if (second !== this.second) {
+      this.second = second;
+      this.lines = 0;
+      this.characters = 0;
+    }
     if (this.isSpent) return undefined;
     this.lines++;
     this.characters += line.length;

@@ -7,7 +7,13 @@ import { valueText } from "./values";
 import { Waits } from "./waits";
 
 /** The kinds of note, in the same order as in inside/probe/probe.go. */
-const [RAN, READ, WAIT, WOKE, ENTER, EXIT, LEAVE] = [0, 1, 2, 3, 4, 5, 6];
+const RAN = 0;
+const READ = 1;
+const WAIT = 2;
+const WOKE = 3;
+const ENTER = 4;
+const EXIT = 5;
+const LEAVE = 6;
 
 /** The arguments of a note. Its number is that of a branch, a probe or a line. */
 export type NoteArguments = [kind: number, number: number, goroutine: number, address: number];

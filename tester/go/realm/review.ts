@@ -9,7 +9,8 @@ import { LEAKED_MIN, leaksIn } from "./leaks";
 import { DUMP, EFFECTS, WAKE, type RawEffect } from "./protocol";
 
 /** The clock jumps ahead this often and this far, so that goroutines that only wait for a timeout can end. */
-const [JUMPS, JUMP_NS] = [3, 600e9];
+const JUMPS = 3;
+const JUMP_NS = 600e9;
 
 /** A goroutine that still sleeps or selects after this many more jumps is taken to do so forever. */
 const MORE_JUMPS = 100;

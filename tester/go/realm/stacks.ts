@@ -3,7 +3,8 @@ import { THROWN_TEXT_MAX } from "../../engine/realm/wire";
 import type { Effect, ThrownHow } from "../../engine/realm/mailbox";
 
 /** The maximum number of frames per goroutine, and of lines in a deadlock report. */
-const [FRAMES_MAX, LINES_MAX] = [10, 40];
+const FRAMES_MAX = 10;
+const LINES_MAX = 40;
 
 export interface Goroutine {
   /** The wait reason that Go reports, such as `chan send`. */

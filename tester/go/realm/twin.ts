@@ -145,7 +145,9 @@ export class Twin implements BootState {
   writeLog(): void {}
 
   private crashesIn(call: (instance: Instance) => unknown): boolean {
-    [this.next, this.effects, this.nowNs] = [0, [], (this.script.firstNs ?? this.nowNs) - 1];
+    this.next = 0;
+    this.effects = [];
+    this.nowNs = (this.script.firstNs ?? this.nowNs) - 1;
     try {
       call(this.instance);
       return false;

@@ -22,7 +22,8 @@ const WORD_BYTES = 8;
  * Where the runtime's description of a type has its kind, and the kinds that are shown inside an interface
  * (`reflect.Kind`).
  */
-const [KIND_AT, KIND_MASK] = [23, 31];
+const KIND_AT = 23;
+const KIND_MASK = 31;
 const HELD: Readonly<Record<number, ValueShape | undefined>> = {
   1: { kind: "bool", size: 1 },
   2: { kind: "int", size: 8 },

@@ -30,7 +30,8 @@ const STRAYS_MAX = 20;
 /** The maximum number of text files that are searched for code. */
 const TEXTS_MAX = 20;
 /** Limits on the archives inside one submission: how many are opened, and how many may enclose each other. */
-const [ARCHIVES_MAX, NESTING_MAX] = [8, 2];
+const ARCHIVES_MAX = 8;
+const NESTING_MAX = 2;
 /** Matches names that mark the top folder of a repository. */
 export const IN_REPOSITORY = /^(\.git.*|makefile|package\.json|starter)$/i;
 

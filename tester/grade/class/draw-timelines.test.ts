@@ -17,7 +17,8 @@ const KIT = { version: "1", hash: "k1", nodeMajor: 20 };
 
 test("a run whose trace is too large has no timeline or link, and is repeated only once for each choice", async () => {
   const { drawTimelines } = jest.requireActual<typeof import("./draw-timelines")>("./draw-timelines");
-  const [out, tell] = [folderWith(), jest.fn()];
+  const out = folderWith();
+  const tell = jest.fn();
   const context = { atOnce: 1, confinement: UNCONFINED, signal: new AbortController().signal };
   for (const choice of ["none", "first", "first"] as const) {
     const wanted = wantedTimelines(GRADES, KIT, { choice, showHidden: false });

@@ -144,7 +144,8 @@ describe("a time that doesn't count is reported, also in the class report", () =
     rosterWith(`Identifier,Username,Grade,Last modified (submission)\nParticipant 1,ada,,"${time}"\n`);
 
   async function heard(folder: string, options: Partial<GradeOptions>): Promise<{ said: string; report: string }> {
-    const [out, lines] = [folderWith(), [] as string[]];
+    const out = folderWith();
+    const lines = [] as string[];
     const hear = (text: string): void => void lines.push(text);
     const listener = { ...noListener, note: hear, result: hear };
     await gradeClass(folder, { ...OPTIONS, ...late, timelines: "none", out, ...options }, listener);

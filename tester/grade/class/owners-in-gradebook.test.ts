@@ -101,10 +101,8 @@ test("a suggested student isn't reported as having no submission, and only one h
 });
 
 test("warns about a typed name that is one student's login and another's name", () => {
-  const [lin, li] = [
-    { name: "Lin Ing", id: "", login: "li" },
-    { name: "Li", id: "", login: "l11" },
-  ];
+  const lin = { name: "Lin Ing", id: "", login: "li" };
+  const li = { name: "Li", id: "", login: "l11" };
   const list = new ClassList([{ submission: "Li", students: [lin] }], [li]);
   expect(["Li", "Lin Ing"].flatMap((name) => list.cautionFor(name))).toEqual([
     '"Li" selects the submission of Lin Ing (li), not that of Li (l11).',

@@ -41,7 +41,8 @@ export function publicMembers(text: string, className: string): string[] {
   // If no class has this name, use all classes, because the file may rename its class in the export.
   const named = (ancestry.length > 0 ? ancestry : all).flatMap(membersOf).flatMap((member) => {
     if (member.name === undefined || !ts.isIdentifier(member.name)) return [];
-    const [name, flags] = [member.name.text, ts.getCombinedModifierFlags(member)];
+    const name = member.name.text;
+    const flags = ts.getCombinedModifierFlags(member);
     const isHandler = new RegExp(`["'\`]${className}\\.${name}["'\`]`).test(text);
     if (flags & ts.ModifierFlags.NonPublicAccessibilityModifier && !isHandler) return [];
     return [`${flags & ts.ModifierFlags.Static ? "static " : ""}${name}${isMethod(member) ? "()" : ""}`];

@@ -17,7 +17,9 @@ import { gradeClass, type GradeOptions } from "./grade-class";
 import { mergeFolders } from "./merge-folders";
 
 /** The two tests have 3 and 2 points. With their weight, they count so little that a rounded total can't be scaled. */
-const [POINTS, WEIGHT, WORTH] = [5, 5, 0.25];
+const POINTS = 5;
+const WEIGHT = 5;
+const WORTH = 0.25;
 const DUE_DAY = 11;
 const OPTIONS = {
   labs: ["2a/lone-server", "2a/initial-election"],

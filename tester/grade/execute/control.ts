@@ -81,7 +81,8 @@ interface Staged {
 }
 
 function stageControl(scratch: string, texts: Readonly<Record<string, string>>): Staged {
-  const [handedIn, impl] = [join(scratch, "handed-in"), join(scratch, "staged")];
+  const handedIn = join(scratch, "handed-in");
+  const impl = join(scratch, "staged");
   const written = Object.entries(texts).map(([name, text]) => ({ name, text }));
   stage(written, handedIn);
   const { files, fault, problem = fault } = collectSubmission(handedIn, CONTROL_PROTOCOL);

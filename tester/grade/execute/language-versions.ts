@@ -26,7 +26,8 @@ export async function withVersions(all: readonly Candidate[], before: ByLanguage
     const language = (each.problem ?? each.fault) === undefined ? languageIn(each.impl) : undefined;
     if (language === undefined) return each;
     if (!asked.has(language)) asked.set(language, findInstalled(language));
-    const [found, kept] = [await asked.get(language)!, before[language.id]];
+    const found = await asked.get(language)!;
+    const kept = before[language.id];
     return { ...each, ...(found.fault !== undefined && kept !== undefined ? { [language.id]: kept } : found) };
   };
   return Promise.all(all.map(withVersion));

@@ -78,7 +78,8 @@ test("the planned sample is repeated, even if the only other runs with a hash ar
       { scenario },
     ),
   );
-  const [few, all] = [processes(({ traceHash }) => traceHash), processes(({ traceHash }) => traceHash)];
+  const few = processes(({ traceHash }) => traceHash);
+  const all = processes(({ traceHash }) => traceHash);
   await repeatSome(results, PLAN, "ada", few.fresh);
   await repeat(all.fresh);
   expect([few.asked.length, few.asked]).toEqual([REPEATED_RUNS, all.asked]);

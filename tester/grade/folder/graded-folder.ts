@@ -134,7 +134,8 @@ export class Copies {
     if (!existsSync(this.aside)) return;
     makeFolder(this.path);
     for (const name of readdirSync(this.aside)) {
-      const [old, now] = [join(this.aside, name), join(this.path, name)];
+      const old = join(this.aside, name);
+      const now = join(this.path, name);
       if (isContainedIn(old, now)) continue;
       if (existsSync(now) || isOfSubmission(name)) backup.move(old, `${COPIES}/${name}`);
       else renameSync(old, now);
@@ -146,7 +147,8 @@ export class Copies {
 /** Returns whether `other` contains an identical copy of every file in `one`. */
 function isContainedIn(one: string, other: string): boolean {
   if (!existsSync(other)) return false;
-  const [first, second] = [lstatSync(one), lstatSync(other)];
+  const first = lstatSync(one);
+  const second = lstatSync(other);
   if (first.isFile() && second.isFile()) return readFileSync(one).equals(readFileSync(other));
   if (!first.isDirectory() || !second.isDirectory()) return false;
   return readdirSync(one).every((name) => isContainedIn(join(one, name), join(other, name)));

@@ -59,7 +59,8 @@ describe("the record", () => {
   let top: string;
   beforeEach(() => {
     top = realpathSync(mkdtempSync(join(tmpdir(), "memory-")));
-    const [out, roster] = [join(top, "course", "grades"), join(top, "course", "roster.csv")];
+    const out = join(top, "course", "grades");
+    const roster = join(top, "course", "roster.csv");
     mkdirSync(out, { recursive: true });
     writeFileSync(roster, "");
     writeFileSync(join(out, MEMORY_FILE), memoryText({ ...MEMORY, choices: { roster }, salt: "aa" }, out));

@@ -36,8 +36,10 @@ test("the summary table has one row per test, and messages stay inside their cod
       let fence: string | undefined;
       let opened = 0;
       for (const each of lines) {
-        if (fence === undefined && /^`{3,}text$/.test(each)) [fence, opened] = [each.slice(0, -4), opened + 1];
-        else if (each === fence) fence = undefined;
+        if (fence === undefined && /^`{3,}text$/.test(each)) {
+          fence = each.slice(0, -4);
+          opened = opened + 1;
+        } else if (each === fence) fence = undefined;
         else if (fence === undefined && !/^($|## |### |- |\| )/.test(each))
           throw new Error(`outside of a fence: ${each}`);
       }

@@ -148,7 +148,8 @@ export class ColumnPoints {
 
   /** Returns a sentence if the column's maximum isn't that of the grades. */
   notesFor({ points }: Total): string[] {
-    const [name, maximum] = [inQuotes(this.column.name), numberIn(this.greatest)];
+    const name = inQuotes(this.column.name);
+    const maximum = numberIn(this.greatest);
     if (maximum === points || (this.greatest === "" && !this.isScaled)) return [];
     if (this.greatest === "" || (this.isScaled && maximum === 0))
       return [`${name} has no maximum, so the grades are out of ${points} points.`];

@@ -105,7 +105,8 @@ function isNo(text: string): boolean {
  * Moodle removes all tags when it exports a comment, so plain words mark the sheet. Changing them would leave old
  * sheets behind.
  */
-const [START, END] = ["Score sheet:", "(End of the score sheet)"];
+const START = "Score sheet:";
+const END = "(End of the score sheet)";
 
 /** Returns the comment with these lines in place of an earlier sheet, or else at its end. All other text is kept. */
 export function withSheet(comment: string, lines: readonly string[]): string {

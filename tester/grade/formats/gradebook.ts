@@ -110,7 +110,8 @@ function filledRow(entry: GradebookEntry, row: Row, target: TargetColumn): Pick<
   const left = whyLeft(entry, row, target);
   if (left !== undefined) return { texts: new Map(), notes: [left] };
   const sheet = sheetOf(grades[0]);
-  const [value, maximum = sheet.points] = [points.valueAt(row, sheet), points.maximumAt(row)];
+  const value = points.valueAt(row, sheet);
+  const maximum = points.maximumAt(row) ?? sheet.points;
   const texts = new Map([[column.index, points.textOf(value)]]);
   // Moodle would still import the feedback, which would then contradict the grade.
   if (worksheet?.maximum !== undefined && value > maximum) {
@@ -128,7 +129,8 @@ function filledRow(entry: GradebookEntry, row: Row, target: TargetColumn): Pick<
 /** Returns a sentence if a new value replaces an earlier grade, or if it may fail to. */
 function changeNotes(label: string, row: Row, value: number, target: TargetColumn): string[] {
   const { table, column, points, worksheet } = target;
-  const [earlier, text] = [points.earlierAt(row), table.peek(row, column)];
+  const earlier = points.earlierAt(row);
+  const text = table.peek(row, column);
   const isEmpty = ["", "-"].includes(text);
   if (earlier === value) return [];
   // Newer versions of mod/assign/feedback/offline take a 0 for an empty cell.

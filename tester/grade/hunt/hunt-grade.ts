@@ -159,7 +159,8 @@ export function huntFrom(file: string): Hunt {
   const key = huntKeyIn(file);
   const roster = rosterOf(key);
   const judged: Hunt["judged"] = (tested, candidates, held) => {
-    const [authors, copies] = [indexBy(held, "name"), indexBy(candidates, "name")];
+    const authors = indexBy(held, "name");
+    const copies = indexBy(candidates, "name");
     return tested.map((grade) => {
       const exercise = exerciseOf(grade.submission, key, roster, authors.get(grade.submission));
       return huntGrade(grade, exercise, copies.get(grade.submission)!.impl);

@@ -36,7 +36,8 @@ function distinct(names: readonly BlackboardName[], part: "owner" | "word"): str
 function fromBlackboard(all: readonly BlackboardName[]): BlackboardName[] {
   const owners = distinct(all, "owner");
   const assignment = sharedStart(owners);
-  const [byOwner, byWord] = [groupBy(all, ({ owner }) => owner), groupBy(all, ({ word }) => word)];
+  const byOwner = groupBy(all, ({ owner }) => owner);
+  const byWord = groupBy(all, ({ word }) => word);
   const shared = new Set([...byWord].filter(([, own]) => distinct(own, "owner").length > 1).map(([word]) => word));
   const isCommon = (word: string): boolean => word === "attempt" || shared.has(word);
   return all.filter(({ attempt, owner, word }) => {

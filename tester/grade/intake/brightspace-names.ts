@@ -116,7 +116,8 @@ function partsOf(name: string): BrightspaceName[] {
   const fields = [...name.slice(start.length).matchAll(/ ?- (.+?)(?= ?- |$)/gs)].map(({ index, 0: whole, 1: text }) => {
     const end = start.length + index + whole.length;
     const author = name.slice(start.length, start.length + index);
-    const [attempt, file] = [name.slice(0, end), name.slice(end).replace(/^ ?- /, "")];
+    const attempt = name.slice(0, end);
+    const file = name.slice(end).replace(/^ ?- /, "");
     return { text, author, attempt, file, time: writtenTimeIn(withoutArchiveEnding(text)) };
   });
   const date = fields.find(({ time }) => time !== undefined) ?? fields.find(({ text }) => mayBeDate(text));

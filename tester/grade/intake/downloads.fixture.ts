@@ -123,7 +123,8 @@ export function downloadOf({ platform, strays, authors }: Truth): {
   owed: Owed[];
 } {
   const files: DownloadFiles = Object.fromEntries(strays.map((name) => [name, "x"]));
-  const [roster, metadata] = [["name,id,login,team"], [] as string[]];
+  const roster = ["name,id,login,team"];
+  const metadata = [] as string[];
   const hasHistory = WITH_HISTORY.includes(platform);
   const owed = authors.map(({ attempts: all, language, hasPartner, hasSequel }, at): Owed => {
     const person = PEOPLE[at];

@@ -38,7 +38,8 @@ function namesOf(attempts: readonly Attempt[]): string {
 function leftBehind({ path, contents: { files } }: Attempt, { contents: older }: Attempt): string | undefined {
   if (mainFileOf(files) === undefined && mainFileOf(older.files) !== undefined) return mainFileOf(older.files)!.name;
   if (typeof path === "string") return undefined;
-  const [own, earlier] = [lookupAmong(files), lookupAmong(older.files)];
+  const own = lookupAmong(files);
+  const earlier = lookupAmong(older.files);
   const imported = files.flatMap(({ name, text }) => specifiersIn(text).flatMap((each) => ownPath(name, each) ?? []));
   const services = older.files.map(({ name }) => name).filter(isEntryFile);
   const lacking = [...imported, ...services].filter((each) => meantBy(each, "code", own).files.length === 0);
@@ -70,7 +71,8 @@ function folderFor({ entries }: Attempt): string {
 }
 
 function question(newest: Attempt, objection: string): string {
-  const [names, folder] = [namesOf([newest]), showName(folderFor(newest))];
+  const names = namesOf([newest]);
+  const folder = showName(folderFor(newest));
   const them = newest.entries.length === 1 ? "it" : "these files";
   const remedy =
     names === folder ? "make it a folder that holds" : `replace ${them} with a folder ${folder} that holds`;

@@ -17,7 +17,8 @@ const pagesIn = (name: string): string[] =>
 
 test("only pages with a banner show hidden seeds, and they are stored apart from student pages", () => {
   writeReports([gradeWith([labWith([THREW_TEST])]), FULL_GRADE], folder, { showHidden: false });
-  const [students, instructors] = [pagesIn("students"), pagesIn("instructor")];
+  const students = pagesIn("students");
+  const instructors = pagesIn("instructor");
   expect(students.join("")).not.toMatch(new RegExp(`${HIDDEN}|For the instructor only`));
   expect(instructors.join("")).toContain(HIDDEN);
   const others = [...instructors, readFileSync(join(folder, "report.html"), "utf8")];

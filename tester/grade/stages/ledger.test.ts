@@ -56,9 +56,11 @@ test("each student gets the newest attempt or a reason, and a clear download has
   fc.assert(fc.property(anyTruth, checkBooks), { seed: 1, numRuns: shareOf(2_000, 50) });
 });
 
-const [OLD, NEW] = ["export class Raft {} // old", "export class Raft {} // new"];
+const OLD = "export class Raft {} // old";
+const NEW = "export class Raft {} // new";
 const STARTER = readFileSync(join(kitRoot(), "starter/raft.ts"), "utf8");
-const [FIRST, SECOND] = ["leekim_5014_90001_", "leekim_5014_90002_"];
+const FIRST = "leekim_5014_90001_";
+const SECOND = "leekim_5014_90002_";
 const DATED = "Lab 2_kim_attempt_2026-12-0";
 
 test.each<[string, DownloadFiles]>([

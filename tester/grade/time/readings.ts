@@ -56,7 +56,8 @@ function partsOf(text: string): TimeParts | undefined {
   if (half !== undefined && Number(hours) > 12) return undefined;
   const hour = half === undefined ? Number(hours) : (Number(hours) % 12) + (/p/i.test(half) ? 12 : 0);
   const clock = { hour, minute: Number(minute), ...(second && { second: Number(second) }) };
-  const [before, after] = [text.slice(0, found.index), text.slice(found.index + all.length)];
+  const before = text.slice(0, found.index);
+  const after = text.slice(found.index + all.length);
   const [taken = "", offset, name] = ZONE.exec(after) ?? [];
   const zone = (offset ?? name ?? "").trim();
   if (!isZone(zone)) return { day: `${before} ${after}`.trim(), clock };

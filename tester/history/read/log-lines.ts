@@ -46,7 +46,8 @@ function eventOf(operation: string, text: string, line: number): HistoryEvent | 
   const columns = COLUMNS.exec(operation);
   if (columns === null) return `doesn't have the columns client, :type, :f and value: ${quote(text)}`;
   const [, client, typeName, name, shown] = columns;
-  const [type, f] = [typeName.toLowerCase() as EventType, name.toLowerCase()];
+  const type = typeName.toLowerCase() as EventType;
+  const f = name.toLowerCase();
   if (isNemesis(client, f)) return undefined;
   // The value of a `fail` or `info` event doesn't matter, and without tabs it can't be told apart from the error
   // message.

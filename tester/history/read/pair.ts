@@ -104,6 +104,7 @@ function mismatchOf(invoked: HistoryEvent, returned: HistoryEvent): string | und
     return `reports ${type} for operation ${returned.operation}, but ${asked} (operation ${invoked.operation})`;
   }
   if (returned.key === undefined) return undefined;
-  const [key, askedKey] = [spell(returned.key), invoked.key === undefined ? "none" : spell(invoked.key)];
+  const key = spell(returned.key);
+  const askedKey = invoked.key === undefined ? "none" : spell(invoked.key);
   return key === askedKey ? undefined : `reports ${type} for key ${key}, but ${asked} (key ${askedKey})`;
 }

@@ -42,7 +42,8 @@ test("a mark is a reached goal only if every round reached it", () => {
 });
 
 test("a goal that doesn't apply isn't missed", () => {
-  const [yes, no] = [() => true, () => false];
+  const yes = () => true;
+  const no = () => false;
   expect(resultsOfGoals([goal("a", no, no), goal("b", no, yes), goal("c", yes, no)], run)).toEqual([
     { name: "b", isReached: false },
     { name: "c", isReached: true },

@@ -95,7 +95,8 @@ export class IndexedRun implements RunView {
 
 /** Returns how many of the events have a number of at most `n`. */
 function countUpTo(events: readonly TraceEvent[], n: number): number {
-  let [low, high] = [0, events.length];
+  let low = 0;
+  let high = events.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (events[middle].n <= n) low = middle + 1;
@@ -106,14 +107,16 @@ function countUpTo(events: readonly TraceEvent[], n: number): number {
 
 function deliveriesIn(run: RunView): Delivery[] {
   type Origin = Pick<Delivery, "request" | "sent" | "sender">;
-  const [requests, replies] = [new Map<number, Origin>(), new Map<number, Origin>()];
+  const requests = new Map<number, Origin>();
+  const replies = new Map<number, Origin>();
   const deliveries: Delivery[] = [];
   const receive = ({ server: to, trigger, waited }: Turn, after: TermAndRole): void => {
     for (const arrived of [trigger, ...waited]) {
       if (arrived.kind !== "deliver" && arrived.kind !== "return") continue;
       const origin = (arrived.kind === "deliver" ? requests : replies).get(arrived.call);
       if (origin === undefined) continue;
-      const [{ request, sent, sender }, { n }] = [origin, trigger];
+      const { request, sent, sender } = origin;
+      const { n } = trigger;
       deliveries.push({ from: arrived.from, to, request, sent, arrived, n, sender, before: run.stateAt(to, n), after });
     }
   };

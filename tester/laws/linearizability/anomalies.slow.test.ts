@@ -7,7 +7,8 @@ const at = (event: number): string => `${event}.000 s`;
 
 test("finds no anomaly in linearizable histories, and finds one in most others", () => {
   const kinds: { [kind: string]: number } = {};
-  let [wrong, seen] = [0, 0];
+  let wrong = 0;
+  let seen = 0;
   for (let seed = 1; seed <= 4_000; seed++) {
     const shape = { clients: 2 + (seed % 4), operations: 5 + (seed % 20), openPpm: (seed % 2) * 40_000 };
     const workload = keyValueWorkload(1, seed % 3 === 0 ? { puts: true } : {});

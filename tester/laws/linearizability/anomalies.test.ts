@@ -20,7 +20,8 @@ function makeOperation(
 const findAnomaly = (...operations: AnomalyOperation[]) => anomalyOf(operations, at);
 
 test("a lost append", () => {
-  const [append, get] = [makeOperation(2, "append", "b", 2, 3), makeOperation(1, "get", "a", 4, 5)];
+  const append = makeOperation(2, "append", "b", 2, 3);
+  const get = makeOperation(1, "get", "a", 4, 5);
   expect(findAnomaly(makeOperation(0, "append", "a", 0, 1), append, get)).toEqual({
     kind: "lost write",
     what: `C2 appended "b" to "k" (2.000 s to 3.000 s), but C1's get at 4.000 s didn't see it, and neither did any other get.`,
@@ -35,18 +36,17 @@ test("a lost append", () => {
 });
 
 test("a lost put", () => {
-  const [a, b] = [makeOperation(0, "put", "a", 0, 1), makeOperation(2, "put", "b", 2, 3)];
+  const a = makeOperation(0, "put", "a", 0, 1);
+  const b = makeOperation(2, "put", "b", 2, 3);
   expect(findAnomaly(a, b, makeOperation(1, "get", "a", 4, 5))?.what).toBe(
     `C2 put "b" to "k" (2.000 s to 3.000 s), but C1's get at 4.000 s didn't see it, and neither did any other get.`,
   );
 });
 
 test("a get is expected to see the latest put or a concurrent one, not an overwritten one", () => {
-  const [a, b, get] = [
-    makeOperation(0, "put", "a", 0, 1),
-    makeOperation(2, "put", "b", 2, 3),
-    makeOperation(1, "get", "", 4, 6),
-  ];
+  const a = makeOperation(0, "put", "a", 0, 1);
+  const b = makeOperation(2, "put", "b", 2, 3);
+  const get = makeOperation(1, "get", "", 4, 6);
   expect(findAnomaly(a, b, get)).toMatchObject({ operations: [b, get], expected: `an answer with "b"` });
   expect(findAnomaly(a, b, get, makeOperation(0, "put", "c", 5, 7))?.expected).toBe(
     `an answer with "b", or with the value of a later put`,
@@ -69,11 +69,9 @@ test("a write that a put may have overwritten isn't reported as lost", () => {
 });
 
 test("a stale read misses a write that had returned or had already been seen", () => {
-  const [append, stale, later] = [
-    makeOperation(0, "append", "a", 0, 1),
-    makeOperation(1, "get", "", 2, 3),
-    makeOperation(2, "get", "a", 4, 5),
-  ];
+  const append = makeOperation(0, "append", "a", 0, 1);
+  const stale = makeOperation(1, "get", "", 2, 3);
+  const later = makeOperation(2, "get", "a", 4, 5);
   expect(findAnomaly(append, stale, later)).toMatchObject({
     kind: "stale read",
     what:
@@ -146,7 +144,8 @@ test("a stale read lists its operations in order of invocation", () => {
 });
 
 test("a long result is cut in the middle, or around a duplicate", () => {
-  const [x, y] = ["x".repeat(60), "y".repeat(60)];
+  const x = "x".repeat(60);
+  const y = "y".repeat(60);
   expect(findAnomaly(makeOperation(0, "get", x + y, 0, 1))?.got).toMatch(/^"x{39} … y{39}"$/);
   const writes = [x, "ab", y, "z"].map((value, i) => makeOperation(i, "append", value, i));
   const get = makeOperation(4, "get", `${x}ab${y}abz`, 5, 6);

@@ -75,12 +75,11 @@ test("keys are checked separately, and a violation takes precedence over an unkn
 });
 
 test("a violation lists the smallest set, the longest valid prefix and the stuck operations", () => {
-  const [a, b, c] = [
-    makeOperation("put", "a", 0, 1),
-    makeOperation("append", "b", 2, 3),
-    makeOperation("append", "c", 4, 5),
-  ];
-  const [sees, misses] = [makeOperation("get", "abc", 6, 7), makeOperation("get", "ab", 8, 9)];
+  const a = makeOperation("put", "a", 0, 1);
+  const b = makeOperation("append", "b", 2, 3);
+  const c = makeOperation("append", "c", 4, 5);
+  const sees = makeOperation("get", "abc", 6, 7);
+  const misses = makeOperation("get", "ab", 8, 9);
   const later = [makeOperation("append", "d", 10, 11), makeOperation("get", "abcd", 12, 13)];
   expect(checkKeyValue([a, b, c, sees, misses, ...later])).toEqual({
     kind: "not",

@@ -6,11 +6,9 @@ import { keyValueStore, keyValueStoreHints } from "./key-value";
 import type { OrderFinder } from "./search";
 
 test("a window drops what lies outside it, and checks no result that overlaps its ends", () => {
-  const [first, beside, inside] = [
-    makeOperation("put", "a", 10, 20),
-    makeOperation("put", "b", 11, 12),
-    makeOperation("get", "a", 21, 30),
-  ];
+  const first = makeOperation("put", "a", 10, 20);
+  const beside = makeOperation("put", "b", 11, 12);
+  const inside = makeOperation("get", "a", 21, 30);
   const others = [
     makeOperation("put", "x", 0, 1),
     makeOperation("get", "x", 13, 14),

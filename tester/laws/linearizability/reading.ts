@@ -50,7 +50,8 @@ export class Writers {
    * Returns the write whose value appears at this offset. At most one value can match, and a binary search finds it.
    */
   private at(answer: string, at: number): KeyValueOperation | undefined {
-    let [low, high] = [0, this.sorted.length];
+    let low = 0;
+    let high = this.sorted.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (isBehind(this.sorted[middle].input.value, answer, at)) high = middle;

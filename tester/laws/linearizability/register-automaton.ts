@@ -84,7 +84,8 @@ export class RegisterAutomaton implements Automaton {
       this.to[i] = idOf(input.value);
     } else {
       this.ops[i] = Op.cas;
-      [this.from[i], this.to[i]] = [idOf(input.from), idOf(input.to)];
+      this.from[i] = idOf(input.from);
+      this.to[i] = idOf(input.to);
       if (output !== undefined) this.found[i] = output === true ? 1 : 0;
     }
   }

@@ -65,7 +65,8 @@ export class Relevance {
 
   /** Returns the time by which a write that returned at `returnedAt` has certainly been overwritten. */
   private forgottenAt(returnedAt: number): number {
-    let [low, high] = [0, this.invocations.length];
+    let low = 0;
+    let high = this.invocations.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (this.invocations[middle] > returnedAt) high = middle;

@@ -166,11 +166,9 @@ test.each<[string, () => [SimulatedWorkload<unknown, unknown>, SearchHints<unkno
 
 test("a failure shows the longest order that was tried, and the stuck operations in order of return", () => {
   const [a, b] = concurrent("append", "ab");
-  const [seen, slow, quick] = [
-    makeOperation("get", "ba", 600, 601),
-    makeOperation("get", "x", 602, 609),
-    makeOperation("get", "y", 603, 604),
-  ];
+  const seen = makeOperation("get", "ba", 600, 601);
+  const slow = makeOperation("get", "x", 602, 609);
+  const quick = makeOperation("get", "y", 603, 604);
   const seenFirst = { ...seen, output: "ab" };
   expect(check(keyValue, [a, b, seen, slow, quick])).toMatchObject({ prefix: [b, a, seen], stuck: [quick, slow] });
   expect(check(keyValue, [a, b, seenFirst, slow, quick])).toMatchObject({ prefix: [a, b, seenFirst] });

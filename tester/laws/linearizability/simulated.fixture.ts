@@ -55,7 +55,8 @@ export function keyValueWorkload(
 
 /** Returns a workload on one key that holds strings and other values, as a history file may. See `keyValueStore`. */
 export function mixedWorkload(): SimulatedWorkload<KeyValueInput, KeyValueOutput> {
-  const [mark, other] = ['"', "1"];
+  const mark = '"';
+  const other = "1";
   return {
     model: keyValueStore(mark),
     ask(draw) {
@@ -72,7 +73,8 @@ export function registerWorkload(values: number): SimulatedWorkload<RegisterInpu
   return {
     model: register("0"),
     ask(draw) {
-      const [a, b] = [String(draw(0, values - 1)), String(draw(0, values - 1))];
+      const a = String(draw(0, values - 1));
+      const b = String(draw(0, values - 1));
       const op = draw(0, 2);
       if (op === 0) return { op: "read", key: "" };
       return op === 1 ? { op: "write", key: "", value: a } : { op: "cas", key: "", from: a, to: b };

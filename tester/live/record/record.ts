@@ -256,7 +256,8 @@ function* linesIn(file: string, from: number): Generator<Buffer> {
     let begin = 0;
     for (let end = piece.indexOf(NEW_LINE); end >= 0; end = piece.indexOf(NEW_LINE, begin)) {
       yield Buffer.concat([...parts, piece.subarray(begin, end)]);
-      [parts, begin] = [[], end + 1];
+      parts = [];
+      begin = end + 1;
     }
     parts.push(piece.subarray(begin));
   }

@@ -107,7 +107,8 @@ class Writer {
   }
 
   private atLink(move: Extract<Move, { from: NodeId }>): string[] {
-    const [from, to] = [this.id(move.from), this.id(move.to)];
+    const from = this.id(move.from);
+    const to = this.id(move.to);
     if (move.kind === "cutOneWay") return [`cluster.cut(${from}, ${to});`];
     if (!("newer" in move)) return [`cluster.${move.kind}(${from}, ${to});`, `cluster.${move.kind}(${to}, ${from});`];
     const message = `{ from: ${from}, to: ${to}${move.newer === 0 ? "" : `, newer: ${move.newer}`} }`;

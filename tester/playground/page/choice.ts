@@ -60,7 +60,9 @@ export class TestChoice {
     if (isByHand) tests.push({ name: test!, title: "driven by hand" });
     if (tests.every(({ name }) => name !== test)) return false;
     this.test.replaceChildren(...tests.map(({ name, title }) => new Option(title, name)));
-    [this.lab.value, this.test.value, this.seeds.value] = [part.lab, test!, seeds];
+    this.lab.value = part.lab;
+    this.test.value = test!;
+    this.seeds.value = seeds;
     if (part === this.part) return true;
     this.part = part;
     find("handout").innerHTML = part.handout;

@@ -94,7 +94,8 @@ export class HandPane {
     const servers = serversByHand(name) ?? 0;
     const moves = text === undefined ? undefined : movesIn(text);
     if (moves === undefined || !this.lab.hand.sizes.includes(servers)) return false;
-    [this.servers.value, this.seed.value] = [String(servers), seed];
+    this.servers.value = String(servers);
+    this.seed.value = seed;
     this.begin(Drive.of(allowedMoves(moves, this.lab.hand, servers)));
     return true;
   }

@@ -38,6 +38,7 @@ export const messageWords: MessageWords = {
 };
 
 function slotsOf(proposals: readonly SlotCommand[]): string {
-  const [first, last] = [proposals[0].slot, proposals[proposals.length - 1].slot];
+  const first = proposals[0].slot;
+  const last = proposals[proposals.length - 1].slot;
   return proposals.length === 1 ? `slot ${first}` : `slots ${first} to ${last}`;
 }

@@ -82,8 +82,10 @@ export function animatedSvg(film: Film, options: SvgOptions): { svg: string; rea
   const headPx = 36 + lines * CAPTION.linePx;
   const { elements, css, said, height } = recordFilm(player, until, still, { lines, y: -headPx - 8 });
   const legend = legendSprites(film, height + 22);
-  const [top, bottom] = [-headPx - 8 - MARGIN_PX, Math.ceil(legend[legend.length - 1].y) + 10 + MARGIN_PX];
-  const [wide, high] = [WIDTH_PX + 2 * MARGIN_PX, bottom - top];
+  const top = -headPx - 8 - MARGIN_PX;
+  const bottom = Math.ceil(legend[legend.length - 1].y) + 10 + MARGIN_PX;
+  const wide = WIDTH_PX + 2 * MARGIN_PX;
+  const high = bottom - top;
   const backdrop = new Animation();
   const ground = [box("ground", -MARGIN_PX, top, wide, high, 10), box("panel", 0, -headPx - 8, WIDTH_PX, headPx, 6)];
   backdrop.add([[{ key: "ground", x: 0, y: 0, className: "frame", shapes: ground }], legend]);
@@ -129,10 +131,14 @@ function captionOf(player: Player, lines: readonly string[], atUs: number, y: nu
 }
 
 function legendSprites(film: Film, top: number): Sprite[] {
-  let [x, y] = [11, top];
+  let x = 11;
+  let y = top;
   return legendOf(film).map(([sign, meaning]): Sprite => {
     const width = 34 + widthOf(meaning, 11);
-    if (x + width > WIDTH_PX + 20) [x, y] = [11, y + 22];
+    if (x + width > WIDTH_PX + 20) {
+      x = 11;
+      y = y + 22;
+    }
     x += width;
     const shapes: Shape[] = [...sign, text("", 14, 0, meaning)];
     return { key: meaning, x: x - width, y, className: "legend t1", shapes };

@@ -91,7 +91,9 @@ export class Animation {
 function cornersOf(poses: readonly [picture: number, pose: Pose][]): [number, Pose][] {
   const corners = [poses[0]];
   for (let i = 1; i < poses.length; i++) {
-    const [[picture, pose], [fromPicture, from], next] = [poses[i], corners[corners.length - 1], poses[i + 1]];
+    const [picture, pose] = poses[i];
+    const [fromPicture, from] = corners[corners.length - 1];
+    const next = poses[i + 1];
     const isOnTheWay = (value: number, axis: number): boolean => {
       const expected = from[axis] + ((next[1][axis] - from[axis]) * (picture - fromPicture)) / (next[0] - fromPicture);
       return Math.abs(expected - value) <= TOLERANCES[axis];

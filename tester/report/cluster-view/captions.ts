@@ -123,7 +123,8 @@ export function latestNews(film: Film, place: number): string {
 
 /** Describes the turn that contains event index `place`: its trigger, and the change that it made. */
 export function turnCaption(film: Film, place: number): string {
-  const [first, last] = [film.turnStart(place), film.turnEnd(place)];
+  const first = film.turnStart(place);
+  const last = film.turnEnd(place);
   const opening = openingOf(film, first);
   const news = film.news.slice(firstFrom(film.news, first + 1), firstFrom(film.news, last + 1)).slice(-SEARCHED_MAX);
   const change = news.map((at) => newsOf(film, at)).filter((text) => text !== undefined);

@@ -150,7 +150,8 @@ export class Film {
   }
 
   private continuesTurn(place: number): boolean {
-    const [before, event] = [this.events[place - 1], this.events[place]];
+    const before = this.events[place - 1];
+    const event = this.events[place];
     const isSameNode = "server" in before && "server" in event && before.server === event.server;
     return isSameNode && partOf(event) === "effect";
   }

@@ -41,7 +41,8 @@ function itemShapes(items: readonly string[], owns: FilmGroup["owns"], width: nu
   let right = PADDING_PX;
   return items.flatMap((item) => {
     const className = owns.includes(item) ? "item owned" : "item";
-    const [left, ownPx] = [right, hasLabels ? widthOf(item, ITEM.sizePx) + sparePx : cellPx];
+    const left = right;
+    const ownPx = hasLabels ? widthOf(item, ITEM.sizePx) + sparePx : cellPx;
     right += ownPx;
     const cell = box(className, left, ITEM.topPx, ownPx - 1, ITEM.heightPx, 2);
     return hasLabels ? [cell, text(className, left + (ownPx - 1) / 2, ITEM.topPx + ITEM.heightPx / 2, item)] : [cell];

@@ -121,7 +121,8 @@ export class Layout {
 
   /** Places one ring, with its first server at the top. Returns the y coordinate of the ring's bottom edge. */
   private placeRing(servers: readonly NodeId[], area: Area, size: "small" | "large"): number {
-    const [count, isSmall] = [servers.length, size === "small"];
+    const count = servers.length;
+    const isSmall = size === "small";
     const r = isSmall || count > 7 ? 22 : 29;
     const angles = servers.map((_, i) => (2 * Math.PI * i) / count - (count === 2 ? Math.PI / 2 : 0));
     const isTight = area.width < 400 && count <= 5;
@@ -131,9 +132,11 @@ export class Layout {
     const rx = Math.min(ry * 1.3, (area.width / 2 - (isSmall ? 45 : 58)) / widest);
     const middle = area.y + Math.max(...angles.map(Math.cos)) * ry + r + LABEL_PX;
     servers.forEach((id, i) => {
-      const [sin, cos] = [Math.sin(angles[i]), Math.cos(angles[i])];
+      const sin = Math.sin(angles[i]);
+      const cos = Math.cos(angles[i]);
       const shift = isSmall || Math.abs(sin) < 0.7 || count < 4 ? 0 : Math.sign(sin) * 14;
-      const [x, y] = [area.x + area.width / 2 + rx * sin, middle - ry * cos];
+      const x = area.x + area.width / 2 + rx * sin;
+      const y = middle - ry * cos;
       this.seats.set(id, { x, y, r, side: cos > -0.01 ? -1 : 1, shift });
     });
     return middle - Math.min(...angles.map(Math.cos)) * ry + r + (count > 2 ? LABEL_PX + 2 : 14);

@@ -140,7 +140,8 @@ export class GroupLogs {
 
   private diskRow(columns: readonly number[]): UnplacedSprite {
     const { server, log, unsaved } = this.disk!;
-    const [words, middle] = [logWordsOf(this.film), CELL.heightPx / 2];
+    const words = logWordsOf(this.film);
+    const middle = CELL.heightPx / 2;
     const shapes = [
       text("row disk", 0, middle, "on disk"),
       ...cellsOf(log, columns, words.snapshot),
@@ -166,7 +167,8 @@ type UnplacedSprite = Omit<Sprite, "x" | "y">;
 function diskRowOf(inMemory: LogRow, { server, first, terms }: DiskLog) {
   const last = first + terms.length - 1;
   const isSaved = (index: number): boolean => {
-    const [own, saved] = [inMemory.knownAt(index)?.term, terms[index - first]];
+    const own = inMemory.knownAt(index)?.term;
+    const saved = terms[index - first];
     return index <= last && (own === undefined || saved === undefined || own === saved);
   };
   let unsaved = Math.max(first, inMemory.snapshot + 1);

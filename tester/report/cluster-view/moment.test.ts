@@ -201,7 +201,8 @@ describe("a film built incrementally", () => {
   const looks = (film: Film) => at(film).servers.map(({ title, term, reach }) => [title, term, reach]);
 
   test("renders the same as one built all at once", () => {
-    const [whole, grown] = [Film.of(events, states), new Film("raft", 3)];
+    const whole = Film.of(events, states);
+    const grown = new Film("raft", 3);
     for (const event of events)
       grown.append(
         [event],

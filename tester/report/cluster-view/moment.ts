@@ -128,7 +128,8 @@ function noteOf(film: Film, id: NodeId, group: readonly NodeId[], place: number)
 }
 
 function instantOf({ events, pace }: Film, { place, ms }: Cursor): number {
-  const [{ atUs }, next] = [events[place], events[place + 1]];
+  const { atUs } = events[place];
+  const next = events[place + 1];
   const spanMs = next === undefined ? 0 : pace.ms[place + 1] - pace.ms[place];
   return spanMs === 0 ? atUs : atUs + ((next.atUs - atUs) * (ms - pace.ms[place])) / spanMs;
 }

@@ -14,7 +14,8 @@ const HALO_PX = 11;
 
 /** Returns the point at a fraction of the way from one point to another, shifted `asidePx` to the right. */
 export function along(from: Point, to: Point, part: number, asidePx = 0): Point {
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
   const length = Math.hypot(dx, dy) || 1;
   return { x: from.x + dx * part - (dy / length) * asidePx, y: from.y + dy * part + (dx / length) * asidePx };
 }
@@ -34,8 +35,10 @@ export function serverSprite(film: Film, server: ServerLook, seat: Seat): Sprite
   const word = logWordsOf(film).term;
   const inFull = term === undefined ? "" : `${word} ${term}`;
   const inDisc = widthOf(inFull, 11) <= 2 * r - 8 ? inFull : clipText(`${word[0]}${term}`, 11, 1.8 * r);
-  const [near, far] = [r + 21, r + 35];
-  const [heading, shortNote] = [headingOf(server), clipText(note, 11, 110)];
+  const near = r + 21;
+  const far = r + 35;
+  const heading = headingOf(server);
+  const shortNote = clipText(note, 11, 110);
   const shapes: Shape[] = [
     disc("body", r),
     text("name", 0, inFull === "" ? 0 : -6, film.name(id)),
@@ -65,7 +68,8 @@ export function countdownSprite(film: Film, { id, countdown, term }: ServerLook,
   const arc: Shape = ["circle", { class: "left", r: radius, pathLength: 1, transform: "rotate(-90)" }];
   const { timer, left } = countdown;
   const shapes = [disc("hit", radius + 2), disc("track", radius), arc];
-  const [className, label] = [`countdown ${toHueClass(term)}`, `${film.name(id)}'s timer`];
+  const className = `countdown ${toHueClass(term)}`;
+  const label = `${film.name(id)}'s timer`;
   return [{ key: `timer ${id}`, x, y, className, shapes, spent: 1 - left, target: { kind: "timer", timer }, label }];
 }
 
@@ -74,15 +78,19 @@ export function linkSprites(film: Film, { groups, isOpen }: Moment, { seats }: L
     servers.flatMap((a, i) => servers.slice(i + 1).map((b): [NodeId, NodeId] => [a, b])),
   );
   return pairs.map(([a, b]): Sprite => {
-    const [from, to] = [seats.get(a)!, seats.get(b)!];
-    const [there, back] = [isOpen(a, b), isOpen(b, a)];
+    const from = seats.get(a)!;
+    const to = seats.get(b)!;
+    const there = isOpen(a, b);
+    const back = isOpen(b, a);
     const line = through(from, to);
     const shapes = [path("hit", line), path("wire", line)];
     if (!there && !back) shapes.push(...cutSign(from, to));
     else if (!there || !back) shapes.push(there ? oneWaySign(from, to) : oneWaySign(to, from));
-    const [nameA, nameB] = [film.name(a), film.name(b)];
+    const nameA = film.name(a);
+    const nameB = film.name(b);
     const how = there === back ? (there ? "" : ", cut") : `, cut from ${there ? nameB : nameA}`;
-    const [className, label] = [there && back ? "link" : "link cut", `link between ${nameA} and ${nameB}${how}`];
+    const className = there && back ? "link" : "link cut";
+    const label = `link between ${nameA} and ${nameB}${how}`;
     const covers = there && back ? [] : [boxAround(along(from, to, 0.5), 14)];
     const target: SpriteTarget = { kind: "link", between: [a, b] };
     return { key: `link ${a} ${b}`, x: 0, y: 0, className, shapes, target, label, covers };
@@ -119,7 +127,8 @@ export function seatedClerks({ clerks }: Moment, { desks }: Layout, featured: re
  * Returns a call and its result on one line. The result is kept intact if possible, and the call always keeps its name.
  */
 function operationLine(call: string, ending: string, widthPx: number): string {
-  const [leastPx, restPx] = [widthOf(`${call.split("(")[0]}(…)`, 11), widthPx - widthOf(ending, 11)];
+  const leastPx = widthOf(`${call.split("(")[0]}(…)`, 11);
+  const restPx = widthPx - widthOf(ending, 11);
   const first = clipText(call, 11, restPx >= leastPx ? restPx : Math.min(widthPx, Math.max(leastPx, widthPx / 2)));
   const second = ending === "" ? "" : clipText(ending, 11, widthPx - widthOf(first, 11));
   return second === "…" ? first : first + second;
@@ -131,7 +140,8 @@ export function clerkSprite(
   { x, y, width }: Area,
   emphasis: Emphasis | undefined,
 ): Sprite {
-  const [left, top] = [-width / 2, -CLERK.heightPx / 2];
+  const left = -width / 2;
+  const top = -CLERK.heightPx / 2;
   const halo = classOf(id, emphasis);
   const name = [film.name(id), film.kinds.of(id)].filter(Boolean).join(" ");
   const status = call === "" ? "idle" : result === undefined ? "waiting" : result === CRASHED ? result : "";
@@ -145,10 +155,8 @@ export function clerkSprite(
     text("note", -left - 7, -8, hasRoom ? status : status === CRASHED ? "✕" : ""),
     text("call", left + 7, 8, operationLine(call, ending, innerPx)),
   ];
-  const [className, label] = [
-    result === undefined ? "clerk open" : "clerk",
-    `${name}: ${call}${ending || ` ${status}`}`,
-  ];
+  const className = result === undefined ? "clerk open" : "clerk";
+  const label = `${name}: ${call}${ending || ` ${status}`}`;
   const covers = [{ x: left, y: top, width, height: CLERK.heightPx }];
   return { key: `clerk ${id}`, x, y, className, shapes, target: { kind: "clerk", id }, label, covers };
 }

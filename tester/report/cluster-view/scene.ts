@@ -76,7 +76,8 @@ function spotsOf({ seats, desks, deskPx, hub }: Layout, clerks: readonly { id: N
   const spots = new Map<NodeId, NodeSpot>();
   for (const [id, { x, y, r }] of seats) spots.set(id, { x, y, clearPx: r + COUNTDOWN_PX + 11 });
   clerks.forEach(({ id }, i) => {
-    const [{ x, y }, reachPx] = [desks[i], deskPx / 2 - 14];
+    const { x, y } = desks[i];
+    const reachPx = deskPx / 2 - 14;
     const edge = y + (Math.sign(hub.y - y) * CLERK.heightPx) / 2;
     spots.set(id, { x: Math.max(x - reachPx, Math.min(x + reachPx, hub.x)), y: edge, clearPx: 3 });
   });

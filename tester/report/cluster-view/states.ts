@@ -11,7 +11,8 @@ function looksAlike(a: ObservedState, b: ObservedState): boolean {
 }
 
 function hasSameLog(a: ObservedState, b: ObservedState): boolean {
-  const [own, other] = [a.log.value, b.log.value];
+  const own = a.log.value;
+  const other = b.log.value;
   const hasSameRange = own?.first === other?.first && own?.length === other?.length;
   const hasSameLastTerm = own?.entries[own.length - 1]?.term === other?.entries[other.length - 1]?.term;
   return hasSameRange && hasSameLastTerm && a.commitIndex.value === b.commitIndex.value;

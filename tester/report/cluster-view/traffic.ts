@@ -76,11 +76,13 @@ export class Traffic {
   }
 
   private wayOf({ message }: Flight, bendPx = 0): Way | undefined {
-    const [from, to] = [this.spots.get(message.from), this.spots.get(message.to)];
+    const from = this.spots.get(message.from);
+    const to = this.spots.get(message.to);
     if (from === undefined || to === undefined || from === to) return undefined;
     // A curved path is longer than a straight one, so the gap at each end is a smaller fraction of it.
     const length = Math.hypot(to.x - from.x, to.y - from.y, 3 * bendPx);
-    const [start, end] = [Math.min(0.45, from.clearPx / length), Math.min(0.45, to.clearPx / length)];
+    const start = Math.min(0.45, from.clearPx / length);
+    const end = Math.min(0.45, to.clearPx / length);
     return (part, asidePx = 0) => {
       const at = start + part * (1 - end - start);
       return along(from, to, at, ASIDE_PX + asidePx + 4 * bendPx * at * (1 - at));
@@ -107,7 +109,8 @@ export class Traffic {
     const { message, key } = flight;
     const { label, gist } = this.film.wordsOf(flight);
     const isLost = (message.lost === "lost" || message.lost === "cut") && part >= LOST_PART;
-    const [from, to] = [way(part), way(part + 0.01)];
+    const from = way(part);
+    const to = way(part + 0.01);
     const angle = Math.round((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
     const shapes = isLost ? LOST : signOf(gist ?? message.part, angle);
     const [sender, receiver] = [message.from, message.to].map(this.film.name);
@@ -158,8 +161,10 @@ function pointsOf(way: Way): Point[] {
 /** Returns the possible positions of a label, best first: on its message's path, and then beside it. */
 function boxesAlong(way: Way, width: number, gapsPx: readonly number[]): Box[] {
   const { heightPx, parts } = LABEL;
-  const [from, to] = [way(0), way(1)];
-  const [dx, dy] = [Math.abs(to.x - from.x), Math.abs(to.y - from.y)];
+  const from = way(0);
+  const to = way(1);
+  const dx = Math.abs(to.x - from.x);
+  const dy = Math.abs(to.y - from.y);
   // At this distance from the path, a corner of the label just touches it.
   const touchPx = (dy * width + dx * heightPx) / (2 * Math.hypot(dx, dy));
   const beside = gapsPx.flatMap((gapPx) => [touchPx + gapPx, -touchPx - gapPx]);

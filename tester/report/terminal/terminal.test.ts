@@ -127,7 +127,8 @@ test("passing tests fill the rows left by the note and the summary, and the rest
 });
 
 test("an earlier lab part that passes takes one row of the same screen", () => {
-  const [earlier, lines] = [passing("1a", 40), Array<string>(30).fill("word")];
+  const earlier = passing("1a", 40);
+  const lines = Array<string>(30).fill("word");
   const failure = failureOf({ a: "a", b: "b", c: "c", d: "d", lines, frames: [], isHint: false });
   for (const last of [passing("2a", 40), [failure, failure]]) {
     // The command reserves a row for the points of each additional lab part.

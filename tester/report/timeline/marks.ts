@@ -108,7 +108,8 @@ function violationMark({ violation }: Failure, event: TraceEvent, narrator: Narr
  * Returns the mark of the first mistake. For an unexplained timeout, it also marks the point where progress stopped.
  */
 function causesOf({ failure, diagnosis }: RunReport, past: readonly TraceEvent[], narrator: Narrator): TimelineMark[] {
-  const [{ origin }, rule] = [failure!, ruleAlone(failure!)];
+  const { origin } = failure!;
+  const rule = ruleAlone(failure!);
   const causes: TimelineMark[] = [];
   if (origin?.isNews === true) {
     const nodes = diagnosis!.broken[0].servers;
@@ -204,7 +205,8 @@ class Narrator {
   /** Describes a reply to a client in terms of the client's operation. Returns undefined for other events. */
   replyToClient(event: TraceEvent): string | undefined {
     if (event.kind !== "answer") return undefined;
-    const [{ name }, request] = [this.describer, this.requestOf(event.to, event.n)];
+    const { name } = this.describer;
+    const request = this.requestOf(event.to, event.n);
     return request && `${name(event.server)} replies to ${name(event.to)}'s ${callOf(request)}`;
   }
 

@@ -81,7 +81,8 @@ function progressNotes(events: readonly TraceEvent[], before?: ObservedState, af
   if (hasCommitted && events.every(({ kind }) => kind !== "boot"))
     notes.push({ kind: "commit", text: `○ commits ${commit}`, short: `○ ${commit}` });
   if (applies.length > 0) {
-    const [first, last] = [applies[0].index, applies.at(-1)!.index];
+    const first = applies[0].index;
+    const last = applies.at(-1)!.index;
     const range = first === last ? first : `${first} to ${last}`;
     notes.push({ kind: "apply", text: `● applies ${range}`, short: `● ${last}` });
   }

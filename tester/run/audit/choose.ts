@@ -46,7 +46,8 @@ function isPowerCut({ kind }: AuditMoment, { powerFails }: AuditOptions): boolea
 
 /** Picks a random moment. It favors early ones, because an audit has to replay the run up to its moment. */
 function ordinary(moments: readonly AuditMoment[], dice: Stream): AuditMoment {
-  const [a, b] = [dice.pick(moments), dice.pick(moments)];
+  const a = dice.pick(moments);
+  const b = dice.pick(moments);
   return a.n < b.n ? a : b;
 }
 

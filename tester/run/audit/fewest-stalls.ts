@@ -38,7 +38,8 @@ async function withAnyTiming(audit: FailingAudit, play: Play): Promise<FailingAu
 
 /** Removes chunks of decreasing size, the earliest stalls first. A round goes with its last stall. */
 async function withoutChunks(first: FailingAudit, play: Play): Promise<FailingAudit> {
-  let [best, rounds] = [first, 0];
+  let best = first;
+  let rounds = 0;
   for (let size = best.only.length; size > 1;) {
     size = Math.ceil(Math.min(size, best.only.length) / 2);
     for (let at = 0; at < best.only.length && size < best.only.length && rounds < ROUNDS_MAX;) {

@@ -39,7 +39,8 @@ const deals = new WeakMap<Scenario, Map<string, Deal>>();
 export function chainsOf(test: Scenario, seed: number): Chain[] {
   const { own = [], earlier } = test.relatives?.() ?? {};
   const [first = test] = own;
-  const [{ subject }, rounds] = [settingOf(test), test.abilities?.continuationRounds ?? 0];
+  const { subject } = settingOf(test);
+  const rounds = test.abilities?.continuationRounds ?? 0;
   const known = deals.get(first) ?? deals.set(first, new Map()).get(first)!;
   const key = `${test.role} ${subject} ${rounds}`;
   if (!known.has(key)) {

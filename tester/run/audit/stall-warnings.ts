@@ -29,7 +29,8 @@ export function withUnfinishedAudit(passed: RunOutcome, token: string): RunOutco
 /** The warning names the line of the last stall, if the failure needs one. */
 export function withFailedAudit(passed: RunOutcome, { token, violation }: RunOutcome, trace: Trace): RunOutcome {
   if (violation === undefined) return withUnfinishedAudit(passed, token);
-  const [what, last] = [brief(violation.what, WHAT_MAX), stallsIn(trace.events).at(-1)];
+  const what = brief(violation.what, WHAT_MAX);
+  const last = stallsIn(trace.events).at(-1);
   if (last === undefined) return withWarning(passed, { text: `a run with extra faults fails. ${what}`, token });
   const [, file, line] = /^([^]*):(\d+)$/.exec(last.stall.place)!;
   const text = `a run fails if a ${THREAD} is delayed here. ${what}`;

@@ -261,7 +261,10 @@ export class ChildRunner {
     // A process that has just exited reports no memory.
     this.residentMb = usage.residentMb || this.residentMb;
     this.runMs = usage.cpuMs;
-    if (this.location !== this.lastSeen) [this.lastSeen, this.positionChangedAtMs] = [this.location, this.runMs];
+    if (this.location !== this.lastSeen) {
+      this.lastSeen = this.location;
+      this.positionChangedAtMs = this.runMs;
+    }
     if (this.runMs > this.allowedMs) this.end("cpu");
     else if (usage.residentMb !== undefined && usage.residentMb > this.confinement.limits.memoryMb) this.end("memory");
     else if (this.hangDetector.isHung(usage.cpuMs)) this.end("hung");

@@ -6,7 +6,8 @@ afterEach(() => jest.useRealTimers());
 
 /** Starts a watcher on a run that has spent some CPU time in one event. */
 async function afterOneEvent(ms = 4_000): Promise<{ watch: Watch; reports: PositionReport[] }> {
-  const [watch, reports] = [new Watch(), [] as PositionReport[]];
+  const watch = new Watch();
+  const reports = [] as PositionReport[];
   jest.resetModules();
   jest.doMock("node:worker_threads", () => ({ workerData: { memory: watch.memory, heapMb: Infinity } }));
   jest.doMock("node:fs", () => ({ writeSync: (_: number, line: string) => reports.push(JSON.parse(line) as never) }));

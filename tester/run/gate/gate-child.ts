@@ -85,7 +85,8 @@ export class ToolExecution {
 /** Waits for one of the kit's own tools to exit, and classifies the result. */
 async function endOf(attempt: ToolExecution): Promise<ToolEnding> {
   const end = await attempt.ended;
-  const [{ verdict, errors }, text] = [attempt, attempt.readOutput()];
+  const { verdict, errors } = attempt;
+  const text = attempt.readOutput();
   if (verdict === "hung") return { kind: "killed", how: HANG_REASON };
   if (verdict !== undefined) return { kind: verdict };
   if (end.code === 0 && text !== "") return { kind: "printed", text };

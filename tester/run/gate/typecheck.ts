@@ -59,7 +59,9 @@ export class Typecheck {
 
   private async check(): Promise<StepResult<TypecheckReply>> {
     const { sandbox, options } = this;
-    const [role, protocol, folder] = [roleInterface(this.role), interfaceOf(options.protocol), folderAt(this.dir)];
+    const role = roleInterface(this.role);
+    const protocol = interfaceOf(options.protocol);
+    const folder = folderAt(this.dir);
     // Don't use the cache when grading or in a sandbox: a cached result may date from a time when the machine was
     // broken.
     const isOwn = sandbox.kind === "none" && options.checksum === undefined;

@@ -14,7 +14,8 @@ const MISSED = [{ name: "a goal", isReached: false }];
 
 /** Runs three tests with three seeds each, failing the runs in `failing`. Returns the run order and the results. */
 async function suiteOf(failing: readonly string[], more: Partial<SuiteOptions>, names = NAMES) {
-  const [made, reported]: string[][] = [[], []];
+  const made: string[] = [];
+  const reported: string[] = [];
   let madeBeforeReport: string[] = [];
   const runner: Runner = {
     run: ({ scenario, seed }) => {
@@ -84,7 +85,8 @@ test("results don't depend on the order of the runs", async () => {
   await fc.assert(
     fc.asyncProperty(fc.subarray(tokens), fc.array(run), choices, async (failing, runs, { isFirst, ...choice }) => {
       const options: Partial<SuiteOptions> = { ...choice, endsAfter: ({ verdict }) => isFirst && verdict !== "pass" };
-      const [plain, ordered] = [await suiteOf(failing, options), await suiteOf(failing, { ...options, early: runs })];
+      const plain = await suiteOf(failing, options);
+      const ordered = await suiteOf(failing, { ...options, early: runs });
       expect([ordered.fault, ordered.results]).toEqual([undefined, plain.results]);
     }),
   );

@@ -57,7 +57,8 @@ function passesIn(runs: readonly RunOutcome[]): number {
  *   fails in many tests may also fail in one that it has passed so far.
  */
 function varianceOf({ points, runs }: SampledTest, usual: number): number {
-  const [passes, all] = [passesIn(runs) + usual, runs.length + 1];
+  const passes = passesIn(runs) + usual;
+  const all = runs.length + 1;
   return (points * points * passes * (all - passes)) / (all * (all + 1));
 }
 

@@ -282,7 +282,8 @@ export class Tally {
     const { rules, takesSpares } = this.options;
     const { runs, seeds } = takesSpares ? shareOf(this.schedule, all) : { runs: all };
     const uncounted = all.length - runs.length;
-    const [seedsPlanned, total] = [seeds ?? this.seeds.length - uncounted, this.total - uncounted];
+    const seedsPlanned = seeds ?? this.seeds.length - uncounted;
+    const total = this.total - uncounted;
     // A test that stopped at a failed audit has passed all the seeds that it needs. An estimate counts only the seeds
     // that ran.
     const isEstimate = rules.safetyCap === "scale" && !takesSpares;

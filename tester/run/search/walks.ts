@@ -73,14 +73,16 @@ export async function searchByWalks(
 ): Promise<{ failed: Run | undefined; runs: number; unfinished: string | undefined }> {
   const auditor = new Auditor(loaded, test, seed, options, 0);
   const weight = languageOf(loaded.program)?.eventWeight ?? 1;
-  let [runs, left] = [0, walkEventsOf(test) * (options.walksFurther ? GRADED_TIMES : 1)];
+  let runs = 0;
+  let left = walkEventsOf(test) * (options.walksFurther ? GRADED_TIMES : 1);
   let failed: Run | undefined;
   const run = async (edit: EditOf<"walk">): Promise<void> => {
     // Bypass `runOnce`, since a passing walk needs no outcome or trace hash.
     const edits = printEdits([edit]);
     const walk = new Playthrough(loaded, test, seed, edits, options);
     await walk.fromTheStart();
-    const [{ events }, audits] = [walk.trace, auditor.count];
+    const { events } = walk.trace;
+    const audits = auditor.count;
     auditor.noteEnd(walk, edits);
     if (walk.failure !== undefined) failed = await confirmFailure(loaded, test, seed, edits, options);
     else if (test.abilities?.isAudited) failed = await auditor.audit(events, [edit]);

@@ -2,7 +2,8 @@ import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
 import { divergenceOf } from "./first-divergence";
 
-const [YES, NO] = ['{"voteGranted":true}', '{"voteGranted":false}'];
+const YES = '{"voteGranted":true}';
+const NO = '{"voteGranted":false}';
 
 /** Builds a trace in which S0 requests S2's vote and gets this reply, and `leader` becomes leader. */
 function runWith(reply: string, { atUs = 1_000, leader = 1, args = '{"term":3}' } = {}): Trace {

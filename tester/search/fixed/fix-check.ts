@@ -78,7 +78,8 @@ export async function checkFix(
   const request: RunRequest = { ...name, trace: "unless passed", followsUp };
   const { before = (asked) => programs.after({ ...asked, followsUp: undefined, trace: "always" }) } = programs;
   const [old, edited] = await Promise.all([before({ ...request, runSize: true }), programs.after(request)]);
-  const [failed, now] = [old.outcome, edited.outcome];
+  const failed = old.outcome;
+  const now = edited.outcome;
   if (programs.before !== undefined && failed.verdict !== "fail") return { why: "passed before", run: failed };
   if (passesWithoutItsStalls(failed, old.trace)) return { why: "other stalls", run: failed };
   if (!isJudged(now)) return { why: "not judged", run: now };

@@ -8,7 +8,8 @@ import { errorKey } from "../../laws/submission-errors";
 export type Likeness = "same" | "unknown" | "different";
 
 export function likenessOf(old: RunReport, now: RunReport): Likeness {
-  const [a, b] = [old.run.violation, now.run.violation];
+  const a = old.run.violation;
+  const b = now.run.violation;
   if (a === undefined || b === undefined || now.run.verdict !== "fail" || a.law !== b.law) return "different";
   if (a.frames.length > 0) return errorKey(a.what) === errorKey(b.what) ? "same" : "different";
   const [rule] = provenRules(old);

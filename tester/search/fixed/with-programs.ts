@@ -27,7 +27,8 @@ export async function checkEdit(
 ): Promise<FixFinding | NoAnswer> {
   const { failed, smaller, seeds, jobs, signal, progress = () => undefined } = plan;
   const turns = pLimit(jobs);
-  const [old, edited] = [before && new Pool(before, turns), new Pool(after, turns)];
+  const old = before && new Pool(before, turns);
+  const edited = new Pool(after, turns);
   const stop = (): void => [old, edited].forEach((pool) => pool?.close());
   const { lab, protocol = protocolOfLab(lab) } = failed;
   const scenarios = scenariosOf(lab);

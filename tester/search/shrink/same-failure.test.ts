@@ -25,7 +25,8 @@ function votesFor(law: string, ...candidates: readonly number[]): RunReply {
   for (const server of [0, 1, 2]) trace.record(0, { kind: "boot", server, incarnation: 1 });
   for (const [i, server] of candidates.entries()) {
     const call = i + 1;
-    const [atUs, args] = [1_000 * call, { term: 1, candidateId: server, lastLogIndex: 0, lastLogTerm: 0 }];
+    const atUs = 1_000 * call;
+    const args = { term: 1, candidateId: server, lastLogIndex: 0, lastLogTerm: 0 };
     trace.record(atUs, { kind: "fire", server, timer: 1 });
     trace.record(atUs, { kind: "state", server, term: 1, isLeader: false });
     trace.record(atUs, { kind: "send", server, to: 2, call, method: "Raft.requestVote", args: JSON.stringify(args) });
@@ -36,7 +37,8 @@ function votesFor(law: string, ...candidates: readonly number[]): RunReply {
 }
 
 test("matching failures break the same rule, if one was diagnosed in the first run", () => {
-  const [unsaved, none] = [votesFor("calm", 0, 1), votesFor("calm")];
+  const unsaved = votesFor("calm", 0, 1);
+  const none = votesFor("calm");
   expect(failsAlike(unsaved, votesFor("calm", 1, 0))).toBe(true);
   expect(failsAlike(unsaved, none)).toBe(false);
   expect(failsAlike(unsaved, votesFor("leader", 1, 0))).toBe(false);

@@ -20,7 +20,8 @@ function certainRuleOf(reply: RunReply): string | undefined {
  * location. If the diagnosis proves that the first run broke a rule, the other must break the same one.
  */
 export function failsAlike(first: RunReply, other: RunReply): boolean {
-  const [a, b] = [first.outcome.violation, other.outcome.violation];
+  const a = first.outcome.violation;
+  const b = other.outcome.violation;
   if (a === undefined || b === undefined || other.outcome.verdict !== "fail") return false;
   if (a.law !== b.law || a.frames[0] !== b.frames[0]) return false;
   const rule = certainRuleOf(first);

@@ -39,7 +39,8 @@ export async function playLoss(stage: Stage, audit: Omit<Audit, "n">): Promise<v
 
 async function runOnly(stage: Stage, members: readonly NodeId[], kind: Audit["kind"] = "isolation"): Promise<void> {
   const { cluster } = stage;
-  const [names, s] = [cluster.name(...members), members.length === 1 ? "s" : ""];
+  const names = cluster.name(...members);
+  const s = members.length === 1 ? "s" : "";
   cluster.step(
     kind === "powerCut"
       ? `audit: all servers lose power, and only ${names} restart${s}`

@@ -49,12 +49,14 @@ export const echoedRequests: Story = {
       await stage.untilIdle();
     };
     const watch = async (): Promise<void> => {
-      let [times, read] = [0, 0];
+      let times = 0;
+      let read = 0;
       const isDue = (): boolean => sent.seen.length > read && times < STEPS_MAX;
       while (!state.isDone) {
         await stage.cluster.waitUpTo(HEARTBEAT_MS, () => state.isDone || isDue());
         if (!isDue()) continue;
-        [times, read] = [times + 1, sent.seen.length];
+        times = times + 1;
+        read = sent.seen.length;
         await echo(stage, ECHOED.atStep);
       }
     };

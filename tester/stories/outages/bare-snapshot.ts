@@ -43,7 +43,8 @@ async function commitTail(stage: Stage, leader: NodeId, follower: NodeId): Promi
 async function installOnly(stage: Stage, laggard: NodeId, sender: NodeId): Promise<void> {
   const { cluster } = stage;
   const server = cluster.server(laggard);
-  const [{ restored }, { snapshot }] = [server, server.disk];
+  const { restored } = server;
+  const { snapshot } = server.disk;
   stage.keepOnly([laggard, sender]);
   await cluster.waitUpTo(ELECTION_MS, () => server.restored > restored || server.disk.snapshot !== snapshot);
   stage.split();

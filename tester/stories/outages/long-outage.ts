@@ -47,7 +47,8 @@ export const longOutage: Story = {
 
 /** Returns a predicate that becomes true once the trace exceeds the event budget. */
 function hasGrown(events: readonly TraceEvent[]): () => boolean {
-  let [read, count] = [events.length, 0];
+  let read = events.length;
+  let count = 0;
   return () => {
     for (; read < events.length; read++) count += costOf(events[read]);
     return count > EVENTS_MAX * TIMER_EVENTS;

@@ -2,7 +2,8 @@
 import { goal, HEARTBEAT_MS, type NodeId, type Stage, type Story } from "../kit";
 
 /** The commands or operations of one term. A follower misses the last `MISSED` of them. */
-const [COMMANDS, MISSED] = [1_000, 600];
+const COMMANDS = 1_000;
+const MISSED = 600;
 
 /** Saving or sending the whole log at each change takes quadratic time, so the commands stop at this many bytes. */
 const VOLUME_MAX = 150_000_000;

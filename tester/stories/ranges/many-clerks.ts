@@ -5,7 +5,8 @@
 import { Operations } from "../operations";
 import { goal, HEARTBEAT_MS, type Story } from "../kit";
 
-const [CLERKS, AT_ONCE] = [100, 20];
+const CLERKS = 100;
+const AT_ONCE = 20;
 
 export const manyClerks: Story = {
   name: "many-clerks",

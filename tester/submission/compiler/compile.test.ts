@@ -37,10 +37,8 @@ export class Raft {
     return b;
   }
 }`;
-  const [one, other] = [
-    await programOf({ "raft.ts": source("one", "") }),
-    await programOf({ "raft.ts": source("other", "\n\n") }),
-  ];
+  const one = await programOf({ "raft.ts": source("one", "") });
+  const other = await programOf({ "raft.ts": source("other", "\n\n") });
   expect(other.script).toBe(one.script);
   expect(one.script).toContain("// stays");
   const lineOfIf = ({ branches }: Program) => branches!.find(({ kind }) => kind === "block")!.line;
@@ -167,7 +165,8 @@ describe("missing or malformed files", () => {
 describe("the program", () => {
   test("is plain data without host paths, and doesn't depend on the folder's location", async () => {
     const files = { "raft.ts": raftWith("") };
-    const [one, other] = [await programOf(files), await programOf(files)];
+    const one = await programOf(files);
+    const other = await programOf(files);
     expect(one).toEqual(other);
     expect(JSON.parse(JSON.stringify(one))).toEqual(one);
     expect(JSON.stringify(one)).not.toContain("submission-");

@@ -30,7 +30,8 @@ export function engineLint(file: string, text: string): Problem[] {
 
 function aboutCall({ expression: called, arguments: [first] }: ts.CallExpression): string | undefined {
   if (!ts.isPropertyAccessExpression(called)) return undefined;
-  const [name, whole] = [called.name.text, called.getText()];
+  const name = called.name.text;
+  const whole = called.getText();
   if (BY_LANGUAGE.test(name)) return `${name} depends on locale data`;
   if (first === undefined) return undefined;
   if (APPROXIMATED.test(whole)) return name === "pow" && isWholeNumber(first) ? undefined : `${whole} isn't exact`;

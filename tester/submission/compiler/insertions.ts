@@ -17,7 +17,10 @@ const LINE_BREAK = /\r\n?|[\n\u2028\u2029]/;
 
 export function withInsertions(script: string, insertions: Insertion[]): { text: string; shifts: Shifts } {
   const shifts: Shifts = {};
-  let [text, at, line, column] = ["", 0, 1, 1];
+  let text = "";
+  let at = 0;
+  let line = 1;
+  let column = 1;
   for (const { from, to, text: added } of insertions.sort((a, b) => a.from - b.from || b.opensAt - a.opensAt)) {
     const before = script.slice(at, from);
     const lines = before.split(LINE_BREAK);

@@ -126,7 +126,8 @@ export class Probes {
   private add(kind: Probe["kind"], named: Node, node = named): number | undefined {
     const origin = this.positions.exactly(named.loc!.start.line, named.loc!.start.column + 1);
     if (origin === undefined || !this.files.has(origin.file) || this.probes.length === PROBES_MAX) return undefined;
-    const [text, within] = [this.textOf(named), this.holders.get(kind === "call" ? named : node)];
+    const text = this.textOf(named);
+    const within = this.holders.get(kind === "call" ? named : node);
     const owner = kind === "field" ? this.owners.get(named) : undefined;
     const probe: Probe = { kind, ...origin, text, within, id: kind === "test" ? node.end : undefined };
     return this.probes.push(owner === undefined ? probe : { ...probe, kind: "write", text: `${owner}.${text}` }) - 1;

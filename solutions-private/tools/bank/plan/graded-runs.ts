@@ -127,7 +127,8 @@ export async function mapEntries<Result>(
   const kit = frozenKit();
   const children = Array.from({ length: jobs }, () => new WarmChild(kit));
   const idle = [...children];
-  const [limit, progress] = [pLimit(jobs), progressOn(process.stderr, "programs")];
+  const limit = pLimit(jobs);
+  const progress = progressOn(process.stderr, "programs");
   let done = 0;
   const workOn = async (entry: Entry): Promise<Result> => {
     const child = idle.pop()!;

@@ -37,7 +37,8 @@ export async function tryStory(program: Bootable, lab: string, story: Story, dra
     await plain?.fromTheStart();
     for (let draw = 0; test && plain && !plain.violation && draw < draws; draw++) {
       const edits = printEdits([continuationAuditOf(plain.trace.events, test, dice, audit.chain)!]);
-      const [before, played] = [cpuMs(), new Playthrough(program, test, 1, edits, {})];
+      const before = cpuMs();
+      const played = new Playthrough(program, test, 1, edits, {});
       await played.fromTheStart();
       const law = played.violation?.law;
       if (law !== undefined) return { failure: { token: tokenIn(test, { seed: 1, edits }), law }, timesMs };

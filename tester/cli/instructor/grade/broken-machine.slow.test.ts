@@ -76,7 +76,8 @@ test("no grades are given if the sandbox denies access that a run needs", async 
 
 test("if the control run's trace differs, grade-one tells its platform that there is no grade", async () => {
   change(at("inside.js"), (text) => `${text}\nMath.random = () => 0.5;`);
-  const [results, score] = [join(root, "results.json"), join(root, "score.json")];
+  const results = join(root, "results.json");
+  const score = join(root, "score.json");
   expectNoGrade(
     await command(
       "grade-one",

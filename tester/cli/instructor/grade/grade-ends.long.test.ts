@@ -76,7 +76,8 @@ function loseOne(out: string, draws: Stream): void {
 /** Kills each command at a different time, while staged files vanish and, in some rounds, the disk fills. */
 async function disturb(out: string, commands: readonly string[][], number: number): Promise<void> {
   const [draws, losses] = [0, 1].map((which) => randomness.stream("fate", number, which, 0));
-  const [fillsAtMs, leftBytes] = [draws.int(0, 2 * spanMs), draws.int(0, LEFT_BYTES_MAX)];
+  const fillsAtMs = draws.int(0, 2 * spanMs);
+  const leftBytes = draws.int(0, LEFT_BYTES_MAX);
   const fills = setTimeout(() => disk?.fill(leftBytes), fillsAtMs);
   const loses = setInterval(() => loseOne(out, losses), VANISH_EVERY_MS);
   const ends = commands.map((args) => gradings.end(draws.pick(SIGNALS), draws.int(0, spanMs), args, { env }));

@@ -39,7 +39,8 @@ test("a folder and a zip give the same output files and stdout", async () => {
     ...salt,
   );
   expect(two.stderr).toMatch(/^ada: 0 of \d+ points$/m);
-  const [a, b] = [readResult("one.json"), readResult("two.json")];
+  const a = readResult("one.json");
+  const b = readResult("two.json");
   expect(b.tests).toEqual(a.tests);
   expect(b.output).toContain("runs its own tester");
   expect(JSON.stringify(a)).not.toContain("spring");

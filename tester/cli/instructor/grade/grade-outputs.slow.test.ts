@@ -163,7 +163,8 @@ test.each([
 });
 
 test("an open entry has no points and no result file until the instructor sets its total", async () => {
-  const [download, graded] = [join(folder, "unclear"), join(folder, "unclear-grades")];
+  const download = join(folder, "unclear");
+  const graded = join(folder, "unclear-grades");
   mkdirSync(download);
   writeFileSync(join(download, "ada.rar"), "Rar!");
   const ended = await raftlab(["grade", download, "--out", graded, "--labs", "2a", "--format", "gradescope"]);

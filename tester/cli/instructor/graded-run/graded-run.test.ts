@@ -16,7 +16,8 @@ import { disagreement } from "./verdicts";
 
 const FILES = [{ name: "raft.ts", text: "export class Raft {}\n" }];
 const GRADE = gradeWith([labWith([testWith(), FAILED_TEST])], { submission: "ada" });
-const [PASSED, FAILED] = ["2a/initial-election/1", "2a/re-election/7"];
+const PASSED = "2a/initial-election/1";
+const FAILED = "2a/re-election/7";
 const kit = graderKit();
 
 let out: string;

@@ -31,7 +31,8 @@ function isRecorded(grade: Grade, name: TestName): boolean {
 /** Returns a test's recorded result in words, or undefined if it passed. */
 function recordOf(grade: Grade, name: TestName): string | undefined {
   const part = grade.labs.find(({ lab }) => lab === name.lab);
-  const [lab, title] = [`Lab ${name.lab.toUpperCase()}`, `${name.lab}/${name.scenario}`];
+  const lab = `Lab ${name.lab.toUpperCase()}`;
+  const title = `${name.lab}/${name.scenario}`;
   if (part === undefined) return `${lab} wasn't graded in this folder.`;
   if (part.status !== "graded") return `In the grading, no test of ${lab} counted. ${part.because ?? ""}`.trim();
   const test = testIn(grade, name);

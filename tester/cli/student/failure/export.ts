@@ -68,7 +68,8 @@ function chooseInstants(format: ExportFormat, { from, until }: ExportOptions): B
   if (format !== "svg" && (from ?? until) !== undefined) {
     throw new UsageError("--from and --until work only with --to svg.");
   }
-  const [fromUs, untilUs] = [instantIn("--from", from), instantIn("--until", until)];
+  const fromUs = instantIn("--from", from);
+  const untilUs = instantIn("--until", until);
   if ((fromUs ?? 0) >= (untilUs ?? Infinity))
     throw new UsageError("--until must be later than the start of the animation.");
   return { fromUs, untilUs };

@@ -14,7 +14,8 @@ export function otherStallsText(token: string): Shown {
 
 export function whyNoAnswer({ run, why }: NoAnswer): Shown {
   if (run === undefined) return line`No result: you stopped the command.`;
-  const [token, reason] = [shownLine(run.token), shownLine(run.reason ?? "")];
+  const token = shownLine(run.token);
+  const reason = shownLine(run.reason ?? "");
   if (why === "other stalls") return otherStallsText(run.token);
   if (why === "passed before" && run.verdict === "unknown")
     return line`${token} has no verdict with the old code. ${reason}`;
@@ -60,7 +61,8 @@ function sentenceFor({ answer, failed, now, shows, isSameCause, runs }: FixFindi
     case "unchanged":
       return line`${token} still breaks the same law: ${titleIn(failed)}.`;
     case "masked": {
-      const [other, law] = [shownLine(shows!.token), titleIn(shows!)];
+      const other = shownLine(shows!.token);
+      const law = titleIn(shows!);
       return isSameCause
         ? line`${state}, but ${other} has the same mistake, and breaks the same law: ${law}.`
         : line`${state}, but ${other} breaks a law: ${law}. The tester can't tell whether this is the same bug or another.`;

@@ -48,10 +48,8 @@ test("deterministically finds a smaller run that breaks the same law and replays
   expect(stdout).toContain(`raftlab replay ${json.smaller.token}`);
   expect(json.smaller.faults + json.smaller.commands).toBeLessThanOrEqual(1);
   expect((await runShrink(TOKEN, everyoneLeads)).json.smaller).toEqual(json.smaller);
-  const [one, other] = [
-    await traceOf(everyoneLeads, json.smaller.token),
-    await traceOf(everyoneLeads, json.smaller.token),
-  ];
+  const one = await traceOf(everyoneLeads, json.smaller.token);
+  const other = await traceOf(everyoneLeads, json.smaller.token);
   expect(one).toBe(other);
 });
 

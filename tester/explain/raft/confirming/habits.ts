@@ -24,7 +24,8 @@ export function withoutHabits(
 
 /** Returns, for each server, the event in which the newest command that it has applied first appeared. */
 function lastHealthyEvents(events: readonly TraceEvent[]): Map<NodeId, number> {
-  const [appeared, last] = [new Map<string, number>(), new Map<NodeId, number>()];
+  const appeared = new Map<string, number>();
+  const last = new Map<NodeId, number>();
   for (const event of events) {
     if (event.kind !== "start" && event.kind !== "apply") continue;
     const first = appeared.get(event.command) ?? event.n;

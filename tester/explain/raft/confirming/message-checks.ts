@@ -79,7 +79,8 @@ interface ReportedLogEnd extends LogEnd {
 }
 
 function candidaciesIn(readings: Readings): ReportedLogEnd[] {
-  const [states, accepted] = [new Map<NodeId, string>(), new Map<NodeId, number>()];
+  const states = new Map<NodeId, string>();
+  const accepted = new Map<NodeId, number>();
   const found = new Map<string, ReportedLogEnd>();
   for (const event of readings.events.filter((each) => "server" in each)) {
     const { server } = event;

@@ -21,7 +21,8 @@ export function successChecks({ events, messages, replies }: Readings): Check[] 
     if (request?.kind !== "append") continue;
     if (event.kind === "answer") answers.set(event.call, event);
     if (event.kind === "return") {
-      const [link, answer] = [`${event.server} ${event.from}`, answers.get(event.call)];
+      const link = `${event.server} ${event.from}`;
+      const answer = answers.get(event.call);
       if (answer && replies.read(answer).yes) accepted.set(link, { request, reply: answer.reply });
       else accepted.delete(link);
     }
@@ -43,7 +44,8 @@ function fieldsInUse(reply: string): string {
  * a term. A second vote in one term shows that it can't.
  */
 export function savedVoteChecks(readings: Readings): Check[] {
-  const [states, votes] = [new Map<NodeId, string>(), new Map<string, NodeId>()];
+  const states = new Map<NodeId, string>();
+  const votes = new Map<string, NodeId>();
   const checks: Check[] = [];
   for (const event of readings.events) {
     if (event.kind === "save") states.set(event.server, event.state);

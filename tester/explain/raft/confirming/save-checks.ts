@@ -60,8 +60,11 @@ class DiskHistory {
 
   private takeSave({ state, snapshot = this.snapshot }: EventOf<"save">): void {
     const { savedStates, evidence } = this.readings;
-    const [had, has, isNew] = [this.disk, savedStates.read(state), snapshot !== this.snapshot && snapshot !== ""];
-    [this.disk, this.snapshot] = [has, snapshot];
+    const had = this.disk;
+    const has = savedStates.read(state);
+    const isNew = snapshot !== this.snapshot && snapshot !== "";
+    this.disk = has;
+    this.snapshot = snapshot;
     // The tester doesn't see a student's service make a snapshot. Most services make one right after they apply an
     // entry.
     if (isNew) this.ends = evidence.endsOf(snapshot).length > 0 ? evidence.endsOf(snapshot) : [this.applied];

@@ -31,7 +31,8 @@ export function electionFacts(end: Ending): Fact[] {
 }
 
 function nobodyAsks(end: Ending): Fact[] {
-  const [timers, fired] = [end.eventsOf("arm").length, end.eventsOf("fire").length];
+  const timers = end.eventsOf("arm").length;
+  const fired = end.eventsOf("fire").length;
   const term = Math.max(0, ...end.up.map((server) => server.term));
   if (end.servers === 1 && timers > 0)
     return fact(

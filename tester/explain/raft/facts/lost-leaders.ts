@@ -57,7 +57,8 @@ function occasionOf(end: Ending, trigger: Trigger, term: number | undefined): st
 /** Describes a follower that entered a later term when one of its timers fired. */
 function describeChallenge(end: Ending, won: State, lost: State, { trigger }: Turn): Fact[] {
   if (trigger.kind !== "fire") return [];
-  const [leader, follower] = [`${end.name(won.server)}, leader of term ${won.term}`, end.name(lost.server)];
+  const leader = `${end.name(won.server)}, leader of term ${won.term}`;
+  const follower = end.name(lost.server);
   const sent = end.rpcs.filter(
     ({ send, isByLeader }) =>
       isByLeader && send.server === won.server && send.to === lost.server && send.atUs >= won.atUs && send.n < lost.n,

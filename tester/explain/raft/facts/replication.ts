@@ -28,7 +28,9 @@ export function replicationFacts(end: Ending): Fact[] {
   const owed = links.filter(({ follower, lately }) => lately.length > 0 || end.violation.servers.includes(follower.id));
   const first = (count: (end: Ending, link: FollowerCalls) => Fact[]): Fact[] =>
     owed.flatMap((link) => count(end, link)).slice(0, 1);
-  const [taking, unheard, refused] = [notTaken(end, leader), first(noMessages), first(refusals)];
+  const taking = notTaken(end, leader);
+  const unheard = first(noMessages);
+  const refused = first(refusals);
   const orElse = (facts: Fact[]): Fact[] => (facts.length > 0 ? facts : stillWaiting(end, leader, owed));
   if (!end.world.hasSuccesses) return orElse([...taking, ...unheard]);
   const sending = [...taking, ...unheard, ...refused, ...first(sameSnapshot)];
@@ -150,7 +152,8 @@ function notApplied(end: Ending, leader: Seen, links: readonly FollowerCalls[]):
   const index = end.servers === 1 ? (started.at(-1)?.index ?? 0) : end.world.reachedWith(heard);
   const isOwn = ({ request }: SeenCall): boolean =>
     request?.kind === "append" && request.entries[index - request.prevLogIndex - 1]?.term === leader.term;
-  const [name, applied] = [leader.name, appliedBy(leader)];
+  const name = leader.name;
+  const applied = appliedBy(leader);
   if (index <= applied) return [];
   if (end.servers === 1)
     return fact(
@@ -180,7 +183,9 @@ function notApplied(end: Ending, leader: Seen, links: readonly FollowerCalls[]):
  * Reports a leader that has applied entries but doesn't send them to a follower, or doesn't report them as committed.
  */
 function notOffered(end: Ending, { leader, follower, sent, lately }: FollowerCalls): Fact[] {
-  const [from, to, applied] = [leader.name, follower.name, appliedBy(leader)];
+  const from = leader.name;
+  const to = follower.name;
+  const applied = appliedBy(leader);
   if (lately.length < REPEATS_MIN) return [];
   // The leader has had no chance to report what it applied after its last request.
   const since = end.eventsOf("apply", leader.id, lately.at(-1)!.send.n).at(0);
@@ -211,7 +216,8 @@ function followerBehind(end: Ending, { follower, lately }: FollowerCalls): Fact[
   const accepted = lately.filter(
     ({ reply, delivery }) => reply?.yes === true && delivery!.incarnation === follower.incarnation,
   );
-  const [confirmed, sentCommit] = [highest(accepted, confirmedBy), highest(accepted, commitIn)];
+  const confirmed = highest(accepted, confirmedBy);
+  const sentCommit = highest(accepted, commitIn);
   if (accepted.length < REPEATS_MIN || !(Math.min(confirmed, sentCommit) > appliedBy(follower))) return [];
   return fact(
     "not-applied",
@@ -225,7 +231,8 @@ function followerBehind(end: Ending, { follower, lately }: FollowerCalls): Fact[
  * Names the server that is behind, if its messages don't show why. It relies only on `start` and on what was applied.
  */
 function stillWaiting(end: Ending, leader: Seen, links: readonly FollowerCalls[]): Fact[] {
-  const [name, applied] = [leader.name, appliedBy(leader)];
+  const name = leader.name;
+  const applied = appliedBy(leader);
   const own = acceptedBy(end, leader);
   const open = own.find((each) => each.index > applied && !end.isLate(each));
   const reply = end.last(leader.id, "return");

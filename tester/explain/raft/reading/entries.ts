@@ -108,7 +108,8 @@ function startedIn(items: readonly unknown[], names: ReadonlySet<string>, eviden
 /** Returns undefined if the item isn't an entry with this layout. */
 export function entryOf(item: unknown, shape: EntryShape): SeenEntry | undefined {
   if (typeof item !== "object" || item === null) return undefined;
-  const [own, value] = [valueAt(item, shape.term), commandOf(item, shape)];
+  const own = valueAt(item, shape.term);
+  const value = commandOf(item, shape);
   if (!isInteger(own) || own < 0) return undefined;
   return { term: own, command: value === undefined ? undefined : JSON.stringify(value) };
 }
@@ -130,7 +131,8 @@ export function isSupported(
   rows: readonly { first: number; entries: readonly SeenEntry[] }[],
   evidence: Evidence,
 ): boolean {
-  let [right, wrong] = [0, 0];
+  let right = 0;
+  let wrong = 0;
   for (const { first, entries } of rows) {
     for (const [i, { command }] of entries.entries()) {
       const index = command === undefined ? undefined : evidence.indexOf(parseJson(command));

@@ -166,7 +166,8 @@ export class Messages {
 
   /** Returns the log position in a request, with an index that counts from 1 and a term of at least 0. */
   private positionIn(root: unknown, shape: RequestShape): LogEnd | undefined {
-    const [index, term] = [integerAt(root, shape.index), integerAt(root, shape.indexTerm)];
+    const index = integerAt(root, shape.index);
+    const term = integerAt(root, shape.indexTerm);
     if (index === undefined || term === undefined) return undefined;
     const asSent = this.shift === 0 && term >= 0 ? undefined : `${shape.index} ${index}, ${shape.indexTerm} ${term}`;
     return { index: index + this.shift, term: Math.max(0, term), asSent };

@@ -37,13 +37,15 @@ test("after a pause, a one-way reply is matched to the right kind of request", (
     stage.answer(call, NOTHING);
   };
   stage.fire(0);
-  const [beat, first] = [send("beat", 1), send("store", 1)];
+  const beat = send("beat", 1);
+  const first = send("store", 1);
   receive(beat);
   stage.deliver(first);
   receive(send("stored", 0));
   stage.answer(first, NOTHING);
   stage.fire(0);
-  const [again, second] = [send("beat", 1), send("store", 1)];
+  const again = send("beat", 1);
+  const second = send("store", 1);
   stage.record({ kind: "pause", server: 1 });
   stage.deliver(again);
   stage.deliver(second);

@@ -71,7 +71,8 @@ class Prover {
     const before = this.returned.get(`${server} ${to}`);
     if (before === undefined) return;
     this.returned.delete(`${server} ${to}`);
-    const [last, next] = [this.requestOf(before), this.requestOf(call)];
+    const last = this.requestOf(before);
+    const next = this.requestOf(call);
     const isSameTerm = last?.kind === "append" && next?.kind === "append" && next.term === last.term;
     if (isSameTerm && next.prevLogIndex < last.prevLogIndex) this.isYes.set(before, false);
   }

@@ -69,7 +69,8 @@ export class Replies {
       if (!request) return [];
       const { server, call, reply, n } = event;
       const { term, termBefore } = evidence.at(n);
-      const [scalars, isYes] = [this.scalarsOf(reply), verdicts.get(call)];
+      const scalars = this.scalarsOf(reply);
+      const isYes = verdicts.get(call);
       const asked = { requestTerm: request.term, end: endOf(request), candidate: candidateOf(request) };
       return [{ call, server, scalars, isYes, term, termBefore, ...asked }];
     });

@@ -180,7 +180,8 @@ export class SavedStates {
 
   constructor(saves: readonly EventOf<"save">[], evidence: Evidence) {
     const samples = (this.samples = samplesOf(saves, evidence));
-    const [term, found] = [termPathOf(samples), entriesIn(samples, evidence)];
+    const term = termPathOf(samples);
+    const found = entriesIn(samples, evidence);
     const log = found && logShapeOf(samples, term, found);
     const isFound = term !== undefined && (log !== undefined || !evidence.hasCommands);
     const rows = log === undefined ? [] : samples.flatMap(({ root }) => logIn(root, log) ?? []);

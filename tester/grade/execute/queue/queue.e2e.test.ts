@@ -98,7 +98,9 @@ beforeAll(() => {
   candidate = candidateOf("ada", folder, join(folder, "staged"));
 });
 beforeEach(async () => {
-  [printed, cleanups, port] = [[], [], await freePort()];
+  printed = [];
+  cleanups = [];
+  port = await freePort();
   if (HAS_REDIS) server = await startRedis(port, undefined, PASSWORD);
 });
 afterEach(async () => {

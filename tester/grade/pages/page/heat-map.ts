@@ -111,7 +111,8 @@ export class HeatMap {
 
   private point(event: MouseEvent, how: "hover" | "choose"): void {
     const { left, top } = this.viewport.getBoundingClientRect();
-    const [x, y] = [event.clientX - left - this.viewport.clientLeft, event.clientY - top - this.viewport.clientTop];
+    const x = event.clientX - left - this.viewport.clientLeft;
+    const y = event.clientY - top - this.viewport.clientTop;
     // Ignore the pointer over the labels, which stay in place and hide the cells that scroll under them.
     if (x < this.grid.leftPx || y < this.grid.topPx) return;
     const cell = cellAt(this.grid, x + this.viewport.scrollLeft, y + this.viewport.scrollTop);

@@ -64,7 +64,8 @@ export class HeatPainter {
   private fit({ widthPx, heightPx }: Box): void {
     const { canvas, context } = this;
     const scale = devicePixelRatio;
-    const [width, height] = [Math.round(widthPx * scale), Math.round(heightPx * scale)];
+    const width = Math.round(widthPx * scale);
+    const height = Math.round(heightPx * scale);
     if (canvas.width !== width) canvas.width = width;
     if (canvas.height !== height) canvas.height = height;
     canvas.style.width = `${widthPx}px`;
@@ -88,7 +89,8 @@ export class HeatPainter {
       }
     }
     if (chosen === undefined) return;
-    const [xPx, yPx] = [leftPx + chosen.column * widthPx - view.xPx, topPx + chosen.row * heightPx - view.yPx];
+    const xPx = leftPx + chosen.column * widthPx - view.xPx;
+    const yPx = topPx + chosen.row * heightPx - view.yPx;
     context.strokeStyle = this.page.focus;
     context.lineWidth = 1;
     context.strokeRect(leftPx, yPx, view.widthPx, heightPx);
@@ -102,8 +104,10 @@ export class HeatPainter {
     const { paper, ink } = this.colours.get(mark)!;
 
     // Round to whole pixels to avoid seams. Leave a gap between cells if they are large enough.
-    const [left, top] = [Math.round(xPx), Math.round(yPx)];
-    const [gapX, gapY] = [widthPx > 4 ? 1 : 0, heightPx > 4 ? 1 : 0];
+    const left = Math.round(xPx);
+    const top = Math.round(yPx);
+    const gapX = widthPx > 4 ? 1 : 0;
+    const gapY = heightPx > 4 ? 1 : 0;
     context.fillStyle = paper;
     context.fillRect(left, top, Math.round(xPx + widthPx) - left - gapX, Math.round(yPx + heightPx) - top - gapY);
     if (Math.min(widthPx, heightPx) < LEGIBLE_PX || mark === "p") return;
@@ -183,7 +187,8 @@ export class HeatPainter {
     const isolated = (part: string) => `\u2068${part}\u2069`;
     if (this.context.measureText(text).width <= roomPx) return isolated(text);
     const letters = [...text];
-    let [low, high] = [0, letters.length];
+    let low = 0;
+    let high = letters.length;
     while (low < high) {
       const middle = Math.ceil((low + high) / 2);
       const fits = this.context.measureText(`${letters.slice(0, middle).join("")}…`).width <= roomPx;

@@ -68,7 +68,8 @@ function settleUnsupported(grades: readonly Grade[]): string[] {
   const affected = grades.map(unsupportedLabs).filter((labs) => labs.length > 0);
   if (affected.length === 0) return [];
   const labs = [...new Set(affected.flat())].sort();
-  const [names, them] = [escape(listed(labs)), labs.length === 1 ? "it" : "them"];
+  const names = escape(listed(labs));
+  const them = labs.length === 1 ? "it" : "them";
   return [
     `<b>Decide about ${labs.length === 1 ? "Lab" : "Labs"} ${names}.</b> raftlab can’t test ${them} in ${counted(affected.length, "submission")}. ${UNSUPPORTED_ADVICE}`,
   ];

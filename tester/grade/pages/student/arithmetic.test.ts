@@ -84,7 +84,8 @@ test("the sample is valid, and has every step of the sum", () => {
 
 test("the numbers on a page add up to the total in its heading and in grades.csv", () => {
   for (const grade of GRADES) {
-    const [lines, { points, of }] = [linesOf(grade), csvRowOf(grade)];
+    const lines = linesOf(grade);
+    const { points, of } = csvRowOf(grade);
     expect(totalOn(lines)).toBeCloseTo(Number(points), 6);
     expect(lines[0]).toBe(`ada: ${points} of ${of} points`);
   }

@@ -30,7 +30,8 @@ export function explainTests(
 ): { anchor: string; heading: string; body: string[] } {
   const shown = easiestToStudy(tests, options);
   const others = tests.filter((test) => test !== shown);
-  const [anchor, parts] = [testAnchor(lab.lab, shown), testParts(lab, shown, options)];
+  const anchor = testAnchor(lab.lab, shown);
+  const parts = testParts(lab, shown, options);
   if (others.length === 0) return { anchor, heading: testHeading(lab, shown), body: parts };
   const body = [
     `<p>For example: <b>${escape(shown.title)}</b> ${faint(`${lab.lab}/${shown.scenario}`)}</p>`,

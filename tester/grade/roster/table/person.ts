@@ -97,7 +97,8 @@ export function personIn(table: Table, row: Row): Person | undefined {
       .map((column) => handleIn(table, row, column))
       .filter(Boolean);
   const name = nameIn(table, row);
-  const [ids, logins] = [all("id"), all("login")];
+  const ids = all("id");
+  const logins = all("login");
   const handles = [...ids, ...logins];
   if (name === "" ? handles.length === 0 : NOBODY.test(name)) return undefined;
   const canvasId = canvasIdIn(table, row);

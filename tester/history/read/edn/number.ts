@@ -56,7 +56,8 @@ function spellFraction(token: string): string | undefined {
   const parts = FRACTION.exec(token);
   if (parts === null || token.length > DIGITS_MOST) return undefined;
   const [, sign, above, below] = parts;
-  const [over, under] = [BigInt(above), BigInt(below)];
+  const over = BigInt(above);
+  const under = BigInt(below);
   if (under === 0n) return undefined;
   const common = greatestCommon(over, under);
   const spelled = String(over / common);

@@ -47,7 +47,8 @@ let calls = 100;
 
 /** A server replies to a request, and the reply arrives. */
 function answers(server: number, reply: unknown): TimedEventData[] {
-  const [call, to] = [++calls, (server + 1) % 3];
+  const call = ++calls;
+  const to = (server + 1) % 3;
   return [
     { kind: "send", server: to, to: server, call, method: "Raft.x", args: "null" },
     { kind: "deliver", server, from: to, call, copy: 0 },
@@ -74,7 +75,7 @@ describe("a term sent just before a crash", () => {
   });
 
   test("may be lost if the reply was dropped, had no term or had a different term", () => {
-    const [lost] = [answers(2, { era: 5 }).slice(0, -1)];
+    const lost = answers(2, { era: 5 }).slice(0, -1);
     expect(lives(...before, ...lost, ...after)).toBeUndefined();
     expect(lives(...before, ...answers(2, null), ...after)).toBeUndefined();
     expect(lives(...before, ...answers(2, { era: 4 }), ...after)).toBeUndefined();

@@ -31,7 +31,8 @@ export class LaneHeads {
   }
 
   private toggle(node: NodeId): HTMLElement {
-    const [name, isShown] = [this.run.film.name(node), !this.view.filter.hidden.has(node)];
+    const name = this.run.film.name(node);
+    const isShown = !this.view.filter.hidden.has(node);
     const made = button(name, () => this.onToggle(node));
     made.ariaPressed = String(isShown);
     made.title = `${isShown ? "Hide" : "Show"} ${name}`;

@@ -6,7 +6,8 @@ import type { Segment, View } from "./view";
 const REACH_PX = 9;
 
 function distance(x: number, y: number, { x1, y1, x2, y2 }: Segment): number {
-  const [dx, dy] = [x2 - x1, y2 - y1];
+  const dx = x2 - x1;
+  const dy = y2 - y1;
   const along = Math.max(0, Math.min(1, ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1)));
   return Math.hypot(x - (x1 + along * dx), y - (y1 + along * dy));
 }

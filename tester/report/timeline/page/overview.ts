@@ -35,7 +35,8 @@ export class Overview {
 
   draw(place: number): void {
     const { canvas, pen, view, run } = this;
-    const [wide, high] = [canvas.clientWidth, canvas.clientHeight];
+    const wide = canvas.clientWidth;
+    const high = canvas.clientHeight;
     // The minimap is hidden on a phone.
     if (wide === 0 || high === 0) return;
     this.still ??= this.drawBackground(wide, high);
@@ -71,7 +72,8 @@ export class Overview {
     const { places, values } = run.film.states.spans[node];
     const y = (place: number) => view.contentY(run.turnOf[place]) * scale;
     values.forEach((state, i) => {
-      const [top, end] = [y(places[i]), y(places[i + 1] ?? run.events.length - 1)];
+      const top = y(places[i]);
+      const end = y(places[i + 1] ?? run.events.length - 1);
       if (state.isCut || state.isPaused) {
         pen.fillStyle = colours.shade;
         pen.fillRect(left, top, column, end - top);

@@ -145,7 +145,8 @@ export class Painter {
   private operation({ node, fromTurn, toTurn, isOpen, column }: TimelineSpan): void {
     const { view } = this;
     const x = view.x(node);
-    const [from, to] = [view.y(fromTurn), view.y(toTurn)];
+    const from = view.y(fromTurn);
+    const to = view.y(toTurn);
     if (x === undefined || to < -20 || from > view.heightPx + 20) return;
     const top = Math.max(from, -10);
     const high = Math.max(2, Math.min(to, view.heightPx + 10) - top);
@@ -170,7 +171,8 @@ export class Painter {
     pen.strokeStyle = colours.faint;
     pen.lineWidth = 1;
     for (const { node, label } of earlier.sort((a, b) => a.node - b.node)) {
-      const [x, text] = [view.x(node), fitting(label, OPERATION_PX)];
+      const x = view.x(node);
+      const text = fitting(label, OPERATION_PX);
       if (x === undefined || text === "") continue;
       const width = pen.measureText(text).width + 8;
       const left = view.keptInView(x, x - width / 2, width);
@@ -210,7 +212,8 @@ export class Painter {
       pen.fillStyle = colours.faint;
       pen.font = FONT;
       pen.fillText((atUs / 1_000_000).toFixed(4), GUTTER_PX - 14, y);
-      [lastY, lastUs] = [y, atUs];
+      lastY = y;
+      lastUs = atUs;
     }
     pen.textAlign = "left";
   }

@@ -65,7 +65,8 @@ export class Periods {
   /** Shades a period across all lanes. Its text stays in the visible part. */
   private band(top: number, bottom: number, texts: readonly string[], space: FreeSpace): void {
     const { view } = this;
-    const [left, width] = [GUTTER_PX - 8, view.widthPx - GUTTER_PX + 8];
+    const left = GUTTER_PX - 8;
+    const width = view.widthPx - GUTTER_PX + 8;
     pen.globalAlpha = 0.75;
     pen.fillStyle = colours.panel;
     pen.fillRect(left, top, width, bottom - top);
@@ -73,7 +74,8 @@ export class Periods {
     pen.strokeStyle = colours.faint;
     pen.lineWidth = 1;
     for (const y of [top, bottom]) line(left, y, left + width, y);
-    const [from, to] = [Math.max(top, 0), Math.min(bottom, view.heightPx)];
+    const from = Math.max(top, 0);
+    const to = Math.min(bottom, view.heightPx);
     texts.forEach((whole, i) => {
       pen.font = i === 0 ? `bold ${FONT}` : SMALL_FONT;
       const text = fitting(whole, width - 20);

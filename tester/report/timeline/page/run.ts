@@ -93,7 +93,8 @@ export class PageRun {
   }
 
   private lookAt(place: number): string {
-    const [event, message] = [this.events[place], this.messageAt(place)];
+    const event = this.events[place];
+    const message = this.messageAt(place);
     if (message !== undefined) return `${event.kind} ${message.from} ${message.to} ${this.label(message)}`;
     // Prints that differ only in a time or a counter are alike.
     if (event.kind === "log") return event.text.replace(/\d+/g, "");
@@ -169,7 +170,8 @@ export class PageRun {
     const spans = new Map<number, TimelineSpan>();
     this.events.forEach((event, place) => {
       if (event.kind === "invoke") {
-        const [fromTurn, toTurn] = [this.turnOf[place], this.turns.length - 1];
+        const fromTurn = this.turnOf[place];
+        const toTurn = this.turns.length - 1;
         spans.set(event.operation, { node: event.server, fromTurn, toTurn, isOpen: true, label: formatCall(event) });
       } else if (event.kind === "ok") {
         const made = spans.get(event.operation);

@@ -123,7 +123,8 @@ export class View {
   get sections(): { name: string; nodes: NodeId[] }[] {
     const sections: View["sections"] = [];
     for (const node of this.lanes) {
-      const [name, last] = [this.run.sectionOf(node), sections.at(-1)];
+      const name = this.run.sectionOf(node);
+      const last = sections.at(-1);
       if (last?.name === name) last.nodes.push(node);
       else sections.push({ name, nodes: [node] });
     }
@@ -158,7 +159,8 @@ export class View {
 
   /** Returns the line from the start of a message to its end, or undefined if either has no lane. */
   segmentOf(message: DrawnMessage): Segment | undefined {
-    const [x1, x2] = [this.x(message.from), this.x(message.to)];
+    const x1 = this.x(message.from);
+    const x2 = this.x(message.to);
     if (x1 === undefined || x2 === undefined) return undefined;
     const [y1, y2] = this.run.turnsOf(message).map((turn) => this.y(turn));
     return { x1, y1, x2, y2 };

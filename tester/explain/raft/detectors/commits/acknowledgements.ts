@@ -81,7 +81,8 @@ export function claimsIn(world: World): Claim[] {
     const heard = at.kind === "answer" ? returned.get(at.call) : undefined;
     if (at.kind !== "answer" || heard === undefined) return [];
     const request = world.requestOf(at);
-    const [sent, { yes, upTo }] = [endOf(request), world.replyOf(at)];
+    const sent = endOf(request);
+    const { yes, upTo } = world.replyOf(at);
     if (request === undefined || sent === undefined || upTo === undefined || upTo <= sent || yes === false) return [];
     return [{ at, heard, term: request.term, upTo, sent }];
   });

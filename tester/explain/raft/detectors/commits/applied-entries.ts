@@ -88,7 +88,8 @@ export class AppliedEntries extends Detector {
     // Don't check the first index applied after a restart, because it depends on the snapshot.
     if (index === applied + 1 || (applied === 0 && incarnation > 1)) return;
     const what = `applies index ${index} ${applied === 0 ? "first" : index === applied ? "twice" : `right after index ${applied}`}`;
-    const [since, install] = [this.appliedAt.get(id) ?? bootAt, this.installs.get(id)];
+    const since = this.appliedAt.get(id) ?? bootAt;
+    const install = this.installs.get(id);
     const isRewound = install !== undefined && install.n > since && install.index === index - 1 && index <= applied;
     const after = isRewound ? `, after it received an old snapshot up to index ${install.index}` : "";
     this.blame("applied-once-in-order", apply, what + after, { index, ranAt: [n, since] });

@@ -52,7 +52,11 @@ export class CommitKnowledge {
       this.hasHeardCommit = true;
       return this.raise(request.lastIncludedIndex);
     }
-    if (request.term > this.term) [this.term, this.matched, this.leaderCommit] = [request.term, 0, 0];
+    if (request.term > this.term) {
+      this.term = request.term;
+      this.matched = 0;
+      this.leaderCommit = 0;
+    }
     this.lacking = undefined;
     if (request.kind === "heartbeat") return this.hearCommit(request.leaderCommit);
     if (!isMerged && isSettled(now, send.call) && this.lacksPrevious(now.disk, request)) {

@@ -21,7 +21,8 @@ export class LogAfterAppend extends Detector {
     const { turn, now, before } = scene;
     const append = answeredAppendIn(scene);
     if (append === undefined || this.successes.lagging.has(now.id) || !isSettledAround(now, append.call)) return;
-    const [had, has] = [before.disk, now.disk];
+    const had = before.disk;
+    const has = now.disk;
     if (had === undefined || has === undefined) return;
     const { yes } = append;
     if (yes === false) this.checkRefusal(append, had, has);
@@ -44,7 +45,9 @@ export class LogAfterAppend extends Detector {
 
   private checkLength(append: Answered<AppendRequest>, had: SavedState, has: SavedState): void {
     const { prevLogIndex: prev, entries } = append.request;
-    const [end, oldEnd, newEnd] = [prev + entries.length, lastIndex(had), lastIndex(has)];
+    const end = prev + entries.length;
+    const oldEnd = lastIndex(had);
+    const newEnd = lastIndex(has);
     const from = this.name(append.answer.to);
     const conflict = entries.findIndex(({ term }, i) => (savedEntry(had, prev + 1 + i)?.term ?? term) !== term);
     if (conflict >= 0 && newEnd > end && oldEnd > end) {

@@ -39,7 +39,8 @@ export class SavedCommands extends Detector {
     const indices = new Map<string, number>();
     for (const [i, { term, command }] of entries.entries()) {
       if (command === undefined || world.timesStarted(command) !== 1) continue;
-      const [first, index] = [indices.get(`${term} ${command}`), base + 1 + i];
+      const first = indices.get(`${term} ${command}`);
+      const index = base + 1 + i;
       indices.set(`${term} ${command}`, index);
       if (first === undefined) continue;
       return this.blame(

@@ -37,7 +37,8 @@ export class SavedBeforeAnswered extends Detector {
   }
 
   private checkSnapshot(answer: EventOf<"answer">, call: SeenCall, request: InstallRequest, now: Seen): void {
-    const [disk, index] = [now.disk!, request.lastIncludedIndex];
+    const disk = now.disk!;
+    const index = request.lastIncludedIndex;
     const isOld = (call.delivery?.before.term ?? 0) > request.term;
     if (isOld || lastIndex(disk) >= index || now.applied < index) return;
     this.blame(

@@ -27,7 +27,9 @@ export class InstalledSnapshots extends Detector {
 
   override end({ now, before, call, received, turn }: Scene): void {
     if (turn.isCut || received?.kind !== "install") return;
-    const [had, has, save] = [before.disk, now.disk, firstIn(turn, "save")];
+    const had = before.disk;
+    const has = now.disk;
+    const save = firstIn(turn, "save");
     if (had === undefined || has === undefined || save === undefined || before.term > received.term) return;
     if (hasEntries(call!.send)) return;
     this.check({ save, had, has }, received, now);

@@ -17,7 +17,8 @@ export class SavedSnapshots extends Detector {
 
   protected override onSave(save: EventOf<"save">, has: SavedState, scene: Scene): void {
     const { now, world } = scene;
-    const [had, index] = [now.disk, has.base];
+    const had = now.disk;
+    const index = has.base;
     if (had === undefined) return;
     const covers = world.snapshotEnds.get(save.snapshot);
     const ranAt = [now.snapshotAt ?? save.n];

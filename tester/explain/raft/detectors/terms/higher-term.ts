@@ -56,7 +56,8 @@ export class HigherTerm extends Detector {
   }
 
   protected override onAnswer({ request, yes }: Answered, { now }: Scene): void {
-    const [vote, own] = [this.unasked.get(now.id), ownEnd(now)];
+    const vote = this.unasked.get(now.id);
+    const own = ownEnd(now);
     if (vote === undefined || request.kind !== "vote" || yes !== false) return;
     const { at, term, votedFor, what } = vote;
     if (request.term !== term || now.disk?.term !== term || now.disk.votedFor !== votedFor) return;

@@ -59,7 +59,8 @@ export class ReportedTerm extends Detector {
   /** Detects a server that, while handling a message, reports or enters a term that no message contained. */
   private checkOrigin({ turn, now, before, world, call }: Scene): void {
     const heard = this.heard.get(now.id) ?? 0;
-    const [answer, state] = [firstIn(turn, "answer"), firstIn(turn, "state")];
+    const answer = firstIn(turn, "answer");
+    const state = firstIn(turn, "state");
     const replyTerm =
       answer === undefined || world.calls.get(answer.call)?.isProbe ? 0 : (world.replyOf(answer).term ?? 0);
     if (replyTerm > Math.max(now.term, heard))
