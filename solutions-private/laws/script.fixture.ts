@@ -8,10 +8,11 @@ import { IndexedRun, type RunView } from "../../tester/laws/goals/run-view";
 import { judge, type Law } from "../../tester/laws/law";
 import type { TimedEventData } from "../../tester/laws/made-trace.fixture";
 
-/** The only server of each group, and the clients. */
+// The only server of each group.
 export const STORE = 0;
 export const G1 = 1;
 export const G2 = 2;
+// The clients.
 export const C0 = 3;
 export const C1 = 4;
 export const C2 = 5;

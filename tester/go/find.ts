@@ -13,9 +13,11 @@ import { KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";
 
 export const RAFT_FILE = GO.entryFile;
 
-/** Limits on the search for raft.go: its depth, the folders searched, and the packages compared. */
+/** How many folders deep the search for raft.go goes. */
 const DEPTH_MAX = 6;
+/** After this many folders, the search enters only the likely ones. */
 const FOLDERS_MAX = 1_000;
+/** The most packages that the search compares, and the most other files that it reads in each. */
 const COMPARED_MAX = 20;
 
 /**

@@ -15,8 +15,9 @@ import { headerOf } from "./header";
 import { API_FOLDER, importedBy, isCourseFile } from "./packages";
 import { takeGo } from "./take";
 
-/** The package's name, and its folder in a bundle. */
+/** The package's name. */
 const PACKAGE = "raft";
+/** The package's folder in a bundle. */
 const BUNDLED = "replica";
 
 /** Reads the Raft at `path`, which is a .go file or the package's folder. @throws UsageError */

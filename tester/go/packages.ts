@@ -19,8 +19,9 @@ export const TESTER_FOLDER = "tester1";
 /** The folder names of package raft: the one used since 2025, then the earlier one. */
 export const RAFT_FOLDERS: readonly string[] = ["raft1", "raft"];
 
-/** The folder of Lab 3's package, and the other name that older skeletons give to the package in it. */
+/** The folder of Lab 3's package. */
 export const KV_FOLDER = "kvraft";
+/** The name that older skeletons give to Lab 3's package. */
 export const OLDER_KV_PACKAGE = "raftkv";
 
 /** The folders, other than Raft's, in which students write code in the editions since 2025. */

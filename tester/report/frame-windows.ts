@@ -6,8 +6,9 @@ import type { Site } from "../explain/locate/site";
 const LINES_MAX = 19;
 /** A window with fewer lines says too little, unless its function is shorter still. */
 const LINES_MIN = 3;
-/** The share of a suspect's weight that reaches the next line, and the share that a line without code keeps. */
+/** The share of a suspect's weight that reaches the next line. */
 const NEIGHBOR_SHARE = 0.65;
+/** The share of its weight that a line without code keeps. */
 const EMPTY_SHARE = 0.3;
 const FRAMES_MAX = 3;
 

@@ -8,12 +8,13 @@
 /** The CPU limit per run. Each audit and each walk counts as a separate run. */
 export const RUN_CPU_LIMIT_MS = 5_000;
 /**
- * A run gets that limit again for each so many events, a few times over. So a run that keeps doing work ends at a
- * budget or a deadline, at the same event on every machine. A save or a request counts as one more event for each
- * `BYTES_AN_EVENT`.
+ * A run gets that limit again each time that it handles this many events. So a run that keeps doing work ends at a
+ * budget or a deadline, at the same event on every machine.
  */
 export const EXTENSION_EVENTS = 25_000;
+/** How many times the limit can be extended. */
 export const EXTENSIONS_MAX = 5;
+/** In a save or a request, this many bytes count as one more event. */
 export const BYTES_AN_EVENT = 2_000;
 export const MEMORY_LIMIT_MB = 1_024;
 /**

@@ -3,8 +3,9 @@ import { restartAll } from "../../shared/cluster-steps";
 import { increment } from "../../shared/counter/steps";
 import { layerRestores, MAX_RAFT_STATE, restoredServerServes, smallStateAtRest } from "../../shared/replicated/index";
 
-/** MIT's test has the same number of increments, and allows the same multiple of `maxRaftState`. */
+/** MIT's test has the same number of increments. */
 const INCREMENTS = 100;
+/** MIT's test allows the same multiple of `maxRaftState`. */
 const SLACK = 2;
 
 /**

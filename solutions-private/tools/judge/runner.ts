@@ -11,12 +11,13 @@ interface MutantRun {
   testFilter?: string[];
 }
 
-/** Stryker's codes for the result of a test. */
+// Stryker's codes for the result of a test.
 const PASSED = 0;
 const FAILED = 1;
 
-/** A mutant counts as an infinite loop if a test does this many times its usual work, plus a fixed allowance. */
+/** A mutant counts as an infinite loop if a test does this many times its usual work, plus `WORK_ALLOWANCE`. */
 const WORK_FACTOR = 20;
+/** The extra work that any test may do, however little it usually does. */
 const WORK_ALLOWANCE = 2_000_000;
 
 export class Runner {

@@ -32,8 +32,9 @@ const SHARES = {
 };
 
 const WEIGHT_MIN = 0.002;
-/** The extra weight of code that has just run for the first time. It halves after this many new paths. */
+/** The extra weight of code that has just run for the first time. */
 const NOVELTY = 4;
+/** `NOVELTY` halves after this many new paths. */
 const NOVELTY_PATHS = 3;
 /** A change of the state is more often wrong, or lacks a neighbor, than another step. */
 const CHANGE_WEIGHT = 1.6;

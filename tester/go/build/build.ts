@@ -35,11 +35,9 @@ import { compiledPackages, GO_INSIDE, isOnLinux, isStandard, toolchain, type Too
 /** A module needs no source map, because Go's runtime tracks line numbers itself. */
 const NO_MAP = '{"version":3,"sources":[],"names":[],"mappings":""}';
 
-/**
- * Since Go 1.23, a timer's channel never holds a stale value. Go 1.27 removes the setting that restores the old
- * behavior.
- */
+/** Since Go 1.23, a timer's channel never holds a stale value. */
 const FRESH_TIMERS = 23;
+/** Go 1.27 removes the setting that restores the old timers. */
 const ONLY_FRESH_TIMERS = 27;
 
 /** Probes are generic functions. Go 1.21 has those, and is the last version in which older code keeps its meaning. */

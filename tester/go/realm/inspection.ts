@@ -41,17 +41,19 @@ interface Places {
   pointers: [at: number, target: number][];
 }
 
-/** The maximum reported lengths of a string, a list (in a field or an entry), and the log. */
+/** The maximum reported length of a string. */
 const TEXT_MAX = 120;
+/** The maximum reported length of a list in a field or an entry. */
 const ITEMS_MAX = 64;
+/** The maximum reported length of the log. */
 const ENTRIES_MAX = 100_000;
 
 /**
- * The inspection's budget, which keeps it much cheaper than the run: the number of values that it may read initially,
- * and the number added per event. When the budget runs out, the inspection skips events, and reports the accumulated
- * changes later.
+ * The number of values that the inspection may read initially. This budget keeps it much cheaper than the run. When the
+ * budget runs out, the inspection skips events, and reports the accumulated changes later.
  */
 const VALUES_AT_FIRST = 20_000;
+/** The number of values that each event adds to the budget. */
 const VALUES_AN_EVENT = 80;
 
 /**

@@ -6,7 +6,7 @@ import type { GoProbe } from "./program";
 import { valueText } from "./values";
 import { Waits } from "./waits";
 
-/** The kinds of note, in the same order as in inside/probe/probe.go. */
+// The kinds of note, in the same order as in inside/probe/probe.go.
 const RAN = 0;
 const READ = 1;
 const WAIT = 2;

@@ -8,8 +8,9 @@ import type { Instance } from "./instances";
 import { LEAKED_MIN, leaksIn } from "./leaks";
 import { DUMP, EFFECTS, WAKE, type RawEffect } from "./protocol";
 
-/** The clock jumps ahead this often and this far, so that goroutines that only wait for a timeout can end. */
+/** The clock jumps ahead this many times, so that goroutines that only wait for a timeout can end. */
 const JUMPS = 3;
+/** The length of each jump. */
 const JUMP_NS = 600e9;
 
 /** A goroutine that still sleeps or selects after this many more jumps is taken to do so forever. */

@@ -2,8 +2,9 @@
 import { THROWN_TEXT_MAX } from "../../engine/realm/wire";
 import type { Effect, ThrownHow } from "../../engine/realm/mailbox";
 
-/** The maximum number of frames per goroutine, and of lines in a deadlock report. */
+/** The maximum number of stack frames per goroutine. */
 const FRAMES_MAX = 10;
+/** The maximum number of lines in a deadlock report. */
 const LINES_MAX = 40;
 
 export interface Goroutine {

@@ -18,12 +18,11 @@ const TEXT_MAX = 60;
 
 const WORD_BYTES = 8;
 
-/**
- * Where the runtime's description of a type has its kind, and the kinds that are shown inside an interface
- * (`reflect.Kind`).
- */
+/** The offset of the byte that holds the kind, in the runtime's description of a type. */
 const KIND_AT = 23;
+/** The bits of that byte that hold the kind. */
 const KIND_MASK = 31;
+/** The kinds (`reflect.Kind`) that are shown inside an interface. */
 const HELD: Readonly<Record<number, ValueShape | undefined>> = {
   1: { kind: "bool", size: 1 },
   2: { kind: "int", size: 8 },

@@ -29,8 +29,9 @@ export type { SubmittedFile } from "../../submission/taken";
 const STRAYS_MAX = 20;
 /** The maximum number of text files that are searched for code. */
 const TEXTS_MAX = 20;
-/** Limits on the archives inside one submission: how many are opened, and how many may enclose each other. */
+/** How many archives inside one submission are opened. */
 const ARCHIVES_MAX = 8;
+/** How many archives may enclose each other. */
 const NESTING_MAX = 2;
 /** Matches names that mark the top folder of a repository. */
 export const IN_REPOSITORY = /^(\.git.*|makefile|package\.json|starter)$/i;

@@ -16,9 +16,11 @@ import { courseSettings } from "../settings";
 import { gradeClass, type GradeOptions } from "./grade-class";
 import { mergeFolders } from "./merge-folders";
 
-/** The two tests have 3 and 2 points. With their weight, they count so little that a rounded total can't be scaled. */
+/** The two tests have 3 and 2 points. */
 const POINTS = 5;
+/** The weight of their lab part. */
 const WEIGHT = 5;
+/** With that weight, the tests count so little that a rounded total can't be scaled. */
 const WORTH = 0.25;
 const DUE_DAY = 11;
 const OPTIONS = {

@@ -101,10 +101,8 @@ function isNo(text: string): boolean {
   return NO.has(text.toLowerCase());
 }
 
-/**
- * Moodle removes all tags when it exports a comment, so plain words mark the sheet. Changing them would leave old
- * sheets behind.
- */
+// Moodle removes all tags when it exports a comment, so plain words mark the start and the end of the sheet.
+// Changing them would leave old sheets behind.
 const START = "Score sheet:";
 const END = "(End of the score sheet)";
 

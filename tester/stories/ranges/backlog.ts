@@ -1,8 +1,9 @@
 /** Checks the longest term and the longest backlog that the handouts promise. */
 import { goal, HEARTBEAT_MS, type NodeId, type Stage, type Story } from "../kit";
 
-/** The commands or operations of one term. A follower misses the last `MISSED` of them. */
+/** The number of commands or operations in one term. */
 const COMMANDS = 1_000;
+/** A follower misses this many of the term's last commands. */
 const MISSED = 600;
 
 /** Saving or sending the whole log at each change takes quadratic time, so the commands stop at this many bytes. */
