@@ -44,8 +44,8 @@ async function olderKit(scratch: string): Promise<string> {
   const kit = join(scratch, BEFORE);
   await finished(["git", "clone", "--quiet", "--no-checkout", kitRoot(), kit], scratch, /^$/);
   await finished(["git", "checkout", "--quiet", "--detach", BEFORE], kit, /^$/);
+  await finished(["make", "build"], kit);
   await finished(["make", "test-2a"], kit, /Lab 2A: (about )?\d+ of 100 points/);
-  await finished([process.execPath, "tester/build/install.cjs", "rest"], kit);
   return kit;
 }
 
