@@ -34,11 +34,24 @@ export type Finding = z.infer<typeof findingSchema>;
 
 export type Findings = Partial<Record<ErrorName, Finding>>;
 
-const evidenceSchema = z.strictObject({
-  format: z.literal("raftlab/trust/1"),
+const checkoutSchema = z.strictObject({ commit: z.string(), hasChanges: z.boolean() });
+
+/** A commit, and whether the files had uncommitted changes. */
+export type Checkout = z.infer<typeof checkoutSchema>;
+
+const originSchema = z.strictObject({
   /** A prefix of the kit's hash. */
   kit: z.string(),
+  /** Null if the kit was measured without git. Evidence from earlier releases lacks this field. */
+  checkout: checkoutSchema.nullish(),
   day: z.string(),
+});
+
+/** What was measured, and when. */
+export type Origin = z.infer<typeof originSchema>;
+
+const evidenceSchema = originSchema.extend({
+  format: z.literal("raftlab/trust/1"),
   /** The campaign's total running time, including earlier invocations. */
   minutes: z.number(),
   /** The size of the bank. `wrong` includes the `indistinguishable` programs. */
@@ -58,9 +71,7 @@ export function sumOf(samples: readonly Findings[]): Evidence["findings"] {
   return Object.fromEntries(entries) as Evidence["findings"];
 }
 
-const pointsSchema = z.strictObject({
-  kit: z.string(),
-  day: z.string(),
+const pointsSchema = originSchema.extend({
   /**
    * The buggy programs that were graded with each salt, those whose score was steady, and the most that share a score.
    */

@@ -27,3 +27,15 @@ test("the page names defects, and stays short when there are many", () => {
   expect(page).toContain("doesn't pass: run 4\n- 35 more\n");
   expect(page.split("\n").length).toBeLessThanOrEqual(75);
 });
+
+test.each([
+  [{ commit: "0123456789abcdef", hasChanges: false }, "commit `012345678`."],
+  [{ commit: "0123456789abcdef", hasChanges: true }, "commit `012345678` with uncommitted changes."],
+  [null, "a copy of raftlab without git, whose hash is `abc`."],
+  [undefined, "the version of raftlab whose hash is `abc`."],
+])("the page names what was measured: %j", (checkout, words) => {
+  const origin = { kit: "abc", checkout };
+  const page = trustPage({ ...readEvidence(), ...origin }, readFirstSight(), { ...readPoints(), ...origin });
+  expect(page).toContain(`It used ${words}`);
+  expect(page).toContain(`using ${words}`);
+});

@@ -1,13 +1,23 @@
 /** Generates the text of docs/instructors/trust.md from the evidence. */
 import { table, thousands } from "../bank/markdown";
 import { boundText, upperBound } from "./bound";
-import { ERROR_NAMES, ERRORS, EVIDENCE_FILE, type Evidence, type FirstSight, type PointsEvidence } from "./evidence";
+import {
+  ERROR_NAMES,
+  ERRORS,
+  EVIDENCE_FILE,
+  type Evidence,
+  type FirstSight,
+  type Origin,
+  type PointsEvidence,
+} from "./evidence";
 import { SALTS, STEADY_POINTS } from "./points";
 
 export const PAGE_FILE = "docs/instructors/trust.md";
 
 /** The maximum number of defects that the page lists. The evidence file has all of them. */
 const DEFECTS_SHOWN = 5;
+
+const COMMIT_DIGITS = 9;
 
 export function defectsIn({ findings }: Pick<Evidence, "findings">): string[] {
   return ERROR_NAMES.flatMap((name) => findings[name].cases.map((text) => `${ERRORS[name]}: ${text}`));
@@ -59,8 +69,15 @@ export function pointsRowsOf({ programs, steady, tied, fixes, raised, lowered }:
   ];
 }
 
+function describeOrigin({ kit, checkout }: Origin): string {
+  if (checkout === undefined) return `the version of raftlab whose hash is \`${kit}\``;
+  if (checkout === null) return `a copy of raftlab without git, whose hash is \`${kit}\``;
+  const commit = `commit \`${checkout.commit.slice(0, COMMIT_DIGITS)}\``;
+  return checkout.hasChanges ? `${commit} with uncommitted changes` : commit;
+}
+
 export function trustPage(evidence: Evidence, firstSight: FirstSight, points: PointsEvidence): string {
-  const { kit, day, minutes, bank, correctPrograms } = evidence;
+  const { day, minutes, bank, correctPrograms } = evidence;
   return `# How far you can trust the tests
 
 A tester can make two kinds of mistakes: it can pass a buggy program, and it can fail a correct one. \`make trust\` measures both, and
@@ -72,7 +89,8 @@ no test can tell them from correct ones. All programs are model-written (by a la
 
 ## Results
 
-The measurement took ${minutes} ${minutes === 1 ? "minute" : "minutes"} and finished on ${day}. It used the version of raftlab whose hash is \`${kit}\`.
+The measurement took ${minutes} ${minutes === 1 ? "minute" : "minutes"} and finished on ${day}. It used ${describeOrigin(evidence)}.
+The figures stay valid for later commits, until runs or verdicts change.
 
 ${table(["Error", "Observed", "Upper bound (95 %)"], rowsOf(evidence))}
 
@@ -90,8 +108,7 @@ ${defectsText(evidence)}
 
 ## Points
 
-These figures say how well [the points](how-grades-work.md) follow the program. They were measured on ${points.day}, with the version whose hash
-is \`${points.kit}\`.
+These figures say how well [the points](how-grades-work.md) follow the program. They were measured on ${points.day}, using ${describeOrigin(points)}.
 
 ${table(["Figure", "Observed", "Share"], pointsRowsOf(points))}
 

@@ -11,6 +11,7 @@ import { sourcesOf } from "../../programs/bank";
 import { frozenKit } from "../bank/frozen-kit";
 import { aligned } from "../bank/matrix/table";
 import { format, RESULTS, say } from "../commands";
+import { readCheckout } from "./checkout";
 import {
   EVIDENCE_FILE,
   POINTS_FILE,
@@ -19,6 +20,7 @@ import {
   readPoints,
   sumOf,
   type Evidence,
+  type Origin,
   type PointsEvidence,
 } from "./evidence";
 import { defectsIn, PAGE_FILE, pointsRowsOf, rowsOf, trustPage } from "./page";
@@ -51,12 +53,18 @@ function openLedger(isFresh: boolean): Ledger {
   return new Journal(join(kitRoot(), RESULTS, "trust.jsonl"), lines, isFresh);
 }
 
-function evidenceIn(plan: readonly Series[], ledger: Ledger): Evidence {
+type Version = Omit<Origin, "day">;
+
+function readVersion(): Version {
+  return { kit: kitIdentity().hash.slice(0, 12), checkout: readCheckout(kitRoot()) };
+}
+
+function evidenceIn(plan: readonly Series[], ledger: Ledger, version: Version): Evidence {
   const samples = plan.flatMap((series) => samplesOf(series, ledger));
   const correct = samples.filter(({ findings }) => findings.falseAlarm !== undefined);
   return {
     format: "raftlab/trust/1",
-    kit: kitIdentity().hash.slice(0, 12),
+    ...version,
     day: new Date().toISOString().slice(0, 10),
     minutes: Math.round(costOf(samples) / MINUTE_MS),
     bank: BANK_SIZE,
@@ -65,8 +73,8 @@ function evidenceIn(plan: readonly Series[], ledger: Ledger): Evidence {
   };
 }
 
-function pointsIn(plan: readonly Series[], ledger: Ledger, { kit, day }: Evidence): PointsEvidence {
-  return { kit, day, ...figuresOf(plan.flatMap((series) => samplesOf(series, ledger))) };
+function pointsIn(plan: readonly Series[], ledger: Ledger, { kit, checkout, day }: Evidence): PointsEvidence {
+  return { kit, checkout, day, ...figuresOf(plan.flatMap((series) => samplesOf(series, ledger))) };
 }
 
 function show(evidence: Evidence, points: PointsEvidence): void {
@@ -84,7 +92,7 @@ export function writePage(): number {
 export function showStatus(minutes: number): number {
   const plan = planFor(frozenKit());
   const ledger = openLedger(false);
-  const evidence = evidenceIn(plan, ledger);
+  const evidence = evidenceIn(plan, ledger, readVersion());
   say(`The campaign of kit ${evidence.kit} has used ${evidence.minutes} of ${minutes} minutes.`);
   show(evidence, pointsIn(plan, ledger, evidence));
   return EXIT.pass;
@@ -93,6 +101,8 @@ export function showStatus(minutes: number): number {
 /** @returns the exit code: 1 if the campaign found a defect in the kit, 2 if it was interrupted */
 export async function trust({ minutes, jobs, only, fresh = false }: TrustOptions): Promise<number> {
   const plan = planFor(frozenKit());
+  // Read the version now, because the checkout may change while the campaign runs on its frozen copy.
+  const version = readVersion();
   const ledger = openLedger(fresh);
   const signal = interruptSignal();
   const tell = (series: Series, sample: Sample, spentMs: number): void => {
@@ -105,7 +115,7 @@ export async function trust({ minutes, jobs, only, fresh = false }: TrustOptions
     say("Stopped. Run the same command to resume.");
     return EXIT.unknown;
   }
-  const evidence = evidenceIn(plan, ledger);
+  const evidence = evidenceIn(plan, ledger, version);
   const points = pointsIn(plan, ledger, evidence);
   // A campaign of a single series leaves the other file's evidence as it is.
   if (Object.values(evidence.findings).some(({ trials }) => trials > 0))
