@@ -1,5 +1,6 @@
-import { mkdirSync, statSync } from "node:fs";
+import { mkdirSync } from "node:fs";
 import { dirname } from "node:path";
+import { isFolder } from "./disk";
 
 /**
  * Creates a folder and its parents. `mkdirSync` with `recursive` would loop forever on a file system such as /proc,
@@ -15,8 +16,4 @@ export function makeFolder(path: string): void {
     makeFolder(dirname(path));
     mkdirSync(path);
   }
-}
-
-function isFolder(path: string): boolean {
-  return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
 }

@@ -1,7 +1,8 @@
 /** Saves the program behind a failed run, so that it can be compared with the code after an edit. */
-import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
+import { namesIn } from "../base/disk";
 import { projectRoot } from "../base/kit-root";
 import { unlessRefused } from "../base/machine-error";
 import { writeWholeFile } from "../base/whole-file";
@@ -79,7 +80,7 @@ export function forgetFixed({ impl, scenarios }: SuiteResult, folder: string): v
     .filter(({ verdict }) => verdict === "pass");
   const stems = new Set(passed.map(({ token }) => `${filePrefixOf(impl)}${fileNameOf(token)}`));
   unlessRefused(() => {
-    const names = existsSync(folder) ? readdirSync(folder) : [];
+    const names = namesIn(folder);
     const pages = names.filter((name) => PAGE.test(name));
     const fixed = pages.filter((name) => stems.has(name.replace(PAGE, "").split("+")[0]));
     const programs = names.filter((name) => /\.(json\.gz|token)$/.test(name));

@@ -1,6 +1,6 @@
 /** Reads the course's own Go Raft, and substitutes it for the student's package in a submission. */
-import { statSync } from "node:fs";
 import { posix } from "node:path";
+import { isFolder } from "../base/disk";
 import { typedText } from "../base/typed-path";
 import { UsageError } from "../base/usage-error";
 import { asLent, type LentReplica } from "../submission/lent";
@@ -22,9 +22,9 @@ const BUNDLED = "replica";
 
 /** Reads the Raft at `path`, which is a .go file or the package's folder. @throws UsageError */
 export function lentReplicaAt(path: string): LentReplica | undefined {
-  const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
-  if (!isFolder && !path.endsWith(".go")) return undefined;
-  const tree = isFolder ? new FolderTree(path) : new MemoryTree({ [RAFT_FILE]: typedText(path, FILE_BYTES_MAX) });
+  const isPackage = isFolder(path);
+  if (!isPackage && !path.endsWith(".go")) return undefined;
+  const tree = isPackage ? new FolderTree(path) : new MemoryTree({ [RAFT_FILE]: typedText(path, FILE_BYTES_MAX) });
   const raft = packageIn(tree, path);
   for (const file of raft) if (!isCourseFile(file)) checkImports(file, path);
   const family = familyOf(skeletonOf(raft));

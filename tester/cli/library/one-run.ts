@@ -1,6 +1,6 @@
 /** Executes one run for a script, in the script's own process. */
-import { statSync } from "node:fs";
 import pLimit from "p-limit";
+import { isFile } from "../../base/disk";
 import { UsageError } from "../../base/usage-error";
 import { checkLab } from "../../course/choose-tests";
 import { checkValue } from "../../course/definition";
@@ -46,8 +46,7 @@ function resolveScenario(test: ScenarioDefinition, part: string | LabPart = lab(
 }
 
 async function play(submission: string, { scenario, protocol, seed, edits }: RunInputs): Promise<RunResult> {
-  if (statSync(submission, { throwIfNoEntry: false })?.isFile())
-    throw new UsageError(`${submission} is a file. Pass the submission's folder.`);
+  if (isFile(submission)) throw new UsageError(`${submission} is a file. Pass the submission's folder.`);
   const role = scenario.service ?? "raft";
   const compiled =
     (await buildInOtherLanguage({ kind: "none" }, submission, role, { protocol })) ??

@@ -1,12 +1,9 @@
 /** Adapts the in-memory files to the `ts.System` interface of TypeScript's compiler. */
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import * as ts from "typescript";
+import { isFile } from "../../base/disk";
 import { LANGUAGE } from "./declarations";
-
-function fileExists(path: string): boolean {
-  return existsSync(path) && statSync(path).isFile();
-}
 
 const nothing = (): void => undefined;
 
@@ -18,11 +15,11 @@ const system: ts.System = {
   writeFile: nothing,
   createDirectory: nothing,
   exit: nothing,
-  fileExists,
+  fileExists: isFile,
   directoryExists: existsSync,
   getDirectories: () => [],
   readDirectory: () => [],
-  readFile: (path) => (fileExists(path) ? readFileSync(path, "utf8") : undefined),
+  readFile: (path) => (isFile(path) ? readFileSync(path, "utf8") : undefined),
   resolvePath: (path) => resolve(path),
   getCurrentDirectory: () => "/",
   // The compiler looks for the standard library's declarations next to this path.
