@@ -16,9 +16,6 @@ const program = basename(path, ".js");
  * code.
  */
 const use = /^(cli|raftlab(\.cjs)?)$/.test(program) && /^[a-z-]{1,20}$/.test(command) ? command : program;
-// V8's background threads would compete with the runs. This comes first, because cached code depends on the options.
-// oxlint-disable-next-line typescript/no-require-imports
-if (use === "test") require("./tuned-v8.cjs");
 const engine = `${process.version}-${process.arch}-${process.execArgv.length}`;
 const cache = new CodeCache(join(projectRoot(), BUILT, "cache", `${use}-${engine}.code`));
 

@@ -40,7 +40,7 @@ function shell(cwd: string, command: string, more: NodeJS.ProcessEnv = {}): stri
   const env = {
     ...process.env,
     ...more,
-    NODE_OPTIONS: `--max-semi-space-size=64 --require=${JSON.stringify(join(kitRoot(), "tester/base/platform/tuned-v8.cjs"))}`,
+    NODE_OPTIONS: "--max-semi-space-size=64",
     npm_config_offline: "true",
     npm_config_audit: "false",
     npm_config_fund: "false",
