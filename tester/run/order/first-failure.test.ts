@@ -63,15 +63,11 @@ test("an audit that failed last time yields to an earlier test that now fails by
   expect(shown).toEqual({ token: "1/1", after: "2+audits 0 1" });
 });
 
-test("a repeated failure's lines are requested before its diagnosis, and only once", async () => {
-  const chooseFirst: Chooser = async ({ failure, others }) => {
-    made.push("diagnosis");
-    await others[Symbol.asyncIterator]().next();
-    return failure;
-  };
+test("the lines of an early failure are requested only once", async () => {
   const early = [{ lab: "2a", name: "1", seed: 1 }];
-  const { shown } = await suiteOf(["pass", "law"], { early, chooseFirst, inspects: "failed" }, "a trace");
-  expect(shown).toEqual({ token: "1/1", after: "1+audits 1+lines diagnosis 0" });
+  const chooseFirst: Chooser = async ({ failure }) => failure;
+  await suiteOf(["pass", "law"], { early, chooseFirst, inspects: "failed" }, "a trace");
+  expect(made.filter((run) => run.endsWith("+lines"))).toEqual(["1+lines"]);
 });
 
 test("a suite that stops at its first failure looks no further", async () => {

@@ -28,8 +28,6 @@ export interface Searched {
   runAlone(tally: Tally, seed: number): Promise<RunReply | undefined>;
   /** Whether the suite stops at this result. */
   endsAfter(result: ScenarioResult): boolean;
-  /** Does the part of a failure's report that needs a child process. Never rejects. */
-  prepare(failure: ScenarioResult): Promise<unknown>;
   report(failure: ScenarioResult): Promise<void>;
 }
 
@@ -42,7 +40,6 @@ export class FirstFailure {
   private passed = 0;
   /** Set once a failure is known. It resolves when the chosen one has been reported. */
   private choosing: Promise<void> | undefined;
-  private prepared: Promise<unknown> | undefined;
 
   constructor(private readonly suite: Searched) {
     if (suite.early.length === 0 || suite.choose === undefined) this.earlyRunsSeen.resolve();
@@ -86,9 +83,6 @@ export class FirstFailure {
   }
 
   private async chooseAndReport(lead: LeadTest, choose: Chooser): Promise<void> {
-    // A repeated failure is usually chosen again. Its child needs the request before the diagnosis blocks this thread.
-    if (lead.isRepeated) this.prepared = this.suite.prepare(lead.failure);
-    await new Promise((resolve) => setTimeout(resolve));
     const chosen = await choose({ ...lead, others: this.others(lead) });
     if (chosen !== undefined) await this.suite.report(chosen);
   }
@@ -97,8 +91,6 @@ export class FirstFailure {
   private async *others({ tally: own, failure }: LeadTest): AsyncGenerator<ScenarioResult> {
     const { suite } = this;
     if (suite.endsAfter(failure)) return;
-    // The preparation may occupy the only child process, and waiting for it is faster than starting another.
-    await this.prepared;
     for (const tally of suite.tallies.slice(this.passed)) {
       if (tally === own || tally.scenario.lab !== failure.lab || tally.scenario.points === 0) continue;
       for (const seed of tally.firstSeeds(suite.seedsMax)) {

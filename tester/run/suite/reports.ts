@@ -86,7 +86,7 @@ export class Reports {
   }
 
   /** Adds the servers' states and the code for the shown run, by repeating it. */
-  async addInspection(result: ScenarioResult): Promise<ScenarioResult> {
+  private async addInspection(result: ScenarioResult): Promise<ScenarioResult> {
     const { shown, verdict } = result;
     const { inspects, needsOnlyScore } = this.options;
     const isEarly = shown !== undefined && shown.token === this.earlyFailure?.shown?.token;

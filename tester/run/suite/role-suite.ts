@@ -155,7 +155,6 @@ export class RoleSuite {
       seedsMax: seeds.kind === "tier" ? AUDITED_QUICK_SEEDS : 1,
       runAlone: (tally, seed) => runs.runAlone(tally, seed),
       endsAfter,
-      prepare: (failure) => Promise.allSettled([reports.addInspection(failure)]),
       report: (failure) => reports.reportEarly(failure, this.typechecked.promise),
     });
   }
