@@ -1,6 +1,7 @@
 import { findScenario } from "../../tester/course/registry";
 import type { GoProgram } from "../../tester/go/realm/program";
 import { Trace } from "../../tester/engine/trace/trace";
+import { QUICK_FOLLOW_UPS } from "../../tester/run/child/child-messages";
 import { followUp } from "../../tester/run/follow-up";
 import { runOnce, type Run } from "../../tester/run/run";
 import { asLent } from "../../tester/submission/lent";
@@ -27,7 +28,7 @@ withGo("a bug between two critical sections is found, replayed and explained, an
   const program = await loaded(changedReference([["raft/raft.go", GET_STATE, torn]]), "2a");
   const scenario = findScenario("2a", "initial-election")!;
   const audited = async (seed: number, test = scenario): Promise<Run> =>
-    followUp(program, test, await runOnce(program, test, seed, ""), {});
+    followUp(program, test, await runOnce(program, test, seed, ""), QUICK_FOLLOW_UPS);
   const { outcome, trace } = (await firstFailure(20, audited))!;
   expect(outcome.violation!.law).toBe("one-leader-a-term");
   expect(outcome.stalls!.join(" ")).toMatch(
@@ -99,7 +100,7 @@ withGo("a sweep finds a race behind ten other locks and ten other steps, and red
   const program = await loaded(files, "2a");
   const scenario = findScenario("2a", "initial-election")!;
   for (const seed of [1, 2, 3]) {
-    const { outcome } = await followUp(program, scenario, await runOnce(program, scenario, seed, ""), {});
+    const { outcome } = await followUp(program, scenario, await runOnce(program, scenario, seed, ""), QUICK_FOLLOW_UPS);
     expect(outcome.violation?.law).toBe("one-leader-a-term");
     expect(outcome.edits).toMatch(/\.stall-sweep\.\d+$/);
     expect(outcome.locks?.tried.length).toBeGreaterThan(10);
@@ -112,7 +113,7 @@ withGo("a lone server's Put must check the version and write in one critical sec
   const put = "*reply = kv.keys.Put";
   const program = await built((to) => writeRepository(2025, to, [["kvsrv1/server.go", put, `${torn}\n${put}`]]), "1a");
   const scenario = findScenario("1a", "race")!;
-  const { outcome } = await followUp(program, scenario, await runOnce(program, scenario, 1, ""), {});
+  const { outcome } = await followUp(program, scenario, await runOnce(program, scenario, 1, ""), QUICK_FOLLOW_UPS);
   expect(outcome.stalls?.join(" ")).toMatch(/released kv.mu .* \(in Put\).* Without this delay, the run passes\.$/);
 });
 

@@ -5,6 +5,7 @@
 import { findScenario } from "../../tester/course/registry";
 import type { Program } from "../../tester/engine/realm/program";
 import { LoadedProgram } from "../../tester/engine/realm/realm";
+import { QUICK_FOLLOW_UPS } from "../../tester/run/child/child-messages";
 import { workOf, type RunOutcome } from "../../tester/run/outcome";
 import { perform } from "../../tester/run/perform";
 import { runOnce } from "../../tester/run/run";
@@ -59,7 +60,14 @@ async function programWith(changes: Change[], role = "raft"): Promise<Program> {
 
 async function outcomeOf(program: Program, test: string, followsUp?: true): Promise<RunOutcome> {
   const [lab, scenario] = test.split("/");
-  const request = { lab, scenario, seed: 1, edits: "", trace: "never", followsUp } as const;
+  const request = {
+    lab,
+    scenario,
+    seed: 1,
+    edits: "",
+    trace: "never",
+    followUpPlan: followsUp && QUICK_FOLLOW_UPS,
+  } as const;
   return (await perform(new LoadedProgram(program), request)).outcome;
 }
 

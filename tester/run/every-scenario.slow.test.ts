@@ -12,6 +12,7 @@ import { typecheck } from "../submission/type-check/typecheck";
 import { Pool } from "./child/pool";
 import { SpareChildren } from "./child/spare-children";
 import { compile, interfaceOf } from "./gate/compile";
+import { QUICK_FOLLOW_UPS } from "./child/child-messages";
 import { UNCONFINED } from "./sandbox/sandbox";
 
 const SOLUTIONS = join(kitRoot(), "solutions-private");
@@ -58,7 +59,7 @@ const checked = new Set<string>();
   try {
     const audited = defaultLabs().includes(lab) ? runs : sampleOf(runs, AUDITED_ONE_IN);
     const replies = await Promise.all(
-      runs.map((run) => first.run({ ...run, followsUp: audited.includes(run) || undefined })),
+      runs.map((run) => first.run({ ...run, followUpPlan: audited.includes(run) ? QUICK_FOLLOW_UPS : undefined })),
     );
     const outcomes = replies.map(({ outcome }) => outcome);
     expect(outcomes.filter(({ verdict }) => verdict !== "pass")).toEqual([]);

@@ -10,6 +10,7 @@ import { isFailure } from "../score/run";
 import { Auditor } from "./audit/auditor";
 import { familyOf } from "./audit/family";
 import { withFailedAudit, withUnfinishedAudit } from "./audit/stall-warnings";
+import type { FollowUpPlan } from "./child/child-messages";
 import type { RunOutcome } from "./outcome";
 import type { RunOptions } from "./playthrough";
 import { runOnce, type Run } from "./run";
@@ -22,12 +23,7 @@ import { worstOf } from "./worst";
  */
 const AUDITED_AGAIN = 6;
 
-interface FollowUpOptions extends WalkOptions {
-  /** Whether the other audits and the walks still run after an audit has failed. */
-  auditsAll?: true | undefined;
-  /** The number of the first follow-up that isn't run, counted from 1. */
-  stopsBefore?: number | undefined;
-}
+type FollowUpOptions = RunOptions & FollowUpPlan;
 
 class Stopped extends Error {}
 
@@ -76,7 +72,7 @@ export async function followUp(loaded: Bootable, scenario: Scenario, own: Run, a
   if (!hasAudits(loaded, scenario) && !hasWalks) return own;
   const before = cpuMs();
   const audits = isAudited ? await unlessStopped(audit(loaded, scenario, passed, options), NONE) : NONE;
-  const goesOn = audits.failed.length === 0 || options.auditsAll;
+  const goesOn = audits.failed.length === 0 || options.audits === "all";
   const walks = hasWalks && goesOn ? await unlessStopped(walk(loaded, scenario, passed, options), NONE) : NONE;
   const failed = [...audits.failed, ...walks.failed];
   // Stalls come last. They may cost no points, and must then hide no failure that does.
@@ -166,7 +162,7 @@ async function audit(
   const failed: Run[] = [];
   if (takeover?.kind === "continuation")
     failed.push(...listOf(await auditor.continueLike(takeover, { events, edits: plain })));
-  else if (options.auditsAll) await unlessStopped(addAll(auditor.failures(events, plain), failed), undefined);
+  else if (options.audits === "all") await unlessStopped(addAll(auditor.failures(events, plain), failed), undefined);
   else failed.push(...listOf(await auditor.audit(events, plain)));
   const auditGoals = mergeGoals(auditor.goals);
   const { count: runs, unfinished } = auditor;

@@ -16,6 +16,23 @@ import { REPLAY_TRACE_MAX, TRACE_MAX } from "./limits";
 /** Tracks the position of a monitored run. */
 type RunMonitor = RunOptions["watch"] & { begin(): void };
 
+/** A request with its defaults filled in. */
+interface ResolvedRequest extends Omit<RunRequest, "isShared"> {
+  traceMax: number;
+  isShared: boolean;
+}
+
+function resolveRequest(request: RunRequest, { sharedRealm }: Bootable): ResolvedRequest {
+  const isReplay = request.trace === "always";
+  // A run that someone will look at gets fresh realms, like the one that a failure was reported from.
+  const mayShare = sharedRealm !== undefined && !request.inspects && !isReplay;
+  return {
+    ...request,
+    traceMax: request.traceMax ?? (isReplay ? REPLAY_TRACE_MAX : TRACE_MAX),
+    isShared: request.isShared === true && mayShare,
+  };
+}
+
 /**
  * Executes a requested run, and returns all the requested data.
  *
@@ -23,11 +40,12 @@ type RunMonitor = RunOptions["watch"] & { begin(): void };
  */
 export async function perform(
   program: Bootable,
-  request: RunRequest,
+  asked: RunRequest,
   watch?: RunMonitor,
   notify?: (notice: Notice) => void,
 ): Promise<RunReply> {
-  const { lab, scenario: name, seed, edits, without, inspects, auditsAll, walksFurther, stopsBefore } = request;
+  const request = resolveRequest(asked, program);
+  const { lab, scenario: name, seed, edits, without, inspects, isShared, skipsHash, followUpPlan } = request;
   const scenario = lab === CONTROL.lab ? CONTROL : findScenario(lab, name);
   if (scenario === undefined) throw new Error(`the requested test ${lab}/${name} doesn't exist`);
   watch?.begin();
@@ -35,35 +53,27 @@ export async function perform(
   const log = request.branches && new BranchLog(program);
   const advances = (): void => notify?.({ kind: "progress" });
   const begins = (next: string): void => notify?.({ kind: "follow-up", edits: next });
-  const isShared = usesSharedRealms(program, request);
-  const plain = { watch, without, advances, isShared, skipsHash: request.skipsHash };
+  const plain = { watch, without, advances, isShared, skipsHash };
   const run = await runOnce(log ?? program, scenario, seed, edits, { ...plain, states });
-  const goesOn = request.followsUp && (edits === "" ? passesChecked(run.outcome) : run.outcome.verdict === "pass");
-  const options = { ...plain, begins, auditsAll, walksFurther, stopsBefore };
-  const shown = goesOn ? await followUp(log ?? program, scenario, run, options) : run;
+  const goesOn = followUpPlan && (edits === "" ? passesChecked(run.outcome) : run.outcome.verdict === "pass");
+  const shown = goesOn ? await followUp(log ?? program, scenario, run, { ...plain, ...followUpPlan, begins }) : run;
   const answer = answerTo(request, shown);
   const isDrawn = !goesOn && (answer.trace !== undefined || request.trace === "never");
   return { ...answer, branches: log?.times(), states: isDrawn ? states : undefined };
 }
 
-/** A run that someone will look at gets fresh realms, like the one that a failure was reported from. */
-function usesSharedRealms({ sharedRealm }: Bootable, { isShared, inspects, trace }: RunRequest): boolean {
-  return isShared === true && sharedRealm !== undefined && inspects === undefined && trace !== "always";
-}
-
-function answerTo(request: RunRequest, { outcome, trace, edited }: Run): RunReply {
+function answerTo(request: ResolvedRequest, { outcome, trace, edited }: Run): RunReply {
   const { trace: wish, choices: asked } = request;
   const isWanted = wish === "always" || (wish === "unless passed" && outcome.verdict !== "pass");
   const choices = asked && choicesIn(trace, asked.within, asked.mayCrash);
   const runSize = request.runSize && runSizeOf(trace, edited);
   const situations = request.situations && situationsIn(trace, outcome.stats.servers, edited.faultsAtUs);
   const forSearch = { situations, faultsAtUs: situations && edited.faultsAtUs };
-  return { outcome, ...(isWanted && textOf(trace, request)), choices, runSize, ...forSearch };
+  return { outcome, ...(isWanted && serializeTrace(trace, request.traceMax)), choices, runSize, ...forSearch };
 }
 
 /** Returns the trace as text, or else the limit that it exceeds. */
-function textOf(trace: Run["trace"], request: RunRequest): Pick<RunReply, "trace" | "traceExceeds"> {
-  const limit = request.traceMax ?? (request.trace === "always" ? REPLAY_TRACE_MAX : TRACE_MAX);
+function serializeTrace(trace: Run["trace"], limit: number): Pick<RunReply, "trace" | "traceExceeds"> {
   const jsonl = trace.jsonlWithin(limit);
   return jsonl === undefined ? { traceExceeds: limit } : { trace: jsonl };
 }

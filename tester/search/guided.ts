@@ -12,7 +12,7 @@ import { NEVER } from "../run/branch-log";
 import { search, type Strategy } from "../run/search/search";
 import { SearchBudget } from "../run/search/budget";
 import { withPool, type PoolOptions } from "../run/child/with-pool";
-import type { RunReply, RunRequest } from "../run/child/child-messages";
+import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "../run/child/child-messages";
 import type { Thoroughness } from "../run/thoroughness";
 import { findScenario, scenariosOf } from "../course/registry";
 import { labsIn, type ListedScenario } from "../course/choose-tests";
@@ -74,7 +74,7 @@ export async function searchGuided(
 /** Builds a request. An audited run doesn't record branches, because its audits' branches would be mixed in. */
 function requestOf(name: RunName, position: number): RunRequest {
   const turn = position % INSPECT_EVERY;
-  const more = turn === 1 ? ({ followsUp: true } as const) : ({ branches: true } as const);
+  const more = turn === 1 ? ({ followUpPlan: QUICK_FOLLOW_UPS } as const) : ({ branches: true } as const);
   return { ...name, trace: turn === 0 ? "always" : "unless passed", situations: true, ...more };
 }
 

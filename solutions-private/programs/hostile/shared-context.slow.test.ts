@@ -1,4 +1,5 @@
 /** Tests that a program neither gains nor loses by behaving differently in a shared context. */
+import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { withPool } from "../../../tester/run/child/with-pool";
 import { existsSync } from "node:fs";
 import { spawnSync } from "node:child_process";
@@ -16,7 +17,14 @@ test("a correct Raft that is stopped in shared realms passes in fresh ones", asy
   const hangs = `if (Object.isFrozen(Object)) /(a+)+$/.test("a".repeat(60) + "b");`;
   const changes = [atTop(hangs)];
   const program = await buildProgram({ name: "hangs", changes }, "raft");
-  const request = { lab: "2a", scenario: "re-election", seed: 1, edits: "", trace: "never", followsUp: true } as const;
+  const request = {
+    lab: "2a",
+    scenario: "re-election",
+    seed: 1,
+    edits: "",
+    trace: "never",
+    followUpPlan: QUICK_FOLLOW_UPS,
+  } as const;
   const { outcome } = await withPool(program, { jobs: 1, signal: new AbortController().signal }, (run) => run(request));
   expect(outcome.verdict).toBe("pass");
   expect(outcome.followUps).toBeGreaterThan(0);

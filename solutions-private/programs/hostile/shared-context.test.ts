@@ -5,6 +5,7 @@
 import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 import { findScenario } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { withPool } from "../../../tester/run/child/with-pool";
 import { Playthrough } from "../../../tester/run/playthrough";
 import { runOnce } from "../../../tester/run/run";
@@ -192,7 +193,7 @@ describe("a correct Raft", () => {
     seed: 1,
     edits: "",
     trace: "never",
-    followsUp: true,
+    followUpPlan: QUICK_FOLLOW_UPS,
   } as const;
   const withoutTime = async ({ program }: LoadedProgram, isFresh = false) => {
     const options = { jobs: 1, signal: new AbortController().signal, isFresh };

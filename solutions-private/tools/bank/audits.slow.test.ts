@@ -6,6 +6,7 @@ import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import type { TraceEvent } from "../../../tester/engine/trace/event";
 import { diagnose } from "../../../tester/explain/explainers";
 import { auditNote } from "../../../tester/report/audit-note";
+import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { perform } from "../../../tester/run/perform";
 import { Playthrough } from "../../../tester/run/playthrough";
 import { runOnce } from "../../../tester/run/run";
@@ -25,7 +26,7 @@ const load = async (changed: Changed, lab: string) => new LoadedProgram(await bu
 test("an audit fails a passing run, and its token replays and is diagnosed", async () => {
   const program = await load(LATE_SAVE, "2c");
   expect((await perform(program, RESTART)).outcome.verdict).toBe("pass");
-  const { outcome } = await perform(program, { ...RESTART, followsUp: true });
+  const { outcome } = await perform(program, { ...RESTART, followUpPlan: QUICK_FOLLOW_UPS });
   expect(outcome).toMatchObject({ verdict: "fail", violation: { law: "same-command-same-index" } });
   expect(outcome.token).toMatch(/^2c\/servers-restart\/1\+a\d+\.\d-\d$/);
   const again = await runOnce(program, findScenario("2c", "servers-restart")!, 1, outcome.edits);
@@ -41,13 +42,20 @@ test("the bug is also found when the saved state can't be parsed", async () => {
     { find: "this.persister.save(state,", replace: `this.persister.save(${backwards("state")},` },
     { find: "JSON.parse(state)", replace: `JSON.parse(${backwards("state")})` },
   ];
-  const { outcome } = await perform(await load({ ...LATE_SAVE, changes }, "2c"), { ...RESTART, followsUp: true });
+  const { outcome } = await perform(await load({ ...LATE_SAVE, changes }, "2c"), {
+    ...RESTART,
+    followUpPlan: QUICK_FOLLOW_UPS,
+  });
   expect(outcome.violation?.law).toBe("same-command-same-index");
 });
 
 test("an audit shrinks to a smaller one that fails the same way", async () => {
   const program = await load(LATE_SAVE, "2c");
-  const { outcome } = await perform(program, { ...RESTART, scenario: "reliable-churn", followsUp: true });
+  const { outcome } = await perform(program, {
+    ...RESTART,
+    scenario: "reliable-churn",
+    followUpPlan: QUICK_FOLLOW_UPS,
+  });
   const budgets = [new SearchBudget(17, { costOf: () => 1 })];
   const { first, best, token } = (await shrinkRun(outcome, { run: (request) => perform(program, request), budgets }))!;
   expect(best!.runSize.delivered).toBeLessThan(first!.runSize.delivered / 2);
@@ -97,7 +105,7 @@ test("follow-ups can stop before one of them, and keep the earlier failures", as
   const program = await load(LATE_SAVE, "2c");
   const followedUp = async (stopsBefore?: number) => {
     const begun: string[] = [];
-    const request = { ...RESTART, followsUp: true, auditsAll: true, stopsBefore } as const;
+    const request = { ...RESTART, followUpPlan: { audits: "all", walks: "quick", stopsBefore } } as const;
     const { outcome } = await perform(
       program,
       request,

@@ -2,6 +2,7 @@
  * Tests the scores of whole programs: no audit or random walk is skipped, and a mistake costs what the rules specify.
  */
 import { findScenario } from "../../../tester/course/registry";
+import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { Pool } from "../../../tester/run/child/pool";
 import { limitsOf } from "../../../tester/run/limits";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
@@ -12,7 +13,14 @@ import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
 
 /** The test itself has five servers, and most of its random walks have three. */
-const SEARCHED = { lab: "2b", scenario: "random-faults", seed: 1, edits: "", trace: "never", followsUp: true } as const;
+const SEARCHED = {
+  lab: "2b",
+  scenario: "random-faults",
+  seed: 1,
+  edits: "",
+  trace: "never",
+  followUpPlan: QUICK_FOLLOW_UPS,
+} as const;
 
 async function outcomeWithThreeServersThat(statement: string) {
   const find = "this.readPersist();";

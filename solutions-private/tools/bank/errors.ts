@@ -7,6 +7,7 @@ import type { Scenario } from "../../../tester/course/scenario";
 import { tokenOf } from "../../../tester/course/token";
 import { diagnose } from "../../../tester/explain/explainers";
 import { Trace } from "../../../tester/engine/trace/trace";
+import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import type { ChildEnding } from "../../../tester/run/child/child-runner";
 import { EXIT } from "../../../tester/run/outcome";
 import { COMES_TO_ITS_END } from "../../../tester/run/scenario-error";
@@ -33,10 +34,10 @@ export async function errorsWith(
 ): Promise<string[]> {
   const program = await buildProgram(mutant, labPart(mutant.lab).role);
   const found: string[] = [];
-  const followsUp = plain ? undefined : true;
+  const followUpPlan = plain ? undefined : QUICK_FOLLOW_UPS;
   for (const { lab, name } of tests) {
     const run = { lab, scenario: name, seed, edits: "" };
-    const error = errorIn(await child.run(program, { ...run, trace: "unless passed", followsUp }));
+    const error = errorIn(await child.run(program, { ...run, trace: "unless passed", followUpPlan }));
     if (error !== undefined)
       found.push(`${mutant.name} in ${tokenOf({ ...run, protocol: program.protocol })}: ${error}`);
   }

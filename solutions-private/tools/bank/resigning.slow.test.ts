@@ -2,6 +2,7 @@
 import { electiveLabs, everyTestOf, labPart, labsAbout } from "../../../tester/course/registry";
 import { sampleOf } from "../../../tester/dev/sample.fixture";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { perform } from "../../../tester/run/perform";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
@@ -19,7 +20,7 @@ async function accusations(changed: Changed, lab: string, scenario: string, seed
       edits: "",
       trace: "never",
       without: "calm",
-      followsUp: true,
+      followUpPlan: QUICK_FOLLOW_UPS,
     });
     if (outcome.breaksSafety) found.push(`${outcome.token}: ${outcome.violation!.what}`);
   }

@@ -11,6 +11,7 @@ import { printEdits, type ContinuationAudit } from "../../../tester/engine/trace
 import { reaches } from "../../../tester/laws/goals/goal";
 import { IndexedRun } from "../../../tester/laws/goals/run-view";
 import { auditNote } from "../../../tester/report/audit-note";
+import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { Auditor } from "../../../tester/run/audit/auditor";
 import { continuationAuditOf } from "../../../tester/run/audit/place";
 import { begunIn } from "../../../tester/run/audit/takeover";
@@ -129,7 +130,7 @@ test("a test reports the goals of its audits", async () => {
     seed: 1,
     edits: "",
     trace: "never",
-    followsUp: true,
+    followUpPlan: QUICK_FOLLOW_UPS,
   } as const;
   const { auditGoals } = (await perform(program, run)).outcome;
   expect(auditGoals).toContainEqual({
@@ -240,7 +241,13 @@ test("a token names only the continuations that began before the failure", async
 
 test("a test plays continuations unless the course switches them off", async () => {
   const { program } = await passing(PROOFS["large-commands"].program, "2b/basic-agreement");
-  const run = { lab: "2b", scenario: hostOf("large-commands"), edits: "", trace: "never", followsUp: true } as const;
+  const run = {
+    lab: "2b",
+    scenario: hostOf("large-commands"),
+    edits: "",
+    trace: "never",
+    followUpPlan: QUICK_FOLLOW_UPS,
+  } as const;
   let seed = 1;
   while ((await perform(program, { ...run, seed })).outcome.verdict === "pass") expect(++seed).toBeLessThan(3);
   const failed = await perform(program, { ...run, seed });
@@ -264,7 +271,7 @@ test("a program gets the same audits if it prints", async () => {
       seed: 1,
       edits: "",
       trace: "never",
-      followsUp: true,
+      followUpPlan: QUICK_FOLLOW_UPS,
     } as const;
     await perform(new LoadedProgram(await buildProgram(program, "raft")), request);
     const audits = play.mock.calls.map(([audit]) => ({ ...audit, n: 0 }));
@@ -283,7 +290,14 @@ test("a correct program that exceeds the budget for calls under a heavy load onl
       "    for (let i = 0; i < 60; i++) this.replicateToAll();\n    return { index: this.lastLogIndex(), term, isLeader: true };",
   });
   const { program } = await passing(wasteful, "2b/basic-agreement");
-  const run = { lab: "2b", scenario: hostOf("backlog"), seed: 1, edits: "", trace: "never", followsUp: true } as const;
+  const run = {
+    lab: "2b",
+    scenario: hostOf("backlog"),
+    seed: 1,
+    edits: "",
+    trace: "never",
+    followUpPlan: QUICK_FOLLOW_UPS,
+  } as const;
   const { verdict, warnings } = (await perform(program, run)).outcome;
   expect([verdict, warnings?.[0].text]).toEqual(["pass", expect.stringContaining("many commands exceeded a limit")]);
 });

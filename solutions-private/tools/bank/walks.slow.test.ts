@@ -14,10 +14,10 @@ import { searchByWalks, walkEventsOf } from "../../../tester/run/search/walks";
 import { sampleOf } from "../../../tester/dev/sample.fixture";
 
 /** Plays the walks of a lab part, with a student's budget or with the grader's. */
-async function walk(source: Changed, lab: string, walksFurther?: true) {
+async function walk(source: Changed, lab: string, walks: "quick" | "grade" = "quick") {
   const program = new LoadedProgram(await buildProgram(source, labPart(lab).role));
   const test = scenariosOf(lab).find((each) => walkEventsOf(each) > 0)!;
-  return searchByWalks(program, test, 1, { walksFurther, isShared: true });
+  return searchByWalks(program, test, 1, { walks, isShared: true });
 }
 
 const VERSIONED: Changed = { name: "versioned", isElective: true, changes: [] };
@@ -37,13 +37,13 @@ test.each(sampleOf(Object.keys(WALK_PROOFS), 2))(
   "the grader's walks catch a bug that needs faults like %s",
   async (name) => {
     const { lab, program } = WALK_PROOFS[name];
-    expect((await walk(program, lab, true)).failed?.outcome.verdict).toBe("fail");
+    expect((await walk(program, lab, "grade")).failed?.outcome.verdict).toBe("fail");
   },
 );
 
 test("the grader plays several times as many walks as a student", async () => {
   const student = await walk(REFERENCE, "2a");
-  const grader = await walk(REFERENCE, "2a", true);
+  const grader = await walk(REFERENCE, "2a", "grade");
   expect(grader.runs).toBeGreaterThan(4 * student.runs);
 });
 
@@ -52,7 +52,7 @@ test("a walk demands a short log from a service that only gets reads", async () 
     find: "if (this.maxRaftState !== -1 &&",
     replace: 'if (operation.op !== "get" && this.maxRaftState !== -1 &&',
   };
-  const { failed } = await walk({ name: "reads-pile-up", changes: [{ file: "server.ts", ...change }] }, "3b", true);
+  const { failed } = await walk({ name: "reads-pile-up", changes: [{ file: "server.ts", ...change }] }, "3b", "grade");
   expect(failed?.outcome.violation?.law).toBe("state-size");
 });
 
@@ -62,7 +62,7 @@ test("each operation of a burst has its own deadline", async () => {
     await buildProgram({ name: "slow", changes: [{ file: "client.ts", ...change }] }, "kv"),
   );
   const { failed } = await searchByWalks(program, findScenario("3a", "random-faults")!, 1, {
-    walksFurther: true,
+    walks: "grade",
     isShared: true,
   });
   expect(failed?.outcome.violation).toBeUndefined();
@@ -91,7 +91,7 @@ test("the token of a walk that catches a stale read replays and shrinks", async 
     const name = { lab: "3a", scenario: "random-faults", seed: 1, edits: "" };
     const plain = await pool.run({ ...name, trace: "never", branches: true });
     expect(plain.branches).toEqual(expect.arrayContaining([NEVER, expect.any(Number)]));
-    const { outcome } = (await walk(WALK_PROOFS["deposed-reader"].program, "3a", true)).failed!;
+    const { outcome } = (await walk(WALK_PROOFS["deposed-reader"].program, "3a", "grade")).failed!;
     expect(outcome).toMatchObject({ edits: expect.stringMatching(/^g/), violation: { law: "linearizable" } });
     const found = { ...name, edits: outcome.edits };
     expect((await pool.run({ ...found, trace: "never" })).outcome.traceHash).toBe(outcome.traceHash);
@@ -113,12 +113,12 @@ test.each([1, 2, 7])(
     const source: Changed = { name: "one-size", changes: [{ file: "client.ts", ...change }] };
     const program = new LoadedProgram(await buildProgram(source, "kv"));
     const test = findScenario("3a", "random-faults")!;
-    const { failed } = await searchByWalks(program, test, 1, {});
+    const { failed } = await searchByWalks(program, test, 1, { walks: "quick" });
     expect(failed?.outcome).toMatchObject({
       edits: expect.stringMatching(`^g${size}`),
       violation: { law: "operation" },
     });
     const older = { ...test, abilities: { ...test.abilities!, hasRanges: false, walkEvents: 1 } };
-    expect((await searchByWalks(program, older, 1, {})).failed).toBeUndefined();
+    expect((await searchByWalks(program, older, 1, { walks: "quick" })).failed).toBeUndefined();
   },
 );

@@ -5,7 +5,7 @@ import { seedsFor, type SeedChoice } from "../../../tester/course/tiers";
 import type { RunName } from "../../../tester/course/run-name";
 import { withRunReport, type ExplainedResult } from "../../../tester/explain/explain";
 import { firstToFix } from "../../../tester/explain/first-to-fix";
-import type { RunReply, RunRequest } from "../../../tester/run/child/child-messages";
+import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "../../../tester/run/child/child-messages";
 import { Pool } from "../../../tester/run/child/pool";
 import { SpareChildren } from "../../../tester/run/child/spare-children";
 import { Tally } from "../../../tester/run/order/tally";
@@ -22,7 +22,7 @@ export function runsOf(tests: readonly Scenario[], seeds: SeedChoice, base: numb
   return tests.flatMap((test) =>
     seedsFor(seeds, base, test).map((seed) => {
       const run = { lab: test.lab, scenario: test.name, seed, edits: "" };
-      return { ...run, trace: "unless passed" as const, followsUp: followsUp || undefined };
+      return { ...run, trace: "unless passed" as const, followUpPlan: followsUp ? QUICK_FOLLOW_UPS : undefined };
     }),
   );
 }

@@ -9,6 +9,7 @@ import { seedsFor } from "../../course/tiers";
 import { follow, recipeIn } from "../../dev/docs/recipe";
 import { LoadedProgram } from "../../engine/realm/realm";
 import { myScenario } from "../../kit";
+import { QUICK_FOLLOW_UPS } from "../../run/child/child-messages";
 import { compile } from "../../run/gate/compile";
 import type { RunOutcome } from "../../run/outcome";
 import { performOwn } from "../../run/own/own-test";
@@ -47,7 +48,14 @@ export default myScenario("x", { servers: 3, ${settings} }, async ({ cluster, de
 
 async function outcomeOf(text: string, others = {}): Promise<RunOutcome> {
   const { script } = testNamed("2b", "my-x", projectWith({ "2b/x.ts": text, ...others }));
-  const request = { lab: "2b", scenario: "my-x", seed: 7, edits: "", trace: "never", followsUp: true } as const;
+  const request = {
+    lab: "2b",
+    scenario: "my-x",
+    seed: 7,
+    edits: "",
+    trace: "never",
+    followUpPlan: QUICK_FOLLOW_UPS,
+  } as const;
   return (await performOwn(script!, request, () => perform(reference, request))).outcome;
 }
 

@@ -8,6 +8,7 @@ import { limitsOf } from "../limits";
 import { Pool } from "./pool";
 import { outcomeWith } from "../result.fixture";
 import { ChildRunner, type ChildEnding } from "./child-runner";
+import { QUICK_FOLLOW_UPS } from "./child-messages";
 import { NAMED, PROGRAM, REQUEST } from "./stub.fixture";
 
 const root = mkdtempSync(join(tmpdir(), "kit-"));
@@ -143,7 +144,7 @@ test.each([
     parent.end(() => process.exit(7));`;
   const pool = new Pool(PROGRAM, 1, CONFINEMENT, kitWith(crashesTwice));
   pool.isShared = false;
-  const { outcome } = await pool.run({ ...REQUEST, followsUp: true }).finally(() => pool.close());
+  const { outcome } = await pool.run({ ...REQUEST, followUpPlan: QUICK_FOLLOW_UPS }).finally(() => pool.close());
   expect(outcome.verdict).toBe(verdict);
   expect(outcome.warnings?.[0].token ?? outcome.token).toContain(`q9.1.${name}`);
 });

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { programOf, raftWith } from "../../engine/realm/lone-server.fixture";
 import { LoadedProgram } from "../../engine/realm/realm";
 import { findScenario } from "../../course/registry";
-import type { RunReply, RunRequest } from "./child-messages";
+import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "./child-messages";
 import { runOnce } from "../run";
 import { InvalidMessage, messageFrom } from "./checked-answer";
 
@@ -66,7 +66,7 @@ test.each<[string, true | undefined, string, boolean]>([
 ])("%s", (_, followsUp, edits, isBelieved) => {
   const outcome = { ...reply.outcome, edits, token: `2a/lone-server/3+${edits}` };
   const text = JSON.stringify({ kind: "reply", reply: { outcome }, residentMb: 1 });
-  const reading = () => messageFrom(text, { ...REQUEST, followsUp });
+  const reading = () => messageFrom(text, { ...REQUEST, followUpPlan: followsUp && QUICK_FOLLOW_UPS });
   if (isBelieved) expect(reading()).toMatchObject({ reply: { outcome: { edits } } });
   else expect(reading).toThrow("the reply is not for the run 2a/lone-server/3");
 });

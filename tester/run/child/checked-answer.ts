@@ -144,11 +144,11 @@ export function messageFrom(line: string, request: RunRequest): FromChild | Noti
     const [{ path, message: complaint }] = error.issues;
     throw new InvalidMessage(`${["message", ...path].join(".")}: ${complaint}`);
   }
-  if (data.kind === "follow-up" && !(request.followsUp && areEdits(data.edits)))
+  if (data.kind === "follow-up" && !(request.followUpPlan && areEdits(data.edits)))
     throw new InvalidMessage("it started an unrequested follow-up run");
   if (data.kind !== "reply") return data;
   const { outcome } = data.reply;
-  const isFollowUp = request.followsUp && outcome.verdict !== "pass" && areEdits(outcome.edits);
+  const isFollowUp = request.followUpPlan && outcome.verdict !== "pass" && areEdits(outcome.edits);
   const answered = isFollowUp ? { ...request, edits: outcome.edits } : request;
   if (outcome.token !== tokenOf(answered) || !isOf(answered, outcome))
     throw new InvalidMessage(`the reply is not for the run ${tokenOf(request)}`);

@@ -11,6 +11,20 @@ import type { RunName } from "../../course/run-name";
 /** When the reply should include the run's trace as JSONL. */
 type TracePolicy = "never" | "unless passed" | "always";
 
+/** Which audits and walks follow a passing run. */
+export interface FollowUpPlan {
+  /** With `all`, the other audits and the walks run after an audit has failed, so each family that fails is known. */
+  audits: "until one fails" | "all";
+  /** The budget of the walks. A grade's budget starts with the same walks as the quick one. */
+  walks: "quick" | "grade";
+  /** The number of the first follow-up that isn't run, counted from 1. */
+  stopsBefore?: number | undefined;
+}
+
+/** The follow-ups of a student's usual command. */
+export const QUICK_FOLLOW_UPS: FollowUpPlan = { audits: "until one fails", walks: "quick" };
+
+/** A run, and the data that its reply should have. `resolveRequest` in perform.ts fills in the defaults. */
 export interface RunRequest extends RunName {
   trace: TracePolicy;
   /** The maximum length of the trace, in characters. A longer trace is omitted. */
@@ -22,13 +36,7 @@ export interface RunRequest extends RunName {
   /** Requests the situations (summarized cluster states) that the run reached. */
   situations?: true | undefined;
   /** Requests audits and walks if this run passes. If one of them fails, the reply describes that run instead. */
-  followsUp?: true | undefined;
-  /** Requests that the follow-ups continue after a failed audit, so that the reply lists each family that fails. */
-  auditsAll?: true | undefined;
-  /** Requests the grader's budget for the walks. */
-  walksFurther?: true | undefined;
-  /** Requests only the follow-ups before the one with this number. */
-  stopsBefore?: number | undefined;
+  followUpPlan?: FollowUpPlan | undefined;
   /** Requests the branch coverage of the run and its follow-ups. */
   branches?: true | undefined;
   /** Allows an empty `traceHash` if the run passes, which saves serializing its trace. */

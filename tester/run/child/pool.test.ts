@@ -92,8 +92,8 @@ describe("an audit that is killed", () => {
 
   async function outcomeAfter(kind: string, before: object, repeated: object) {
     const killed = { kind, cpuMs: 0, how: "a signal", followUp: { edits: "g3.1", number: 2 } };
-    const attempt = async ({ stopsBefore }: RunRequest) =>
-      stopsBefore === 2 ? { kind: "reply", reply: { outcome: outcomeWith(before) } } : killed;
+    const attempt = async ({ followUpPlan }: RunRequest) =>
+      followUpPlan?.stopsBefore === 2 ? { kind: "reply", reply: { outcome: outcomeWith(before) } } : killed;
     const { outcome } = await withPool(await programOf(""), (pool) => {
       Object.assign(pool, {
         attempt,
@@ -101,7 +101,7 @@ describe("an audit that is killed", () => {
         works: async () => true,
         alone: async () => ({ outcome: outcomeWith({ verdict: "fail", ...repeated }) }),
       });
-      return pool.run({ ...REQUEST, followsUp: true, auditsAll: true });
+      return pool.run({ ...REQUEST, followUpPlan: { audits: "all", walks: "quick" } });
     });
     return outcome;
   }

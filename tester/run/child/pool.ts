@@ -33,7 +33,7 @@ function isOverLimit(ending: ChildEnding): ending is LimitEnding {
 }
 
 function withoutFollowUps(request: RunRequest): RunRequest {
-  return { ...request, followsUp: undefined };
+  return { ...request, followUpPlan: undefined };
 }
 
 /** Returns a request that repeats only the run that was executing when the original request ended. */
@@ -118,7 +118,7 @@ export class Pool implements Runner {
   private async judge(request: RunRequest): Promise<RunReply> {
     if (this.lastWasOverLimit) {
       const first = await this.alone(withoutFollowUps(request));
-      if (!request.followsUp || !passesChecked(first.outcome)) return first;
+      if (!request.followUpPlan || !passesChecked(first.outcome)) return first;
     }
     const shared = this.isShared ? await this.inSharedRealms(request) : undefined;
     if (shared !== undefined) return shared;
@@ -155,8 +155,10 @@ export class Pool implements Runner {
    */
   private async afterKill(request: RunRequest, ending: ChildEnding, own: RunReply): Promise<RunReply> {
     const reply = endedIn(ending, own);
-    if (!request.auditsAll || ending.followUp === undefined || !isFailure(reply.outcome)) return reply;
-    return withEarlier(reply, await this.judge({ ...request, stopsBefore: ending.followUp.number }));
+    const plan = request.followUpPlan;
+    if (plan?.audits !== "all" || ending.followUp === undefined || !isFailure(reply.outcome)) return reply;
+    const followUpPlan = { ...plan, stopsBefore: ending.followUp.number };
+    return withEarlier(reply, await this.judge({ ...request, followUpPlan }));
   }
 
   /** Returns the reply of the requested run alone, with a warning that its audit with stalls has no result. */

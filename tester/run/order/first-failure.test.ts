@@ -11,9 +11,9 @@ import type { Chooser } from "./first-failure";
 
 type FakeEnding = "pass" | "audit" | "law" | "error";
 
-function outcomeOf(ending: FakeEnding, { scenario, seed, followsUp }: RunRequest): RunOutcome {
+function outcomeOf(ending: FakeEnding, { scenario, seed, followUpPlan }: RunRequest): RunOutcome {
   const run = { token: `${scenario}/${seed}`, scenario, seed, stats: { ...FAILED.stats, events: 2_000 } };
-  if (ending === "pass" || (ending === "audit" && !followsUp)) return outcomeWith({ ...run, verdict: "pass" });
+  if (ending === "pass" || (ending === "audit" && !followUpPlan)) return outcomeWith({ ...run, verdict: "pass" });
   const violation = { ...VIOLATION, law: ending === "error" ? "submission" : "agreement", frames: ["at raft.ts:1:1"] };
   return { ...FAILED, ...run, violation, followUps: ending === "audit" ? 1 : undefined };
 }
@@ -29,7 +29,7 @@ async function suiteOf(endings: readonly FakeEnding[], more: Partial<SuiteOption
   let shown: { token: string; after: string } | undefined;
   const runner: Runner = {
     run: (request) => {
-      made.push(`${request.scenario}${request.followsUp ? "+audits" : ""}${request.inspects ? "+lines" : ""}`);
+      made.push(`${request.scenario}${request.followUpPlan ? "+audits" : ""}${request.inspects ? "+lines" : ""}`);
       return Promise.resolve({ outcome: outcomeOf(endings[Number(request.scenario)], request), trace });
     },
     beside: () => runner,

@@ -18,10 +18,10 @@ async function suiteOf(outcomeOf: (test: number, seed: number) => Partial<RunOut
   requests = [];
   const runner: Runner = {
     run: async (request) => {
-      const { scenario, seed, followsUp } = request;
+      const { scenario, seed, followUpPlan } = request;
       requests.push(request);
       await new Promise(setImmediate);
-      return { outcome: outcomeWith({ seed, followUps: followsUp && 1, ...outcomeOf(Number(scenario), seed) }) };
+      return { outcome: outcomeWith({ seed, followUps: followUpPlan && 1, ...outcomeOf(Number(scenario), seed) }) };
     },
     beside: () => runner,
     close: () => undefined,
@@ -110,7 +110,7 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
       secondTest(FAILS, (seed) => seed < 3),
       grading,
     );
-    const audited = requests.filter(({ seed, followsUp }) => seed > 1 && followsUp);
+    const audited = requests.filter(({ seed, followUpPlan }) => seed > 1 && followUpPlan);
     expect(audited.map(({ scenario, seed }) => `${scenario}/${seed}`)).toEqual(["2/2", "2/3"]);
   });
 
@@ -145,7 +145,7 @@ describe.each([1, 2, 8])("under the scale, with %i workers", (jobs) => {
     const [tuned, always] = await suiteOf((test, seed) => (test === 1 && seed !== 1 ? FAILS : unchecked), salted);
     expect(tuned).toMatchObject({ earned: 0, penalizedBy: { because: "safety" }, failedFamilies: ["unchecked laws"] });
     expect(always).toMatchObject({ verdict: "fail", earned: 10, seedsPlanned: always.runs.length, shown: { seed: 1 } });
-    expect(requests.filter(({ seed, followsUp }) => seed === 1 && followsUp)).toEqual([]);
+    expect(requests.filter(({ seed, followUpPlan }) => seed === 1 && followUpPlan)).toEqual([]);
   });
 
   test("among hidden seeds, the public one counts only if it fails", async () => {

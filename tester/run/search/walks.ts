@@ -13,6 +13,7 @@ import { EDITION } from "../../stories/editions";
 import { languageOf } from "../../submission/languages";
 import { Auditor } from "../audit/auditor";
 import { Playthrough, type RunOptions } from "../playthrough";
+import type { FollowUpPlan } from "../child/child-messages";
 import { confirmFailure, type Run } from "../run";
 
 /**
@@ -37,10 +38,7 @@ const GRADED_TIMES = 10;
 
 const DRAW_MAX = 999_999;
 
-export interface WalkOptions extends RunOptions {
-  /** Whether the walks get the grader's budget. They then start with the same walks as otherwise. */
-  walksFurther?: true | undefined;
-}
+export type WalkOptions = RunOptions & Pick<FollowUpPlan, "walks">;
 
 export function walkEventsOf({ abilities }: Pick<Scenario, "abilities">): number {
   return abilities?.walkEvents ?? 0;
@@ -74,7 +72,7 @@ export async function searchByWalks(
   const auditor = new Auditor(loaded, test, seed, options, 0);
   const weight = languageOf(loaded.program)?.eventWeight ?? 1;
   let runs = 0;
-  let left = walkEventsOf(test) * (options.walksFurther ? GRADED_TIMES : 1);
+  let left = walkEventsOf(test) * (options.walks === "grade" ? GRADED_TIMES : 1);
   let failed: Run | undefined;
   const run = async (edit: EditOf<"walk">): Promise<void> => {
     // Bypass `runOnce`, since a passing walk needs no outcome or trace hash.

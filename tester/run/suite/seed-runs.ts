@@ -1,7 +1,7 @@
 /** Executes single seeds of a suite's tests. It decides what to ask of each run, and adds up their coverage. */
 import { GivenUp } from "../../base/fault";
 import { languageOf } from "../../submission/languages";
-import type { RunReply, RunRequest } from "../child/child-messages";
+import type { FollowUpPlan, RunReply, RunRequest } from "../child/child-messages";
 import { addRun, noCoverage, type Coverage } from "../coverage";
 import type { Runnable } from "./inspector";
 import type { Tally } from "../order/tally";
@@ -38,7 +38,7 @@ export class SeedRuns {
 
   /** Executes a seed without follow-ups, and outside its test's result. Returns undefined if the suite was canceled. */
   runAlone(tally: Tally, seed: number): Promise<RunReply | undefined> {
-    return this.unlessCanceled({ ...this.requestOf(tally, seed), followsUp: undefined, branches: undefined });
+    return this.unlessCanceled({ ...this.requestOf(tally, seed), followUpPlan: undefined, branches: undefined });
   }
 
   private async unlessCanceled(request: RunRequest, begins?: () => void): Promise<RunReply | undefined> {
@@ -59,9 +59,14 @@ export class SeedRuns {
     return (!traceAlways && needsHash?.(scenario, seed) === false) || undefined;
   }
 
-  private walksFurther(tally: Tally, seed: number): true | undefined {
-    const { seeds, walksLess } = this.options;
-    return (seeds.kind === "tier" && seeds.tier === "grade" && !walksLess && tally.walksFurther(seed)) || undefined;
+  private followUpPlan(tally: Tally, seed: number): FollowUpPlan | undefined {
+    const { edits, seeds, walksLess, takesSpares } = this.options;
+    if (edits !== undefined || !tally.followsUp(seed)) return undefined;
+    const isGrade = seeds.kind === "tier" && seeds.tier === "grade";
+    return {
+      audits: takesSpares ? "all" : "until one fails",
+      walks: isGrade && !walksLess && tally.walksFurther(seed) ? "grade" : "quick",
+    };
   }
 
   private isOnlyCounted(tally: Tally, seed: number): boolean {
@@ -71,17 +76,14 @@ export class SeedRuns {
   private requestOf(tally: Tally, seed: number): RunRequest {
     const { edits, traceAlways, notesSituations, notesBranches: branches } = this.options;
     const { lab, name: scenario } = tally.scenario;
-    const followsUp = (edits === undefined && tally.followsUp(seed)) || undefined;
     const run = {
       lab,
       scenario,
       seed,
       edits: edits ?? "",
-      followsUp,
+      followUpPlan: this.followUpPlan(tally, seed),
       branches,
       skipsHash: this.skipsHash(scenario, seed),
-      auditsAll: this.options.takesSpares || undefined,
-      walksFurther: this.walksFurther(tally, seed),
     };
     if (this.isOnlyCounted(tally, seed)) return { ...run, trace: "never" };
     const situations = (notesSituations && tally.needsSituations) || undefined;

@@ -11,7 +11,7 @@ import type { RunReport } from "../../explain/run-report";
 import { batchesOf, search, type Strategy } from "../../run/search/search";
 import { isStuck } from "../../run/order/early-stop";
 import { workOf, type RunOutcome } from "../../run/outcome";
-import type { RunReply, RunRequest } from "../../run/child/child-messages";
+import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "../../run/child/child-messages";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { passesWithoutItsStalls } from "./missed-stalls";
 import { neighboursOf } from "./neighbours";
@@ -74,9 +74,9 @@ export async function checkFix(
   programs: Programs,
 ): Promise<FixFinding | NoAnswer> {
   // A failure that only an audit found can reappear only with audits enabled.
-  const followsUp = parseEdits(name.edits).some(isAudit) || undefined;
-  const request: RunRequest = { ...name, trace: "unless passed", followsUp };
-  const { before = (asked) => programs.after({ ...asked, followsUp: undefined, trace: "always" }) } = programs;
+  const followUpPlan = parseEdits(name.edits).some(isAudit) ? QUICK_FOLLOW_UPS : undefined;
+  const request: RunRequest = { ...name, trace: "unless passed", followUpPlan };
+  const { before = (asked) => programs.after({ ...asked, followUpPlan: undefined, trace: "always" }) } = programs;
   const [old, edited] = await Promise.all([before({ ...request, runSize: true }), programs.after(request)]);
   const failed = old.outcome;
   const now = edited.outcome;

@@ -5,7 +5,7 @@ import type { RunName } from "../../course/run-name";
 import { hasStalls, isAudit, isSameEdit, ofKind, parseEdits, type Edit } from "../../engine/trace/edit";
 import { isStall } from "../../engine/trace/stalls";
 import { search, type SearchPlan, type Strategy } from "../../run/search/search";
-import type { RunReply, RunRequest } from "../../run/child/child-messages";
+import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "../../run/child/child-messages";
 import type { RunSize } from "../../run/run-size";
 import { editsWith, shortText } from "./edit-list";
 import { failsAlike } from "./same-failure";
@@ -253,7 +253,7 @@ class Shrinker {
 
   private requestOf(edits: readonly Edit[], seed: number): RunRequest {
     // Any change shifts the starting point of an audit, so the changed run must be audited again.
-    const followsUp = edits.some(isAudit) || undefined;
-    return { ...this.name, seed, edits: shortText(edits), trace: "unless passed", runSize: true, followsUp };
+    const followUpPlan = edits.some(isAudit) ? QUICK_FOLLOW_UPS : undefined;
+    return { ...this.name, seed, edits: shortText(edits), trace: "unless passed", runSize: true, followUpPlan };
   }
 }

@@ -1,5 +1,6 @@
 /** Executes a program's runs in a child process, and counts the kills. */
 import type { Program } from "../../../../tester/engine/realm/program";
+import { QUICK_FOLLOW_UPS } from "../../../../tester/run/child/child-messages";
 import type { RunOutcome } from "../../../../tester/run/outcome";
 import { hasOpenGoal } from "../../../../tester/run/order/schedule";
 import { RUN_CPU_LIMIT_MS } from "../../../../tester/run/limits";
@@ -65,8 +66,16 @@ export async function play(
       if (!isNeeded(asked, cell)) continue;
       if (signal.aborted) return undefined;
       const { lab, scenario, seed } = asked;
-      const followsUp = ownRunsOnly ? undefined : true;
-      const ending = await child.run(program, { lab, scenario, seed, edits: "", trace: "never", followsUp, without });
+      const followUpPlan = ownRunsOnly ? undefined : QUICK_FOLLOW_UPS;
+      const ending = await child.run(program, {
+        lab,
+        scenario,
+        seed,
+        edits: "",
+        trace: "never",
+        followUpPlan,
+        without,
+      });
       if (ending.kind === "stopped") return undefined;
       if (ending.kind === "reply") goals.get(cell)!.push(ending.reply.outcome);
       enter(endOf(ending, without !== undefined), asked, cell, played);

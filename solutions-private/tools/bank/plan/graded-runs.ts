@@ -103,8 +103,9 @@ function testRunner(entry: Entry, child: WarmChild): RunTest {
     );
     for (let next = tally.take(); next !== undefined; next = tally.take()) {
       const run = { lab, scenario, seed: next.seed, edits: "", branches: taken && (true as const) };
-      const more = { followsUp: followsUp || undefined, walksFurther: tally.walksFurther(next.seed) || undefined };
-      const ending = await child.run(program, { ...run, ...more, trace: "never" });
+      const walks = tally.walksFurther(next.seed) ? "grade" : "quick";
+      const followUpPlan = followsUp ? ({ audits: "until one fails", walks } as const) : undefined;
+      const ending = await child.run(program, { ...run, followUpPlan, trace: "never" });
       if (ending.kind !== "reply") {
         const problem = `${nameOfTest(test)}/${next.seed}: ${JSON.stringify(ending)}`;
         return { runs: [], problem, isFailed: ending.kind === "cpu" || ending.kind === "memory" };
