@@ -139,6 +139,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "class/grade-one",
     "class/merge-folders",
     "class/plan-options",
+    "class/resolve-options",
     "class/result-files",
     "execute/control",
     "execute/grader-kit",

@@ -1,11 +1,9 @@
 /** Grades a class in six stages: download → ledger → plan → results → grades → outputs. */
 import { isWithin } from "../../base/real-path";
 import { EXIT, worstExitCode } from "../../run/outcome";
-import type { Confined } from "../../run/sandbox/choose-confinement";
-import { type ExecutorOptions, verifySample } from "./class-tests";
+import { verifySample } from "./class-tests";
 import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
 import { HeldFolder, makeOut } from "../folder/graded-folder";
-import { gradesFileIn } from "../folder/grades-file";
 import { tellOutdated } from "../folder/resubmissions";
 import { noListener, type Listener, tellLines } from "../listener";
 import { OptionError } from "../options";
@@ -17,18 +15,7 @@ import { writeOutputs } from "../stages/outputs";
 import { planOf } from "../stages/plan";
 import { resultsOf } from "../stages/results";
 import { tellComparison } from "./publication";
-import { termsOf, type TermsAsked } from "./terms";
-
-/**
- * The options of `raftlab grade`. Omitted options default to those that the folder remembers, or to the course's
- * settings.
- */
-export interface GradeOptions extends ExecutorOptions, TermsAsked {
-  confined: Confined;
-
-  /** The number of submissions to grade a second time, as a check. */
-  verify?: number | undefined;
-}
+import { resolveOptions, type GradeOptions } from "./resolve-options";
 
 interface GradedClass {
   /** The contents of grades.json, or undefined if the grading was stopped before all submissions were tested. */
@@ -38,7 +25,7 @@ interface GradedClass {
 }
 
 /**
- * Grades the submissions in `folder`, and writes all outputs into `options.out`. It resumes an earlier grading in that
+ * Grades the submissions in `folder`, and writes all outputs into `typed.out`. It resumes an earlier grading in that
  * folder.
  *
  * @param signal stops the grading; finished lab parts stay in the journal
@@ -47,30 +34,29 @@ interface GradedClass {
  */
 export async function gradeClass(
   folder: string,
-  options: GradeOptions,
+  typed: GradeOptions,
   listener: Listener = noListener,
   signal: AbortSignal = new AbortController().signal,
 ): Promise<GradedClass> {
-  const { out, compare, confined, verify: sample } = options;
   const download = downloadIn(folder);
-  checkOut(folder, out);
-  const compared = compare === undefined ? undefined : gradesFileIn(compare);
-  const asked = termsOf(options, listener);
-  const { past, tests } = asked;
-  const ledger = ledgerOf(download, { ...asked, typed: options }, listener);
-  const plan = planOf(ledger, { tests, shard: asked.options.shard, again: options }, listener);
-  const { adjustments, memory } = adjustmentsIn({ out, memory: asked.memory }, plan.list, asked.check, listener);
-  const terms = { ...asked, memory };
+  checkOut(folder, typed.out);
+  const grading = resolveOptions(typed, listener);
+  const { options, past, compared, tests } = grading;
+  const { out, confined, verify: sample } = options;
+  const ledger = ledgerOf(download, grading, listener);
+  const plan = planOf(ledger, grading, listener);
+  const { adjustments, memory } = adjustmentsIn({ out, memory: grading.memory }, plan.list, grading.check, listener);
+  // The folder also remembers the adjustments that it carries over, which depend on the class.
+  grading.memory = memory;
   makeOut(out);
   tellLines(confined.notice, listener);
   const context = { options, confinement: confined.confinement, signal, listener };
   const held = new HeldFolder(out, listener);
   try {
-    const results = await resultsOf(plan, { ...terms, staging: held.copies.path }, context);
+    const results = await resultsOf(plan, grading, held.copies.path, context);
     if (results === undefined) return { graded: undefined, exitCode: EXIT.unknown };
-    const earlier = [past.before, compared];
-    const grades = gradesOf(results, { ...terms, adjustments, earlier });
-    const codes = await writeOutputs(grades, terms, held.copies, context);
+    const grades = gradesOf(results, grading, adjustments, [past.before, compared]);
+    const codes = await writeOutputs(grades, grading, held.copies, context);
     tellUnusedAdjustments(adjustments, grades.graded.grades, listener);
     if (compared !== undefined) tellComparison(compared, grades.graded, listener);
     tellOutdated(grades.graded.grades, past.before ?? compared, listener);

@@ -13,7 +13,8 @@ import { folderWith, put } from "../folder/files.fixture";
 import { labWith, LOST_TEST, testWith } from "../grade.fixture";
 import { noListener } from "../listener";
 import { courseSettings } from "../settings";
-import { gradeClass, type GradeOptions } from "./grade-class";
+import { gradeClass } from "./grade-class";
+import type { GradeOptions } from "./resolve-options";
 import { mergeFolders } from "./merge-folders";
 
 /** The two tests have 3 and 2 points. */

@@ -1,4 +1,5 @@
 /** Tests that each input of the stage reaches the grades. */
+import type { Adjustments } from "../folder/adjustments-file";
 import { gradeOf, labWith, provenanceWith, testWith } from "../grade.fixture";
 import type { GradesFile } from "../result";
 import { Roster } from "../roster/roster";
@@ -8,24 +9,32 @@ import { sheetOf } from "../sheet";
 const NAMES = ["ada", "bob"];
 
 /** Grades two teammates who each handed in files with these hashes, one day late. */
-function gradeTeammates(hashes: string[], options: Partial<Parameters<typeof gradesOf>[1]> = {}): GradesFile {
+function gradeTeammates(
+  hashes: string[],
+  options: Partial<Parameters<typeof gradesOf>[1]> = {},
+  adjustments: Adjustments = new Map(),
+): GradesFile {
   const submissions = NAMES.map((name) => ({ name, path: name, isLate: false, submittedAtMs: 1 }));
   const roster = new Roster("login,team\nada,red\nbob,red\ncy,\n");
   const ledger = { submissions, rows: [], waiting: new Map(), roster };
   const provenance = provenanceWith([], { submissions: NAMES.map((name, i) => ({ name, hash: hashes[i] })) });
   return gradesOf(
     { ledger, candidates: [], tested: NAMES.map((name) => gradeOf(name)), provenance },
-    { worth: {}, late: { percentADay: 0 }, adjustments: new Map(), ...options },
+    { worth: {}, late: { percentADay: 0 }, ...options },
+    adjustments,
   ).graded;
 }
 
 test("the assignment's own judgment is weighted, reduced for lateness, and adjusted", () => {
-  const file = gradeTeammates(["a", "a"], {
-    hunt: { judged: (tested) => tested.map((grade) => ({ ...grade, labs: [labWith([testWith({ earned: 10 })])] })) },
-    worth: { "2a": 200 },
-    late: { dueMs: 0, percentADay: 10 },
-    adjustments: new Map([["bob", [{ kind: "add", points: 5, reason: "" }]]]),
-  });
+  const file = gradeTeammates(
+    ["a", "a"],
+    {
+      hunt: { judged: (tested) => tested.map((grade) => ({ ...grade, labs: [labWith([testWith({ earned: 10 })])] })) },
+      worth: { "2a": 200 },
+      late: { dueMs: 0, percentADay: 10 },
+    },
+    new Map([["bob", [{ kind: "add", points: 5, reason: "" }]]]),
+  );
   expect(file.grades.map((grade) => sheetOf(grade).earned)).toEqual([18, 23]);
   expect(file).toMatchObject({ format: "raftlab/grades/1", absent: [{ login: "cy" }] });
 });

@@ -6,7 +6,7 @@ import type { GradesFile } from "../result";
 import { attribute, type Attributed } from "../roster/attribution";
 import { recordOf, type Ledger } from "./ledger";
 import type { ClassResults } from "./results";
-import type { Terms } from "../class/terms";
+import type { Grading } from "../class/resolve-options";
 import type { Hunt } from "../hunt/hunt-grade";
 
 export interface ClassGrades {
@@ -16,16 +16,16 @@ export interface ClassGrades {
   attributed: Attributed;
 }
 
-interface GradesOptions extends Pick<Terms, "worth" | "late"> {
+interface GradesOptions extends Pick<Grading, "worth" | "late"> {
   hunt?: Pick<Hunt, "judged"> | undefined;
-  adjustments: Adjustments;
-  /** The gradings that show which files the adjustments were made for. */
-  earlier?: readonly (GradesFile | undefined)[];
 }
 
+/** @param earlier the gradings that show which files the adjustments were made for */
 export function gradesOf(
   { ledger, candidates, tested, provenance }: ClassResults,
-  { hunt, worth, late, adjustments, earlier = [] }: GradesOptions,
+  { hunt, worth, late }: GradesOptions,
+  adjustments: Adjustments,
+  earlier: readonly (GradesFile | undefined)[] = [],
 ): ClassGrades {
   const { submissions, roster } = ledger;
   const hashes = new Map(provenance.submissions.map(({ name, hash }) => [name, hash]));

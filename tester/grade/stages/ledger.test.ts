@@ -24,7 +24,7 @@ function ledgerFor(files: DownloadFiles, roster?: string, all?: string[]): Ledge
   const options = {
     roster: roster === undefined ? undefined : new Roster(roster),
     options: typed,
-    typed,
+    typedMatches: typed,
     protocol: "raft",
   };
   return ledgerOf(listDownload(scratch), options, noListener);

@@ -14,7 +14,7 @@ import { Confirmed } from "../roster/match/confirmed";
 import type { Attributed } from "../roster/attribution";
 import { labelOf } from "../roster/match/match";
 import { studentKey } from "../student";
-import type { Terms } from "../class/terms";
+import type { Grading } from "../class/resolve-options";
 import type { Choices } from "../options";
 import { UsageError } from "../../base/usage-error";
 
@@ -26,10 +26,9 @@ export interface Ledger {
   roster: Roster | undefined;
 }
 
-interface LedgerOptions extends Pick<Terms, "roster" | "protocol"> {
+interface LedgerOptions extends Pick<Grading, "roster" | "protocol"> {
   options: Choices;
-  /** The options of this command alone. Only their matches are checked: a saved one may name a lost submission. */
-  typed?: Choices;
+  typedMatches?: Grading["typedMatches"];
   /** How to read the gradebook's times. */
   late?: RosterOptions;
 }
@@ -37,14 +36,14 @@ interface LedgerOptions extends Pick<Terms, "roster" | "protocol"> {
 /** @throws UsageError if a match or the gradebook doesn't fit the class */
 export function ledgerOf(
   download: Download,
-  { roster, options, typed, protocol, late }: LedgerOptions,
+  { roster, options, typedMatches, protocol, late }: LedgerOptions,
   listener: Listener,
 ): Ledger {
   const held = handedIn(download, { roster: roster?.directory, protocol });
   tellLeftOut(held, listener);
   const names = held.submissions.map(({ name }) => name);
-  new Confirmed("--match", typed?.match).checkSubmissions(names);
-  new Confirmed("--gradebook-match", typed?.gradebookMatch).checkSubmissions(names);
+  new Confirmed("--match", typedMatches?.match).checkSubmissions(names);
+  new Confirmed("--gradebook-match", typedMatches?.gradebookMatch).checkSubmissions(names);
   const matches = new Confirmed("--match", options.match);
   const submissions = withGradebook(matches.addedTo(held.submissions), options, listener, late);
   if (roster !== undefined) matches.checkStudents(names, roster.directory, "roster");

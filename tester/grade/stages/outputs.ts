@@ -9,25 +9,25 @@ import { wantedTimelines } from "../pages/timelines";
 import { tellRoster } from "../roster/roster-options";
 import { studentKey } from "../student";
 import type { ClassGrades } from "./grades";
-import type { Terms } from "../class/terms";
+import type { Grading } from "../class/resolve-options";
 
 /** Returns the exit codes for the grades and for the timelines. */
 export async function writeOutputs(
   { ledger, graded, attributed }: ClassGrades,
-  terms: Terms,
+  grading: Grading,
   copies: Copies,
-  { options, confinement, signal, listener }: ExecutorContext,
+  { confinement, signal, listener }: ExecutorContext,
 ): Promise<number[]> {
-  const { out, showHiddenRuns: showHidden, timelines: choice } = terms.options;
+  const { out, jobs, showHiddenRuns: showHidden, timelines: choice } = grading.options;
   const timelines = wantedTimelines(graded.grades, graderKit(), { choice, showHidden });
   const contents = { graded, timelines, held: ledger.submissions, undecided: [...attributed.undecided.keys()] };
-  const publication = new Publication(contents, terms, terms.past, listener);
+  const publication = new Publication(contents, grading, grading.past, listener);
   publication.write(copies);
   const code = tellGrades(graded.grades, out, listener);
   // A student who may be the author of an open entry isn't known to be absent.
   const absent = attributed.absent?.filter((student) => !ledger.waiting.has(studentKey(student)));
   tellRoster({ ...attributed, absent }, listener);
-  const drawn = await drawTimelines(timelines, { out, listener, atOnce: options.jobs, confinement, signal });
+  const drawn = await drawTimelines(timelines, { out, listener, atOnce: jobs, confinement, signal });
   publication.writeOutputs();
   publication.tell();
   return [code, drawn];

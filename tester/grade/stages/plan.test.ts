@@ -12,7 +12,7 @@ const submissions = ["ada", "bob", "cy"].map((name) => ({ name, path: name, isLa
 /** Plans the shard that has Ada's and Cy's submissions. */
 function planShard(again: RegradeOptions, roster?: Roster, listener = noListener): RegradeOptions {
   const ledger = { submissions, rows: [], waiting: new Map(), roster };
-  return planOf(ledger, { tests: TESTS, shard: { number: 1, of: 2 }, again }, listener).again;
+  return planOf(ledger, { tests: TESTS, options: { ...again, shard: { number: 1, of: 2 } } }, listener).again;
 }
 
 test.each([{ force: true }, { failed: true }, { only: ["cy"] }])("the plan keeps %j", (again) => {

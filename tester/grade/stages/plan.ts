@@ -12,22 +12,25 @@ import type { Ledger } from "./ledger";
 
 interface PlanStageOptions {
   tests: GradingPlan;
+  options: Pick<Choices, "shard"> & RegradeOptions;
+}
+
+/** In a plan, `again.only` has the names of submissions, even if the instructor named students. */
+export interface ClassPlan {
+  ledger: Ledger;
+  list: ClassList;
+  tests: GradingPlan;
   shard: Choices["shard"];
   again: RegradeOptions;
 }
 
-/** In a plan, `again.only` has the names of submissions, even if the instructor named students. */
-export interface ClassPlan extends PlanStageOptions {
-  ledger: Ledger;
-  list: ClassList;
-}
-
 /** @throws UsageError if --only names no submission of the shard */
-export function planOf(ledger: Ledger, { tests, shard, again }: PlanStageOptions, listener: Listener): ClassPlan {
+export function planOf(ledger: Ledger, { tests, options }: PlanStageOptions, listener: Listener): ClassPlan {
+  const { shard, force, failed, compare } = options;
   const list = classListOf(ledger);
-  const only = again.only?.flatMap((name) => submissionsNamed(name, list, shardOf(ledger.submissions, shard)));
-  for (const caution of again.only?.flatMap((name) => list.cautionFor(name)) ?? []) listener.note(caution);
-  return { ledger, list, tests, shard, again: { ...again, only } };
+  const only = options.only?.flatMap((name) => submissionsNamed(name, list, shardOf(ledger.submissions, shard)));
+  for (const caution of options.only?.flatMap((name) => list.cautionFor(name)) ?? []) listener.note(caution);
+  return { ledger, list, tests, shard, again: { force, failed, compare, only } };
 }
 
 function classListOf({ submissions, roster }: Ledger): ClassList {

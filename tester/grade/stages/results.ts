@@ -13,7 +13,7 @@ import type { Grade } from "../result";
 import { courseSettings } from "../settings";
 import type { Ledger } from "./ledger";
 import type { ClassPlan } from "./plan";
-import type { Terms } from "../class/terms";
+import type { Grading } from "../class/resolve-options";
 import { textsOf, choicesIn } from "../options";
 import { tellSummary } from "../listener";
 import { saveFirstOptions } from "../folder/graded-folder";
@@ -28,19 +28,19 @@ export interface ClassResults {
   provenance: Provenance;
 }
 
-interface ResultsOptions extends Terms {
-  /** The folder for the copies of the submissions. */
-  staging: string;
-}
-
-/** Returns undefined if the command was interrupted. */
+/**
+ * Returns undefined if the command was interrupted.
+ *
+ * @param staging the folder for the copies of the submissions
+ */
 export async function resultsOf(
   { ledger, tests, shard, again }: ClassPlan,
-  { staging, lent, past: { before }, late, hunt, protocol, memory }: ResultsOptions,
+  { options, lent, past: { before }, late, hunt, protocol, memory }: Grading,
+  staging: string,
   context: ExecutorContext,
 ): Promise<ClassResults | undefined> {
   const { submissions, roster } = ledger;
-  const { listener, options } = context;
+  const { listener } = context;
   const all = withDialects(candidatesOf(submissions, staging, protocol, lent), roster, submissions);
   const candidates = await withVersions(shardOf(all, shard), before?.provenance?.kit);
   const part = shard?.of === 1 ? undefined : textsOf(choicesIn({ shard })).shard;

@@ -1,6 +1,7 @@
 /** `raftlab grade` and `merge`. These commands parse options and print; tester/grade/ does the work. */
 import { countFrom, type ChoiceTexts } from "../../../grade/options";
-import { gradeClass, type GradeOptions } from "../../../grade/class/grade-class";
+import { gradeClass } from "../../../grade/class/grade-class";
+import type { GradeOptions } from "../../../grade/class/resolve-options";
 import { mergeFolders, type MergeOptions } from "../../../grade/class/merge-folders";
 import { withSettings } from "../../../grade/rules";
 import { interruptSignal } from "../../interrupt";

@@ -1,11 +1,11 @@
-/**
- * Works out the terms of a grading from the command's options, the folder's saved options and the course's settings.
- */
+/** Resolves a class's options from the command's own, the folder's saved ones and the course's settings. */
 import { UsageError } from "../../base/usage-error";
 import { labNames, protocolBuiltIn } from "../../course/registry";
 import { labsIn } from "../../course/choose-tests";
+import type { Confined } from "../../run/sandbox/choose-confinement";
 import type { LentReplica } from "../../submission/lent";
 import { pastOf, type EarlierGrading } from "../folder/graded-folder";
+import { gradesFileIn } from "../folder/grades-file";
 import { inheritedFrom } from "../folder/inheritance";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";
 import { SavedOptions, type MemoryAsked } from "../folder/saved-options";
@@ -17,20 +17,32 @@ import { lateRuleFrom, type Defaults } from "../rules";
 import { rosterFrom } from "../roster/roster-options";
 import { courseSettings } from "../settings";
 import { contextFrom } from "../formats/formats";
+import type { ExecutorOptions } from "./class-tests";
 import { planFrom, tellOfUnusedCredit, replicaFrom } from "./plan-options";
 import type { WantedOutputs } from "./publication";
-import { choicesIn } from "../options";
+import { choicesIn, type Choices } from "../options";
+import type { GradesFile } from "../result";
 import { type Hunt, huntFrom } from "../hunt/hunt-grade";
 
-export interface TermsAsked extends MemoryAsked {
-  env: Readonly<NodeJS.ProcessEnv>;
+/**
+ * The options of `raftlab grade`. Omitted options default to those that the folder remembers, or to the course's
+ * settings.
+ */
+export interface GradeOptions extends ExecutorOptions, MemoryAsked {
+  confined: Confined;
+  /** The number of submissions to grade a second time, as a check. */
+  verify?: number | undefined;
 }
 
-/** Everything about a grading that doesn't depend on the submissions. */
-export interface Terms extends WantedOutputs {
+/** A grading's resolved options, and the contents of the files that they name. Every stage reads this one value. */
+export interface Grading extends WantedOutputs {
   /** The command's options, completed from the folder and the settings. */
-  options: TermsAsked & Defaults;
+  options: GradeOptions & Defaults;
+  /** The matches of this command alone. Only they are checked, because a saved one may name a lost submission. */
+  typedMatches: Pick<Choices, "match" | "gradebookMatch">;
   past: EarlierGrading;
+  /** The grades that --compare names. */
+  compared: GradesFile | undefined;
   check: AssignmentCheck;
   hunt: Hunt | undefined;
   tests: GradingPlan;
@@ -43,7 +55,8 @@ export interface Terms extends WantedOutputs {
 }
 
 /** Reads the options and the files that they name, and writes nothing. @throws UsageError */
-export function termsOf(typed: TermsAsked, listener: Listener): Terms {
+export function resolveOptions(typed: GradeOptions, listener: Listener): Grading {
+  const compared = typed.compare === undefined ? undefined : gradesFileIn(typed.compare);
   const { past, earlier, savedOptions } = savedOptionsFor(typed, listener);
   const asked = savedOptions.options;
   const hunt = asked.hunt === undefined ? undefined : huntFrom(asked.hunt);
@@ -64,7 +77,9 @@ export function termsOf(typed: TermsAsked, listener: Listener): Terms {
   const memory = { ...savedOptions.memory(tests.salt, late.dueMs), firstParts: check.firstParts };
   return {
     options,
+    typedMatches: choicesIn(typed, ["match", "gradebookMatch"]),
     past,
+    compared,
     check,
     hunt,
     tests,
@@ -81,9 +96,9 @@ export function termsOf(typed: TermsAsked, listener: Listener): Terms {
 
 /** A folder that has no options of its own starts with those of the folder that it is compared with. */
 function savedOptionsFor(
-  typed: TermsAsked,
+  typed: GradeOptions,
   listener: Listener,
-): { past: EarlierGrading; earlier: EarlierGrading["before"]; savedOptions: SavedOptions<TermsAsked> } {
+): { past: EarlierGrading; earlier: EarlierGrading["before"]; savedOptions: SavedOptions<GradeOptions> } {
   const { out, compare, forget = [] } = typed;
   const dropped = [...forget, ...Object.keys(choicesIn(typed))];
   const past = pastOf(out, listener, dropped);

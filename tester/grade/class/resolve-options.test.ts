@@ -1,5 +1,6 @@
 /** Tests which options and adjustments reach a grading, without running any submission. */
 import { join } from "node:path";
+import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { applyAdjustments } from "../folder/adjustments-file";
 import { ClassList } from "../folder/class-list";
 import { folderWith, put } from "../folder/files.fixture";
@@ -9,11 +10,12 @@ import { memoryText } from "../folder/memory-file";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";
 import { gradeOf, labWith, testWith } from "../grade.fixture";
 import { noListener } from "../listener";
-import { termsOf, type TermsAsked } from "./terms";
+import { resolveOptions, type GradeOptions } from "./resolve-options";
 
 const LIST = new ClassList(["ada", "bob"].map((submission) => ({ submission, students: [] })));
 const LATE = { due: "2026-12-07 23:59", latePenalty: 10 };
 const TABLE = "student,add,reason\nada,-1,No report\n";
+const OPTIONS = { env: {}, seeds: 1, jobs: 1, timeoutMs: 1_000, confined: { confinement: UNCONFINED } };
 const rosterOf = (text: string): string => join(folderWith({ "class.csv": text }), "class.csv");
 
 let said = "";
@@ -21,11 +23,11 @@ const hear = (sentence: string): void => void (said += `${sentence}\n`);
 const listener = { ...noListener, note: hear, result: hear };
 
 /** Leaves in `out` what a grading of one submission would. */
-function grade(out: string, labs: string, options: Partial<TermsAsked> = {}, submission = "ada") {
+function grade(out: string, labs: string, options: Partial<GradeOptions> = {}, submission = "ada") {
   said = "";
-  const terms = termsOf({ out, env: {}, seeds: 1, ...(labs && { labs: labs.split(",") }), ...options }, listener);
-  const { adjustments, memory } = adjustmentsIn({ out, memory: terms.memory }, LIST, terms.check, listener);
-  const parts = terms.tests.labs.map(({ lab }) => labWith([testWith()], { lab }));
+  const grading = resolveOptions({ ...OPTIONS, out, ...(labs && { labs: labs.split(",") }), ...options }, listener);
+  const { adjustments, memory } = adjustmentsIn({ out, memory: grading.memory }, LIST, grading.check, listener);
+  const parts = grading.tests.labs.map(({ lab }) => labWith([testWith()], { lab }));
   const grades = applyAdjustments([gradeOf(submission, parts)], adjustments);
   tellUnusedAdjustments(adjustments, grades, listener);
   put(out, {
@@ -33,13 +35,13 @@ function grade(out: string, labs: string, options: Partial<TermsAsked> = {}, sub
     "grades.json": JSON.stringify({ format: "raftlab/grades/1", grades }),
   });
   return {
-    penalty: terms.late.percentADay,
+    penalty: grading.late.percentADay,
     added: grades[0].adjustments?.[0].points,
-    students: terms.roster?.students.length,
+    students: grading.roster?.students.length,
   };
 }
 
-function gradedFolder(options: Partial<TermsAsked>, files: Record<string, string> = {}): string {
+function gradedFolder(options: Partial<GradeOptions>, files: Record<string, string> = {}): string {
   const out = folderWith(files);
   grade(out, "2a", options);
   return out;
