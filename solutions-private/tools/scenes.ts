@@ -11,7 +11,7 @@ import type { TraceEvent } from "../../tester/engine/trace/event";
 import { movesIn } from "../../tester/engine/trace/moves";
 import { Drive } from "../../tester/playground/hand/drive";
 import { SCENES, type DemoScene } from "../../tester/playground/scenes/scene";
-import { Film } from "../../tester/report/cluster-view/film";
+import { RunAnimation } from "../../tester/report/cluster-view/run-animation";
 import { EXIT } from "../../tester/run/outcome";
 import { runOnce } from "../../tester/run/run";
 import { REFERENCE } from "../programs/bank";
@@ -98,7 +98,7 @@ async function record(program: LoadedProgram, title: string, beats: readonly Bea
   const events = trace.events
     .filter(({ kind }) => !OMITTED.includes(kind))
     .map((event, n) => ({ ...withPaperFields(event), n }));
-  const { news } = Film.of(events);
+  const { news } = RunAnimation.of(events);
   const story = beats.map(([, text], i) => {
     const { endUs } = Drive.of(movesIn(movesOf(i + 1))!);
     return { place: news.findLast((place) => events[place].atUs < endUs)!, text, kind: "event" as const };

@@ -119,7 +119,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "*",
     "branches/*",
     "cluster-view/condense",
-    "cluster-view/film",
+    "cluster-view/run-animation",
     "cluster-view/moment",
     "cluster-view/page/cluster-view",
     "cluster-view/page/menu",

@@ -2,17 +2,19 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Trace } from "../engine/trace/trace";
-import { Film } from "../report/cluster-view/film";
+import { RunAnimation } from "../report/cluster-view/run-animation";
 import { momentOf } from "../report/cluster-view/moment";
 import { sceneOf } from "../report/cluster-view/scene";
 
 test.each(["0.1/trace-2a", "0.1/trace-2d", "0.1/trace-3b", "0.2/trace-3b"])(
   "%s is drawn with all its servers",
   (name) => {
-    const film = Film.of(Trace.parse(readFileSync(join(__dirname, "files", `${name}.jsonl`), "utf8")).events);
+    const animation = RunAnimation.of(
+      Trace.parse(readFileSync(join(__dirname, "files", `${name}.jsonl`), "utf8")).events,
+    );
     for (const width of [376, 630]) {
-      const scene = sceneOf(film, momentOf(film, { place: film.last, ms: film.pace.endMs }), width);
-      expect(scene.layers.flat().filter(({ target }) => target?.kind === "server")).toHaveLength(film.servers);
+      const scene = sceneOf(animation, momentOf(animation, { place: animation.last, ms: animation.pace.endMs }), width);
+      expect(scene.layers.flat().filter(({ target }) => target?.kind === "server")).toHaveLength(animation.servers);
       expect(scene.layers.flat().filter(({ x, y }) => !(x >= 0 && x <= width && y >= 0 && y <= scene.height))).toEqual(
         [],
       );

@@ -1,7 +1,7 @@
 /** The cluster view of the live page. It follows the running cluster, and its menus inject faults. */
 import type { TraceEvent } from "../../engine/trace/event";
 import { condense } from "../../report/cluster-view/condense";
-import { Film } from "../../report/cluster-view/film";
+import { RunAnimation } from "../../report/cluster-view/run-animation";
 import type { SpriteTarget } from "../../report/cluster-view/sprite";
 import { ClusterViewer } from "../../report/cluster-view/page/cluster-view";
 import type { MenuAction } from "../../report/cluster-view/page/menu";
@@ -18,26 +18,26 @@ export class LiveView {
     private status: ClusterStatus,
     private readonly command: (...words: string[]) => void,
   ) {
-    const film = new Film(status.protocol, status.servers.length);
-    this.view = new ClusterViewer(host, film, { isLive: true, actionsOf: (target) => this.actionsOf(target) });
+    const animation = new RunAnimation(status.protocol, status.servers.length);
+    this.view = new ClusterViewer(host, animation, { isLive: true, actionsOf: (target) => this.actionsOf(target) });
   }
 
   show(status: ClusterStatus): void {
     const { view } = this;
-    const { film, mode } = view.player;
+    const { animation, mode } = view.player;
     this.status = status;
     const most = mode === "paused" ? EVENTS.mostWhilePaused : EVENTS.most;
-    if (status.isAnew || film.last < 0) this.begin(status.events);
-    else if (film.last > most) this.begin(condense([...film.events, ...status.events], EVENTS.kept));
-    else film.append(status.events);
+    if (status.isAnew || animation.last < 0) this.begin(status.events);
+    else if (animation.last > most) this.begin(condense([...animation.events, ...status.events], EVENTS.kept));
+    else animation.append(status.events);
     view.redraw();
   }
 
   private begin(events: readonly TraceEvent[]): void {
     if (events.length === 0) return;
-    const film = new Film(this.status.protocol, this.status.servers.length).append(events);
-    this.view.load(film);
-    this.view.goTo(film.last);
+    const animation = new RunAnimation(this.status.protocol, this.status.servers.length).append(events);
+    this.view.load(animation);
+    this.view.goTo(animation.last);
     this.view.play();
   }
 

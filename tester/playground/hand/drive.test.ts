@@ -1,6 +1,6 @@
 import type { TraceEvent } from "../../engine/trace/event";
 import { BY_HAND_MAX_US, movesIn, textOfMoves } from "../../engine/trace/moves";
-import { Film } from "../../report/cluster-view/film";
+import { RunAnimation } from "../../report/cluster-view/run-animation";
 import { momentOf } from "../../report/cluster-view/moment";
 import { cursorAt, Drive } from "./drive";
 import { nameFor } from "./test-name";
@@ -32,9 +32,9 @@ test("moves share a timestamp unless the first has delayed effects", () => {
 });
 
 test("the cursor can rest at any time, even far from an event", () => {
-  const film = new Film("raft", 1).append(eventsAt(0, 41_000, 41_000, 900_000));
+  const animation = new RunAnimation("raft", 1).append(eventsAt(0, 41_000, 41_000, 900_000));
   const times = [0, 41_000, 100_000, 200_000, 900_000];
-  expect(times.map((atUs) => Math.round(momentOf(film, cursorAt(film, atUs)).atUs))).toEqual(times);
+  expect(times.map((atUs) => Math.round(momentOf(animation, cursorAt(animation, atUs)).atUs))).toEqual(times);
 });
 
 test("a title is converted to a name that is safe in tokens and file names", () => {

@@ -2,7 +2,7 @@
 import { BY_HAND_MAX_US, type Move } from "../../engine/trace/moves";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Cursor } from "../../report/cluster-view/moment";
-import type { Film } from "../../report/cluster-view/film";
+import type { RunAnimation } from "../../report/cluster-view/run-animation";
 
 /** How long a run continues after the last move. This is enough for an election with slow timers. */
 export const AFTERWARDS_US = 2_000_000;
@@ -83,7 +83,7 @@ export function placeAt(events: readonly TraceEvent[], atUs: number): number {
 }
 
 /** Returns the player's cursor for a virtual time, which may fall between two events. */
-export function cursorAt({ events, pace }: Film, atUs: number): Cursor {
+export function cursorAt({ events, pace }: RunAnimation, atUs: number): Cursor {
   const place = placeAt(events, atUs);
   if (place === events.length - 1) return { place, ms: pace.ms[place] };
   const part = (atUs - events[place].atUs) / (events[place + 1].atUs - events[place].atUs);

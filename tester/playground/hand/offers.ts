@@ -1,7 +1,7 @@
 /** Lists the moves that the user can make on a server, link, message or timer at one point in a run. */
 import { mayRestart, type HandRules } from "../../course/hand-rules";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
-import type { Film } from "../../report/cluster-view/film";
+import type { RunAnimation } from "../../report/cluster-view/run-animation";
 import type { Moment, ServerLook } from "../../report/cluster-view/moment";
 import type { SpriteTarget } from "../../report/cluster-view/sprite";
 import { placeAt, type Drive, type TimedMove } from "./drive";
@@ -31,10 +31,10 @@ export class Offers {
   constructor(
     private readonly rules: HandRules,
     private readonly drive: Drive,
-    private readonly film: Film,
+    private readonly animation: RunAnimation,
   ) {
     // The trace has exactly one "hold" fault for each move that holds or drops a message, in the same order.
-    const begun = film.events.filter((event) => event.kind === "fault" && event.verb === "hold");
+    const begun = animation.events.filter((event) => event.kind === "fault" && event.verb === "hold");
     let holds = 0;
     this.claims = drive.timed
       .flatMap(({ atUs, move }) => ("newer" in move ? [{ atUs, move }] : []))
@@ -66,7 +66,7 @@ export class Offers {
   private atServer({ id: node, isUp, isPaused }: ServerLook): Offer[] {
     const { mayStart, maySnapshot } = this.rules;
     if (!isUp)
-      return mayRestart(this.rules, this.film.servers, node) ? [offer("Restart", { kind: "restart", node })] : [];
+      return mayRestart(this.rules, this.animation.servers, node) ? [offer("Restart", { kind: "restart", node })] : [];
     const crash = offer("Crash", { kind: "crash", node });
     if (isPaused) return [offer("Resume", { kind: "resume", node }), crash];
     return [
@@ -79,7 +79,7 @@ export class Offers {
   }
 
   private atLink([from, to]: [NodeId, NodeId], made: readonly TimedMove["move"][]): Offer[] {
-    const { name } = this.film;
+    const { name } = this.animation;
     const directions = [
       { from, to },
       { from: to, to: from },
@@ -110,7 +110,7 @@ export class Offers {
       ];
     }
     const newer = (): number =>
-      this.sentOn(message, placeAt(this.film.events, nowUs)).filter(({ n }) => n > message.sent).length;
+      this.sentOn(message, placeAt(this.animation.events, nowUs)).filter(({ n }) => n > message.sent).length;
     return [
       { label: "Hold the message", move: () => ({ kind: "hold", from, to, newer: newer() }) },
       { label: "Drop the message", move: () => ({ kind: "drop", from, to, newer: newer() }) },
@@ -121,7 +121,7 @@ export class Offers {
   private sentOn({ from, to }: LinkDirection, place: number): TraceEvent[] {
     const isSent = (event: TraceEvent): boolean =>
       (event.kind === "send" || event.kind === "answer") && event.server === from && event.to === to;
-    return this.film.events.slice(0, place + 1).filter(isSent);
+    return this.animation.events.slice(0, place + 1).filter(isSent);
   }
 }
 

@@ -1,7 +1,7 @@
 /** The Cluster tab. It plays a recorded scene, or lets the user drive their own servers by hand. */
 import { allowedMoves, serversByHand } from "../../course/hand-rules";
 import { BY_HAND_MAX_US, movesIn } from "../../engine/trace/moves";
-import { Film } from "../../report/cluster-view/film";
+import { RunAnimation } from "../../report/cluster-view/run-animation";
 import { momentOf, type Moment } from "../../report/cluster-view/moment";
 import type { SpriteTarget } from "../../report/cluster-view/sprite";
 import { button, find, onClick } from "../../report/element";
@@ -63,10 +63,10 @@ export class HandPane {
     private readonly scenes: readonly DemoScene[],
     private readonly around: PageServices,
   ) {
-    this.view = new ClusterViewer(find("picture"), Film.of(scenes[0].events), {
+    this.view = new ClusterViewer(find("picture"), RunAnimation.of(scenes[0].events), {
       actionsOf: (target, moment) => this.actionsOf(target, moment),
       onMove: (place) => {
-        this.isAtEnd = place === this.film.last;
+        this.isAtEnd = place === this.animation.last;
         this.record.markAfter(this.now.atUs);
       },
       onEnd: (how) => this.handleEnd(how),
@@ -124,7 +124,7 @@ export class HandPane {
     onClick("heal", () => this.make(() => [{ kind: "heal" }]));
     onClick("undo", () => this.undo());
     onClick("repeat", () => this.queue(({ drive }) => this.runTo(drive, this.now.atUs)));
-    onClick("violation", () => this.view.seek(this.film.last));
+    onClick("violation", () => this.view.seek(this.animation.last));
     onClick("explain", () => this.around.explain(this.shown!.outcome.token));
     for (const button of find("cluster").querySelectorAll<HTMLElement>("[data-ms]"))
       button.addEventListener("click", () => this.advance(Number(button.dataset["ms"]) * 1_000));
@@ -146,26 +146,28 @@ export class HandPane {
     });
   }
 
-  private get film(): Film {
-    return this.view.player.film;
+  private get animation(): RunAnimation {
+    return this.view.player.animation;
   }
 
   private get now(): Moment {
-    const moment = momentOf(this.film, this.view.player.cursor);
+    const moment = momentOf(this.animation, this.view.player.cursor);
     return { ...moment, atUs: Math.round(moment.atUs) };
   }
 
   /** Pauses at a virtual time, or at the end of the run if that is earlier. */
   private seek(atUs: number): void {
-    const cursor = cursorAt(this.film, atUs);
+    const cursor = cursorAt(this.animation, atUs);
     this.view.seek(cursor.place);
     this.view.player.cursor = cursor;
   }
 
   /** True if no move is possible, because a recorded scene is shown or the cursor is at the end of a failed run. */
   private get isOver(): boolean {
-    const { shown, film } = this;
-    return shown === undefined || (shown.outcome.verdict !== "pass" && this.view.player.cursor.place === film.last);
+    const { shown, animation } = this;
+    return (
+      shown === undefined || (shown.outcome.verdict !== "pass" && this.view.player.cursor.place === animation.last)
+    );
   }
 
   private showScene(scene = this.scenes[0]): void {
@@ -175,7 +177,7 @@ export class HandPane {
     this.record.say("");
     for (const each of find("scenes").querySelectorAll("button"))
       each.ariaPressed = String(each.textContent === scene.title);
-    this.view.load(Film.of(scene.events), scene.story);
+    this.view.load(RunAnimation.of(scene.events), scene.story);
     if (matchMedia("(prefers-reduced-motion: reduce)").matches) this.view.goToStep(0);
     else this.view.play("key events");
   }
@@ -241,13 +243,13 @@ export class HandPane {
       this.record.showGaps(violation.todo, this.around.files());
       return false;
     }
-    const film = Film.of(events, states);
-    this.shown = { asked, drive, outcome, offers: new Offers(this.lab.hand, drive, film) };
-    this.record.show(drive, outcome, asked.files, film.name);
+    const animation = RunAnimation.of(events, states);
+    this.shown = { asked, drive, outcome, offers: new Offers(this.lab.hand, drive, animation) };
+    this.record.show(drive, outcome, asked.files, animation.name);
     // Reaching a `todo` isn't a violation, so the picture doesn't mark it as one.
     const violations = violation === undefined || violation.todo !== undefined ? [] : [violation];
     this.view.load(
-      film,
+      animation,
       violations.map(({ n, what, servers }) => ({ place: n, text: what, kind: "violation", nodes: servers })),
     );
     this.seek(atUs);
@@ -263,7 +265,7 @@ export class HandPane {
       if (this.isOver) return;
       const { drive } = shown;
       const before = { drive, atUs: this.now.atUs };
-      const atUs = drive.instantAt(this.film.events, this.view.player.cursor.place, before.atUs);
+      const atUs = drive.instantAt(this.animation.events, this.view.player.cursor.place, before.atUs);
       if (!(await this.runTo(drive.with(atUs, movesAt(atUs, shown)), atUs))) return;
       this.undone.push(before);
       find("undo").ariaDisabled = "false";
@@ -308,14 +310,14 @@ export class HandPane {
    * still changing. Returns true if playback should continue.
    */
   private handleEnd(how: "play" | "step"): boolean {
-    const { shown, film, view } = this;
+    const { shown, animation, view } = this;
     if (this.pending > 0) return how === "play";
     const isRequested = how === "step" || this.isAtEnd;
     if (shown === undefined && isRequested && how === "play") view.seek(0);
     if (shown === undefined) return isRequested && how === "play";
     const { drive, outcome } = shown;
     // `news` lists the events that change the picture. Its last entry is always the end of the run, so skip that one.
-    const isChanging = film.events[film.news.at(-2) ?? 0].atUs > drive.endUs - AFTERWARDS_US / 2;
+    const isChanging = animation.events[animation.news.at(-2) ?? 0].atUs > drive.endUs - AFTERWARDS_US / 2;
     if (outcome.verdict !== "pass" || drive.endUs >= BY_HAND_MAX_US || !(isRequested || isChanging)) return false;
     this.queue(async () => {
       const { player } = view;

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
-import { Film } from "../../report/cluster-view/film";
+import { RunAnimation } from "../../report/cluster-view/run-animation";
 import { momentOf } from "../../report/cluster-view/moment";
 import { SCENES, type DemoScene } from "./scene";
 
@@ -14,13 +14,15 @@ const scenes = JSON.parse(text) as DemoScene[];
  */
 function picturesOf(title: string): string[] {
   const { events, story } = scenes.find((scene) => scene.title === title)!;
-  const film = Film.of(events);
+  const animation = RunAnimation.of(events);
   return story.map((step) => {
-    const place = film.turnEnd(step.place);
-    const servers = momentOf(film, { place, ms: film.pace.ms[place] }).servers.map(({ title: role, term, log }) => {
-      const entryAt = (index: number): string => `${log.knownAt(index)!.term}${index === log.committed ? "*" : ""}`;
-      return `${role[0].toUpperCase()}${term}:${Array.from({ length: log.last }, (_, i) => entryAt(i + 1)).join("")}`;
-    });
+    const place = animation.turnEnd(step.place);
+    const servers = momentOf(animation, { place, ms: animation.pace.ms[place] }).servers.map(
+      ({ title: role, term, log }) => {
+        const entryAt = (index: number): string => `${log.knownAt(index)!.term}${index === log.committed ? "*" : ""}`;
+        return `${role[0].toUpperCase()}${term}:${Array.from({ length: log.last }, (_, i) => entryAt(i + 1)).join("")}`;
+      },
+    );
     return servers.join(" ");
   });
 }

@@ -1,11 +1,11 @@
 /**
- * Writes a film as one SVG file that plays without a script. If the reader prefers reduced motion, it is a still
+ * Writes an animation as one SVG file that plays without a script. If the reader prefers reduced motion, it is a still
  * picture.
  */
 import { secondsOf } from "../../engine/trace/event";
-import { Animation, escapeXml, PICTURE_MS } from "./animation";
+import { SvgWriter, escapeXml, PICTURE_MS } from "./svg-writer";
 import { headingOf, latestNews } from "./captions";
-import type { Film } from "./film";
+import type { RunAnimation } from "./run-animation";
 import { legendOf } from "./legend";
 import { momentOf } from "./moment";
 import { Player, type PlayerStep } from "./player";
@@ -41,52 +41,58 @@ const OWN_STYLE = `.cv .ground{fill:var(--paper)}
 .cv .legend text.committed{text-anchor:middle;fill:var(--paper)}
 .cv .legend text.pending{text-anchor:middle;fill:var(--c)}`;
 
-/** Records a film's pictures. `caption` gives the caption's number of lines and its position above the scene. */
-function recordFilm(
+/** Records an animation's pictures. `caption` gives the caption's number of lines and its position above the scene. */
+function recordAnimation(
   player: Player,
   until: number,
   stillStep: number | undefined,
   caption: { lines: number; y: number },
 ) {
-  const { film, keyEvents } = player;
+  const { animation, keyEvents } = player;
   const hasKeyEvents = keyEvents.length > 0;
-  const animation = new Animation();
+  const writer = new SvgWriter();
   const said = new Set<string>();
   let height = 0;
   let still: number | undefined;
   for (let restMs = 0; restMs < REST_MS;) {
     const emphasis = hasKeyEvents ? emphasisOf(player) : undefined;
-    const scene = sceneOf(film, momentOf(film, player.cursor), WIDTH_PX, emphasis, featuredNodes(film, keyEvents));
-    const sentence = player.shownStep?.text ?? latestNews(film, player.cursor.place);
+    const scene = sceneOf(
+      animation,
+      momentOf(animation, player.cursor),
+      WIDTH_PX,
+      emphasis,
+      featuredNodes(animation, keyEvents),
+    );
+    const sentence = player.shownStep?.text ?? latestNews(animation, player.cursor.place);
     said.add(sentence);
     height = Math.max(height, scene.height);
-    if (hasKeyEvents && player.isStill && player.step === stillStep) still ??= animation.pictures;
+    if (hasKeyEvents && player.isStill && player.step === stillStep) still ??= writer.pictures;
     // Update the displayed clock only at events. Otherwise every picture would need its own text element.
-    const { atUs } = film.events[player.cursor.place];
-    animation.add([...scene.layers, captionOf(player, wrapCaption(sentence).slice(0, caption.lines), atUs, caption.y)]);
+    const { atUs } = animation.events[player.cursor.place];
+    writer.add([...scene.layers, captionOf(player, wrapCaption(sentence).slice(0, caption.lines), atUs, caption.y)]);
     if (player.mode === "paused") restMs += PICTURE_MS;
     player.advance(PICTURE_MS);
-    const isOver = player.cursor.place >= until || animation.pictures * PICTURE_MS >= LENGTH_MAX_MS;
+    const isOver = player.cursor.place >= until || writer.pictures * PICTURE_MS >= LENGTH_MAX_MS;
     if (!hasKeyEvents && isOver) player.goTo(Math.min(until, player.cursor.place));
   }
-  return { ...animation.render(still ?? animation.pictures - 1), said, height };
+  return { ...writer.render(still ?? writer.pictures - 1), said, height };
 }
 
 /** Returns the file's text, and the index of the last event that it shows. */
-export function animatedSvg(film: Film, options: SvgOptions): { svg: string; reached: number } {
-  const { title, keyEvents = [], from = 0, until = film.last, still } = options;
-  const player = new Player(film, keyEvents);
+export function animatedSvg(animation: RunAnimation, options: SvgOptions): { svg: string; reached: number } {
+  const { title, keyEvents = [], from = 0, until = animation.last, still } = options;
+  const player = new Player(animation, keyEvents);
   player.goTo(from);
   player.play(keyEvents.length > 0 ? "key events" : "run");
   const lines = Math.max(1, ...keyEvents.map((step) => wrapCaption(step.text).length));
   const headPx = 36 + lines * CAPTION.linePx;
-  const { elements, css, said, height } = recordFilm(player, until, still, { lines, y: -headPx - 8 });
-  const legend = legendSprites(film, height + 22);
+  const { elements, css, said, height } = recordAnimation(player, until, still, { lines, y: -headPx - 8 });
+  const legend = legendSprites(animation, height + 22);
   const top = -headPx - 8 - MARGIN_PX;
   const bottom = Math.ceil(legend[legend.length - 1].y) + 10 + MARGIN_PX;
   const wide = WIDTH_PX + 2 * MARGIN_PX;
   const high = bottom - top;
-  const backdrop = new Animation();
+  const backdrop = new SvgWriter();
   const ground = [box("ground", -MARGIN_PX, top, wide, high, 10), box("panel", 0, -headPx - 8, WIDTH_PX, headPx, 6)];
   backdrop.add([[{ key: "ground", x: 0, y: 0, className: "frame", shapes: ground }], legend]);
   const description = [...said].slice(0, 30).map((each) => each.replace(/\.?$/, "."));
@@ -130,10 +136,10 @@ function captionOf(player: Player, lines: readonly string[], atUs: number, y: nu
   ];
 }
 
-function legendSprites(film: Film, top: number): Sprite[] {
+function legendSprites(animation: RunAnimation, top: number): Sprite[] {
   let x = 11;
   let y = top;
-  return legendOf(film).map(([sign, meaning]): Sprite => {
+  return legendOf(animation).map(([sign, meaning]): Sprite => {
     const width = 34 + widthOf(meaning, 11);
     if (x + width > WIDTH_PX + 20) {
       x = 11;

@@ -5,7 +5,7 @@ import { brief } from "../../engine/trace/brief";
 import { EventDescriber, isIdle } from "../../engine/trace/event-describer";
 import { formatCall } from "../../engine/trace/operations";
 import { secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
-import type { Film, FilmGroup } from "./film";
+import type { RunAnimation, AnimatedGroup } from "./run-animation";
 import { titleOf } from "./moment";
 import type { Player, PlayerStep } from "./player";
 
@@ -22,7 +22,7 @@ const COMMAND_MAX = 30;
 const CALL_MAX = 60;
 
 /** Describes an action of the tester from the cluster's point of view. Returns undefined for other events. */
-export function actionOf(event: TraceEvent, name: Film["name"]): string | undefined {
+export function actionOf(event: TraceEvent, name: RunAnimation["name"]): string | undefined {
   switch (event.kind) {
     case "crash":
       return `${name(event.server)} crashes${event.cut === 0 ? "" : " in the middle of an event"}`;
@@ -49,7 +49,7 @@ export function callOf(request: EventOf<"invoke">): string {
   return abridge(formatCall(request), ({ length }) => length <= CALL_MAX);
 }
 
-function faultOf(fault: EventOf<"fault">, name: Film["name"]): string {
+function faultOf(fault: EventOf<"fault">, name: RunAnimation["name"]): string {
   const names = (nodes: readonly NodeId[]): string => nodes.map(name).join(", ");
   switch (fault.verb) {
     case "disconnect":
@@ -76,70 +76,72 @@ function faultOf(fault: EventOf<"fault">, name: Film["name"]): string {
   return `Test step: ${fault.text}`;
 }
 
-function newsOf(film: Film, place: number): string | undefined {
-  const event = film.events[place];
-  const describer = new EventDescriber([], film.servers, film.picture);
+function newsOf(animation: RunAnimation, place: number): string | undefined {
+  const event = animation.events[place];
+  const describer = new EventDescriber([], animation.servers, animation.picture);
   const { term, index } = describer.numbers;
-  const action = actionOf(event, film.name);
+  const action = actionOf(event, animation.name);
   if (action !== undefined || !("server" in event)) return action;
-  const who = film.name(event.server);
+  const who = animation.name(event.server);
   if (event.kind === "throw" || event.kind === "overrun") return `${who} ${describer.label(event)!.slice(2)}`;
   // Leave out a long command. It is usually a service's, and tells the reader little.
   if (event.kind === "apply" && event.command.length > COMMAND_MAX) return `${who} applies ${index} ${event.index}`;
   if (event.kind === "state") {
-    const state = film.states.at(film.turnEnd(place))[event.server];
+    const state = animation.states.at(animation.turnEnd(place))[event.server];
     return event.term === 0 && !event.isLeader
       ? undefined
-      : `${who} is ${titleOf(film, state)} in ${term} ${event.term}${groupNote(film.groups.last, event.server)}`;
+      : `${who} is ${titleOf(animation, state)} in ${term} ${event.term}${groupNote(animation.groups.last, event.server)}`;
   }
   const isMessage = event.kind === "send" || event.kind === "answer";
-  return (isMessage ? undefined : describer.sentence(event)) ?? logNews(film, place, index);
+  return (isMessage ? undefined : describer.sentence(event)) ?? logNews(animation, place, index);
 }
 
 /** Returns ` (G1)` for a server in a group, and "" otherwise. Each group counts its own terms. */
-export function groupNote(groups: readonly FilmGroup[], server: NodeId): string {
+export function groupNote(groups: readonly AnimatedGroup[], server: NodeId): string {
   const name = groups.find(({ servers }) => servers.includes(server))?.name ?? "";
   return name === "" ? "" : ` (${name})`;
 }
 
-function logNews(film: Film, place: number, index: string): string | undefined {
-  const event = film.events[place];
-  if (!("server" in event) || event.server >= film.servers) return undefined;
-  const [before, after] = [place - 1, place].map((at) => film.states.at(at)[event.server].log.value);
+function logNews(animation: RunAnimation, place: number, index: string): string | undefined {
+  const event = animation.events[place];
+  if (!("server" in event) || event.server >= animation.servers) return undefined;
+  const [before, after] = [place - 1, place].map((at) => animation.states.at(at)[event.server].log.value);
   if (before === undefined || after === undefined) return undefined;
   const [was, is] = [before, after].map(({ first, length }) => first + length - 1);
-  return was === is ? undefined : `${film.name(event.server)}'s log now ends at ${index} ${is}`;
+  return was === is ? undefined : `${animation.name(event.server)}'s log now ends at ${index} ${is}`;
 }
 
 /** Describes the latest change at or before event index `place`. */
-export function latestNews(film: Film, place: number): string {
-  const last = firstFrom(film.news, place + 1) - 1;
+export function latestNews(animation: RunAnimation, place: number): string {
+  const last = firstFrom(animation.news, place + 1) - 1;
   for (let i = last; i >= 0 && i > last - SEARCHED_MAX; i--) {
-    const text = newsOf(film, film.news[i]);
-    if (text !== undefined) return film.kinds.addKinds(text);
+    const text = newsOf(animation, animation.news[i]);
+    if (text !== undefined) return animation.kinds.addKinds(text);
   }
   return "The run starts";
 }
 
 /** Describes the turn that contains event index `place`: its trigger, and the change that it made. */
-export function turnCaption(film: Film, place: number): string {
-  const first = film.turnStart(place);
-  const last = film.turnEnd(place);
-  const opening = openingOf(film, first);
-  const news = film.news.slice(firstFrom(film.news, first + 1), firstFrom(film.news, last + 1)).slice(-SEARCHED_MAX);
-  const change = news.map((at) => newsOf(film, at)).filter((text) => text !== undefined);
+export function turnCaption(animation: RunAnimation, place: number): string {
+  const first = animation.turnStart(place);
+  const last = animation.turnEnd(place);
+  const opening = openingOf(animation, first);
+  const news = animation.news
+    .slice(firstFrom(animation.news, first + 1), firstFrom(animation.news, last + 1))
+    .slice(-SEARCHED_MAX);
+  const change = news.map((at) => newsOf(animation, at)).filter((text) => text !== undefined);
   const sentences = [opening, change.at(-1)].filter((text) => text !== undefined);
-  return film.kinds.addKinds(sentences.join(". ")) || latestNews(film, last);
+  return animation.kinds.addKinds(sentences.join(". ")) || latestNews(animation, last);
 }
 
-function openingOf(film: Film, place: number): string | undefined {
-  const event = film.events[place];
-  if (event.kind === "fire") return `${film.name(event.server)}'s timer fires`;
-  if (event.kind === "noreply") return `${film.name(event.server)} gets no reply from ${film.name(event.to)}`;
-  const flight = film.flightAt(place);
-  if (flight === undefined) return newsOf(film, place);
-  const [from, to] = [flight.message.from, flight.message.to].map(film.name);
-  const what = `“${film.wordsOf(flight).label}”`;
+function openingOf(animation: RunAnimation, place: number): string | undefined {
+  const event = animation.events[place];
+  if (event.kind === "fire") return `${animation.name(event.server)}'s timer fires`;
+  if (event.kind === "noreply") return `${animation.name(event.server)} gets no reply from ${animation.name(event.to)}`;
+  const flight = animation.flightAt(place);
+  if (flight === undefined) return newsOf(animation, place);
+  const [from, to] = [flight.message.from, flight.message.to].map(animation.name);
+  const what = `“${animation.wordsOf(flight).label}”`;
   if (event.kind === "lose") return `${what} from ${from} to ${to} ${LOSSES[event.why]}`;
   if (event.kind === "held") return `${what} from ${from} to ${to} is held back`;
   return flight.until === place ? `${to} receives ${what} from ${from}` : `${from} sends ${what} to ${to}`;

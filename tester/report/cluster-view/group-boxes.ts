@@ -1,6 +1,6 @@
 /** Draws a box around each group, with its name and the items that it owns. */
 import { rangesOf } from "../../engine/trace/ranges";
-import type { FilmGroup } from "./film";
+import type { AnimatedGroup } from "./run-animation";
 import type { GroupBox } from "./layout";
 import { box, clipText, text, widthOf, type Shape, type Sprite } from "./sprite";
 
@@ -8,7 +8,7 @@ const PADDING_PX = 8;
 const ITEM = { topPx: 25, heightPx: 16, widthMinPx: 6, widthMaxPx: 24, sizePx: 11, spareMinPx: 4 };
 
 /** Returns a group's heading. If the group's items are numbered, it calls them shards: `G1 owns shards 0-3, 7`. */
-export function captionOf({ name, owns }: FilmGroup): string {
+export function captionOf({ name, owns }: AnimatedGroup): string {
   if (owns === undefined) return name;
   if (owns.length === 0) return `${name} owns nothing`;
   if (!owns.every((each) => /^\d+$/.test(each))) return `${name} owns ${owns.join(", ")}`;
@@ -33,7 +33,7 @@ export function groupBoxSprites(boxes: readonly GroupBox[]): Sprite[] {
 }
 
 /** Draws a cell for every item of the run, and fills those that the group owns. A longer label gets a wider cell. */
-function itemShapes(items: readonly string[], owns: FilmGroup["owns"], width: number): Shape[] {
+function itemShapes(items: readonly string[], owns: AnimatedGroup["owns"], width: number): Shape[] {
   const cellPx = Math.min(ITEM.widthMaxPx, width / items.length);
   if (owns === undefined || cellPx < ITEM.widthMinPx) return [];
   const sparePx = cellPx - widthOf(items.join(""), ITEM.sizePx) / items.length;

@@ -1,6 +1,6 @@
 /** Positions the servers, clients, logs and boxes. One unit is one pixel, so text has the same size at every width. */
 import type { NodeId } from "../../engine/trace/event";
-import type { FilmGroup } from "./film";
+import type { AnimatedGroup } from "./run-animation";
 import type { Point } from "./sprite";
 
 /** The height of two lines of text above or below a server. */
@@ -27,15 +27,15 @@ export interface Area extends Point {
 }
 
 export interface GroupBox extends Area {
-  group: FilmGroup;
+  group: AnimatedGroup;
   height: number;
 }
 
 export interface LayoutContents {
-  groups: readonly FilmGroup[];
+  groups: readonly AnimatedGroup[];
   clerks: number;
   /** Returns the height of a group's logs, or 0 if it shows none. */
-  logsPx(group: FilmGroup): number;
+  logsPx(group: AnimatedGroup): number;
   /** If the boxes need several rows, the groups of these nodes come first. */
   featured: readonly NodeId[];
 }
@@ -43,7 +43,7 @@ export interface LayoutContents {
 export class Layout {
   readonly seats = new Map<NodeId, Seat>();
   readonly boxes: GroupBox[] = [];
-  readonly logs = new Map<FilmGroup, Area>();
+  readonly logs = new Map<AnimatedGroup, Area>();
   /** The centers of the clients' boxes. There may be fewer boxes than clients. */
   readonly desks: Point[] = [];
   deskPx = 0;
@@ -65,7 +65,7 @@ export class Layout {
   }
 
   /** Places one ring, with the clients below it. Returns the height. */
-  private placeCluster(group: FilmGroup): number {
+  private placeCluster(group: AnimatedGroup): number {
     const { width } = this;
     const logsPx = this.contents.logsPx(group);
     const isBeside = logsPx > 0 && width >= BESIDE_MIN_PX;
@@ -92,7 +92,7 @@ export class Layout {
     const rest = groups.filter((group) => group !== small);
     const rows = Math.ceil(rest.length / Math.max(1, Math.floor((width + BOX.gapPx) / (BOX.minPx + BOX.gapPx))));
     const columns = Math.ceil(rest.length / rows);
-    const isFeatured = ({ servers }: FilmGroup): number => Number(servers.some((id) => featured.includes(id)));
+    const isFeatured = ({ servers }: AnimatedGroup): number => Number(servers.some((id) => featured.includes(id)));
     if (rows > 1) rest.sort((a, b) => isFeatured(b) - isFeatured(a));
     const cell = (width + BOX.gapPx) / columns;
     for (let first = 0; first < rest.length; first += columns) {
@@ -104,14 +104,14 @@ export class Layout {
   }
 
   /** Places a single server in the top left corner. Returns the width that it occupies. */
-  private placeSmall(group: FilmGroup): number {
+  private placeSmall(group: AnimatedGroup): number {
     this.boxes.push({ group, x: 0, y: 0, ...SMALL_BOX });
     this.seats.set(group.servers[0], { x: SMALL_BOX.width / 2, y: 48, r: 20, side: 1, shift: 0 });
     return SMALL_BOX.width + BOX.gapPx;
   }
 
   /** Places a group's ring and logs in a box. Returns the y coordinate of the box's bottom edge. */
-  private placeBox(group: FilmGroup, area: Area): number {
+  private placeBox(group: AnimatedGroup, area: Area): number {
     const ringEnd = this.placeRing(group.servers, { ...area, y: area.y + BOX.headPx }, "small");
     const logsPx = this.contents.logsPx(group);
     if (logsPx > 0) this.logs.set(group, { x: area.x + 4, y: ringEnd - 4, width: area.width - 6 });

@@ -4,7 +4,7 @@ import { brief } from "../../engine/trace/brief";
 import { RAFT_NUMBERS } from "../../engine/trace/numbers";
 import type { NodeId } from "../../engine/trace/event";
 import type { PeerProgress } from "../../explain/picture";
-import type { Film } from "./film";
+import type { RunAnimation } from "./run-animation";
 import type { Area } from "./layout";
 import type { LogRow, ServerLook } from "./moment";
 import { box, toHueClass, path, text, type DiskLog, type Emphasis, type Shape, type Sprite } from "./sprite";
@@ -16,7 +16,7 @@ const HEAD_PX = 22;
 /** The search for the first conflict starts this many entries before the end of the shortest log. */
 const CONFLICT_MAX = 500;
 
-export function logWordsOf({ picture }: Film) {
+export function logWordsOf({ picture }: RunAnimation) {
   return {
     ...(picture.numbers ?? RAFT_NUMBERS),
     snapshot: "snapshot",
@@ -75,7 +75,7 @@ export class GroupLogs {
   private readonly overdue: readonly number[];
 
   constructor(
-    private readonly film: Film,
+    private readonly animation: RunAnimation,
     private readonly servers: readonly ServerLook[],
     private readonly emphasis: Emphasis | undefined,
   ) {
@@ -122,13 +122,21 @@ export class GroupLogs {
   }
 
   private row({ id, isUp, role, log, progress }: ServerLook, columns: readonly number[]): UnplacedSprite {
-    const { film } = this;
-    const name = isUp && role === "leader" ? `${film.name(id)} ★` : film.name(id);
-    const shapes = [text("name row", 0, CELL.heightPx / 2, name), ...cellsOf(log, columns, logWordsOf(film).snapshot)];
+    const { animation } = this;
+    const name = isUp && role === "leader" ? `${animation.name(id)} ★` : animation.name(id);
+    const shapes = [
+      text("name row", 0, CELL.heightPx / 2, name),
+      ...cellsOf(log, columns, logWordsOf(animation).snapshot),
+    ];
     if (progress !== undefined) shapes.push(...progressOf(progress, columns));
     const meant = this.meantOf(id);
     if (meant !== undefined && columns.includes(meant)) shapes.push(this.halo(columns, meant));
-    return { key: `log ${id}`, className: isUp ? "entries" : "entries down", shapes, label: rowLabel(film, id, log) };
+    return {
+      key: `log ${id}`,
+      className: isUp ? "entries" : "entries down",
+      shapes,
+      label: rowLabel(animation, id, log),
+    };
   }
 
   /** Returns the index to highlight in a server's row. */
@@ -140,7 +148,7 @@ export class GroupLogs {
 
   private diskRow(columns: readonly number[]): UnplacedSprite {
     const { server, log, unsaved } = this.disk!;
-    const words = logWordsOf(this.film);
+    const words = logWordsOf(this.animation);
     const middle = CELL.heightPx / 2;
     const shapes = [
       text("row disk", 0, middle, "on disk"),
@@ -149,7 +157,7 @@ export class GroupLogs {
     ];
     if (unsaved > log.last)
       shapes.push(path("missing", `M${middleOf(columns.indexOf(unsaved)) - 4} ${middle - 4}l8 8m0 -8l-8 8`));
-    const label = `${this.film.name(server)} has not saved its entry at ${words.index} ${unsaved}`;
+    const label = `${this.animation.name(server)} has not saved its entry at ${words.index} ${unsaved}`;
     return { key: `disk ${server}`, className: "entries", shapes, label };
   }
 
@@ -233,13 +241,13 @@ function cellsOf(log: LogRow, columns: readonly number[], snapshotWord: string):
   return shapes;
 }
 
-function rowLabel(film: Film, id: number, log: LogRow): string {
-  const { index, snapshot, committed } = logWordsOf(film);
+function rowLabel(animation: RunAnimation, id: number, log: LogRow): string {
+  const { index, snapshot, committed } = logWordsOf(animation);
   const { isApplied, last } = log;
-  if (last === 0) return `${film.name(id)} has ${isApplied ? "applied nothing" : "an empty log"}`;
+  if (last === 0) return `${animation.name(id)} has ${isApplied ? "applied nothing" : "an empty log"}`;
   const command = log.knownAt(last)?.command;
   return [
-    `${film.name(id)} ${isApplied ? "has applied" : "has a log"} up to ${index} ${last}`,
+    `${animation.name(id)} ${isApplied ? "has applied" : "has a log"} up to ${index} ${last}`,
     ...(isApplied ? [] : [`${committed} up to ${Math.min(last, log.committed)}`]),
     ...(log.snapshot > 0 ? [`${snapshot} up to ${log.snapshot}`] : []),
     ...(command ? [`last command ${brief(command)}`] : []),

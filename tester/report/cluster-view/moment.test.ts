@@ -2,16 +2,16 @@ import type { TraceEvent } from "../../engine/trace/event";
 import { withSavedLogs } from "../../explain/raft/saved-logs";
 import { longRun } from "../timeline/long-run.fixture";
 import { condense } from "./condense";
-import { Film } from "./film";
+import { RunAnimation } from "./run-animation";
 import { captionOf } from "./group-boxes";
 import { columnsOf } from "./logs";
 import { momentOf, type LogRow, type Moment } from "./moment";
 import { RunBuilder } from "./run.fixture";
 import { sceneOf } from "./scene";
 
-const at = (film: Film, place = film.last, laterMs = 0): Moment =>
-  momentOf(film, { place, ms: film.pace.ms[place] + laterMs });
-const endOf = (run: RunBuilder): Moment => at(Film.of(run.events));
+const at = (animation: RunAnimation, place = animation.last, laterMs = 0): Moment =>
+  momentOf(animation, { place, ms: animation.pace.ms[place] + laterMs });
+const endOf = (run: RunBuilder): Moment => at(RunAnimation.of(run.events));
 const termsOf = ({ last, knownAt }: LogRow) => Array.from({ length: last }, (_, i) => knownAt(i + 1)?.term);
 
 test("only isolated servers are cut off; those left without a majority are in a minority", () => {
@@ -29,20 +29,20 @@ test("only isolated servers are cut off; those left without a majority are in a 
     run.fault({ verb: "disconnect", nodes: [2, 3, 4] }),
     run.fault({ verb: "disconnect", nodes: [1] }),
   ];
-  const film = Film.of(run.events);
+  const animation = RunAnimation.of(run.events);
   const having = (words: string) =>
-    faults.map((place) => at(film, place).servers.flatMap(({ id, note }) => (note === words ? [id] : [])));
+    faults.map((place) => at(animation, place).servers.flatMap(({ id, note }) => (note === words ? [id] : [])));
   expect(having("cut off")).toEqual([[], [], [], [2, 3, 4], [1, 2, 3, 4]]);
   expect(having("in a minority")).toEqual([[], [0, 2], [], [0, 1], [0]]);
-  const { isOpen } = at(film, faults[0]);
+  const { isOpen } = at(animation, faults[0]);
   expect([isOpen(0, 1), isOpen(1, 0)]).toEqual([false, true]);
 });
 
 test("an inspected clerk isn't listed as a server", () => {
   const run = new RunBuilder(3);
   const n = run.add({ kind: "boot", server: 3, incarnation: 1 });
-  const film = Film.of(run.events, [{ n, server: 3, fields: "{}" }]);
-  expect(at(film).servers.map(({ id }) => id)).toEqual([0, 1, 2]);
+  const animation = RunAnimation.of(run.events, [{ n, server: 3, fields: "{}" }]);
+  expect(at(animation).servers.map(({ id }) => id)).toEqual([0, 1, 2]);
 });
 
 test("a message stays in flight long enough to be seen, and a held message waits", () => {
@@ -51,10 +51,10 @@ test("a message stays in flight long enough to be seen, and a held message waits
   const sent = run.events.length - 1;
   run.wait(1).add({ kind: "deliver", server: 1, from: 0, call, copy: 0 });
   const held = run.add({ kind: "held", call: run.send(0, 2, "Raft.requestVote", {}), part: "request", from: 0, to: 2 });
-  const film = Film.of(run.events);
-  expect(at(film, sent, 350).messages).toMatchObject([{ part: 0.5, isHeld: false }]);
-  expect(at(film, sent + 1).messages).toEqual([]);
-  expect(at(film, held).messages).toMatchObject([{ isHeld: true }]);
+  const animation = RunAnimation.of(run.events);
+  expect(at(animation, sent, 350).messages).toMatchObject([{ part: 0.5, isHeld: false }]);
+  expect(at(animation, sent + 1).messages).toEqual([]);
+  expect(at(animation, held).messages).toMatchObject([{ isHeld: true }]);
 });
 
 test("a follower shows its newest timer, a leader its next timer, and a crashed server none", () => {
@@ -92,8 +92,8 @@ test.each([
   ["vr", ["primary", "backup"], "view 1"],
   ["px", ["leader", "acceptor"], "ballot 1"],
 ])("%s is labeled with its own terminology", (protocol, roles, term) => {
-  const film = Film.of(new RunBuilder(2, protocol).events);
-  const labels = sceneOf(film, at(film), 400)
+  const animation = RunAnimation.of(new RunBuilder(2, protocol).events);
+  const labels = sceneOf(animation, at(animation), 400)
     .layers.flat()
     .filter(({ target }) => target?.kind === "server");
   expect(labels.map(({ label }) => label)).toEqual(roles.map((role, id) => `S${id}, ${role}, ${term}`));
@@ -122,13 +122,13 @@ test("each group has a ring of its own, its own majority, and a caption with wha
     { name: "G1", servers: [1, 2, 3] },
     { name: "G2", servers: [4, 5, 6] },
   ];
-  const film = Film.of([{ ...run.events[0], facts: { groups } } as TraceEvent, ...run.events.slice(1)]);
-  const moment = at(film);
+  const animation = RunAnimation.of([{ ...run.events[0], facts: { groups } } as TraceEvent, ...run.events.slice(1)]);
+  const moment = at(animation);
   expect(moment.groups.map(captionOf)).toEqual(["store", "G1 owns shards 0-2, 5", "G2 owns nothing"]);
   expect(moment.servers[0]).toMatchObject({ title: "server", term: undefined });
   expect(moment.servers.filter(({ reach }) => reach !== "majority")).toEqual([]);
   expect(
-    sceneOf(film, moment, 540)
+    sceneOf(animation, moment, 540)
       .layers.flat()
       .filter(({ target }) => target?.kind === "link"),
   ).toHaveLength(6);
@@ -138,8 +138,8 @@ describe("logs", () => {
   test("are drawn beside the ring if there is room, and below it otherwise", () => {
     const run = new RunBuilder(5);
     run.add({ kind: "apply", server: 0, index: 1, command: '"a"' });
-    const film = Film.of(run.events);
-    const [wide, narrow] = [660, 376].map((width) => sceneOf(film, at(film), width));
+    const animation = RunAnimation.of(run.events);
+    const [wide, narrow] = [660, 376].map((width) => sceneOf(animation, at(animation), width));
     const spriteOf = ({ layers }: typeof wide, name: string) => layers.flat().find(({ key }) => key === name)!;
     expect(spriteOf(wide, "log 4").x).toBeGreaterThan(spriteOf(wide, "server 1").x + 50);
     expect(wide.height).toBeLessThan(400);
@@ -172,17 +172,17 @@ describe("logs", () => {
       event.kind === "save" ? { ...event, state: event.state.replace('"log"', '"entries"') } : event;
     const { events, states } = longRun(900, 3);
     const hidden = withSavedLogs(events.map(renamed), []);
-    // The film gets no messages, so it can learn the log only from the disk.
-    const film = Film.of(events.filter(({ kind }) => kind !== "send").map(renamed), hidden);
-    const wanted = termsOf(at(Film.of(events, states)).servers[0].log);
+    // The animation gets no messages, so it can learn the log only from the disk.
+    const animation = RunAnimation.of(events.filter(({ kind }) => kind !== "send").map(renamed), hidden);
+    const wanted = termsOf(at(RunAnimation.of(events, states)).servers[0].log);
     expect(wanted.length).toBeGreaterThan(3);
-    expect(termsOf(at(film).servers[0].log)).toEqual(wanted);
+    expect(termsOf(at(animation).servers[0].log)).toEqual(wanted);
   });
 
   test("VR's op-number is read from a log wrapped in a custom class", () => {
     const { events } = new RunBuilder(3, "vr");
     const states = [{ n: events.length - 1, server: 2, fields: '{"logSizes":{"base":4,"ops":[2]}}' }];
-    expect(at(Film.of(events, states)).servers[2].log).toMatchObject({ last: 6, isApplied: false });
+    expect(at(RunAnimation.of(events, states)).servers[2].log).toMatchObject({ last: 6, isApplied: false });
   });
 
   test("long logs show their ends and their first conflict", () => {
@@ -196,20 +196,21 @@ describe("logs", () => {
   });
 });
 
-describe("a film built incrementally", () => {
+describe("an animation built incrementally", () => {
   const { events, states } = longRun(6_000, 3);
-  const looks = (film: Film) => at(film).servers.map(({ title, term, reach }) => [title, term, reach]);
+  const looks = (animation: RunAnimation) =>
+    at(animation).servers.map(({ title, term, reach }) => [title, term, reach]);
 
   test("renders the same as one built all at once", () => {
-    const whole = Film.of(events, states);
-    const grown = new Film("raft", 3);
+    const whole = RunAnimation.of(events, states);
+    const grown = new RunAnimation("raft", 3);
     for (const event of events)
       grown.append(
         [event],
         states.filter(({ n }) => n === event.n),
       );
     for (const place of [5, 333, 4_097, whole.last]) {
-      const [a, b] = [whole, grown].map((film) => JSON.stringify(sceneOf(film, at(film, place), 500)));
+      const [a, b] = [whole, grown].map((animation) => JSON.stringify(sceneOf(animation, at(animation, place), 500)));
       expect(a).toBe(b);
     }
   });
@@ -217,14 +218,14 @@ describe("a film built incrementally", () => {
   test("ends in the same picture when its older events are condensed", () => {
     const short = condense(events.slice(0, -1), 50);
     expect(short.length).toBeLessThan(100);
-    expect(looks(new Film("raft", 3).append(short))).toEqual(looks(Film.of(events.slice(0, -1))));
-    expect(looks(Film.of(events.slice(0, -1))).flat()).toEqual(expect.arrayContaining(["leader", "cut off"]));
+    expect(looks(new RunAnimation("raft", 3).append(short))).toEqual(looks(RunAnimation.of(events.slice(0, -1))));
+    expect(looks(RunAnimation.of(events.slice(0, -1))).flat()).toEqual(expect.arrayContaining(["leader", "cut off"]));
   });
 });
 
 test.each([1, 2, 3, 4, 5, 7, 9])("%i servers fit into 376 px without touching", (count) => {
-  const film = Film.of(new RunBuilder(count).events);
-  const scene = sceneOf(film, at(film), 376);
+  const animation = RunAnimation.of(new RunBuilder(count).events);
+  const scene = sceneOf(animation, at(animation), 376);
   const seats = scene.layers.flat().filter(({ target }) => target?.kind === "server");
   for (const [i, { x, y }] of seats.entries()) {
     expect(Math.min(x, 376 - x, y, scene.height - y)).toBeGreaterThan(35);

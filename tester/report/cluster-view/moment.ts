@@ -5,10 +5,10 @@ import { roleWord, type PeerProgress } from "../../explain/picture";
 import type { ObservedEntry, ObservedState, ServerRole } from "../../explain/server-state";
 import type { Applied } from "./applied";
 import type { IsOpen, Reach } from "./cuts";
-import type { Film, Flight, FilmGroup, FilmTimer } from "./film";
+import type { RunAnimation, Flight, AnimatedGroup, AnimatedTimer } from "./run-animation";
 import { FLIGHT_MS } from "./pace";
 
-/** A position in a film: the index of the latest event, and a screen time between that event and the next. */
+/** A position in an animation: the index of the latest event, and a screen time between that event and the next. */
 export interface Cursor {
   place: number;
   ms: number;
@@ -35,7 +35,7 @@ export interface ServerLook {
   note: string;
   term: number | undefined;
   /** The timer to draw, and the fraction of it that is left. */
-  countdown: { timer: FilmTimer; left: number } | undefined;
+  countdown: { timer: AnimatedTimer; left: number } | undefined;
   log: LogRow;
   /** The newest leader's nextIndex and matchIndex for this server. */
   progress: PeerProgress | undefined;
@@ -63,14 +63,14 @@ export interface Moment {
   servers: ServerLook[];
   clerks: ClerkLook[];
   messages: MessageLook[];
-  groups: readonly FilmGroup[];
+  groups: readonly AnimatedGroup[];
   isOpen: IsOpen;
 }
 
 /** Shorter timers belong to polling loops. They aren't drawn, because they would only flicker. */
 const TIMER_MIN_US = 25_000;
 /**
- * A held message waits at this fraction of its path. A message that is still in flight when the film ends stops
+ * A held message waits at this fraction of its path. A message that is still in flight when the animation ends stops
  * halfway.
  */
 const HELD_PART = 0.25;
@@ -80,17 +80,17 @@ const ELECTION_MAX = 600;
 /** The placeholder for the result of a clerk that has crashed. It can't be confused with JSON. */
 export const CRASHED = "✕ crashed";
 
-export function momentOf(film: Film, cursor: Cursor): Moment {
+export function momentOf(animation: RunAnimation, cursor: Cursor): Moment {
   const { place } = cursor;
-  const atUs = instantOf(film, cursor);
-  const groups = film.groups.at(place);
-  const isOpen = film.cuts.at(place);
-  const timers = film.timers.at(place).sort((a, b) => a.dueUs - b.dueUs);
-  const isWrong = isInferenceWrong(film, place);
-  const states = film.states.at(place);
+  const atUs = instantOf(animation, cursor);
+  const groups = animation.groups.at(place);
+  const isOpen = animation.cuts.at(place);
+  const timers = animation.timers.at(place).sort((a, b) => a.dueUs - b.dueUs);
+  const isWrong = isInferenceWrong(animation, place);
+  const states = animation.states.at(place);
   const servers = states.map((state, id): ServerLook => {
     const { servers: group = [id], isPlain } = groups.find((each) => each.servers.includes(id)) ?? {};
-    const reach = film.cuts.reachOf(id, group, place);
+    const reach = animation.cuts.reachOf(id, group, place);
     const own = timers.filter(({ server }) => server === id);
     const { isUp, isPaused } = state;
     const leaders = group.map((other) => states[other]).filter((each) => each.isUp && each.role.value === "leader");
@@ -102,16 +102,16 @@ export function momentOf(film: Film, cursor: Cursor): Moment {
       isPaused,
       reach,
       role,
-      title: isPlain ? (isUp ? "server" : "down") : titleOf(film, state),
-      note: troubleOf(isPaused, reach) || noteOf(film, id, group, place),
+      title: isPlain ? (isUp ? "server" : "down") : titleOf(animation, state),
+      note: troubleOf(isPaused, reach) || noteOf(animation, id, group, place),
       term: isPlain ? undefined : state.term.value,
       countdown: countdownOf(own, role, atUs),
-      log: logOf(film, film.applied.at(id, place), state, isWrong),
-      progress: leader && leader !== state ? film.picture.progressOf?.(leader, group.indexOf(id)) : undefined,
+      log: logOf(animation, animation.applied.at(id, place), state, isWrong),
+      progress: leader && leader !== state ? animation.picture.progressOf?.(leader, group.indexOf(id)) : undefined,
     };
   });
-  const messages = film.flights.at(place).map((flight) => messageOf(film, flight, cursor));
-  return { atUs, servers, clerks: clerksOf(film, place), messages, groups, isOpen };
+  const messages = animation.flights.at(place).map((flight) => messageOf(animation, flight, cursor));
+  return { atUs, servers, clerks: clerksOf(animation, place), messages, groups, isOpen };
 }
 
 function troubleOf(isPaused: boolean, reach: Reach): string {
@@ -119,22 +119,22 @@ function troubleOf(isPaused: boolean, reach: Reach): string {
   return reach === "majority" ? "" : reach;
 }
 
-function noteOf(film: Film, id: NodeId, group: readonly NodeId[], place: number): string {
-  const state = film.states.at(place)[id];
+function noteOf(animation: RunAnimation, id: NodeId, group: readonly NodeId[], place: number): string {
+  const state = animation.states.at(place)[id];
   if (!state.isUp) return "";
-  if (state.role.value === "candidate") return `${votesOf(film, id, place)} of ${group.length} votes`;
+  if (state.role.value === "candidate") return `${votesOf(animation, id, place)} of ${group.length} votes`;
   // A replica identifies a peer by its position in the group, not by its node number.
-  return film.picture.noteOf?.(state, (peer) => film.name(group[peer] ?? peer)) ?? "";
+  return animation.picture.noteOf?.(state, (peer) => animation.name(group[peer] ?? peer)) ?? "";
 }
 
-function instantOf({ events, pace }: Film, { place, ms }: Cursor): number {
+function instantOf({ events, pace }: RunAnimation, { place, ms }: Cursor): number {
   const { atUs } = events[place];
   const next = events[place + 1];
   const spanMs = next === undefined ? 0 : pace.ms[place + 1] - pace.ms[place];
   return spanMs === 0 ? atUs : atUs + ((next.atUs - atUs) * (ms - pace.ms[place])) / spanMs;
 }
 
-export function titleOf({ picture }: Film, state: ObservedState): string {
+export function titleOf({ picture }: RunAnimation, state: ObservedState): string {
   if (!state.isUp) return state.term.value === undefined ? "not started" : "down";
   return roleWord(picture, state.role.value ?? "follower");
 }
@@ -143,41 +143,41 @@ export function titleOf({ picture }: Film, state: ObservedState): string {
  * Picks the timer to draw. A leader shows the timer that is due first. Any other server shows the timer that is due
  * last, because it may have left stale election timers running.
  */
-function countdownOf(timers: readonly FilmTimer[], role: ServerRole, atUs: number): ServerLook["countdown"] {
+function countdownOf(timers: readonly AnimatedTimer[], role: ServerRole, atUs: number): ServerLook["countdown"] {
   const timer = timers.filter(({ delayUs }) => delayUs >= TIMER_MIN_US).at(role === "leader" ? 0 : -1);
   return timer && { timer, left: Math.max(0, Math.min(1, (timer.dueUs - atUs) / timer.delayUs)) };
 }
 
 /** Counts a candidate's own vote, and the votes that it has received in its latest election. */
-function votesOf(film: Film, id: NodeId, place: number): number {
+function votesOf(animation: RunAnimation, id: NodeId, place: number): number {
   const yeses = new Set<number>();
   const voters = new Set([id]);
   let first = Math.max(0, place - ELECTION_MAX);
   for (let at = place; at >= first; at--) {
-    const event = film.events[at];
+    const event = animation.events[at];
     if (!("server" in event) || event.server !== id) continue;
-    const flight = film.flightAt(at);
-    if (event.kind === "state") first = Math.max(first, film.turnStart(at));
-    if (event.kind === "return" && flight && film.wordsOf(flight).gist === "yes") yeses.add(event.call);
+    const flight = animation.flightAt(at);
+    if (event.kind === "state") first = Math.max(first, animation.turnStart(at));
+    if (event.kind === "return" && flight && animation.wordsOf(flight).gist === "yes") yeses.add(event.call);
     if (event.kind === "send" && yeses.has(event.call)) voters.add(event.to);
   }
   return voters.size;
 }
 
 /** Whether a server has applied more entries than its inferred log holds. If so, no inferred log can be trusted. */
-function isInferenceWrong(film: Film, place: number): boolean {
-  return film.states.at(place).some(({ isUp, log: { value, isInferred } }, id) => {
-    const { last, snapshot } = film.applied.at(id, place);
+function isInferenceWrong(animation: RunAnimation, place: number): boolean {
+  return animation.states.at(place).some(({ isUp, log: { value, isInferred } }, id) => {
+    const { last, snapshot } = animation.applied.at(id, place);
     return isUp && isInferred && value !== undefined && last > Math.max(snapshot, value.first + value.length - 1);
   });
 }
 
-function logOf(film: Film, applied: Applied, state: ObservedState, isInferenceWrong: boolean): LogRow {
+function logOf(animation: RunAnimation, applied: Applied, state: ObservedState, isInferenceWrong: boolean): LogRow {
   const committed = Math.max(state.commitIndex.value ?? 0, applied.last);
   const appliedAt = (index: number) => (index <= applied.last ? applied.entries.get(index) : undefined);
   const { value: log, isInferred } = state.log;
   if (log === undefined || (isInferred && isInferenceWrong)) {
-    const end = film.picture.endOf?.(state);
+    const end = animation.picture.endOf?.(state);
     const last = Math.max(applied.last, applied.snapshot, end ?? 0);
     return { isApplied: end === undefined, snapshot: applied.snapshot, committed, last, knownAt: appliedAt };
   }
@@ -187,7 +187,7 @@ function logOf(film: Film, applied: Applied, state: ObservedState, isInferenceWr
   return { isApplied: false, snapshot, committed, last, knownAt: (at) => entries[at - first] ?? appliedAt(at) };
 }
 
-function messageOf({ pace }: Film, flight: Flight, { place, ms }: Cursor): MessageLook {
+function messageOf({ pace }: RunAnimation, flight: Flight, { place, ms }: Cursor): MessageLook {
   const { from, until, message } = flight;
   const endMs = until === undefined ? Infinity : pace.ms[until];
   const setOut = (most: number): number => Math.min(most, 0.1 + (ms - pace.ms[from]) / FLIGHT_MS);
@@ -200,7 +200,7 @@ function messageOf({ pace }: Film, flight: Flight, { place, ms }: Cursor): Messa
   return { flight, part, isHeld: false };
 }
 
-function clerksOf({ clerks, events }: Film, place: number): ClerkLook[] {
+function clerksOf({ clerks, events }: RunAnimation, place: number): ClerkLook[] {
   const looks = [...clerks].map(([id, operations]): ClerkLook => {
     const operation = operations.at(place);
     if (operation === undefined) return { id, call: "", result: "", place: -1 };

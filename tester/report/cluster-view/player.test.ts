@@ -2,12 +2,12 @@ import { DOMParser } from "@xmldom/xmldom";
 import { NASTY, findControlSequences } from "../../base/text/nasty.fixture";
 import { animatedSvg } from "./animated-svg";
 import { turnCaption } from "./captions";
-import { Film } from "./film";
+import { RunAnimation } from "./run-animation";
 import { Player, type PlayerStep } from "./player";
 import { RunBuilder } from "./run.fixture";
 
 /** A run with a cut link and a crash, each after 30 seconds of heartbeats. */
-function quietRun(): { film: Film; keyEvents: PlayerStep[] } {
+function quietRun(): { animation: RunAnimation; keyEvents: PlayerStep[] } {
   const run = new RunBuilder();
   run.idle(30);
   const cut = run.fault({ verb: "cut", link: [1, 2] });
@@ -17,7 +17,7 @@ function quietRun(): { film: Film; keyEvents: PlayerStep[] } {
     { place: cut, text: "the link is cut", kind: "cause" },
     { place: crash, text: "S1 crashes", kind: "violation" },
   ];
-  return { film: Film.of(run.events), keyEvents };
+  return { animation: RunAnimation.of(run.events), keyEvents };
 }
 
 /** Plays until the player pauses, and returns the screen time that it took. */
@@ -30,23 +30,23 @@ function playedMs(player: Player, look: () => void): number {
   return ms;
 }
 
-const { film, keyEvents } = quietRun();
+const { animation, keyEvents } = quietRun();
 
 test("playback skips idle periods and reports how much it skipped", () => {
-  const player = new Player(film);
+  const player = new Player(animation);
   const skipped = new Set<number>();
   player.play("run");
   expect(playedMs(player, () => skipped.add(Math.round(player.skippedUs / 1e7)))).toBeLessThan(20_000);
-  expect(film.pace.endMs).toBeGreaterThan(600_000);
+  expect(animation.pace.endMs).toBeGreaterThan(600_000);
   expect([...skipped]).toEqual([0, 3]);
-  expect(player.cursor.place).toBe(film.last);
+  expect(player.cursor.place).toBe(animation.last);
 });
 
 test("live playback shows whole rounds of an idle cluster and fast-forwards to changes", () => {
   const run = new RunBuilder();
-  const player = new Player(Film.of(run.events));
+  const player = new Player(RunAnimation.of(run.events));
   const tick = (): void => {
-    player.film.append(run.events.slice(player.film.last + 1));
+    player.animation.append(run.events.slice(player.animation.last + 1));
     player.advance(100);
   };
   player.play("live");
@@ -65,7 +65,7 @@ test("live playback shows whole rounds of an idle cluster and fast-forwards to c
 });
 
 test("the player starts at the first key event, pauses at each and stops at the last", () => {
-  const player = new Player(film, keyEvents);
+  const player = new Player(animation, keyEvents);
   const rests = new Set<number>();
   player.goToStep(1);
   player.play("key events");
@@ -75,11 +75,11 @@ test("the player starts at the first key event, pauses at each and stops at the 
 });
 
 test("a step back undoes a step forward, and each has a caption", () => {
-  const player = new Player(film);
+  const player = new Player(animation);
   player.goTo(7);
   const captions = [1, 1, -1].map((direction) => {
     player.stepTurn(direction as 1 | -1);
-    return turnCaption(film, player.cursor.place);
+    return turnCaption(animation, player.cursor.place);
   });
   const arrival = "S1 receives “heartbeat t1” from S0";
   expect(captions).toEqual([arrival, "S0 receives “success t1” from S1", arrival]);
@@ -94,7 +94,7 @@ describe("an animated SVG", () => {
   };
 
   test("respects prefers-reduced-motion by showing the chosen step as a still image", () => {
-    const { svg } = animatedSvg(film, { title: "A run", keyEvents, still: 0 });
+    const { svg } = animatedSvg(animation, { title: "A run", keyEvents, still: 0 });
     const [still, moving] = svg.split("@media (prefers-reduced-motion:no-preference)");
     expect(still).not.toContain("animation");
     expect(moving).toMatch(/@keyframes m\d+\{[\d.]+%\{transform:translate/);
@@ -105,7 +105,7 @@ describe("an animated SVG", () => {
   });
 
   test("ends at the requested event", () => {
-    expect(animatedSvg(film, { title: "A run", until: keyEvents[0].place }).reached).toBe(keyEvents[0].place);
+    expect(animatedSvg(animation, { title: "A run", until: keyEvents[0].place }).reached).toBe(keyEvents[0].place);
   });
 
   test.each([NASTY.join(" "), "<a>&\u001b", "\ud800\uffff"])("escapes special characters (case %#)", (text) => {
@@ -114,7 +114,7 @@ describe("an animated SVG", () => {
     run.call(0, 1, text, text, text);
     const place = run.add({ kind: "apply", server: 0, index: 1, command: text });
     const document = parsed(
-      animatedSvg(Film.of(run.events), { title: text, keyEvents: [{ place, text, kind: "cause" }] }).svg,
+      animatedSvg(RunAnimation.of(run.events), { title: text, keyEvents: [{ place, text, kind: "cause" }] }).svg,
     );
     const elements = [...document.getElementsByTagName("*")];
     const known = ["svg", "title", "desc", "style", "g", "rect", "circle", "path", "text"];

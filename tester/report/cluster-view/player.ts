@@ -1,10 +1,10 @@
 /**
- * Moves a cursor through a film: by single steps, at the film's pace, or along the key events. It uses no clock and no
- * DOM.
+ * Moves a cursor through an animation: by single steps, at the animation's pace, or along the key events. It uses no
+ * clock and no DOM.
  */
 import type { NodeId } from "../../engine/trace/event";
 import type { DiskLog } from "./sprite";
-import type { Film } from "./film";
+import type { RunAnimation } from "./run-animation";
 import type { Cursor } from "./moment";
 import { FLIGHT_MS } from "./pace";
 
@@ -35,7 +35,7 @@ const LAG_MS = 4_000;
 
 export class Player {
   cursor: Cursor = { place: 0, ms: 0 };
-  /** `run` plays every event, `key events` plays only the steps, and `live` follows a growing film. */
+  /** `run` plays every event, `key events` plays only the steps, and `live` follows a growing animation. */
   mode: "paused" | "run" | "key events" | "live" = "paused";
   /** The index of the step whose caption is shown. */
   step: number | undefined;
@@ -47,7 +47,7 @@ export class Player {
   private noticeMs = 0;
 
   constructor(
-    readonly film: Film,
+    readonly animation: RunAnimation,
     readonly keyEvents: readonly PlayerStep[] = [],
   ) {}
 
@@ -62,12 +62,13 @@ export class Player {
 
   /** Pauses at the end of the turn that contains `place`. */
   goTo(place: number): void {
-    const { film, keyEvents } = this;
+    const { animation, keyEvents } = this;
     this.pause();
     this.interrupted = undefined;
-    this.restAt(Math.max(0, Math.min(place, film.last)));
+    this.restAt(Math.max(0, Math.min(place, animation.last)));
     const exact = keyEvents.findIndex((step) => step.place === place);
-    const found = exact >= 0 ? exact : keyEvents.findIndex((step) => film.turnEnd(step.place) === this.cursor.place);
+    const found =
+      exact >= 0 ? exact : keyEvents.findIndex((step) => animation.turnEnd(step.place) === this.cursor.place);
     this.step = found < 0 ? undefined : found;
   }
 
@@ -85,26 +86,27 @@ export class Player {
 
   /** Moves one turn forward or back. It skips turns in which a timer only sets itself again. */
   stepTurn(direction: 1 | -1): void {
-    const { film } = this;
+    const { animation } = this;
     let { place } = this.cursor;
-    do place = direction === 1 ? film.turnEnd(Math.min(film.last, place + 1)) : film.turnStart(place) - 1;
-    while (place > 0 && place < film.last && this.isDull(place));
+    do
+      place = direction === 1 ? animation.turnEnd(Math.min(animation.last, place + 1)) : animation.turnStart(place) - 1;
+    while (place > 0 && place < animation.last && this.isDull(place));
     this.goTo(place);
   }
 
   play(mode: "run" | "key events" | "live"): void {
-    const { film } = this;
+    const { animation } = this;
     if (mode === "key events") {
       this.approach(this.interrupted ?? 0, 0);
     } else {
-      if (mode === "run" && this.cursor.place === film.last) this.goTo(0);
+      if (mode === "run" && this.cursor.place === animation.last) this.goTo(0);
       this.step = undefined;
     }
     this.holdMs = 0;
     this.mode = mode;
   }
 
-  /** Continues playing from the cursor, even at the end of the film. */
+  /** Continues playing from the cursor, even at the end of the animation. */
   resume(): void {
     this.step = undefined;
     this.holdMs = 0;
@@ -126,13 +128,13 @@ export class Player {
   }
 
   private advanceRun(ms: number): void {
-    const { pace } = this.film;
+    const { pace } = this.animation;
     const isLive = this.mode === "live";
     if (!isLive || this.mayCatchUp()) this.jumpTo(pace.pastIdle(this.cursor.ms));
     const haste = isLive ? Math.max(1, (pace.lastNewsMs - this.cursor.ms) / LAG_MS) ** 2 : 1;
     this.moveTo(Math.min(pace.endMs, this.cursor.ms + ms * haste));
     if (isLive) this.skippedUs = 0;
-    else if (this.cursor.ms === pace.endMs) this.goTo(this.film.last);
+    else if (this.cursor.ms === pace.endMs) this.goTo(this.animation.last);
   }
 
   /**
@@ -140,9 +142,9 @@ export class Player {
    * full round of messages is shown between two skips.
    */
   private mayCatchUp(): boolean {
-    const { film, cursor, noticeMs } = this;
-    if (film.pace.lastNewsMs > cursor.ms || noticeMs < -LAG_MS) return true;
-    return noticeMs <= 0 && film.flights.at(cursor.place).length === 0;
+    const { animation, cursor, noticeMs } = this;
+    if (animation.pace.lastNewsMs > cursor.ms || noticeMs < -LAG_MS) return true;
+    return noticeMs <= 0 && animation.flights.at(cursor.place).length === 0;
   }
 
   private advanceKeyEvents(ms: number): void {
@@ -155,7 +157,7 @@ export class Player {
       this.approach(step + 1, this.cursor.ms);
       return;
     }
-    if (this.cursor.ms + ms < this.film.pace.ms[place]) return this.moveTo(this.cursor.ms + ms);
+    if (this.cursor.ms + ms < this.animation.pace.ms[place]) return this.moveTo(this.cursor.ms + ms);
     this.restAt(place);
     this.holdMs = Math.min(READING_MS.most, READING_MS.least + READING_MS.perCharacter * text.length);
   }
@@ -163,14 +165,14 @@ export class Player {
   /** Moves to just before a step, but no earlier than `earliestMs`. */
   private approach(step: number, earliestMs: number): void {
     this.step = step;
-    const startMs = Math.max(0, this.film.pace.ms[this.keyEvents[step].place] - LEAD_IN_MS);
+    const startMs = Math.max(0, this.animation.pace.ms[this.keyEvents[step].place] - LEAD_IN_MS);
     if (earliestMs === 0) this.moveTo(startMs);
     else if (startMs - earliestMs > FLIGHT_MS) this.jumpTo(startMs);
   }
 
   private jumpTo(ms: number): void {
     if (ms === this.cursor.ms) return;
-    const { events } = this.film;
+    const { events } = this.animation;
     const beforeUs = events[this.cursor.place].atUs;
     this.moveTo(ms);
     this.skippedUs = events[this.cursor.place].atUs - beforeUs;
@@ -178,16 +180,16 @@ export class Player {
   }
 
   private moveTo(ms: number): void {
-    this.cursor = { place: this.film.pace.placeAt(ms), ms };
+    this.cursor = { place: this.animation.pace.placeAt(ms), ms };
   }
 
   private restAt(place: number): void {
-    const end = this.film.turnEnd(place);
-    this.cursor = { place: end, ms: this.film.pace.ms[end] ?? 0 };
+    const end = this.animation.turnEnd(place);
+    this.cursor = { place: end, ms: this.animation.pace.ms[end] ?? 0 };
   }
 
   private isDull(place: number): boolean {
-    const turn = this.film.events.slice(this.film.turnStart(place), place + 1);
+    const turn = this.animation.events.slice(this.animation.turnStart(place), place + 1);
     return turn.every((event) => "timer" in event);
   }
 }

@@ -1,6 +1,6 @@
 /** Draws the servers with their timers, the links between them, and the clerks. */
 import type { NodeId } from "../../engine/trace/event";
-import type { Film } from "./film";
+import type { RunAnimation } from "./run-animation";
 import { boxAround } from "./free-space";
 import { CLERK, type Area, type Layout, type Seat } from "./layout";
 import { logWordsOf } from "./logs";
@@ -29,10 +29,10 @@ function headingOf({ isUp, role, title, term }: ServerLook): string {
   return term === undefined ? title : `✕ ${title}`;
 }
 
-export function serverSprite(film: Film, server: ServerLook, seat: Seat): Sprite {
+export function serverSprite(animation: RunAnimation, server: ServerLook, seat: Seat): Sprite {
   const { id, isUp, isPaused, reach, role, title, note, term } = server;
   const { x, y, r, side, shift } = seat;
-  const word = logWordsOf(film).term;
+  const word = logWordsOf(animation).term;
   const inFull = term === undefined ? "" : `${word} ${term}`;
   const inDisc = widthOf(inFull, 11) <= 2 * r - 8 ? inFull : clipText(`${word[0]}${term}`, 11, 1.8 * r);
   const near = r + 21;
@@ -41,13 +41,13 @@ export function serverSprite(film: Film, server: ServerLook, seat: Seat): Sprite
   const shortNote = clipText(note, 11, 110);
   const shapes: Shape[] = [
     disc("body", r),
-    text("name", 0, inFull === "" ? 0 : -6, film.name(id)),
+    text("name", 0, inFull === "" ? 0 : -6, animation.name(id)),
     text("term", 0, 10, inDisc),
     text("title", shift, side * (side < 0 && note !== "" ? far : near), heading),
     text("note", shift, side * (side < 0 ? near : far), shortNote),
   ];
   const className = `server ${isUp ? role : "down"} ${toHueClass(term)}${reach !== "majority" || isPaused ? " apart" : ""}`;
-  const label = [film.name(id), title, inFull, note].filter(Boolean).join(", ");
+  const label = [animation.name(id), title, inFull, note].filter(Boolean).join(", ");
   const covers = [
     boxAround({ x: 0, y: 0 }, 2 * (r + COUNTDOWN_PX)),
     boxAround({ x: shift, y: (side * (near + far)) / 2 }, Math.max(widthOf(heading, 14), widthOf(shortNote, 12)), 30),
@@ -62,18 +62,22 @@ export function haloSprite(id: NodeId, { x, y, r }: Seat, emphasis: Emphasis | u
     : [{ key: `halo ${id}`, x, y, className: "around", shapes: [disc(className, r + HALO_PX)] }];
 }
 
-export function countdownSprite(film: Film, { id, countdown, term }: ServerLook, { x, y, r }: Seat): Sprite[] {
+export function countdownSprite(
+  animation: RunAnimation,
+  { id, countdown, term }: ServerLook,
+  { x, y, r }: Seat,
+): Sprite[] {
   if (countdown === undefined) return [];
   const radius = r + COUNTDOWN_PX;
   const arc: Shape = ["circle", { class: "left", r: radius, pathLength: 1, transform: "rotate(-90)" }];
   const { timer, left } = countdown;
   const shapes = [disc("hit", radius + 2), disc("track", radius), arc];
   const className = `countdown ${toHueClass(term)}`;
-  const label = `${film.name(id)}'s timer`;
+  const label = `${animation.name(id)}'s timer`;
   return [{ key: `timer ${id}`, x, y, className, shapes, spent: 1 - left, target: { kind: "timer", timer }, label }];
 }
 
-export function linkSprites(film: Film, { groups, isOpen }: Moment, { seats }: Layout): Sprite[] {
+export function linkSprites(animation: RunAnimation, { groups, isOpen }: Moment, { seats }: Layout): Sprite[] {
   const pairs = groups.flatMap(({ servers }) =>
     servers.flatMap((a, i) => servers.slice(i + 1).map((b): [NodeId, NodeId] => [a, b])),
   );
@@ -86,8 +90,8 @@ export function linkSprites(film: Film, { groups, isOpen }: Moment, { seats }: L
     const shapes = [path("hit", line), path("wire", line)];
     if (!there && !back) shapes.push(...cutSign(from, to));
     else if (!there || !back) shapes.push(there ? oneWaySign(from, to) : oneWaySign(to, from));
-    const nameA = film.name(a);
-    const nameB = film.name(b);
+    const nameA = animation.name(a);
+    const nameB = animation.name(b);
     const how = there === back ? (there ? "" : ", cut") : `, cut from ${there ? nameB : nameA}`;
     const className = there && back ? "link" : "link cut";
     const label = `link between ${nameA} and ${nameB}${how}`;
@@ -135,7 +139,7 @@ function operationLine(call: string, ending: string, widthPx: number): string {
 }
 
 export function clerkSprite(
-  film: Film,
+  animation: RunAnimation,
   { id, call, result }: ClerkLook,
   { x, y, width }: Area,
   emphasis: Emphasis | undefined,
@@ -143,7 +147,7 @@ export function clerkSprite(
   const left = -width / 2;
   const top = -CLERK.heightPx / 2;
   const halo = classOf(id, emphasis);
-  const name = [film.name(id), film.kinds.of(id)].filter(Boolean).join(" ");
+  const name = [animation.name(id), animation.kinds.of(id)].filter(Boolean).join(" ");
   const status = call === "" ? "idle" : result === undefined ? "waiting" : result === CRASHED ? result : "";
   const ending = status === "" ? ` = ${result}` : "";
   const innerPx = width - 14;

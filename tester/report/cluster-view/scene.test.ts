@@ -2,7 +2,7 @@ import type { TraceEvent } from "../../engine/trace/event";
 import { lanesToHide } from "../timeline/lanes";
 import { turnCaption } from "./captions";
 import { ClientKinds } from "./client-kinds";
-import { Film } from "./film";
+import { RunAnimation } from "./run-animation";
 import { momentOf } from "./moment";
 import { Player, type PlayerStep } from "./player";
 import { along } from "./ring";
@@ -12,10 +12,20 @@ import type { Sprite } from "./sprite";
 import { STYLE } from "./style";
 
 /** Returns the sprites of the last key event, by key. */
-function drawSprites(film: Film, width: number, step: PlayerStep = { place: film.last, text: "", kind: "event" }) {
-  const player = new Player(film, [step]);
+function drawSprites(
+  animation: RunAnimation,
+  width: number,
+  step: PlayerStep = { place: animation.last, text: "", kind: "event" },
+) {
+  const player = new Player(animation, [step]);
   player.goToStep(0);
-  const scene = sceneOf(film, momentOf(film, player.cursor), width, emphasisOf(player), featuredNodes(film, [step]));
+  const scene = sceneOf(
+    animation,
+    momentOf(animation, player.cursor),
+    width,
+    emphasisOf(player),
+    featuredNodes(animation, [step]),
+  );
   return new Map(scene.layers.flat().map((sprite) => [sprite.key, sprite]));
 }
 
@@ -41,11 +51,11 @@ describe("a run with groups", () => {
     { name: "hub", servers: [0], isPlain: true },
     ...["A", "B", "C"].map((name, i) => ({ name, servers: [1, 2, 3].map((id) => id + 3 * i) })),
   ];
-  const film = Film.of([{ ...run.events[0], facts: { groups } } as TraceEvent, ...run.events.slice(1)]);
+  const animation = RunAnimation.of([{ ...run.events[0], facts: { groups } } as TraceEvent, ...run.events.slice(1)]);
   const violation: PlayerStep = { place, text: "", kind: "violation" };
 
   test.each([376, 630])("each server is inside the box of its own group and of no other, at %i px", (width) => {
-    const sprites = drawSprites(film, width);
+    const sprites = drawSprites(animation, width);
     for (const { name, servers } of groups) {
       const box = sprites.get(`group ${name}`)!;
       const size = box.shapes[0][1] as { width: number; height: number };
@@ -59,7 +69,7 @@ describe("a run with groups", () => {
   });
 
   test("a box shows all shards in order and highlights those that its group owns", () => {
-    const box = drawSprites(film, 630).get("group A")!;
+    const box = drawSprites(animation, 630).get("group A")!;
     expect(textsOf(box)).toEqual(["A owns shards 0, 10", "0", "2", "10"]);
     expect(textsOf(box, "item owned")).toEqual(["0", "10"]);
   });
@@ -71,24 +81,25 @@ describe("a run with groups", () => {
     [40, 0, 0],
   ])("on a phone, %i shards get %i cells and %i labels, and the heading always names them", (count, cells, labels) => {
     const owns = { A: Array.from({ length: count }, (_, shard) => String(shard)) };
-    const box = drawSprites(Film.of([film.events[0], { n: 1, atUs: 0, kind: "step", text: "", owns }]), 376).get(
-      "group A",
-    )!;
+    const box = drawSprites(
+      RunAnimation.of([animation.events[0], { n: 1, atUs: 0, kind: "step", text: "", owns }]),
+      376,
+    ).get("group A")!;
     expect(box.shapes.filter(([tag, { class: name }]) => tag === "rect" && name === "item owned")).toHaveLength(cells);
     expect(textsOf(box, "item owned")).toHaveLength(labels);
     expect(textsOf(box, "heading")).toEqual([`A owns shards 0-${count - 1}`]);
   });
 
   test("the failing group is in the first row", () => {
-    const sprites = drawSprites(film, 376, violation);
+    const sprites = drawSprites(animation, 376, violation);
     expect(sprites.get("group C")!.y).toBeLessThan(sprites.get("group B")!.y);
   });
 
   test.each([376, 630])("no arrow from a client crosses a server, at %i px", (width) => {
     const ids = [...Array(10).keys()];
     for (const [server, to] of ids.flatMap((id) => [10, 11].map((client) => [client, id]))) {
-      const send = { ...film.events[place - 2], n: place + 1, call: 99, server, to };
-      const sprites = drawSprites(Film.of([...film.events, send]), width, { ...violation, place: send.n });
+      const send = { ...animation.events[place - 2], n: place + 1, call: 99, server, to };
+      const sprites = drawSprites(RunAnimation.of([...animation.events, send]), width, { ...violation, place: send.n });
       const corners = [...String(sprites.get("route")!.shapes[0][1].d).matchAll(/([\d.-]+) ([\d.-]+)/g)].map(
         ([, x, y]) => ({ x: +x, y: +y }),
       );
@@ -99,21 +110,21 @@ describe("a run with groups", () => {
   });
 
   test("a leader's caption names its group", () => {
-    expect(turnCaption(film, elected)).toContain("S4 is leader in term 1 (B)");
+    expect(turnCaption(animation, elected)).toContain("S4 is leader in term 1 (B)");
   });
 
   test("a non-clerk client is labeled by kind, and its operation is shortened at word boundaries", () => {
-    const sprite = drawSprites(film, 630).get("clerk 10")!;
+    const sprite = drawSprites(animation, 630).get("clerk 10")!;
     expect(textsOf(sprite)).toEqual(["C0 auditor", "waiting", 'inspect({"round":2,"names":[…]})']);
-    expect(turnCaption(film, invoked)).toMatch(/^Auditor C0 calls inspect/);
-    const named = new ClientKinds(10, film.events).addKinds('the auditor C0 sends "C0" to C1, and C0 waits');
+    expect(turnCaption(animation, invoked)).toMatch(/^Auditor C0 calls inspect/);
+    const named = new ClientKinds(10, animation.events).addKinds('the auditor C0 sends "C0" to C1, and C0 waits');
     expect(named).toBe('the auditor C0 sends "C0" to C1, and auditor C0 waits');
   });
 
   test("a narrow timeline keeps the failing client and whole groups", () => {
     const nodes = [...Array(12).keys()];
     const shown = (most: number, steps = [violation]): number[] =>
-      nodes.filter((node) => !lanesToHide({ film, steps, nodes }, most).has(node));
+      nodes.filter((node) => !lanesToHide({ animation, steps, nodes }, most).has(node));
     expect(shown(1)).toEqual([8, 11]);
     expect(shown(7)).toEqual([0, 7, 8, 9, 10, 11]);
     expect([shown(12), shown(3, [])]).toEqual([nodes, nodes]);
@@ -126,10 +137,10 @@ test.each([3, 5, 7])("among %i servers, every highlighted message has a label th
   const args = { term: 1, prevLogIndex: 0, prevLogTerm: 0, entries: [{ term: 1, command: 1 }], leaderCommit: 0 };
   run.add({ kind: "start", server: 0, command: "1" });
   for (const from of ids) for (const to of ids) if (from !== to) run.send(from, to, "Raft.appendEntries", args);
-  const film = Film.of(run.events);
-  for (const { n: place } of film.events.filter(({ kind }) => kind === "send")) {
+  const animation = RunAnimation.of(run.events);
+  for (const { n: place } of animation.events.filter(({ kind }) => kind === "send")) {
     for (const width of [376, 630]) {
-      const sprites = drawSprites(film, width, { place, text: "", kind: "event" });
+      const sprites = drawSprites(animation, width, { place, text: "", kind: "event" });
       const label = sprites.get(`label ${place}`)!;
       const size = label.shapes[0][1] as { width: number; height: number };
       const covered = ids.filter((id) => {
@@ -148,13 +159,13 @@ test("a wrong result has an arrow from the server that sent it", () => {
   const call = run.send(3, 1, "Server.get", {});
   run.add({ kind: "answer", server: 1, to: 3, call, reply: "{}" }, { kind: "return", server: 3, from: 1, call });
   const place = run.add({ kind: "ok", server: 3, operation: 1, value: "" });
-  expect(drawSprites(Film.of(run.events), 400, { place, text: "", kind: "violation" }).has("route")).toBe(true);
+  expect(drawSprites(RunAnimation.of(run.events), 400, { place, text: "", kind: "violation" }).has("route")).toBe(true);
 });
 
 test("a leader that is cut off is drawn as a leader", () => {
   const run = new RunBuilder();
   run.fault({ verb: "disconnect", nodes: [0] });
-  const leader = drawSprites(Film.of(run.events), 400).get("server 0")!;
+  const leader = drawSprites(RunAnimation.of(run.events), 400).get("server 0")!;
   expect(textsOf(leader)).toEqual(["S0", "term 1", "★ leader", "cut off"]);
   expect(STYLE).not.toMatch(/\.apart\S* \.body/);
 });
@@ -168,9 +179,9 @@ test.each([
   for (const index of [1, 2]) {
     run.add({ kind: "start", server: 0, command: "1" }, { kind: "started", server: 0, index, term: 1, isLeader: true });
   }
-  const film = Film.of(run.events);
-  const step: PlayerStep = { place: film.last, text: "", kind: "cause", disk: { server: 0, first: 1, terms } };
-  expect(drawSprites(film, 400, step).get("disk 0")?.label).toBe(label);
+  const animation = RunAnimation.of(run.events);
+  const step: PlayerStep = { place: animation.last, text: "", kind: "cause", disk: { server: 0, first: 1, terms } };
+  expect(drawSprites(animation, 400, step).get("disk 0")?.label).toBe(label);
 });
 
 test("the entry that wasn't applied in time keeps its column, however long the log is", () => {
@@ -178,6 +189,6 @@ test("the entry that wasn't applied in time keeps its column, however long the l
   for (let index = 1; index <= 300; index++)
     for (const server of index <= 100 ? [0, 1, 2] : [0]) run.add({ kind: "apply", server, index, command: "1" });
   const place = run.add({ kind: "unmet", demand: "agreement", servers: [1, 2], expected: "", got: "" });
-  const sprites = drawSprites(Film.of(run.events), 400, { place, text: "", kind: "violation", nodes: [1, 2] });
+  const sprites = drawSprites(RunAnimation.of(run.events), 400, { place, text: "", kind: "violation", nodes: [1, 2] });
   expect(textsOf(sprites.get("indices 0")!, "index meant")).toEqual(["101"]);
 });

@@ -1,6 +1,6 @@
 /** Assembles one picture from the rings, the clerks, the messages and the logs. */
 import type { NodeId } from "../../engine/trace/event";
-import type { Film, FilmGroup, Flight } from "./film";
+import type { RunAnimation, AnimatedGroup, Flight } from "./run-animation";
 import { groupBoxSprites } from "./group-boxes";
 import { CLERK, Layout } from "./layout";
 import { GroupLogs } from "./logs";
@@ -27,31 +27,31 @@ export interface SpriteScene {
 
 /** @param featured the nodes to keep in view if there is too little room for all */
 export function sceneOf(
-  film: Film,
+  animation: RunAnimation,
   moment: Moment,
   width: number,
   emphasis?: Emphasis,
   featured: readonly NodeId[] = [],
 ): SpriteScene {
   const { servers, groups } = moment;
-  const withLogs = groups.filter(({ isPlain }) => film.hasEntries && !isPlain);
+  const withLogs = groups.filter(({ isPlain }) => animation.hasEntries && !isPlain);
   const logs = new Map(
     withLogs.map((group) => [
       group,
       new GroupLogs(
-        film,
+        animation,
         group.servers.map((id) => servers[id]),
         emphasis,
       ),
     ]),
   );
-  const logsPx = (group: FilmGroup): number => logs.get(group)?.height ?? 0;
+  const logsPx = (group: AnimatedGroup): number => logs.get(group)?.height ?? 0;
   const layout = new Layout({ groups, clerks: moment.clerks.length, logsPx, featured }, width);
   const { seats, desks, deskPx, more } = layout;
   const clerks = seatedClerks(moment, layout, [...(emphasis?.nodes ?? []), ...featured]);
   const seated = servers.filter(({ id }) => seats.has(id));
   const below = [...layout.logs].flatMap(([group, area]) => logs.get(group)!.sprites(area));
-  below.push(...clerks.map((clerk, i) => clerkSprite(film, clerk, { ...desks[i], width: deskPx }, emphasis)));
+  below.push(...clerks.map((clerk, i) => clerkSprite(animation, clerk, { ...desks[i], width: deskPx }, emphasis)));
   if (more !== undefined) {
     const words = `and ${moment.clerks.length - clerks.length} more`;
     below.push({ key: "more", ...more, className: "more", shapes: [text("note", 0, 0, words)] });
@@ -59,13 +59,13 @@ export function sceneOf(
   const boxes = groupBoxSprites(layout.boxes);
   const layers = [
     seated.flatMap(({ id }) => haloSprite(id, seats.get(id)!, emphasis)),
-    linkSprites(film, moment, layout),
+    linkSprites(animation, moment, layout),
     below,
-    seated.flatMap((server) => countdownSprite(film, server, seats.get(server.id)!)),
-    seated.map((server) => serverSprite(film, server, seats.get(server.id)!)),
+    seated.flatMap((server) => countdownSprite(animation, server, seats.get(server.id)!)),
+    seated.map((server) => serverSprite(animation, server, seats.get(server.id)!)),
   ];
   const size = { width, height: layout.height + 2 };
-  const traffic = new Traffic(film, spotsOf(layout, clerks), size, [...boxes, ...layers.flat()]);
+  const traffic = new Traffic(animation, spotsOf(layout, clerks), size, [...boxes, ...layers.flat()]);
   traffic.draw(moment.messages, emphasis);
   // Arrows pass behind shards, but in front of servers: an arrow that passed behind a server would seem to start there.
   return { ...size, layers: [...layers, traffic.routes, boxes, traffic.messages, traffic.labels] };
@@ -85,13 +85,13 @@ function spotsOf({ seats, desks, deskPx, hub }: Layout, clerks: readonly { id: N
 }
 
 /** Returns the nodes of a failure's cause and violation, including both ends of their messages. */
-export function featuredNodes(film: Film, keyEvents: readonly PlayerStep[]): NodeId[] {
-  return keyEvents.filter(({ kind }) => kind !== "event").flatMap((step) => nodesOf(film, step));
+export function featuredNodes(animation: RunAnimation, keyEvents: readonly PlayerStep[]): NodeId[] {
+  return keyEvents.filter(({ kind }) => kind !== "event").flatMap((step) => nodesOf(animation, step));
 }
 
-export function nodesOf(film: Film, { place, nodes = [] }: PlayerStep): NodeId[] {
-  const event = film.events[place];
-  const flight = film.flightAt(place);
+export function nodesOf(animation: RunAnimation, { place, nodes = [] }: PlayerStep): NodeId[] {
+  const event = animation.events[place];
+  const flight = animation.flightAt(place);
   const ends = flight === undefined ? [] : [flight.message.from, flight.message.to];
   return [...("server" in event ? [event.server] : []), ...ends, ...nodes];
 }
@@ -99,16 +99,16 @@ export function nodesOf(film: Film, { place, nodes = [] }: PlayerStep): NodeId[]
 /** Returns what to highlight while the player is at rest: its current step, or else the turn at its cursor. */
 export function emphasisOf(player: Player): Emphasis | undefined {
   if (!player.isStill) return undefined;
-  const { film, shownStep: step, cursor } = player;
-  const place = step?.place ?? film.turnStart(cursor.place);
-  const event = film.events[place];
+  const { animation, shownStep: step, cursor } = player;
+  const place = step?.place ?? animation.turnStart(cursor.place);
+  const event = animation.events[place];
   const own = "server" in event ? [event.server] : [];
   const isBad = step !== undefined && step.kind !== "event";
-  const isSent = film.flightAt(place) !== undefined;
+  const isSent = animation.flightAt(place) !== undefined;
   return {
     isBad,
     nodes: [...own, ...(step?.nodes ?? [])],
-    flight: messageMeant(film, place, step?.kind),
+    flight: messageMeant(animation, place, step?.kind),
     // A message that merely triggered the mistake isn't itself wrong.
     isMessageBad: isBad && (isSent || event.kind === "ok"),
     index: "index" in event && event.index > 0 ? event.index : undefined,
@@ -121,30 +121,32 @@ export function emphasisOf(player: Player): Emphasis | undefined {
  * Returns `Emphasis.overdue` if the run failed to reach agreement, and the player is at that step or where progress
  * stopped.
  */
-function overdueEntries({ film, keyEvents, shownStep: step }: Player): Map<NodeId, number> | undefined {
-  const end = film.events[film.last];
+function overdueEntries({ animation, keyEvents, shownStep: step }: Player): Map<NodeId, number> | undefined {
+  const end = animation.events[animation.last];
   const isAtEnd = step?.kind === "stuck" || step?.kind === "violation";
   if (!isAtEnd || end.kind !== "unmet" || end.demand !== "agreement") return undefined;
-  const late = keyEvents.find(({ kind }) => kind === "violation")?.nodes?.filter((id) => id < film.servers) ?? [];
-  return new Map(late.map((id) => [id, film.applied.at(id, film.last).last + 1]));
+  const late = keyEvents.find(({ kind }) => kind === "violation")?.nodes?.filter((id) => id < animation.servers) ?? [];
+  return new Map(late.map((id) => [id, animation.applied.at(id, animation.last).last + 1]));
 }
 
 /** Returns the message that an event sends, or else the message that triggered its turn. */
-function messageMeant(film: Film, place: number, kind: PlayerStep["kind"] = "event"): Flight | undefined {
-  const own = film.flightAt(place);
-  if (own !== undefined) return kind === "event" ? own : (arrivingLike(film, place) ?? own);
-  return kind === "violation" && film.events[place].kind !== "ok" ? undefined : film.flightAt(film.turnStart(place));
+function messageMeant(animation: RunAnimation, place: number, kind: PlayerStep["kind"] = "event"): Flight | undefined {
+  const own = animation.flightAt(place);
+  if (own !== undefined) return kind === "event" ? own : (arrivingLike(animation, place) ?? own);
+  return kind === "violation" && animation.events[place].kind !== "ok"
+    ? undefined
+    : animation.flightAt(animation.turnStart(place));
 }
 
 /**
  * If the request is lost, returns a matching one from the same turn that arrives, if any. Its arrow is more
  * informative.
  */
-function arrivingLike(film: Film, place: number): Flight | undefined {
-  const { label } = film.wordsOf(film.flightAt(place)!);
-  for (let at = place; film.events[at]?.kind === "send"; at++) {
-    const flight = film.flightAt(at)!;
-    if (flight.message.lost === undefined && film.wordsOf(flight).label === label) return flight;
+function arrivingLike(animation: RunAnimation, place: number): Flight | undefined {
+  const { label } = animation.wordsOf(animation.flightAt(place)!);
+  for (let at = place; animation.events[at]?.kind === "send"; at++) {
+    const flight = animation.flightAt(at)!;
+    if (flight.message.lost === undefined && animation.wordsOf(flight).label === label) return flight;
   }
   return undefined;
 }

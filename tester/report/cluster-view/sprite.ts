@@ -3,7 +3,7 @@ import { abridge } from "../../base/text/abridge";
 import { shownLine } from "../../base/text/shown";
 import type { NodeId } from "../../engine/trace/event";
 import { hueOf } from "./colours";
-import type { FilmTimer, Flight } from "./film";
+import type { AnimatedTimer, Flight } from "./run-animation";
 import type { Box } from "./free-space";
 import type { DrawnMessage } from "./messages";
 
@@ -20,7 +20,7 @@ export type SpriteTarget =
   | { kind: "clerk"; id: NodeId }
   | { kind: "link"; between: [NodeId, NodeId] }
   | { kind: "message"; message: DrawnMessage; isHeld: boolean }
-  | { kind: "timer"; timer: FilmTimer };
+  | { kind: "timer"; timer: AnimatedTimer };
 
 export interface Sprite extends Point {
   key: string;

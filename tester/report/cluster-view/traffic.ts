@@ -1,6 +1,6 @@
 /** Draws the messages in flight and their labels. */
 import type { NodeId } from "../../engine/trace/event";
-import type { Film, Flight } from "./film";
+import type { RunAnimation, Flight } from "./run-animation";
 import { boxAround, FreeSpace, type Box } from "./free-space";
 import type { MessageLook } from "./moment";
 import { along } from "./ring";
@@ -36,7 +36,7 @@ export class Traffic {
   private readonly space: FreeSpace;
 
   constructor(
-    private readonly film: Film,
+    private readonly animation: RunAnimation,
     private readonly spots: ReadonlyMap<NodeId, NodeSpot>,
     private readonly size: Pick<Box, "width" | "height">,
     beneath: readonly Sprite[],
@@ -68,11 +68,11 @@ export class Traffic {
    * picture.
    */
   private isWorthWords({ flight, isHeld }: MessageLook): boolean {
-    const { gist, label } = this.film.wordsOf(flight);
+    const { gist, label } = this.animation.wordsOf(flight);
     if (flight.message.part === "reply" || gist === "heartbeat" || isHeld) return false;
     // Identical requests from the same turn share a label.
-    const before = this.film.flightAt(flight.message.sent - 1);
-    return before?.message.from !== flight.message.from || this.film.wordsOf(before).label !== label;
+    const before = this.animation.flightAt(flight.message.sent - 1);
+    return before?.message.from !== flight.message.from || this.animation.wordsOf(before).label !== label;
   }
 
   private wayOf({ message }: Flight, bendPx = 0): Way | undefined {
@@ -101,19 +101,19 @@ export class Traffic {
   }
 
   private hueOf({ message }: Flight): string {
-    const { film } = this;
-    return toHueClass(film.states.at(film.turnEnd(message.sent))[message.from]?.term.value);
+    const { animation } = this;
+    return toHueClass(animation.states.at(animation.turnEnd(message.sent))[message.from]?.term.value);
   }
 
   private message({ flight, part, isHeld }: MessageLook, way: Way): Sprite {
     const { message, key } = flight;
-    const { label, gist } = this.film.wordsOf(flight);
+    const { label, gist } = this.animation.wordsOf(flight);
     const isLost = (message.lost === "lost" || message.lost === "cut") && part >= LOST_PART;
     const from = way(part);
     const to = way(part + 0.01);
     const angle = Math.round((Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI);
     const shapes = isLost ? LOST : signOf(gist ?? message.part, angle);
-    const [sender, receiver] = [message.from, message.to].map(this.film.name);
+    const [sender, receiver] = [message.from, message.to].map(this.animation.name);
     return {
       key: `message ${key}`,
       ...way(isLost ? LOST_PART : part),
@@ -138,9 +138,9 @@ export class Traffic {
   /** Adds a label, which stays in place while its message moves. The label is omitted if there is no room. */
   private label(flight: Flight, way: Way, className: string, gapsPx: readonly number[]): void {
     // Don't label a clerk's messages, because its box already shows the operation and the result.
-    if (Math.max(flight.message.from, flight.message.to) >= this.film.servers) return;
+    if (Math.max(flight.message.from, flight.message.to) >= this.animation.servers) return;
     const { size } = this;
-    const forms = LABEL.widthsPx.map((widthPx) => clipText(this.film.wordsOf(flight).label, 11, widthPx));
+    const forms = LABEL.widthsPx.map((widthPx) => clipText(this.animation.wordsOf(flight).label, 11, widthPx));
     const found = this.space.claim(
       ...forms
         .filter((words) => words !== "…")

@@ -1,5 +1,5 @@
 import type { NodeId } from "../../engine/trace/event";
-import type { Film } from "../cluster-view/film";
+import type { RunAnimation } from "../cluster-view/run-animation";
 import type { PlayerStep } from "../cluster-view/player";
 import { featuredNodes, nodesOf } from "../cluster-view/scene";
 
@@ -9,21 +9,21 @@ import { featuredNodes, nodesOf } from "../cluster-view/scene";
  * events, nothing is hidden.
  */
 export function lanesToHide(
-  { film, steps, nodes }: { film: Film; steps: readonly PlayerStep[]; nodes: readonly NodeId[] },
+  { animation, steps, nodes }: { animation: RunAnimation; steps: readonly PlayerStep[]; nodes: readonly NodeId[] },
   most: number,
 ): Set<NodeId> {
   if (steps.length === 0 || nodes.length <= most) return new Set();
-  const featured = new Set(featuredNodes(film, steps));
-  const groups = film.groups.last.map(({ servers }) => servers);
+  const featured = new Set(featuredNodes(animation, steps));
+  const groups = animation.groups.last.map(({ servers }) => servers);
   const ranked = new Set([
     ...featured,
-    ...steps.toReversed().flatMap((step) => nodesOf(film, step)),
+    ...steps.toReversed().flatMap((step) => nodesOf(animation, step)),
     ...groups.filter((servers) => servers.some((id) => featured.has(id))).flat(),
   ]);
   let shown = new Set([...ranked].slice(0, Math.max(most, featured.size)));
   // Fill the remaining lanes with whole groups, and then with clients. A partly shown group would be mistaken for a
   // smaller one.
-  for (const more of [...groups, ...nodes.filter((node) => node >= film.servers).map((node) => [node])]) {
+  for (const more of [...groups, ...nodes.filter((node) => node >= animation.servers).map((node) => [node])]) {
     const wider = new Set([...shown, ...more]);
     if (wider.size <= most) shown = wider;
   }

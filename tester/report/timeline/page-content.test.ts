@@ -10,7 +10,7 @@ import { line } from "../../base/text/shown";
 import { raftWith } from "../../engine/realm/lone-server.fixture";
 import { asLent } from "../../submission/lent";
 import { TraceBuilder } from "../../explain/raft/trace-builder.fixture";
-import { Film } from "../cluster-view/film";
+import { RunAnimation } from "../cluster-view/run-animation";
 import { AllFields } from "./all-fields";
 import { timelinePage } from "./html";
 import { unpackTimeline } from "./packing";
@@ -155,7 +155,10 @@ test("a server that crashes in the middle of an event shows the state that it ha
   const states = [{ n: sent + 1, server: 0, fields }];
   const passed = runReportOf({ ...outcome, verdict: "pass", violation: undefined });
   const { data } = timelineReport({ runReport: passed, events: stage.events, states, impl: "starter" });
-  expect(Film.of(data.events, data.states).states.at(sent)[0]).toMatchObject({ isUp: true, term: { value: 4 } });
+  expect(RunAnimation.of(data.events, data.states).states.at(sent)[0]).toMatchObject({
+    isUp: true,
+    term: { value: 4 },
+  });
   const all = new AllFields(data.events, data.states);
   expect([sent, sent + 1].map((place) => [...all.at(0, place).values()])).toEqual([["4"], []]);
 });

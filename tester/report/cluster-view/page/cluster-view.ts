@@ -3,7 +3,7 @@
  * cluster-view.css.
  */
 import { element } from "../../element";
-import type { Film } from "../film";
+import type { RunAnimation } from "../run-animation";
 import { legendOf } from "../legend";
 import { momentOf, type Moment } from "../moment";
 import { Player, type PlayerStep } from "../player";
@@ -19,9 +19,12 @@ interface ViewOptions {
   onMove?: (place: number) => void;
   /** Returns the actions for a target. If there are any, a click, Enter or Space on the target opens a menu. */
   actionsOf?: (target: SpriteTarget, moment: Moment) => MenuAction[];
-  /** True if the film records a running cluster. Playback then follows the cluster, and never ends. */
+  /** True if the animation records a running cluster. Playback then follows the cluster, and never ends. */
   isLive?: boolean;
-  /** Called when playing or stepping reaches the end of the film. Returns true if the film has grown or will grow. */
+  /**
+   * Called when playing or stepping reaches the end of the animation. Returns true if the animation has grown or will
+   * grow.
+   */
   onEnd?: (how: "play" | "step") => boolean;
 }
 
@@ -33,7 +36,7 @@ const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
 export class ClusterViewer {
   player!: Player;
-  /** The state that is drawn now, or undefined while the film is empty. */
+  /** The state that is drawn now, or undefined while the animation is empty. */
   moment: Moment | undefined;
   private readonly stage = new SvgStage((target) => this.actionsOf(target).length > 0);
   private readonly controls = new Controls(this);
@@ -47,7 +50,7 @@ export class ClusterViewer {
 
   constructor(
     host: HTMLElement,
-    film: Film,
+    animation: RunAnimation,
     private readonly options: ViewOptions = {},
   ) {
     const { stage, controls } = this;
@@ -60,19 +63,19 @@ export class ClusterViewer {
       this.widthPx = picture.clientWidth;
       this.redraw();
     }).observe(picture);
-    this.load(film);
+    this.load(animation);
   }
 
-  load(film: Film, keyEvents: readonly PlayerStep[] = []): void {
-    this.player = new Player(film, keyEvents);
+  load(animation: RunAnimation, keyEvents: readonly PlayerStep[] = []): void {
+    this.player = new Player(animation, keyEvents);
     this.controls.load(keyEvents);
     this.legend.replaceChildren();
     this.place = 0;
     this.redraw();
   }
 
-  private explain(film: Film): void {
-    const signs = legendOf(film);
+  private explain(animation: RunAnimation): void {
+    const signs = legendOf(animation);
     if (signs.length === this.legend.childElementCount) return;
     this.legend.replaceChildren(
       ...signs.map(([shapes, meaning]) => {
@@ -93,7 +96,7 @@ export class ClusterViewer {
     this.handleMove(this.player.keyEvents[step].place);
   }
 
-  /** Plays from the cursor. At the end of a film that can't grow, it starts over. */
+  /** Plays from the cursor. At the end of an animation that can't grow, it starts over. */
   play(mode: "run" | "key events" = "run"): void {
     const { isLive, onEnd } = this.options;
     if (mode === "run" && onEnd !== undefined) this.player.resume();
@@ -113,8 +116,8 @@ export class ClusterViewer {
   }
 
   stepTurn(direction: 1 | -1): void {
-    const { cursor, film } = this.player;
-    if (direction === 1 && cursor.place >= film.last && this.options.onEnd?.("step") !== true) return;
+    const { cursor, animation } = this.player;
+    if (direction === 1 && cursor.place >= animation.last && this.options.onEnd?.("step") !== true) return;
     this.player.stepTurn(direction);
     this.handleMove(this.player.cursor.place);
   }
@@ -129,7 +132,7 @@ export class ClusterViewer {
     this.handleMove(place);
   }
 
-  /** Schedules a redraw for the browser's next repaint. Call it after the film has grown. */
+  /** Schedules a redraw for the browser's next repaint. Call it after the animation has grown. */
   redraw(): void {
     if (this.isDue) return;
     this.isDue = true;
@@ -145,7 +148,7 @@ export class ClusterViewer {
   private repaint(nowMs: number): void {
     this.isDue = false;
     const { player } = this;
-    if (player.film.last < 0) return;
+    if (player.animation.last < 0) return;
     const elapsedMs = Math.min(ADVANCE_MAX_MS, nowMs - (this.lastRepaintMs ?? nowMs));
     if (player.mode !== "paused") this.advance(elapsedMs * this.controls.speed);
     this.lastRepaintMs = player.mode === "paused" ? undefined : nowMs;
@@ -163,18 +166,18 @@ export class ClusterViewer {
 
   private draw(): void {
     const { player } = this;
-    const { film, cursor } = player;
+    const { animation, cursor } = player;
     // With reduced motion, the picture changes only at events, and messages are drawn halfway along their paths.
     const isStepped = reducedMotion.matches;
     const moment = momentOf(
-      film,
-      isStepped && player.mode !== "paused" ? { ...cursor, ms: film.pace.ms[cursor.place] } : cursor,
+      animation,
+      isStepped && player.mode !== "paused" ? { ...cursor, ms: animation.pace.ms[cursor.place] } : cursor,
     );
     if (isStepped) for (const message of moment.messages) if (!message.isHeld) message.part = 0.5;
     this.moment = moment;
     const width = Math.max(WIDTH_MIN_PX, this.widthPx);
-    this.stage.draw(sceneOf(film, moment, width, emphasisOf(player), featuredNodes(film, player.keyEvents)));
-    this.explain(film);
+    this.stage.draw(sceneOf(animation, moment, width, emphasisOf(player), featuredNodes(animation, player.keyEvents)));
+    this.explain(animation);
     this.controls.show(player, moment.atUs, this.place);
   }
 

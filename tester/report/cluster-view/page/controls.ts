@@ -93,10 +93,10 @@ export class Controls {
 
   /** @param place the slider's position, which can be any event of the cursor's turn */
   show(player: Player, atUs: number, place: number): void {
-    const { film, keyEvents, mode, cursor } = player;
+    const { animation, keyEvents, mode, cursor } = player;
     const step = player.shownStep;
     const isPaused = mode === "paused";
-    const text = step?.text ?? (isPaused ? turnCaption(film, cursor.place) : latestNews(film, cursor.place));
+    const text = step?.text ?? (isPaused ? turnCaption(animation, cursor.place) : latestNews(animation, cursor.place));
     // Don't announce captions while the run is playing, because a screen reader can't keep up.
     this.sentence.ariaLive = isPaused || mode === "key events" ? "polite" : "off";
     say(this.sentence, shownLines(text));
@@ -111,7 +111,7 @@ export class Controls {
       mode === "key events" ? "pause" : "play",
       mode === "key events" ? "Pause key events" : "Play key events",
     );
-    this.slider.max = String(film.last);
+    this.slider.max = String(animation.last);
     this.slider.value = String(place);
     if (isPaused) this.slider.ariaValueText = `${secondsOf(atUs)}, ${this.sentence.textContent}`;
   }

@@ -48,13 +48,13 @@ export class Detail {
   heading(place: number): string {
     const event = this.run.events[place];
     const node = nodeOf(event);
-    return `${secondsOf(event.atUs)} · ${node === ALL ? "the tester" : this.run.film.name(node)} · event ${event.n}`;
+    return `${secondsOf(event.atUs)} · ${node === ALL ? "the tester" : this.run.animation.name(node)} · event ${event.n}`;
   }
 
   describeAloud(place: number): string {
     const event = this.run.events[place];
     const node = nodeOf(event);
-    const who = node === ALL ? "tester" : this.run.film.name(node);
+    const who = node === ALL ? "tester" : this.run.animation.name(node);
     return `${secondsOf(event.atUs)}, ${who}: ${shown(this.run.describer.line(event)).slice(0, 200)}`;
   }
 
@@ -96,7 +96,7 @@ export class Detail {
     const box = element("details", isChosen ? "message chosen" : "message");
     box.open = true;
     const what = part === "request" ? methodName(method) : `reply to ${methodName(method)}`;
-    box.append(element("summary", "", `${run.film.name(from)} → ${run.film.name(to)}  ${what} #${call}`));
+    box.append(element("summary", "", `${run.animation.name(from)} → ${run.animation.name(to)}  ${what} #${call}`));
     const at = (place: number) => secondsOf(run.events[place].atUs);
     const fate =
       end === undefined
@@ -113,7 +113,7 @@ export class Detail {
 
   /** Returns the protocol's view of a server, followed by its other fields. */
   private fieldsAt(node: number, place: number): Map<string, string> {
-    const facts = this.run.factsOf(this.run.film.states.at(place)[node], node);
+    const facts = this.run.factsOf(this.run.animation.states.at(place)[node], node);
     const known = new Map(facts.map(({ name, text }) => [name, text.value ?? "?"]));
     return new Map([...known, ...[...this.run.fields.at(node, place)].filter(([name]) => !known.has(name))]);
   }

@@ -16,7 +16,7 @@ export class LaneHeads {
     const sections = view.sections.filter(({ name }) => name !== "");
     find("heads").replaceChildren(
       ...sections.map(({ name, nodes }) => this.above(nodes, element("b", "", name))),
-      ...view.lanes.map((node) => this.above([node], element("span", "", run.film.name(node)))),
+      ...view.lanes.map((node) => this.above([node], element("span", "", run.animation.name(node)))),
     );
     find("lanes").replaceChildren(...run.nodes.map((node) => this.toggle(node)));
     find("all").hidden = view.filter.hidden.size === 0;
@@ -31,7 +31,7 @@ export class LaneHeads {
   }
 
   private toggle(node: NodeId): HTMLElement {
-    const name = this.run.film.name(node);
+    const name = this.run.animation.name(node);
     const isShown = !this.view.filter.hidden.has(node);
     const made = button(name, () => this.onToggle(node));
     made.ariaPressed = String(isShown);

@@ -60,11 +60,11 @@ class Timeline {
     this.detail = new Detail(run, find("detail"), (place) => this.click({ place }));
     this.code = run.data.listings && new CodeView(run.data.listings);
     this.keyEvents = new MarkList(run, find("story"), (mark) => this.goToMark(mark));
-    this.cluster = new ClusterViewer(find("cluster"), run.film, {
+    this.cluster = new ClusterViewer(find("cluster"), run.animation, {
       onMove: (place) => this.followSoon(place),
       actionsOf: (target) => this.actionsOf(target),
     });
-    this.cluster.load(run.film, run.steps);
+    this.cluster.load(run.animation, run.steps);
     this.controls();
     this.listen();
     this.resize();
@@ -152,12 +152,12 @@ class Timeline {
     if (this.panel === "story") this.keyEvents.show(run.events[choice.place].n, mark);
     else if (this.panel === "detail") this.detail.show(choice);
     else if (this.panel === "code") this.code?.show(choice.place, this.detail.heading(choice.place), this.isAtSite);
-    else this.showServers(run.film.turnEnd(choice.place));
+    else this.showServers(run.animation.turnEnd(choice.place));
   }
 
   private showServers(place: number): void {
     find("servers").replaceChildren(
-      serverTable(this.run, this.run.film.states.at(place)),
+      serverTable(this.run, this.run.animation.states.at(place)),
       ...fieldLists(this.run, place),
     );
   }

@@ -69,7 +69,7 @@ export class Overview {
 
   private bands(pen: CanvasRenderingContext2D, node: number, left: number, column: number, scale: number): void {
     const { run, view } = this;
-    const { places, values } = run.film.states.spans[node];
+    const { places, values } = run.animation.states.spans[node];
     const y = (place: number) => view.contentY(run.turnOf[place]) * scale;
     values.forEach((state, i) => {
       const top = y(places[i]);

@@ -76,7 +76,7 @@ export class Painter {
     pen.lineWidth = 1;
     if (node >= run.servers) return line(x, 0, x, view.heightPx);
     const { first, last } = view.turnsInView();
-    const spans = run.film.states.spans[node];
+    const spans = run.animation.states.spans[node];
     let i = spans.indexAt(run.turns[first].first);
     let y = Math.max(-20, view.y(first));
     for (; spans.places[i] <= run.turns[last].last; i++) {

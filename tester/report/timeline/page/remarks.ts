@@ -98,7 +98,7 @@ export class Remarks {
   private notes(turn: number, x: number, y: number, space: FreeSpace): void {
     const { view, run } = this;
     const { node, first, last } = run.turns[turn];
-    const [before, after] = [first - 1, last].map((place) => run.film.states.at(place).at(node));
+    const [before, after] = [first - 1, last].map((place) => run.animation.states.at(place).at(node));
     const all = notesOf(run.events.slice(first, last + 1), run.describer, before, after);
     const notes = all.filter(({ kind }) => kind !== "print");
     const whole = this.measureNotes(notes, Infinity, "text");

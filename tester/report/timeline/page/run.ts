@@ -7,7 +7,7 @@ import { methodName, type NodeId, type TraceEvent } from "../../../engine/trace/
 import { spansOf, type Span } from "../../../engine/trace/turns";
 import { stallsIn } from "../../../engine/trace/stalls";
 import type { DrawnMessage } from "../../cluster-view/messages";
-import { Film } from "../../cluster-view/film";
+import { RunAnimation } from "../../cluster-view/run-animation";
 import { Stretches, type Stretch } from "../../cluster-view/stretches";
 import { nodesIn } from "../../nodes";
 import { AllFields } from "../all-fields";
@@ -44,7 +44,7 @@ export class PageRun {
   readonly turns: readonly Span[];
   readonly turnOf: Int32Array;
   readonly describer: EventDescriber;
-  readonly film: Film;
+  readonly animation: RunAnimation;
   readonly fields: AllFields;
   readonly operations: readonly TimelineSpan[];
   /** The servers, followed by the clerks. */
@@ -57,16 +57,16 @@ export class PageRun {
   private readonly flights = new Stretches<Stretch & { message: DrawnMessage }>();
 
   constructor(readonly data: TimelineData) {
-    this.film = new Film(data.protocol, data.servers).append(data.events, data.states);
+    this.animation = new RunAnimation(data.protocol, data.servers).append(data.events, data.states);
     this.events = data.events;
     this.servers = data.servers;
     this.marks = data.marks;
     this.steps = stepsOf(data);
-    this.describer = new EventDescriber(this.events, this.servers, this.film.picture);
+    this.describer = new EventDescriber(this.events, this.servers, this.animation.picture);
     this.turns = spansOf(this.events);
     this.turnOf = new Int32Array(this.events.length);
     this.turns.forEach(({ first, last }, turn) => this.turnOf.fill(turn, first, last + 1));
-    for (const message of this.film.tracker.found.toSorted((a, b) => a.sent - b.sent)) {
+    for (const message of this.animation.tracker.found.toSorted((a, b) => a.sent - b.sent)) {
       const [from, to] = this.turnsOf(message);
       this.flights.add({ from, until: to + 1, message });
     }
@@ -88,7 +88,7 @@ export class PageRun {
     const events = this.events.slice(first, last + 1);
     if (this.keyTurns.has(turn) || events.some(({ kind }) => !ROUTINE.has(kind))) return undefined;
     const looks = events.flatMap(({ kind }, i) => (SILENT.has(kind) ? [] : this.lookAt(first + i)));
-    const state = this.film.states.at(last).at(node);
+    const state = this.animation.states.at(last).at(node);
     return looks.length === 0 ? "" : [node, state?.role.value, state?.commitIndex.value, ...looks].join();
   }
 
@@ -117,19 +117,19 @@ export class PageRun {
 
   /** Returns the heading above a node's lane: its group, or its kind of client. Returns "" if the run has neither. */
   sectionOf(node: NodeId): string {
-    const { groups, kinds } = this.film;
+    const { groups, kinds } = this.animation;
     if (node < this.servers) return groups.last.find(({ servers }) => servers.includes(node))?.name ?? "";
     return kinds.of(node) ?? (groups.last[0].name === "" ? "" : "clerk");
   }
 
   factsOf(state: ObservedState, id: NodeId): StateFact[] {
-    const peers = this.film.groups.last.find(({ servers }) => servers.includes(id))?.servers;
-    return this.film.picture.factsOf(state, (peer) => this.film.name(peers?.[peer] ?? peer));
+    const peers = this.animation.groups.last.find(({ servers }) => servers.includes(id))?.servers;
+    return this.animation.picture.factsOf(state, (peer) => this.animation.name(peers?.[peer] ?? peer));
   }
 
   /** Returns the message that the event at index `place` sends, holds, delivers or loses. */
   messageAt(place: number): DrawnMessage | undefined {
-    return this.film.flightAt(place)?.message;
+    return this.animation.flightAt(place)?.message;
   }
 
   /** Returns the messages that are in flight during any turn from `first` to `last`. */
@@ -146,11 +146,11 @@ export class PageRun {
   }
 
   label({ sent, end = sent }: DrawnMessage): string {
-    return this.film.wordsOf(this.film.flightAt(end)!).label;
+    return this.animation.wordsOf(this.animation.flightAt(end)!).label;
   }
 
   methods(): string[] {
-    return [...new Set(this.film.tracker.found.map(({ method }) => methodName(method)))].sort();
+    return [...new Set(this.animation.tracker.found.map(({ method }) => methodName(method)))].sort();
   }
 
   private stallsOf(): TimelineSpan[] {

@@ -19,8 +19,8 @@ export function serverTable(run: PageRun, states: readonly ObservedState[]): HTM
   const columns = [...facts[0].keys()].filter((i) => i === 0 || facts.some((own) => own[i].text.value !== undefined));
   const rows = states.map((state, id) => {
     const [role, ...rest] = columns.map((i) => word(facts[id][i].text));
-    const title = state.isUp ? `${role}${state.isPaused ? ", paused" : ""}` : titleOf(run.film, state);
-    return row("td", run.film.name(id), [title, ...rest]);
+    const title = state.isUp ? `${role}${state.isPaused ? ", paused" : ""}` : titleOf(run.animation, state);
+    return row("td", run.animation.name(id), [title, ...rest]);
   });
   const names = columns.map((i) => facts[0][i].name);
   return element("table", "", row("th", "", names), ...rows);
@@ -36,12 +36,12 @@ export function fieldLists(run: PageRun, place: number): HTMLElement[] {
   const acting = nodeOf(run.events[place]);
   const servers = run.nodes.slice(0, run.servers).sort((a, b) => Number(b === acting) - Number(a === acting));
   return servers.flatMap((id, i) => {
-    const [before, after] = [run.film.turnStart(place) - 1, place].map((each) => run.fields.at(id, each));
+    const [before, after] = [run.animation.turnStart(place) - 1, place].map((each) => run.fields.at(id, each));
     if (after.size === 0) return [];
     const rows = [...after].map(([name, text]) =>
       element("tr", text === before.get(name) ? "" : "changed", element("th", "", name), element("td", "", text)),
     );
-    const summary = element("summary", "", `All fields of ${run.film.name(id)}`);
+    const summary = element("summary", "", `All fields of ${run.animation.name(id)}`);
     const list = element("details", "fields", summary, element("table", "", ...rows));
     list.open = toggled.get(id) ?? i === 0;
     summary.addEventListener("click", () => toggled.set(id, !list.open));

@@ -29,7 +29,7 @@ function markupOf([tag, attributes, text = ""]: Shape): string {
   return tag === "text" ? `<${opening}>${escapeXml(text)}</text>` : `<${opening}/>`;
 }
 
-export class Animation {
+export class SvgWriter {
   private readonly tracks = new Map<string, Track>();
   pictures = 0;
 

@@ -14,7 +14,7 @@ import { FLIGHT_MS, Pace } from "./pace";
 import { StatesOverTime } from "./states";
 import { Stretches, type Stretch } from "./stretches";
 
-/** A message in flight. The event numbers in `message` are indices into the film's events. */
+/** A message in flight. The event numbers in `message` are indices into the animation's events. */
 export interface Flight extends Stretch {
   key: number;
   message: DrawnMessage;
@@ -22,7 +22,7 @@ export interface Flight extends Stretch {
   words?: { label: string; gist: Gist | undefined };
 }
 
-export interface FilmTimer extends Stretch {
+export interface AnimatedTimer extends Stretch {
   server: NodeId;
   /** The timer's number in the trace. */
   timer: number;
@@ -36,7 +36,7 @@ interface LatestOperation {
   returned?: number;
 }
 
-export interface FilmGroup {
+export interface AnimatedGroup {
   servers: readonly NodeId[];
   /** The group's name, or "" if the run has no groups. */
   name: string;
@@ -59,17 +59,17 @@ const OF_ENTRIES = new Set(["start", "invoke", "apply"]);
  * A run that the cluster view can play. A "place" is an index into its events, and equals the event's number unless
  * earlier events were omitted.
  */
-export class Film {
+export class RunAnimation {
   readonly picture: Picture;
   readonly events: TraceEvent[] = [];
   readonly pace = new Pace();
   readonly states: StatesOverTime;
   readonly flights = new Stretches<Flight>();
-  readonly timers = new Stretches<FilmTimer>();
+  readonly timers = new Stretches<AnimatedTimer>();
   readonly cuts = new Cuts();
   readonly applied: AppliedLogs;
   readonly kinds: ClientKinds;
-  readonly groups: Changes<readonly FilmGroup[]>;
+  readonly groups: Changes<readonly AnimatedGroup[]>;
   /** The clerks that have started an operation. */
   readonly clerks = new Map<NodeId, Changes<LatestOperation | undefined>>();
   /** The indices of the events that aren't routine, in ascending order. */
@@ -82,7 +82,7 @@ export class Film {
   private readonly flightOf = new Map<DrawnMessage, Flight>();
   private readonly flightsAt = new Map<number, Flight>();
   private readonly travelling = new Set<Flight>();
-  private readonly running: Map<number, FilmTimer>[];
+  private readonly running: Map<number, AnimatedTimer>[];
 
   constructor(
     protocol: string,
@@ -93,14 +93,14 @@ export class Film {
     this.states = new StatesOverTime(this.picture.servers(servers));
     this.applied = new AppliedLogs(servers);
     this.kinds = new ClientKinds(servers);
-    this.groups = new Changes<readonly FilmGroup[]>([{ servers: all, name: "" }]);
-    this.running = all.map(() => new Map<number, FilmTimer>());
+    this.groups = new Changes<readonly AnimatedGroup[]>([{ servers: all, name: "" }]);
+    this.running = all.map(() => new Map<number, AnimatedTimer>());
   }
 
-  static of(events: readonly TraceEvent[], states: readonly Inspected[] = []): Film {
+  static of(events: readonly TraceEvent[], states: readonly Inspected[] = []): RunAnimation {
     const [first] = events;
     if (first?.kind !== "run") throw new Error("a trace must begin with a run event");
-    return new Film(first.protocol, first.servers).append(events, states);
+    return new RunAnimation(first.protocol, first.servers).append(events, states);
   }
 
   append(events: readonly TraceEvent[], states: readonly Inspected[] = []): this {
@@ -183,7 +183,7 @@ export class Film {
     if (this.travelling.size === 0 && flight.message.part === "reply") pace.markRest();
   }
 
-  private setGroups(groups: readonly FilmGroup[], place: number, owns?: EventOf<"step">["owns"]): void {
+  private setGroups(groups: readonly AnimatedGroup[], place: number, owns?: EventOf<"step">["owns"]): void {
     if (groups.length === 0) return;
     const ownedBy = (name: string) => (Array.isArray(owns?.[name]) ? owns[name] : undefined);
     this.groups.set(
@@ -222,7 +222,7 @@ export class Film {
     if ("timer" in event) stop(event.timer);
     if (event.kind !== "arm") return;
     const { server, timer, delayUs, atUs } = event;
-    const made: FilmTimer = { server, timer, delayUs, dueUs: atUs + delayUs, from: place };
+    const made: AnimatedTimer = { server, timer, delayUs, dueUs: atUs + delayUs, from: place };
     running.set(timer, made);
     this.timers.add(made);
   }
