@@ -33,8 +33,8 @@ export function findCode({ runReport, trace, states, code }: InspectedResult): F
   if (last?.inputs[0] === runReport && last.inputs[1] === code) return last.found;
   try {
     const run = new Recording(traceOf(runReport.run, trace).events, states, code);
-    const { hits, stuck, isLocked } = locate(runReport, run);
-    const [site, ...others] = sitesOf(run, spreadSuspicion(run, hits));
+    const { steps, stuck, isLocked } = locate(runReport, run);
+    const [site, ...others] = sitesOf(run, spreadSuspicion(run, steps));
     const found = { site, others, stuck: stuck?.map(shownLine), isLocked };
     known.set(states, { inputs: [runReport, code], found });
     return found;

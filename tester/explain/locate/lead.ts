@@ -7,7 +7,7 @@ import { chooserOf, conditionsOf, deciderOf, inputsOf, useOf } from "../replay/f
 import type { LoggedTurn } from "../replay/logged-turns";
 import { isDecisive } from "../replay/names";
 import type { Step } from "../replay/probed";
-import { endOf, type Hit, type Recording } from "../replay/recording";
+import { endOf, type AnnotatedStep, type Recording } from "../replay/recording";
 import { changes, reads, type Action } from "./actions";
 import { Vocabulary, type Part, type StatePart } from "./vocabulary";
 
@@ -25,9 +25,9 @@ interface Subject {
 }
 
 /** The steps that may hold the mistake, the most likely first. */
-export type Hits = (Hit | undefined)[];
+export type RankedSteps = (AnnotatedStep | undefined)[];
 
-export type Locator = (lead: Lead) => Hits;
+export type Locator = (lead: Lead) => RankedSteps;
 
 export class Lead {
   private found: LoggedTurn | undefined;
@@ -173,7 +173,7 @@ export class Lead {
   }
 
   /** Returns the step that chose the last value of a part of the state, and the write itself. */
-  lastChange(part: StatePart): Hits {
+  lastChange(part: StatePart): RankedSteps {
     const write = this.last(changes(part));
     return [chooserOf(this.run, write), write];
   }

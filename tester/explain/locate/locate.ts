@@ -6,11 +6,11 @@ import { absentServers } from "../absent-servers";
 import type { Broken, Fact, Observation } from "../diagnosis";
 import { isAboutProgress } from "../ranking";
 import { withCauses } from "../replay/flow";
-import type { Hit, Recording } from "../replay/recording";
+import type { AnnotatedStep, Recording } from "../replay/recording";
 import type { RunReport } from "../run-report";
 import { firstBlocked, isDeadlock, lastStall } from "../stuck/held-threads";
 import { keptLock } from "../stuck/locks";
-import { Lead, type Hits, type Locator } from "./lead";
+import { Lead, type RankedSteps, type Locator } from "./lead";
 import { PROGRESS_LEADS } from "./progress-leads";
 import { LAW_LEADS, RULE_LEADS } from "./raft-leads";
 import { OPERATION_LEADS, SERVICE_FACT_LEADS, SERVICE_LAW_LEADS, SERVICE_RULE_LEADS } from "./service-leads";
@@ -23,15 +23,15 @@ const FRAMES_MAX = 3;
 
 export interface Located {
   /** The most likely first. */
-  hits: Hit[];
+  steps: AnnotatedStep[];
   /** For a lack of progress: what stopped or keeps repeating, where in the code, and which servers are absent. */
   stuck?: string[] | undefined;
   /** Whether a lock is never released. That explains more than any rule or stack. */
   isLocked?: true;
 }
 
-function present(hits: Hits): Hit[] {
-  return hits.filter((hit) => hit !== undefined);
+function present(steps: RankedSteps): AnnotatedStep[] {
+  return steps.filter((step) => step !== undefined);
 }
 
 class Search {
@@ -53,22 +53,22 @@ class Search {
     const { violation, run } = this;
     const stuck = this.whereStuck();
     if (stuck.isLocked) return stuck;
-    if (isDeadlock(violation)) return { ...stuck, hits: present([firstBlocked(run, violation)]) };
-    const diagnosed = [...(this.isRaft ? this.whereDiagnosed() : []), ...stuck.hits];
+    if (isDeadlock(violation)) return { ...stuck, steps: present([firstBlocked(run, violation)]) };
+    const diagnosed = [...(this.isRaft ? this.whereDiagnosed() : []), ...stuck.steps];
     // In a storm of requests, the line that exceeded the budget says little.
-    const hits =
+    const steps =
       this.isCertain || violation.law === "budget"
         ? [...diagnosed, ...this.whereThrown()]
         : [...this.whereThrown(), ...diagnosed];
-    const isBare = hits.length === 0 && this.isRaft;
-    return { ...stuck, hits: isBare ? this.follow(BY_LAW.get(violation.law), { nodes: violation.servers }) : hits };
+    const isBare = steps.length === 0 && this.isRaft;
+    return { ...stuck, steps: isBare ? this.follow(BY_LAW.get(violation.law), { nodes: violation.servers }) : steps };
   }
 
   private follow(
     locator: Locator | undefined,
     { nodes = [], at, ...more }: Omit<Observation, "text">,
     repeats = false,
-  ): Hit[] {
+  ): AnnotatedStep[] {
     const { n, writeAt } = this.violation;
     const lead = new Lead(this.run, { ...more, nodes, at: at ?? [n], writeAt, repeats });
     return present([...(locator?.(lead) ?? []), lead.focus, lead.earlier.focus]);
@@ -79,7 +79,7 @@ class Search {
     return Object.keys(leads).flatMap((kind) => this.report.diagnosis?.facts?.find((each) => each.kind === kind) ?? []);
   }
 
-  private whereDiagnosed(): Hit[] {
+  private whereDiagnosed(): AnnotatedStep[] {
     const { run, diagnosis, failure } = this.report;
     const isUsed = run.stalls === undefined ? failure!.origin !== undefined : this.isCertain;
     const broken = isUsed ? this.whereBroken(diagnosis!.broken[0]) : [];
@@ -88,27 +88,27 @@ class Search {
     return [...(fact === undefined ? [] : this.follow(SERVICE_FACT_LEADS[fact.kind], fact)), ...broken];
   }
 
-  private whereBroken({ rule, variant, servers: nodes, n, ranAt = [n] }: Broken): Hit[] {
+  private whereBroken({ rule, variant, servers: nodes, n, ranAt = [n] }: Broken): AnnotatedStep[] {
     return this.follow(BY_RULE.get(rule), { variant, nodes, at: ranAt });
   }
 
   /** Marks where the stack ends, and what made the values there go wrong. */
-  private whereThrown(): Hit[] {
+  private whereThrown(): AnnotatedStep[] {
     const { run, violation } = this;
     const turn = run.lines.turnAt(violation.n);
-    const hits = violation.frames.slice(0, FRAMES_MAX).flatMap((frame, depth): Hit[] => {
+    const steps = violation.frames.slice(0, FRAMES_MAX).flatMap((frame, depth): AnnotatedStep[] => {
       const [file, line, column] = placeIn([frame])?.split(":") ?? [];
       if (turn === undefined || line === undefined) return [];
       const note = depth === 0 ? "the run stopped here" : "the run stopped in this call";
-      return [{ ...run.hitAt(turn, { file, line: Number(line) }, note), column: Number(column) || undefined }];
+      return [{ ...run.stepAtLine(turn, { file, line: Number(line) }, note), column: Number(column) || undefined }];
     });
     // A missing value in an accessor comes from its caller.
     const isMissing = /of undefined|out of range/.test(violation.what);
-    const caller = hits.find(({ probe }) => !run.outline.isInShortFunction(probe)) ?? hits.at(1);
-    const hit = (isMissing ? caller : undefined) ?? hits.at(0);
-    if (hit === undefined) return [];
-    const [, check, ...causes] = withCauses(run, hit);
-    return present([hit, check, new Lead(run, { nodes: [], at: [violation.n] }).novel.focus, ...causes]);
+    const caller = steps.find(({ probe }) => !run.outline.isInShortFunction(probe)) ?? steps.at(1);
+    const step = (isMissing ? caller : undefined) ?? steps.at(0);
+    if (step === undefined) return [];
+    const [, check, ...causes] = withCauses(run, step);
+    return present([step, check, new Lead(run, { nodes: [], at: [violation.n] }).novel.focus, ...causes]);
   }
 
   /** Follows the most telling fact about progress. It says only what the recording shows. */
@@ -121,15 +121,15 @@ class Search {
     const { nodes = [], at = [violation.n] } = fact ?? {};
     const mayBeLocked = fact !== undefined || isDeadlock(violation) || isAboutProgress(violation);
     const keeper = mayBeLocked ? keptLock(run, [...new Set([...nodes, ...violation.servers])], violation.n) : undefined;
-    if (keeper !== undefined) return { hits: [keeper], stuck: [keeper.says!], isLocked: true };
-    if (report.run.stalls !== undefined) return { hits: [] };
-    if (fact === undefined) return { hits: [], stuck: this.firstWaiting() };
-    const hits = this.follow(leads[fact.kind], fact, true);
+    if (keeper !== undefined) return { steps: [keeper], stuck: [keeper.says!], isLocked: true };
+    if (report.run.stalls !== undefined) return { steps: [] };
+    if (fact === undefined) return { steps: [], stuck: this.firstWaiting() };
+    const steps = this.follow(leads[fact.kind], fact, true);
     const [naming, absent] =
       nodes.length > 0
         ? [undefined, absentServers(run.events, at[0], nodes[0])]
         : [facts.find((each) => each.nodes)?.text];
-    return { hits, stuck: [naming, fact.text, hits.at(0)?.says, absent].flatMap((text) => text ?? []) };
+    return { steps, stuck: [naming, fact.text, steps.at(0)?.says, absent].flatMap((text) => text ?? []) };
   }
 
   /** Without a fact, says what the first of the violation's servers was waiting for. */

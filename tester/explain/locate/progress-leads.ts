@@ -3,12 +3,12 @@ import type { Probe } from "../../engine/realm/program";
 import { chooserOf, conditionsOf } from "../replay/flow";
 import { timerOf } from "../stuck/timers";
 import { ANYTHING, APPENDS, APPLIES, ASKS_FOR_VOTES, builds, calls, changes, reads, TESTS, TIMERS } from "./actions";
-import type { Hits, Lead, Locator } from "./lead";
+import type { RankedSteps, Lead, Locator } from "./lead";
 import { messageOf, periodFrom, timerResets, waitOfRequest, whyNot, whyNotHere } from "./questions";
 import { compacts, restores, locateUnsaved, wins, wrongSnapshot } from "./raft-leads";
 
 /** A timer that nothing has set again is the fault of the code that should have set it. */
-function silent(lead: Lead): Hits {
+function silent(lead: Lead): RankedSteps {
   const blockers = whyNot(lead, ASKS_FOR_VOTES);
   const role = lead.last(changes("role"));
   const cleared = lead.back("disarm");
@@ -22,7 +22,7 @@ function silent(lead: Lead): Hits {
 }
 
 /** Suspects the handler of the leader's last message, unless that handler did reset the timer. */
-function heardLeader(lead: Lead): Hits {
+function heardLeader(lead: Lead): RankedSteps {
   const heard = lead.back("deliver");
   const resets = timerResets(lead);
   const reset = heard.first(resets);
@@ -31,7 +31,7 @@ function heardLeader(lead: Lead): Hits {
 }
 
 /** If nothing stands in the way, then the last round didn't ask for another. */
-function noHeartbeat(lead: Lead): Hits {
+function noHeartbeat(lead: Lead): RankedSteps {
   const { earlier } = lead;
   const round = earlier.turn?.trigger?.kind === "fire" ? earlier.first(ANYTHING) : undefined;
   return [...whyNot(lead, APPENDS), round ?? lead.deciderOf(lead.last(APPENDS))];
@@ -42,7 +42,7 @@ const timeouts: Locator = (lead) => [lead.last(calls("random")), lead.last(timer
 const refusedVote: Locator = (lead) => [lead.check("lastLog") ?? lead.focus, lead.last(changes("term"))];
 
 /** The lead's nodes are a follower that keeps rejecting entries, and its leader. */
-function locateRefusal(lead: Lead): Hits {
+function locateRefusal(lead: Lead): RankedSteps {
   const [follower, id] = lead.subject.nodes;
   const leader = lead.on(id).atEnd;
   const request = leader.last(builds("previous"));
@@ -52,12 +52,12 @@ function locateRefusal(lead: Lead): Hits {
   if (lead.is("lost-snapshot")) return [lead.backToMessage("deliver", "included").focus, ...compacts(lead)];
   const reply = leader.back("return", ({ from }) => from === follower);
   const step = reply.first(changes("next")) ?? whyNotHere(reply, changes("next")) ?? reply.focus;
-  const lost = locateUnsaved(lead.back("crash"), "log").filter((hit) => hit?.note !== undefined);
+  const lost = locateUnsaved(lead.back("crash"), "log").filter((annotated) => annotated?.note !== undefined);
   return lead.is("same-hint") ? [lead.focus, step, request] : [...lost, step, lead.focus, request];
 }
 
 /** The leader's record of its follower is suspect only if it hasn't reached the index that was confirmed. */
-function notCommitted(lead: Lead): Hits {
+function notCommitted(lead: Lead): RankedSteps {
   if (lead.is("commit-announced") || lead.first(changes("commit"))) return notApplied(lead);
   const match = lead.final(changes("match"));
   if (match === undefined) return [whyNotHere(lead, changes("match")), lead.first(changes("next"))];
@@ -68,7 +68,7 @@ function notCommitted(lead: Lead): Hits {
 }
 
 /** Suspects what stops the applier, if the commit index is ahead. Otherwise suspects what should have moved that. */
-function notApplied(lead: Lead): Hits {
+function notApplied(lead: Lead): RankedSteps {
   const commit = lead.last(changes("commit"));
   const blockers = whyNot(lead, APPLIES, periodFrom(lead, commit?.turn.n ?? lead.n));
   const applied = lead.atEnd.back("apply").event;
@@ -85,7 +85,7 @@ function notApplied(lead: Lead): Hits {
 const locateOffer: Locator = (lead) => [lead.last(builds("entries")), ...lead.lastChange("next").slice(0, 1)];
 
 /** Suspects how the leader took the reply to its snapshot, and why it chose to send another. */
-function sameSnapshot(lead: Lead): Hits {
+function sameSnapshot(lead: Lead): RankedSteps {
   const reply = lead.backToMessage("return", "included");
   const again = reply.first(builds("included"));
   const choices = conditionsOf(lead.run, again);
@@ -99,7 +99,7 @@ function sameSnapshot(lead: Lead): Hits {
 }
 
 /** Suspects what makes the server send once more: a timer, or the handling of a reply. */
-function busy(lead: Lead): Hits {
+function busy(lead: Lead): RankedSteps {
   if (lead.is("resent-entries")) return [...lead.back("return").lastChange("next"), lead.last(builds("entries"))];
   if (lead.first(builds("lastLog"))) return timeouts(lead);
   return [timerOf(lead.run, lead.turn), lead.deciderOf(lead.last(APPENDS)), lead.last(calls("send"))];

@@ -4,7 +4,7 @@ import { callerOf, fieldsBehind, readsOf, writerOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { changedField } from "../replay/names";
 import type { Step } from "../replay/probed";
-import { placeOf, type Hit } from "../replay/recording";
+import { placeOf, type AnnotatedStep } from "../replay/recording";
 import { blockerOf, callChain, distinctTurns } from "../stuck/blocker";
 import { conditionBefore } from "../stuck/conditions";
 import { Period } from "../stuck/period";
@@ -106,7 +106,7 @@ export function timerResets(lead: Lead): Action {
 }
 
 /** Returns the first wait that began in the turn of the lead's second event, and is still open at its first. */
-export function waitOfRequest(lead: Lead): Hit | undefined {
+export function waitOfRequest(lead: Lead): AnnotatedStep | undefined {
   const period = periodOf(lead);
   const wait = period.openWaits().find(({ turn }) => turn === lead.earlier.turn);
   return wait && blockerAt(period, wait);

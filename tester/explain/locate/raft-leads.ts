@@ -5,7 +5,7 @@ import { callerOf, conditionsOf, inputsOf, readsOf, withCauses } from "../replay
 import type { Step } from "../replay/probed";
 import { timerOf } from "../stuck/timers";
 import { ANYTHING, APPENDS, APPLIES, builds, calls, changes, CHANGES, reads, TESTS } from "./actions";
-import type { Hits, Lead, Locator } from "./lead";
+import type { RankedSteps, Lead, Locator } from "./lead";
 import { timerResets, whyNotHere } from "./questions";
 import type { StatePart } from "./vocabulary";
 
@@ -41,7 +41,7 @@ const commits: Locator = (lead) =>
 const stores: Locator = (lead) => [lead.first(changes("log")) ?? whyNotHere(lead, changes("log"))];
 
 /** Suspects the count of the votes. If the last one was asked for in another term, the checks before it come first. */
-export function wins(lead: Lead): Hits {
+export function wins(lead: Lead): RankedSteps {
   const { run, turn, event } = lead;
   // A new leader sends heartbeats at once, so they show where it won if no field holds its role.
   const won = lead.final(changes("role")) ?? lead.first(APPENDS);
@@ -65,12 +65,12 @@ export function wins(lead: Lead): Hits {
   return isLate ? [check ?? checks.at(0), count] : [count, lead.deciderOf(lead.last(changes("term")))];
 }
 
-function clearsVote(lead: Lead): Hits {
+function clearsVote(lead: Lead): RankedSteps {
   const cleared = lead.last(changes("vote"), ({ turn }) => turn !== lead.turn || lead.event?.kind === "save");
   return [lead.deciderOf(cleared), cleared];
 }
 
-function secondVote(lead: Lead): Hits {
+function secondVote(lead: Lead): RankedSteps {
   const { earlier } = lead;
   const cleared = clearsVote(lead);
   if ((cleared[0]?.turn.n ?? 0) > earlier.n) return cleared;
@@ -78,7 +78,7 @@ function secondVote(lead: Lead): Hits {
 }
 
 /** A change that wasn't saved points to the change. If a save followed, it points to the list of what to save. */
-export function locateUnsaved(lead: Lead, part: StatePart): Hits {
+export function locateUnsaved(lead: Lead, part: StatePart): RankedSteps {
   const change = lead.last(changes(part));
   const encoder = lead.last(calls("encode"));
   if (change === undefined) return [encoder];
@@ -91,13 +91,13 @@ export function locateUnsaved(lead: Lead, part: StatePart): Hits {
   return isSaved && encoder?.turn === change.turn && encoder.position > change.position ? [encoder, ...own] : own;
 }
 
-function notSaved(lead: Lead): Hits {
+function notSaved(lead: Lead): RankedSteps {
   if (lead.is("unsaved-vote")) return locateUnsaved(lead, "vote");
   return locateUnsaved(lead, lead.is("unsaved-term") ? "term" : lead.is("unsaved-snapshot") ? "base" : "log");
 }
 
 /** The record of a follower is wrong if it reaches an index that wasn't confirmed. Otherwise the count is. */
-function earlyCommit(lead: Lead): Hits {
+function earlyCommit(lead: Lead): RankedSteps {
   const match = lead.lastChange("match");
   const commit = commits(lead);
   if (lead.is("earlier-term")) return [...match, lead.earlier.final(changes("next"))];
@@ -162,7 +162,7 @@ export const RULE_LEADS: Partial<Record<RuleName, Locator>> = {
 };
 
 /** A server that has compacted nothing since its boot still has the snapshot that it restored, or failed to. */
-export function wrongSnapshot(lead: Lead): Hits {
+export function wrongSnapshot(lead: Lead): RankedSteps {
   const base = lead.last(changes("base"));
   const isRestored = base?.turn.previous === undefined;
   return [isRestored ? lead.back("boot").first(calls("load")) : undefined, base, lead.last(calls("save"))];

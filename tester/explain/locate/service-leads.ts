@@ -12,7 +12,7 @@ import { conditionBefore } from "../stuck/conditions";
 import { timerOf } from "../stuck/timers";
 import { blockerAt } from "../stuck/waits";
 import { ANYTHING, APPENDS, calls, changes, CHANGES, TESTS, type Action } from "./actions";
-import type { Hits, Lead, Locator } from "./lead";
+import type { RankedSteps, Lead, Locator } from "./lead";
 import { periodFrom, periodOf, waitOfRequest, whyNot, whyNotHere } from "./questions";
 import { restoredBy } from "./raft-leads";
 
@@ -62,16 +62,16 @@ function duplicateCheck(lead: Lead, store: Step | undefined): Step | undefined {
   return conditionsOf(lead.run, store).find((test) => inputsOf(lead.run, test).some(isLookup));
 }
 
-function executedTwice(lead: Lead): Hits {
+function executedTwice(lead: Lead): RankedSteps {
   const store = lastStore(lead);
   // Any other write shows the same code, but its values would mislead.
   const other = store ?? lastStore(lead, true);
-  const hits = [duplicateCheck(lead, other) ?? other, callerOf(lead.run, other), other];
-  return store === undefined ? hits.map((hit) => hit && { ...hit, position: -1 }) : hits;
+  const steps = [duplicateCheck(lead, other) ?? other, callerOf(lead.run, other), other];
+  return store === undefined ? steps.map((step) => step && { ...step, position: -1 }) : steps;
 }
 
 /** The lead's event applies a write that had no effect, so the server or the clerk took it for a duplicate. */
-function locateSkippedWrite(lead: Lead): Hits {
+function locateSkippedWrite(lead: Lead): RankedSteps {
   const check = duplicateCheck(lead, lastStore(lead, true));
   const own = lead.first([(probe) => probe === check?.probe]) ?? (check && { ...check, position: -1 });
   const invoke = lead.on().back("invoke", (write) => lead.event?.kind === "apply" && isIn(write, lead.event.command));
@@ -85,7 +85,7 @@ const snapshots: Locator = (lead) => {
 };
 
 /** A reply comes from the code that wakes a request, unless the request's handler decides after it is woken. */
-function replies(lead: Lead): Hits {
+function replies(lead: Lead): RankedSteps {
   const { outline } = lead.run;
   const start = lead.last(inService(lead, calls("start")));
   const isInHandler = ({ probe }: Step): boolean =>
@@ -94,7 +94,7 @@ function replies(lead: Lead): Hits {
 }
 
 /** Suspects what the clerk decided when its last request ended. */
-function retries(lead: Lead): Hits {
+function retries(lead: Lead): RankedSteps {
   const judged = lead.to(
     lead.last(TESTS, ({ turn }) => turn.trigger?.kind === "return" || turn.trigger?.kind === "noreply"),
   );
@@ -162,7 +162,7 @@ function wakingPath({ events, lines }: Recording): Branch[] {
 }
 
 /** Finds where the apply of the lead's event left the path that wakes a request's handler. */
-function locateMissedWakeUp(applied: Lead): Hits {
+function locateMissedWakeUp(applied: Lead): RankedSteps {
   const { run, turn } = applied;
   if (turn === undefined) return [];
   const own = applied.probesOf(inService(applied, [() => true]));
@@ -183,7 +183,7 @@ const locateMissingReply: Locator = (lead) => [
   lead.earlier.first(calls("start")) ?? lead.earlier.final(inService(lead, ANYTHING)),
 ];
 
-function silentClerk(lead: Lead): Hits {
+function silentClerk(lead: Lead): RankedSteps {
   const period = periodOf(lead);
   const waits = period.openWaits();
   // A caller's wait begins after that of the function it calls, or in an earlier turn.
@@ -192,7 +192,7 @@ function silentClerk(lead: Lead): Hits {
 }
 
 /** A leader that sends only when a timer fires either set that timer for the command, or wasn't prompted to send. */
-function sentByTimer({ run, turn, earlier }: Lead): Hits {
+function sentByTimer({ run, turn, earlier }: Lead): RankedSteps {
   const timer = timerOf(run, turn);
   if (timer?.turn === earlier.turn) return [timer];
   const appended = earlier.first(changes("log"));

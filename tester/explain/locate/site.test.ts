@@ -26,14 +26,14 @@ async function record() {
 
 test("a note gives the outcome of the line's own condition, not of one in its body", async () => {
   const { run, ticks } = await record();
-  const [hit] = new Lead(run, { nodes: [0], at: [ticks[1]] }).steps([({ text }) => text === "this.isOwn"]);
-  expect(sitesOf(run, [{ hit, weight: 1 }])[0].note).toBe("this was true");
+  const [step] = new Lead(run, { nodes: [0], at: [ticks[1]] }).steps([({ text }) => text === "this.isOwn"]);
+  expect(sitesOf(run, [{ step, weight: 1 }])[0].note).toBe("this was true");
 });
 
 test("the last test of a loop that ran doesn't read as if the loop was skipped", async () => {
   const { run, ticks } = await record();
   const tests = new Lead(run, { nodes: [0], at: [ticks[1]] }).steps([({ text }) => text === "this.left > 0"]);
-  const notes = tests.map((hit) => sitesOf(run, [{ hit, weight: 1 }])[0].note);
+  const notes = tests.map((step) => sitesOf(run, [{ step, weight: 1 }])[0].note);
   expect(notes).toEqual(["this was true", "the loop ran, and ended here", "this was false"]);
 });
 

@@ -2,7 +2,7 @@
 import type { Branch } from "../../engine/realm/program";
 import type { ProbedValue } from "../replay/probed";
 import { conditionNote } from "../replay/ran-line";
-import type { Hit, Recording } from "../replay/recording";
+import type { AnnotatedStep, Recording } from "../replay/recording";
 import type { Suspect } from "./suspects";
 
 export interface Site {
@@ -71,32 +71,32 @@ function placeAt({ code: { branches = [] }, outline }: Recording, file: string, 
 
 /** Returns a site for each suspect that is worth a frame, and may be shown. */
 export function sitesOf(run: Recording, suspects: readonly Suspect[]): Site[] {
-  return suspects.slice(0, SITES_MAX).flatMap(({ hit }) => {
-    const { turn, probe, column } = hit;
+  return suspects.slice(0, SITES_MAX).flatMap(({ step }) => {
+    const { turn, probe, column } = step;
     const place = placeAt(run, probe.file, probe.line);
-    const own = suspects.filter((each) => each.hit.probe.file === probe.file);
-    const weights = own.map((each) => [each.hit.probe.line, each.weight] as const);
+    const own = suspects.filter((each) => each.step.probe.file === probe.file);
+    const weights = own.map((each) => [each.step.probe.line, each.weight] as const);
     const when = `on ${run.nameOf(turn.server)} at ${run.timeOf(turn)}`;
-    const values = run.lines.valuesOf(turn, probe, run.lines.executionOf(hit));
-    return place === undefined ? [] : { ...place, n: turn.n, weights, when, column, values, ...noteOf(run, hit) };
+    const values = run.lines.valuesOf(turn, probe, run.lines.executionOf(step));
+    return place === undefined ? [] : { ...place, n: turn.n, weights, when, column, values, ...noteOf(run, step) };
   });
 }
 
-function noteOf(run: Recording, hit: Hit): Pick<Site, "note" | "isOfCondition"> {
-  if (hit.note !== undefined) return { note: hit.note };
+function noteOf(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" | "isOfCondition"> {
+  if (annotated.note !== undefined) return { note: annotated.note };
   const tests = run.lines
-    .executionOf(hit)
-    .filter(({ probe }) => probe.kind === "test" && probe.line === hit.probe.line);
-  const isDecided = tests.length > 0 && !["write", "call"].includes(hit.probe.kind);
+    .executionOf(annotated)
+    .filter(({ probe }) => probe.kind === "test" && probe.line === annotated.probe.line);
+  const isDecided = tests.length > 0 && !["write", "call"].includes(annotated.probe.kind);
   // The line may also hold a body or a callback with conditions of its own. Those are in branches with higher numbers.
   const outermost = Math.min(...tests.map(({ probe }) => probe.within ?? -1));
   const own = tests.findLast(({ probe }) => (probe.within ?? -1) === outermost);
   const outcome = own?.result as "true" | "false";
   const earlier = run.lines
-    .stepsOf(hit.turn)
+    .stepsOf(annotated.turn)
     .findLast((step) => step.probe === own?.probe && step.position < own.position);
-  const isLoop = /^\s*(while|for)\b/.test(run.outline.textAt(hit.probe));
-  const note = isDecided ? conditionNote({ text: run.outline.textAt(hit.probe), outcome }) : undefined;
+  const isLoop = /^\s*(while|for)\b/.test(run.outline.textAt(annotated.probe));
+  const note = isDecided ? conditionNote({ text: run.outline.textAt(annotated.probe), outcome }) : undefined;
   if (note === undefined) return { note: "this line ran" };
   const hasEnded = isLoop && outcome === "false" && earlier?.result === "true";
   return { note: hasEnded ? "the loop ran, and ended here" : note, isOfCondition: true };

@@ -5,10 +5,10 @@
 import { callerOf, conditionsOf, readsOf, sourceOf } from "../replay/flow";
 import { changedField, isDecisive } from "../replay/names";
 import type { Step } from "../replay/probed";
-import type { Hit, Recording } from "../replay/recording";
+import type { AnnotatedStep, Recording } from "../replay/recording";
 
 export interface Suspect {
-  hit: Hit;
+  step: AnnotatedStep;
   weight: number;
 }
 
@@ -62,24 +62,24 @@ function keyOf({ probe }: Step): string {
   return `${probe.file}:${probe.line}`;
 }
 
-/** Returns the most suspect step of each line: the first of the hits, and then the others by weight. */
-export function spreadSuspicion(run: Recording, hits: readonly Hit[]): Suspect[] {
-  const named = hits.filter((hit, i) => hits.findIndex((each) => keyOf(each) === keyOf(hit)) === i);
-  const open = named.flatMap((hit, i): Suspect[] => {
-    const steps = run.lines.stepsOf(hit.turn).filter(({ probe }) => isDecisive(probe));
-    const rest = steps.map((step) => ({ hit: step, weight: SHARES.next ** i * SHARES.turn * run.rarityOf(step) }));
-    return [{ hit, weight: SHARES.next ** i }, ...rest.reverse()];
+/** Returns the most suspect step of each line: the first of the given steps, and then the others by weight. */
+export function spreadSuspicion(run: Recording, ranked: readonly AnnotatedStep[]): Suspect[] {
+  const named = ranked.filter((step, i) => ranked.findIndex((each) => keyOf(each) === keyOf(step)) === i);
+  const open = named.flatMap((step, i): Suspect[] => {
+    const steps = run.lines.stepsOf(step.turn).filter(({ probe }) => isDecisive(probe));
+    const rest = steps.map((step) => ({ step, weight: SHARES.next ** i * SHARES.turn * run.rarityOf(step) }));
+    return [{ step, weight: SHARES.next ** i }, ...rest.reverse()];
   });
-  const n = Math.max(...hits.map(({ turn }) => turn.effects.at(-1)?.n ?? turn.n));
+  const n = Math.max(...ranked.map(({ turn }) => turn.effects.at(-1)?.n ?? turn.n));
   const lines = new Map<string, Suspect>();
   while (open.length > 0) {
-    const { hit, weight } = open.sort((a, b) => b.weight - a.weight).shift()!;
+    const { step, weight } = open.sort((a, b) => b.weight - a.weight).shift()!;
     if (weight < WEIGHT_MIN) break;
-    if (lines.has(keyOf(hit))) continue;
-    const prior = Math.max(priorOf(run, hit, n), named.includes(hit) || weight >= SHARES.deciding ? SHARES.named : 0);
-    lines.set(keyOf(hit), { hit, weight: weight * prior });
-    for (const [step, share] of linksOf(run, hit))
-      if (step !== undefined) open.push({ hit: step, weight: weight * share });
+    if (lines.has(keyOf(step))) continue;
+    const prior = Math.max(priorOf(run, step, n), named.includes(step) || weight >= SHARES.deciding ? SHARES.named : 0);
+    lines.set(keyOf(step), { step, weight: weight * prior });
+    for (const [linked, share] of linksOf(run, step))
+      if (linked !== undefined) open.push({ step: linked, weight: weight * share });
   }
   const all = [...lines.values()];
   return [...all.splice(0, 1), ...all.sort((a, b) => b.weight - a.weight)];

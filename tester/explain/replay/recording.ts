@@ -10,7 +10,7 @@ import type { Step } from "./probed";
 import { Spectrum } from "./spectrum";
 
 /** A step that a frame may mark. */
-export interface Hit extends Step {
+export interface AnnotatedStep extends Step {
   column?: number | undefined;
   note?: string | undefined;
   /** A sentence about what happens at this step. */
@@ -111,8 +111,8 @@ export class Recording {
     return undefined;
   }
 
-  /** Returns a hit at a line that may have no step, such as a `return`. */
-  hitAt(turn: LoggedTurn, { file, line }: SourceLine, note?: string): Hit {
+  /** Makes up a step at a line that may have none, such as a `return`. */
+  stepAtLine(turn: LoggedTurn, { file, line }: SourceLine, note?: string): AnnotatedStep {
     const step = this.lines.lastExecution(turn, { file, line })?.findLast(({ probe }) => probe.line === line);
     const { within } = this.outline.probes.find((probe) => probe.file === file && probe.line === line) ?? {};
     return { probe: { kind: "call", file, line, within, text: "" }, result: "", turn, position: -1, ...step, note };

@@ -55,7 +55,7 @@ function blockerIn(run: Recording, turn: LoggedTurn, { branch, result }: Fork, t
   if (branch.test === undefined) {
     const exit = { file: branch.file, line: branch.lines.at(-1) ?? branch.line };
     const says = `${when} didn't reach ${placeOf(target)}, because it left at ${placeOf(exit)}.`;
-    return hasRun && !isReached ? { ...run.hitAt(turn, exit), kind: "condition", says } : undefined;
+    return hasRun && !isReached ? { ...run.stepAtLine(turn, exit), kind: "condition", says } : undefined;
   }
   const test = steps.findLast(({ probe, result: got }) => tests.includes(probe) && got === `${result}`);
   // A loop that has made a pass ends in the ordinary way.

@@ -2,7 +2,7 @@
 import { placeIn, type NodeId } from "../../engine/trace/event";
 import { THREAD } from "../../engine/trace/stalls";
 import type { Violation } from "../../laws/violation";
-import type { Hit, Recording } from "../replay/recording";
+import type { AnnotatedStep, Recording } from "../replay/recording";
 
 /** The report of a deadlock lists threads in place of a stack. */
 export function isDeadlock({ frames }: Violation): boolean {
@@ -10,20 +10,26 @@ export function isDeadlock({ frames }: Violation): boolean {
 }
 
 /** Marks the first thread in the report of a deadlock, which lists the likeliest cause first. */
-export function firstBlocked(run: Recording, { servers, n, frames }: Violation): Hit | undefined {
+export function firstBlocked(run: Recording, { servers, n, frames }: Violation): AnnotatedStep | undefined {
   return heldAt(run, servers[0], n, placeIn(frames), `a ${THREAD} waits here`);
 }
 
 /** Marks the end of the window of the last stall that the report describes. The code above it is the window. */
-export function lastStall(run: Recording, paragraphs: readonly string[]): Hit | undefined {
+export function lastStall(run: Recording, paragraphs: readonly string[]): AnnotatedStep | undefined {
   const stalls = run.events.filter((event) => event.kind === "stall");
   const stall = stalls.findLast(({ next }) => paragraphs.some((paragraph) => paragraph.includes(next)));
   return stall && heldAt(run, stall.server, stall.n, stall.place, `the tester delayed a ${THREAD} before this`);
 }
 
-function heldAt(run: Recording, node: NodeId, n: number, place: string | undefined, note: string): Hit | undefined {
+function heldAt(
+  run: Recording,
+  node: NodeId,
+  n: number,
+  place: string | undefined,
+  note: string,
+): AnnotatedStep | undefined {
   const [file, line] = place?.split(":") ?? [];
   const turn = run.lastTurn(node, n);
   if (line === undefined || turn === undefined) return undefined;
-  return { ...run.hitAt(turn, { file, line: Number(line) }, note), position: -1 };
+  return { ...run.stepAtLine(turn, { file, line: Number(line) }, note), position: -1 };
 }

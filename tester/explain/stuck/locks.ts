@@ -5,7 +5,7 @@ import { THREAD } from "../../engine/trace/stalls";
 import { languageOfFile } from "../../submission/languages";
 import type { SourceLine } from "../replay/lines-that-ran";
 import type { LoggedTurn } from "../replay/logged-turns";
-import { placeOf, type Hit, type Recording } from "../replay/recording";
+import { placeOf, type AnnotatedStep, type Recording } from "../replay/recording";
 import { Period, type Wait } from "./period";
 import { blockingCallers } from "./waits";
 
@@ -30,13 +30,13 @@ interface LockHolder {
 }
 
 /** Returns the line that keeps a lock of one of these nodes at event `n`, with sentences about it. */
-export function keptLock(run: Recording, nodes: readonly NodeId[], n: number): Hit | undefined {
+export function keptLock(run: Recording, nodes: readonly NodeId[], n: number): AnnotatedStep | undefined {
   if (!languageOfFile(run.code.probes?.[0]?.file ?? "")?.hasThreads) return undefined;
   return nodes.flatMap((node) => keptLockOf(run, node, n) ?? []).at(0);
 }
 
 /** If the recording ends early, a lock that it shows as kept still is, unless the node has spoken or crashed since. */
-function keptLockOf(run: Recording, node: NodeId, n: number): Hit | undefined {
+function keptLockOf(run: Recording, node: NodeId, n: number): AnnotatedStep | undefined {
   const turn = run.lastTurn(node, n);
   if (turn === undefined) return undefined;
   const period = new Period(run, node, 0, Math.min(n, turn.effects.at(-1)?.n ?? turn.n));
@@ -66,7 +66,7 @@ function lastInChain(first: LockHolder, all: readonly LockHolder[]): LockHolder 
   return [...chain].at(-1)!;
 }
 
-function keeperOf(period: Period, hold: LockHolder): Hit | undefined {
+function keeperOf(period: Period, hold: LockHolder): AnnotatedStep | undefined {
   const { waiter, holder, taken, atUs, exit } = hold;
   const lock = waiter.probe.text.replace(/\.R?Lock\(\)$/, "");
   const waiting = `Since ${period.run.timeOf(waiter.turn)}, ${period.name} has waited at ${placeOf(waiter.probe)} for ${lock}.`;
@@ -74,14 +74,14 @@ function keeperOf(period: Period, hold: LockHolder): Hit | undefined {
   const locked = `${waiting} ${who} locked it at ${placeOf(taken)} at ${secondsOf(atUs)}`;
   if (exit !== undefined && hasLeft(period, hold, exit)) {
     const says = `${locked}, and passed ${placeOf(exit)} without unlocking it.`;
-    return { ...period.run.hitAt(turnOfExit(period, hold), exit, `${lock} is still locked`), position: -1, says };
+    return { ...period.run.stepAtLine(turnOfExit(period, hold), exit, `${lock} is still locked`), position: -1, says };
   }
   // The holder may be waiting for a thread that the tester has stalled.
   if (holder === undefined || holder.object === "lock") return undefined;
   const says = `${locked}, and still holds it${holder === waiter ? "" : ` while it waits ${waitText(holder)}`}.`;
   const call = holder.object === "channel" ? undefined : callOf(period, holder.probe, taken);
   const note = `it ${call === undefined ? "waits" : "calls this"} with ${lock} locked`;
-  return { ...period.run.hitAt(holder.turn, call ?? holder.probe, note), says };
+  return { ...period.run.stepAtLine(holder.turn, call ?? holder.probe, note), says };
 }
 
 /**

@@ -2,11 +2,11 @@
 import type { Probe } from "../../engine/realm/program";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { languageOfFile } from "../../submission/languages";
-import { placeOf, type Hit } from "../replay/recording";
+import { placeOf, type AnnotatedStep } from "../replay/recording";
 import type { Period, Wait } from "./period";
 
 /** What keeps a step from running. `says` is a sentence for the report. */
-export interface Blocker extends Hit {
+export interface Blocker extends AnnotatedStep {
   says: string;
   /** A `signal` is a wait that only the node's own code can end. A `lapse` is a timer that nothing has set again. */
   kind: "condition" | "wait" | "signal" | "timer" | "lapse";
