@@ -1,4 +1,4 @@
-/** Chooses the leads to follow for a failure, and returns the steps that they make suspect. */
+/** Chooses the locators to follow for a failure, and returns the steps that they make suspect. */
 import { placeIn, secondsOf } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import { protocolIn } from "../../protocols/protocols";
@@ -10,13 +10,18 @@ import type { AnnotatedStep, Recording } from "../replay/recording";
 import type { RunReport } from "../run-report";
 import { firstBlocked, isDeadlock, lastStall } from "../stuck/held-threads";
 import { keptLock } from "../stuck/locks";
-import { Lead, type RankedSteps, type Locator } from "./lead";
-import { PROGRESS_LEADS } from "./progress-leads";
-import { LAW_LEADS, RULE_LEADS } from "./raft-leads";
-import { OPERATION_LEADS, SERVICE_FACT_LEADS, SERVICE_LAW_LEADS, SERVICE_RULE_LEADS } from "./service-leads";
+import { RunCursor, type RankedSteps, type Locator } from "./run-cursor";
+import { PROGRESS_LOCATORS } from "./progress-locators";
+import { LAW_LOCATORS, RULE_LOCATORS } from "./raft-locators";
+import {
+  OPERATION_LOCATORS,
+  SERVICE_FACT_LOCATORS,
+  SERVICE_LAW_LOCATORS,
+  SERVICE_RULE_LOCATORS,
+} from "./service-locators";
 
-const BY_RULE = new Map(Object.entries({ ...RULE_LEADS, ...SERVICE_RULE_LEADS }));
-const BY_LAW = new Map(Object.entries({ ...LAW_LEADS, ...SERVICE_LAW_LEADS }));
+const BY_RULE = new Map(Object.entries({ ...RULE_LOCATORS, ...SERVICE_RULE_LOCATORS }));
+const BY_LAW = new Map(Object.entries({ ...LAW_LOCATORS, ...SERVICE_LAW_LOCATORS }));
 
 /** The most frames of a stack to look at for one that isn't an accessor. */
 const FRAMES_MAX = 3;
@@ -48,7 +53,7 @@ class Search {
     this.isRaft = protocolIn(run.events).name === "raft";
   }
 
-  /** Follows the strongest lead first: a lock, a certain rule, a stack, then facts and guesses, and last the law. */
+  /** Follows the strongest locator first: a lock, a certain rule, a stack, then facts and guesses, and last the law. */
   locate(): Located {
     const { violation, run } = this;
     const stuck = this.whereStuck();
@@ -70,11 +75,11 @@ class Search {
     repeats = false,
   ): AnnotatedStep[] {
     const { n, writeAt } = this.violation;
-    const lead = new Lead(this.run, { ...more, nodes, at: at ?? [n], writeAt, repeats });
-    return present([...(locator?.(lead) ?? []), lead.focus, lead.earlier.focus]);
+    const cursor = new RunCursor(this.run, { ...more, nodes, at: at ?? [n], writeAt, repeats });
+    return present([...(locator?.(cursor) ?? []), cursor.focus, cursor.earlier.focus]);
   }
 
-  /** Returns the facts that have a lead, in the order of the leads. */
+  /** Returns the facts that have a locator, in the order of the locators. */
   private factsFor(leads: Record<string, Locator>): Fact[] {
     return Object.keys(leads).flatMap((kind) => this.report.diagnosis?.facts?.find((each) => each.kind === kind) ?? []);
   }
@@ -84,8 +89,8 @@ class Search {
     const isUsed = run.stalls === undefined ? failure!.origin !== undefined : this.isCertain;
     const broken = isUsed ? this.whereBroken(diagnosis!.broken[0]) : [];
     if (run.stalls !== undefined) return present([...broken, lastStall(this.run, run.stalls)]);
-    const fact = this.isCertain ? undefined : this.factsFor(SERVICE_FACT_LEADS).at(0);
-    return [...(fact === undefined ? [] : this.follow(SERVICE_FACT_LEADS[fact.kind], fact)), ...broken];
+    const fact = this.isCertain ? undefined : this.factsFor(SERVICE_FACT_LOCATORS).at(0);
+    return [...(fact === undefined ? [] : this.follow(SERVICE_FACT_LOCATORS[fact.kind], fact)), ...broken];
   }
 
   private whereBroken({ rule, variant, servers: nodes, n, ranAt = [n] }: Broken): AnnotatedStep[] {
@@ -108,13 +113,13 @@ class Search {
     const step = (isMissing ? caller : undefined) ?? steps.at(0);
     if (step === undefined) return [];
     const [, check, ...causes] = withCauses(run, step);
-    return present([step, check, new Lead(run, { nodes: [], at: [violation.n] }).novel.focus, ...causes]);
+    return present([step, check, new RunCursor(run, { nodes: [], at: [violation.n] }).novel.focus, ...causes]);
   }
 
   /** Follows the most telling fact about progress. It says only what the recording shows. */
   private whereStuck(): Located {
     const { violation, run, report } = this;
-    const leads = this.isRaft ? { ...PROGRESS_LEADS, ...OPERATION_LEADS } : OPERATION_LEADS;
+    const leads = this.isRaft ? { ...PROGRESS_LOCATORS, ...OPERATION_LOCATORS } : OPERATION_LOCATORS;
     const facts = this.factsFor(leads);
     // If a server has broken a rule, a leader that steps down is probably its victim.
     const fact = facts.find(({ kind }) => kind !== "steps-down" || report.failure!.origin === undefined);

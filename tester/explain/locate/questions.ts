@@ -10,40 +10,40 @@ import { conditionBefore } from "../stuck/conditions";
 import { Period } from "../stuck/period";
 import { blockerAt, waitBefore, type Blocker } from "../stuck/waits";
 import { changes, TIMERS, type Action } from "./actions";
-import type { Lead } from "./lead";
+import type { RunCursor } from "./run-cursor";
 import { STATE_NAMES, type StatePart } from "./vocabulary";
 
-/** Returns the period of the lead's first node, from the lead's second event to its first. */
-export function periodOf({ run, subject: { nodes, at } }: Lead): Period {
+/** Returns the period of the cursor's first node, from the cursor's second event to its first. */
+export function periodOf({ run, subject: { nodes, at } }: RunCursor): Period {
   return new Period(run, nodes[0], at.at(1) ?? at[0], at[0]);
 }
 
-/** Returns the period of the lead's first node, from an event to the end of the run. */
-export function periodFrom({ run, subject }: Lead, n: number): Period {
+/** Returns the period of the cursor's first node, from an event to the end of the run. */
+export function periodFrom({ run, subject }: RunCursor, n: number): Period {
   return new Period(run, subject.nodes[0], n, run.events.length - 1);
 }
 
-/** Returns the condition that kept the lead's turn from taking an action, at most `depth` calls above it. */
-export function whyNotHere(lead: Lead, action: Action, depth = 2): Blocker | undefined {
-  const { run, turn } = lead;
+/** Returns the condition that kept the cursor's turn from taking an action, at most `depth` calls above it. */
+export function whyNotHere(cursor: RunCursor, action: Action, depth = 2): Blocker | undefined {
+  const { run, turn } = cursor;
   if (turn === undefined) return undefined;
-  const levels = callChain(new Period(run, turn.server, turn.n, turn.n), lead.probesOf(action)).slice(0, depth + 1);
+  const levels = callChain(new Period(run, turn.server, turn.n, turn.n), cursor.probesOf(action)).slice(0, depth + 1);
   const blockers = levels.flat().flatMap((target) => conditionBefore(run, [target], [turn]) ?? []);
   // The condition that the turn met last is the closest that it came.
-  return lead.fitting(blockers.sort((a, b) => b.position - a.position).at(0));
+  return cursor.fitting(blockers.sort((a, b) => b.position - a.position).at(0));
 }
 
 /** Returns what kept a node from taking an action during a period. If that is a field, its cause comes first. */
-export function whyNot(lead: Lead, action: Action, period = periodOf(lead)): Blocker[] {
-  const peer = lead.subject.nodes.at(1);
+export function whyNot(cursor: RunCursor, action: Action, period = periodOf(cursor)): Blocker[] {
+  const peer = cursor.subject.nodes.at(1);
   // Winning an election sends heartbeats too, but a leader doesn't wait for that.
-  const wins = lead
+  const wins = cursor
     .on()
     .atEnd.back("state", ({ isLeader }) => isLeader)
     .final(changes("role"));
-  const blocker = blockerOf(period, callChain(period, lead.probesOf(action), wins?.probe), peer);
+  const blocker = blockerOf(period, callChain(period, cursor.probesOf(action), wins?.probe), peer);
   if (blocker?.kind !== "condition") return blocker === undefined ? [] : [blocker];
-  return [stuckFlag(period, blocker, peer) ?? renewal(lead, period, blocker) ?? [], blocker].flat();
+  return [stuckFlag(period, blocker, peer) ?? renewal(cursor, period, blocker) ?? [], blocker].flat();
 }
 
 /** If a flag decided a condition, returns what kept it from being reset. */
@@ -61,26 +61,26 @@ function stuckFlag(period: Period, blocker: Blocker, peer: NodeId | undefined): 
 }
 
 /** Returns the fields behind some steps that aren't part of Figure 2's state, such as a deadline. */
-function ownFieldsBehind({ run, names }: Lead, steps: readonly Step[]): string[] {
+function ownFieldsBehind({ run, names }: RunCursor, steps: readonly Step[]): string[] {
   return names.without(fieldsBehind(run, steps), ...(Object.keys(STATE_NAMES) as StatePart[]));
 }
 
 /** If messages keep changing a field that a condition depends on, returns the call that last did so. */
-function renewal(lead: Lead, period: Period, blocker: Blocker): Blocker | undefined {
+function renewal(cursor: RunCursor, period: Period, blocker: Blocker): Blocker | undefined {
   const { run } = period;
-  const isRenewal = ({ turn, probe }: Step): boolean => !run.isRoutine(probe) && messageOf(lead, turn) !== undefined;
-  const writes = ownFieldsBehind(lead, [blocker]).map((field) =>
+  const isRenewal = ({ turn, probe }: Step): boolean => !run.isRoutine(probe) && messageOf(cursor, turn) !== undefined;
+  const writes = ownFieldsBehind(cursor, [blocker]).map((field) =>
     run.lastBefore(blocker, run.outline.writersOf(field), isRenewal),
   );
   const write = writes.find((each) => each !== undefined && each.turn.n > period.from && each.turn !== blocker.turn);
   if (write === undefined) return undefined;
   const ago = Math.round((blocker.turn.atUs - write.turn.atUs) / 1_000);
-  const says = `Its ${changedField(write.probe)} was set ${ago} ms before ${placeOf(blocker.probe)} last checked it, by ${messageOf(lead, write.turn)}.`;
-  return { ...lead.deciderOf(write)!, kind: "condition", says };
+  const says = `Its ${changedField(write.probe)} was set ${ago} ms before ${placeOf(blocker.probe)} last checked it, by ${messageOf(cursor, write.turn)}.`;
+  return { ...cursor.deciderOf(write)!, kind: "condition", says };
 }
 
 /** Describes the message that began a turn, if one did. */
-export function messageOf({ run, names }: Lead, { trigger, effects }: LoggedTurn): string | undefined {
+export function messageOf({ run, names }: RunCursor, { trigger, effects }: LoggedTurn): string | undefined {
   if (trigger?.kind !== "deliver" && trigger?.kind !== "return") return undefined;
   const sender = run.nameOf(trigger.from);
   const method = methodName(run.requestOf(trigger.call)?.method ?? "");
@@ -93,21 +93,21 @@ export function messageOf({ run, names }: Lead, { trigger, effects }: LoggedTurn
 }
 
 /** The steps that put off an election: calls of a timer, or writes to a field on which the first election depended. */
-export function timerResets(lead: Lead): Action {
-  const { run } = lead;
-  const campaign = lead
+export function timerResets(cursor: RunCursor): Action {
+  const { run } = cursor;
+  const campaign = cursor
     .at(run.events.find((event) => event.kind === "state" && event.term > 0)?.n)
     .first(changes("term"));
-  const guards = [campaign, callerOf(run, campaign)].flatMap((step) => lead.guardOf(step) ?? []);
-  const fields = ownFieldsBehind(lead, guards);
+  const guards = [campaign, callerOf(run, campaign)].flatMap((step) => cursor.guardOf(step) ?? []);
+  const fields = ownFieldsBehind(cursor, guards);
   return [
     (probe, names) => (fields.includes(changedField(probe)!) && !run.isRoutine(probe)) || TIMERS[0](probe, names),
   ];
 }
 
-/** Returns the first wait that began in the turn of the lead's second event, and is still open at its first. */
-export function waitOfRequest(lead: Lead): AnnotatedStep | undefined {
-  const period = periodOf(lead);
-  const wait = period.openWaits().find(({ turn }) => turn === lead.earlier.turn);
+/** Returns the first wait that began in the turn of the cursor's second event, and is still open at its first. */
+export function waitOfRequest(cursor: RunCursor): AnnotatedStep | undefined {
+  const period = periodOf(cursor);
+  const wait = period.openWaits().find(({ turn }) => turn === cursor.earlier.turn);
   return wait && blockerAt(period, wait);
 }

@@ -1,6 +1,6 @@
 import { inspectLines } from "../replay/lines.fixture";
 import { Recording } from "../replay/recording";
-import { Lead } from "./lead";
+import { RunCursor } from "./run-cursor";
 import { sitesOf } from "./site";
 
 const RAFT = `begin() {
@@ -26,13 +26,13 @@ async function record() {
 
 test("a note gives the outcome of the line's own condition, not of one in its body", async () => {
   const { run, ticks } = await record();
-  const [step] = new Lead(run, { nodes: [0], at: [ticks[1]] }).steps([({ text }) => text === "this.isOwn"]);
+  const [step] = new RunCursor(run, { nodes: [0], at: [ticks[1]] }).steps([({ text }) => text === "this.isOwn"]);
   expect(sitesOf(run, [{ step, weight: 1 }])[0].note).toBe("this was true");
 });
 
 test("the last test of a loop that ran doesn't read as if the loop was skipped", async () => {
   const { run, ticks } = await record();
-  const tests = new Lead(run, { nodes: [0], at: [ticks[1]] }).steps([({ text }) => text === "this.left > 0"]);
+  const tests = new RunCursor(run, { nodes: [0], at: [ticks[1]] }).steps([({ text }) => text === "this.left > 0"]);
   const notes = tests.map((step) => sitesOf(run, [{ step, weight: 1 }])[0].note);
   expect(notes).toEqual(["this was true", "the loop ran, and ended here", "this was false"]);
 });
@@ -40,6 +40,6 @@ test("the last test of a loop that ran doesn't read as if the loop was skipped",
 test("only a sentence about a repeated exchange gets an earlier turn in place of a lost one", async () => {
   const { run, ticks } = await record();
   Object.assign(run.lines.turnAt(ticks[2])!, { isLost: true });
-  const turnFor = (repeats: boolean) => new Lead(run, { nodes: [0], at: [ticks[2]], repeats }).turn?.n;
+  const turnFor = (repeats: boolean) => new RunCursor(run, { nodes: [0], at: [ticks[2]], repeats }).turn?.n;
   expect([turnFor(true), turnFor(false)]).toEqual([ticks[1], ticks[2]]);
 });

@@ -1,6 +1,6 @@
 /**
- * Spreads suspicion from the steps that a lead names, and from the rest of their turns, to the steps that they depend
- * on. It weakens with each link. In the end, each line is weighed by how specific it is to the failure.
+ * Spreads suspicion from the steps that a locator names, and from the rest of their turns, to the steps that they
+ * depend on. It weakens with each link. In the end, each line is weighed by how specific it is to the failure.
  */
 import { callerOf, conditionsOf, readsOf, sourceOf } from "../replay/flow";
 import { changedField, isDecisive } from "../replay/names";
@@ -14,7 +14,7 @@ export interface Suspect {
 
 /** The share of a step's suspicion that passes to each kind of step. The result hardly depends on the exact numbers. */
 const SHARES = {
-  /** The step that a lead names after this one. */
+  /** The step that a locator names after this one. */
   next: 0.35,
   /** The conditions and changes in the turn of a named step, if they are specific to it. */
   turn: 0.05,

@@ -12,16 +12,16 @@ import { conditionBefore } from "../stuck/conditions";
 import { timerOf } from "../stuck/timers";
 import { blockerAt } from "../stuck/waits";
 import { ANYTHING, APPENDS, calls, changes, CHANGES, TESTS, type Action } from "./actions";
-import type { RankedSteps, Lead, Locator } from "./lead";
+import type { RankedSteps, RunCursor, Locator } from "./run-cursor";
 import { periodFrom, periodOf, waitOfRequest, whyNot, whyNotHere } from "./questions";
-import { restoredBy } from "./raft-leads";
+import { restoredBy } from "./raft-locators";
 
 function has(turn: LoggedTurn | undefined, ...kinds: TraceEvent["kind"][]): boolean {
   return turn?.effects.some(({ kind }) => kinds.includes(kind)) === true;
 }
 
 /** The service's files are those that don't run when a server gets a reply that changes nothing for the service. */
-function inService({ run }: Lead, action: Action): Action {
+function inService({ run }: RunCursor, action: Action): Action {
   const replies = run.events.flatMap(({ kind, n }) => (kind === "return" && run.lines.turnAt(n)) || []);
   const turns = distinctTurns(replies.filter((turn) => turn.server < run.servers && !has(turn, "apply", "answer")));
   const files = new Set(turns.flatMap((turn) => run.lines.branchesOf(turn).map(({ file }) => file)));
@@ -35,9 +35,9 @@ function isIn({ key, value }: EventOf<"invoke">, texts: string | string[]): bool
   return !!value && [key, value].every((text) => texts.includes(JSON.stringify(text)));
 }
 
-/** Returns the last step at which a server stored the value of a write: that of the lead if it names one, or any. */
-function lastStore(lead: Lead, isAny = false): Step | undefined {
-  const { run, event, subject } = lead;
+/** Returns the last step at which a server stored the value of a write: that of the cursor if it names one, or any. */
+function lastStore(cursor: RunCursor, isAny = false): Step | undefined {
+  const { run, event, subject } = cursor;
   const writes = run.events.flatMap((each) => (each.kind === "invoke" && each.value ? each : []));
   const named = writes.filter((write) =>
     event?.kind === "apply" ? isIn(write, event.command) : write.n === subject.writeAt,
@@ -46,103 +46,105 @@ function lastStore(lead: Lead, isAny = false): Step | undefined {
     const inputs = inputsOf(run, step).map(({ result }) => result);
     return (isAny || named.length === 0 ? writes : named).some((write) => isIn(write, inputs));
   };
-  return lead.on().atEnd.last(inService(lead, CHANGES), stores);
+  return cursor.on().atEnd.last(inService(cursor, CHANGES), stores);
 }
 
 /** Returns the condition that looked a request up in a table before it let a step run. */
-function duplicateCheck(lead: Lead, store: Step | undefined): Step | undefined {
-  const changed = lead
+function duplicateCheck(cursor: RunCursor, store: Step | undefined): Step | undefined {
+  const changed = cursor
     .to(store)
-    .steps(inService(lead, CHANGES))
+    .steps(inService(cursor, CHANGES))
     .map(({ probe }) => changedField(probe));
   const isLookup = ({ probe }: Step): boolean =>
     pathOf(probe)
       .slice(1)
       .some((name) => changed.includes(name)) && /[[(]/.test(probe.text);
-  return conditionsOf(lead.run, store).find((test) => inputsOf(lead.run, test).some(isLookup));
+  return conditionsOf(cursor.run, store).find((test) => inputsOf(cursor.run, test).some(isLookup));
 }
 
-function executedTwice(lead: Lead): RankedSteps {
-  const store = lastStore(lead);
+function executedTwice(cursor: RunCursor): RankedSteps {
+  const store = lastStore(cursor);
   // Any other write shows the same code, but its values would mislead.
-  const other = store ?? lastStore(lead, true);
-  const steps = [duplicateCheck(lead, other) ?? other, callerOf(lead.run, other), other];
+  const other = store ?? lastStore(cursor, true);
+  const steps = [duplicateCheck(cursor, other) ?? other, callerOf(cursor.run, other), other];
   return store === undefined ? steps.map((step) => step && { ...step, position: -1 }) : steps;
 }
 
-/** The lead's event applies a write that had no effect, so the server or the clerk took it for a duplicate. */
-function locateSkippedWrite(lead: Lead): RankedSteps {
-  const check = duplicateCheck(lead, lastStore(lead, true));
-  const own = lead.first([(probe) => probe === check?.probe]) ?? (check && { ...check, position: -1 });
-  const invoke = lead.on().back("invoke", (write) => lead.event?.kind === "apply" && isIn(write, lead.event.command));
-  return [own ?? lead.final(inService(lead, TESTS)), numbering(invoke)];
+/** The cursor's event applies a write that had no effect, so the server or the clerk took it for a duplicate. */
+function locateSkippedWrite(cursor: RunCursor): RankedSteps {
+  const check = duplicateCheck(cursor, lastStore(cursor, true));
+  const own = cursor.first([(probe) => probe === check?.probe]) ?? (check && { ...check, position: -1 });
+  const invoke = cursor
+    .on()
+    .back("invoke", (write) => cursor.event?.kind === "apply" && isIn(write, cursor.event.command));
+  return [own ?? cursor.final(inService(cursor, TESTS)), numbering(invoke)];
 }
 
-const snapshots: Locator = (lead) => {
-  const all = lead.on().atEnd;
-  const decodes = inService(lead, calls("decode"));
-  return [restoredBy(lead, lead.last(decodes) ?? all.last(decodes)), all.last(inService(lead, calls("encode")))];
+const snapshots: Locator = (cursor) => {
+  const all = cursor.on().atEnd;
+  const decodes = inService(cursor, calls("decode"));
+  return [restoredBy(cursor, cursor.last(decodes) ?? all.last(decodes)), all.last(inService(cursor, calls("encode")))];
 };
 
 /** A reply comes from the code that wakes a request, unless the request's handler decides after it is woken. */
-function replies(lead: Lead): RankedSteps {
-  const { outline } = lead.run;
-  const start = lead.last(inService(lead, calls("start")));
+function replies(cursor: RunCursor): RankedSteps {
+  const { outline } = cursor.run;
+  const start = cursor.last(inService(cursor, calls("start")));
   const isInHandler = ({ probe }: Step): boolean =>
     outline.around(probe).at(-1) === outline.around(start?.probe ?? {}).at(-1);
-  return [lead.steps(ANYTHING).findLast(isInHandler), lead.final(inService(lead, ANYTHING)), start];
+  return [cursor.steps(ANYTHING).findLast(isInHandler), cursor.final(inService(cursor, ANYTHING)), start];
 }
 
 /** Suspects what the clerk decided when its last request ended. */
-function retries(lead: Lead): RankedSteps {
-  const judged = lead.to(
-    lead.last(TESTS, ({ turn }) => turn.trigger?.kind === "return" || turn.trigger?.kind === "noreply"),
+function retries(cursor: RunCursor): RankedSteps {
+  const judged = cursor.to(
+    cursor.last(TESTS, ({ turn }) => turn.trigger?.kind === "return" || turn.trigger?.kind === "noreply"),
   );
-  return [judged.first(TESTS), judged.final(CHANGES), lead.last(calls("send"))];
+  return [judged.first(TESTS), judged.final(CHANGES), cursor.last(calls("send"))];
 }
 
 /** A clerk counts its operations when one begins, or when one has ended. */
-function numbering(clerk: Lead): Step | undefined {
+function numbering(clerk: RunCursor): Step | undefined {
   return clerk.back("invoke").first(CHANGES) ?? clerk.back("ok").final(TESTS);
 }
 
-export const SERVICE_RULE_LEADS: Partial<Record<RuleName, Locator>> = {
-  "operation-executed-once": (lead) => (lead.is("bypasses-log") ? replies(lead) : executedTwice(lead)),
+export const SERVICE_RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
+  "operation-executed-once": (cursor) => (cursor.is("bypasses-log") ? replies(cursor) : executedTwice(cursor)),
   "answered-when-applied": replies,
   "reads-see-all-writes": replies,
-  "operations-mean-what-they-say": (lead) => [lastStore(lead)],
+  "operations-mean-what-they-say": (cursor) => [lastStore(cursor)],
   "clerk-tries-on": retries,
-  "snapshot-holds-the-service": (lead) => {
-    const isRead = lead.is("repeated") || lead.first(inService(lead, calls("decode")));
-    return [isRead ? undefined : lead.final(inService(lead, ANYTHING)), ...snapshots(lead)];
+  "snapshot-holds-the-service": (cursor) => {
+    const isRead = cursor.is("repeated") || cursor.first(inService(cursor, calls("decode")));
+    return [isRead ? undefined : cursor.final(inService(cursor, ANYTHING)), ...snapshots(cursor)];
   },
 };
 
-const takesSnapshot: Locator = (lead) => [
-  lead.last(inService(lead, calls("snapshot"))),
-  lead.last(inService(lead, TESTS)),
+const takesSnapshot: Locator = (cursor) => [
+  cursor.last(inService(cursor, calls("snapshot"))),
+  cursor.last(inService(cursor, TESTS)),
 ];
 
 /** These facts say more than a guessed rule, so they come first. */
-export const SERVICE_FACT_LEADS: Record<string, Locator> = {
-  "changed-retry": (lead) => [lead.last(calls("send")), numbering(lead)],
-  "same-label": (lead) => {
-    const [clerk, other] = lead.subject.nodes;
-    const id = lead
+export const SERVICE_FACT_LOCATORS: Record<string, Locator> = {
+  "changed-retry": (cursor) => [cursor.last(calls("send")), numbering(cursor)],
+  "same-label": (cursor) => {
+    const [clerk, other] = cursor.subject.nodes;
+    const id = cursor
       .on(clerk)
       .last(
         [(probe) => probe.kind === "write"],
         ({ turn, result }) => turn.previous === undefined && result.length > 1,
       );
-    return [clerk === other ? undefined : id, numbering(lead), lead.last(calls("send"))];
+    return [clerk === other ? undefined : id, numbering(cursor), cursor.last(calls("send"))];
   },
-  "not-in-snapshot": (lead) => snapshots(lead).reverse(),
+  "not-in-snapshot": (cursor) => snapshots(cursor).reverse(),
   "write-applied": locateSkippedWrite,
   "last-snapshot": takesSnapshot,
-  "largest-field": (lead) => [snapshots(lead)[1], lead.last(inService(lead, CHANGES))],
+  "largest-field": (cursor) => [snapshots(cursor)[1], cursor.last(inService(cursor, CHANGES))],
 };
 
-export const SERVICE_LAW_LEADS: Record<string, Locator> = {
+export const SERVICE_LAW_LOCATORS: Record<string, Locator> = {
   linearizable: executedTwice,
   "shows-its-point": takesSnapshot,
 };
@@ -161,8 +163,8 @@ function wakingPath({ events, lines }: Recording): Branch[] {
   return first.filter((branch) => others.every((path) => path.includes(branch)));
 }
 
-/** Finds where the apply of the lead's event left the path that wakes a request's handler. */
-function locateMissedWakeUp(applied: Lead): RankedSteps {
+/** Finds where the apply of the cursor's event left the path that wakes a request's handler. */
+function locateMissedWakeUp(applied: RunCursor): RankedSteps {
   const { run, turn } = applied;
   if (turn === undefined) return [];
   const own = applied.probesOf(inService(applied, [() => true]));
@@ -175,39 +177,39 @@ function locateMissedWakeUp(applied: Lead): RankedSteps {
   return [blocker, applied.final(inService(applied, TESTS))];
 }
 
-/** The lead's events are the request's end, its arrival, and the apply of its entry if there was one. */
-const locateMissingReply: Locator = (lead) => [
-  ...locateMissedWakeUp(lead.at(lead.subject.at.at(2))),
-  waitOfRequest(lead),
-  lead.final(inService(lead, TESTS)),
-  lead.earlier.first(calls("start")) ?? lead.earlier.final(inService(lead, ANYTHING)),
+/** The cursor's events are the request's end, its arrival, and the apply of its entry if there was one. */
+const locateMissingReply: Locator = (cursor) => [
+  ...locateMissedWakeUp(cursor.at(cursor.subject.at.at(2))),
+  waitOfRequest(cursor),
+  cursor.final(inService(cursor, TESTS)),
+  cursor.earlier.first(calls("start")) ?? cursor.earlier.final(inService(cursor, ANYTHING)),
 ];
 
-function silentClerk(lead: Lead): RankedSteps {
-  const period = periodOf(lead);
+function silentClerk(cursor: RunCursor): RankedSteps {
+  const period = periodOf(cursor);
   const waits = period.openWaits();
   // A caller's wait begins after that of the function it calls, or in an earlier turn.
   const wait = waits.find(({ turn }) => turn === waits.at(-1)!.turn);
-  return [...(wait === undefined ? whyNot(lead, calls("send")) : [blockerAt(period, wait)]), ...retries(lead)];
+  return [...(wait === undefined ? whyNot(cursor, calls("send")) : [blockerAt(period, wait)]), ...retries(cursor)];
 }
 
 /** A leader that sends only when a timer fires either set that timer for the command, or wasn't prompted to send. */
-function sentByTimer({ run, turn, earlier }: Lead): RankedSteps {
+function sentByTimer({ run, turn, earlier }: RunCursor): RankedSteps {
   const timer = timerOf(run, turn);
   if (timer?.turn === earlier.turn) return [timer];
   const appended = earlier.first(changes("log"));
   return [appended && { ...appended, says: timer?.says }, whyNotHere(earlier, APPENDS, 3), timer];
 }
 
-/** The leads by kind of fact. The first kind that a run has decides. */
-export const OPERATION_LEADS: Record<string, Locator> = {
+/** The locators by kind of fact. The first kind that a run has decides. */
+export const OPERATION_LOCATORS: Record<string, Locator> = {
   "request-waits": locateMissingReply,
   "client-silent": silentClerk,
   "leader-refuses": locateMissingReply,
   "reply-not-taken": retries,
   "no-leader-asked": retries,
   "stuck-meanwhile": retries,
-  "many-requests": (lead) => [...retries(lead), lead.back("invoke").first(ANYTHING)],
+  "many-requests": (cursor) => [...retries(cursor), cursor.back("invoke").first(ANYTHING)],
   "sent-by-timer": sentByTimer,
-  "timer-waited": (lead) => [timerOf(lead.run, lead.turn)],
+  "timer-waited": (cursor) => [timerOf(cursor.run, cursor.turn)],
 };

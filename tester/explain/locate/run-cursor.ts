@@ -27,9 +27,9 @@ interface Subject {
 /** The steps that may hold the mistake, the most likely first. */
 export type RankedSteps = (AnnotatedStep | undefined)[];
 
-export type Locator = (lead: Lead) => RankedSteps;
+export type Locator = (cursor: RunCursor) => RankedSteps;
 
-export class Lead {
+export class RunCursor {
   private found: LoggedTurn | undefined;
 
   constructor(
@@ -51,13 +51,13 @@ export class Lead {
     return (this.found ??= this.run.lines.turnAt(this.subject.repeats ? this.run.recordedLike(this.n) : this.n));
   }
 
-  /** The lead at its second event. */
-  get earlier(): Lead {
+  /** The cursor at its second event. */
+  get earlier(): RunCursor {
     return this.at(this.subject.at[1]);
   }
 
-  /** The lead at the end of the run. */
-  get atEnd(): Lead {
+  /** The cursor at the end of the run. */
+  get atEnd(): RunCursor {
     return this.at(this.run.events.length - 1);
   }
 
@@ -68,8 +68,8 @@ export class Lead {
     return this.fitting(steps.sort((a, b) => run.rarityOf(b) - run.rarityOf(a)).at(0));
   }
 
-  /** The lead at the node's last earlier turn that ran some code for the first time in the run. */
-  get novel(): Lead {
+  /** The cursor at the node's last earlier turn that ran some code for the first time in the run. */
+  get novel(): RunCursor {
     const { lines, spectrum } = this.run;
     let turn = this.turn?.previous;
     while (
@@ -84,23 +84,23 @@ export class Lead {
     return variants.some((variant) => variant === this.subject.variant);
   }
 
-  /** Moves to an event. Without one, the lead finds nothing. */
-  at(n = -1): Lead {
-    return new Lead(this.run, { ...this.subject, at: [n] }, this.names);
+  /** Moves to an event. Without one, the cursor finds nothing. */
+  at(n = -1): RunCursor {
+    return new RunCursor(this.run, { ...this.subject, at: [n] }, this.names);
   }
 
-  /** Moves to another node. Without one, the lead searches all of them. */
-  on(node?: NodeId): Lead {
-    return new Lead(this.run, { ...this.subject, nodes: node === undefined ? [] : [node] }, this.names);
+  /** Moves to another node. Without one, the cursor searches all of them. */
+  on(node?: NodeId): RunCursor {
+    return new RunCursor(this.run, { ...this.subject, nodes: node === undefined ? [] : [node] }, this.names);
   }
 
   /** Moves to a step's node and turn. */
-  to(step: Step | undefined): Lead {
+  to(step: Step | undefined): RunCursor {
     return this.on(step?.turn.server).at(step?.turn.n);
   }
 
   /** Moves back to the node's last event of a kind that passes a test, and to that event's node. */
-  back<Kind extends TraceEvent["kind"]>(kind: Kind, fits = (_event: EventOf<Kind>): boolean => true): Lead {
+  back<Kind extends TraceEvent["kind"]>(kind: Kind, fits = (_event: EventOf<Kind>): boolean => true): RunCursor {
     const [node] = this.subject.nodes;
     const isWanted = (event: TraceEvent): event is TraceEvent & { server: NodeId } =>
       event.kind === kind &&
@@ -112,7 +112,7 @@ export class Lead {
   }
 
   /** Moves back to the node's last request or reply of an RPC whose arguments have such a field. */
-  backToMessage(kind: "deliver" | "return", part: Part): Lead {
+  backToMessage(kind: "deliver" | "return", part: Part): RunCursor {
     const keys = [...this.names.namesOf(part)].map((name) => `"${name}":`);
     return this.back(kind, ({ call }) => keys.some((key) => this.run.requestOf(call)?.args.includes(key)));
   }
