@@ -109,7 +109,7 @@ class Search {
     });
     // A missing value in an accessor comes from its caller.
     const isMissing = /of undefined|out of range/.test(violation.what);
-    const caller = steps.find(({ probe }) => !run.outline.isInShortFunction(probe)) ?? steps.at(1);
+    const caller = steps.find(({ probe }) => !run.structure.isInShortFunction(probe)) ?? steps.at(1);
     const step = (isMissing ? caller : undefined) ?? steps.at(0);
     if (step === undefined) return [];
     const [, check, ...causes] = withCauses(run, step);

@@ -4,21 +4,21 @@ import { chooserOf, conditionsOf } from "../replay/flow";
 import { timerOf } from "../stuck/timers";
 import { ANYTHING, APPENDS, APPLIES, ASKS_FOR_VOTES, builds, calls, changes, reads, TESTS, TIMERS } from "./actions";
 import type { RankedSteps, RunCursor, Locator } from "./run-cursor";
-import { messageOf, periodFrom, timerResets, waitOfRequest, whyNot, whyNotHere } from "./questions";
+import { messageOf, activityFrom, timerResets, waitOfRequest, whyNot, whyNotHere } from "./questions";
 import { compacts, restores, locateUnsaved, wins, wrongSnapshot } from "./raft-locators";
 
 /** A timer that nothing has set again is the fault of the code that should have set it. */
 function silent(cursor: RunCursor): RankedSteps {
-  const blockers = whyNot(cursor, ASKS_FOR_VOTES);
+  const blockingSteps = whyNot(cursor, ASKS_FOR_VOTES);
   const role = cursor.last(changes("role"));
   const cleared = cursor.back("disarm");
   const reset = cursor.is("timer-cleared") ? cursor.deciderOf(cleared.final(TIMERS)) : undefined;
   const message = reset && messageOf(cursor, reset.turn);
-  if (reset) return [{ ...reset, says: message && `The last time was for ${message}.` }, ...blockers];
-  if (blockers.some(({ kind }) => kind !== "lapse" && kind !== "signal")) return [...blockers, role];
+  if (reset) return [{ ...reset, says: message && `The last time was for ${message}.` }, ...blockingSteps];
+  if (blockingSteps.some(({ kind }) => kind !== "lapse" && kind !== "signal")) return [...blockingSteps, role];
   const creates = (probe: Probe): boolean =>
-    ["constructor", "Make"].includes(cursor.run.outline.hostOf(probe)?.name ?? "");
-  return [role, ...blockers, cursor.back("boot").final([creates])];
+    ["constructor", "Make"].includes(cursor.run.structure.hostOf(probe)?.name ?? "");
+  return [role, ...blockingSteps, cursor.back("boot").final([creates])];
 }
 
 /** Suspects the handler of the leader's last message, unless that handler did reset the timer. */
@@ -62,7 +62,7 @@ function notCommitted(cursor: RunCursor): RankedSteps {
   const match = cursor.final(changes("match"));
   if (match === undefined) return [whyNotHere(cursor, changes("match")), cursor.first(changes("next"))];
   const count =
-    whyNotHere(cursor, changes("commit")) ?? whyNot(cursor, changes("commit"), periodFrom(cursor, cursor.n)).at(0);
+    whyNotHere(cursor, changes("commit")) ?? whyNot(cursor, changes("commit"), activityFrom(cursor, cursor.n)).at(0);
   const written = Number(match.result || NaN);
   if (written >= cursor.subject.index!) return [count ?? match];
   return written < cursor.subject.index!
@@ -73,16 +73,17 @@ function notCommitted(cursor: RunCursor): RankedSteps {
 /** Suspects what stops the applier, if the commit index is ahead. Otherwise suspects what should have moved that. */
 function notApplied(cursor: RunCursor): RankedSteps {
   const commit = cursor.last(changes("commit"));
-  const blockers = whyNot(cursor, APPLIES, periodFrom(cursor, commit?.turn.n ?? cursor.n));
+  const blockingSteps = whyNot(cursor, APPLIES, activityFrom(cursor, commit?.turn.n ?? cursor.n));
   const applied = cursor.atEnd.back("apply").event;
   if (!(Number(commit?.result) > (applied?.kind === "apply" ? applied.index : 0)) && !cursor.is("commit-announced"))
     return [
       chooserOf(cursor.run, cursor.first(changes("commit"))) ?? whyNotHere(cursor, changes("commit")),
       cursor.check("leaderCommit"),
-      ...blockers,
+      ...blockingSteps,
     ];
-  if (blockers.at(0)?.kind === "signal") return [commit && { ...commit, says: blockers[0].says }, ...blockers];
-  return [...blockers, cursor.atEnd.last(APPLIES), commit];
+  if (blockingSteps.at(0)?.kind === "signal")
+    return [commit && { ...commit, says: blockingSteps[0].says }, ...blockingSteps];
+  return [...blockingSteps, cursor.atEnd.last(APPLIES), commit];
 }
 
 const locateOffer: Locator = (cursor) => [cursor.last(builds("entries")), ...cursor.lastChange("next").slice(0, 1)];

@@ -5,58 +5,62 @@ import type { LoggedTurn } from "../replay/logged-turns";
 import { changedField } from "../replay/names";
 import type { Step } from "../replay/probed";
 import { placeOf, type AnnotatedStep } from "../replay/recording";
-import { blockerOf, callChain, distinctTurns } from "../stuck/blocker";
+import { blockingStepOf, callChain, distinctTurns } from "../stuck/blocking-step";
 import { conditionBefore } from "../stuck/conditions";
-import { Period } from "../stuck/period";
-import { blockerAt, waitBefore, type Blocker } from "../stuck/waits";
+import { NodeActivity } from "../stuck/node-activity";
+import { blockingStepAt, waitBefore, type BlockingStep } from "../stuck/waits";
 import { changes, TIMERS, type Action } from "./actions";
 import type { RunCursor } from "./run-cursor";
 import { STATE_NAMES, type StatePart } from "./vocabulary";
 
-/** Returns the period of the cursor's first node, from the cursor's second event to its first. */
-export function periodOf({ run, subject: { nodes, at } }: RunCursor): Period {
-  return new Period(run, nodes[0], at.at(1) ?? at[0], at[0]);
+/** Returns the activity of the cursor's first node, from the cursor's second event to its first. */
+export function activityOf({ run, subject: { nodes, at } }: RunCursor): NodeActivity {
+  return new NodeActivity(run, nodes[0], at.at(1) ?? at[0], at[0]);
 }
 
-/** Returns the period of the cursor's first node, from an event to the end of the run. */
-export function periodFrom({ run, subject }: RunCursor, n: number): Period {
-  return new Period(run, subject.nodes[0], n, run.events.length - 1);
+/** Returns the activity of the cursor's first node, from an event to the end of the run. */
+export function activityFrom({ run, subject }: RunCursor, n: number): NodeActivity {
+  return new NodeActivity(run, subject.nodes[0], n, run.events.length - 1);
 }
 
 /** Returns the condition that kept the cursor's turn from taking an action, at most `depth` calls above it. */
-export function whyNotHere(cursor: RunCursor, action: Action, depth = 2): Blocker | undefined {
+export function whyNotHere(cursor: RunCursor, action: Action, depth = 2): BlockingStep | undefined {
   const { run, turn } = cursor;
   if (turn === undefined) return undefined;
-  const levels = callChain(new Period(run, turn.server, turn.n, turn.n), cursor.probesOf(action)).slice(0, depth + 1);
-  const blockers = levels.flat().flatMap((target) => conditionBefore(run, [target], [turn]) ?? []);
+  const levels = callChain(new NodeActivity(run, turn.server, turn.n, turn.n), cursor.probesOf(action)).slice(
+    0,
+    depth + 1,
+  );
+  const blockingSteps = levels.flat().flatMap((target) => conditionBefore(run, [target], [turn]) ?? []);
   // The condition that the turn met last is the closest that it came.
-  return cursor.fitting(blockers.sort((a, b) => b.position - a.position).at(0));
+  return cursor.fitting(blockingSteps.sort((a, b) => b.position - a.position).at(0));
 }
 
 /** Returns what kept a node from taking an action during a period. If that is a field, its cause comes first. */
-export function whyNot(cursor: RunCursor, action: Action, period = periodOf(cursor)): Blocker[] {
+export function whyNot(cursor: RunCursor, action: Action, activity = activityOf(cursor)): BlockingStep[] {
   const peer = cursor.subject.nodes.at(1);
   // Winning an election sends heartbeats too, but a leader doesn't wait for that.
   const wins = cursor
     .on()
     .atEnd.back("state", ({ isLeader }) => isLeader)
     .final(changes("role"));
-  const blocker = blockerOf(period, callChain(period, cursor.probesOf(action), wins?.probe), peer);
-  if (blocker?.kind !== "condition") return blocker === undefined ? [] : [blocker];
-  return [stuckFlag(period, blocker, peer) ?? renewal(cursor, period, blocker) ?? [], blocker].flat();
+  const blocking = blockingStepOf(activity, callChain(activity, cursor.probesOf(action), wins?.probe), peer);
+  if (blocking?.kind !== "condition") return blocking === undefined ? [] : [blocking];
+  return [stuckFlag(activity, blocking, peer) ?? renewal(cursor, activity, blocking) ?? [], blocking].flat();
 }
 
 /** If a flag decided a condition, returns what kept it from being reset. */
-function stuckFlag(period: Period, blocker: Blocker, peer: NodeId | undefined): Blocker | undefined {
-  const { run, outline } = period;
-  const flag = readsOf(run, blocker).at(-1);
+function stuckFlag(activity: NodeActivity, blocking: BlockingStep, peer: NodeId | undefined): BlockingStep | undefined {
+  const { run, structure } = activity;
+  const flag = readsOf(run, blocking).at(-1);
   const set = flag?.result === "true" || flag?.result === "false" ? writerOf(run, flag) : undefined;
   if (set === undefined) return undefined;
-  const resets = outline.writersOf(changedField(set.probe)).filter((probe) => probe !== set.probe);
+  const resets = structure.writersOf(changedField(set.probe)).filter((probe) => probe !== set.probe);
   // The flag may have been set long before it mattered, and the check of the flag itself isn't the answer.
-  const others = distinctTurns(period.lifeTurns, peer).flatMap((turn) => conditionBefore(run, resets, [turn]) ?? []);
-  const cause = others.find(({ probe }) => probe !== blocker.probe) ?? waitBefore(period, resets, period.openWaits());
-  const said = `${flag!.probe.text} was ${flag!.result} at ${placeOf(blocker.probe)}.`;
+  const others = distinctTurns(activity.lifeTurns, peer).flatMap((turn) => conditionBefore(run, resets, [turn]) ?? []);
+  const cause =
+    others.find(({ probe }) => probe !== blocking.probe) ?? waitBefore(activity, resets, activity.openWaits());
+  const said = `${flag!.probe.text} was ${flag!.result} at ${placeOf(blocking.probe)}.`;
   return cause && { ...cause, says: `${said} ${cause.says}` };
 }
 
@@ -66,16 +70,16 @@ function ownFieldsBehind({ run, names }: RunCursor, steps: readonly Step[]): str
 }
 
 /** If messages keep changing a field that a condition depends on, returns the call that last did so. */
-function renewal(cursor: RunCursor, period: Period, blocker: Blocker): Blocker | undefined {
-  const { run } = period;
+function renewal(cursor: RunCursor, activity: NodeActivity, blocking: BlockingStep): BlockingStep | undefined {
+  const { run } = activity;
   const isRenewal = ({ turn, probe }: Step): boolean => !run.isRoutine(probe) && messageOf(cursor, turn) !== undefined;
-  const writes = ownFieldsBehind(cursor, [blocker]).map((field) =>
-    run.lastBefore(blocker, run.outline.writersOf(field), isRenewal),
+  const writes = ownFieldsBehind(cursor, [blocking]).map((field) =>
+    run.lastBefore(blocking, run.structure.writersOf(field), isRenewal),
   );
-  const write = writes.find((each) => each !== undefined && each.turn.n > period.from && each.turn !== blocker.turn);
+  const write = writes.find((each) => each !== undefined && each.turn.n > activity.from && each.turn !== blocking.turn);
   if (write === undefined) return undefined;
-  const ago = Math.round((blocker.turn.atUs - write.turn.atUs) / 1_000);
-  const says = `Its ${changedField(write.probe)} was set ${ago} ms before ${placeOf(blocker.probe)} last checked it, by ${messageOf(cursor, write.turn)}.`;
+  const ago = Math.round((blocking.turn.atUs - write.turn.atUs) / 1_000);
+  const says = `Its ${changedField(write.probe)} was set ${ago} ms before ${placeOf(blocking.probe)} last checked it, by ${messageOf(cursor, write.turn)}.`;
   return { ...cursor.deciderOf(write)!, kind: "condition", says };
 }
 
@@ -107,7 +111,7 @@ export function timerResets(cursor: RunCursor): Action {
 
 /** Returns the first wait that began in the turn of the cursor's second event, and is still open at its first. */
 export function waitOfRequest(cursor: RunCursor): AnnotatedStep | undefined {
-  const period = periodOf(cursor);
-  const wait = period.openWaits().find(({ turn }) => turn === cursor.earlier.turn);
-  return wait && blockerAt(period, wait);
+  const activity = activityOf(cursor);
+  const wait = activity.openWaits().find(({ turn }) => turn === cursor.earlier.turn);
+  return wait && blockingStepAt(activity, wait);
 }

@@ -11,12 +11,12 @@ import type { StatePart } from "./vocabulary";
 
 /** Returns the middle one of the writes with which a function takes over what a decoder has read. */
 export function restoredBy(cursor: RunCursor, decoder: Step | undefined): Step | undefined {
-  const { outline } = cursor.run;
+  const { structure } = cursor.run;
   const later = cursor
     .to(decoder)
     .steps(CHANGES)
     .filter(({ position }) => position > decoder!.position);
-  const own = later.filter(({ probe }) => outline.hostOf(probe) === outline.hostOf(later[0].probe));
+  const own = later.filter(({ probe }) => structure.hostOf(probe) === structure.hostOf(later[0].probe));
   return own.at(own.length >> 1) ?? decoder;
 }
 

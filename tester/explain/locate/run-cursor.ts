@@ -118,7 +118,7 @@ export class RunCursor {
   }
 
   probesOf(action: Action): Probe[] {
-    return this.run.outline.find(...action.map((filter) => (probe: Probe) => filter(probe, this.names)));
+    return this.run.structure.find(...action.map((filter) => (probe: Probe) => filter(probe, this.names)));
   }
 
   /** Returns the steps of the event's turn that take an action. Routine code counts only if nothing else does. */

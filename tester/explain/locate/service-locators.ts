@@ -7,13 +7,13 @@ import type { LoggedTurn } from "../replay/logged-turns";
 import { changedField, pathOf } from "../replay/names";
 import type { Step } from "../replay/probed";
 import type { Recording } from "../replay/recording";
-import { blockerOf, callChain, distinctTurns } from "../stuck/blocker";
+import { blockingStepOf, callChain, distinctTurns } from "../stuck/blocking-step";
 import { conditionBefore } from "../stuck/conditions";
 import { timerOf } from "../stuck/timers";
-import { blockerAt } from "../stuck/waits";
+import { blockingStepAt } from "../stuck/waits";
 import { ANYTHING, APPENDS, calls, changes, CHANGES, TESTS, type Action } from "./actions";
 import type { RankedSteps, RunCursor, Locator } from "./run-cursor";
-import { periodFrom, periodOf, waitOfRequest, whyNot, whyNotHere } from "./questions";
+import { activityFrom, activityOf, waitOfRequest, whyNot, whyNotHere } from "./questions";
 import { restoredBy } from "./raft-locators";
 
 function has(turn: LoggedTurn | undefined, ...kinds: TraceEvent["kind"][]): boolean {
@@ -88,10 +88,10 @@ const snapshots: Locator = (cursor) => {
 
 /** A reply comes from the code that wakes a request, unless the request's handler decides after it is woken. */
 function replies(cursor: RunCursor): RankedSteps {
-  const { outline } = cursor.run;
+  const { structure } = cursor.run;
   const start = cursor.last(inService(cursor, calls("start")));
   const isInHandler = ({ probe }: Step): boolean =>
-    outline.around(probe).at(-1) === outline.around(start?.probe ?? {}).at(-1);
+    structure.around(probe).at(-1) === structure.around(start?.probe ?? {}).at(-1);
   return [cursor.steps(ANYTHING).findLast(isInHandler), cursor.final(inService(cursor, ANYTHING)), start];
 }
 
@@ -170,11 +170,12 @@ function locateMissedWakeUp(applied: RunCursor): RankedSteps {
   const own = applied.probesOf(inService(applied, [() => true]));
   const missed = wakingPath(run).filter((branch) => !run.lines.branchesOf(turn).includes(branch));
   const target = missed
-    .flatMap((branch) => own.find((probe) => run.outline.around(probe)[0] === branch) ?? [])
+    .flatMap((branch) => own.find((probe) => run.structure.around(probe)[0] === branch) ?? [])
     .slice(0, 1);
-  const later = periodFrom(applied, turn.n);
-  const blocker = applied.fitting(conditionBefore(run, target, [turn])) ?? blockerOf(later, callChain(later, target));
-  return [blocker, applied.final(inService(applied, TESTS))];
+  const later = activityFrom(applied, turn.n);
+  const blocking =
+    applied.fitting(conditionBefore(run, target, [turn])) ?? blockingStepOf(later, callChain(later, target));
+  return [blocking, applied.final(inService(applied, TESTS))];
 }
 
 /** The cursor's events are the request's end, its arrival, and the apply of its entry if there was one. */
@@ -186,11 +187,14 @@ const locateMissingReply: Locator = (cursor) => [
 ];
 
 function silentClerk(cursor: RunCursor): RankedSteps {
-  const period = periodOf(cursor);
-  const waits = period.openWaits();
+  const activity = activityOf(cursor);
+  const waits = activity.openWaits();
   // A caller's wait begins after that of the function it calls, or in an earlier turn.
   const wait = waits.find(({ turn }) => turn === waits.at(-1)!.turn);
-  return [...(wait === undefined ? whyNot(cursor, calls("send")) : [blockerAt(period, wait)]), ...retries(cursor)];
+  return [
+    ...(wait === undefined ? whyNot(cursor, calls("send")) : [blockingStepAt(activity, wait)]),
+    ...retries(cursor),
+  ];
 }
 
 /** A leader that sends only when a timer fires either set that timer for the command, or wasn't prompted to send. */

@@ -48,8 +48,8 @@ function lastLines(branches: readonly Branch[]): number[] {
 /**
  * Finds the innermost named function around a line. Returns undefined if the file may not be quoted.
  */
-function placeAt({ code: { branches = [] }, outline }: Recording, file: string, line: number): SiteLine | undefined {
-  const source = outline.texts.get(file);
+function placeAt({ code: { branches = [] }, structure }: Recording, file: string, line: number): SiteLine | undefined {
+  const source = structure.texts.get(file);
   if (source === undefined) return undefined;
   const lasts = lastLines(branches);
   const around = branches
@@ -95,8 +95,8 @@ function noteOf(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" | "
   const earlier = run.lines
     .stepsOf(annotated.turn)
     .findLast((step) => step.probe === own?.probe && step.position < own.position);
-  const isLoop = /^\s*(while|for)\b/.test(run.outline.textAt(annotated.probe));
-  const note = isDecided ? conditionNote({ text: run.outline.textAt(annotated.probe), outcome }) : undefined;
+  const isLoop = /^\s*(while|for)\b/.test(run.structure.textAt(annotated.probe));
+  const note = isDecided ? conditionNote({ text: run.structure.textAt(annotated.probe), outcome }) : undefined;
   if (note === undefined) return { note: "this line ran" };
   const hasEnded = isLoop && outcome === "false" && earlier?.result === "true";
   return { note: hasEnded ? "the loop ran, and ended here" : note, isOfCondition: true };

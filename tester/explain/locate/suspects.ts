@@ -52,8 +52,8 @@ function linksOf(run: Recording, step: Step): Link[] {
 }
 
 /** Returns how likely a step is to be the mistake behind event `n`, before anything points to it. */
-function priorOf({ outline, spectrum }: Recording, { probe }: Step, n: number): number {
-  const around = outline.around(probe);
+function priorOf({ structure, spectrum }: Recording, { probe }: Step, n: number): number {
+  const around = structure.around(probe);
   const novelty = 1 + NOVELTY / (1 + spectrum.ageOf(around.at(0), n) / NOVELTY_PATHS);
   return spectrum.rarityOf(around.at(-1)) * novelty * (changedField(probe) === undefined ? 1 : CHANGE_WEIGHT);
 }

@@ -71,7 +71,7 @@ export class Vocabulary {
           !this.sets(step, "term", "commit"),
       ),
     log: () => {
-      const sent = [...this.namesOf("entries")].filter((name) => this.run.outline.writersOf(name).length > 0);
+      const sent = [...this.namesOf("entries")].filter((name) => this.run.structure.writersOf(name).length > 0);
       return sent.length > 0 ? sent : this.fieldSetBy("start", ({ result }) => result === "");
     },
     base: () =>
@@ -119,7 +119,7 @@ export class Vocabulary {
     if (!this.known.has(part)) {
       const fieldOf = part in STATE_NAMES ? changedField : builtField;
       const pattern = { ...STATE_NAMES, ...MESSAGE_NAMES }[part];
-      const usual = this.run.outline.probes
+      const usual = this.run.structure.probes
         .flatMap((probe) => fieldOf(probe) ?? [])
         .filter((name) => pattern.test(name));
       // One part is learned from another, so this one needs an answer before the learning begins.
@@ -139,13 +139,13 @@ export class Vocabulary {
       builtField(each)?.toLowerCase() === "term" &&
       each.within === probe.within &&
       Math.abs(each.line - probe.line) <= LINES_APART;
-    return builtField(probe)?.toLowerCase() === "command" && !this.run.outline.probes.some(isTerm);
+    return builtField(probe)?.toLowerCase() === "command" && !this.run.structure.probes.some(isTerm);
   };
 
   /** Returns the fields that `getState` reads in the turns that change its result, among the reads that fit. */
   private reported(fits: (read: Step, event: EventOf<"state">) => boolean): string[] {
     const { run } = this;
-    const isReport = ({ probe }: Step): boolean => run.outline.hostOf(probe)?.name?.toLowerCase() === "getstate";
+    const isReport = ({ probe }: Step): boolean => run.structure.hostOf(probe)?.name?.toLowerCase() === "getstate";
     const reads = this.sample("state").map(([event, steps]) =>
       steps
         .filter(isReport)

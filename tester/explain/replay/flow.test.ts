@@ -47,7 +47,7 @@ beforeAll(async () => {
 });
 
 const step = (kind: string, text: string) => steps.find(({ probe }) => probe.kind === kind && probe.text === text)!;
-const lineOf = (found: Step | undefined) => found && run.outline.textAt(found.probe).trim();
+const lineOf = (found: Step | undefined) => found && run.structure.textAt(found.probe).trim();
 
 test.each([
   ["an element to the write of its value", "this.marks[0]", "this.marks[0] = 4;"],

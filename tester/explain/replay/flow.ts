@@ -16,17 +16,17 @@ function inTurnOf({ turn }: Step, other: Step | undefined): Step | undefined {
 
 /** Returns the call of the function in which a step ran, if that call was in the same turn. */
 export function callerOf(run: Recording, step: Step | undefined): Step | undefined {
-  const host = step && run.outline.hostOf(step.probe);
-  return host?.name === undefined ? undefined : inTurnOf(step!, run.lastBefore(step!, run.outline.callersOf(host)));
+  const host = step && run.structure.hostOf(step.probe);
+  return host?.name === undefined ? undefined : inTurnOf(step!, run.lastBefore(step!, run.structure.callersOf(host)));
 }
 
 /** Returns the conditions in a step's own function that let it run, the nearest first. */
 function guardsOf(run: Recording, step: Step): Step[] {
-  const { outline } = run;
-  const own = outline.around(step.probe);
-  const outer = own.at(-1)?.name === undefined ? outline.around(own.at(-1) ?? {}) : [];
+  const { structure } = run;
+  const own = structure.around(step.probe);
+  const outer = own.at(-1)?.name === undefined ? structure.around(own.at(-1) ?? {}) : [];
   return [...own, ...outer].flatMap((branch) => {
-    const test = run.lastBefore(step, outline.testsOf(branch));
+    const test = run.lastBefore(step, structure.testsOf(branch));
     if (test === undefined || branch.test === undefined) return test ?? [];
     // In a long loop, the last report may be of an earlier pass, so its values would mislead.
     const passes = run.lines.stepsOf(test.turn).filter(({ probe }) => probe === test.probe);
@@ -43,7 +43,7 @@ export function conditionsOf(run: Recording, step: Step | undefined): Step[] {
 /** A helper that several places call doesn't decide whether it should run. Returns the call that decided. */
 export function deciderOf(run: Recording, step: Step | undefined): Step | undefined {
   const caller = callerOf(run, step);
-  const isHelper = caller !== undefined && run.outline.callersOf(run.outline.hostOf(step!.probe)!).length > 1;
+  const isHelper = caller !== undefined && run.structure.callersOf(run.structure.hostOf(step!.probe)!).length > 1;
   return isHelper && guardsOf(run, step!).length <= 1 ? deciderOf(run, caller) : step;
 }
 
@@ -54,19 +54,19 @@ export function readsOf(run: Recording, step: Step): Step[] {
 
 /** Returns the step that produced a value that was read: the end of a function, a write, or a call that passed it. */
 export function sourceOf(run: Recording, read: Step): Step | undefined {
-  const { outline } = run;
+  const { structure } = run;
   const path = pathOf(read.probe);
-  const host = outline.hostOf(read.probe);
+  const host = structure.hostOf(read.probe);
   const previous: Step | undefined = run.lines.stepsOf(read.turn)[read.position - 1];
-  const callee = previous && outline.hostOf(previous.probe);
+  const callee = previous && structure.hostOf(previous.probe);
   if (callee !== host && callee?.name === path.at(-1)) return previous;
   const setsVariable = (probe: Probe): boolean =>
-    probe.kind !== "field" && targetOf(probe).length === 1 && [host, undefined].includes(outline.hostOf(probe));
-  const isParameter = host !== undefined && outline.textAt(host).split(/\W+/).includes(path[0]);
+    probe.kind !== "field" && targetOf(probe).length === 1 && [host, undefined].includes(structure.hostOf(probe));
+  const isParameter = host !== undefined && structure.textAt(host).split(/\W+/).includes(path[0]);
   return (
     writerOf(run, read) ??
-    run.lastBefore(read, outline.findProbes(path[0], setsVariable)) ??
-    (isParameter ? callerOf(run, read) : run.lastBefore(read, outline.writersOf(path[0])))
+    run.lastBefore(read, structure.findProbes(path[0], setsVariable)) ??
+    (isParameter ? callerOf(run, read) : run.lastBefore(read, structure.writersOf(path[0])))
   );
 }
 
@@ -74,8 +74,9 @@ export function sourceOf(run: Recording, read: Step): Step | undefined {
 export function writerOf(run: Recording, read: Step): Step | undefined {
   const path = pathOf(read.probe);
   for (const name of path.slice(1).reverse()) {
-    const assigned = isMessage(path[0]) ? [] : run.outline.writersOf(name);
-    const writes = assigned.length > 0 ? assigned : run.outline.findProbes(name, (probe) => builtField(probe) === name);
+    const assigned = isMessage(path[0]) ? [] : run.structure.writersOf(name);
+    const writes =
+      assigned.length > 0 ? assigned : run.structure.findProbes(name, (probe) => builtField(probe) === name);
     // An element of an array, or a field of one of many objects, is recognized by its value.
     const agrees = ({ result }: Step): boolean => name !== path.at(-1) || result === "" || result === read.result;
     const writer = run.lastBefore(read, writes, agrees);
@@ -95,9 +96,9 @@ export function inputsOf(run: Recording, step: Step): Step[] {
 }
 
 /** Returns the fields of a server's state that some reads name, in order. */
-export function fieldsIn({ outline }: Recording, reads: readonly Step[]): string[] {
+export function fieldsIn({ structure }: Recording, reads: readonly Step[]): string[] {
   const paths = reads.map(({ probe }) => pathOf(probe)).filter(([root]) => !isMessage(root));
-  return [...new Set(paths.flatMap((path) => path.findLast((name) => outline.writersOf(name).length > 0) ?? []))];
+  return [...new Set(paths.flatMap((path) => path.findLast((name) => structure.writersOf(name).length > 0) ?? []))];
 }
 
 /** Returns the fields of a server's state from which the values of some steps were computed. */
@@ -121,13 +122,13 @@ function validatorOf(run: Recording, step: Step): Step | undefined {
 /** Returns a step, the check that let its values in, and the two rarest writes elsewhere that it depends on. */
 export function withCauses(run: Recording, step: Step | undefined): (Step | undefined)[] {
   if (step === undefined) return [];
-  const { outline } = run;
+  const { structure } = run;
   const isElsewhere = ({ probe, turn }: Step): boolean =>
     probe.kind === "write" &&
     turn.previous !== undefined &&
-    (turn !== step.turn || outline.hostOf(probe) !== outline.hostOf(step.probe));
+    (turn !== step.turn || structure.hostOf(probe) !== structure.hostOf(step.probe));
   const causes = fieldsBehind(run, [step, ...guardsOf(run, step).slice(0, 1)])
-    .flatMap((field) => run.lastBefore(step, outline.writersOf(field), isElsewhere) ?? [])
+    .flatMap((field) => run.lastBefore(step, structure.writersOf(field), isElsewhere) ?? [])
     .sort((a, b) => run.rarityOf(b) - run.rarityOf(a) || b.turn.n - a.turn.n)
     .slice(0, 2);
   const checks = [step, ...causes].flatMap((each) => validatorOf(run, each) ?? []);
@@ -151,7 +152,7 @@ export function useOf(run: Recording, read: Step): Step {
   const calls = run.lines.executionOf(read).filter(({ probe }) => probe.kind === "call");
   const names = calls.map(({ probe }) => pathOf(probe).at(-1));
   const isUse = ({ probe, result }: Step): boolean =>
-    result === read.result && pathOf(probe).length === 1 && names.includes(run.outline.hostOf(probe)?.name ?? "");
+    result === read.result && pathOf(probe).length === 1 && names.includes(run.structure.hostOf(probe)?.name ?? "");
   return (
     run.lines
       .stepsOf(read.turn)

@@ -5,7 +5,7 @@ import type { Branch, Code } from "../../engine/realm/program";
 import { placeIn, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { loggedTurns, type LoggedTurn } from "./logged-turns";
-import { Outline } from "./outline";
+import { ProgramStructure } from "./program-structure";
 import { executionsOf, reportsIn, valuesIn, type ProbedValue, type Step } from "./probed";
 import { isSameFunction, type ListedLine } from "./ran-line";
 
@@ -40,7 +40,7 @@ interface Tested {
 }
 
 export class RunLines {
-  readonly outline: Outline;
+  readonly structure: ProgramStructure;
   private readonly turns: ReadonlyMap<number, LoggedTurn>;
   private readonly branches: readonly Branch[];
   /** The number of turns in which each branch ran. */
@@ -55,7 +55,7 @@ export class RunLines {
 
   constructor(events: readonly TraceEvent[], states: readonly Inspected[], code: Code) {
     const { branches = [] } = code;
-    this.outline = new Outline(code);
+    this.structure = new ProgramStructure(code);
     this.turns = loggedTurns(events, states);
     this.branches = branches;
     this.statements = new Set(branches.flatMap(({ file, lines }) => lines.map((line) => `${file}:${line}`)));
@@ -100,7 +100,7 @@ export class RunLines {
     if (!this.steps.has(turn))
       this.steps.set(
         turn,
-        reportsIn(turn.probed, this.outline.probes).map(({ probe, result }, position) => ({
+        reportsIn(turn.probed, this.structure.probes).map(({ probe, result }, position) => ({
           probe,
           result,
           turn,
@@ -134,7 +134,7 @@ export class RunLines {
    * Returns the values that a line read in a turn: by default, the last time that it ran, or the time that it threw.
    */
   valuesOf(turn: LoggedTurn, place: SourceLine, execution = this.lastExecution(turn, place)): ProbedValue[] {
-    const source = this.outline.texts.get(place.file)?.slice(place.line - 1, this.lastLineOf(place)) ?? [];
+    const source = this.structure.texts.get(place.file)?.slice(place.line - 1, this.lastLineOf(place)) ?? [];
     return valuesIn(execution ?? [], source.join("\n"), turn.atUs);
   }
 
@@ -154,7 +154,7 @@ export class RunLines {
 
   /** Returns the last of the further indented lines that continue a line. */
   private lastLineOf({ file, line }: SourceLine): number {
-    const source = this.outline.texts.get(file) ?? [];
+    const source = this.structure.texts.get(file) ?? [];
     const indentOf = (number: number): number => source[number - 1]?.search(/\S/) ?? -1;
     const continues = (next: number): boolean =>
       !this.statements.has(`${file}:${next}`) && indentOf(next) > indentOf(line);
@@ -165,7 +165,7 @@ export class RunLines {
 
   /** Returns the branches listed in `ran`, except those in files that must not be quoted. */
   private quotableIn(ran: string): Branch[] {
-    return this.branchesOf({ ran }).filter(({ file }) => this.outline.texts.has(file));
+    return this.branchesOf({ ran }).filter(({ file }) => this.structure.texts.has(file));
   }
 
   /** Returns the number of turns in which a branch ran. */
@@ -175,13 +175,13 @@ export class RunLines {
 
   private listLines(path: readonly Branch[]): RanLine[] {
     const ran = new Set(path);
-    const active = new Set(path.map((branch) => this.outline.functionOf(branch)));
+    const active = new Set(path.map((branch) => this.structure.functionOf(branch)));
     const lines = new Map<string, RanLine>();
     const tested = new Map<RanLine, Tested>();
     const add = (branch: Branch, line: number, within: Branch): void => {
       const { file } = branch;
       const place = `${file}:${line}`;
-      const text = this.outline.textAt({ file, line });
+      const text = this.structure.textAt({ file, line });
       if (lines.has(place) || BARE.test(text)) return;
       const isHead = line === within.line && within.lines.length > 0 && /[{(]\s*$/.test(text);
       const part = isHead ? "head" : this.statements.has(place) ? undefined : "continuation";
@@ -217,8 +217,8 @@ export class RunLines {
    * Returns the function to list a branch under. A callback is listed under its enclosing function, if that also ran.
    */
   private listedUnder(branch: Branch, active: ReadonlySet<Branch>): Branch {
-    const own = this.outline.functionOf(branch);
-    const outer = own.name === undefined ? this.outline.around(own).at(-1) : undefined;
+    const own = this.structure.functionOf(branch);
+    const outer = own.name === undefined ? this.structure.around(own).at(-1) : undefined;
     return outer !== undefined && active.has(outer) ? this.listedUnder(outer, active) : own;
   }
 }

@@ -5,7 +5,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import { RunLines, type SourceLine } from "./lines-that-ran";
 import type { LoggedTurn } from "./logged-turns";
 import { pathOf } from "./names";
-import type { Outline } from "./outline";
+import type { ProgramStructure } from "./program-structure";
 import type { Step } from "./probed";
 import { Spectrum } from "./spectrum";
 
@@ -25,7 +25,7 @@ const ROUTINE_SHARE = 0.6;
 
 export class Recording {
   readonly lines: RunLines;
-  readonly outline: Outline;
+  readonly structure: ProgramStructure;
   readonly spectrum: Spectrum;
   private requests: ReadonlyMap<number, EventOf<"send">> | undefined;
 
@@ -35,7 +35,7 @@ export class Recording {
     readonly code: Code,
   ) {
     this.lines = new RunLines(events, states, code);
-    this.outline = this.lines.outline;
+    this.structure = this.lines.structure;
     this.spectrum = new Spectrum(this.lines, states);
   }
 
@@ -44,19 +44,19 @@ export class Recording {
    * tests a flag that never changes, such as whether the server was killed.
    */
   isRoutine(probe: Probe): boolean {
-    const { outline, lines } = this;
+    const { structure, lines } = this;
     const isFlag = probe.kind === "test" && pathOf(probe).length > 1 && /^!?[\w.#]+(\(\))?$/.test(probe.text);
-    const isConstant = isFlag && outline.selectedBy(probe).some((branch) => lines.countOf(branch) === 0);
-    return isConstant || this.spectrum.shareOf(outline.around(probe).at(-1)) > ROUTINE_SHARE;
+    const isConstant = isFlag && structure.selectedBy(probe).some((branch) => lines.countOf(branch) === 0);
+    return isConstant || this.spectrum.shareOf(structure.around(probe).at(-1)) > ROUTINE_SHARE;
   }
 
   /** Returns how specific a step is to its turn. For a condition, that depends on its outcome. */
   rarityOf({ probe, result }: Step): number {
     const taken =
       probe.kind === "test"
-        ? this.outline.selectedBy(probe).find(({ test }) => `${test!.isTrue}` === result)
+        ? this.structure.selectedBy(probe).find(({ test }) => `${test!.isTrue}` === result)
         : undefined;
-    return this.spectrum.rarityOf(taken ?? this.outline.around(probe).at(0));
+    return this.spectrum.rarityOf(taken ?? this.structure.around(probe).at(0));
   }
 
   /** Returns the last recorded event on the node, of the kind and from the peer of event `n`. That is usually `n`. */
@@ -101,7 +101,7 @@ export class Recording {
   lastBefore({ turn, position }: Moment, probes: readonly Probe[], fits?: (step: Step) => boolean): Step | undefined {
     if (probes.length === 0) return undefined;
     // Most turns have none of these probes, and aren't worth parsing.
-    const mention = new RegExp(`^(?:${probes.map((probe) => this.outline.numberOf(probe)).join("|")}) `, "m");
+    const mention = new RegExp(`^(?:${probes.map((probe) => this.structure.numberOf(probe)).join("|")}) `, "m");
     for (let each: LoggedTurn | undefined = turn; each !== undefined; each = each.previous) {
       const steps = mention.test(each.probed) ? this.lines.stepsOf(each) : [];
       const earlier = each === turn ? steps.slice(0, Math.max(0, position)) : steps;
@@ -114,7 +114,7 @@ export class Recording {
   /** Makes up a step at a line that may have none, such as a `return`. */
   stepAtLine(turn: LoggedTurn, { file, line }: SourceLine, note?: string): AnnotatedStep {
     const step = this.lines.lastExecution(turn, { file, line })?.findLast(({ probe }) => probe.line === line);
-    const { within } = this.outline.probes.find((probe) => probe.file === file && probe.line === line) ?? {};
+    const { within } = this.structure.probes.find((probe) => probe.file === file && probe.line === line) ?? {};
     return { probe: { kind: "call", file, line, within, text: "" }, result: "", turn, position: -1, ...step, note };
   }
 }

@@ -3,10 +3,10 @@ import type { Branch, Probe } from "../../engine/realm/program";
 import { readsOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { pathOf } from "../replay/names";
-import type { Outline } from "../replay/outline";
+import type { ProgramStructure } from "../replay/program-structure";
 import type { Step } from "../replay/probed";
 import { placeOf, type Recording } from "../replay/recording";
-import type { Blocker } from "./waits";
+import type { BlockingStep } from "./waits";
 
 /** A condition on the way to a target, and the result that leads away from it. */
 interface Fork {
@@ -16,22 +16,22 @@ interface Fork {
   endsLoop?: boolean;
 }
 
-function leaves(outline: Outline, { file, lines }: Branch, how: RegExp): boolean {
-  return lines.some((line) => how.test(outline.textAt({ file, line })));
+function leaves(structure: ProgramStructure, { file, lines }: Branch, how: RegExp): boolean {
+  return lines.some((line) => how.test(structure.textAt({ file, line })));
 }
 
 /** Returns the decisions that can keep `branch` from running, once the branch around it runs. */
-function forksAt(outline: Outline, branch: Branch): Fork[] {
-  const own = outline.branchesIn(outline.functionOf(branch));
-  const isLoop = outline.isLoop(branch);
+function forksAt(structure: ProgramStructure, branch: Branch): Fork[] {
+  const own = structure.branchesIn(structure.functionOf(branch));
+  const isLoop = structure.isLoop(branch);
   const isExit = (each: Branch): boolean => {
     if (branch.kind === "rest")
       return (
         each.decidedAt >= branch.decidedAt &&
         own.indexOf(each) < own.indexOf(branch) &&
-        leaves(outline, each, /\b(return|continue)\b/)
+        leaves(structure, each, /\b(return|continue)\b/)
       );
-    return isLoop && outline.around(each).includes(branch) && leaves(outline, each, /\b(return|break)\b/);
+    return isLoop && structure.around(each).includes(branch) && leaves(structure, each, /\b(return|break)\b/);
   };
   const exits = own.filter((each) => each.kind === "block" && isExit(each));
   return [
@@ -46,12 +46,17 @@ function skipsItself(run: Recording, test: Step): boolean {
   return reads.length === 2 && reads.some(({ probe }) => /^(me|self|id)$/.test(pathOf(probe).at(-1) ?? ""));
 }
 
-function blockerIn(run: Recording, turn: LoggedTurn, { branch, result }: Fork, target: Probe): Blocker | undefined {
+function blockingStepIn(
+  run: Recording,
+  turn: LoggedTurn,
+  { branch, result }: Fork,
+  target: Probe,
+): BlockingStep | undefined {
   const when = `At ${run.timeOf(turn)}, ${run.nameOf(turn.server)}`;
   const hasRun = run.lines.branchesOf(turn).includes(branch);
   const steps = run.lines.stepsOf(turn);
-  const tests = run.outline.testsOf(branch);
-  const isReached = run.lines.branchesOf(turn).includes(run.outline.around(target)[0]);
+  const tests = run.structure.testsOf(branch);
+  const isReached = run.lines.branchesOf(turn).includes(run.structure.around(target)[0]);
   if (branch.test === undefined) {
     const exit = { file: branch.file, line: branch.lines.at(-1) ?? branch.line };
     const says = `${when} didn't reach ${placeOf(target)}, because it left at ${placeOf(exit)}.`;
@@ -59,7 +64,7 @@ function blockerIn(run: Recording, turn: LoggedTurn, { branch, result }: Fork, t
   }
   const test = steps.findLast(({ probe, result: got }) => tests.includes(probe) && got === `${result}`);
   // A loop that has made a pass ends in the ordinary way.
-  if (test === undefined || skipsItself(run, test) || (hasRun && run.outline.isLoop(branch))) return undefined;
+  if (test === undefined || skipsItself(run, test) || (hasRun && run.structure.isLoop(branch))) return undefined;
   const says =
     target.line === test.probe.line || isReached
       ? `${when} found the condition at ${placeOf(test.probe)} ${result}.`
@@ -77,17 +82,17 @@ export function conditionBefore(
   targets: readonly Probe[],
   turns: readonly LoggedTurn[],
   isOfLoops = false,
-): Blocker | undefined {
-  const { outline } = run;
+): BlockingStep | undefined {
+  const { structure } = run;
   const forks = targets
     .flatMap((target) =>
-      outline.around(target).flatMap((each) => forksAt(outline, each).map((fork) => ({ target, fork }))),
+      structure.around(target).flatMap((each) => forksAt(structure, each).map((fork) => ({ target, fork }))),
     )
     .filter(({ fork }) => !isOfLoops || fork.endsLoop);
   for (const turn of turns)
     for (const { target, fork } of forks) {
-      const blocker = blockerIn(run, turn, fork, target);
-      if (blocker !== undefined) return blocker;
+      const blocking = blockingStepIn(run, turn, fork, target);
+      if (blocking !== undefined) return blocking;
     }
   return undefined;
 }

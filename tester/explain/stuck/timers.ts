@@ -2,52 +2,52 @@
 import type { Probe } from "../../engine/realm/program";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { pathOf } from "../replay/names";
-import type { Outline } from "../replay/outline";
+import type { ProgramStructure } from "../replay/program-structure";
 import { placeOf, type Recording } from "../replay/recording";
-import { Period } from "./period";
-import { blockerAt, endsTimer, type Blocker } from "./waits";
+import { NodeActivity } from "./node-activity";
+import { blockingStepAt, endsTimer, type BlockingStep } from "./waits";
 
 export function setsTimer(probe: Probe): boolean {
   return probe.kind === "call" && /^(setTimeout|setInterval|AfterFunc)$/.test(pathOf(probe).at(-1) ?? "");
 }
 
 /** Returns the calls that make one of these places a timer's callback. */
-export function timerSetters(outline: Outline, places: readonly Probe[]): Probe[] {
+export function timerSetters(structure: ProgramStructure, places: readonly Probe[]): Probe[] {
   const isAt = (setter: Probe, { file, line }: Probe): boolean =>
     file === setter.file &&
-    (line === setter.line || (line === setter.line + 1 && outline.textAt(setter).endsWith("(")));
-  return outline.find((probe) => setsTimer(probe) && places.some((place) => isAt(probe, place)));
+    (line === setter.line || (line === setter.line + 1 && structure.textAt(setter).endsWith("(")));
+  return structure.find((probe) => setsTimer(probe) && places.some((place) => isAt(probe, place)));
 }
 
 /** Describes the last timer that one of the calls set, unless it keeps firing. */
-export function timerAt(period: Period, setters: readonly Probe[]): Blocker | undefined {
-  const set = period.lastStepAt(setters);
+export function timerAt(activity: NodeActivity, setters: readonly Probe[]): BlockingStep | undefined {
+  const set = activity.lastStepAt(setters);
   if (set === undefined) return undefined;
   const place = placeOf(set.probe);
-  const time = period.run.timeOf(set.turn);
+  const time = activity.run.timeOf(set.turn);
   const timers = set.turn.effects.filter((event) => event.kind === "arm");
-  const isPending = timers.length === 1 && !period.life.some((each) => endsTimer(each, timers[0].timer));
-  const isIdle = period.turns.every(({ trigger, n }) => trigger?.kind !== "fire" || n <= period.from);
-  const isOld = set.turn.n <= period.from;
+  const isPending = timers.length === 1 && !activity.life.some((each) => endsTimer(each, timers[0].timer));
+  const isIdle = activity.turns.every(({ trigger, n }) => trigger?.kind !== "fire" || n <= activity.from);
+  const isOld = set.turn.n <= activity.from;
   if (isPending && (isIdle || isOld)) {
-    const says = `${period.name} waits for the ${Math.round(timers[0].delayUs / 1_000)} ms timer that ${place} set at ${time}.`;
+    const says = `${activity.name} waits for the ${Math.round(timers[0].delayUs / 1_000)} ms timer that ${place} set at ${time}.`;
     return { ...set, kind: "timer", says };
   }
   if (!(set.probe.text === "setInterval" ? isIdle : isOld)) return undefined;
-  return { ...set, kind: "lapse", says: `${period.name} has set no timer at ${place} since ${time}.` };
+  return { ...set, kind: "lapse", says: `${activity.name} has set no timer at ${place} since ${time}.` };
 }
 
 /** Returns the wait that a timer's turn ended, or else the call that set the timer. */
-export function timerOf(run: Recording, turn: LoggedTurn | undefined): Blocker | undefined {
+export function timerOf(run: Recording, turn: LoggedTurn | undefined): BlockingStep | undefined {
   if (turn?.trigger?.kind !== "fire") return undefined;
-  const { outline, lines } = run;
-  const before = new Period(run, turn.server, 0, turn.n - 1);
+  const { structure, lines } = run;
+  const before = new NodeActivity(run, turn.server, 0, turn.n - 1);
   // A helper's wait ends first, and then that of its caller, which knows why it waits.
   const steps = lines.stepsOf(turn);
   const firstOther = steps.findIndex(({ probe, result }) => probe.kind !== "wait" || result.startsWith("+"));
   const ended = steps.slice(0, firstOther === -1 ? undefined : firstOther).at(-1);
   const wait = ended && before.openWaits().find(({ id }) => id === -Number(ended.result));
-  if (wait !== undefined) return { ...blockerAt(before, wait), says: `It waits at ${placeOf(wait.probe)}.` };
+  if (wait !== undefined) return { ...blockingStepAt(before, wait), says: `It waits at ${placeOf(wait.probe)}.` };
   const { timer } = turn.trigger;
   const armed = before.lifeTurns.find(({ effects }) =>
     effects.some((each) => each.kind === "arm" && each.timer === timer),
@@ -55,7 +55,7 @@ export function timerOf(run: Recording, turn: LoggedTurn | undefined): Blocker |
   const arms = armed?.effects.filter((each) => each.kind === "arm") ?? [];
   const calls = armed === undefined ? [] : lines.stepsOf(armed).filter(({ probe }) => setsTimer(probe));
   const callback = lines.branchesOf(turn).at(0);
-  const setters = timerSetters(outline, callback?.kind === "function" ? outline.callersOf(callback) : []);
+  const setters = timerSetters(structure, callback?.kind === "function" ? structure.callersOf(callback) : []);
   // The order tells which call set this timer, unless the turn has set some in another way.
   const set =
     calls.length > 0 && calls.length === arms.length

@@ -3,7 +3,7 @@ import type { Code } from "../../engine/realm/program";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { TraceEvent } from "../../engine/trace/event";
 import { conditionNote, isSameFunction } from "../../explain/replay/ran-line";
-import { LINE_BREAK } from "../../explain/replay/outline";
+import { LINE_BREAK } from "../../explain/replay/program-structure";
 import { RunLines, type RanLine } from "../../explain/replay/lines-that-ran";
 import type { CodeContext } from "../code-context";
 import { lineValuesOf, valuesText } from "./line-values";

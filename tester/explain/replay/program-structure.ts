@@ -12,7 +12,7 @@ export const LINE_BREAK = /\r\n?|[\n\u2028\u2029]/;
 const SHORT_LINES = 4;
 const LOOP = /^[\s}]*(\w+: )?(for|while|do)\b/;
 
-export class Outline {
+export class ProgramStructure {
   readonly probes: readonly Probe[];
   private readonly branches: readonly Branch[];
   readonly texts: ReadonlyMap<string, string[]>;

@@ -6,9 +6,9 @@ import type { Probe } from "../../engine/realm/program";
 import type { NodeId } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { conditionBefore } from "./conditions";
-import type { Period, Wait } from "./period";
+import type { NodeActivity, Wait } from "./node-activity";
 import { timerAt, timerSetters } from "./timers";
-import { requestOf, waitBefore, type Blocker } from "./waits";
+import { requestOf, waitBefore, type BlockingStep } from "./waits";
 
 const CALLS_MAX = 5;
 /** A node that polls has thousands of turns, which take only a few different paths. */
@@ -28,29 +28,35 @@ export function distinctTurns(turns: readonly LoggedTurn[], peer?: NodeId): Logg
  * Returns the targets, then the calls of their functions, and so on. It doesn't look beyond a timer that was set, or
  * beyond the function of `stop`.
  */
-export function callChain(period: Period, targets: readonly Probe[], stop?: Probe): Probe[][] {
-  const { outline } = period;
-  const seen = new Set(outline.around(stop ?? {}).slice(-1));
+export function callChain(activity: NodeActivity, targets: readonly Probe[], stop?: Probe): Probe[][] {
+  const { structure } = activity;
+  const seen = new Set(structure.around(stop ?? {}).slice(-1));
   const levels: Probe[][] = [];
   for (let level = targets; levels.length <= CALLS_MAX && level.length > 0;) {
     levels.push([...level]);
-    const open = level.filter((probe) => period.lastStepAt(timerSetters(outline, [probe])) === undefined);
-    const functions = open.flatMap((probe) => outline.around(probe).at(-1) ?? []);
-    level = functions.filter((each) => !seen.has(each) && seen.add(each)).flatMap((each) => outline.callersOf(each));
+    const open = level.filter((probe) => activity.lastStepAt(timerSetters(structure, [probe])) === undefined);
+    const functions = open.flatMap((probe) => structure.around(probe).at(-1) ?? []);
+    level = functions.filter((each) => !seen.has(each) && seen.add(each)).flatMap((each) => structure.callersOf(each));
   }
   return levels;
 }
 
 /** Returns what kept a timer's callback from setting the next timer. Otherwise describes the last timer. */
-function stoppedTimer(period: Period, chain: readonly Probe[], turns: readonly LoggedTurn[]): Blocker | undefined {
-  const { outline, run } = period;
-  const setters = timerSetters(outline, chain);
-  const timer = timerAt(period, setters);
+function stoppedTimer(
+  activity: NodeActivity,
+  chain: readonly Probe[],
+  turns: readonly LoggedTurn[],
+): BlockingStep | undefined {
+  const { structure, run } = activity;
+  const setters = timerSetters(structure, chain);
+  const timer = timerAt(activity, setters);
   if (timer?.kind !== "lapse") return timer;
   const isInRound = (setter: Probe): boolean =>
-    period.turns.some((turn) => turn.trigger?.kind === "fire" && period.hasRun(turn, outline.around(setter).at(-1)!));
+    activity.turns.some(
+      (turn) => turn.trigger?.kind === "fire" && activity.hasRun(turn, structure.around(setter).at(-1)!),
+    );
   const next = setters.filter(isInRound);
-  return waitBefore(period, next, period.openWaits()) ?? conditionBefore(run, next, turns) ?? timer;
+  return waitBefore(activity, next, activity.openWaits()) ?? conditionBefore(run, next, turns) ?? timer;
 }
 
 /**
@@ -60,21 +66,25 @@ function stoppedTimer(period: Period, chain: readonly Probe[], turns: readonly L
  *
  * @param peer the only peer that the target didn't run for
  */
-export function blockerOf(period: Period, levels: readonly Probe[][], peer?: NodeId): Blocker | undefined {
-  const { run, outline } = period;
+export function blockingStepOf(
+  activity: NodeActivity,
+  levels: readonly Probe[][],
+  peer?: NodeId,
+): BlockingStep | undefined {
+  const { run, structure } = activity;
   // If other tasks have passed a wait since, it holds up only its own. That matters only if it is this peer's task.
   const holdsUp = (wait: Wait): boolean =>
-    !wait.isOvertaken || (peer !== undefined && (requestOf(period, wait)?.to ?? peer) === peer);
-  const waits = period.openWaits().slice(-WAITS_MAX).filter(holdsUp);
-  const turns = distinctTurns(period.turns, peer);
+    !wait.isOvertaken || (peer !== undefined && (requestOf(activity, wait)?.to ?? peer) === peer);
+  const waits = activity.openWaits().slice(-WAITS_MAX).filter(holdsUp);
+  const turns = distinctTurns(activity.turns, peer);
   const all = levels.flat();
-  const newWaits = waits.filter(({ turn }) => turn.n >= (period.turns.at(-1)?.n ?? Infinity));
-  const definite = waitBefore(period, [...all, ...timerSetters(outline, all)], newWaits);
+  const newWaits = waits.filter(({ turn }) => turn.n >= (activity.turns.at(-1)?.n ?? Infinity));
+  const definite = waitBefore(activity, [...all, ...timerSetters(structure, all)], newWaits);
   if (definite?.kind === "wait") return definite;
   // The handler of a reply may send again, but rightly doesn't if all is well. It is in the way only if it ends a loop.
   const isReply = ({ trigger }: LoggedTurn): boolean => peer !== undefined && trigger?.kind === "return";
-  const conditionAt = (level: readonly Probe[]): Blocker | undefined =>
+  const conditionAt = (level: readonly Probe[]): BlockingStep | undefined =>
     turns.flatMap((turn) => conditionBefore(run, level, [turn], isReply(turn)) ?? []).at(0);
-  const nearest = levels.map((level) => waitBefore(period, level, newWaits) ?? conditionAt(level));
-  return stoppedTimer(period, all, turns) ?? nearest.find(Boolean) ?? waitBefore(period, all, waits);
+  const nearest = levels.map((level) => waitBefore(activity, level, newWaits) ?? conditionAt(level));
+  return stoppedTimer(activity, all, turns) ?? nearest.find(Boolean) ?? waitBefore(activity, all, waits);
 }

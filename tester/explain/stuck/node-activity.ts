@@ -2,7 +2,7 @@
 import type { Branch, Probe } from "../../engine/realm/program";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
-import type { Outline } from "../replay/outline";
+import type { ProgramStructure } from "../replay/program-structure";
 import type { Step } from "../replay/probed";
 import { endOf, type Recording } from "../replay/recording";
 
@@ -16,8 +16,8 @@ export interface Wait {
   isOvertaken?: boolean;
 }
 
-export class Period {
-  readonly outline: Outline;
+export class NodeActivity {
+  readonly structure: ProgramStructure;
   readonly name: string;
   /** The node's turns from its last boot to the end of the period, latest first. */
   readonly lifeTurns: LoggedTurn[] = [];
@@ -33,7 +33,7 @@ export class Period {
     readonly from: number,
     readonly to: number,
   ) {
-    this.outline = run.outline;
+    this.structure = run.structure;
     this.name = run.nameOf(node);
     const own = run.events.slice(0, to + 1).filter((event) => "server" in event && event.server === node);
     // If the recording ends early, the last line or wait that is known would mislead.
@@ -60,7 +60,7 @@ export class Period {
     const latest = new Map<Probe, LoggedTurn>();
     for (const turn of this.lifeTurns.toReversed())
       for (const [, number, sign, id, object] of turn.probed.matchAll(/^(\d+) ([+-])(\d+) ?(.*)$/gm)) {
-        const probe = this.outline.probes.at(Number(number));
+        const probe = this.structure.probes.at(Number(number));
         if (probe?.kind !== "wait") continue;
         if (sign === "+" && !open.has(id)) latest.set(probe, turn);
         if (sign === "-") open.delete(id);
