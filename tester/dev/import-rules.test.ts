@@ -41,7 +41,7 @@ test("clusters, protocols, explanations and timelines reach Node only through pl
 
 test.each([
   ["tester/run/deep/x.ts", "../../explain/explain", "only from modules listed above it"],
-  ["tester/report/x.ts", "../explain/raft/reading/saves", "private to its module"],
+  ["tester/report/x.ts", "../explain/raft/parsing/saves", "private to its module"],
   ["tester/cli.ts", "./build", "not its folder"],
   ["tester/go/x.ts", "../engine/cluster/verbs", "private to its module"],
   ["tester/protocols/x.ts", "../laws/one-leader-a-term", "private to its module"],

@@ -39,7 +39,7 @@ const ALLOWED: readonly { path: string; excerpt: string; because: string }[] = [
     because: "a constructor with a callback has the same shape in any class",
   },
   {
-    path: "tester/explain/raft/reading/evidence.ts",
+    path: "tester/explain/raft/parsing/evidence.ts",
     excerpt: "private readonly contexts",
     because: "two maps before a constructor have the same shape in any class",
   },

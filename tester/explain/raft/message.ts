@@ -1,4 +1,4 @@
-/** Raft's messages in the form of Figure 2. reading/messages.ts maps a submission's own field names to these types. */
+/** Raft's messages in the form of Figure 2. parsing/messages.ts maps a submission's own field names to these types. */
 import type { JsonText, NodeId } from "../../engine/trace/event";
 
 /** A log entry from a message or a saved state. `command` is JSON text, or undefined if the entry shows no command. */

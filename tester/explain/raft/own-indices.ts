@@ -32,7 +32,7 @@ const WITHOUT_INDICES: readonly RuleName[] = [
 ];
 
 /**
- * Returns the reliable findings. The code in `reading/` trusts `getState` and `start`, so a bug in either causes false
+ * Returns the reliable findings. The code in `parsing/` trusts `getState` and `start`, so a bug in either causes false
  * ones.
  */
 export function comparable(found: readonly RaftFinding[], isRenumbered: boolean): RaftFinding[] {
@@ -83,7 +83,7 @@ function logsIn(world: World): LogStretch[] {
   const sent: LogStretch[] = [];
   const saves = new Map<NodeId, EventOf<"save">>();
   for (const event of world.events) {
-    const request = event.kind === "send" ? world.readings.messages.requestOf(event.call) : undefined;
+    const request = event.kind === "send" ? world.parsed.messages.requestOf(event.call) : undefined;
     if (request?.kind === "append" && request.entries.length > 0) sent.push([request.prevLogIndex, request.entries]);
     if (event.kind === "save") saves.set(event.server, event);
   }

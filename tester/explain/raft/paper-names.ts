@@ -1,6 +1,6 @@
 /** Reads messages using the field names of Figure 2. Case is ignored, because some programs write `VoteGranted`. */
 import { fieldsOf } from "../../engine/trace/json-text";
-import type { Fields } from "./reading/json";
+import type { Fields } from "./parsing/json";
 
 const REQUEST_FIELDS = ["term", "candidateId", "prevLogIndex", "entries", "leaderCommit"];
 const REPLY_FIELDS = ["voteGranted", "success"];

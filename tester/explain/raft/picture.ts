@@ -3,7 +3,7 @@ import { fieldsOf } from "../../engine/trace/json-text";
 import { methodName } from "../../engine/trace/event";
 import { inWords, logWords, plainLabel, type Gist, type Labelled, type Picture } from "../picture";
 import { paperFieldsOf } from "./paper-names";
-import type { Fields } from "./reading/json";
+import type { Fields } from "./parsing/json";
 import { raftServers, type ObservedRaftState } from "./server-tracker";
 
 export const picture: Picture<ObservedRaftState> = {

@@ -1,7 +1,7 @@
 import type { NodeId } from "../../engine/trace/event";
 import type { LogEnd, SeenEntry } from "./message";
 
-/** A server's persistent state in the form of Figure 2. reading/saves.ts parses it. */
+/** A server's persistent state in the form of Figure 2. parsing/saves.ts parses it. */
 export interface SavedState {
   term: number;
   /** Null if the server hasn't voted. Undefined if the vote can't be read. */

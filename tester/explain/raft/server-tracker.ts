@@ -15,7 +15,7 @@ import {
 } from "../server-state";
 import { Servers } from "../server-tracker";
 import { paperFieldsOf, withPaperNames } from "./paper-names";
-import type { Fields } from "./reading/json";
+import type { Fields } from "./parsing/json";
 
 export interface ObservedRaftState extends ObservedState {
   /** Null if the server hasn't voted in this term. */

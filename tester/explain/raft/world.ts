@@ -1,7 +1,7 @@
 /** Replays a trace turn by turn, tracks the state of servers and RPCs, and passes each turn to the detectors. */
 import { isTurn, type Trigger, type Turn } from "../../engine/trace/turns";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
-import { ConfirmedReadings } from "./confirming/confirmed-readings";
+import { ConfirmedParse } from "./confirming/confirmed-parse";
 import { endOf, mayCarryMore, type RaftRequest } from "./message";
 import { lastIndex, NOTHING, termOfEntry } from "./saved-state";
 import { isOfTurn, isSettled, Seen, type SeenCall, type ServerSummary } from "./seen";
@@ -30,7 +30,7 @@ export interface Observer {
   close?(world: World): void;
 }
 
-export class World extends ConfirmedReadings {
+export class World extends ConfirmedParse {
   readonly seen = new Map<NodeId, Seen>();
   override readonly calls = new Map<number, SeenCall>();
   /** Whether the replies to RequestVote and to AppendEntries can be read. True if there are no such replies. */
@@ -44,7 +44,7 @@ export class World extends ConfirmedReadings {
   saves = { read: 0, unread: 0 };
 
   readonly majority = majorityIn(this.events);
-  readonly savedStates = this.readings.savedStates;
+  readonly savedStates = this.parsed.savedStates;
   /** The last index of each snapshot that a service has passed to its Raft so far. */
   readonly snapshotEnds = new Map<string | undefined, number>();
   private readonly starts = groupBy(this.eventsOf("start"), ({ command }) => command);
@@ -57,7 +57,7 @@ export class World extends ConfirmedReadings {
 
   /** Describes a leaderCommit, or another index from a request, so that a student finds it in her messages. */
   numberWords(value: number, field: "index" | "commit"): string {
-    return this.readings.messages.numberWords(value, field);
+    return this.parsed.messages.numberWords(value, field);
   }
 
   timesStarted(command: JsonText): number {
@@ -69,7 +69,7 @@ export class World extends ConfirmedReadings {
    * arrive.
    */
   get isOneWay(): boolean {
-    return this.readings.isOneWay;
+    return this.parsed.isOneWay;
   }
 
   /**
@@ -81,7 +81,7 @@ export class World extends ConfirmedReadings {
   }
 
   server(id: NodeId): Seen {
-    const seen = this.seen.get(id) ?? new Seen(id, this.name(id), this.readings.savesNothing);
+    const seen = this.seen.get(id) ?? new Seen(id, this.name(id), this.parsed.savesNothing);
     this.seen.set(id, seen);
     return seen;
   }
@@ -163,7 +163,7 @@ export class World extends ConfirmedReadings {
     // A message in the submission's own format may do anything. It may even be a reply sent as a separate message.
     const isUnknown = mayCarryMore(request) && send.server < this.servers;
     if (isUnknown) now[now.isLeader ? "unreadAsLeader" : "unreadCandidacy"] = now.term;
-    const isUnread = isUnknown && this.readings.messages.isOfLeaders(send.call);
+    const isUnread = isUnknown && this.parsed.messages.isOfLeaders(send.call);
     if (isUnread) {
       now.cutAfter = -1;
       now.hasUnread = true;
@@ -205,7 +205,7 @@ export class World extends ConfirmedReadings {
   private takeSend(effect: EventOf<"send">, now: Seen): void {
     const request = this.requestOf(effect);
     if (request?.kind === "append") now.reportedLog.send(request, effect.n);
-    const isByLeader = this.readings.evidence.at(effect.n).isLeader;
+    const isByLeader = this.parsed.evidence.at(effect.n).isLeader;
     this.calls.set(effect.call, { send: effect, request, isProbe: false, isByLeader, incarnation: now.incarnation });
   }
 
@@ -299,7 +299,7 @@ export class World extends ConfirmedReadings {
       if (event.kind === "answer") read[kind][this.replyOf(event).yes === undefined ? "no" : "yes"]++;
     }
     this.hasVotes = read.vote.no <= read.vote.yes;
-    this.hasGaps = this.readings.messages.hasGaps || this.unconfirmed.has("prevLogIndex");
+    this.hasGaps = this.parsed.messages.hasGaps || this.unconfirmed.has("prevLogIndex");
     this.hasSuccesses = read.append.no <= read.append.yes && !this.hasGaps;
   }
 }

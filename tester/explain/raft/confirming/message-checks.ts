@@ -1,34 +1,34 @@
 /** Compares the indices that we read in requests with what their senders and receivers do. */
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { endOf, type AppendRequest, type LogEnd } from "../message";
-import type { Readings } from "../reading/readings";
+import type { ParsedRun } from "../parsing/parsed-run";
 import { lastIndex, type SavedState } from "../saved-state";
 import { check, type Check } from "./check";
 
 /**
  * Accepted entries should be at the indices where they are applied, and a log with no entries should end at index 0.
  */
-export function prevIndexChecks(readings: Readings): Check[] {
+export function prevIndexChecks(parsed: ParsedRun): Check[] {
   const checks = new Map<string, Check>();
-  for (const event of readings.events) {
-    const request = event.kind === "answer" ? acceptedBy(event, readings) : undefined;
+  for (const event of parsed.events) {
+    const request = event.kind === "answer" ? acceptedBy(event, parsed) : undefined;
     if (request === undefined) continue;
     const { prevLogIndex: prev, prevLogTerm, entries, term } = request;
     if (checks.size === 0 && prevLogTerm === 0) checks.set("", check("empty log", prev === 0));
     const key = `${term} ${prev}`;
-    const isPlaced = checks.has(key) ? undefined : readings.evidence.isPlacedAfter(prev, entries);
+    const isPlaced = checks.has(key) ? undefined : parsed.evidence.isPlacedAfter(prev, entries);
     if (isPlaced !== undefined) checks.set(key, check("entries", isPlaced));
   }
   return [...checks.values()];
 }
 
-function acceptedBy(answer: EventOf<"answer">, { messages, replies }: Readings): AppendRequest | undefined {
+function acceptedBy(answer: EventOf<"answer">, { messages, replies }: ParsedRun): AppendRequest | undefined {
   const request = messages.requestOf(answer.call);
   return request?.kind === "append" && replies.read(answer).yes !== false ? request : undefined;
 }
 
 /** A commit index should be 0 until a leader sends entries, and later reach what both sender and receiver apply. */
-export function commitChecks({ events, messages, evidence }: Readings): Check[] {
+export function commitChecks({ events, messages, evidence }: ParsedRun): Check[] {
   const applies = new Set(events.flatMap((each) => (each.kind === "apply" ? `${each.server} ${each.index}` : [])));
   const checks = new Map<string, Check>();
   let isEmpty = evidence.hasCommands;
@@ -49,7 +49,7 @@ export function commitChecks({ events, messages, evidence }: Readings): Check[] 
 }
 
 /** A snapshot's index should be one that a service gave to that snapshot, or received with it. */
-export function snapshotIndexChecks({ events, messages, evidence }: Readings): Check[] {
+export function snapshotIndexChecks({ events, messages, evidence }: ParsedRun): Check[] {
   const checks = new Map<number, Check>();
   for (const event of evidence.snapshots.size === 0 ? [] : events) {
     const request = event.kind === "send" ? messages.requestOf(event.call) : undefined;
@@ -63,8 +63,8 @@ export function snapshotIndexChecks({ events, messages, evidence }: Readings): C
 }
 
 /** A candidate's last index should be the end of its saved log or, without one, of the entries that it has accepted. */
-export function lastIndexChecks(readings: Readings, read: (state: string) => SavedState | undefined): Check[] {
-  return candidaciesIn(readings).flatMap(({ index, term, state = "", accepted = 0 }) => {
+export function lastIndexChecks(parsed: ParsedRun, read: (state: string) => SavedState | undefined): Check[] {
+  return candidaciesIn(parsed).flatMap(({ index, term, state = "", accepted = 0 }) => {
     const disk = read(state);
     const end = disk === undefined ? accepted : lastIndex(disk);
     if (end === 0 && term === 0) return check("empty log", index === 0);
@@ -78,17 +78,17 @@ interface ReportedLogEnd extends LogEnd {
   accepted: number | undefined;
 }
 
-function candidaciesIn(readings: Readings): ReportedLogEnd[] {
+function candidaciesIn(parsed: ParsedRun): ReportedLogEnd[] {
   const states = new Map<NodeId, string>();
   const accepted = new Map<NodeId, number>();
   const found = new Map<string, ReportedLogEnd>();
-  for (const event of readings.events.filter((each) => "server" in each)) {
+  for (const event of parsed.events.filter((each) => "server" in each)) {
     const { server } = event;
     if (event.kind === "save") states.set(server, event.state);
     if (event.kind === "started" && event.isLeader) accepted.set(server, event.index);
-    const upTo = event.kind === "answer" ? endOf(acceptedBy(event, readings)) : undefined;
+    const upTo = event.kind === "answer" ? endOf(acceptedBy(event, parsed)) : undefined;
     if (upTo) accepted.set(server, upTo);
-    const request = event.kind === "send" ? readings.messages.requestOf(event.call) : undefined;
+    const request = event.kind === "send" ? parsed.messages.requestOf(event.call) : undefined;
     if (request?.kind !== "vote" || request.log === undefined) continue;
     const key = `${server} ${request.log.index} ${request.log.term}`;
     if (!found.has(key)) found.set(key, { ...request.log, state: states.get(server), accepted: accepted.get(server) });

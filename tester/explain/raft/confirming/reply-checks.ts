@@ -2,16 +2,16 @@
 import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { VoteRequest, AppendRequest } from "../message";
-import type { Readings } from "../reading/readings";
+import type { ParsedRun } from "../parsing/parsed-run";
 import { check, type Check } from "./check";
-import { scalarsIn } from "../reading/json";
+import { scalarsIn } from "../parsing/json";
 
 /**
  * After a success, a leader shouldn't go back before the request's prevLogIndex. If it does, the flag means something
  * else to it, such as "your term is current", and another field reports the mismatch. So the situation is the set of
  * fields in use.
  */
-export function successChecks({ events, messages, replies }: Readings): Check[] {
+export function successChecks({ events, messages, replies }: ParsedRun): Check[] {
   const answers = new Map<number, EventOf<"answer">>();
   /** The last reply that a leader received, if it was a success, keyed by `leader follower`. */
   const accepted = new Map<string, { request: AppendRequest; reply: string }>();
@@ -43,17 +43,17 @@ function fieldsInUse(reply: string): string {
  * A vote should be in the voter's saved state. A program may do without that, for example if it votes only as it enters
  * a term. A second vote in one term shows that it can't.
  */
-export function savedVoteChecks(readings: Readings): Check[] {
+export function savedVoteChecks(parsed: ParsedRun): Check[] {
   const states = new Map<NodeId, string>();
   const votes = new Map<string, NodeId>();
   const checks: Check[] = [];
-  for (const event of readings.events) {
+  for (const event of parsed.events) {
     if (event.kind === "save") states.set(event.server, event.state);
-    const vote = voteIn(event, readings);
+    const vote = voteIn(event, parsed);
     if (vote === undefined || !("server" in event)) continue;
     const key = `${event.server} ${vote.term}`;
     if (votes.get(key) === vote.candidate) continue;
-    const disk = readings.savedStates.read(states.get(event.server) ?? "");
+    const disk = parsed.savedStates.read(states.get(event.server) ?? "");
     if (votes.has(key)) checks.push({ situation: "vote", result: "acted on" });
     else if (disk?.term === vote.term && disk.votedFor !== undefined)
       checks.push(check("vote", disk.votedFor === vote.candidate));
@@ -63,7 +63,7 @@ export function savedVoteChecks(readings: Readings): Check[] {
 }
 
 /** Returns the request that a server grants, or with which it votes for itself. Pre-votes don't count. */
-function voteIn(event: TraceEvent, { messages, replies, evidence }: Readings): VoteRequest | undefined {
+function voteIn(event: TraceEvent, { messages, replies, evidence }: ParsedRun): VoteRequest | undefined {
   if (event.kind !== "send" && event.kind !== "answer") return undefined;
   const request = messages.requestOf(event.call);
   if (request?.kind !== "vote") return undefined;

@@ -4,15 +4,15 @@
  */
 import { groupBy } from "../../../base/group-by";
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
-import type { Readings } from "../reading/readings";
+import type { ParsedRun } from "../parsing/parsed-run";
 import { termOfEntry, type SavedState } from "../saved-state";
 import type { Check } from "./check";
 
 /** Returns the checks, and the states that they speak for: those that a server saves from its first snapshot on. */
-export function compactionChecks(readings: Readings): { checks: Check[]; states: Set<string> } {
-  const events = readings.evidence.isBeforeSnapshots(readings.events.length) ? [] : readings.events;
+export function compactionChecks(parsed: ParsedRun): { checks: Check[]; states: Set<string> } {
+  const events = parsed.evidence.isBeforeSnapshots(parsed.events.length) ? [] : parsed.events;
   const byServer = groupBy(events, (event) => ("server" in event ? event.server : undefined));
-  const disks = [...byServer.values()].map((own) => new DiskHistory(own, readings));
+  const disks = [...byServer.values()].map((own) => new DiskHistory(own, parsed));
   return { checks: disks.flatMap(({ checks }) => checks), states: new Set(disks.flatMap(({ states }) => states)) };
 }
 
@@ -32,14 +32,14 @@ class DiskHistory {
 
   constructor(
     events: readonly TraceEvent[],
-    private readonly readings: Readings,
+    private readonly parsed: ParsedRun,
   ) {
     for (const event of events) this.take(event);
   }
 
   private take(event: TraceEvent): void {
-    const request = event.kind === "deliver" ? this.readings.messages.requestOf(event.call) : undefined;
-    const { snapshots } = this.readings.evidence;
+    const request = event.kind === "deliver" ? this.parsed.messages.requestOf(event.call) : undefined;
+    const { snapshots } = this.parsed.evidence;
     if (request?.kind === "install" && (snapshots.size === 0 || snapshots.has(request.lastIncludedIndex)))
       this.given = request.lastIncludedIndex;
     if (event.kind === "snapshot") this.given = event.index;
@@ -59,7 +59,7 @@ class DiskHistory {
   }
 
   private takeSave({ state, snapshot = this.snapshot }: EventOf<"save">): void {
-    const { savedStates, evidence } = this.readings;
+    const { savedStates, evidence } = this.parsed;
     const had = this.disk;
     const has = savedStates.read(state);
     const isNew = snapshot !== this.snapshot && snapshot !== "";
@@ -80,13 +80,15 @@ class DiskHistory {
     this.checks.push({ situation, result: this.resultOf(has, had, numbers) });
   }
 
-  /** A wrong term for the snapshot speaks against our reading only if the right one is elsewhere in the save. */
+  /**
+   * A wrong term for the snapshot speaks against the inferred format only if the right one is elsewhere in the save.
+   */
   private resultOf(
     { base, baseTerm, entries }: SavedState,
     had: SavedState | undefined,
     numbers: readonly number[],
   ): Check["result"] {
-    const { evidence } = this.readings;
+    const { evidence } = this.parsed;
     const isItsTerm = (term: number): boolean =>
       evidence.hasTerm(base, term) ?? term === (had && termOfEntry(had, base));
     if (!isItsTerm(baseTerm) && numbers.some(isItsTerm)) return "recovered";

@@ -5,7 +5,7 @@
 import { brief } from "../../../../engine/trace/brief";
 import { parseJson } from "../../../../engine/trace/json-text";
 import type { EventOf, JsonText } from "../../../../engine/trace/event";
-import { isObject } from "../../reading/json";
+import { isObject } from "../../parsing/json";
 import { savedEntry, type SavedState } from "../../saved-state";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";

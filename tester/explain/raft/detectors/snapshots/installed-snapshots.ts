@@ -5,7 +5,7 @@
 import { parseJson } from "../../../../engine/trace/json-text";
 import type { EventOf } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
-import { listsIn } from "../../reading/json";
+import { listsIn } from "../../parsing/json";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import type { Seen } from "../../seen";
 import type { Scene } from "../../world";

@@ -1,6 +1,6 @@
 /** Checks that a leader stays leader until it learns of a higher term, and no longer (Raft §5.1, §5.2). */
 import type { NodeId } from "../../../../engine/trace/event";
-import { APPEND_ENTRIES } from "../../reading/request-reader";
+import { APPEND_ENTRIES } from "../../parsing/request-reader";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 

@@ -33,7 +33,7 @@ export class ReportedTerm extends Detector {
 
   private checkLeader({ turn, now, world }: Scene): void {
     const send = firstIn(turn, "send");
-    // Read the field directly, because the code in `reading/` treats a request whose term exceeds its sender's as
+    // Read the field directly, because the code in `parsing/` treats a request whose term exceeds its sender's as
     // unreadable.
     const { term } = send === undefined || send.to >= world.servers ? { term: 0 } : paperFieldsOf(send.args);
     if (typeof term === "number" && term > now.term)

@@ -10,7 +10,7 @@ import { SavedStates } from "./saves";
 import { withNumbers } from "./text-numbers";
 import { together } from "./simultaneous-turns";
 
-export interface Readings {
+export interface ParsedRun {
   /** The trace, rewritten as if all servers used RPCs with replies. */
   events: readonly TraceEvent[];
   /** Whether replies are sent as separate messages. */
@@ -23,16 +23,16 @@ export interface Readings {
   replies: Replies;
 }
 
-export function readingsOf(trace: readonly TraceEvent[], servers: number): Readings {
+export function parseRun(trace: readonly TraceEvent[], servers: number): ParsedRun {
   const numbered = withNumbers(trace);
   const events = withAnswers(numbered, servers);
-  const readings = learn(events, servers);
-  const acknowledged = withAcknowledgements(events, servers, readings.messages, readings.evidence);
+  const parsed = learn(events, servers);
+  const acknowledged = withAcknowledgements(events, servers, parsed.messages, parsed.evidence);
   const isOneWay = acknowledged !== numbered;
-  return { ...(acknowledged === events ? readings : learn(acknowledged, servers)), isOneWay };
+  return { ...(acknowledged === events ? parsed : learn(acknowledged, servers)), isOneWay };
 }
 
-function learn(events: readonly TraceEvent[], servers: number): Omit<Readings, "isOneWay"> {
+function learn(events: readonly TraceEvent[], servers: number): Omit<ParsedRun, "isOneWay"> {
   const items = together(turnsOf(events));
   const evidence = new Evidence(events, items.filter(isTurn));
   const saves = events.filter((event): event is EventOf<"save"> => event.kind === "save");
@@ -44,7 +44,7 @@ function learn(events: readonly TraceEvent[], servers: number): Omit<Readings, "
 }
 
 /** Returns the states that servers saved when they started an election, each with the candidate. */
-function votesIn(items: Readings["items"], messages: Messages): { state: string; candidate: NodeId }[] {
+function votesIn(items: ParsedRun["items"], messages: Messages): { state: string; candidate: NodeId }[] {
   return items.flatMap((item) => {
     if (!isTurn(item)) return [];
     const save = item.effects.findLast((each) => each.kind === "save");

@@ -3,7 +3,7 @@ import type { TraceEvent } from "../../../engine/trace/event";
 import { brokenRules } from "../diagnose";
 import { TraceBuilder } from "../trace-builder.fixture";
 import { World } from "../world";
-import { readingsOf } from "./readings";
+import { parseRun } from "./parsed-run";
 
 /** A candidate requests votes, receives these replies, and is elected. */
 function elect(stage: TraceBuilder, candidate: number, term: number, replies: ReadonlyMap<number, object>): void {
@@ -413,7 +413,7 @@ test("a short snapshot isn't mistaken for the message's kind", () => {
     stage.record({ kind: "snapshot", server: 2, index, snapshot });
     return stage.send(2, 0, "Raft.installSnapshot", [1, 2, index, 1, snapshot]);
   });
-  const { messages } = readingsOf(stage.events, 3);
+  const { messages } = parseRun(stage.events, 3);
   expect(calls.map((call) => messages.formOf(call))).toEqual(["Raft.installSnapshot", "Raft.installSnapshot"]);
 });
 

@@ -1,7 +1,7 @@
-/** Hides each field whose reading the run doesn't confirm, so that no finding or fact can rest on it. */
+/** Hides each field whose inferred format the run doesn't confirm, so that no finding or fact can rest on it. */
 import type { EventOf, TraceEvent } from "../../../engine/trace/event";
 import type { RaftReply, RaftRequest } from "../message";
-import { readingsOf, type Readings } from "../reading/readings";
+import { parseRun, type ParsedRun } from "../parsing/parsed-run";
 import type { SavedState } from "../saved-state";
 import { isConfirmed, type Check } from "./check";
 import { commitChecks, lastIndexChecks, prevIndexChecks, snapshotIndexChecks } from "./message-checks";
@@ -19,30 +19,30 @@ type EncodedField =
   | "votedFor"
   | "a compacted log";
 
-export class ConfirmedReadings extends RunView {
+export class ConfirmedParse extends RunView {
   readonly unconfirmed = new Set<EncodedField>();
   private readonly compacted: ReadonlySet<string>;
 
   /** What we read before any confirmation. Detectors use `read`, `requestOf` and `replyOf` instead. */
-  readonly readings: Readings;
+  readonly parsed: ParsedRun;
   /** Caches the last parsed state, because several detectors read the same save in a row. */
   private newest: { state: string; saved: SavedState | undefined } | undefined;
 
   constructor(trace: readonly TraceEvent[]) {
-    const readings = readingsOf(trace, (trace[0] as EventOf<"run">).servers);
-    super(readings.events, readings.items);
-    this.readings = readings;
-    const { checks, states } = compactionChecks(readings);
+    const parsed = parseRun(trace, (trace[0] as EventOf<"run">).servers);
+    super(parsed.events, parsed.items);
+    this.parsed = parsed;
+    const { checks, states } = compactionChecks(parsed);
     this.compacted = states;
     this.test("a compacted log", checks);
-    this.test("votedFor", savedVoteChecks(readings));
-    this.test("prevLogIndex", prevIndexChecks(readings));
-    this.test("success", successChecks(readings));
-    this.test("leaderCommit", commitChecks(readings));
-    this.test("lastIncludedIndex", snapshotIndexChecks(readings));
+    this.test("votedFor", savedVoteChecks(parsed));
+    this.test("prevLogIndex", prevIndexChecks(parsed));
+    this.test("success", successChecks(parsed));
+    this.test("leaderCommit", commitChecks(parsed));
+    this.test("lastIncludedIndex", snapshotIndexChecks(parsed));
     this.test(
       "lastLogIndex",
-      lastIndexChecks(readings, (state) => this.read(state)),
+      lastIndexChecks(parsed, (state) => this.read(state)),
     );
   }
 
@@ -58,21 +58,21 @@ export class ConfirmedReadings extends RunView {
 
   private parse(state: string): SavedState | undefined {
     const isHidden = this.unconfirmed.has("a compacted log") && this.compacted.has(state);
-    const saved = isHidden ? undefined : this.readings.savedStates.read(state);
+    const saved = isHidden ? undefined : this.parsed.savedStates.read(state);
     return saved && this.unconfirmed.has("votedFor") ? { ...saved, votedFor: undefined } : saved;
   }
 
   /** The parts of the reply that can't be read are undefined. */
   replyOf(answer: Pick<EventOf<"answer">, "call" | "reply">): RaftReply {
-    const reply = this.readings.replies.read(answer);
-    const isHidden = this.unconfirmed.has("success") && this.readings.messages.requestOf(answer.call)?.kind !== "vote";
+    const reply = this.parsed.replies.read(answer);
+    const isHidden = this.unconfirmed.has("success") && this.parsed.messages.requestOf(answer.call)?.kind !== "vote";
     return isHidden ? { term: reply.term } : reply;
   }
 
   /** Returns a call's request, or undefined if it can't be read or isn't one of Raft's requests. */
   requestOf({ call }: Pick<EventOf<"send">, "call">): RaftRequest | undefined {
     const { unconfirmed } = this;
-    const request = this.readings.messages.requestOf(call);
+    const request = this.parsed.messages.requestOf(call);
     if (request === undefined) return undefined;
     if (request.kind === "vote") return unconfirmed.has("lastLogIndex") ? { ...request, log: undefined } : request;
     if (request.kind === "install") return unconfirmed.has("lastIncludedIndex") ? undefined : request;
