@@ -2,7 +2,7 @@
 import type { Violation } from "../../laws/violation";
 import { isEndless, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { leadersAtEnd } from "../run-view";
-import { withoutHabits } from "./confirming/habits";
+import { withoutHarmlessRepeats } from "./confirming/harmless-repeats";
 import { detectorsFor } from "./detectors/detectors";
 import type { Broken, Explanation } from "../diagnosis";
 import { brokenFrom, Findings } from "../finding";
@@ -22,7 +22,7 @@ export function diagnose(events: readonly TraceEvent[], violation: Violation): E
   const { world, findings } = look(events);
   const isRenumbered = hasOwnIndices(world);
   const relevant = comparable(findings.all, isRenumbered).filter((finding) => matters(finding, world, violation));
-  const certain = withoutHabits(relevant, events, violation);
+  const certain = withoutHarmlessRepeats(relevant, events, violation);
   const found = [...originsOf(certain, world, violation), ...afterKill(world, violation)].concat(
     serviceHint(world, violation, RULES) ?? [],
   );

@@ -6,10 +6,10 @@ import type { Violation } from "../../../laws/violation";
 import type { RaftFinding } from "../rule";
 
 /**
- * If servers seem to break a rule more than once and then apply new commands as usual, the program has a habit, which
- * may be a convention that we misread. A finding about a habit stays only if the violation confirms it.
+ * If servers seem to break a rule more than once and then apply new commands as usual, the repeats are harmless, and
+ * may be a convention that we misread. A finding about such a rule stays only if the violation confirms it.
  */
-export function withoutHabits(
+export function withoutHarmlessRepeats(
   found: readonly RaftFinding[],
   events: readonly TraceEvent[],
   violation: Violation,
@@ -17,9 +17,10 @@ export function withoutHabits(
   const healthyUntil = lastHealthyEvents(events.slice(0, violation.n));
   const outlived = found.filter(({ servers, n }) => n < (healthyUntil.get(servers[0]) ?? 0));
   const byRule = groupBy(outlived, ({ rule }) => rule);
-  const isHabit = ({ rule }: RaftFinding): boolean => new Set(byRule.get(rule)?.map(({ atUs }) => atUs)).size > 1;
+  const isHarmlessRepeat = ({ rule }: RaftFinding): boolean =>
+    new Set(byRule.get(rule)?.map(({ atUs }) => atUs)).size > 1;
   const confirmed = new Set(found.filter((each) => isAtViolation(each, events, violation)).map(({ rule }) => rule));
-  return found.filter((each) => !isHabit(each) || confirmed.has(each.rule));
+  return found.filter((each) => !isHarmlessRepeat(each) || confirmed.has(each.rule));
 }
 
 /** Returns, for each server, the event in which the newest command that it has applied first appeared. */
