@@ -2,7 +2,7 @@
 import type { Violation } from "../laws/violation";
 import type { Broken, Explanation, Explainer } from "./diagnosis";
 import { isAboutProgress } from "./ranking";
-import { RunView } from "./run-view";
+import { TraceIndex } from "./trace-index";
 import { selectKeyEvents } from "./key-events";
 import { groupsIn } from "../engine/trace/groups";
 import { isTrigger } from "../engine/trace/turns";
@@ -21,7 +21,7 @@ const EXPLAINERS: Readonly<Partial<Record<string, Explainer>>> = { raft, vr, px 
 const PLAIN: Explainer = {
   diagnose: (events, violation) => ({
     broken: [],
-    story: selectKeyEvents(new RunView(events), undefined, violation),
+    story: selectKeyEvents(new TraceIndex(events), undefined, violation),
     waiting: [],
     hidden: [],
   }),

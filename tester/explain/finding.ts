@@ -1,6 +1,6 @@
 import { nameOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import type { Broken, Rule as RuleWords } from "./diagnosis";
-import type { NodeEvent } from "./run-view";
+import type { NodeEvent } from "./trace-index";
 
 /** A broken rule, identified by its key in the protocol's table. */
 export interface Finding<Rule extends string = string> extends Omit<Broken, "words" | "source"> {

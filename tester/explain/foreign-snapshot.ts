@@ -2,7 +2,7 @@ import { brief } from "../engine/trace/brief";
 import { secondsOf } from "../engine/trace/event";
 import type { Violation } from "../laws/violation";
 import type { Finding } from "./finding";
-import type { RunView } from "./run-view";
+import type { TraceIndex } from "./trace-index";
 
 /** A finding without its rule. The caller adds the rule, because each protocol has a different name for it. */
 type SentText = Omit<Finding, "rule">;
@@ -11,7 +11,7 @@ type SentText = Omit<Finding, "rule">;
  * Blames the sender if a server saves or delivers a snapshot that it received, and the sender's disk holds a different
  * one.
  */
-export function sentForeignSnapshot(run: RunView, { law, n }: Violation): SentText | undefined {
+export function sentForeignSnapshot(run: TraceIndex, { law, n }: Violation): SentText | undefined {
   const last = run.events[n];
   const text = last?.kind === "save" || last?.kind === "applySnapshot" ? last.snapshot : undefined;
   if (law !== "snapshots-cover-what-was-applied" || text === undefined) return undefined;

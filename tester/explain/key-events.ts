@@ -3,7 +3,7 @@ import { EventDescriber, isIdle, type MessageWords } from "../engine/trace/event
 import type { NodeId } from "../engine/trace/event";
 import type { KeyEvent } from "./diagnosis";
 import type { Finding } from "./finding";
-import type { RunView } from "./run-view";
+import type { TraceIndex } from "./trace-index";
 
 /** The maximum number of key events, which are listed under "What led to this". */
 const LINES_MAX = 12;
@@ -16,7 +16,7 @@ const STEPS_MAX = 4;
  * describe what happened; the finding explains what was wrong.
  */
 export function selectKeyEvents(
-  run: RunView,
+  run: TraceIndex,
   first: Finding | undefined,
   violation: Violation,
   words?: MessageWords,
@@ -52,7 +52,7 @@ class KeyEventSelector {
   private readonly describer: EventDescriber;
 
   constructor(
-    private readonly run: RunView,
+    private readonly run: TraceIndex,
     words?: MessageWords,
   ) {
     this.describer = new EventDescriber(run.events, run.servers, words);

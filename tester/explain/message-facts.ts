@@ -4,18 +4,18 @@ import { brief } from "../engine/trace/brief";
 import { methodName, secondsOf } from "../engine/trace/event";
 import type { Violation } from "../laws/violation";
 import type { Fact } from "./diagnosis";
-import { RECENT_US, type RunView } from "./run-view";
+import { RECENT_US, type TraceIndex } from "./trace-index";
 
 /** The requests whose handlers return nothing in the starter code. */
 const UNANSWERED: readonly string[] = ["commit", "startViewChange", "doViewChange"];
 
-export function messageFacts(run: RunView, violation: Violation): Fact[] {
+export function messageFacts(run: TraceIndex, violation: Violation): Fact[] {
   if (violation.law === "calm") return lastHeard(run);
   return ["leader", "same-term", "agreement", "recovery"].includes(violation.law) ? recentCalls(run, violation) : [];
 }
 
 /** Counts the recent requests by method, and quotes the last reply for the most frequent method. */
-function recentCalls({ calls, servers, name }: RunView, { atUs }: Violation): Fact[] {
+function recentCalls({ calls, servers, name }: TraceIndex, { atUs }: Violation): Fact[] {
   const recent = [...calls.values()].filter(({ send }) => send.server < servers && send.atUs > atUs - RECENT_US);
   const groups = [...groupBy(recent, ({ send }) => send.method).values()];
   groups.sort((a, b) => b.length - a.length);
@@ -31,7 +31,7 @@ function recentCalls({ calls, servers, name }: RunView, { atUs }: Violation): Fa
 }
 
 /** Finds the first follower that moved on to a later term, and reports when it had last heard from its old leader. */
-function lastHeard(run: RunView): Fact[] {
+function lastHeard(run: TraceIndex): Fact[] {
   const states = run.eventsOf("state");
   const leader = states.findLast(({ isLeader, term }) => isLeader && states.some((other) => other.term > term));
   const left = leader && states.find(({ n, term }) => n > leader.n && term > leader.term);

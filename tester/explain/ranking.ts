@@ -5,7 +5,7 @@ import { showsItsPoint } from "../laws/shows-its-point";
 import type { Violation } from "../laws/violation";
 import { isSafetyLaw } from "./law-words";
 import type { Finding } from "./finding";
-import type { RunView } from "./run-view";
+import type { TraceIndex } from "./trace-index";
 import { serverOf, type NodeId } from "../engine/trace/event";
 
 const BROKEN_MAX = 6;
@@ -32,7 +32,7 @@ export function isAboutProgress(violation: Pick<Violation, "law"> & Partial<Pick
  * Hints come last, in their given order (strongest first). A finding that no chain of messages links to the violation
  * is dropped, unless progress stopped: a missing message may then be the link.
  */
-export function rankFindings<F extends Finding>(found: readonly F[], run: RunView, violation: Violation): F[] {
+export function rankFindings<F extends Finding>(found: readonly F[], run: TraceIndex, violation: Violation): F[] {
   const past = causalPast(run, violation);
   const rank = ({ isHint, servers, n }: Finding): number => {
     if (isHint === true) return 2;
@@ -48,7 +48,7 @@ export function rankFindings<F extends Finding>(found: readonly F[], run: RunVie
  * Returns each server's last event that can have caused a violation (Lamport's "happened before"). It follows messages
  * backward from the violation's servers. If the violation names no server, all earlier events count.
  */
-function causalPast(run: RunView, { servers, n }: Violation): ReadonlyMap<NodeId, number> {
+function causalPast(run: TraceIndex, { servers, n }: Violation): ReadonlyMap<NodeId, number> {
   const { events } = run;
   const end = Math.min(n, events.length - 1);
   const last = events[end];

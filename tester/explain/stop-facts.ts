@@ -4,7 +4,7 @@ import { isTrigger, type Trigger } from "../engine/trace/turns";
 import { methodName, type EventOf, type TraceEvent } from "../engine/trace/event";
 import type { Violation } from "../laws/violation";
 import type { Fact } from "./diagnosis";
-import { pendingTimers, RunView } from "./run-view";
+import { pendingTimers, TraceIndex } from "./trace-index";
 
 /** A server that only has an election timer and a timer for each peer stays below this. */
 const PENDING_MIN = 20;
@@ -12,14 +12,14 @@ const PENDING_MIN = 20;
 export function stopFacts(events: readonly TraceEvent[], { n }: Violation): Fact[] {
   const last = events.at(n);
   if (last?.kind !== "throw" && last?.kind !== "overrun") return [];
-  const run = new RunView(events.slice(0, n));
+  const run = new TraceIndex(events.slice(0, n));
   const own = run.between(last.server);
   const name = run.name(last.server);
   if (last.kind === "throw") return failedCall(run, own.findLast(isTrigger));
   return ["bytes", "volume"].includes(last.budget) ? sizes(own, name) : manyTimers(pendingTimers(own), name);
 }
 
-function failedCall({ calls, name }: RunView, trigger: Trigger | undefined): Fact[] {
+function failedCall({ calls, name }: TraceIndex, trigger: Trigger | undefined): Fact[] {
   const send = trigger?.kind === "noreply" ? calls.get(trigger.call)?.send : undefined;
   if (send === undefined) return [];
   const call = `${name(send.server)}'s ${methodName(send.method)} call to ${name(send.to)}`;

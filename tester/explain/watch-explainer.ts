@@ -10,7 +10,7 @@ import type { Explainer, Rule, ServerWait } from "./diagnosis";
 import { brokenFrom, type Finding, type Findings } from "./finding";
 import { messageFacts } from "./message-facts";
 import { isAboutProgress, rankFindings } from "./ranking";
-import { RunView } from "./run-view";
+import { TraceIndex } from "./trace-index";
 import { selectKeyEvents } from "./key-events";
 import { sentForeignSnapshot } from "./foreign-snapshot";
 import { serviceHint } from "./service/hints";
@@ -30,11 +30,11 @@ interface WatchedProtocol<Name extends string, Watch extends Watching<Name>> {
   /** @param others the number of peers that a server needs for a majority */
   Watch: new (servers: number, others: number) => Watch;
   /** The rule to suspect when a law or demand fails and there is no other evidence. */
-  ruleOf(violation: Violation, run: RunView): Name | undefined;
+  ruleOf(violation: Violation, run: TraceIndex): Name | undefined;
   /** The rule to suspect when a server sends a snapshot other than its own. */
   snapshotRule: NoInfer<Name>;
   /** Returns a rule that the run suggests was broken, but doesn't prove. */
-  hint(run: RunView, violation: Violation, watch: Watch): Hint<Name> | undefined;
+  hint(run: TraceIndex, violation: Violation, watch: Watch): Hint<Name> | undefined;
   /** Returns a sentence for each kind of message that the tester can't read. */
   hidden(watch: Watch): string[];
   /** Describes the state of a running server at the end of a run. */
@@ -50,7 +50,7 @@ export function watchExplainer<Name extends string, Watch extends Watching<Name>
     for (const event of events) watch.see(event);
     return watch;
   };
-  const hintsOf = (run: RunView, violation: Violation, watch: Watch): Finding<Name>[] => {
+  const hintsOf = (run: TraceIndex, violation: Violation, watch: Watch): Finding<Name>[] => {
     const { n, atUs, servers, what } = violation;
     const sent = sentForeignSnapshot(run, violation);
     const rule = protocol.ruleOf(violation, run);
@@ -63,7 +63,7 @@ export function watchExplainer<Name extends string, Watch extends Watching<Name>
   };
   return {
     diagnose(events, violation) {
-      const run = new RunView(events);
+      const run = new TraceIndex(events);
       const watch = watchOf(events);
       const found = [...watch.findings.all, ...hintsOf(run, violation, watch)];
       const broken = rankFindings(found, run, violation);
@@ -96,7 +96,7 @@ interface LastLife {
   applied: number;
 }
 
-export function lastLifeOf(id: NodeId, run: RunView): LastLife {
+export function lastLifeOf(id: NodeId, run: TraceIndex): LastLife {
   const own = run.between(id);
   const events = own.slice(own.findLastIndex(({ kind }) => kind === "boot"));
   const change = events.findLast((event) => event.kind === "boot" || event.kind === "crash" || event.kind === "state");

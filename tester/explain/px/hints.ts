@@ -2,7 +2,7 @@
 import type { Violation } from "../../laws/violation";
 import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
 import type { EventOf, NodeId } from "../../engine/trace/event";
-import { leadersAtEnd, RECENT_US, type RunView } from "../run-view";
+import { leadersAtEnd, RECENT_US, type TraceIndex } from "../trace-index";
 import { lastLifeOf, type Hint } from "../watch-explainer";
 import type { PaxosRuleName } from "./rule";
 import type { PaxosWatch } from "./detector";
@@ -34,7 +34,7 @@ function hint(rule: PaxosRuleName, servers: NodeId[], what: string): PaxosHint {
   return { rule, servers, what };
 }
 
-export function progressHint(run: RunView, violation: Violation, watch: PaxosWatch): PaxosHint {
+export function progressHint(run: TraceIndex, violation: Violation, watch: PaxosWatch): PaxosHint {
   const { atUs } = violation;
   if (!isAboutProgress(violation) || watch.unread > 0) return undefined;
   const leader = lastLeader(run, watch, atUs);
@@ -62,7 +62,7 @@ export function progressHint(run: RunView, violation: Violation, watch: PaxosWat
 /**
  * Finds a server that doesn't run for leader, although every request that it receives has a ballot below its promise.
  */
-function followsOldBallots(run: RunView, watch: PaxosWatch, untilUs: number): PaxosHint {
+function followsOldBallots(run: TraceIndex, watch: PaxosWatch, untilUs: number): PaxosHint {
   const promised = new Map(run.eventsOf("state").map(({ server, term }) => [server, term]));
   const heard = new Map<NodeId, number>();
   for (const event of run.eventsOf("deliver")) {
@@ -84,7 +84,7 @@ function followsOldBallots(run: RunView, watch: PaxosWatch, untilUs: number): Pa
 /**
  * Returns the server that claims to be leader at the end. A server whose recent messages reached no one doesn't count.
  */
-function lastLeader(run: RunView, watch: PaxosWatch, untilUs: number): EventOf<"state"> | undefined {
+function lastLeader(run: TraceIndex, watch: PaxosWatch, untilUs: number): EventOf<"state"> | undefined {
   const heard = run.eventsOf("deliver").filter(({ atUs }) => atUs > untilUs - RECENT_US);
   const isHeard = ({ server }: EventOf<"state">): boolean =>
     heard.some(({ call }) => watch.calls.get(call)?.send.server === server);
@@ -96,7 +96,12 @@ function lastLeader(run: RunView, watch: PaxosWatch, untilUs: number): EventOf<"
 /**
  * Explains a lack of progress under a leader: its ballot was rejected, it skipped a slot, or it abandoned a proposal.
  */
-function stuckUnder(leader: EventOf<"state">, run: RunView, watch: PaxosWatch, { law, servers }: Violation): PaxosHint {
+function stuckUnder(
+  leader: EventOf<"state">,
+  run: TraceIndex,
+  watch: PaxosWatch,
+  { law, servers }: Violation,
+): PaxosHint {
   const { server, term } = leader;
   const leads = `${run.name(server)} leads with ballot ${term}`;
   const refused = watch.refused.get(server);

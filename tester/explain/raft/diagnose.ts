@@ -1,7 +1,7 @@
 /** Explains a failed run of Raft. */
 import type { Violation } from "../../laws/violation";
 import { isEndless, type NodeId, type TraceEvent } from "../../engine/trace/event";
-import { leadersAtEnd } from "../run-view";
+import { leadersAtEnd } from "../trace-index";
 import { withoutHarmlessRepeats } from "./confirming/harmless-repeats";
 import { detectorsFor } from "./detectors/detectors";
 import type { Broken, Explanation } from "../diagnosis";

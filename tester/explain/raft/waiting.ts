@@ -7,7 +7,7 @@ import { isAboutProgress } from "../ranking";
 import { appliedBy, type Seen } from "./seen";
 import type { World } from "./world";
 import { isVoteCall } from "./detectors/elections/vote-calls";
-import type { NodeEvent } from "../run-view";
+import type { NodeEvent } from "../trace-index";
 
 /** Describes what each server was waiting for at the end of a stuck run. */
 export function waitingAt(world: World, violation: Violation): ServerWait[] {

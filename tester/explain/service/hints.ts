@@ -7,7 +7,7 @@ import { brief } from "../../engine/trace/brief";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import type { Finding } from "../finding";
-import type { RunView, NodeEvent } from "../run-view";
+import type { TraceIndex, NodeEvent } from "../trace-index";
 import { ServiceRun, type AnsweredAttempt, type ServiceOperation } from "./service-run";
 
 export const SERVICE_RULES = [
@@ -36,7 +36,7 @@ const INDICES_MAX = 4;
 
 /** Returns a guess only if the guessed rule is among the protocol's `rules`. */
 export function serviceHint<Rule extends string>(
-  view: RunView,
+  view: TraceIndex,
   violation: Violation,
   rules: Readonly<Record<Rule, unknown>>,
 ): Finding<Rule> | undefined {

@@ -7,7 +7,7 @@ import { protocolIn } from "../../protocols/protocols";
 import type { Broken, Explanation, KeyEvent } from "../diagnosis";
 import { brokenRules, diagnose } from "../explainers";
 import { isAboutProgress } from "../ranking";
-import { leadersAtEnd } from "../run-view";
+import { leadersAtEnd } from "../trace-index";
 import { brokenInWhole, groupTracesIn, type GroupTrace } from "../groups";
 
 /** The demands that the replicas must meet without the service's help. */

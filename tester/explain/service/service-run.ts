@@ -2,7 +2,7 @@
 import { groupsIn } from "../../engine/trace/groups";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
-import { RunView, type NodeEvent } from "../run-view";
+import { TraceIndex, type NodeEvent } from "../trace-index";
 
 /** One RPC of a client. If the network duplicated the request, this holds the first arrival and the first reply. */
 export interface RpcAttempt {
@@ -26,14 +26,14 @@ export interface ServiceOperation {
   entries: EventOf<"apply">[];
 }
 
-export class ServiceRun extends RunView {
+export class ServiceRun extends TraceIndex {
   readonly operations: ServiceOperation[] = [];
   private readonly latest = new Map<NodeId, ServiceOperation>();
   private readonly attempts = new Map<number, RpcAttempt>();
   private readonly writes = new Map<string, ServiceOperation>();
   private readonly leaders = new Set<NodeId>();
 
-  constructor(events: readonly TraceEvent[], items?: RunView["items"]) {
+  constructor(events: readonly TraceEvent[], items?: TraceIndex["items"]) {
     super(events, items);
     for (const event of events.filter((each) => "server" in each)) {
       if (event.server < this.servers) this.seeServer(event);

@@ -12,7 +12,7 @@ import { begins, executes, type Mistake } from "./new-primary";
 import { ReplicaSeen } from "./replica-seen";
 import type { VrRuleName } from "./rule";
 import type { DescribedLog } from "./view-change-logs";
-import type { NodeEvent } from "../run-view";
+import type { NodeEvent } from "../trace-index";
 
 interface VrCall {
   send: EventOf<"send">;

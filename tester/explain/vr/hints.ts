@@ -1,6 +1,6 @@
 /** Guesses why a Viewstamped Replication run failed. */
 import type { Violation } from "../../laws/violation";
-import type { RunView } from "../run-view";
+import type { TraceIndex } from "../trace-index";
 import { canonical } from "../../engine/trace/canonical";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { VrRuleName } from "./rule";
@@ -18,7 +18,7 @@ const LAWS: { readonly [law: string]: VrRuleName } = {
   "snapshots-cover-what-was-applied": "checkpoint-and-log-fit",
 };
 
-export function ruleOf({ law, n }: Violation, { events }: RunView): VrRuleName | undefined {
+export function ruleOf({ law, n }: Violation, { events }: TraceIndex): VrRuleName | undefined {
   const last = events.at(n);
   return last?.kind === "throw" && last.error.code === "start-index" ? "start-keeps-its-word" : LAWS[law];
 }
@@ -27,7 +27,7 @@ export function ruleOf({ law, n }: Violation, { events }: RunView): VrRuleName |
  * Detects a replica that executes an operation at too low an op-number, because its log lacks the operations in
  * between.
  */
-export function ofShiftedLog(run: RunView, { law, n }: Violation): Hint<VrRuleName> | undefined {
+export function ofShiftedLog(run: TraceIndex, { law, n }: Violation): Hint<VrRuleName> | undefined {
   const last = run.events[n];
   if (law !== "same-command-same-index" || last.kind !== "apply") return undefined;
   const { index } = last;

@@ -5,7 +5,7 @@ import { replyOf } from "../../protocols/vr/message";
 import { lastLifeOf, type Hint } from "../watch-explainer";
 import type { VrRuleName } from "./rule";
 import { COMMAND_DEMANDS } from "../ranking";
-import { RECENT_US, type RunView } from "../run-view";
+import { RECENT_US, type TraceIndex } from "../trace-index";
 
 type ProgressHint = Hint<VrRuleName>;
 
@@ -23,7 +23,7 @@ export class ProgressHints {
   private readonly lives: readonly Life[];
 
   constructor(
-    private readonly run: RunView,
+    private readonly run: TraceIndex,
     private readonly violation: Violation,
   ) {
     this.lives = run.ids.flatMap((id) => lifeOf(id, run) ?? []);
@@ -148,7 +148,7 @@ function lastAnswer(backup: Life, primary: Life): { event: TraceEvent; opNumber:
 }
 
 /** Returns a replica's activity since its last boot, or undefined if it is down. */
-function lifeOf(id: NodeId, run: RunView): Life | undefined {
+function lifeOf(id: NodeId, run: TraceIndex): Life | undefined {
   const {
     events: [boot, ...events],
     change,
@@ -161,7 +161,7 @@ function lifeOf(id: NodeId, run: RunView): Life | undefined {
 }
 
 /** Whether the replicas named in the violation went through several views at the end of the run. */
-function isStillChangingViews(run: RunView, { servers, atUs }: Violation): boolean {
+function isStillChangingViews(run: TraceIndex, { servers, atUs }: Violation): boolean {
   const recent = run
     .eventsOf("state")
     .filter((state) => state.atUs > atUs - 3_000_000 && servers.includes(state.server));

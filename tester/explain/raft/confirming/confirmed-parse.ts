@@ -7,7 +7,7 @@ import { isConfirmed, type Check } from "./check";
 import { commitChecks, lastIndexChecks, prevIndexChecks, snapshotIndexChecks } from "./message-checks";
 import { successChecks, savedVoteChecks } from "./reply-checks";
 import { compactionChecks } from "./save-checks";
-import { RunView } from "../../run-view";
+import { TraceIndex } from "../../trace-index";
 
 /** The fields that programs encode in different ways, as the report names them. */
 type EncodedField =
@@ -19,7 +19,7 @@ type EncodedField =
   | "votedFor"
   | "a compacted log";
 
-export class ConfirmedParse extends RunView {
+export class ConfirmedParse extends TraceIndex {
   readonly unconfirmed = new Set<EncodedField>();
   private readonly compacted: ReadonlySet<string>;
 

@@ -4,7 +4,7 @@ import { secondsOf, type TraceEvent } from "../../../engine/trace/event";
 import type { Observation, Fact } from "../../diagnosis";
 import type { Seen, SeenCall } from "../seen";
 import { ms, REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
-import { pendingTimers } from "../../run-view";
+import { pendingTimers } from "../../trace-index";
 import { voteFacts } from "./votes";
 
 /**

@@ -4,13 +4,13 @@ import type { Violation } from "../../../laws/violation";
 import type { Fact } from "../../diagnosis";
 import type { Seen, SeenCall } from "../seen";
 import type { World } from "../world";
-import { RECENT_US, RunView } from "../../run-view";
+import { RECENT_US, TraceIndex } from "../../trace-index";
 
 export const LATELY = "in the last 2 s";
 /** Something that happens this many times isn't a coincidence. */
 export const REPEATS_MIN = 3;
 
-export class Ending extends RunView {
+export class Ending extends TraceIndex {
   /** The RPCs between servers. */
   readonly rpcs: readonly SeenCall[];
   /** The servers that are up and not paused. */

@@ -5,7 +5,7 @@ import type { Trigger, Turn } from "../../../engine/trace/turns";
 import type { Fact } from "../../diagnosis";
 import { termOfTrigger, type SeenCall } from "../seen";
 import { REPEATS_MIN, fact, ms, type Ending } from "./ending";
-import { pendingTimers } from "../../run-view";
+import { pendingTimers } from "../../trace-index";
 
 /** Leaders typically send a heartbeat every 100 ms, so a shorter silence than this is normal. */
 const GAP_US = 150_000;

@@ -6,7 +6,7 @@ import { parseJson } from "../../../engine/trace/json-text";
 import type { Turn } from "../../../engine/trace/turns";
 import { MessageForms } from "./message-forms";
 import { isObject, scalarsIn, valueAt } from "./json";
-import { RunView } from "../../run-view";
+import { TraceIndex } from "../../trace-index";
 
 /** The fraction of replies that must be empty for a program to count as one-way. */
 const MOST = 0.9;
@@ -69,7 +69,7 @@ function answersIn(
   events: readonly TraceEvent[],
   servers: number,
 ): { answered: ReadonlyMap<number, number>; formOf: (call: number) => string } {
-  const run = new RunView(events);
+  const run = new TraceIndex(events);
   const sends = run.eventsOf("send");
   const samples = sends.map((send) => ({ send, root: parseJson(send.args) }));
   const forms = new MessageForms(samples, events);

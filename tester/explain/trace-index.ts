@@ -5,7 +5,7 @@ import { groupBy } from "../base/group-by";
 
 export type NodeEvent = TraceEvent & { server: NodeId };
 
-export class RunView {
+export class TraceIndex {
   readonly run: EventOf<"run">;
   /** The number of servers, not counting clerks, and their IDs. */
   readonly servers: number;
