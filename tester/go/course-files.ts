@@ -1,5 +1,5 @@
 /** Provides the kit's replacements for the course's files, which are compiled into the submission's packages. */
-import type { SubmittedFile } from "../submission/taken";
+import type { SubmittedFile } from "../submission/file-selection";
 
 /** The suffix of every file name that the kit adds. */
 export const ADDED = "raftlab.go";

@@ -7,7 +7,7 @@ import { noteEditions, noteOpenScope } from "../grade/class/language-notes";
 import type { Candidate } from "../grade/candidate/candidate";
 import { stage } from "../grade/candidate/candidates";
 import { noListener } from "../grade/listener";
-import type { SubmittedFile } from "../submission/taken";
+import type { SubmittedFile } from "../submission/file-selection";
 import { courseEditionOf, raftFolderIn, skeletonOf, targetOf } from "./edition";
 
 const filesOf = (texts: Record<string, string>): SubmittedFile[] =>

@@ -4,7 +4,7 @@ import type { RoleInterface } from "../engine/realm/entries";
 import type { GoProgram, GoFeature } from "./realm/program";
 import type { CourseEdition, TestNeeds } from "../submission/language";
 import type { GoService } from "../submission/language-list";
-import type { SubmittedFile } from "../submission/taken";
+import type { SubmittedFile } from "../submission/file-selection";
 import { gapOfExtension } from "./gaps";
 import { codeOf } from "./header";
 import { isCourseFile, KV_FOLDER, RAFT_FOLDERS, SERVICE_FOLDERS } from "./packages";

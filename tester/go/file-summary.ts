@@ -1,5 +1,5 @@
 /** What Go's parser finds in a submission's files. inside/adapter/summary/ has the same types. */
-import type { SubmittedFile } from "../submission/taken";
+import type { SubmittedFile } from "../submission/file-selection";
 
 export interface Mention {
   text: string;

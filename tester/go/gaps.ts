@@ -5,7 +5,7 @@
 import { posix } from "node:path";
 import { OWN_COPY } from "./realm/warnings";
 import type { GoService } from "../submission/language-list";
-import type { SubmittedFile } from "../submission/taken";
+import type { SubmittedFile } from "../submission/file-selection";
 import { codeOf, headerOf } from "./header";
 
 /** The course's packages for which the kit has no stand-in, matched by path suffix. */

@@ -8,7 +8,7 @@ import { byName, Refusal, type Tree } from "../submission/tree";
 import { FILE_BYTES_MAX } from "../submission/source-text";
 import { FolderTree } from "../submission/folder-tree";
 import { MemoryTree } from "../submission/memory-tree";
-import type { SubmittedFile } from "../submission/taken";
+import type { SubmittedFile } from "../submission/file-selection";
 import { familyOf, raftFolderIn, skeletonOf } from "./edition";
 import { FolderListings, RAFT_FILE } from "./find";
 import { headerOf } from "./header";

@@ -1,6 +1,6 @@
 /** Generates package main, which connects a submission's constructors to the simulator. */
 import type { GoClass, GoService } from "../submission/language-list";
-import type { SubmittedFile } from "../submission/taken";
+import type { SubmittedFile } from "../submission/file-selection";
 import { ADDED } from "./course-files";
 import { codeOf } from "./header";
 import type { GoFileSummary } from "./file-summary";

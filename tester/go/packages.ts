@@ -1,6 +1,6 @@
 /** Classifies an import in a Go submission as its own package, one of the kit's stand-ins, or a standard package. */
 import { posix } from "node:path";
-import type { SubmittedFile } from "../submission/taken";
+import type { SubmittedFile } from "../submission/file-selection";
 import { isTestName } from "./constraints";
 import { codeOf } from "./header";
 import { SKELETONS } from "./skeletons/skeletons";

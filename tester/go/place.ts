@@ -2,7 +2,7 @@
 import { few } from "../base/text/few";
 import { Refusal, type Path, type Tree } from "../submission/tree";
 import { showName } from "../submission/file-name";
-import type { SourceLocation } from "../submission/taken";
+import type { SourceLocation } from "../submission/file-selection";
 import { findGo, RAFT_FILE, type GoPlace } from "./find";
 import { takeGo } from "./take";
 

@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import type { GoService } from "../submission/language-list";
 import type { Problem } from "../submission/compiler/problem";
-import type { SubmittedFile } from "../submission/taken";
+import type { SubmittedFile } from "../submission/file-selection";
 import { ADDED, CourseFiles, type CoursePackage, type PlannedFile } from "./course-files";
 import { raftFolderIn, skeletonOf, type GoTarget } from "./edition";
 import { embedPatternsIn, isEmbedded } from "./embeds";

@@ -1,12 +1,12 @@
 import { MemoryTree } from "../submission/memory-tree";
 import { placeOf } from "../submission/place";
 import { FILE_BYTES_MAX } from "../submission/source-text";
-import { takeFiles, type Taken } from "../submission/take";
+import { takeFiles, type FileSelection } from "../submission/take";
 
 const RAFT = 'package raft\nimport "6.824/labrpc"\n';
 const REAL = `${RAFT}// real`;
 
-function handedIn(files: Record<string, string>): Taken {
+function handedIn(files: Record<string, string>): FileSelection {
   const tree = new MemoryTree(files);
   const place = placeOf(tree, "raft");
   const taken = takeFiles(tree, place.folder);

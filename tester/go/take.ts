@@ -4,7 +4,7 @@
 import { posix } from "node:path";
 import { byName, Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../submission/tree";
 import { bytesIn, FILE_BYTES_MAX, sourceText, textAt } from "../submission/source-text";
-import { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type Taken } from "../submission/taken";
+import { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type FileSelection } from "../submission/file-selection";
 import { isPortable, showName } from "../submission/file-name";
 import { isSourceName, isTestName, mayBeIncluded } from "./constraints";
 import { isCourseName } from "./course-names";
@@ -61,7 +61,7 @@ class GoFileSelector {
     private readonly place: GoPlace,
   ) {}
 
-  all(): Taken {
+  all(): FileSelection {
     const { root, raft } = this.place;
     this.goMod = this.folders.has(root, GO_MOD) ? this.read([GO_MOD], "file") : undefined;
     if (this.goMod === undefined) this.notes.push(NO_MODULE);
@@ -224,6 +224,6 @@ class GoFileSelector {
 }
 
 /** Returns the submission's files, named relative to the root. @throws Refusal if nothing can be graded */
-export function takeGo(tree: Tree, place: GoPlace): Taken {
+export function takeGo(tree: Tree, place: GoPlace): FileSelection {
   return new GoFileSelector(new FolderListings(tree), place).all();
 }

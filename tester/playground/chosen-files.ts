@@ -5,7 +5,7 @@ import { Refusal, Unreadable } from "../submission/tree";
 import { sourceText } from "../submission/source-text";
 import { takeFiles, whyNotName } from "../submission/take";
 import { ZipTree } from "../submission/zip-tree";
-import type { SubmittedFile } from "../submission/taken";
+import type { SubmittedFile } from "../submission/file-selection";
 
 interface Chosen {
   name: string;

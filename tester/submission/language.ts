@@ -6,7 +6,7 @@ import type { TraceEvent } from "../engine/trace/event";
 import type { Scope } from "../settings";
 import type { Compiled, Problem } from "./compiler/problem";
 import type { LentReplica } from "./lent";
-import type { SourceLocation, SubmittedFile, Taken } from "./taken";
+import type { SourceLocation, SubmittedFile, FileSelection } from "./file-selection";
 import type { Path, Tree } from "./tree";
 
 /** Finds a submission in this language among files that contain no TypeScript submission. */
@@ -17,7 +17,7 @@ interface LanguageFinding {
   entryFile: string;
   place(tree: Tree): SourceLocation | undefined;
   /** @throws Refusal if nothing can be graded */
-  take(tree: Tree, folder: Path): Taken | undefined;
+  take(tree: Tree, folder: Path): FileSelection | undefined;
   /** Whether a taken file is the course's tester. The build uses only what the student has added to it. */
   isCourseFile(file: SubmittedFile): boolean;
   /** Returns a sentence for a grade about the course's files that the build replaces. See `BuildRequest`. */

@@ -1,5 +1,5 @@
 /** Detects the language of a file, a submission or a program. Each function returns undefined for TypeScript. */
-import type { SubmittedFile } from "./taken";
+import type { SubmittedFile } from "./file-selection";
 import type { Language } from "./language";
 import { LANGUAGES, type LanguageId } from "./language-list";
 

@@ -3,7 +3,7 @@
  * shown. It starts with a marker, so that every process and machine that receives the files can recognize it.
  */
 import { foldName } from "./file-name";
-import type { SubmittedFile } from "./taken";
+import type { SubmittedFile } from "./file-selection";
 
 /** The marker shares the file's first line, so that line numbers don't change. */
 const MARK = "/* raftlab: lent by the course */ ";

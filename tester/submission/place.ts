@@ -7,7 +7,7 @@ import { archiveEnding, foldName, isSystemFile, OWN_FOLDER, showName } from "./f
 import { languageOfFile, loadLanguages } from "./languages";
 import { surveyOf } from "./survey";
 import { isEntryFile, isMainFile, takeFiles } from "./take";
-import type { SourceLocation } from "./taken";
+import type { SourceLocation } from "./file-selection";
 import { itemsOf, Refusal, type TreeItem, type Path, type Tree } from "./tree";
 
 /** The maximum number of folders with an entry file that are compared. */

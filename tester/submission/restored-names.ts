@@ -7,7 +7,7 @@ import { foldName, showName } from "./file-name";
 import { specifiersIn } from "./imports";
 import { textAt } from "./source-text";
 import { isEntryFile, isMainFile } from "./take";
-import { FILES_MAX } from "./taken";
+import { FILES_MAX } from "./file-selection";
 import type { TreeItem, Path, Tree } from "./tree";
 
 /** Returns the name that a source file had before it was copied or uploaded. Any other name is returned unchanged. */

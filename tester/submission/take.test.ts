@@ -1,13 +1,13 @@
 import { MemoryTree } from "./memory-tree";
 import { placeOf } from "./place";
 import { FILE_BYTES_MAX } from "./source-text";
-import { FILES_MAX, takeFiles, type Taken } from "./take";
+import { FILES_MAX, takeFiles, type FileSelection } from "./take";
 
-function takeFrom(files: Record<string, string | Uint8Array>): Taken {
+function takeFrom(files: Record<string, string | Uint8Array>): FileSelection {
   return takeFiles(new MemoryTree(files));
 }
 
-function namesOf({ files }: Taken): string[] {
+function namesOf({ files }: FileSelection): string[] {
   return files.map(({ name }) => name);
 }
 

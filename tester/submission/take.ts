@@ -10,10 +10,10 @@ import { languageOfFiles, loadLanguages } from "./languages";
 import { Listing, type ListedItem } from "./listing";
 import { bytesIn, FILE_BYTES_MAX, sourceText } from "./source-text";
 import { surveyOf } from "./survey";
-import { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type Taken } from "./taken";
+import { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type FileSelection } from "./file-selection";
 import { byName, Refusal, Unreadable, type Path, type Tree } from "./tree";
 
-export { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type Taken } from "./taken";
+export { FILES_MAX, TOTAL_BYTES_MAX, type SubmittedFile, type FileSelection } from "./file-selection";
 
 /** The files that the labs load. */
 const ENTRY_FILES: readonly string[] = ["raft.ts", "replica.ts", "server.ts", "client.ts"];
@@ -74,7 +74,7 @@ class FileSelector {
     this.listing = new Listing(tree, folder);
   }
 
-  all(): Taken {
+  all(): FileSelection {
     const { top } = this.listing;
     const entries = top.filter(
       ({ name }) => isEntryFile(name) || [this.main, ...this.entries].includes(foldName(name)),
@@ -96,8 +96,8 @@ class FileSelector {
     };
   }
 
-  private inOtherLanguage(): Taken | undefined {
-    return loadLanguages().reduce<Taken | undefined>(
+  private inOtherLanguage(): FileSelection | undefined {
+    return loadLanguages().reduce<FileSelection | undefined>(
       (found, each) => found ?? each.take(this.tree, this.folder),
       undefined,
     );
@@ -193,7 +193,7 @@ class FileSelector {
   /**
    * Returns the result for a folder without an entry file. The message lists the files that the student may have meant.
    */
-  private nothing(): Taken {
+  private nothing(): FileSelection {
     const ignored = this.listIgnored();
     const other = this.main === "raft.ts" ? this.missingInOtherLanguage() : undefined;
     if (other !== undefined) return { files: [], ignored, notes: [], problem: other };
@@ -231,7 +231,12 @@ function checkCollisions(files: readonly SubmittedFile[]): void {
  * @param entries other files that the labs load, for the course's own services
  * @throws Error only if the operating system fails to read
  */
-export function takeFiles(tree: Tree, folder: Path = [], main = "raft.ts", entries: readonly string[] = []): Taken {
+export function takeFiles(
+  tree: Tree,
+  folder: Path = [],
+  main = "raft.ts",
+  entries: readonly string[] = [],
+): FileSelection {
   try {
     return new FileSelector(tree, folder, main, entries).all();
   } catch (error) {

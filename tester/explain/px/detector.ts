@@ -35,7 +35,7 @@ interface Proposal extends SlotCommand {
   acceptors: Set<NodeId>;
 }
 
-interface SeenPaxosServer {
+interface ObservedPaxosServer {
   incarnation: number;
   bootedAt: number;
   acceptor: Acceptor;
@@ -59,7 +59,7 @@ export class PaxosWatch {
   readonly refused = new Map<NodeId, { ballot: number; higher: number }>();
   /** The number of replica messages that can't be read. */
   unread = 0;
-  private readonly seen: SeenPaxosServer[];
+  private readonly seen: ObservedPaxosServer[];
   /** The first proposal for each ballot and slot, keyed by `ballot slot`. */
   private readonly proposals = new Map<string, Proposal>();
   /** The last slot of each of the service's snapshots. */

@@ -2,7 +2,7 @@
 import type { JsonText, NodeId } from "../../engine/trace/event";
 
 /** A log entry from a message or a saved state. `command` is JSON text, or undefined if the entry shows no command. */
-export interface SeenEntry {
+export interface ObservedEntry {
   term: number;
   command?: JsonText | undefined;
 }
@@ -40,7 +40,7 @@ export type RaftRequest =
       prevLogIndex: number;
       prevLogTerm: number;
       asSent?: LogEnd["asSent"];
-      entries: SeenEntry[];
+      entries: ObservedEntry[];
       /** Null if other messages carry the commit index. Undefined if this message's commit index can't be read. */
       leaderCommit: number | null | undefined;
     }

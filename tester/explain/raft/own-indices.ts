@@ -5,7 +5,7 @@
 import { canonical } from "../../engine/trace/canonical";
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { RaftFinding, RuleName } from "./rule";
-import type { SeenEntry } from "./message";
+import type { ObservedEntry } from "./message";
 import type { World } from "./world";
 
 export const OWN_INDICES =
@@ -76,7 +76,7 @@ function reportedIndices({ events }: World): Map<string, Set<number>> {
   return reported;
 }
 
-type LogStretch = [before: number, entries: readonly SeenEntry[]];
+type LogStretch = [before: number, entries: readonly ObservedEntry[]];
 
 /** Returns the entries that were sent or, if none were, each server's last saved log. */
 function logsIn(world: World): LogStretch[] {

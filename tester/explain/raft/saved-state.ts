@@ -1,5 +1,5 @@
 import type { NodeId } from "../../engine/trace/event";
-import type { LogEnd, SeenEntry } from "./message";
+import type { LogEnd, ObservedEntry } from "./message";
 
 /** A server's persistent state in the form of Figure 2. parsing/saves.ts parses it. */
 export interface SavedState {
@@ -7,7 +7,7 @@ export interface SavedState {
   /** Null if the server hasn't voted. Undefined if the vote can't be read. */
   votedFor: NodeId | null | undefined;
   /** The entries after `base`. */
-  entries: SeenEntry[];
+  entries: ObservedEntry[];
   /** The index and term of the last entry that the snapshot covers, or 0 if there is no snapshot. */
   base: number;
   baseTerm: number;
@@ -20,7 +20,7 @@ export function lastIndex({ base, entries }: SavedState): number {
 }
 
 /** Returns the entry at an index, or undefined if the log ends before it or the snapshot covers it. */
-export function savedEntry({ base, entries }: SavedState, index: number): SeenEntry | undefined {
+export function savedEntry({ base, entries }: SavedState, index: number): ObservedEntry | undefined {
   return entries[index - base - 1];
 }
 

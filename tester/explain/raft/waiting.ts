@@ -4,7 +4,7 @@ import { brief } from "../../engine/trace/brief";
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { ServerWait } from "../diagnosis";
 import { isAboutProgress } from "../ranking";
-import { appliedBy, type Seen } from "./seen";
+import { appliedBy, type ObservedNode } from "./observed-node";
 import type { World } from "./world";
 import { isVoteCall } from "./detectors/elections/vote-calls";
 import type { NodeEvent } from "../trace-index";
@@ -36,7 +36,7 @@ function clerksIn(world: World): ServerWait[] {
   });
 }
 
-function waitingOf(server: Seen, world: World): ServerWait {
+function waitingOf(server: ObservedNode, world: World): ServerWait {
   const { id, term, isLeader, isUp } = server;
   const sinceLast = (kind: NodeEvent["kind"]): number => world.last(id, kind)?.atUs ?? 0;
   if (!isUp) return { server: id, sinceUs: sinceLast("crash"), text: "is down" };
@@ -74,14 +74,14 @@ function lastAppend(world: World, id: NodeId): EventOf<"deliver"> | undefined {
  * Returns the server's last election in this incarnation. Earlier ones don't count, because a server restarts as a
  * follower.
  */
-function lastVote(world: World, { id, incarnation }: Seen): { atUs: number; term: number } | undefined {
+function lastVote(world: World, { id, incarnation }: ObservedNode): { atUs: number; term: number } | undefined {
   const own = [...world.calls.values()].filter((call) => call.send.server === id && call.incarnation === incarnation);
   const last = own.findLast(isVoteCall);
   return last && { atUs: last.send.atUs, term: last.request.term };
 }
 
 /** Lists the peers that haven't replied to the leader's last request. */
-function listSilentPeers({ id, incarnation }: Seen, world: World): string {
+function listSilentPeers({ id, incarnation }: ObservedNode, world: World): string {
   const open = new Map<NodeId, boolean>();
   for (const { send, isSettled, incarnation: life } of world.calls.values()) {
     if (send.server === id && life === incarnation && send.to !== id) open.set(send.to, isSettled !== true);

@@ -4,7 +4,7 @@ import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/e
 import { ConfirmedParse } from "./confirming/confirmed-parse";
 import { endOf, mayCarryMore, type RaftRequest } from "./message";
 import { lastIndex, NOTHING, termOfEntry } from "./saved-state";
-import { isOfTurn, isSettled, Seen, type SeenCall, type ServerSummary } from "./seen";
+import { isOfTurn, isSettled, ObservedNode, type ObservedCall, type ServerSummary } from "./observed-node";
 import { majorityIn } from "../../protocols/protocols";
 import { groupBy } from "../../base/group-by";
 
@@ -13,10 +13,10 @@ export interface Scene {
   world: World;
   turn: Turn;
   /** The server's state just before the effect being examined. */
-  now: Seen;
+  now: ObservedNode;
   before: ServerSummary;
   /** The RPC that started the turn, if the trigger is a `deliver`, a `return` or a `noreply`. */
-  call: SeenCall | undefined;
+  call: ObservedCall | undefined;
   /** The request of that RPC, if the trigger is a `deliver`. */
   received: RaftRequest | undefined;
 }
@@ -31,8 +31,8 @@ export interface Observer {
 }
 
 export class World extends ConfirmedParse {
-  readonly seen = new Map<NodeId, Seen>();
-  override readonly calls = new Map<number, SeenCall>();
+  readonly seen = new Map<NodeId, ObservedNode>();
+  override readonly calls = new Map<number, ObservedCall>();
   /** Whether the replies to RequestVote and to AppendEntries can be read. True if there are no such replies. */
   hasVotes = true;
   hasSuccesses = true;
@@ -80,8 +80,8 @@ export class World extends ConfirmedParse {
     return [...others].sort((a, b) => b - a)[this.majority.size - 2] ?? 0;
   }
 
-  server(id: NodeId): Seen {
-    const seen = this.seen.get(id) ?? new Seen(id, this.name(id), this.parsed.savesNothing);
+  server(id: NodeId): ObservedNode {
+    const seen = this.seen.get(id) ?? new ObservedNode(id, this.name(id), this.parsed.savesNothing);
     this.seen.set(id, seen);
     return seen;
   }
@@ -118,7 +118,7 @@ export class World extends ConfirmedParse {
     for (const each of detectors) each.end?.(scene);
   }
 
-  private callOf(trigger: Trigger): SeenCall | undefined {
+  private callOf(trigger: Trigger): ObservedCall | undefined {
     const call = "call" in trigger ? this.calls.get(trigger.call) : undefined;
     if (call !== undefined && trigger.kind !== "deliver") call.isSettled = true;
     if (call !== undefined && trigger.kind === "return") call.isReturned = true;
@@ -136,8 +136,8 @@ export class World extends ConfirmedParse {
 
   private takeRequest(
     trigger: Trigger,
-    call: SeenCall | undefined,
-    now: Seen,
+    call: ObservedCall | undefined,
+    now: ObservedNode,
     before: ServerSummary,
     isMerged: boolean,
   ): void {
@@ -159,7 +159,7 @@ export class World extends ConfirmedParse {
   }
 
   /** Records that a request may have changed the server's state in ways that the trace doesn't show. */
-  private noteUnknowns({ request, send }: SeenCall, now: Seen): void {
+  private noteUnknowns({ request, send }: ObservedCall, now: ObservedNode): void {
     // A message in the submission's own format may do anything. It may even be a reply sent as a separate message.
     const isUnknown = mayCarryMore(request) && send.server < this.servers;
     if (isUnknown) now[now.isLeader ? "unreadAsLeader" : "unreadCandidacy"] = now.term;
@@ -175,7 +175,7 @@ export class World extends ConfirmedParse {
     if (request?.kind === "append" || request?.kind === "heartbeat") noteLeadersMessage(request, send.call, now);
   }
 
-  private take(effect: TraceEvent, now: Seen, turn: Turn): void {
+  private take(effect: TraceEvent, now: ObservedNode, turn: Turn): void {
     const { trigger } = turn;
     switch (effect.kind) {
       case "send":
@@ -202,14 +202,14 @@ export class World extends ConfirmedParse {
     }
   }
 
-  private takeSend(effect: EventOf<"send">, now: Seen): void {
+  private takeSend(effect: EventOf<"send">, now: ObservedNode): void {
     const request = this.requestOf(effect);
     if (request?.kind === "append") now.reportedLog.send(request, effect.n);
     const isByLeader = this.parsed.evidence.at(effect.n).isLeader;
     this.calls.set(effect.call, { send: effect, request, isProbe: false, isByLeader, incarnation: now.incarnation });
   }
 
-  private takeAnswer(effect: EventOf<"answer">, now: Seen, turn: Turn): void {
+  private takeAnswer(effect: EventOf<"answer">, now: ObservedNode, turn: Turn): void {
     const call = this.calls.get(effect.call);
     if (call !== undefined && (call.isSettled !== true || this.isOneWay)) {
       const isAlone = call.answer === undefined || call.answer.reply === effect.reply;
@@ -220,7 +220,7 @@ export class World extends ConfirmedParse {
     this.settle(effect, now);
   }
 
-  private takeSave(effect: EventOf<"save">, now: Seen): void {
+  private takeSave(effect: EventOf<"save">, now: ObservedNode): void {
     now.disk = this.read(effect.state);
     now.save = effect;
     now.hasSaved = true;
@@ -236,7 +236,7 @@ export class World extends ConfirmedParse {
    * Removes a request from `pending`. A success also removes the requests whose entries it covers, as they may get no
    * reply.
    */
-  private settle(answer: EventOf<"answer">, { pending }: Seen): void {
+  private settle(answer: EventOf<"answer">, { pending }: ObservedNode): void {
     pending.delete(answer.call);
     const end = endOf(this.requestOf(answer));
     if (end === undefined || pending.size === 0 || this.replyOf(answer).yes !== true) return;
@@ -252,9 +252,9 @@ export class World extends ConfirmedParse {
    * Updates the server's `ReportedLog` from its reply. A reply sent in a later turn than its request proves nothing.
    */
   private hearConfirmed(
-    { request, delivery }: SeenCall,
+    { request, delivery }: ObservedCall,
     answer: EventOf<"answer">,
-    { reportedLog }: Seen,
+    { reportedLog }: ObservedNode,
     isAtOnce: boolean,
   ): void {
     const { yes } = this.replyOf(answer);
@@ -268,7 +268,7 @@ export class World extends ConfirmedParse {
   /**
    * Forgets the reported log if an AppendEntries got no reply in its turn, because it may still have changed the log.
    */
-  private forgetIfUnanswered({ trigger, waited }: Turn, { reportedLog }: Seen): void {
+  private forgetIfUnanswered({ trigger, waited }: Turn, { reportedLog }: ObservedNode): void {
     const calls = [trigger, ...waited].map((each) => (each.kind === "deliver" ? this.calls.get(each.call) : undefined));
     const isOpen = calls.some((call) => {
       return call?.request?.kind === "append" && call.request.entries.length > 0 && call.answer === undefined;
@@ -277,7 +277,7 @@ export class World extends ConfirmedParse {
   }
 
   /** Marks a request as a probe, such as a pre-vote, if its sender hasn't entered its term by the end of the turn. */
-  private markProbes({ effects, isCut }: Turn, now: Seen): void {
+  private markProbes({ effects, isCut }: Turn, now: ObservedNode): void {
     for (const effect of effects) {
       if (effect.kind !== "send") continue;
       const call = this.calls.get(effect.call)!;
@@ -304,11 +304,15 @@ export class World extends ConfirmedParse {
   }
 }
 
-function receivedIn({ kind }: Trigger, call: SeenCall | undefined): RaftRequest | undefined {
+function receivedIn({ kind }: Trigger, call: ObservedCall | undefined): RaftRequest | undefined {
   return kind === "deliver" ? call?.request : undefined;
 }
 
-function noteLeadersMessage(request: RaftRequest & { kind: "append" | "heartbeat" }, call: number, now: Seen): void {
+function noteLeadersMessage(
+  request: RaftRequest & { kind: "append" | "heartbeat" },
+  call: number,
+  now: ObservedNode,
+): void {
   now.hasUnread ||= request.leaderCommit === undefined;
   if (request.kind !== "append") return;
   const { prevLogIndex: prev, prevLogTerm } = request;

@@ -9,7 +9,7 @@ import type { InstrumentedPoint } from "../realm/points";
 import type { GoProbe } from "../realm/program";
 import type { Branch } from "../../engine/realm/program";
 import { asLent, isLent } from "../../submission/lent";
-import type { SubmittedFile } from "../../submission/taken";
+import type { SubmittedFile } from "../../submission/file-selection";
 import { courseNamesIn, MISSING_NAMES } from "../course-names";
 import { headerOf } from "../header";
 import type { GoFileSummary } from "../file-summary";

@@ -6,7 +6,7 @@ import { headerOf } from "../header";
 import { RAFT_FOLDERS } from "../packages";
 import { isLent } from "../../submission/lent";
 import type { Problem } from "../../submission/compiler/problem";
-import type { SubmittedFile } from "../../submission/taken";
+import type { SubmittedFile } from "../../submission/file-selection";
 
 export interface FailedBuild {
   files: readonly SubmittedFile[];

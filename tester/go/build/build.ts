@@ -15,7 +15,7 @@ import { checksumOf } from "../../submission/compiler/checksum";
 import { isLent } from "../../submission/lent";
 import { showProblem, type Compiled, type Problem } from "../../submission/compiler/problem";
 import type { BuildRequest, ToolRunner } from "../../submission/language";
-import type { SubmittedFile } from "../../submission/taken";
+import type { SubmittedFile } from "../../submission/file-selection";
 import { isIncluded, MINOR_MIN } from "../constraints";
 import { ADDED } from "../course-files";
 import { cluesIn, targetOf, type GoTarget } from "../edition";

@@ -5,7 +5,7 @@ import { distance } from "../../base/usage-error";
 import { isFolder } from "../../base/disk";
 import { KitGap, MachineFault, type KitFault } from "../../base/fault";
 import type { Problem } from "../../submission/compiler/problem";
-import type { SubmittedFile } from "../../submission/taken";
+import type { SubmittedFile } from "../../submission/file-selection";
 import type { Use } from "../plan";
 import { isPublicPath, type Toolchain } from "./toolchain";
 

@@ -42,7 +42,7 @@ export interface BootState {
 }
 
 /** The WebAssembly instance that calls the imports. */
-export interface Served {
+export interface CallingInstance {
   readonly world: BootState;
   /** The instance's memory. The buffer is replaced whenever the memory grows. */
   readonly bytes: Buffer;
@@ -83,10 +83,10 @@ const PROGRAM_NAME = "raft";
 type Functions = Record<string, (...args: never[]) => number | void>;
 
 /** The imports for time and randomness. Pointers arrive as signed integers, so past 2 GB a RangeError ends the run. */
-function clockAndRandom(served: Served): Functions {
+function clockAndRandom(caller: CallingInstance): Functions {
   return {
     clock_time_get(clock: number, _precision: bigint, at: number) {
-      const { words, world, isTimeAsked } = served;
+      const { words, world, isTimeAsked } = caller;
       const low = world.readClockNs(isTimeAsked?.value === 1) + (clock === REAL_TIME ? ORIGIN_LOW + world.skewNs : 0);
       // time.Now reads the wall clock first, and then the monotonic one.
       if (isTimeAsked !== undefined && clock !== REAL_TIME) isTimeAsked.value = 0;
@@ -96,30 +96,30 @@ function clockAndRandom(served: Served): Functions {
       return OK;
     },
     random_get(at: number, length: number) {
-      served.bytes.set(served.world.draw(length), at);
+      caller.bytes.set(caller.world.draw(length), at);
       return OK;
     },
   };
 }
 
-function process(served: Served): Functions {
+function process(caller: CallingInstance): Functions {
   const sizes = (texts: readonly string[], countAt: number, sizeAt: number): number => {
-    served.bytes.writeUInt32LE(texts.length, countAt);
-    return served.bytes.writeUInt32LE(Buffer.byteLength(texts.join("")) + texts.length, sizeAt) && OK;
+    caller.bytes.writeUInt32LE(texts.length, countAt);
+    return caller.bytes.writeUInt32LE(Buffer.byteLength(texts.join("")) + texts.length, sizeAt) && OK;
   };
   const list = (texts: readonly string[], listAt: number, firstAt: number): number => {
     let at = firstAt;
     for (const [i, text] of texts.entries()) {
-      served.bytes.writeUInt32LE(at, listAt + 4 * i);
-      at += served.bytes.write(`${text}\0`, at);
+      caller.bytes.writeUInt32LE(at, listAt + 4 * i);
+      at += caller.bytes.write(`${text}\0`, at);
     }
     return OK;
   };
   return {
     args_sizes_get: (countAt: number, sizeAt: number) => sizes([PROGRAM_NAME], countAt, sizeAt),
     args_get: (listAt: number, at: number) => list([PROGRAM_NAME], listAt, at),
-    environ_sizes_get: (countAt: number, sizeAt: number) => sizes(served.world.environment, countAt, sizeAt),
-    environ_get: (listAt: number, at: number) => list(served.world.environment, listAt, at),
+    environ_sizes_get: (countAt: number, sizeAt: number) => sizes(caller.world.environment, countAt, sizeAt),
+    environ_get: (listAt: number, at: number) => list(caller.world.environment, listAt, at),
     sched_yield: () => OK,
     proc_exit(code: number) {
       throw new Exit(code);
@@ -132,22 +132,22 @@ function process(served: Served): Functions {
  * Detects that all goroutines are blocked. The module's `step` function waits by reading file descriptor 0, and these
  * imports let that read return only when Go's runtime is about to sleep (inside/host/host.go).
  */
-function idling(served: Served, files: Functions): Functions {
+function idling(caller: CallingInstance, files: Functions): Functions {
   let isIdle = false;
   return {
     fd_fdstat_get(descriptor: number, at: number) {
-      served.bytes.fill(0, at, at + STAT_BYTES)[at] = descriptor < ROOT ? CHARACTER_DEVICE : FILE;
-      if (descriptor === 0) served.bytes[at + 2] = NON_BLOCKING;
+      caller.bytes.fill(0, at, at + STAT_BYTES)[at] = descriptor < ROOT ? CHARACTER_DEVICE : FILE;
+      if (descriptor === 0) caller.bytes[at + 2] = NON_BLOCKING;
       return OK;
     },
     fd_read(descriptor: number, listAt: number, count: number, readAt: number) {
       if (descriptor !== 0) return files.fd_read(...([descriptor, listAt, count, readAt] as never[]));
       if (!isIdle) return AGAIN;
       isIdle = false;
-      return served.bytes.writeUInt32LE(1, readAt) && OK;
+      return caller.bytes.writeUInt32LE(1, readAt) && OK;
     },
     poll_oneoff(firstAt: number, eventAt: number, count: number, countAt: number) {
-      const { bytes, words, world } = served;
+      const { bytes, words, world } = caller;
       // If Go has a pending timer, the first poll subscription is for the clock.
       const hasTimer = bytes[firstAt + 8] === CLOCK_EVENT;
       const delayNs = hasTimer
@@ -166,10 +166,10 @@ function idling(served: Served, files: Functions): Functions {
   };
 }
 
-function mailbox(served: Served): Functions {
+function mailbox(caller: CallingInstance): Functions {
   const text = (at: number, length: number): string =>
-    length === 0 ? "" : served.bytes.toString("utf8", at, at + length);
-  const given = (position: number): string => served.world.texts[position] ?? "";
+    length === 0 ? "" : caller.bytes.toString("utf8", at, at + length);
+  const given = (position: number): string => caller.world.texts[position] ?? "";
   return {
     effect(
       kind: number,
@@ -181,21 +181,21 @@ function mailbox(served: Served): Functions {
       nextAt: number,
       nextLength: number,
     ) {
-      served.world.effect(kind, [a, b, c, text(at, length), text(nextAt, nextLength)]);
+      caller.world.effect(kind, [a, b, c, text(at, length), text(nextAt, nextLength)]);
     },
-    pass: (point: number, goroutine: number) => served.world.pass(point, goroutine),
-    note: (...note: NoteArguments) => served.world.note?.(note, served.bytes),
+    pass: (point: number, goroutine: number) => caller.world.pass(point, goroutine),
+    note: (...note: NoteArguments) => caller.world.note?.(note, caller.bytes),
     textSize: (position: number) => Buffer.byteLength(given(position)),
-    readText: (position: number, at: number) => void served.bytes.write(given(position), at),
+    readText: (position: number, at: number) => void caller.bytes.write(given(position), at),
     gobSize: (at: number, length: number) => gobSize(text(at, length)),
   };
 }
 
 /** Returns the imports for one instance. All other WASI functions return "not supported". */
-export function importsFor(module: WasmModule, served: Served): WasmImports {
+export function importsFor(module: WasmModule, caller: CallingInstance): WasmImports {
   const refused = wasm.Module.imports(module).map(({ name }) => [name, () => NOT_SUPPORTED] as const);
-  const files = fileImports(served);
-  const own = { ...clockAndRandom(served), ...process(served), ...files, ...idling(served, files) };
+  const files = fileImports(caller);
+  const own = { ...clockAndRandom(caller), ...process(caller), ...files, ...idling(caller, files) };
   const wasi = { ...Object.fromEntries(refused), ...own };
-  return { wasi_snapshot_preview1: wasi, raftlab: mailbox(served) };
+  return { wasi_snapshot_preview1: wasi, raftlab: mailbox(caller) };
 }

@@ -1,5 +1,5 @@
 /** A pool of instances of one Go module. Resetting a used instance is much faster than creating a new one. */
-import { importsFor, type Served, type BootState } from "./imports";
+import { importsFor, type CallingInstance, type BootState } from "./imports";
 import type { GoStep } from "./protocol";
 import { wasm, type WasmModule } from "./web-assembly";
 
@@ -18,7 +18,7 @@ interface GoExports {
 }
 
 /** One instance of the module, which runs one server or clerk at a time. */
-export class Instance implements Served {
+export class Instance implements CallingInstance {
   readonly isTimeAsked: GoExports["isTimeAsked"];
   private readonly exports: GoExports;
   private view: Buffer;

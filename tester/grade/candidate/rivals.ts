@@ -10,7 +10,7 @@ import { originalName } from "../../submission/restored-names";
 import { surveyOf } from "../../submission/survey";
 import { textAt } from "../../submission/source-text";
 import type { Path, Tree } from "../../submission/tree";
-import type { SubmittedFile } from "../../submission/taken";
+import type { SubmittedFile } from "../../submission/file-selection";
 
 /** The maximum number of files that are compared with the main file. */
 const COMPARED_MAX = 50;

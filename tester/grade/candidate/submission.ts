@@ -20,11 +20,11 @@ import { placeOf } from "../../submission/place";
 import { Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../../submission/tree";
 import { surveyOf, type Survey } from "../../submission/survey";
 import { textAt } from "../../submission/source-text";
-import type { SubmittedFile, Taken } from "../../submission/taken";
+import type { SubmittedFile, FileSelection } from "../../submission/file-selection";
 import { declaresRaft, hasNoWork, rivalIn } from "./rivals";
 
 export { isEntryFile } from "../../submission/take";
-export type { SubmittedFile } from "../../submission/taken";
+export type { SubmittedFile } from "../../submission/file-selection";
 
 const STRAYS_MAX = 20;
 /** The maximum number of text files that are searched for code. */
@@ -49,7 +49,7 @@ export function shortHash(hash: string): string {
 /** A folder or an archive, or the paths of separately uploaded files by their original names. */
 export type UploadPath = string | ReadonlyMap<string, string>;
 
-export interface Submission extends Taken {
+export interface Submission extends FileSelection {
   /** The one of the notes that states only the obvious, if any. */
   routineNote?: string | undefined;
   /** The folder that holds the files. Absent for an archive, and if a name on disk differs. */

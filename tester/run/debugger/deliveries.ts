@@ -122,13 +122,13 @@ function isDoneIn(event: TraceEvent, deliveries: DeliveredEvent | undefined): bo
   return wordOf(event) === undefined && "server" in event && event.server === deliveries?.node;
 }
 
-export interface Stopping {
+export interface BreakpointSwitch {
   arm(): void;
   disarm(): void;
 }
 
 /** Arms `stop` for the delivery with this number. */
-export function stopIn(number: number, stop: Stopping): MailboxWrapper {
+export function stopIn(number: number, stop: BreakpointSwitch): MailboxWrapper {
   let begun = 0;
   return (realm, trace) =>
     new WatchedMailbox(

@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { system } from "../../base/platform/system";
-import { commandIn } from "./command-in";
+import { which } from "./which";
 
 /** A generous timeout for probing setpriv. */
 const PROBE_LIMIT_MS = 10_000;
@@ -18,7 +18,7 @@ export function parentDeathSignal(): readonly string[] {
 }
 
 function find(): readonly string[] {
-  const setpriv = system.hasNamespaces ? commandIn("setpriv", process.env) : undefined;
+  const setpriv = system.hasNamespaces ? which("setpriv", process.env) : undefined;
   if (setpriv === undefined) return [];
   const line = [setpriv, "--pdeathsig", "KILL", "--"];
   // Probe the option, because BusyBox's setpriv doesn't support it.

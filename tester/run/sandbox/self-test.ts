@@ -1,7 +1,7 @@
 import { system } from "../../base/platform/system";
 import { kitRoot } from "../../base/kit-root";
 import { limitsOf, MEMORY_LIMIT_MB } from "../limits";
-import { commandIn } from "./command-in";
+import { which } from "./which";
 import { runCommand } from "./child-command";
 import { launchOf } from "./launch";
 import { runToEnd } from "./process-group";
@@ -14,7 +14,7 @@ const SELF_TEST_LIMIT_MS = 60_000;
 
 function toolsHere(): Tools | { missing: string } {
   if (!system.hasNamespaces) return { missing: "it requires Linux" };
-  const [bwrap, prlimit, setpriv] = ["bwrap", "prlimit", "setpriv"].map((name) => commandIn(name, process.env));
+  const [bwrap, prlimit, setpriv] = ["bwrap", "prlimit", "setpriv"].map((name) => which(name, process.env));
   if (bwrap === undefined) return { missing: "bubblewrap (bwrap) is not installed" };
   if (prlimit === undefined) return { missing: "prlimit (util-linux) is not installed" };
   if (process.getuid!() !== 0) return { bwrap, prlimit };

@@ -20,7 +20,7 @@ import {
   type Entry,
   type PlanToolOptions,
   type RunTest,
-  type Taken,
+  type BranchCoverage,
 } from "./graded-runs";
 
 /** The fraction of its goals that each design must reach. */
@@ -63,7 +63,7 @@ export async function countGoals(
   { salts = ["1"], followUps = false, marks, branches }: Omit<GoalsOptions, "jobs">,
 ): Promise<GoalCounts> {
   const counts: GoalCounts = { goals: 0, missed: [], problems: [], retried: [], untaken: [], runs: 0, cpuMs: 0 };
-  const taken: Taken | undefined = branches ? new Map() : undefined;
+  const taken: BranchCoverage | undefined = branches ? new Map() : undefined;
   for (const [salt, test] of salts.flatMap((each) => tests.map((one) => [each, one] as const))) {
     const { runs, problem } = await run(test, salt, followUps, taken);
     const steps = marksOfRuns(marks ? runs : []).flatMap(({ name, missed }) => (missed > 0 ? `\n      ${name}` : []));

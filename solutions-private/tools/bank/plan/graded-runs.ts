@@ -44,12 +44,12 @@ interface TestRuns {
 }
 
 /** Whether some run has taken each branch, by its place and its line's text. */
-export type Taken = Map<string, boolean>;
+export type BranchCoverage = Map<string, boolean>;
 
 /** @param taken collects the branches of the runs */
-export type RunTest = (test: Scenario, salt: string, followsUp: boolean, taken?: Taken) => Promise<TestRuns>;
+export type RunTest = (test: Scenario, salt: string, followsUp: boolean, taken?: BranchCoverage) => Promise<TestRuns>;
 
-function noteBranches({ branches = [], texts = {} }: Program, times: BranchTimes = [], taken?: Taken): void {
+function noteBranches({ branches = [], texts = {} }: Program, times: BranchTimes = [], taken?: BranchCoverage): void {
   if (taken === undefined) return;
   for (const [i, { file, line, kind }] of branches.entries()) {
     const nth = branches

@@ -4,12 +4,12 @@ import type { Observer, Scene, World } from "../world";
 import type { RaftFindings } from "../rule";
 import type { RaftReply, RaftRequest } from "../message";
 import type { SavedState } from "../saved-state";
-import type { SeenCall } from "../seen";
+import type { ObservedCall } from "../observed-node";
 
 /** A reply as its server sends it, with the request that it belongs to. */
 export interface Answered<Request = RaftRequest> extends RaftReply {
   answer: EventOf<"answer">;
-  call: SeenCall;
+  call: ObservedCall;
   request: Request;
 }
 

@@ -2,7 +2,7 @@
 import { counted } from "../../../base/text/counted";
 import { secondsOf, type TraceEvent } from "../../../engine/trace/event";
 import type { Observation, Fact } from "../../diagnosis";
-import type { Seen, SeenCall } from "../seen";
+import type { ObservedNode, ObservedCall } from "../observed-node";
 import { ms, REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 import { pendingTimers } from "../../trace-index";
 import { voteFacts } from "./votes";
@@ -71,7 +71,7 @@ export function shortTimeouts(end: Ending): Fact[] {
   return fact("short-timeouts", `All ${timeouts.length} elections began when a timer of at most ${ms(longest)} fired`);
 }
 
-function sameTimeouts(end: Ending, asked: readonly SeenCall[]): Fact[] {
+function sameTimeouts(end: Ending, asked: readonly ObservedCall[]): Fact[] {
   const timeouts = timeoutsOf(end);
   if (timeouts.length < ELECTIONS || new Set(timeouts).size > 1 || timeouts[0] < TIMEOUT_MIN_US)
     return samePace(end, asked);
@@ -82,7 +82,7 @@ function sameTimeouts(end: Ending, asked: readonly SeenCall[]): Fact[] {
 }
 
 /** Finds servers that all start elections at the same fixed interval, regardless of which timers they use. */
-function samePace(end: Ending, asked: readonly SeenCall[]): Fact[] {
+function samePace(end: Ending, asked: readonly ObservedCall[]): Fact[] {
   const paces = end.up.flatMap(({ id }) => {
     const own = asked.filter(({ send, isProbe }) => send.server === id && !isProbe).map(({ send }) => send.atUs);
     const times = [...new Set(own)].slice(-ELECTIONS);
@@ -96,7 +96,7 @@ function samePace(end: Ending, asked: readonly SeenCall[]): Fact[] {
   );
 }
 
-function sameTerm(end: Ending, lately: readonly SeenCall[]): Fact[] {
+function sameTerm(end: Ending, lately: readonly ObservedCall[]): Fact[] {
   for (const { id } of end.up) {
     const own = lately.filter(({ send, isProbe }) => send.server === id && !isProbe);
     const rounds = new Set(own.map(({ send }) => send.atUs)).size;
@@ -111,7 +111,7 @@ function sameTerm(end: Ending, lately: readonly SeenCall[]): Fact[] {
 }
 
 /** Finds vote requests that are sent only after an RPC to another server has timed out. */
-function oneByOne(end: Ending, lately: readonly SeenCall[]): Fact[] {
+function oneByOne(end: Ending, lately: readonly ObservedCall[]): Fact[] {
   const requests = new Set<TraceEvent>(lately.map(({ send }) => send));
   const delayed = end.turns.flatMap(({ trigger, effects }) => {
     const send = trigger.kind === "noreply" ? effects.find((each) => requests.has(each)) : undefined;
@@ -124,7 +124,7 @@ function oneByOne(end: Ending, lately: readonly SeenCall[]): Fact[] {
 }
 
 /** Finds a server whose election timeout should have expired long ago, but that hasn't started an election. */
-function silence(end: Ending, server: Seen): Fact[] {
+function silence(end: Ending, server: ObservedNode): Fact[] {
   const { id, term, led, stood } = server;
   const reasons = end.rpcs.flatMap(({ send, request, delivery, isByLeader, reply }): TraceEvent[] => {
     if (send.server === id) return [send];
@@ -151,7 +151,7 @@ function silence(end: Ending, server: Seen): Fact[] {
 }
 
 /** Describes what a server's timers have done since an event. */
-function timersSince(end: Ending, { id }: Seen, { n }: TraceEvent): Observation {
+function timersSince(end: Ending, { id }: ObservedNode, { n }: TraceEvent): Observation {
   const [fired, cleared] = (["fire", "disarm"] as const).map((kind) => end.eventsOf(kind, id, n).length);
   const pending = pendingTimers(end.between(id));
   if (pending.length === 0) return { text: "It has no pending timer" };

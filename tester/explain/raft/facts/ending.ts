@@ -2,7 +2,7 @@
 import type { NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Violation } from "../../../laws/violation";
 import type { Fact } from "../../diagnosis";
-import type { Seen, SeenCall } from "../seen";
+import type { ObservedNode, ObservedCall } from "../observed-node";
 import type { World } from "../world";
 import { RECENT_US, TraceIndex } from "../../trace-index";
 
@@ -12,9 +12,9 @@ export const REPEATS_MIN = 3;
 
 export class Ending extends TraceIndex {
   /** The RPCs between servers. */
-  readonly rpcs: readonly SeenCall[];
+  readonly rpcs: readonly ObservedCall[];
   /** The servers that are up and not paused. */
-  readonly up: readonly Seen[];
+  readonly up: readonly ObservedNode[];
   private returns: ReadonlyMap<number, TraceEvent> | undefined;
 
   constructor(
@@ -35,7 +35,7 @@ export class Ending extends TraceIndex {
   }
 
   /** Returns the event at which a call's reply reached its sender. */
-  returnOf({ send }: SeenCall): TraceEvent | undefined {
+  returnOf({ send }: ObservedCall): TraceEvent | undefined {
     this.returns ??= new Map(this.eventsOf("return").map((event) => [event.call, event]));
     return this.returns.get(send.call);
   }

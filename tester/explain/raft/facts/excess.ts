@@ -5,7 +5,7 @@ import { methodName } from "../../../engine/trace/event";
 import type { Fact, Variant } from "../../diagnosis";
 import { endOf } from "../message";
 import { lastIndex } from "../saved-state";
-import type { SeenCall } from "../seen";
+import type { ObservedCall } from "../observed-node";
 import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 import { refusals } from "./refusals";
 import { confirmedBy } from "./replication";
@@ -27,14 +27,14 @@ export function trafficFacts(end: Ending): Fact[] {
 }
 
 /** Counts the calls of each kind, the most telling kind first. */
-function kindsOf(calls: readonly SeenCall[]): [count: number, what: string, variant?: Variant][] {
-  const returnedUs = (call: SeenCall): number => (call.isReturned ? call.answer!.atUs : Infinity);
+function kindsOf(calls: readonly ObservedCall[]): [count: number, what: string, variant?: Variant][] {
+  const returnedUs = (call: ObservedCall): number => (call.isReturned ? call.answer!.atUs : Infinity);
   const confirmations = calls.filter((call) => confirmedBy(call) > 0);
-  const isRepeated = ({ request, send }: SeenCall): boolean =>
+  const isRepeated = ({ request, send }: ObservedCall): boolean =>
     request?.kind === "append" &&
     request.entries.length > 0 &&
     confirmations.some((each) => returnedUs(each) < send.atUs && confirmedBy(each) > request.prevLogIndex);
-  const count = (isOne: (call: SeenCall) => boolean): number => calls.filter(isOne).length;
+  const count = (isOne: (call: ObservedCall) => boolean): number => calls.filter(isOne).length;
   return [
     [count(({ isSettled, isReturned }) => isSettled === true && isReturned === undefined), "failed"],
     [count(({ request }) => request?.kind === "append" && endOf(request) === request.prevLogIndex), "had no entries"],

@@ -3,7 +3,7 @@ import { counted } from "../../../base/text/counted";
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import type { Trigger, Turn } from "../../../engine/trace/turns";
 import type { Fact } from "../../diagnosis";
-import { termOfTrigger, type SeenCall } from "../seen";
+import { termOfTrigger, type ObservedCall } from "../observed-node";
 import { REPEATS_MIN, fact, ms, type Ending } from "./ending";
 import { pendingTimers } from "../../trace-index";
 
@@ -82,7 +82,7 @@ function describeChallenge(end: Ending, won: State, lost: State, { trigger }: Tu
 }
 
 /** Reports an election timer that was set before the leader's last message arrived. */
-function oldTimer(end: Ending, fire: EventOf<"fire">, { delivery }: SeenCall): string | undefined {
+function oldTimer(end: Ending, fire: EventOf<"fire">, { delivery }: ObservedCall): string | undefined {
   const pending = pendingTimers(end.between(fire.server, 0, fire.n));
   const timer = pending.find((each) => each.timer === fire.timer);
   // A timer shorter than `GAP_US` isn't an election timeout. It only polls to see whether an election is due.

@@ -3,13 +3,13 @@ import { fieldsOf } from "../../../engine/trace/json-text";
 import type { Fact, Observation } from "../../diagnosis";
 import { endOf, previousWords, type AppendRequest } from "../message";
 import { lastIndex, termOfEntry } from "../saved-state";
-import type { Seen, SeenCall } from "../seen";
+import type { ObservedNode, ObservedCall } from "../observed-node";
 import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 
-type Refused = SeenCall & { request: AppendRequest };
+type Refused = ObservedCall & { request: AppendRequest };
 
 /** @param link a follower, and the RPCs that its leader sent it */
-export function refusals(end: Ending, link: { follower: Seen; sent: readonly SeenCall[] }): Fact[] {
+export function refusals(end: Ending, link: { follower: ObservedNode; sent: readonly ObservedCall[] }): Fact[] {
   const { follower, sent } = link;
   const refused = sent.filter(
     (call): call is Refused => call.request?.kind === "append" && call.reply?.yes === false && end.isLate(call.answer!),
@@ -45,7 +45,11 @@ export function refusals(end: Ending, link: { follower: Seen; sent: readonly See
   });
 }
 
-function ownEntry(end: Ending, follower: Seen, { prevLogIndex: prev, prevLogTerm, term }: AppendRequest): Observation {
+function ownEntry(
+  end: Ending,
+  follower: ObservedNode,
+  { prevLogIndex: prev, prevLogTerm, term }: AppendRequest,
+): Observation {
   const { id, savedLog: disk, incarnation, hasSaved } = follower;
   if (prev === 0 && (disk?.base ?? 0) === 0)
     return prevLogTerm === 0
@@ -71,7 +75,7 @@ function ownEntry(end: Ending, follower: Seen, { prevLogIndex: prev, prevLogTerm
 }
 
 /** Says where a follower's saved log ends, and mentions the last snapshot that it received if that goes further. */
-function shortLog(end: Ending, { id, disk }: Seen): Observation {
+function shortLog(end: Ending, { id, disk }: ObservedNode): Observation {
   const got = end.rpcs.filter(
     ({ send, request, delivery }) => send.to === id && request?.kind === "install" && delivery,
   );

@@ -5,7 +5,7 @@ import { canonical } from "../../../engine/trace/canonical";
 import { secondsOf, type EventOf, type TraceEvent } from "../../../engine/trace/event";
 import type { Fact } from "../../diagnosis";
 import { endOf } from "../message";
-import { appliedBy, type Seen, type SeenCall } from "../seen";
+import { appliedBy, type ObservedNode, type ObservedCall } from "../observed-node";
 import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 import { refusals } from "./refusals";
 
@@ -14,11 +14,11 @@ const SILENCE_US = 700_000;
 
 /** The RPCs that the leader sent to one follower in its current term. */
 interface FollowerCalls {
-  leader: Seen;
-  follower: Seen;
-  sent: readonly SeenCall[];
+  leader: ObservedNode;
+  follower: ObservedNode;
+  sent: readonly ObservedCall[];
   /** The RPCs that the follower received recently. */
-  lately: readonly SeenCall[];
+  lately: readonly ObservedCall[];
 }
 
 export function replicationFacts(end: Ending): Fact[] {
@@ -39,7 +39,7 @@ export function replicationFacts(end: Ending): Fact[] {
   return orElse([...first(notOffered), ...first(followerBehind)]);
 }
 
-function linkOf(end: Ending, leader: Seen, follower: Seen): FollowerCalls {
+function linkOf(end: Ending, leader: ObservedNode, follower: ObservedNode): FollowerCalls {
   const sent = end.rpcs.filter(({ send, request, isByLeader }) => {
     const isOfTerm = request === undefined ? isByLeader : request.kind !== "vote" && request.term === leader.term;
     return send.server === leader.id && send.to === follower.id && isOfTerm;
@@ -52,7 +52,7 @@ function linkOf(end: Ending, leader: Seen, follower: Seen): FollowerCalls {
   };
 }
 
-function notTaken(end: Ending, { id, term }: Seen): Fact[] {
+function notTaken(end: Ending, { id, term }: ObservedNode): Fact[] {
   const last = end.eventsOf("started", id).at(-1);
   if (last === undefined || last.isLeader || last.n < end.last(id, "state")!.n) return [];
   return fact(
@@ -72,7 +72,7 @@ export function silentLeader(end: Ending): Fact[] {
   return link === undefined ? [] : silence(end, link);
 }
 
-function newestLeader(end: Ending): Seen | undefined {
+function newestLeader(end: Ending): ObservedNode | undefined {
   return end.up
     .filter(({ isLeader }) => isLeader)
     .sort((a, b) => b.term - a.term)
@@ -110,17 +110,17 @@ function sameSnapshot(_: Ending, { leader, follower, lately }: FollowerCalls): F
 }
 
 /** Returns the commands that a leader has accepted in its current term. */
-function acceptedBy(end: Ending, { id, term }: Seen): EventOf<"started">[] {
+function acceptedBy(end: Ending, { id, term }: ObservedNode): EventOf<"started">[] {
   return end.eventsOf("started", id).filter((each) => each.isLeader && each.term === term);
 }
 
 /** Reports a leader that never sent the last command it accepted. */
-function notSent(end: Ending, leader: Seen, links: readonly FollowerCalls[]): Fact[] {
+function notSent(end: Ending, leader: ObservedNode, links: readonly FollowerCalls[]): Fact[] {
   const started = acceptedBy(end, leader).at(-1);
   const start = end.eventsOf("start", leader.id, 0, started?.n).at(-1);
   if (started === undefined || start === undefined) return [];
   const since = links.flatMap(({ sent }) => sent.filter(({ send }) => send.n > start.n));
-  const mayCarry = ({ request }: SeenCall): boolean => {
+  const mayCarry = ({ request }: ObservedCall): boolean => {
     if (request?.kind !== "append") return request?.kind !== "heartbeat" || request.isLoaded;
     return request.entries.some(
       ({ command }) => command === undefined || canonical(command) === canonical(start.command),
@@ -140,7 +140,7 @@ function notSent(end: Ending, leader: Seen, links: readonly FollowerCalls[]): Fa
 }
 
 /** Reports an entry from the leader's term that a majority has confirmed, but that the leader hasn't applied. */
-function notApplied(end: Ending, leader: Seen, links: readonly FollowerCalls[]): Fact[] {
+function notApplied(end: Ending, leader: ObservedNode, links: readonly FollowerCalls[]): Fact[] {
   const heard = links.map(({ sent }) =>
     highest(
       sent.filter(({ isReturned }) => isReturned),
@@ -150,7 +150,7 @@ function notApplied(end: Ending, leader: Seen, links: readonly FollowerCalls[]):
   const sent = links.flatMap((link) => link.sent);
   const started = acceptedBy(end, leader);
   const index = end.servers === 1 ? (started.at(-1)?.index ?? 0) : end.world.reachedWith(heard);
-  const isOwn = ({ request }: SeenCall): boolean =>
+  const isOwn = ({ request }: ObservedCall): boolean =>
     request?.kind === "append" && request.entries[index - request.prevLogIndex - 1]?.term === leader.term;
   const name = leader.name;
   const applied = appliedBy(leader);
@@ -230,7 +230,7 @@ function followerBehind(end: Ending, { follower, lately }: FollowerCalls): Fact[
 /**
  * Names the server that is behind, if its messages don't show why. It relies only on `start` and on what was applied.
  */
-function stillWaiting(end: Ending, leader: Seen, links: readonly FollowerCalls[]): Fact[] {
+function stillWaiting(end: Ending, leader: ObservedNode, links: readonly FollowerCalls[]): Fact[] {
   const name = leader.name;
   const applied = appliedBy(leader);
   const own = acceptedBy(end, leader);
@@ -251,15 +251,15 @@ function stillWaiting(end: Ending, leader: Seen, links: readonly FollowerCalls[]
 /**
  * Returns the maximum, or NaN if any number is unreadable. Comparisons with NaN are false, so no fact is reported then.
  */
-function highest(calls: readonly SeenCall[], numberOf: (call: SeenCall) => number): number {
+function highest(calls: readonly ObservedCall[], numberOf: (call: ObservedCall) => number): number {
   return calls.reduce((most, call) => Math.max(most, numberOf(call)), 0);
 }
 
-export function confirmedBy({ request, reply }: SeenCall): number {
+export function confirmedBy({ request, reply }: ObservedCall): number {
   return request?.kind === "append" && reply?.yes === true ? endOf(request)! : 0;
 }
 
-function commitIn({ request }: SeenCall): number {
+function commitIn({ request }: ObservedCall): number {
   if (request === undefined) return NaN;
   if (request.kind === "append") return request.leaderCommit === undefined ? NaN : (request.leaderCommit ?? 0);
   return request.kind === "heartbeat" ? (request.leaderCommit ?? 0) : 0;

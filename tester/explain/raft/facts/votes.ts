@@ -4,10 +4,10 @@ import { listed } from "../../../base/text/shown";
 import type { Fact } from "../../diagnosis";
 import { isBehind } from "../message";
 import { logEnd } from "../saved-state";
-import type { SeenCall } from "../seen";
+import type { ObservedCall } from "../observed-node";
 import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 
-export function voteFacts(end: Ending, asked: readonly SeenCall[]): Fact[] {
+export function voteFacts(end: Ending, asked: readonly ObservedCall[]): Fact[] {
   const lately = asked.filter(({ send }) => end.isLate(send));
   const got = asked.filter(({ delivery }) => delivery !== undefined && end.isLate(delivery.at));
   if (got.length >= REPEATS_MIN && !end.world.isOneWay && got.every(({ answer }) => answer === undefined)) {
@@ -30,7 +30,7 @@ export function voteFacts(end: Ending, asked: readonly SeenCall[]): Fact[] {
   return fact("few-votes", `${waitingIn(end, last)}. ${count}`, [last.send.to], { at: [arrival.n] });
 }
 
-function waitingIn(end: Ending, { send, request }: SeenCall): string {
+function waitingIn(end: Ending, { send, request }: ObservedCall): string {
   const hasMovedOn = end.world.server(send.server).term > request!.term;
   return `${end.name(send.server)} ${hasMovedOn ? "asked" : "waits"} for votes in term ${request!.term}`;
 }
@@ -38,8 +38,8 @@ function waitingIn(end: Ending, { send, request }: SeenCall): string {
 /**
  * Finds a candidate that received a majority of the votes while it was still in their term, but never led that term.
  */
-function ignoredVotes(end: Ending, answered: readonly SeenCall[]): Fact[] {
-  const isInTime = (call: SeenCall): boolean => {
+function ignoredVotes(end: Ending, answered: readonly ObservedCall[]): Fact[] {
+  const isInTime = (call: ObservedCall): boolean => {
     const { n } = end.returnOf(call)!;
     const state = end.eventsOf("state", call.send.server, 0, n).at(-1);
     return state?.term === call.request!.term && end.world.server(call.send.server).incarnation === call.incarnation;
@@ -63,7 +63,7 @@ function ignoredVotes(end: Ending, answered: readonly SeenCall[]): Fact[] {
   return [];
 }
 
-function refusedVote(end: Ending, answered: readonly SeenCall[]): Fact[] {
+function refusedVote(end: Ending, answered: readonly ObservedCall[]): Fact[] {
   const refused = answered.find((call) => isFreeVoteRefused(end, call));
   if (refused === undefined) return [];
   const { send, delivery } = refused;
@@ -72,7 +72,7 @@ function refusedVote(end: Ending, answered: readonly SeenCall[]): Fact[] {
 }
 
 /** Reports that all recent terms had several candidates. */
-function splitVotes(end: Ending, lately: readonly SeenCall[]): Fact[] {
+function splitVotes(end: Ending, lately: readonly ObservedCall[]): Fact[] {
   const real = lately.filter(({ isProbe }) => !isProbe);
   const terms = [...groupBy(real, ({ request }) => request!.term).values()].slice(1, -1);
   if (terms.length < 2 || terms.some((calls) => new Set(calls.map(({ send }) => send.server)).size < 2)) return [];
@@ -82,7 +82,7 @@ function splitVotes(end: Ending, lately: readonly SeenCall[]): Fact[] {
 }
 
 /** Whether a server refuses to vote for an up-to-date candidate in a term that is new to the server. */
-function isFreeVoteRefused({ world }: Ending, { request, reply, delivery }: SeenCall): boolean {
+function isFreeVoteRefused({ world }: Ending, { request, reply, delivery }: ObservedCall): boolean {
   if (request?.kind !== "vote" || reply?.yes !== false || delivery!.before.term >= request.term) return false;
   const { disk } = delivery!.before;
   if (!world.events.some(({ kind }) => kind === "start" || kind === "invoke")) return true;

@@ -1,5 +1,5 @@
 import { parseJson } from "../../../engine/trace/json-text";
-import type { SeenEntry } from "../message";
+import type { ObservedEntry } from "../message";
 import { MOST, type Evidence } from "./evidence";
 import { commonest, isInteger, isObject, valueAt, varies, type List } from "./json";
 
@@ -106,7 +106,7 @@ function startedIn(items: readonly unknown[], names: ReadonlySet<string>, eviden
 }
 
 /** Returns undefined if the item isn't an entry with this layout. */
-export function entryOf(item: unknown, shape: EntryShape): SeenEntry | undefined {
+export function entryOf(item: unknown, shape: EntryShape): ObservedEntry | undefined {
   if (typeof item !== "object" || item === null) return undefined;
   const own = valueAt(item, shape.term);
   const value = commandOf(item, shape);
@@ -128,7 +128,7 @@ export function shiftOf({ items }: List, shape: EntryShape, evidence: Evidence):
  * pass this check. It is lenient because a buggy program may misplace a few commands.
  */
 export function isSupported(
-  rows: readonly { first: number; entries: readonly SeenEntry[] }[],
+  rows: readonly { first: number; entries: readonly ObservedEntry[] }[],
   evidence: Evidence,
 ): boolean {
   let right = 0;

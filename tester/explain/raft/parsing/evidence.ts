@@ -1,7 +1,7 @@
 import { canonical, canonicalOf } from "../../../engine/trace/canonical";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../../engine/trace/event";
 import type { Turn } from "../../../engine/trace/turns";
-import type { SeenEntry } from "../message";
+import type { ObservedEntry } from "../message";
 
 /**
  * The fraction of the evidence that an inferred layout must explain. It is below 1 because bugs can contradict the
@@ -150,7 +150,7 @@ export class Evidence {
    * Whether the run shows any of these entries at its place after index `before`. Undefined if it shows none of them
    * anywhere.
    */
-  isPlacedAfter(before: number, entries: readonly SeenEntry[]): boolean | undefined {
+  isPlacedAfter(before: number, entries: readonly ObservedEntry[]): boolean | undefined {
     let isPlaced: false | undefined;
     for (const [i, { command }] of entries.entries()) {
       const indices = command === undefined ? undefined : this.indices.get(canonical(command));

@@ -2,7 +2,7 @@
 import { groupBy } from "../../../base/group-by";
 import { parseJson } from "../../../engine/trace/json-text";
 import type { EventOf, NodeId, TraceEvent } from "../../../engine/trace/event";
-import type { LogEnd, RaftRequest, SeenEntry } from "../message";
+import type { LogEnd, RaftRequest, ObservedEntry } from "../message";
 import type { SavedState } from "../saved-state";
 import { entryOf } from "./entries";
 import type { Evidence } from "./evidence";
@@ -159,7 +159,7 @@ export class Messages {
       prevLogIndex: position.index,
       prevLogTerm: position.term,
       asSent: position.asSent,
-      entries: entries as SeenEntry[],
+      entries: entries as ObservedEntry[],
       leaderCommit: this.commitIn(root, shape),
     };
   }

@@ -3,7 +3,7 @@ import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { endOf } from "../../message";
 import type { World } from "../../world";
 import { NOTHING, lastIndex } from "../../saved-state";
-import type { Seen, SeenCall } from "../../seen";
+import type { ObservedNode, ObservedCall } from "../../observed-node";
 
 /** The highest index that each follower has acknowledged, by leader and term. */
 class AcknowledgedIndices {
@@ -36,7 +36,7 @@ export class Acknowledgements {
   readonly claimed = new AcknowledgedIndices();
 
   /** Records an RPC whose reply has reached the leader. */
-  hear(call: SeenCall, now: Seen, world: World): void {
+  hear(call: ObservedCall, now: ObservedNode, world: World): void {
     const { request, reply } = call;
     const follower = call.send.to;
     if (request?.kind === "heartbeat") this.confirmed.note(now.id, request.term, follower, confirmedBy(call, world));
@@ -57,7 +57,7 @@ export class Acknowledgements {
  * Returns the index that a heartbeat reply confirms. If duplicates got conflicting replies, assumes the follower's
  * whole log.
  */
-function confirmedBy({ send, reply }: SeenCall, world: World): number {
+function confirmedBy({ send, reply }: ObservedCall, world: World): number {
   if (reply === undefined || reply.upTo !== undefined || reply.term !== undefined) return reply?.upTo ?? 0;
   return lastIndex(world.server(send.to).disk ?? NOTHING);
 }

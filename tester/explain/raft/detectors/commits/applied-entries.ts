@@ -3,7 +3,7 @@
  * §5.3).
  */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import { isOfTurn, type Seen } from "../../seen";
+import { isOfTurn, type ObservedNode } from "../../observed-node";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 import { CommitKnowledge } from "./commit-knowledge";
@@ -78,12 +78,12 @@ export class AppliedEntries extends Detector {
     if (world.sees.append && !now.hasUnread) this.checkFollower(apply, scene, known);
   }
 
-  private knowledgeOf({ id, booted }: Seen): CommitKnowledge {
+  private knowledgeOf({ id, booted }: ObservedNode): CommitKnowledge {
     if (!this.knowledge.has(id)) this.knowledge.set(id, new CommitKnowledge(booted?.base ?? 0));
     return this.knowledge.get(id)!;
   }
 
-  private checkOrder(apply: EventOf<"apply">, { id, applied, incarnation, bootAt }: Seen): void {
+  private checkOrder(apply: EventOf<"apply">, { id, applied, incarnation, bootAt }: ObservedNode): void {
     const { index, n } = apply;
     // Don't check the first index applied after a restart, because it depends on the snapshot.
     if (index === applied + 1 || (applied === 0 && incarnation > 1)) return;

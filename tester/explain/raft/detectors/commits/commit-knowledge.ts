@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../../engine/trace/event";
 import type { AppendRequest } from "../../message";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
-import { isSettled, type Seen, type SeenCall } from "../../seen";
+import { isSettled, type ObservedNode, type ObservedCall } from "../../observed-node";
 
 export class CommitKnowledge {
   /** Whether any message has reported a commit to the server. */
@@ -37,14 +37,14 @@ export class CommitKnowledge {
     this.commit = Math.max(this.commit, index);
   }
 
-  lead({ term, savedLog }: Seen): void {
+  lead({ term, savedLog }: ObservedNode): void {
     this.reign = { term, end: savedLog === undefined ? Infinity : lastIndex(savedLog) };
   }
 
   /**
    * `isMerged` means that the request queued up during a pause, so the server's term and log at the time are unknown.
    */
-  hear({ request, send }: SeenCall, now: Seen, isMerged: boolean): void {
+  hear({ request, send }: ObservedCall, now: ObservedNode, isMerged: boolean): void {
     if (request === undefined || request.kind === "vote") return;
     if (request.kind !== "install") this.announced = Math.max(this.announced, request.leaderCommit ?? 0);
     if (!isMerged && request.term < now.term) return;

@@ -8,7 +8,7 @@ import { lastIndex, termOfEntry } from "../../saved-state";
 import type { World, Scene } from "../../world";
 import type { RaftFinding } from "../../rule";
 import type { Observation } from "../../../diagnosis";
-import type { Seen } from "../../seen";
+import type { ObservedNode } from "../../observed-node";
 import { Detector } from "../detector";
 import { Acknowledgements, claimsIn, isBelieved, type Claim } from "./acknowledgements";
 
@@ -33,7 +33,7 @@ export class LeaderCommits extends Detector {
   }
 
   /** Returns the highest index that a server may commit, given the acknowledgments that it has received, or 0. */
-  committable({ id, term, savedLog: disk, reportedLog }: Seen, world: World): number {
+  committable({ id, term, savedLog: disk, reportedLog }: ObservedNode, world: World): number {
     const index = world.reachedWith(this.acknowledgements.confirmed.indices(id, term));
     if (disk === undefined) return (reportedLog.reportedTermAt(index) ?? term) < term - 1 ? 0 : index;
     return lastIndex(disk) < index || (termOfEntry(disk, index) ?? 0) < term - 1 ? 0 : index;
@@ -64,12 +64,12 @@ export class LeaderCommits extends Detector {
     else this.reportTooFew(early, scene);
   }
 
-  private applies({ index }: EventOf<"apply">, now: Seen, term: number): string {
+  private applies({ index }: EventOf<"apply">, now: ObservedNode, term: number): string {
     return `, ${now.term === term ? "leader of" : "which led"} term ${term}, applies index ${index}`;
   }
 
   /** Checks that the leader has saved an entry when its own copy is needed for the majority. */
-  private checkOwnCopy(apply: EventOf<"apply">, { id, disk }: Seen, { events }: World): void {
+  private checkOwnCopy(apply: EventOf<"apply">, { id, disk }: ObservedNode, { events }: World): void {
     const { index } = apply;
     if (disk === undefined || lastIndex(disk) >= index) return;
     const what = `relies on its own copy for a majority when it applies index ${index}, but its saved log ends at index ${lastIndex(disk)}`;
@@ -83,7 +83,7 @@ export class LeaderCommits extends Detector {
    * Checks that a leader counts replicas only for an entry from its own term. The immediately preceding term is also
    * safe, because no other leader came in between.
    */
-  private checkTerm(apply: EventOf<"apply">, now: Seen, counted: number, term: number): void {
+  private checkTerm(apply: EventOf<"apply">, now: ObservedNode, counted: number, term: number): void {
     const { savedLog: disk, reportedLog } = now;
     // If the entry isn't on disk yet, its term is unknown and may be the leader's, so report nothing.
     const newest = disk === undefined ? reportedLog.reportedTermAt(counted) : termOfEntry(disk, counted);

@@ -1,7 +1,7 @@
 /** Checks that a RequestVote carries the index and term of the candidate's last entry (Raft §5.4.1). */
 import { isBehind, positionWords, type LogEnd } from "../../message";
 import { lastIndex, logEnd, type SavedState } from "../../saved-state";
-import { ownEnd, type Seen } from "../../seen";
+import { ownEnd, type ObservedNode } from "../../observed-node";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
 import { candidacyIn, type VoteCall } from "./vote-calls";
@@ -51,12 +51,12 @@ function endsAt(log: SavedState | undefined, end: LogEnd): boolean {
 }
 
 /** Whether a server reports a shorter log than it booted with, although no leader can have truncated the log since. */
-function isLostInRestart({ incarnation, booted, cutAfter }: Seen, end: LogEnd): boolean {
+function isLostInRestart({ incarnation, booted, cutAfter }: ObservedNode, end: LogEnd): boolean {
   return incarnation > 1 && booted !== undefined && end.index < Math.min(lastIndex(booted), cutAfter) && end.term === 0;
 }
 
 /** Whether a server can't have an entry: it wasn't leader in that term, and no server has sent it the entry. */
-function isInvented({ id, led, hasUnread }: Seen, { index, term }: LogEnd, world: World): boolean {
+function isInvented({ id, led, hasUnread }: ObservedNode, { index, term }: LogEnd, world: World): boolean {
   if (index === 0 || hasUnread || led.has(term)) return false;
   return ![...world.calls.values()].some(({ send, delivery, request }) => {
     if (send.to !== id || delivery === undefined) return false;

@@ -1,7 +1,7 @@
 /** Checks that a server votes for one candidate per term, and keeps that vote even across a crash (Raft §5.2). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { VoteRequest } from "../../message";
-import type { Seen } from "../../seen";
+import type { ObservedNode } from "../../observed-node";
 import type { Scene } from "../../world";
 import { Detector, type Answered } from "../detector";
 import { candidacyIn } from "./vote-calls";
@@ -68,7 +68,12 @@ export class OneVote extends Detector {
     this.votes.set(`${now.id} ${call.request.term}`, vote);
   }
 
-  private reportSecondVote(answer: EventOf<"answer">, { term, candidate }: VoteRequest, first: Vote, now: Seen): void {
+  private reportSecondVote(
+    answer: EventOf<"answer">,
+    { term, candidate }: VoteRequest,
+    first: Vote,
+    now: ObservedNode,
+  ): void {
     const { id, booted } = now;
     const more = { term, earlier: first.n, ranAt: [answer.n, first.n], peer: candidate };
     const unsaved = { ...more, ranAt: [first.n], isMissed: true as const, variant: "unsaved-vote" as const };

@@ -1,7 +1,7 @@
 /** Finds RequestVote handlers that never return, or that return nothing. */
 import { groupBy } from "../../../../base/group-by";
 import { methodName, type NodeId } from "../../../../engine/trace/event";
-import type { SeenCall } from "../../seen";
+import type { ObservedCall } from "../../observed-node";
 import type { World } from "../../world";
 import { Detector } from "../detector";
 
@@ -19,7 +19,7 @@ export class SilentHandlers extends Detector {
     for (const calls of byHandler.values()) this.check(calls, sent, world.events.at(-1)!.atUs);
   }
 
-  private check(calls: readonly SeenCall[], sent: ReadonlySet<string>, endUs: number): void {
+  private check(calls: readonly ObservedCall[], sent: ReadonlySet<string>, endUs: number): void {
     const [{ delivery, send }] = calls;
     const { at } = delivery!;
     const handler = `'s ${methodName(send.method)}`;

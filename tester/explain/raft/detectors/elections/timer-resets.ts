@@ -1,6 +1,6 @@
 /** Checks that only a message from the current leader or a granted vote resets the election timer (Raft §5.2). */
 import type { Turn } from "../../../../engine/trace/turns";
-import type { Seen } from "../../seen";
+import type { ObservedNode } from "../../observed-node";
 import type { Scene } from "../../world";
 import { Detector, firstIn } from "../detector";
 
@@ -20,7 +20,7 @@ export class TimerResets extends Detector {
    * Whether a server may restart its timer when it leaves a term. A candidate may, since it becomes a follower. With
    * pre-votes any server may, because only a candidate that can win raises the term.
    */
-  private mayRestartAfter(term: number, { stood }: Seen): boolean {
+  private mayRestartAfter(term: number, { stood }: ObservedNode): boolean {
     return stood.has(term) || this.hasPreVotes;
   }
 

@@ -1,7 +1,7 @@
 /** Checks that a server votes only for a candidate whose log is at least as up to date as its own (Raft §5.4.1). */
 import { isBehind, positionWords } from "../../message";
 import { logEnd } from "../../saved-state";
-import { isAnsweredAlone, ownEnd } from "../../seen";
+import { isAnsweredAlone, ownEnd } from "../../observed-node";
 import type { Scene } from "../../world";
 import { Detector, type Answered } from "../detector";
 import type { OneVote } from "./one-vote";

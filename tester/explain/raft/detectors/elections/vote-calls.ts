@@ -1,11 +1,11 @@
 /** Finds the real vote requests in a turn. Pre-votes don't count. */
 import type { VoteRequest } from "../../message";
-import type { SeenCall } from "../../seen";
+import type { ObservedCall } from "../../observed-node";
 import type { Scene } from "../../world";
 
-export type VoteCall = SeenCall & { request: VoteRequest };
+export type VoteCall = ObservedCall & { request: VoteRequest };
 
-export function isVoteCall(call: SeenCall | undefined): call is VoteCall {
+export function isVoteCall(call: ObservedCall | undefined): call is VoteCall {
   return call?.request?.kind === "vote" && !call.isProbe;
 }
 

@@ -1,6 +1,6 @@
 /** Checks that a candidate becomes leader when a majority has voted for it in this term, and not before (Raft §5.2). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import type { Seen, SeenCall } from "../../seen";
+import type { ObservedNode, ObservedCall } from "../../observed-node";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
 import { isVoteCall } from "./vote-calls";
@@ -72,12 +72,12 @@ export class VoteCount extends Detector {
     this.elected.set(now.id, { at: turn.trigger, term, incarnation: now.incarnation, voters, stoodAt: call.send.n });
   }
 
-  private votersOf({ id, incarnation }: Seen, term: number): Map<NodeId, boolean> {
+  private votersOf({ id, incarnation }: ObservedNode, term: number): Map<NodeId, boolean> {
     const key = `${id} ${incarnation} ${term}`;
     return this.voters.get(key) ?? this.voters.set(key, new Map([[id, true]])).get(key)!;
   }
 
-  private checkBecomesLeader(now: Seen, atUs: number, world: World): void {
+  private checkBecomesLeader(now: ObservedNode, atUs: number, world: World): void {
     const last = this.elected.get(now.id);
     if (last === undefined) return;
     const isOver = now.term !== last.term || now.incarnation !== last.incarnation || now.led.has(last.term);
@@ -98,7 +98,7 @@ export class VoteCount extends Detector {
   }
 
   /** Checks that the leader has saved its own vote when that vote is needed for the majority. */
-  private checkOwnVoteSaved(state: EventOf<"state">, { id, disk }: Seen): void {
+  private checkOwnVoteSaved(state: EventOf<"state">, { id, disk }: ObservedNode): void {
     if (disk === undefined || this.savedOwnVote.get(id) === state.term) return;
     // `votedFor` is undefined if no vote request has revealed the servers' IDs. Then assume that the server voted for
     // itself.
@@ -139,7 +139,7 @@ function leadsLater(world: World, { at, term }: Elected): boolean {
 }
 
 /** Whether a server is a candidate in this term, and hasn't voted for another server since. */
-function isCandidate(now: Seen, term: number): boolean {
+function isCandidate(now: ObservedNode, term: number): boolean {
   const hasGivenItsVote = now.savedLog !== undefined && now.savedLog.votedFor !== now.id;
   return now.term === term && now.stood.has(term) && !now.led.has(term) && !hasGivenItsVote;
 }
@@ -148,6 +148,6 @@ function isCandidate(now: Seen, term: number): boolean {
  * Whether a candidate has since sent a different kind of request. It may have abandoned the election and started a
  * pre-vote.
  */
-function hasMovedOn(world: World, { send }: SeenCall, until: number): boolean {
+function hasMovedOn(world: World, { send }: ObservedCall, until: number): boolean {
   return world.between(send.server, send.n, until).some((each) => each.kind === "send" && each.method !== send.method);
 }

@@ -3,9 +3,9 @@
  */
 import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import { previousWords, type SeenEntry, type AppendRequest } from "../../message";
+import { previousWords, type ObservedEntry, type AppendRequest } from "../../message";
 import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
-import { isAnsweredAlone, isSettled, type Seen } from "../../seen";
+import { isAnsweredAlone, isSettled, type ObservedNode } from "../../observed-node";
 import type { Scene } from "../../world";
 import { firstIn, Detector, type Answered } from "../detector";
 import { isInMemory } from "./entry-in-memory";
@@ -34,7 +34,7 @@ export class AppendSuccess extends Detector {
     this.checkEntries(success, scene);
   }
 
-  private reportLackingPrevious(success: Success, now: Seen): void {
+  private reportLackingPrevious(success: Success, now: ObservedNode): void {
     const { request, answer, had } = success;
     const prev = request.prevLogIndex;
     const did = `replies with success to ${this.name(answer.to)} for entries after index ${previousWords(request)}, but ${savedInstead(had, prev)}`;
@@ -63,7 +63,7 @@ export class AppendSuccess extends Detector {
     }
   }
 
-  private checkOtherCommand(success: Success, index: number, own: SeenEntry, sent: SeenEntry): void {
+  private checkOtherCommand(success: Success, index: number, own: ObservedEntry, sent: ObservedEntry): void {
     const { call, had } = success;
     // If a leader sent two different entries for one index and term, the follower may correctly have kept the first.
     const earlier = savedEntry(had, index);

@@ -1,6 +1,6 @@
 import type { EventOf, TraceEvent } from "../../../../engine/trace/event";
 import { savedEntry } from "../../saved-state";
-import type { Seen } from "../../seen";
+import type { ObservedNode } from "../../observed-node";
 import type { World } from "../../world";
 
 /**
@@ -8,7 +8,13 @@ import type { World } from "../../world";
  * entry: an apply or a save at that index, or a reply to an AppendEntries that starts right after it. Returns undefined
  * if the server crashes before any such event, or if another message may have changed the entry first.
  */
-export function isInMemory(world: World, { id }: Seen, from: number, index: number, term: number): boolean | undefined {
+export function isInMemory(
+  world: World,
+  { id }: ObservedNode,
+  from: number,
+  index: number,
+  term: number,
+): boolean | undefined {
   const sent = commandOf(world, index, term);
   for (const event of world.between(id, from)) {
     if (event.kind === "crash" || (event.kind === "deliver" && mayChange(world, event, index, term))) return undefined;

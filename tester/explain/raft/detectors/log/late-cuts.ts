@@ -5,7 +5,7 @@
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { endOf, type AppendRequest } from "../../message";
 import { savedEntry, lastIndex, type SavedState } from "../../saved-state";
-import type { SeenCall } from "../../seen";
+import type { ObservedCall } from "../../observed-node";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
@@ -14,7 +14,7 @@ export class LateCuts extends Detector {
    * The AppendEntries that each server received since its last save. Undefined if another message may have changed its
    * log.
    */
-  private readonly appends = new Map<NodeId, SeenCall[] | undefined>();
+  private readonly appends = new Map<NodeId, ObservedCall[] | undefined>();
 
   override begin({ turn, now, call }: Scene): void {
     if (turn.trigger.kind === "boot") this.appends.delete(now.id);

@@ -2,7 +2,7 @@
  * Checks that a rejected AppendEntries changes nothing, and that a successful one removes only conflicts (Raft §5.3).
  */
 import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
-import { isSettledAround } from "../../seen";
+import { isSettledAround } from "../../observed-node";
 import type { Scene } from "../../world";
 import { firstIn, Detector, answerOf, type Answered } from "../detector";
 import { about, type AppendSuccess } from "./append-success";

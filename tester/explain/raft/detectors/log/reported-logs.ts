@@ -1,7 +1,7 @@
 /**
  * Checks the log rules (Raft §5.3) when no readable save shows a server's log, using the entries that it has confirmed.
  */
-import { isOfTurn, type Seen } from "../../seen";
+import { isOfTurn, type ObservedNode } from "../../observed-node";
 import type { Scene } from "../../world";
 import { previousWords, type AppendRequest } from "../../message";
 import { Detector, type Answered } from "../detector";
@@ -15,7 +15,7 @@ export class ReportedLogs extends Detector {
     if (yes === false && term === request.term) this.checkRefusal(append, now);
   }
 
-  private checkSuccess(append: Answered<AppendRequest>, { reportedLog }: Seen): void {
+  private checkSuccess(append: Answered<AppendRequest>, { reportedLog }: ObservedNode): void {
     const { answer, request } = append;
     const { prevLogIndex: prev, prevLogTerm } = request;
     const own = reportedLog.reportedTermAt(prev);
@@ -32,7 +32,7 @@ export class ReportedLogs extends Detector {
    * Detects a server that dropped a confirmed entry when it accepted a shorter AppendEntries that didn't conflict with
    * it.
    */
-  private checkRefusal(append: Answered<AppendRequest>, { reportedLog }: Seen): void {
+  private checkRefusal(append: Answered<AppendRequest>, { reportedLog }: ObservedNode): void {
     const { prevLogIndex: prev, prevLogTerm } = append.request;
     const { short } = reportedLog;
     if (reportedLog.reportedTermAt(prev) !== prevLogTerm || short === undefined || short.end >= prev) return;

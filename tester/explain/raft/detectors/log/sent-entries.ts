@@ -2,7 +2,7 @@
 import { brief } from "../../../../engine/trace/brief";
 import { canonical } from "../../../../engine/trace/canonical";
 import type { EventOf, JsonText } from "../../../../engine/trace/event";
-import type { SeenEntry } from "../../message";
+import type { ObservedEntry } from "../../message";
 import { savedEntry } from "../../saved-state";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
@@ -40,7 +40,7 @@ export class SentEntries extends Detector {
   }
 
   /** Describes the problem if a leader sends one command at two indices, although `start` received it only once. */
-  private otherIndex(reign: string, { command }: SeenEntry, index: number, world: World): string | undefined {
+  private otherIndex(reign: string, { command }: ObservedEntry, index: number, world: World): string | undefined {
     if (command === undefined || world.timesStarted(command) !== 1) return undefined;
     const first = this.sentAt.get(`${reign} ${command}`) ?? index;
     this.sentAt.set(`${reign} ${command}`, first);
@@ -50,8 +50,8 @@ export class SentEntries extends Detector {
 
 /** Describes how a sent entry differs from the entry that its sender saved, or from the command that it applied. */
 function differenceOf(
-  sent: SeenEntry,
-  saved: SeenEntry | undefined,
+  sent: ObservedEntry,
+  saved: ObservedEntry | undefined,
   applied: JsonText | undefined,
 ): string | undefined {
   if (saved !== undefined && saved.term !== sent.term)

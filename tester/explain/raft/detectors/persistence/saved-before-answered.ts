@@ -2,7 +2,7 @@
 import type { EventOf } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
 import { lastIndex } from "../../saved-state";
-import type { Seen, SeenCall } from "../../seen";
+import type { ObservedNode, ObservedCall } from "../../observed-node";
 import type { Scene } from "../../world";
 import { Detector, type Answered } from "../detector";
 
@@ -36,7 +36,12 @@ export class SavedBeforeAnswered extends Detector {
     if (request.kind === "install") this.checkSnapshot(answer, call, request, now);
   }
 
-  private checkSnapshot(answer: EventOf<"answer">, call: SeenCall, request: InstallRequest, now: Seen): void {
+  private checkSnapshot(
+    answer: EventOf<"answer">,
+    call: ObservedCall,
+    request: InstallRequest,
+    now: ObservedNode,
+  ): void {
     const disk = now.disk!;
     const index = request.lastIncludedIndex;
     const isOld = (call.delivery?.before.term ?? 0) > request.term;

@@ -7,7 +7,7 @@ import type { EventOf } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
 import { listsIn } from "../../parsing/json";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
-import type { Seen } from "../../seen";
+import type { ObservedNode } from "../../observed-node";
 import type { Scene } from "../../world";
 import { Detector, firstIn } from "../detector";
 import { discardedEntriesText } from "./log-cuts";
@@ -35,7 +35,7 @@ export class InstalledSnapshots extends Detector {
     this.check({ save, had, has }, received, now);
   }
 
-  private check(change: DiskChange, request: InstallRequest, { applied }: Seen): void {
+  private check(change: DiskChange, request: InstallRequest, { applied }: ObservedNode): void {
     const { save, had, has } = change;
     const { lastIncludedIndex: index, lastIncludedTerm: term } = request;
     // The server has applied entries that its disk lacks, so its saved log doesn't show what it had in memory.

@@ -2,9 +2,9 @@
  * Checks that log compaction keeps the entries after the snapshot, and the term of the last discarded entry (Raft §7).
  */
 import type { EventOf } from "../../../../engine/trace/event";
-import { mayCarryMore, type SeenEntry } from "../../message";
+import { mayCarryMore, type ObservedEntry } from "../../message";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
-import { isSettled } from "../../seen";
+import { isSettled } from "../../observed-node";
 import type { Scene } from "../../world";
 import { Detector } from "../detector";
 
@@ -44,7 +44,7 @@ export function discardedEntriesText(had: SavedState, has: SavedState): string {
   return `installs a snapshot up to index ${has.base} and discards its entries from index ${lastIndex(has) + 1} to ${lastIndex(had)}, although its log matches the snapshot`;
 }
 
-function isPrefix(prefix: readonly SeenEntry[], log: readonly SeenEntry[]): boolean {
+function isPrefix(prefix: readonly ObservedEntry[], log: readonly ObservedEntry[]): boolean {
   return prefix.every(({ term, command }, i) => log[i]?.term === term && log[i].command === command);
 }
 

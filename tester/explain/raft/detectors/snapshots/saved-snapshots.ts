@@ -1,7 +1,7 @@
 /** Checks that a saved log starts where its snapshot ends, and that this index never decreases (Raft §7, Figure 13). */
 import type { EventOf } from "../../../../engine/trace/event";
 import { lastIndex, type SavedState } from "../../saved-state";
-import type { Seen } from "../../seen";
+import type { ObservedNode } from "../../observed-node";
 import type { Scene } from "../../world";
 import { LogCuts } from "./log-cuts";
 import { Detector } from "../detector";
@@ -45,7 +45,7 @@ export class SavedSnapshots extends Detector {
     else this.checkUncut(save, had, has, scene);
   }
 
-  private reportEarlierBase(save: EventOf<"save">, had: number, index: number, now: Seen): void {
+  private reportEarlierBase(save: EventOf<"save">, had: number, index: number, now: ObservedNode): void {
     if (now.incarnation > 1 && !now.hasSaved && save.snapshot === undefined) {
       return this.blame(
         "restored-as-saved",

@@ -1,7 +1,7 @@
 /** Checks that a leader sends a saved snapshot with that snapshot's index and term (Raft §7, Figure 13). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { InstallRequest } from "../../message";
-import type { Seen } from "../../seen";
+import type { ObservedNode } from "../../observed-node";
 import type { Scene, World } from "../../world";
 import { Detector } from "../detector";
 import type { SavedState } from "../../saved-state";
@@ -25,7 +25,7 @@ export class SentSnapshots extends Detector {
     this.checkIndex(send, request, world);
   }
 
-  private checkTerm(send: EventOf<"send">, request: InstallRequest, { disk }: Seen): void {
+  private checkTerm(send: EventOf<"send">, request: InstallRequest, { disk }: ObservedNode): void {
     const { lastIncludedIndex: index, lastIncludedTerm: sentTerm } = request;
     if (disk === undefined || disk.base !== index || disk.baseTerm === sentTerm) return;
     this.blame(

@@ -2,7 +2,7 @@
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { Trigger } from "../../../../engine/trace/turns";
 import { isBehind, type AppendRequest, type RaftRequest } from "../../message";
-import { ownEnd, termOfTrigger, type Seen, type SeenCall } from "../../seen";
+import { ownEnd, termOfTrigger, type ObservedNode, type ObservedCall } from "../../observed-node";
 import type { Scene, World } from "../../world";
 import { Detector, firstIn, type Answered } from "../detector";
 import { asksForVotes } from "./leadership";
@@ -77,7 +77,7 @@ export class HigherTerm extends Detector {
     for (const id of this.replies.keys()) this.judgeReply(world.server(id), Infinity);
   }
 
-  private checkRequest({ send }: SeenCall, { term, kind }: RaftRequest, { turn, now, before, world }: Scene): void {
+  private checkRequest({ send }: ObservedCall, { term, kind }: RaftRequest, { turn, now, before, world }: Scene): void {
     const answer = firstIn(turn, "answer");
     if (answer === undefined || term <= before.term || now.term >= term) return;
     const isYes = world.replyOf(answer).yes === true;
@@ -90,7 +90,7 @@ export class HigherTerm extends Detector {
     );
   }
 
-  private noteReply({ send, reply }: SeenCall, request: AppendRequest, { turn, now, before }: Scene): void {
+  private noteReply({ send, reply }: ObservedCall, request: AppendRequest, { turn, now, before }: Scene): void {
     const term = reply?.term;
     if (term === undefined || turn.trigger.atUs - send.atUs > PATIENCE_US || this.replies.has(now.id)) return;
     if (!before.isLeader || request.term !== before.term || term <= before.term || now.term >= term) return;
@@ -98,7 +98,7 @@ export class HigherTerm extends Detector {
     this.replies.set(now.id, { at: turn.trigger, incarnation: now.incarnation, term, what });
   }
 
-  private judgeReply(now: Seen, atUs: number): void {
+  private judgeReply(now: ObservedNode, atUs: number): void {
     const last = this.replies.get(now.id);
     if (last === undefined || last.at.atUs >= atUs) return;
     this.replies.delete(now.id);

@@ -4,7 +4,7 @@
  */
 import type { NodeId } from "../../../../engine/trace/event";
 import { paperFieldsOf } from "../../paper-names";
-import { termOfTrigger } from "../../seen";
+import { termOfTrigger } from "../../observed-node";
 import type { Scene } from "../../world";
 import { Detector, firstIn } from "../detector";
 import { candidacyIn } from "../elections/vote-calls";

@@ -20,7 +20,7 @@ export interface SubmittedFile {
 }
 
 /** The selected and the ignored files of a folder. */
-export interface Taken {
+export interface FileSelection {
   /** Sorted by name. */
   files: SubmittedFile[];
   /** The ignored files, sorted, each with its reason: `notes.md (not a .ts file)`. */

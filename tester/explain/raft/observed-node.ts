@@ -13,7 +13,7 @@ export interface ServerSummary {
   disk: SavedState | undefined;
 }
 
-export interface SeenCall {
+export interface ObservedCall {
   send: EventOf<"send">;
   request: RaftRequest | undefined;
   /** Whether it is a pre-vote or a similar query, for a term that the sender hasn't entered. */
@@ -29,10 +29,10 @@ export interface SeenCall {
   /** Whether the reply reached the sender. */
   isReturned?: true;
   /** Set once the request has reached its handler. */
-  delivery?: SeenDelivery;
+  delivery?: ObservedDelivery;
 }
 
-interface SeenDelivery {
+interface ObservedDelivery {
   at: EventOf<"deliver">;
   incarnation: number;
   before: ServerSummary;
@@ -73,7 +73,7 @@ class VolatileNode {
 }
 
 /** The state of one server or clerk, as far as the trace has revealed it. */
-export class Seen extends VolatileNode implements ServerSummary {
+export class ObservedNode extends VolatileNode implements ServerSummary {
   incarnation = 0;
   /** The event number of the last boot. */
   bootAt = 0;
@@ -121,7 +121,7 @@ export class Seen extends VolatileNode implements ServerSummary {
  * Whether a server's saved log matches its log in memory: no command or request, except call number `but`, awaits a
  * save.
  */
-export function isSettled({ pending, taken, savesNothing }: Seen, but?: number): boolean {
+export function isSettled({ pending, taken, savesNothing }: ObservedNode, but?: number): boolean {
   return (
     !savesNothing &&
     taken === undefined &&
@@ -133,24 +133,24 @@ export function isSettled({ pending, taken, savesNothing }: Seen, but?: number):
  * Whether the saved log matched the log in memory both before and after a request. Only then do the saves show its
  * effect.
  */
-export function isSettledAround(server: Seen, { delivery, send }: SeenCall): boolean {
+export function isSettledAround(server: ObservedNode, { delivery, send }: ObservedCall): boolean {
   return delivery?.isSettled === true && isSettled(server, send.call);
 }
 
 /** Returns a lower bound on the end of a server's log, from its saved state or else from its own messages. */
-export function ownEnd(server: Seen): (LogEnd & { how: "saved" | "sent or confirmed" }) | undefined {
+export function ownEnd(server: ObservedNode): (LogEnd & { how: "saved" | "sent or confirmed" }) | undefined {
   const { savedLog: disk, reportedLog } = server;
   if (disk === undefined) return reportedLog.end && { ...reportedLog.end, how: "sent or confirmed" };
   return isSettled(server) ? { ...logEnd(disk), how: "saved" } : undefined;
 }
 
 /** Returns the highest index that the service has received, including what its snapshot covered at boot. */
-export function appliedBy({ applied, booted }: Seen): number {
+export function appliedBy({ applied, booted }: ObservedNode): number {
   return Math.max(applied, booted?.base ?? 0);
 }
 
 /** Returns the term of the request or reply that started a turn. */
-export function termOfTrigger({ kind }: Trigger, call: SeenCall | undefined): number | undefined {
+export function termOfTrigger({ kind }: Trigger, call: ObservedCall | undefined): number | undefined {
   if (kind === "deliver") return call?.request?.term;
   return kind === "return" ? call?.reply?.term : undefined;
 }
@@ -161,6 +161,6 @@ export function isOfTurn({ trigger, waited }: Turn, { call }: EventOf<"answer">)
 }
 
 /** Whether no other request arrived between a request and its reply. If so, the reply is based on the saved log. */
-export function isAnsweredAlone({ delivery }: SeenCall, { heard, incarnation }: Seen): boolean {
+export function isAnsweredAlone({ delivery }: ObservedCall, { heard, incarnation }: ObservedNode): boolean {
   return delivery !== undefined && delivery.incarnation === incarnation && delivery.number === heard;
 }

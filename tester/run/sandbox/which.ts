@@ -2,7 +2,7 @@ import { accessSync, constants } from "node:fs";
 import { delimiter, join } from "node:path";
 
 /** Finds a command on the PATH. Relative entries are skipped, since they depend on the working directory. */
-export function commandIn(name: string, { PATH = "" }: NodeJS.ProcessEnv): string | undefined {
+export function which(name: string, { PATH = "" }: NodeJS.ProcessEnv): string | undefined {
   const folders = PATH.split(delimiter).filter((folder) => folder.startsWith("/"));
   return folders.map((folder) => join(folder, name)).find(isExecutable);
 }
