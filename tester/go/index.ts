@@ -43,7 +43,7 @@ export const go: Language<"go"> = {
   containerFeature: "ghcr.io/devcontainers/features/go:1",
   build: buildGo,
   gapIn: gapInProgram,
-  identityOf: ({ go, liberties }: GoProgram) => [go.version, go.skeleton, liberties, go.environment],
+  identityOf: ({ go, leniencies }: GoProgram) => [go.version, go.skeleton, leniencies, go.environment],
   control: GO_CONTROL_FILES,
   release: releaseAt,
   releasePrograms: GO_PROGRAMS,

@@ -347,7 +347,7 @@ export class Playthrough {
       watch,
       role,
       hasOwnMessages: loaded.program.hasOwnMessages,
-      liberties: loaded.program.liberties,
+      leniencies: loaded.program.leniencies,
       correctsTerms: uncheckedIn(scenario, loaded.program).includes("term-of-start"),
       hasRanges: (scenario.walkable ?? scenario).abilities?.hasRanges,
       dropsExcessPrints: this.isHeavy || this.isWalk,

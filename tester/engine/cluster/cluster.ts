@@ -1,6 +1,6 @@
 import { wordsOf, type Message, type Selector } from "../net/message";
 import type { HeldMessages, Network } from "../net/network";
-import type { Liberty } from "../realm/program";
+import type { Leniency } from "../realm/program";
 import { canonical } from "../trace/canonical";
 import { recordedFault } from "../trace/fault-text";
 import type { Edits } from "../trace/edits";
@@ -75,7 +75,7 @@ export interface ClusterOptions extends ClusterSetting {
   /** The service's interface. Absent if the servers run only a replica. */
   service?: ServiceInterface | undefined;
   hasOwnMessages?: true | undefined;
-  liberties?: readonly Liberty[] | undefined;
+  leniencies?: readonly Leniency[] | undefined;
   /**
    * Whether the limits of 0.6 apply: deadlines count only the entries that a server may lack, and two more budgets
    * hold.
@@ -431,8 +431,8 @@ export class ClusterEngine implements Cluster {
     return this.options.hasOwnMessages === true;
   }
 
-  allows(liberty: Liberty): boolean {
-    return this.options.liberties?.includes(liberty) ?? false;
+  allows(leniency: Leniency): boolean {
+    return this.options.leniencies?.includes(leniency) ?? false;
   }
 
   get isLossy(): boolean {

@@ -1,6 +1,6 @@
 import type { Message, Selector } from "../net/message";
 import type { NetworkProfile } from "../net/profile";
-import type { Liberty } from "../realm/program";
+import type { Leniency } from "../realm/program";
 import type { NodeId } from "../trace/event";
 import type { CrashPlan } from "./process";
 
@@ -141,7 +141,7 @@ export interface ClusterView {
   readonly dice: ScenarioDice;
 
   /** Whether the course that the submission was written for accepts something that raftlab's labs don't. */
-  allows(liberty: Liberty): boolean;
+  allows(leniency: Leniency): boolean;
 
   /** Returns all servers except these, in order. */
   except(...servers: readonly NodeId[]): NodeId[];

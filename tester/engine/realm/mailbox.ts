@@ -5,7 +5,7 @@
  * effects. All fields are numbers, strings or booleans. No object crosses the boundary.
  */
 
-import type { Liberty, UncheckedLaws } from "./program";
+import type { Leniency, UncheckedLaws } from "./program";
 import type { Dice } from "../sim/random";
 import type { EventOf, Group, JsonText, Thrown } from "../trace/event";
 import type { MethodCall } from "../trace/replica-methods";
@@ -189,7 +189,7 @@ export interface Bootable {
     readonly protocol: string;
     readonly isHunt?: true | undefined;
     readonly hasOwnMessages?: true | undefined;
-    readonly liberties?: readonly Liberty[] | undefined;
+    readonly leniencies?: readonly Leniency[] | undefined;
     readonly unchecked?: UncheckedLaws | undefined;
     readonly branches?: readonly unknown[] | undefined;
   };

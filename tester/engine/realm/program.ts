@@ -81,7 +81,7 @@ export interface Program extends Code {
   /** True if the program's clients and servers may exchange messages that the lab's handout doesn't specify. */
   hasOwnMessages?: true | undefined;
   /** What the program's own course accepts, although raftlab's labs don't. */
-  liberties?: readonly Liberty[] | undefined;
+  leniencies?: readonly Leniency[] | undefined;
   /** The laws that the program's own course doesn't check. */
   unchecked?: UncheckedLaws | undefined;
   /** True if the program is the target of a student's bug hunt. */
@@ -111,7 +111,7 @@ export interface UncheckedLaws {
  * - `store-without-raft`: a store may be submitted without a Raft, because the course supplies one.
  * - `instant-network`: a limit on speed leaves out the network's delays, because the course's network has none.
  */
-export type Liberty =
+export type Leniency =
   | "resent-commands"
   | "wrapped-snapshots"
   | "int-commands"

@@ -143,8 +143,8 @@ async function buildPlan(
   return { ok: true, program };
 }
 
-function leniencyOf({ skeleton }: GoPlan, listsUnchecked = false): Pick<GoProgram, "liberties" | "unchecked"> {
-  return { liberties: skeleton.allows, unchecked: listsUnchecked ? skeleton.unchecked : undefined };
+function leniencyOf({ skeleton }: GoPlan, listsUnchecked = false): Pick<GoProgram, "leniencies" | "unchecked"> {
+  return { leniencies: skeleton.allows, unchecked: listsUnchecked ? skeleton.unchecked : undefined };
 }
 
 /** Builds the module, unless it is in the cache. */

@@ -1,6 +1,6 @@
 /** Describes the code that a course hands out, and what its own tester requires (docs/extending/a-go-skeleton.md). */
 import type { GoFeature } from "../realm/program";
-import type { Liberty, UncheckedLaws } from "../../engine/realm/program";
+import type { Leniency, UncheckedLaws } from "../../engine/realm/program";
 
 /** What a submission's files show of their skeleton. */
 export interface SkeletonClues {
@@ -43,7 +43,7 @@ export interface Skeleton {
   /** What the course's labs include besides elections and the log. The other lab parts get no grade. */
   parts: readonly GoFeature[];
   /** What the course's tester accepts, although raftlab's own labs don't. */
-  allows: readonly Liberty[];
+  allows: readonly Leniency[];
   /** The laws that the course's tester doesn't check. By default it checks all. */
   unchecked?: UncheckedLaws;
   /** True if the course's tester never calls `CondInstallSnapshot`, even if a Raft has that method. */
