@@ -85,7 +85,7 @@ withGo.each([
     const { scenarios } = await runSuite({ ...options, inspects: "failed" });
     const { site, stuck } = codeContextOf(withRunReport(scenarios[0]));
     expect([site?.file, site?.line, stuck]).toEqual(["raft/added.go", line, [expect.stringMatching(sentence)]]);
-    // The twin may stop before the run does.
+    // The instrumented copy may stop before the run does.
     const states = scenarios[0].states!.map((state, i, all) =>
       i < 0.9 * all.length ? state : { ...state, ran: undefined },
     );

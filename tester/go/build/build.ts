@@ -116,8 +116,8 @@ async function buildPlan(
   const module = await moduleOf(plan, rewritten, packages, site);
   if (Array.isArray(module)) return { ok: false, problems: module };
   const noted = isInstrumented ? await rewrite(plan, packages, "instrumented", site) : undefined;
-  const twin = noted && (await moduleOf(plan, noted, packages, site));
-  if (Array.isArray(twin)) return { ok: false, problems: twin };
+  const instrumented = noted && (await moduleOf(plan, noted, packages, site));
+  if (Array.isArray(instrumented)) return { ok: false, problems: instrumented };
   const own = plan.sources.filter(({ text }) => !isLent(text));
   const inGo = {
     version: go.version,
@@ -125,10 +125,10 @@ async function buildPlan(
     points: rewritten.points,
     skeleton: { title: plan.skeleton.title, parts: plan.skeleton.parts },
     environment,
-    twin: twin && withClockNotes(twin).toString("base64"),
+    instrumented: instrumented && withClockNotes(instrumented).toString("base64"),
   };
   const texts = Object.fromEntries(own.map(({ name, text }) => [name, text]));
-  const script = (twin === undefined ? module : withClockNotes(module)).toString("base64");
+  const script = (instrumented === undefined ? module : withClockNotes(module)).toString("base64");
   const code = { script, map: NO_MAP, texts, branches: noted?.branches, probes: noted?.probes, go: inGo };
   const service = demanded === "raft" ? undefined : demanded;
   const serving = { role: service?.name ?? "raft", service, hasOwnMessages: typeof target === "object" || undefined };

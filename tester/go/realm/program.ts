@@ -18,8 +18,8 @@ export interface GoProgram extends Program {
   go: {
     /** The version of Go that built the program. */
     version: string;
-    /** In an instrumented build, the module that reports the branches and probes, in base64 (twin.ts). */
-    twin?: string | undefined;
+    /** In an instrumented build, the module that reports the branches and probes, in base64 (instrumented-copy.ts). */
+    instrumented?: string | undefined;
     /** The first source line of each loop, keyed by its position. */
     loops: Record<string, string>;
     /** The scheduling points, by number. */

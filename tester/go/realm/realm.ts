@@ -25,7 +25,7 @@ import type { GoProgram } from "./program";
 import { bootStep, DUMP, EFFECTS, GO_KILL_GRACE_US, nodeStep, stepOf, type GoStep, type RawEffect } from "./protocol";
 import { review } from "./review";
 import { crashOf, deadlockOf, stackOverflow } from "./stacks";
-import { Twin } from "./twin";
+import { InstrumentedCopy } from "./instrumented-copy";
 import { wasm } from "./web-assembly";
 
 /**
@@ -53,7 +53,7 @@ class Flood extends Error {}
 /** A compiled Go module, shared by the realms of many runs. */
 export class LoadedGo implements Bootable {
   readonly instances: Instances;
-  readonly twins: Instances | undefined;
+  readonly instrumentedInstances: Instances | undefined;
   readonly checker: EffectChecker;
 
   constructor(readonly program: GoProgram) {
@@ -65,7 +65,10 @@ export class LoadedGo implements Bootable {
       throw new Error(`it imports ${foreign.module}.${foreign.name}, which the tester doesn't provide`);
     this.instances = new Instances(module);
     const { replica, service, go } = program;
-    this.twins = go.twin === undefined ? undefined : new Instances(new wasm.Module(Buffer.from(go.twin, "base64")));
+    this.instrumentedInstances =
+      go.instrumented === undefined
+        ? undefined
+        : new Instances(new wasm.Module(Buffer.from(go.instrumented, "base64")));
     // The skeleton names the type of a service's server.
     this.checker = new EffectChecker(replica.className, service && "any");
   }
@@ -90,7 +93,7 @@ class GoRealm implements Mailbox, BootState {
   /** Undefined before the boot, and after the program has ended. */
   private instance: Instance | undefined;
   private inspection: GoInspection | undefined;
-  private twin: Twin | undefined;
+  private instrumented: InstrumentedCopy | undefined;
   private diceKey = "";
   private draws = 0;
   /**
@@ -162,11 +165,11 @@ class GoRealm implements Mailbox, BootState {
   }
 
   ran(): string | undefined {
-    return this.twin?.isLost === false ? this.twin.recorder.ran() : undefined;
+    return this.instrumented?.isLost === false ? this.instrumented.recorder.ran() : undefined;
   }
 
   probed(): string {
-    return this.twin?.isLost === false ? this.twin.recorder.probed() : "";
+    return this.instrumented?.isLost === false ? this.instrumented.recorder.probed() : "";
   }
 
   review(): RunWarning[] {
@@ -183,16 +186,17 @@ class GoRealm implements Mailbox, BootState {
   release(): void {
     if (this.instance === undefined) return;
     this.loaded.instances.giveBack(this.instance);
-    this.twin?.release(this.loaded.twins!);
+    this.instrumented?.release(this.loaded.instrumentedInstances!);
     this.instance = undefined;
   }
 
   private boot(boot: Boot): void {
     this.diceKey = boot.dice.key;
     this.skewNs = this.draw(4).readUInt32LE() % SKEW_MAX_NS;
-    const { instances, twins, program } = this.loaded;
-    if (boot.isInspected && twins !== undefined) this.twin = new Twin(twins, program.probes ?? [], this);
-    this.instance = instances.take(this.twin?.watch(this) ?? this);
+    const { instances, instrumentedInstances, program } = this.loaded;
+    if (boot.isInspected && instrumentedInstances !== undefined)
+      this.instrumented = new InstrumentedCopy(instrumentedInstances, program.probes ?? [], this);
+    this.instance = instances.take(this.instrumented?.watch(this) ?? this);
     this.call((instance) => instance.initialize());
     const { service, hasOwnMessages } = program;
     this.run(hasOwnMessages ? nodeStep(boot, service!) : bootStep(boot));
@@ -206,8 +210,10 @@ class GoRealm implements Mailbox, BootState {
   }
 
   private call<Result>(call: (instance: Instance) => Result): Result | undefined {
-    const { instance, twin } = this;
-    return instance && (twin?.isLost === false ? twin.both(instance, this.nowUs, call) : call(instance));
+    const { instance, instrumented } = this;
+    return (
+      instance && (instrumented?.isLost === false ? instrumented.both(instance, this.nowUs, call) : call(instance))
+    );
   }
 
   /** Converts an error caused by the module to a failure, and rethrows any other error. */

@@ -1,8 +1,8 @@
 /**
  * Runs the instrumented build of a server beside the graded one. Go's runtime reads the clock and draws random numbers
  * for its own bookkeeping, and how often depends on the code, so a second build can't repeat a run by itself. The
- * graded instance therefore makes the run, and its twin repeats each step with the times and stalls that the graded one
- * got. The twin's notes count only as long as both have the same effects.
+ * graded instance therefore makes the run, and its instrumented copy repeats each step with the times and stalls that
+ * the graded one got. The copy's notes count only as long as both have the same effects.
  */
 import { Descriptors } from "./descriptors";
 import type { BootState } from "./imports";
@@ -33,9 +33,9 @@ class StepScript {
   readonly effects: string[] = [];
 }
 
-export class Twin implements BootState {
+export class InstrumentedCopy implements BootState {
   readonly recorder: GoRecorder;
-  /** True once the twin has acted differently, or has done enough. It then stops. */
+  /** True once the instrumented copy has acted differently, or has done enough. It then stops. */
   isLost = false;
   texts: readonly string[] = [];
   readonly files = new Descriptors();
@@ -82,7 +82,9 @@ export class Twin implements BootState {
     } satisfies Partial<BootState>);
   }
 
-  /** Makes a call to the graded instance, and then the same call to the twin, even if the first one throws. */
+  /**
+   * Makes a call to the graded instance, and then the same call to the instrumented copy, even if the first one throws.
+   */
   both<Result>(graded: Instance, nowUs: number, call: (instance: Instance) => Result): Result {
     this.script = new StepScript();
     let hasCrashed = true;
@@ -132,7 +134,7 @@ export class Twin implements BootState {
     if (name === "send") this.recorder.waits.recordSend(raw[0]);
     if (name === "holdTimers") this.recorder.isMuted = isPeeking === true;
     // The graded instance may have been stopped in a loop that never waits.
-    if (this.effects.length === this.script.effects.length) throw new Error("the twin has more effects");
+    if (this.effects.length === this.script.effects.length) throw new Error("the instrumented copy has more effects");
     this.effects.push(keyOf(kind, raw));
   }
 
