@@ -13,7 +13,7 @@ import { compiledPackages, GO_INSIDE, isStandard, toolchain } from "../../tester
 import { GO_CONTROL_FILES } from "../../tester/go/control";
 import type { GoFileSummary } from "../../tester/go/file-summary";
 import { planOf } from "../../tester/go/plan";
-import { asLent, isLent } from "../../tester/submission/lent";
+import { asSubstitute, isSubstitute } from "../../tester/submission/substitute-file";
 import { HAS_GO } from "./forms.fixture";
 
 const withGo = HAS_GO ? test : test.skip;
@@ -204,12 +204,12 @@ withGo("a function reports the globals whose ids may repeat", async () => {
   expect(captures(text, /OwnCopy\("(\w+)/g).join(" ")).toBe("ring wraps byKind ids late many table closure");
 });
 
-withGo("the additions to a lent config.go stay lent", async () => {
+withGo("the additions to a substitute config.go stay secret", async () => {
   const summaries = await summarize({
-    "raft/raft.go": asLent("package raft; var _ = secret"),
-    "raft/config.go": asLent('package raft; import "testing"; func secret() {}'),
+    "raft/raft.go": asSubstitute("package raft; var _ = secret"),
+    "raft/config.go": asSubstitute('package raft; import "testing"; func secret() {}'),
   });
-  expect(summaries.map(({ text }) => isLent(text))).toEqual([true, true]);
+  expect(summaries.map(({ text }) => isSubstitute(text))).toEqual([true, true]);
 });
 
 withGo("a constructor that only reads settings isn't repeated", async () => {
@@ -278,7 +278,7 @@ withGo("a file without a package clause is left to the compiler", async () => {
 
 withGo("a program quotes no loop of the course's Raft, and a persister with other fields is replaced", async () => {
   const built = await build({
-    "raft/raft.go": asLent(GO_CONTROL_FILES["raft/raft.go"]),
+    "raft/raft.go": asSubstitute(GO_CONTROL_FILES["raft/raft.go"]),
     "raft/own.go": "package raft\nfunc f() { for {} }",
     "raft/persister.go": "package raft\ntype Persister struct{ state []byte }",
   });
@@ -312,9 +312,9 @@ outer:
 var _ = (*box[int]).f`;
 
 withGo(
-  "scheduling points fit into any statement, and a student can't avoid them with a lent file's marker",
+  "scheduling points fit into any statement, and a student can't avoid them with a substitute file's marker",
   async () => {
-    const built = await build({ ...GO_CONTROL_FILES, "raft/box.go": asLent(UNFORMATTED) });
+    const built = await build({ ...GO_CONTROL_FILES, "raft/box.go": asSubstitute(UNFORMATTED) });
     const wake = expect.objectContaining({ file: "raft/box.go", line: 8, kind: "wake" }) as unknown;
     expect(built).toHaveProperty("program.go.points", expect.arrayContaining([wake]));
   },

@@ -4,7 +4,7 @@ import { Trace } from "../../tester/engine/trace/trace";
 import { QUICK_FOLLOW_UPS } from "../../tester/run/child/child-messages";
 import { followUp } from "../../tester/run/follow-up";
 import { runOnce, type Run } from "../../tester/run/run";
-import { asLent } from "../../tester/submission/lent";
+import { asSubstitute } from "../../tester/submission/substitute-file";
 import { built, loaded } from "./built.fixture";
 import { changedReference, HAS_GO } from "./forms.fixture";
 import { writeRepository } from "./versioned/forms.fixture";
@@ -60,11 +60,11 @@ withGo("a correct program passes although the tester's calls wait for a stalled 
   expect(places).toContain("raft/relay.go:2");
 });
 
-withGo("a service's lost wake-up is found without a stall in the lent Raft", async () => {
+withGo("a service's lost wake-up is found without a stall in the substitute Raft", async () => {
   const files = changedReference([
     ["kvraft/server.go", "\town := waiter", "kv.mu.Unlock()\nkv.mu.Lock()\nown := waiter"],
     ["kvraft/server.go", "500 * time.Millisecond", "time.Hour"],
-  ]).map(({ name, text }) => ({ name, text: name.startsWith("raft/") ? asLent(text) : text }));
+  ]).map(({ name, text }) => ({ name, text: name.startsWith("raft/") ? asSubstitute(text) : text }));
   const program = await loaded(files, "3a");
   const scenario = findScenario("3a", "speed")!;
   expect((program.program as GoProgram).go.points!.filter(({ isInRaft }) => isInRaft)).toEqual([]);

@@ -10,7 +10,7 @@ import { GO_CONTROL_FILES } from "./control";
 import { courseEditionOf, gapInProgram } from "./edition";
 import { findGo, moduleAround } from "./find";
 import { doubtAbout } from "./gaps";
-import { lentReplicaAt } from "./lent-replica";
+import { substituteReplicaAt } from "./substitute-replica";
 import { isCourseFile, PERSISTER_FILE } from "./packages";
 import { placeOfGo } from "./place";
 import { recordedVersion, VERSION_FILE } from "./recorded-version";
@@ -35,7 +35,7 @@ export const go: Language<"go"> = {
     return `The grader uses its own labrpc and labgob${persister}, so changes to those have no effect.`;
   },
   folderAround: moduleAround,
-  lentReplicaAt,
+  substituteReplicaAt,
 
   version: async () => (await toolchain()).version,
   versionFile: VERSION_FILE,

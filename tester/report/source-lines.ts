@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { cutShown, dressed, line, paragraph, shownLine, trimmed, type Shown } from "../base/text/shown";
 import { decodeText } from "../base/text/decode";
-import { isLent } from "../submission/lent";
+import { isSubstitute } from "../submission/substitute-file";
 import { languageOfFile } from "../submission/languages";
 import { cutTo, wrapLine } from "./terminal/wrap";
 
@@ -45,7 +45,7 @@ export function sourceLine(impl: string, file: string, number: number): Shown[] 
   let text: string | undefined;
   try {
     const whole = decodeText(readFileSync(join(impl, onDisk(impl, file)))).text;
-    text = isLent(whole) ? undefined : whole.split(/\r\n?|\n/)[number - 1]?.trim();
+    text = isSubstitute(whole) ? undefined : whole.split(/\r\n?|\n/)[number - 1]?.trim();
   } catch {
     // The submission is a zip file, or the file was deleted. The caller still prints the location.
   }

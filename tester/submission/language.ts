@@ -5,7 +5,7 @@ import type { Program } from "../engine/realm/program";
 import type { TraceEvent } from "../engine/trace/event";
 import type { Scope } from "../settings";
 import type { Compiled, Problem } from "./compiler/problem";
-import type { LentReplica } from "./lent";
+import type { SubstituteReplica } from "./substitute-file";
 import type { SourceLocation, SubmittedFile, FileSelection } from "./file-selection";
 import type { Path, Tree } from "./tree";
 
@@ -25,7 +25,7 @@ interface LanguageFinding {
   /** Returns the folder of the whole submission, if the given folder is only its main package. */
   folderAround(folder: string): string | undefined;
   /** Reads the file or folder of `--replica`. Returns undefined if it isn't in this language. @throws UsageError */
-  lentReplicaAt(path: string): LentReplica | undefined;
+  substituteReplicaAt(path: string): SubstituteReplica | undefined;
 }
 
 export interface BuildRequest {

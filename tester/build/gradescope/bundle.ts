@@ -8,7 +8,7 @@ import { kitVersion } from "../../run/kit-identity";
 import { DECLARATIONS } from "../../submission/type-check/declarations";
 import { loadLanguages, type ByLanguage } from "../../submission/languages";
 import { versionDifference } from "../../submission/course-version";
-import type { LentReplica } from "../../submission/lent";
+import type { SubstituteReplica } from "../../submission/substitute-file";
 import { builtGrader } from "../bundling";
 import { insideFiles } from "../inside-files";
 import { LICENSES, licenseSection } from "../licenses";
@@ -29,7 +29,7 @@ export interface BundleOptions {
   args: readonly string[];
   salt?: string | undefined;
   /** The file or folder for `--replica`. */
-  replica?: LentReplica["bundled"] | undefined;
+  replica?: SubstituteReplica["bundled"] | undefined;
   /** The folders of the Linux compilers to include in the bundle. */
   compilers?: ByLanguage<string>;
 }

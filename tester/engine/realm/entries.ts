@@ -13,7 +13,10 @@ export interface ReplicaClass {
   /** The fields to report when a run is inspected, and the field that holds the log. */
   fields: readonly string[];
   log: string;
-  /** Set in a program that has no secret code, such as a lent file or a bug hunt. Only then are all fields reported. */
+  /**
+   * Set in a program that has no secret code, such as a substitute file or a bug hunt. Only then are all fields
+   * reported.
+   */
   showsAllFields?: boolean | undefined;
   /** The RPC handlers that most programs have, named as in the paper. */
   handlers: readonly string[];

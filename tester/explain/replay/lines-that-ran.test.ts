@@ -1,7 +1,7 @@
 import { HUNT_FILE } from "../../engine/realm/entries";
 import { raftWith } from "../../engine/realm/lone-server.fixture";
 import type { EventData, TraceEvent } from "../../engine/trace/event";
-import { withLent } from "../../submission/lent";
+import { withSubstitute } from "../../submission/substitute-file";
 import { listingsOf } from "../../report/timeline/listings";
 import { linesOfFailure } from "./failure-lines";
 import { RunLines, type RanLine } from "./lines-that-ran";
@@ -92,14 +92,14 @@ test("a finding selects the turns to show; a hint or a stuck run shows no lines"
   expect([idle.runReport!.run.verdict, linesOfFailure(idle)]).toEqual(["fail", []]);
 });
 
-const [LENT] = withLent([], {
+const [SUBSTITUTE] = withSubstitute([], {
   name: "raft.ts",
   text: raftWith(FORGETFUL),
   members: ["start()", "getState()", "kill()"],
 });
 
 test.each([
-  ["a lent file", { "raft.ts": LENT.text }],
+  ["a substitute file", { "raft.ts": SUBSTITUTE.text }],
   ["a given file", { "raft.ts": `/** This file is given. */ ${raftWith(FORGETFUL)}` }],
   ["a hunt", { [HUNT_FILE]: "" }],
 ])("%s shows no code in the terminal or on the page", async (_, files) => {

@@ -8,7 +8,7 @@ import { MachineFault } from "../../base/fault";
 import type { InstrumentedPoint } from "../realm/points";
 import type { GoProbe } from "../realm/program";
 import type { Branch } from "../../engine/realm/program";
-import { asLent, isLent } from "../../submission/lent";
+import { asSubstitute, isSubstitute } from "../../submission/substitute-file";
 import type { SubmittedFile } from "../../submission/file-selection";
 import { courseNamesIn, MISSING_NAMES } from "../course-names";
 import { headerOf } from "../header";
@@ -46,10 +46,10 @@ export async function summarizeFiles(files: readonly SubmittedFile[], site: Buil
       course: isCourseFile(file) ? courseNamesIn(headerOf(file.text).package) : undefined,
     }));
   const summaries = await ask<GoFileSummary[]>("summarize", sources, site);
-  // A file that is reduced to its additions loses its comments, but must stay secret if it is lent.
-  const lent = new Set(files.filter(({ text }) => isLent(text)).map(({ name }) => name));
+  // A file that is reduced to its additions loses its comments, but must stay secret if it is a substitute.
+  const substitute = new Set(files.filter(({ text }) => isSubstitute(text)).map(({ name }) => name));
   return summaries.map((each) =>
-    lent.has(each.name) && !isLent(each.text) ? { ...each, text: asLent(each.text) } : each,
+    substitute.has(each.name) && !isSubstitute(each.text) ? { ...each, text: asSubstitute(each.text) } : each,
   );
 }
 
@@ -65,14 +65,19 @@ export function rewrite(
   site: BuildSite,
 ): Promise<Rewritten> {
   const { packages, isService } = plan;
-  // A student can copy the marker. A course lends only the Raft under a service, so the marker exempts no other file
+  // A student can copy the marker. A course supplies only the Raft under a service, so the marker exempts no other file
   // from stalls.
-  const lendable = packages.flatMap(({ isRaft, files }) => (isService && isRaft ? files : []));
-  const lent = lendable.filter(({ text }) => isLent(text)).map(({ name }) => name);
-  const own = how === "instrumented" ? plan.sources.filter((file) => !isLent(file.text) && !isCourseFile(file)) : [];
+  const replaceable = packages.flatMap(({ isRaft, files }) => (isService && isRaft ? files : []));
+  const substitute = replaceable.filter(({ text }) => isSubstitute(text)).map(({ name }) => name);
+  const own =
+    how === "instrumented" ? plan.sources.filter((file) => !isSubstitute(file.text) && !isCourseFile(file)) : [];
   const noted = own.map(({ name }) => name);
   const testerNames = [...MISSING_NAMES, ...plan.testerNames];
-  return ask("rewrite", { packages, lent, noted, testerNames, compiled, isService, isPlain: how === "plain" }, site);
+  return ask(
+    "rewrite",
+    { packages, substitute, noted, testerNames, compiled, isService, isPlain: how === "plain" },
+    site,
+  );
 }
 
 /** @throws MachineFault if the adapter fails. It tolerates errors in the code, so the cause may be a full disk. */

@@ -4,7 +4,7 @@ import { isCourseName } from "../course-names";
 import { gapSentence, missingIn } from "../gaps";
 import { headerOf } from "../header";
 import { RAFT_FOLDERS } from "../packages";
-import { isLent } from "../../submission/lent";
+import { isSubstitute } from "../../submission/substitute-file";
 import type { Problem } from "../../submission/compiler/problem";
 import type { SubmittedFile } from "../../submission/file-selection";
 
@@ -50,9 +50,9 @@ export function gapAmong(errors: readonly Problem[], build: FailedBuild): string
  */
 function misfitOf({ file, line, text }: Problem, { files }: FailedBuild): string | undefined {
   const source = files.find(({ name }) => name === file)?.text;
-  if (source === undefined || !files.some((each) => isLent(each.text))) return undefined;
+  if (source === undefined || !files.some((each) => isSubstitute(each.text))) return undefined;
   const missing = missingIn(text, source);
-  if (!isLent(source) && !RAFT_FOLDERS.includes(missing?.pkg ?? "")) return undefined;
+  if (!isSubstitute(source) && !RAFT_FOLDERS.includes(missing?.pkg ?? "")) return undefined;
   const name = missing?.name ?? /\(missing method (\w+)\)/.exec(text)?.[1];
   return name === undefined ? `an error at ${file}:${line}` : `${file}:${line} needs ${name}, which is missing`;
 }

@@ -12,7 +12,7 @@ import { withDirectJumps } from "../realm/direct-jumps";
 import type { GoProgram } from "../realm/program";
 import { byName } from "../../submission/tree";
 import { checksumOf } from "../../submission/compiler/checksum";
-import { isLent } from "../../submission/lent";
+import { isSubstitute } from "../../submission/substitute-file";
 import { showProblem, type Compiled, type Problem } from "../../submission/compiler/problem";
 import type { BuildRequest, ToolRunner } from "../../submission/language";
 import type { SubmittedFile } from "../../submission/file-selection";
@@ -50,7 +50,7 @@ const LOOP_MAX = 100;
  * Pins the Go version of the course's Raft, so that a student's go.mod can't change its behavior. It keeps the line
  * numbers.
  */
-const LENT_HEAD = `//go:build go1.${MINOR_MIN}\n//line :1:1\n`;
+const SUBSTITUTE_HEAD = `//go:build go1.${MINOR_MIN}\n//line :1:1\n`;
 
 /**
  * @throws KitGap if the kit doesn't support something that the student's course allows
@@ -118,7 +118,7 @@ async function buildPlan(
   const noted = isInstrumented ? await rewrite(plan, packages, "instrumented", site) : undefined;
   const instrumented = noted && (await moduleOf(plan, noted, packages, site));
   if (Array.isArray(instrumented)) return { ok: false, problems: instrumented };
-  const own = plan.sources.filter(({ text }) => !isLent(text));
+  const own = plan.sources.filter(({ text }) => !isSubstitute(text));
   const inGo = {
     version: go.version,
     loops: quotedLoops(rewritten, own),
@@ -284,7 +284,9 @@ async function compileAll(
   for (const [i, each] of plan.packages.entries()) {
     const paths = each.files
       .filter(({ name }) => name in texts)
-      .map(({ name, text }) => writeText(join(sources, name), (isLent(text) ? LENT_HEAD : "") + texts[name]));
+      .map(({ name, text }) =>
+        writeText(join(sources, name), (isSubstitute(text) ? SUBSTITUTE_HEAD : "") + texts[name]),
+      );
     const embeds = writeText(join(scratch, "embeds"), embedsOf(each, sources));
     const places = ["-importcfg", list, "-embedcfg", embeds, "-p", each.path, "-o", archiveOf(site, i)];
     const failure = await runTool(site, join(go.tools, "compile"), [...options, ...places, ...paths]);

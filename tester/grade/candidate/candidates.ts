@@ -6,7 +6,7 @@ import { machineSentence, systemCode, withFile } from "../../base/machine-error"
 import { makeFolder } from "../../base/make-folder";
 import { readText } from "../../base/read-text";
 import { changedFilesFault, fileNamesUnder, verifyChecksum } from "../../run/gate/checksum";
-import { asOwn, type LentReplica } from "../../submission/lent";
+import { asOwn, type SubstituteReplica } from "../../submission/substitute-file";
 import { languageOfFiles } from "../../submission/languages";
 import { folderName } from "./folder-name";
 import type { Candidate } from "./candidate";
@@ -18,11 +18,11 @@ export function candidatesOf(
   submissions: readonly (Pick<Candidate, "name" | "open" | "openKind"> & { path: UploadPath })[],
   staging: string,
   protocol?: string,
-  lent?: LentReplica,
+  substitute?: SubstituteReplica,
 ): Candidate[] {
   rmSync(staging, { recursive: true, force: true });
   return submissions.map(({ name, path, open, openKind }) => ({
-    ...candidateOf(name, path, join(staging, folderName(name)), protocol, lent),
+    ...candidateOf(name, path, join(staging, folderName(name)), protocol, substitute),
     open,
     openKind,
   }));
@@ -33,19 +33,19 @@ const IGNORED_MAX = 50;
 /**
  * Copies the files needed by the labs for `protocol` from a folder or a zip into `impl`, and returns the candidate.
  *
- * @param lent the course's own replica, which replaces the student's
+ * @param substitute the course's own replica, which replaces the student's
  */
 export function candidateOf(
   name: string,
   path: UploadPath,
   impl: string,
   protocol?: string,
-  lent?: LentReplica,
+  substitute?: SubstituteReplica,
 ): Candidate {
   const { files: own, ignored, notes, problem, fault } = collectSubmission(path, protocol);
-  const { files, lending, keepsOwnReplica } = withLentReplica(
+  const { files, replicaNotes, keepsOwnReplica } = withSubstituteReplica(
     languageOfFiles(own)?.hasThreads ? own.map(asOwn) : own,
-    lent,
+    substitute,
   );
   const unstaged = stagingFault(files, impl);
   const left = ignored.length === 0 ? [] : [`Ignored: ${few(ignored, IGNORED_MAX).join(", ")}.`];
@@ -56,24 +56,24 @@ export function candidateOf(
     hash: hashOf(files),
     impl,
     language: language?.id,
-    notes: [...notes, ...replaced, ...lending, ...left],
+    notes: [...notes, ...replaced, ...replicaNotes, ...left],
     keepsOwnReplica,
     problem,
     fault: fault ?? unstaged,
   };
 }
 
-function withLentReplica(
+function withSubstituteReplica(
   own: SubmittedFile[],
-  lent: LentReplica | undefined,
-): { files: SubmittedFile[]; lending: string[]; keepsOwnReplica?: boolean } {
-  if (lent === undefined || own.length === 0) return { files: own, lending: [] };
-  const files = lent.into(own);
+  substitute: SubstituteReplica | undefined,
+): { files: SubmittedFile[]; replicaNotes: string[]; keepsOwnReplica?: boolean } {
+  if (substitute === undefined || own.length === 0) return { files: own, replicaNotes: [] };
+  const files = substitute.into(own);
   const note =
     files === undefined
-      ? `The tests ran on the submission's own Raft. The course's ${lent.title} doesn't match its language or edition.`
-      : `The tests ran on the course's ${lent.title}. A replay with your own code may behave differently.`;
-  return { files: files ?? own, lending: [note], keepsOwnReplica: files === undefined };
+      ? `The tests ran on the submission's own Raft. The course's ${substitute.title} doesn't match its language or edition.`
+      : `The tests ran on the course's ${substitute.title}. A replay with your own code may behave differently.`;
+  return { files: files ?? own, replicaNotes: [note], keepsOwnReplica: files === undefined };
 }
 
 /**

@@ -53,13 +53,13 @@ export async function gradeOne(
 ): Promise<GradedOne> {
   const { targets, env, confined } = options;
   const plan = planFrom({ ...options, format: targets.map(({ format }) => format) }, listener);
-  const lent = replicaFrom(options.replica, plan);
+  const substitute = replicaFrom(options.replica, plan);
   const complete = circumstancesFrom(options, plan, listener);
   const files = new ResultFiles(targets, contextFrom(plan, options, env));
   tellLines(confined.notice, listener);
   return inScratchFolder(async (scratch) => {
     const protocol = protocolBuiltIn(labsIn(plan.labs));
-    const staged = candidateOf(options.name ?? nameOf(path), path, join(scratch, "submission"), protocol, lent);
+    const staged = candidateOf(options.name ?? nameOf(path), path, join(scratch, "submission"), protocol, substitute);
     const open = objectionToUpload(path, protocol, listener);
     if (open !== undefined) listener.note(open);
     // No instructor stands between the platform and the student, so any file that can say "no grade" also says why.

@@ -18,7 +18,7 @@ import { protocolOf } from "../../protocols/protocols";
 import { FILE_BYTES_MAX } from "../../submission/source-text";
 import { languageOfFiles, loadLanguages } from "../../submission/languages";
 import { specifiersIn } from "../../submission/imports";
-import { withLent, type LentReplica } from "../../submission/lent";
+import { withSubstitute, type SubstituteReplica } from "../../submission/substitute-file";
 
 export interface PlanOptions extends Rules, Pick<Choices, "replica" | "hiddenTests" | "format"> {
   salt?: string | undefined;
@@ -68,7 +68,7 @@ export function tellOfUnusedCredit(typed: string | undefined, { safetyCap }: Rul
 const BUNDLED = "replica.ts";
 
 /** Returns the replica that replaces each student's own, or undefined if no path was given. @throws UsageError */
-export function replicaFrom(path: string | undefined, { labs }: GradingPlan): LentReplica | undefined {
+export function replicaFrom(path: string | undefined, { labs }: GradingPlan): SubstituteReplica | undefined {
   if (path === undefined) return undefined;
   const own = labs.find(({ lab }) => labPart(lab).role === "raft");
   if (own !== undefined)
@@ -77,12 +77,12 @@ export function replicaFrom(path: string | undefined, { labs }: GradingPlan): Le
     );
   return (
     loadLanguages()
-      .flatMap((language) => language.lentReplicaAt(path) ?? [])
+      .flatMap((language) => language.substituteReplicaAt(path) ?? [])
       .at(0) ?? inTypeScript(path, labs[0].lab)
   );
 }
 
-function inTypeScript(path: string, lab: string): LentReplica {
+function inTypeScript(path: string, lab: string): SubstituteReplica {
   const { file, className } = protocolOf(protocolOfLab(lab)).replica;
   const text = typedText(path, FILE_BYTES_MAX);
   if (!new RegExp(`\\bexport\\b[^;]*\\b${className}\\b`).test(text))
@@ -91,10 +91,10 @@ function inTypeScript(path: string, lab: string): LentReplica {
   if (imported !== undefined) throw new UsageError(`--replica takes a single file, but ${path} imports "${imported}".`);
   // oxlint-disable-next-line typescript/no-require-imports -- slow to load, and needed only here
   const { publicMembers } = require("./public-members") as typeof import("./public-members");
-  const lent = { name: file, text, members: publicMembers(text, className) };
+  const substitute = { name: file, text, members: publicMembers(text, className) };
   return {
     title: file,
     bundled: { path: BUNDLED, files: [{ name: BUNDLED, text }] },
-    into: (files) => (languageOfFiles(files) === undefined ? withLent(files, lent) : undefined),
+    into: (files) => (languageOfFiles(files) === undefined ? withSubstitute(files, substitute) : undefined),
   };
 }

@@ -34,9 +34,9 @@ function isMethod(member: Member): boolean {
   );
 }
 
-/** Returns the public members in the form that `LentFile` lists. An RPC handler counts as public. */
+/** Returns the public members in the form that `SubstituteFile` lists. An RPC handler counts as public. */
 export function publicMembers(text: string, className: string): string[] {
-  const all = classesIn(ts.createSourceFile("lent.ts", text, ts.ScriptTarget.Latest, true));
+  const all = classesIn(ts.createSourceFile("substitute.ts", text, ts.ScriptTarget.Latest, true));
   const ancestry = ancestryOf(className, all);
   // If no class has this name, use all classes, because the file may rename its class in the export.
   const named = (ancestry.length > 0 ? ancestry : all).flatMap(membersOf).flatMap((member) => {

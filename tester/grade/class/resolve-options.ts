@@ -3,7 +3,7 @@ import { UsageError } from "../../base/usage-error";
 import { labNames, protocolBuiltIn } from "../../course/registry";
 import { labsIn } from "../../course/choose-tests";
 import type { Confined } from "../../run/sandbox/choose-confinement";
-import type { LentReplica } from "../../submission/lent";
+import type { SubstituteReplica } from "../../submission/substitute-file";
 import { pastOf, type EarlierGrading } from "../folder/graded-folder";
 import { gradesFileIn } from "../folder/grades-file";
 import { inheritedFrom } from "../folder/inheritance";
@@ -47,7 +47,7 @@ export interface Grading extends WantedOutputs {
   hunt: Hunt | undefined;
   tests: GradingPlan;
   protocol: string | undefined;
-  lent: LentReplica | undefined;
+  substitute: SubstituteReplica | undefined;
   roster: Roster | undefined;
   late: LateRule;
   /** The weight of each lab part in the total. */
@@ -84,7 +84,7 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
     hunt,
     tests,
     protocol: protocolBuiltIn(labs.graded),
-    lent: replicaFrom(options.replica, tests),
+    substitute: replicaFrom(options.replica, tests),
     roster,
     late,
     // If a lab part has been removed from the settings, it keeps its weight from the previous grading.

@@ -35,13 +35,13 @@ export interface ClassResults {
  */
 export async function resultsOf(
   { ledger, tests, shard, again }: ClassPlan,
-  { options, lent, past: { before }, late, hunt, protocol, memory }: Grading,
+  { options, substitute, past: { before }, late, hunt, protocol, memory }: Grading,
   staging: string,
   context: ExecutorContext,
 ): Promise<ClassResults | undefined> {
   const { submissions, roster } = ledger;
   const { listener } = context;
-  const all = withDialects(candidatesOf(submissions, staging, protocol, lent), roster, submissions);
+  const all = withDialects(candidatesOf(submissions, staging, protocol, substitute), roster, submissions);
   const candidates = await withVersions(shardOf(all, shard), before?.provenance?.kit);
   const part = shard?.of === 1 ? undefined : textsOf(choicesIn({ shard })).shard;
   const circumstances = { late, shard: part, settings: courseSettings(), hunt: hunt?.id };

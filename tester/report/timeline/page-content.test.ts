@@ -8,7 +8,7 @@ import { HUNT_FILE } from "../../engine/realm/entries";
 import { FORGETFUL, inspectLines } from "../../explain/replay/lines.fixture";
 import { line } from "../../base/text/shown";
 import { raftWith } from "../../engine/realm/lone-server.fixture";
-import { asLent } from "../../submission/lent";
+import { asSubstitute } from "../../submission/substitute-file";
 import { TraceBuilder } from "../../explain/raft/trace-builder.fixture";
 import { RunAnimation } from "../cluster-view/run-animation";
 import { AllFields } from "./all-fields";
@@ -83,8 +83,8 @@ test("the page names the test and holds the whole file, but no code of a bug hun
   expect([own, hunt].map(({ data }) => JSON.stringify(data).includes("Raft.ticks"))).toEqual([true, false]);
 });
 
-test("the page has no field of a lent Raft", async () => {
-  const result = await inspectLines(FORGETFUL, { "raft.ts": asLent(raftWith(FORGETFUL)) });
+test("the page has no field of a substitute Raft", async () => {
+  const result = await inspectLines(FORGETFUL, { "raft.ts": asSubstitute(raftWith(FORGETFUL)) });
   const report = timelineReport({ ...result, runReport: result.runReport!, impl: "starter" });
   expect(JSON.stringify(report)).not.toContain("ticks");
 });

@@ -6,7 +6,7 @@ import { IMPORT_RULE, refusedImport } from "../import-advice";
 import { ownPath } from "../imports";
 import { isGivenFile } from "../given";
 import { languageOfFiles } from "../languages";
-import { facadeOf, isLent } from "../lent";
+import { facadeOf, isSubstitute } from "../substitute-file";
 import { Sources, type Origin } from "../sources";
 import {
   clientsOf,
@@ -50,7 +50,7 @@ function nodeCodeFor(modules: string): string {
   return readFileSync(join(kitRoot(), builtPath("node-modules.js")), "utf8").trim();
 }
 
-/** Prevents a program from reading the source of a file that the course supplied (a lent file). */
+/** Prevents a program from reading the source of a file that the course has substituted for the student's. */
 const HIDE_FUNCTIONS = `Object.defineProperty(Function.prototype,"toString",{value:()=>"function () { [hidden] }"});`;
 
 /**
@@ -267,9 +267,11 @@ export async function compile(
     const modules = outputs.find(({ path }) => path.endsWith(".js"))!.text;
     const service = role === "raft" ? undefined : { ...role, languages: undefined };
     const map = outputs.find(({ path }) => path.endsWith(".map"))!.text;
-    const isSecret = [...files.values()].some(isLent);
+    const isSecret = [...files.values()].some(isSubstitute);
     const isHunt = sources.findByName(HUNT_FILE) !== undefined || undefined;
-    const texts = Object.fromEntries([...files].filter(([, text]) => !isHunt && !isLent(text) && !isGivenFile(text)));
+    const texts = Object.fromEntries(
+      [...files].filter(([, text]) => !isHunt && !isSubstitute(text) && !isGivenFile(text)),
+    );
     const inspected = { ...replica, showsAllFields: !isSecret && !isHunt };
     const script = isDebugged
       ? uncountedScriptOf(modules, map, replica, service)

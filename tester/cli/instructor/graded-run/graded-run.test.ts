@@ -7,7 +7,7 @@ import { FAILED_TEST, FAULT_LAB, gradeWith, labWith, provenanceWith, testWith } 
 import { stage } from "../../../grade/candidate/candidates";
 import { hashOf } from "../../../grade/candidate/submission";
 import type { Provenance } from "../../../grade/provenance";
-import { asLent } from "../../../submission/lent";
+import { asSubstitute } from "../../../submission/substitute-file";
 import { takeAsides } from "../../say";
 import { gradedCopy } from "./copy";
 import { differences } from "./differences";
@@ -93,8 +93,8 @@ test("the graded files are found from a backup, and after an unfinished grading"
   expect((await replay()).impl).toBe(join(out, "submissions.before", "ada"));
 });
 
-test("a damaged record and a lent replica are reported", async () => {
-  record({}, [{ name: "raft.ts", text: asLent(FILES[0].text) }]);
+test("a damaged record and a substitute replica are reported", async () => {
+  record({}, [{ name: "raft.ts", text: asSubstitute(FILES[0].text) }]);
   expect((await replay()).said).toContain("the course's replica");
   writeFileSync(join(out, "grades.json"), "{");
   expect((await replay()).said).toContain("no readable grade for ada");

@@ -17,7 +17,7 @@ import { findInstalled } from "../../../grade/execute/language-versions";
 import type { Grade, GradesFile } from "../../../grade/result";
 import type { Provenance } from "../../../grade/provenance";
 import { builtFilePath } from "../../../run/kit-identity";
-import { isLent } from "../../../submission/lent";
+import { isSubstitute } from "../../../submission/substitute-file";
 import { languageOfFiles } from "../../../submission/languages";
 import { showName } from "../../../submission/file-name";
 import { chooseRun } from "../../choose";
@@ -31,7 +31,7 @@ import { disagreement, recordsOf, type TestName } from "./verdicts";
 
 const RECORDS_MAX = 8;
 
-const LENT =
+const SUBSTITUTE =
   "The graded files have the course's replica in place of the student's own. Don't give students these files, or a link made from them.";
 
 function tell(messages: readonly (string | undefined)[], write = sayAside): void {
@@ -92,7 +92,10 @@ async function notesOnConditions(then: Provenance | undefined, impl: string, lab
   // Runs use the built settings, even if their source has changed since.
   const built = builtFilePath("settings.js");
   const settings: unknown = createRequire(built)(built);
-  return [...differences(then, { kit, settings }, labs), ...(files.some(({ text }) => isLent(text)) ? [LENT] : [])];
+  return [
+    ...differences(then, { kit, settings }, labs),
+    ...(files.some(({ text }) => isSubstitute(text)) ? [SUBSTITUTE] : []),
+  ];
 }
 
 /** Selects the student's dialect, unless the command names a protocol or can't take one. */

@@ -32,8 +32,8 @@ test("a hint lists the changes that ran before the mistake, and doesn't name a f
     expect.stringMatching(/^ {2}0\.3\d+ s, event \d+: raft.ts:22, in tick$/),
     "      this.currentTerm = 0;",
   ]);
-  const lent = { ...result, code: { ...result.code, texts: {} } };
-  expect(hintsFor(lent)!.hints.join()).not.toContain("raft.ts");
+  const substitute = { ...result, code: { ...result.code, texts: {} } };
+  expect(hintsFor(substitute)!.hints.join()).not.toContain("raft.ts");
 });
 
 test("there is no hint if the report's frame already shows every change", async () => {

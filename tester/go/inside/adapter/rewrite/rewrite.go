@@ -16,8 +16,8 @@ type Request struct {
 	IsService bool
 	// If true, the submission's files change only in their imports, and lose their test code.
 	IsPlain bool
-	// The names of the files that the course has lent to the submission.
-	Lent []string
+	// The names of the files that the grader has put in place of the student's.
+	Substitute []string
 	// The names of the files that report their branches, values and waits.
 	Noted []string
 	// The names and the import paths that `go test` would find, but that the build may lack.
@@ -73,7 +73,7 @@ func Program(request Request) Answer {
 		p = load(request, texts)
 	}
 	if !request.IsPlain {
-		answer.Points = p.markPoints(request.Lent)
+		answer.Points = p.markPoints(request.Substitute)
 		p.watchArguments()
 		answer.Loops = p.countLoops()
 		answer.Unknown = p.unknownNames()

@@ -30,12 +30,12 @@ type marker struct {
 	points   []Point
 }
 
-// markPoints lets the host stall a goroutine at each scheduling point (realm/stalls.go). A lent file gets none: its lines are
+// markPoints lets the host stall a goroutine at each scheduling point (realm/stalls.go). A substitute file gets none: its lines are
 // secret, and its bugs aren't the student's. This must be the first rewrite, because others may wrap the start of a statement.
-func (p *program) markPoints(lent []string) []Point {
+func (p *program) markPoints(substitute []string) []Point {
 	m := marker{sharing: p.sharing(), started: p.startedBodies(), points: []Point{}}
 	for m.file, m.function = range all[*ast.FuncDecl](p) {
-		isExempt := slices.Contains(lent, m.file.Name) || strings.HasPrefix(syntax.FunctionName(m.function), "Persister.")
+		isExempt := slices.Contains(substitute, m.file.Name) || strings.HasPrefix(syntax.FunctionName(m.function), "Persister.")
 		if !isExempt && m.wrappers[m.function] == "" {
 			for node := range ast.Preorder(m.function) {
 				m.mark(node)

@@ -3,7 +3,7 @@ import { posix } from "node:path";
 import { isFolder } from "../base/disk";
 import { typedText } from "../base/typed-path";
 import { UsageError } from "../base/usage-error";
-import { asLent, type LentReplica } from "../submission/lent";
+import { asSubstitute, type SubstituteReplica } from "../submission/substitute-file";
 import { byName, Refusal, type Tree } from "../submission/tree";
 import { FILE_BYTES_MAX } from "../submission/source-text";
 import { FolderTree } from "../submission/folder-tree";
@@ -21,7 +21,7 @@ const PACKAGE = "raft";
 const BUNDLED = "replica";
 
 /** Reads the Raft at `path`, which is a .go file or the package's folder. @throws UsageError */
-export function lentReplicaAt(path: string): LentReplica | undefined {
+export function substituteReplicaAt(path: string): SubstituteReplica | undefined {
   const isPackage = isFolder(path);
   if (!isPackage && !path.endsWith(".go")) return undefined;
   const tree = isPackage ? new FolderTree(path) : new MemoryTree({ [RAFT_FILE]: typedText(path, FILE_BYTES_MAX) });
@@ -80,8 +80,11 @@ function withRaft(
   const folder = raftFolderIn(files);
   const others = files.filter(({ name }) => posix.dirname(name) !== folder);
   if (familyOf(skeletonOf(raftFolderIn(others) === folder ? others : files)) !== family) return undefined;
-  // Drop the build constraints. They have already been checked, and Go rejects one after the comment that `asLent`
-  // adds.
-  const lent = raft.map(({ name, text }) => ({ name, text: asLent(text.replace(/^\/\/go:build .*/m, "")) }));
-  return [...others, ...lent.map((file) => movedTo(folder, file))].sort(byName);
+  // Drop the build constraints. They have already been checked, and Go rejects one after the comment that
+  // `asSubstitute` adds.
+  const substitute = raft.map(({ name, text }) => ({
+    name,
+    text: asSubstitute(text.replace(/^\/\/go:build .*/m, "")),
+  }));
+  return [...others, ...substitute.map((file) => movedTo(folder, file))].sort(byName);
 }

@@ -1,6 +1,6 @@
 /**
- * A lent file is one that the grader puts into a submission in place of the student's own. Its source must never be
- * shown. It starts with a marker, so that every process and machine that receives the files can recognize it.
+ * A substitute file is one that the grader puts into a submission in place of the student's own. Its source must never
+ * be shown. It starts with a marker, so that every process and machine that receives the files can recognize it.
  */
 import { foldName } from "./file-name";
 import type { SubmittedFile } from "./file-selection";
@@ -15,12 +15,12 @@ const MEMBERS = /^\/\* public: ([\w$(), ]*) \*\//;
  * The course's file, and its class's public members: `start()` is a method, `me` a field, and `static X` a static
  * field.
  */
-export interface LentFile extends SubmittedFile {
+export interface SubstituteFile extends SubmittedFile {
   members: readonly string[];
 }
 
-/** The replica that a course lends to its students' services. */
-export interface LentReplica {
+/** The replica that a course supplies to its students' services. */
+export interface SubstituteReplica {
   /** The replica's name in messages, where it follows "the course's". */
   title: string;
   /** The replica's path in a bundle, and its files there. */
@@ -32,11 +32,11 @@ export interface LentReplica {
   into(files: readonly SubmittedFile[]): SubmittedFile[] | undefined;
 }
 
-export function asLent(text: string): string {
+export function asSubstitute(text: string): string {
   return MARK + text.replace(/^\ufeff/, "");
 }
 
-export function isLent(text: string): boolean {
+export function isSubstitute(text: string): boolean {
   return text.startsWith(MARK);
 }
 
@@ -46,14 +46,14 @@ export function isLent(text: string): boolean {
  */
 export function asOwn(file: SubmittedFile): SubmittedFile {
   const text = file.text.replace(/^\ufeff+/, "");
-  return isLent(text) ? { ...file, text: text.slice(MARK.length).padStart(text.length) } : file;
+  return isSubstitute(text) ? { ...file, text: text.slice(MARK.length).padStart(text.length) } : file;
 }
 
-/** Returns the files with `lent` in place of the file of that name, sorted by name. */
-export function withLent(files: readonly SubmittedFile[], lent: LentFile): SubmittedFile[] {
-  const others = files.filter(({ name }) => foldName(name) !== lent.name);
-  const head = `${MARK}/* public: ${lent.members.join(",")} */ `;
-  const marked = { name: lent.name, text: head + lent.text.replace(/^\ufeff/, "") };
+/** Returns the files with `substitute` in place of the file of that name, sorted by name. */
+export function withSubstitute(files: readonly SubmittedFile[], substitute: SubstituteFile): SubmittedFile[] {
+  const others = files.filter(({ name }) => foldName(name) !== substitute.name);
+  const head = `${MARK}/* public: ${substitute.members.join(",")} */ `;
+  const marked = { name: substitute.name, text: head + substitute.text.replace(/^\ufeff/, "") };
   return [...others, marked].sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
@@ -69,11 +69,11 @@ function forwardMember(member: string): string {
 }
 
 /**
- * Returns the module that the student's files import in place of a lent file, or undefined for any other file. Its
- * class exposes only the public members, because TypeScript's `private` isn't enforced at run time.
+ * Returns the module that the student's files import in place of a substitute file, or undefined for any other file.
+ * Its class exposes only the public members, because TypeScript's `private` isn't enforced at run time.
  */
 export function facadeOf({ name, text }: SubmittedFile, className: string): string | undefined {
-  const members = isLent(text) ? MEMBERS.exec(text.slice(MARK.length))?.[1] : undefined;
+  const members = isSubstitute(text) ? MEMBERS.exec(text.slice(MARK.length))?.[1] : undefined;
   if (members === undefined) return undefined;
   const from = JSON.stringify(`./${name}`);
   return `import { ${className} as Inner } from ${from};

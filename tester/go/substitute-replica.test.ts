@@ -6,7 +6,7 @@ import { noteEditions, noteOwnReplicas } from "../grade/class/language-notes";
 import { candidateOf, stage } from "../grade/candidate/candidates";
 import { noListener } from "../grade/listener";
 import type { GradingPlan } from "../grade/plan";
-import { asLent, isLent } from "../submission/lent";
+import { asSubstitute, isSubstitute } from "../submission/substitute-file";
 import { filesIn } from "../submission/sources";
 import { gapAmong } from "./build/blame";
 
@@ -14,12 +14,12 @@ import { gapAmong } from "./build/blame";
 jest.mock("../grade/class/public-members", () => ({ publicMembers: () => [] }));
 
 const RAFT = 'package raft\nimport "6.5840/tester1"\nfunc Make() {\nfor secret() {}\n}';
-const LENDER = { "raft.go": RAFT, "log.go": "//go:build linux\npackage raft", "raft_test.go": "package raft" };
+const COURSE_RAFT = { "raft.go": RAFT, "log.go": "//go:build linux\npackage raft", "raft_test.go": "package raft" };
 const SERVICE = { "src/kvraft1/server.go": "package kvraft" };
 const OLDER = { "raft/raft.go": "package raft\ntype ApplyMsg struct{ SnapshotValid bool }" };
 
 let root: string;
-beforeEach(() => (root = mkdtempSync(join(tmpdir(), "lent-"))));
+beforeEach(() => (root = mkdtempSync(join(tmpdir(), "substitute-"))));
 afterEach(() => rmSync(root, { recursive: true }));
 
 function writeFolder(files: Record<string, string>): string {
@@ -31,10 +31,16 @@ function writeFolder(files: Record<string, string>): string {
   return folder;
 }
 
-const lentReplicaOf = (path: string) => replicaFrom(path, { labs: [{ lab: "4b" }] } as unknown as GradingPlan);
+const substituteReplicaOf = (path: string) => replicaFrom(path, { labs: [{ lab: "4b" }] } as unknown as GradingPlan);
 
-function candidate(files: Record<string, string>, lender = writeFolder(LENDER)) {
-  return candidateOf("ada", writeFolder(files), mkdtempSync(join(root, "out-")), undefined, lentReplicaOf(lender));
+function candidate(files: Record<string, string>, courseFolder = writeFolder(COURSE_RAFT)) {
+  return candidateOf(
+    "ada",
+    writeFolder(files),
+    mkdtempSync(join(root, "out-")),
+    undefined,
+    substituteReplicaOf(courseFolder),
+  );
 }
 
 test.each([
@@ -42,22 +48,22 @@ test.each([
   ["a Raft that doesn't compile", { "src/raft1/raft.go": "<<<<<<< HEAD", "src/raft1/own.go": "package raft" }],
 ])("the course's package takes the place of %s", (_, raft) => {
   const files = filesIn(candidate({ ...SERVICE, ...raft }).impl);
-  expect(files.map(({ name, text }) => [name, isLent(text)])).toEqual([
+  expect(files.map(({ name, text }) => [name, isSubstitute(text)])).toEqual([
     ["kvraft1/server.go", false],
     ["raft1/log.go", true],
     ["raft1/raft.go", true],
   ]);
 });
 
-test("a student can't mark their own Raft as lent", () => {
-  const { impl } = candidate({ "raft/raft.go": asLent(asLent(OLDER["raft/raft.go"])) });
-  expect(filesIn(impl).map(({ text }) => isLent(text))).toEqual([false]);
+test("a student can't mark their own Raft as a substitute", () => {
+  const { impl } = candidate({ "raft/raft.go": asSubstitute(asSubstitute(OLDER["raft/raft.go"])) });
+  expect(filesIn(impl).map(({ text }) => isSubstitute(text))).toEqual([false]);
 });
 
 test("a submission in another language or edition keeps its own Raft, and the instructor gets a note", () => {
   const typeScript = join(writeFolder({ "raft.ts": "export class Raft {}" }), "raft.ts");
   const all = [candidate({ "raft.ts": "" }), candidate(OLDER), candidate(SERVICE, typeScript)];
-  expect(all.flatMap(({ impl }) => filesIn(impl)).filter(({ text }) => isLent(text))).toEqual([]);
+  expect(all.flatMap(({ impl }) => filesIn(impl)).filter(({ text }) => isSubstitute(text))).toEqual([]);
   const notes: string[] = [];
   const listener = { ...noListener, note: (text: string) => void notes.push(text) };
   noteEditions(all, ["3a", "4b", "5a"], listener);
@@ -82,5 +88,5 @@ test.each([
   [{ "raft.go": "package raft" }, "no Make function"],
   [{ "raft.go": RAFT.replace("tester1", "debug") }, 'imports "6.5840/debug"'],
 ])("--replica rejects %j", (files, words) => {
-  expect(() => lentReplicaOf(writeFolder(files))).toThrow(words);
+  expect(() => substituteReplicaOf(writeFolder(files))).toThrow(words);
 });
