@@ -8,21 +8,21 @@ import { sampleOf } from "../../tester/dev/sample.fixture";
 
 const withGo = HAS_GO ? test : test.skip;
 
-const WITH_TRAPS = STORIES.filter(({ stalls }) => stalls !== undefined);
+const WITH_STALLS = STORIES.filter(({ stalls }) => stalls !== undefined);
 
 /** Schedules depend on Go's version, so the test searches instead of naming tokens. */
 const DRAWS = 10;
 
 afterEach(() => jest.restoreAllMocks());
 
-test("each story with traps has a wrong program", () => {
-  expect(WITH_TRAPS.filter(({ name }) => !(name in STALL_PROOFS))).toEqual([]);
+test("each story with stalls has a wrong program", () => {
+  expect(WITH_STALLS.filter(({ name }) => !(name in STALL_PROOFS))).toEqual([]);
 });
 
 withGo.each(sampleOf(Object.entries(STALL_PROOFS), 3))(
   "%s alone fails its program, and only with stalls",
   async (key, proof) => {
-    for (const story of WITH_TRAPS) if (story.name !== key.split(" ")[0]) jest.replaceProperty(story, "stalls", {});
+    for (const story of WITH_STALLS) if (story.name !== key.split(" ")[0]) jest.replaceProperty(story, "stalls", {});
     const [lab, name] = proof.test.split("/");
     const program = await loaded(changedReference(proof.changes), lab);
     let ending: string | undefined;

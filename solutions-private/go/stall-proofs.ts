@@ -1,5 +1,5 @@
 /**
- * The wrong program that proves each story with traps, as changes to the Go reference. Each is correct unless a
+ * The wrong program that proves each story with stalls, as changes to the Go reference. Each is correct unless a
  * goroutine is delayed.
  */
 import type { GoChange } from "./wrong-forms";

@@ -68,7 +68,7 @@ withGo("a service's lost wake-up is found without a stall in the substitute Raft
   const program = await loaded(files, "3a");
   const scenario = findScenario("3a", "speed")!;
   expect((program.program as GoProgram).go.points!.filter(({ isInRaft }) => isInRaft)).toEqual([]);
-  // The sweep reaches this window in every audit.
+  // The exhaustive audit reaches this segment in every audit.
   for (const draw of [1, 2, 3]) {
     const { outcome } = await runOnce(program, scenario, 1, `q20.${draw}.stall-sweep`);
     expect(outcome.violation?.got).toContain("its handler hasn't returned");
@@ -91,21 +91,29 @@ withGo("a service may get entries again after a snapshot that rolls it back", as
   expect([outcome.verdict, outcome.violation]).toEqual(["pass", undefined]);
 });
 
-withGo("a sweep finds a race behind ten other locks and ten other steps, and reduces it to one stall", async () => {
-  const helpers = "rf.mu.Lock()\nrf.mu.Unlock()\n_ = rf.role\n".repeat(10);
-  const files = changedReference([
-    ["raft/election.go", "\t\tcount()", "rf.mu.Unlock()\nrf.mu.Lock()\ncount()"],
-    ["raft/election.go", "&reply) {\n\t\treturn\n\t}\n", `&reply) {\nreturn\n}\n${helpers}`],
-  ]);
-  const program = await loaded(files, "2a");
-  const scenario = findScenario("2a", "initial-election")!;
-  for (const seed of [1, 2, 3]) {
-    const { outcome } = await followUp(program, scenario, await runOnce(program, scenario, seed, ""), QUICK_FOLLOW_UPS);
-    expect(outcome.violation?.law).toBe("one-leader-a-term");
-    expect(outcome.edits).toMatch(/\.stall-sweep\.\d+$/);
-    expect(outcome.locks?.tried.length).toBeGreaterThan(10);
-  }
-});
+withGo(
+  "an exhaustive audit finds a race behind ten other locks and ten other steps, and reduces it to one stall",
+  async () => {
+    const helpers = "rf.mu.Lock()\nrf.mu.Unlock()\n_ = rf.role\n".repeat(10);
+    const files = changedReference([
+      ["raft/election.go", "\t\tcount()", "rf.mu.Unlock()\nrf.mu.Lock()\ncount()"],
+      ["raft/election.go", "&reply) {\n\t\treturn\n\t}\n", `&reply) {\nreturn\n}\n${helpers}`],
+    ]);
+    const program = await loaded(files, "2a");
+    const scenario = findScenario("2a", "initial-election")!;
+    for (const seed of [1, 2, 3]) {
+      const { outcome } = await followUp(
+        program,
+        scenario,
+        await runOnce(program, scenario, seed, ""),
+        QUICK_FOLLOW_UPS,
+      );
+      expect(outcome.violation?.law).toBe("one-leader-a-term");
+      expect(outcome.edits).toMatch(/\.stall-sweep\.\d+$/);
+      expect(outcome.locks?.tried.length).toBeGreaterThan(10);
+    }
+  },
+);
 
 withGo("a lone server's Put must check the version and write in one critical section", async () => {
   const version = "kv.keys.Rows[args.Key].Version";

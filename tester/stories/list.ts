@@ -1,5 +1,5 @@
 /** The list of stories. An export is a story, or an array of them. */
-export { loss } from "./checks/loss";
+export { bareMajority } from "./checks/bare-majority";
 export { reboot } from "./checks/reboot";
 export { silence } from "./checks/silence";
 export { lateReplies } from "./clients/late-replies";

@@ -9,7 +9,7 @@ import { ClerkWorkload } from "./clerk-workload";
 import { EVENLY } from "./odds";
 import type { Setting } from "./setting";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS, OPERATION_MS } from "./times";
-import { Traps } from "./traps";
+import { StallInjector } from "./stall-injector";
 import { CommandWorkload, type Workload } from "./workload";
 import { Operations } from "./operations";
 
@@ -30,8 +30,8 @@ export class Stage {
   readonly dice: Stream;
   readonly majority: number;
   readonly workload: Workload;
-  /** They do nothing, except in an audit with stalls. */
-  readonly traps: Traps;
+  /** It does nothing, except in an audit with stalls. */
+  readonly stallInjector: StallInjector;
   private readonly holds = new Set<Hold>();
 
   /** @param servers all servers of the cluster, or those of one group */
@@ -43,7 +43,7 @@ export class Stage {
   ) {
     this.dice = cluster.dice;
     this.majority = cluster.majorityOf(servers).size;
-    this.traps = new Traps(cluster);
+    this.stallInjector = new StallInjector(cluster);
     this.workload = cluster.hasService
       ? new ClerkWorkload(cluster, servers, setting, past.events, past.label)
       : new CommandWorkload(cluster, setting.writes, past.label);

@@ -41,7 +41,8 @@ export interface Story {
    */
   isBasic?: true;
   /**
-   * How many rounds it gets in an audit with random stalls. A sweep plays it for as many rounds as the program needs.
+   * How many rounds it gets in an audit with random stalls. An exhaustive audit plays it for as many rounds as the
+   * program needs.
    */
   stalls?: Partial<Record<Subject | `${Subject} with snapshots`, number>>;
   /**

@@ -2,7 +2,7 @@
  * Stalls: a thread is held at a scheduling point while the rest of its server keeps running
  * (docs/internals/search.md#stalls). This file decides which threads are held, and when they are released.
  */
-import type { Effect, EventIn, Window } from "../realm/mailbox";
+import type { Effect, EventIn, CodeSegment } from "../realm/mailbox";
 import type { Stream } from "../sim/random";
 import type { RunClock } from "../sim/simulator";
 import type { NodeId } from "../trace/event";
@@ -34,18 +34,19 @@ const RELEASE_CONDITIONS = {
 export type Until = keyof typeof RELEASE_CONDITIONS | "idle" | "overtaken" | "end";
 
 /** The rule that chooses stalls for a while. */
-export interface Trap {
+export interface StallPolicy {
   /** Seeds the choices. */
   draw: number;
   servers: readonly NodeId[];
-  /** Whether to stall a thread. `pass` counts the server's passes through this window, from 1. */
-  wants: (window: Window, at: { server: NodeId; pass: number; dice: Stream }) => boolean;
+  /** Whether to stall a thread. `pass` counts the server's passes through this segment, from 1. */
+  wants: (segment: CodeSegment, at: { server: NodeId; pass: number; dice: Stream }) => boolean;
   /** Each stall waits for a random one of these. */
   untils: readonly Until[];
 }
 
 /**
- * A trap considers only the first few passes through each window, so that a busy window is no likelier than a rare one.
+ * A policy considers only the first few passes through each segment, so that a busy segment is no likelier than a rare
+ * one.
  */
 const PASSES_MAX = 3;
 
@@ -68,7 +69,7 @@ interface StallsOptions {
   dice: Stream;
   /**
    * The numbers of the stalls that happen, and of other rounds to play. By default, all rounds are played, and the
-   * traps choose.
+   * policies choose.
    */
   only: readonly number[] | undefined;
   turn: (server: Process, event: EventIn) => void | Promise<void>;
@@ -82,7 +83,7 @@ export class Stalls {
   /** The locks that threads have reached since the first round, by their points. */
   readonly locks = new Map<number, ReachedLock>();
   private round = 0;
-  private trap: Trap | undefined;
+  private policy: StallPolicy | undefined;
   private readonly passes = new Map<string, number>();
   private readonly current = new Set<Stall>();
   /**
@@ -116,55 +117,55 @@ export class Stalls {
     return true;
   }
 
-  /** Replaces the trap, or removes it. Threads that are already stalled stay so. */
-  setTrap(trap: Trap | undefined): void {
-    this.trap = trap;
+  /** Replaces the policy, or removes it. Threads that are already stalled stay so. */
+  setPolicy(policy: StallPolicy | undefined): void {
+    this.policy = policy;
     this.passes.clear();
   }
 
-  /** Returns the number of a new stall for the thread that is in this window, or 0 if the thread may continue. */
-  choose(server: Process, window: Window): number {
-    const drawn = this.draw(server.id, window);
-    if (window.endsAtLock) this.lockAt(window).isTried ||= drawn !== undefined;
-    if (drawn !== undefined) return this.begin({ ...drawn, server, point: window.point }, window);
+  /** Returns the number of a new stall for the thread that is in this segment, or 0 if the thread may continue. */
+  choose(server: Process, segment: CodeSegment): number {
+    const drawn = this.draw(server.id, segment);
+    if (segment.endsAtLock) this.lockAt(segment).isTried ||= drawn !== undefined;
+    if (drawn !== undefined) return this.begin({ ...drawn, server, point: segment.point }, segment);
     for (const stall of this.current)
-      stall.isDue ||= stall.until === "overtaken" && stall.server === server && stall.point === window.point;
+      stall.isDue ||= stall.until === "overtaken" && stall.server === server && stall.point === segment.point;
     return 0;
   }
 
-  private lockAt({ point, isInReplica, describe }: Window): ReachedLock {
+  private lockAt({ point, isInReplica, describe }: CodeSegment): ReachedLock {
     if (!this.locks.has(point)) this.locks.set(point, { place: describe().place, isInReplica, isTried: false });
     return this.locks.get(point)!;
   }
 
   /**
-   * A stall's number depends only on the round, the trap, the window and the pass. So it stays the same if other stalls
-   * are left out.
+   * A stall's number depends only on the round, the policy, the segment and the pass. So it stays the same if other
+   * stalls are left out.
    */
-  private draw(id: NodeId, window: Window): Pick<Stall, "number" | "until"> | undefined {
-    const { trap, options } = this;
-    if (!trap?.servers.includes(id)) return undefined;
-    const pass = (this.passes.get(`${id} ${window.key}`) ?? 0) + 1;
+  private draw(id: NodeId, segment: CodeSegment): Pick<Stall, "number" | "until"> | undefined {
+    const { policy, options } = this;
+    if (!policy?.servers.includes(id)) return undefined;
+    const pass = (this.passes.get(`${id} ${segment.key}`) ?? 0) + 1;
     if (pass > PASSES_MAX) return undefined;
-    this.passes.set(`${id} ${window.key}`, pass);
-    const dice = options.dice.restart(trap.draw, window.key, trap.servers.indexOf(id) * PASSES_MAX + pass);
+    this.passes.set(`${id} ${segment.key}`, pass);
+    const dice = options.dice.restart(policy.draw, segment.key, policy.servers.indexOf(id) * PASSES_MAX + pass);
     const number = this.round + dice.int(1, NUMBERS_A_ROUND - 1);
-    const until = dice.pick(trap.untils);
+    const until = dice.pick(policy.untils);
     if (this.used.has(number)) return undefined;
     this.used.add(number);
-    // A trap's choice depends on the earlier stalls, so `only` overrules it. The trap still has to see the window.
-    const isWanted = trap.wants(window, { server: id, pass, dice });
+    // A policy's choice depends on the earlier stalls, so `only` overrules it. The policy still has to see the segment.
+    const isWanted = policy.wants(segment, { server: id, pass, dice });
     return (options.only?.includes(number) ?? isWanted) ? { number, until } : undefined;
   }
 
-  private begin(drawn: Omit<Stall, "isNew" | "isDue">, window: Window): number {
+  private begin(drawn: Omit<Stall, "isNew" | "isDue">, segment: CodeSegment): number {
     const { sim, record } = this.options;
     const stall = { ...drawn, isNew: true, isDue: drawn.until === "idle" };
     this.current.add(stall);
     if (!isStall(this.played.at(-1)!)) this.played.pop();
     this.played.push(stall.number);
-    record({ kind: "stall", server: stall.server.id, stall: stall.number, ...window.describe() });
-    if (window.holdsLock) sim.after(WITH_LOCK_MAX_US, () => this.release(stall));
+    record({ kind: "stall", server: stall.server.id, stall: stall.number, ...segment.describe() });
+    if (segment.holdsLock) sim.after(WITH_LOCK_MAX_US, () => this.release(stall));
     return stall.number;
   }
 

@@ -96,13 +96,13 @@ export type Effect =
 /**
  * The code between two scheduling points of a thread, such as an unlock and the next lock. The thread is at its end.
  */
-export interface Window {
+export interface CodeSegment {
   /** `key` identifies the pair of points within the program, and `point` the second one. */
   key: number;
   point: number;
   /**
    * In a `wait`, the thread has waited for time, a reply or a condition, so other threads overtake it even without a
-   * stall. Any other window is a `gap` if it ends at a lock, or else a `step`.
+   * stall. Any other segment is a `gap` if it ends at a lock, or else a `step`.
    */
   kind: "gap" | "step" | "wait";
   endsAtLock: boolean;
@@ -155,10 +155,10 @@ export interface Mailbox {
   /** Called when the realm's server crashes, just before the host discards the realm. */
   ended?: (() => void) | undefined;
   /**
-   * Set by the host. A realm with threads calls it in each window, and holds the thread if it returns a stall's number,
-   * not 0.
+   * Set by the host. A realm with threads calls it in each segment, and holds the thread if it returns a stall's
+   * number, not 0.
    */
-  chooseStall?: ((window: Window) => number) | undefined;
+  chooseStall?: ((segment: CodeSegment) => number) | undefined;
   /** True if `start` may block and return in a later event. */
   readonly mayWait?: true;
   /** True if the realm orders its timers itself, and arms one only to be woken. Node's rules then don't apply. */

@@ -42,7 +42,10 @@ export interface Streams {
    * The choice of continuations to run after a run, and of their starting points. Renaming a stream changes its values.
    */
   sequels: [];
-  /** Whether a thread is stalled, and until when: trap, window, and the number of the pass through that window. */
+  /**
+   * Whether a thread is stalled, and until when: stall policy, segment, and the number of the pass through that
+   * segment.
+   */
   stalls: [number, number, number];
   /** Random edits for testing the kit. */
   edits: [];

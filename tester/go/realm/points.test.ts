@@ -10,12 +10,12 @@ const POINTS = KINDS.map((kind, line): InstrumentedPoint => ({
   isInRaft: true,
 }));
 
-test("a handler's first window is between its unlock and its next lock, whatever other goroutines do", () => {
+test("a handler's first segment is between its unlock and its next lock, whatever other goroutines do", () => {
   const goroutines = new Goroutines(POINTS);
   expect([-1, 0, 1, 2].flatMap((point) => goroutines.pass(1, point) ?? [])).toEqual([]);
   goroutines.pass(2, 0);
-  const window = goroutines.pass(1, 3)!;
-  expect([window.holdsLock, window.describe()]).toEqual([
+  const segment = goroutines.pass(1, 3)!;
+  expect([segment.holdsLock, segment.describe()]).toEqual([
     false,
     { place: "a.go:3", did: ["released x at a.go:2 (in f)"], next: "locked x at a.go:3 (in f)" },
   ]);
@@ -29,7 +29,7 @@ test("a new goroutine doesn't inherit the history of one with the same id", () =
   expect(goroutines.pass(1, 1)!.describe().did).toEqual(["began at a.go:4 (in f)"]);
 });
 
-test("a call of killed() neither ends a window nor appears in one", () => {
+test("a call of killed() neither ends a segment nor appears in one", () => {
   const goroutines = new Goroutines([...POINTS, { ...POINTS[1], subject: "atomic.LoadInt32", function: "killed" }]);
   for (const point of [0, 2]) goroutines.pass(1, point);
   expect(goroutines.pass(1, POINTS.length)).toBeUndefined();
@@ -39,7 +39,7 @@ test("a call of killed() neither ends a window nor appears in one", () => {
 test.each([
   ["has slept", undefined, "wait"],
   ["was only stalled", 1, "gap"],
-])("the kind of a window tells that its goroutine %s", (_, released, kind) => {
+])("the kind of a segment tells that its goroutine %s", (_, released, kind) => {
   const goroutines = new Goroutines(POINTS);
   for (const point of [0, 2]) goroutines.pass(1, point);
   goroutines.beginTurn(released);

@@ -2,7 +2,7 @@
  * Follows a server's goroutines through the scheduling points that the build inserts
  * (inside/adapter/rewrite/stalls.go).
  */
-import type { Window } from "../../engine/realm/mailbox";
+import type { CodeSegment } from "../../engine/realm/mailbox";
 
 /** What a goroutine does at each kind of point. `%` stands for the point's subject. */
 const ACTIONS = {
@@ -70,8 +70,8 @@ export class Goroutines {
     if (released !== undefined) this.running.add(released);
   }
 
-  /** Notes that a goroutine is at a point. Returns the window that ends there, if a stall in it could matter. */
-  pass(id: number, number: number): Window | undefined {
+  /** Notes that a goroutine is at a point. Returns the segment that ends there, if a stall in it could matter. */
+  pass(id: number, number: number): CodeSegment | undefined {
     const point = this.points[number];
     const before = this.all.get(id) ?? { last: TESTER_CALLS, locks: 0 };
     if (point?.kind === "access" && (before.locks > 0 || KILL_CHECK.test(point.function))) return undefined;
@@ -80,14 +80,18 @@ export class Goroutines {
     this.all.set(id, after(before, point, number));
     if (point === undefined || ["enter", "unlock", "return"].includes(point.kind)) return undefined;
     // Go reuses the ids of goroutines, so `before` may describe one that has ended.
-    if (point.kind === "start") return this.windowOf({ last: TESTER_CALLS, locks: 0 }, number, "gap");
-    if (point.kind === "wake") return this.windowOf({ last: number - 1, locks: before.locks - 1 }, number, "wait");
+    if (point.kind === "start") return this.segmentOf({ last: TESTER_CALLS, locks: 0 }, number, "gap");
+    if (point.kind === "wake") return this.segmentOf({ last: number - 1, locks: before.locks - 1 }, number, "wait");
     // Delaying a handler before it has done anything is the same as delaying its request.
     if (before.last === TESTER_CALLS) return undefined;
-    return this.windowOf(before, number, hasWaited ? "wait" : point.kind === "lock" ? "gap" : "step");
+    return this.segmentOf(before, number, hasWaited ? "wait" : point.kind === "lock" ? "gap" : "step");
   }
 
-  private windowOf({ last, unlock, locks }: GoroutineProgress, number: number, kind: Window["kind"]): Window {
+  private segmentOf(
+    { last, unlock, locks }: GoroutineProgress,
+    number: number,
+    kind: CodeSegment["kind"],
+  ): CodeSegment {
     const point = this.points[number]!;
     return {
       key: Math.max(0, last + 1) * this.points.length + number,

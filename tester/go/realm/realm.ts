@@ -230,8 +230,8 @@ class GoRealm implements Mailbox, BootState {
 
   pass(point: number, goroutine: number): number {
     this.goroutines ??= new Goroutines(this.loaded.program.go.points ?? []);
-    const window = this.goroutines.pass(goroutine, point);
-    const stall = (window && this.chooseStall?.(window)) ?? 0;
+    const segment = this.goroutines.pass(goroutine, point);
+    const stall = (segment && this.chooseStall?.(segment)) ?? 0;
     if (stall !== 0) this.stalled.set(stall, goroutine);
     return stall;
   }

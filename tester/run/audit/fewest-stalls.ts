@@ -1,4 +1,4 @@
-/** Reduces a failing audit's stalls to those that it needs, so that the report can name the window at fault. */
+/** Reduces a failing audit's stalls to those that it needs, so that the report can name the segment at fault. */
 import type { ContinuationAudit } from "../../engine/trace/edit";
 import { isStall, roundOf, roundsOf } from "../../engine/trace/stalls";
 
@@ -23,7 +23,7 @@ export async function withFewestStalls(audit: ContinuationAudit, play: Play): Pr
   const lastRound = first.only.filter((number) => roundOf(number) === roundOf(last));
   const best = await withoutChunks((await withAnyTiming({ ...first, only: lastRound }, play)) ?? first, play);
   if (!best.only.some(isStall) || roundsOf(best.only).length * SHIFTS.length > ROUNDS_MAX) return best;
-  // A stall may only have changed the timing for an ordinary bug. A run without stalls blames no window, and gets a
+  // A stall may only have changed the timing for an ordinary bug. A run without stalls blames no segment, and gets a
   // full diagnosis.
   return (await withAnyTiming({ ...best, only: roundsOf(best.only) }, play)) ?? best;
 }

@@ -8,7 +8,7 @@ import { isTrigger, isTurn, turnsOf } from "../../engine/trace/turns";
 const SHOWN_MAX = 3;
 
 /**
- * Returns a paragraph for each of the last few stalls whose windows may matter, and one that says that the run passes
+ * Returns a paragraph for each of the last few stalls whose segments may matter, and one that says that the run passes
  * without stalls. Returns undefined if there is no such stall.
  *
  * @param control the same run without stalls, which passed
@@ -32,7 +32,7 @@ function isLateReply({ stall }: StallSpan): boolean {
 }
 
 /**
- * Whether the thread was about to send a request that didn't change in the window. A slow network has the same effect.
+ * Whether the thread was about to send a request that didn't change in the segment. A slow network has the same effect.
  */
 function isLateRequest(
   { stall, end }: StallSpan,
@@ -58,7 +58,7 @@ function requestsOf(server: NodeId, events: readonly TraceEvent[]): string[] {
 function paragraphOf({ stall, end }: StallSpan, events: readonly TraceEvent[]): string {
   const name = nameOf(stall.server, (events[0] as EventOf<"run">).servers);
   const own = events.slice(0, end?.n).filter((event) => "server" in event && event.server === stall.server);
-  // The effects of the stall's own turn may have come before the stall, so the window starts with the next turn.
+  // The effects of the stall's own turn may have come before the stall, so the segment starts with the next turn.
   const next = own.findIndex((event) => event.n > stall.n && isTrigger(event));
   const [before, during] = next < 0 ? [own, []] : [own.slice(0, next), own.slice(next)];
   const changes = [...changesIn(before, during, events), ...(end?.kind === "crash" ? ["crashed"] : [])];

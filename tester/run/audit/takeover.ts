@@ -6,7 +6,7 @@ import type { Message } from "../../engine/net/message";
 import { reliable } from "../../engine/net/profile";
 import type { AnyAudit, ContinuationAudit } from "../../engine/trace/edit";
 import type { Group, NodeId, TraceEvent } from "../../engine/trace/event";
-import { playLoss } from "../../stories/checks/loss";
+import { playBareMajority } from "../../stories/checks/bare-majority";
 import { storyNamed } from "../../stories/library";
 import { Operations } from "../../stories/operations";
 import { Stage } from "../../stories/stage";
@@ -30,7 +30,7 @@ export async function playAudit(
   cluster.become(reliable);
   if (audit.kind !== "continuation") {
     cluster.dice.restart(n, 0);
-    return playLoss(stage, audit);
+    return playBareMajority(stage, audit);
   }
   if (servers.length < SERVERS_MIN && !(setting.race && audit.names.every((name) => name === "stalls"))) return;
   cluster.dice.restart(0, audit.draw);

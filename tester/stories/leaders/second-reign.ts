@@ -47,16 +47,16 @@ export const secondCandidacy: Story = {
 
 /** A leader accepts commands in a minority, loses them to the next leader, and leads again. */
 async function reelect(stage: Stage, first: NodeId): Promise<void> {
-  const { cluster, dice, servers, majority, workload, traps } = stage;
+  const { cluster, dice, servers, majority, workload, stallInjector } = stage;
   const minority = [first, ...dice.sample(stage.except(first), servers.length - majority - 1)];
   const rest = dice.shuffle(stage.except(...minority));
   // Clerks that ask as late as possible are still waiting when the leader applies other commands at their indexes.
   const asksLate = cluster.hasService && dice.chance(EVENLY);
   stage.split(minority, rest);
-  traps.set(first, "elected", "end");
+  stallInjector.set(first, "elected", "end");
   if (!asksLate) await workload.offer(first, dice.pick([1, 2, 4, 4]));
   await cluster.sleep(dice.pick([2 * ROUND_TRIP_MS, HEARTBEAT_MS]));
-  if (!traps.remove()) return;
+  if (!stallInjector.remove()) return;
   const { next, audience } = await replace(stage, minority, rest);
   // Then the next leader commits nothing, so the first one applies nothing before it leads again.
   if (asksLate) for (const id of stage.except(next)) cluster.cut(id, next);

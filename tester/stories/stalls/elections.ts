@@ -1,4 +1,4 @@
-/** The stories that make threads run into a trap during an election, and then cause what their stalls wait for. */
+/** The stories that stall threads during an election, and then cause what their stalls wait for. */
 import { isUnsolicited } from "../../engine/faults/steering";
 import { ELECTION_MS, HEARTBEAT_MS, OFTEN, ROUND_TRIP_MS, USUALLY, type NodeId, type Stage, type Story } from "../kit";
 
@@ -8,7 +8,7 @@ export const rivals: Story = {
   summary: "let a candidate vote for a rival",
   stalls: { elections: 3, log: 1 },
   async play(stage, leader) {
-    const { cluster, dice, traps } = stage;
+    const { cluster, dice, stallInjector } = stage;
     const [first, second] = dice.shuffle(stage.except(leader));
     const voters = stage.except(first, second);
     // The rival loses an election first. Otherwise, it might not hear of the candidate's term, and run in the same one.
@@ -16,11 +16,11 @@ export const rivals: Story = {
     await stage.triggerElection([second]);
     cluster.pause(second);
     const votes = dice.chance(OFTEN) ? cluster.hold({ to: first, part: "answer" }) : undefined;
-    traps.set(first, "term", "term", "term", "end");
+    stallInjector.set(first, "term", "term", "term", "end");
     await (dice.chance(USUALLY) ? insistOnElection(stage, first, voters) : stage.triggerElection([first, ...voters]));
     await cluster.sleep(2 * ROUND_TRIP_MS);
     votes?.drop();
-    if (!traps.remove()) return;
+    if (!stallInjector.remove()) return;
     cluster.heal();
     cluster.resume(second);
     for (const id of stage.except(...stage.majorityWith([second, first]))) cluster.cut(second, id);
@@ -38,7 +38,7 @@ export const twoRequests: Story = {
   summary: "let two candidates ask one voter at once",
   stalls: { elections: 2 },
   async play(stage, voter) {
-    const { cluster, dice, traps } = stage;
+    const { cluster, dice, stallInjector } = stage;
     const rest = dice.shuffle(stage.except(voter));
     const sides = [rest.slice(0, stage.majority - 1), rest.slice(stage.majority - 1)];
     const heartbeats = cluster.hold({ from: voter, part: "request" });
@@ -50,11 +50,11 @@ export const twoRequests: Story = {
       }
     for (const [candidate] of sides) await stage.triggerElection([candidate, ...stage.except(candidate)]);
     await cluster.sleep(ROUND_TRIP_MS);
-    traps.set(voter, "overtaken", "end");
+    stallInjector.set(voter, "overtaken", "end");
     cluster.release(requests);
     await cluster.sleep(ROUND_TRIP_MS);
-    traps.remove();
-    traps.release();
+    stallInjector.remove();
+    stallInjector.release();
     await cluster.sleep(ROUND_TRIP_MS);
     heartbeats.drop();
   },
@@ -68,7 +68,7 @@ export const candidateAgain: Story = {
   summary: "let a candidate run again while it counted its votes",
   stalls: { elections: 2, log: 1 },
   async play(stage, leader) {
-    const { cluster, dice, traps } = stage;
+    const { cluster, dice, stallInjector } = stage;
     const target = dice.pick(stage.except(leader));
     // In a bare majority every vote is needed, so one stall is enough.
     const members = stage.majorityWith([target, leader]);
@@ -76,16 +76,16 @@ export const candidateAgain: Story = {
     stage.split(members);
     await stage.triggerElection([target, ...stage.except(target)]);
     await cluster.sleep(ROUND_TRIP_MS);
-    // The trap is brief, so that it spares the election timer.
-    traps.set(target, "end");
+    // The stall policy is brief, so that it spares the election timer.
+    stallInjector.set(target, "end");
     cluster.release(votes);
     await cluster.sleep(2 * ROUND_TRIP_MS);
-    if (!traps.remove() || cluster.server(target).isLeader) return;
+    if (!stallInjector.remove() || cluster.server(target).isLeader) return;
     cluster.pause(target);
     const { term } = cluster.server(await stage.elect([leader, ...stage.except(leader, target)]));
     cluster.resume(target);
     await cluster.until(() => cluster.server(target).term >= term, 2 * ELECTION_MS);
-    traps.release();
+    stallInjector.release();
     await cluster.sleep(ROUND_TRIP_MS);
   },
 };
@@ -94,13 +94,17 @@ export const candidateAgain: Story = {
  * Like `triggerElection`, but a new term is enough. The candidate's timer may be stalled, so this ends the stalls until
  * then.
  */
-async function insistOnElection({ cluster, traps }: Stage, id: NodeId, voters: readonly NodeId[]): Promise<void> {
+async function insistOnElection(
+  { cluster, stallInjector }: Stage,
+  id: NodeId,
+  voters: readonly NodeId[],
+): Promise<void> {
   const { term } = cluster.server(id);
   const asked = cluster.capture({ from: id, where: isUnsolicited });
   const hasBegun = (): boolean => asked.seen.length > 0 || cluster.server(id).term > term;
   for (const other of voters) cluster.pause(other);
   for (let ms = 0; ms < 2 * ELECTION_MS && !(await cluster.until(hasBegun, HEARTBEAT_MS)); ms += HEARTBEAT_MS)
-    traps.release();
+    stallInjector.release();
   asked.close();
   await cluster.sleep(ROUND_TRIP_MS / 2);
   for (const other of voters) cluster.resume(other);

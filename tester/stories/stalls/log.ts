@@ -1,5 +1,5 @@
 /**
- * The stories that make threads run into a trap while they handle a command, and then cause what their stalls wait for.
+ * The stories that stall threads while they handle a command, and then cause what their stalls wait for.
  */
 import { HEARTBEAT_MS, OFTEN, RARELY, ROUND_TRIP_MS, SOMETIMES, type NodeId, type Stage, type Story } from "../kit";
 
@@ -12,12 +12,12 @@ export const traffic: Story = {
   summary: "sent overlapping commands",
   stalls: { log: 1, service: 1 },
   async play(stage, leader) {
-    const { cluster, dice, traps } = stage;
+    const { cluster, dice, stallInjector } = stage;
     const follower = dice.pick(stage.except(leader));
-    if (traps.isSweep) return overtake(stage, leader, follower);
+    if (stallInjector.isExhaustive) return overtake(stage, leader, follower);
     const target = dice.pick([leader, leader, follower]);
     for (let batches = dice.int(2, 3); batches > 0; batches--) {
-      traps.set(target, "idle", "overtaken", "request", "reply", "save", "apply", "apply", "snapshot");
+      stallInjector.set(target, "idle", "overtaken", "request", "reply", "save", "apply", "apply", "snapshot");
       await stage.commit(leader, dice.int(1, 2));
       if (target !== leader) await cluster.sleep(HEARTBEAT_MS);
     }
@@ -25,15 +25,15 @@ export const traffic: Story = {
 };
 
 /**
- * Stalls a command in its next untried windows, until a second one is committed and a service's handlers have timed
+ * Stalls a command in its next untried segments, until a second one is committed and a service's handlers have timed
  * out.
  */
 async function overtake(stage: Stage, leader: NodeId, follower: NodeId): Promise<void> {
-  const { cluster, dice, traps } = stage;
-  traps.setEverywhere([leader, follower]);
+  const { cluster, dice, stallInjector } = stage;
+  stallInjector.setEverywhere([leader, follower]);
   await stage.commit(leader, 1);
   if (cluster.stalls!.servers.length === 0) await cluster.sleep(HEARTBEAT_MS);
-  if (!traps.remove()) return;
+  if (!stallInjector.remove()) return;
   await stage.commit(leader, 1);
   if (cluster.hasService) await cluster.sleep(dice.pick(TIMEOUTS_MS));
 }
@@ -44,10 +44,10 @@ export const lateCommit: Story = {
   summary: "let a command commit after its handler's timeout",
   stalls: { service: 1 },
   async play(stage, leader) {
-    const { cluster, dice, workload, traps } = stage;
+    const { cluster, dice, workload, stallInjector } = stage;
     const replies = cluster.hold({ from: stage.servers, to: leader, part: "answer" });
     await workload.offer(leader, 1);
-    traps.set(leader, "apply", "end");
+    stallInjector.set(leader, "apply", "end");
     await cluster.sleep(dice.pick(TIMEOUTS_MS));
     cluster.release(replies);
     await cluster.sleep(2 * ROUND_TRIP_MS);
@@ -60,19 +60,19 @@ export const newLeader: Story = {
   summary: "replaced a leader while it handled a command",
   stalls: { elections: 3, log: 3, service: 1 },
   async play(stage, leader) {
-    const { cluster, dice, workload, traps } = stage;
+    const { cluster, dice, workload, stallInjector } = stage;
     const rest = dice.shuffle(stage.except(leader));
     const [isCutFirst, isRepairedFirst] = [OFTEN, SOMETIMES].map((ppm) => dice.chance(ppm));
     if (isCutFirst) stage.split(rest);
     if (isCutFirst) await workload.offer(leader, 1);
-    traps.set(leader, isRepairedFirst ? "end" : "term");
+    stallInjector.set(leader, isRepairedFirst ? "end" : "term");
     await workload.offer(leader, 1);
     await cluster.sleep(HEARTBEAT_MS);
-    if (!traps.remove()) return;
+    if (!stallInjector.remove()) return;
     stage.split(rest);
     if (!isCutFirst) await workload.offer(leader, dice.int(1, 2));
     await stage.commit(await stage.elect(rest), dice.int(1, 2));
-    if (dice.chance(RARELY)) traps.set(leader, "idle", "request", "reply", "save");
+    if (dice.chance(RARELY)) stallInjector.set(leader, "idle", "request", "reply", "save");
     // A reply tells the old leader the new term, but doesn't repair its log.
     const requests = isRepairedFirst ? undefined : cluster.hold({ from: rest, to: leader, part: "request" });
     cluster.heal();
@@ -88,12 +88,12 @@ export const oldRequest: Story = {
   summary: "replaced a leader while a follower handled its entry",
   stalls: { log: 2 },
   async play(stage, leader) {
-    const { cluster, dice, workload, traps } = stage;
+    const { cluster, dice, workload, stallInjector } = stage;
     const [next, target] = dice.shuffle(stage.except(leader));
     stage.split([leader, target]);
-    traps.set(target, "end");
+    stallInjector.set(target, "end");
     await workload.offer(leader, 1);
     await cluster.until(() => cluster.stalls!.servers.length > 0, HEARTBEAT_MS);
-    if (traps.remove()) await stage.commit(await stage.elect(stage.majorityWith([next, target], leader)), 2);
+    if (stallInjector.remove()) await stage.commit(await stage.elect(stage.majorityWith([next, target], leader)), 2);
   },
 };

@@ -1,5 +1,5 @@
 /**
- * Stalls on a server without replicas. A write and a read are stalled in each window, while the same write overtakes
+ * Stalls on a server without replicas. A write and a read are stalled in each segment, while the same write overtakes
  * them.
  */
 import type { ContinuationAudit } from "../../engine/trace/edit";
@@ -13,24 +13,24 @@ export function raceAfter(events: readonly TraceEvent[]): ContinuationAudit {
 }
 
 export async function stallLoneServer(stage: Stage, race: Race): Promise<void> {
-  const { cluster, traps } = stage;
+  const { cluster, stallInjector } = stage;
   await stage.endFaults();
-  // The test's own requests must not use up the windows.
+  // The test's own requests must not use up the segments.
   await cluster.sleep(OPERATION_MS);
   const clerks = [await cluster.clerk(), await cluster.clerk(), await cluster.clerk()];
   const [writer, reader, rival] = clerks;
   const isIdle = (): boolean => clerks.every(({ open }) => open === undefined);
-  await traps.playRounds("sweep", async () => {
+  await stallInjector.playRounds("exhaustive", async () => {
     if (!isIdle()) return;
     const { read, write } = race(cluster.command(stage.past.label));
-    traps.setEverywhere(cluster.servers);
+    stallInjector.setEverywhere(cluster.servers);
     void writer.ask(...write);
     void reader.ask(...read);
     await cluster.sleep(ROUND_TRIP_MS);
-    traps.remove();
+    stallInjector.remove();
     void rival.ask(...write);
     await cluster.sleep(ROUND_TRIP_MS);
-    traps.release();
+    stallInjector.release();
     await cluster.waitUpTo(OPERATION_MS, isIdle);
   });
 }

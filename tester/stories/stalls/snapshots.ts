@@ -1,4 +1,4 @@
-/** The stories that make threads run into a trap around a snapshot, and then cause what their stalls wait for. */
+/** The stories that stall threads around a snapshot, and then cause what their stalls wait for. */
 import { leaveBehind, stretch } from "../log-steps";
 import { HEARTBEAT_MS, RARELY, ROUND_TRIP_MS, SOMETIMES, USUALLY, type NodeId, type Stage, type Story } from "../kit";
 
@@ -8,15 +8,15 @@ export const overtakenBySnapshot: Story = {
   summary: "sent a snapshot to a server that was still applying entries",
   stalls: { "log with snapshots": 3, "service with snapshots": 1 },
   async play(stage, leader) {
-    const { cluster, dice, traps } = stage;
+    const { cluster, dice, stallInjector } = stage;
     const absent = dice.pick(stage.except(leader));
     const target = dice.chance(USUALLY) ? absent : leader;
-    traps.set(target, "snapshot", "end");
+    stallInjector.set(target, "snapshot", "end");
     await stage.commit(leader, 2);
     await cluster.sleep(HEARTBEAT_MS);
     await cluster.snapshot(target);
     await cluster.sleep(ROUND_TRIP_MS);
-    if (!traps.remove()) return;
+    if (!stallInjector.remove()) return;
     await leaveBehind(stage, absent, [2, 4]);
     await bringBack(stage, absent, leader);
   },
@@ -28,13 +28,13 @@ export const installation: Story = {
   summary: "sent more to a follower that was still installing a snapshot",
   stalls: { "log with snapshots": 2, "service with snapshots": 1 },
   async play(stage, leader) {
-    const { dice, traps } = stage;
+    const { dice, stallInjector } = stage;
     const absent = dice.pick(stage.except(leader));
     const target = dice.chance(USUALLY) ? absent : leader;
     await leaveBehind(stage, absent, [2, 4]);
-    traps.set(target, "request", "apply", "snapshot", "end", "end");
+    stallInjector.set(target, "request", "apply", "snapshot", "end", "end");
     await bringBack(stage, absent, leader);
-    if (!traps.remove() || dice.chance(SOMETIMES)) return;
+    if (!stallInjector.remove() || dice.chance(SOMETIMES)) return;
     await leaveBehind(stage, absent, [2, 4]);
     await bringBack(stage, absent, leader);
   },
@@ -46,23 +46,23 @@ export const compaction: Story = {
   summary: "gave a leader commands while it took or sent a snapshot",
   stalls: { "log with snapshots": 2, "service with snapshots": 2 },
   async play(stage, leader) {
-    const { cluster, dice, workload, traps } = stage;
+    const { cluster, dice, workload, stallInjector } = stage;
     const absent = dice.pick(stage.except(leader));
     stage.split(stage.except(absent));
     cluster.pause(absent);
-    traps.spareUsual(leader);
+    stallInjector.spareUsual(leader);
     await stage.commit(leader, 1);
     await cluster.sleep(HEARTBEAT_MS);
     const isAboutTaking = cluster.hasService || dice.chance(RARELY);
-    if (isAboutTaking) traps.set(leader, "apply", "apply", "overtaken", "end");
+    if (isAboutTaking) stallInjector.set(leader, "apply", "apply", "overtaken", "end");
     await stretch(stage, leader, [2]);
-    if (!isAboutTaking) traps.set(leader, "end");
+    if (!isAboutTaking) stallInjector.set(leader, "end");
     await cluster.sleep(HEARTBEAT_MS);
     await workload.fill(leader, 1);
     // A delayed request must arrive before the leader's next one makes it obsolete.
-    traps.remove();
+    stallInjector.remove();
     cluster.heal();
-    traps.release();
+    stallInjector.release();
     await stage.wakeBy(absent, leader);
     await cluster.sleep(HEARTBEAT_MS);
     if (cluster.hasService) await workload.readAt?.(await stage.elect(stage.majorityWith([absent], leader)));

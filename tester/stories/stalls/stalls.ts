@@ -1,5 +1,5 @@
 /**
- * Checks that a delayed thread does no harm. Each round plays a story with traps, which stall some threads, and
+ * Checks that a delayed thread does no harm. Each round plays a story that stalls some threads, and
  * releases them.
  */
 import { THREAD } from "../../engine/trace/stalls";
@@ -8,10 +8,10 @@ import { stallLoneServer } from "./lone-server";
 import { demandWakeUps } from "./wake-ups";
 import { HEARTBEAT_MS, ROUND_TRIP_MS, type Stage } from "../kit";
 
-/** Whether the server of a round's last trap crashes before or after its threads are released. */
+/** Whether the server of a round's last stall policy crashes before or after its threads are released. */
 const CRASHES = ["before", "after", "never", "never", "never", "never"] as const;
 
-/** Returns the two stories that play the others with traps. */
+/** Returns the two stories that play the others, and add stalls to them. */
 export function stallsIn(stories: readonly Story[]): Story[] {
   const random: Story = {
     name: "stalls",
@@ -22,15 +22,18 @@ export function stallsIn(stories: readonly Story[]): Story[] {
     play: (stage) => (stage.setting.race ? stallLoneServer(stage, stage.setting.race) : stallReplicas(stage, stories)),
   };
   const summary = `caused elections and other changes while it could delay ${THREAD}s before each lock`;
-  return [random, { ...random, name: "stall-sweep", summary, play: (stage) => stallReplicas(stage, stories, "sweep") }];
+  return [
+    random,
+    { ...random, name: "stall-sweep", summary, play: (stage) => stallReplicas(stage, stories, "exhaustive") },
+  ];
 }
 
-async function stallReplicas(stage: Stage, stories: readonly Story[], sweep?: "sweep"): Promise<void> {
-  const { dice, setting, traps } = stage;
+async function stallReplicas(stage: Stage, stories: readonly Story[], exhaustive?: "exhaustive"): Promise<void> {
+  const { dice, setting, stallInjector } = stage;
   const subject = setting.subject === "groups" ? "service" : setting.subject;
   const kind = setting.compacts ? (`${subject} with snapshots` as const) : subject;
   for (const story of dice.shuffle(stories.filter(({ stalls }) => stalls?.[kind])))
-    await traps.playRounds(sweep ?? story.stalls![kind]!, () => playRound(stage, story));
+    await stallInjector.playRounds(exhaustive ?? story.stalls![kind]!, () => playRound(stage, story));
   if (kind === "service") await readOnTwoServers(stage);
 }
 
@@ -45,7 +48,7 @@ async function readOnTwoServers(stage: Stage): Promise<void> {
 }
 
 async function playRound(stage: Stage, story: Story): Promise<void> {
-  const { cluster, dice, past, setting, traps } = stage;
+  const { cluster, dice, past, setting, stallInjector } = stage;
   const crash = setting.survivesCrashes ? dice.pick(CRASHES) : "never";
   const begunAt = past.events.length;
   await stage.endFaults();
@@ -53,13 +56,13 @@ async function playRound(stage: Stage, story: Story): Promise<void> {
   const { term } = cluster.server(await stage.leaderOf());
   await cluster.waitUpTo(2 * HEARTBEAT_MS, () => stage.servers.every((id) => cluster.server(id).term >= term));
   await playStory(stage, story);
-  traps.remove();
-  if (crash === "before") cluster.crash(traps.target!);
+  stallInjector.remove();
+  if (crash === "before") cluster.crash(stallInjector.target!);
   await stage.endFaults();
-  traps.release();
+  stallInjector.release();
   // Edits can't skip this wait, so no thread is stalled when a deadline starts.
   await cluster.waitUpTo(ROUND_TRIP_MS, () => false);
-  if (crash === "after") cluster.crash(traps.target!);
+  if (crash === "after") cluster.crash(stallInjector.target!);
   await stage.endFaults();
   await demandWakeUps(stage, begunAt);
 }

@@ -6,7 +6,7 @@ import { silence } from "./silence";
 import { OPERATION_MS, SOMETIMES, type NodeId, type Stage, type Story } from "../kit";
 
 /** The servers that have applied the fewest entries survive. */
-export const loss: Story = {
+export const bareMajority: Story = {
   name: "loss",
   summary: "kept only a bare majority running",
   keepsFaults: true,
@@ -16,15 +16,15 @@ export const loss: Story = {
     const leader = stage.latestLeader(states.map(({ id }) => id));
     const laggards = states.sort((a, b) => a.applied - b.applied).map(({ id }) => id);
     cluster.heal();
-    await playLoss(stage, { kind: "isolation", members: dice.shuffle(stage.majorityWith(laggards, leader)) });
+    await playBareMajority(stage, { kind: "isolation", members: dice.shuffle(stage.majorityWith(laggards, leader)) });
     if (cluster.groups !== undefined) await silence.play(stage, stage.servers[0]);
   },
 };
 
 /**
- * Plays a loss whose surviving majority is chosen. Its first member campaigns first. Finally, all servers come back.
+ * Plays the audit whose surviving majority is chosen. Its first member campaigns first. Finally, all servers come back.
  */
-export async function playLoss(stage: Stage, audit: Omit<Audit, "n">): Promise<void> {
+export async function playBareMajority(stage: Stage, audit: Omit<Audit, "n">): Promise<void> {
   const { cluster, dice, servers } = stage;
   const members = stage.majorityWith(audit.members.filter((id) => servers.includes(id)));
   if (cluster.groups !== undefined) return cutPowerToGroup(stage, members);

@@ -1,0 +1,139 @@
+/**
+ * Counts the rounds of a story with stalls, and sets their stall policies. These prefer the segments that no earlier
+ * round has stalled.
+ */
+import type { ClusterEngine } from "../engine/cluster/cluster";
+import type { StallPolicy, Until } from "../engine/cluster/stalls";
+import type { CodeSegment } from "../engine/realm/mailbox";
+import type { Stream } from "../engine/sim/random";
+import type { NodeId } from "../engine/trace/event";
+
+/**
+ * The chance of a stall in an untried segment. None is certain, because a stall hides its thread's later segments for a
+ * round.
+ */
+const UNTRIED_PPM: Record<CodeSegment["kind"], number> = { gap: 900_000, step: 550_000, wait: 100_000 };
+
+/** The chance for a segment that has been tried, or that earlier lab parts cover. Some bugs need a second stall. */
+const TRIED_PPM = 50_000;
+
+/** The chance that a segment's next thread is stalled too, such as the one for another peer. */
+const FOLLOWS_PPM = 800_000;
+
+/**
+ * A stall hides its thread's later segments, so an exhaustive audit needs a round for each one on the longest path
+ * through a server.
+ */
+const ROUNDS_MAX = 24;
+
+const DRAW_MAX = 1_000_000_000;
+
+export class StallInjector {
+  /**
+   * The segments that this story has stalled, each with its release conditions or its server's role, and those that it
+   * spares.
+   */
+  private readonly tried = new Set<string>();
+  private hasTriedMore = false;
+  private stories = 0;
+  /** Whether the rounds go through the segments systematically, instead of choosing at random. */
+  isExhaustive = false;
+  /** Undefined outside an audit with stalls. */
+  private draw: number | undefined;
+  /** The server of the latest stall policy. */
+  target: NodeId | undefined;
+
+  constructor(private readonly cluster: ClusterEngine) {}
+
+  /** Plays the rounds of the next story. An exhaustive audit lasts until a round finds no untried segment. */
+  async playRounds(count: number | "exhaustive", play: () => Promise<void>): Promise<void> {
+    const { dice, stalls } = this.cluster;
+    const draw = dice.int(1, DRAW_MAX);
+    const first = 1 + this.stories++ * ROUNDS_MAX;
+    this.isExhaustive = count === "exhaustive";
+    this.tried.clear();
+    for (let round = first; round < first + (count === "exhaustive" ? ROUNDS_MAX : count); round++) {
+      if (!stalls!.beginRound(round)) continue;
+      // Each round has its own random choices, so leaving one out doesn't change those of the others.
+      this.draw = dice.restart(round, draw).int(1, DRAW_MAX);
+      this.hasTriedMore = false;
+      await play();
+      if (this.hasTriedMore || stalls!.areListed) continue;
+      if (this.isExhaustive) break;
+      this.tried.clear();
+    }
+    this.draw = undefined;
+    dice.restart(0, draw);
+  }
+
+  /** Stalls some of the threads that run on this server from now on. Each waits for a random one of `untils`. */
+  set(server: NodeId, ...untils: Until[]): void {
+    const chosen = new Set<number>();
+    this.replace([server], untils, (segment, { pass, dice }) => {
+      const { key } = segment;
+      if (pass > 1) return dice.chance(chosen.has(key) ? FOLLOWS_PPM : 0);
+      const name = `${key} ${untils.join()}`;
+      if (this.tried.has(`${key} usual`) || !this.isChosen(segment, this.tried.has(name), dice)) return false;
+      this.noteTried(name);
+      chosen.add(key);
+      return true;
+    });
+  }
+
+  /** Stalls each thread of these servers in its first untried segment, whatever its kind. The leader comes first. */
+  setEverywhere(servers: readonly NodeId[]): void {
+    this.replace(servers, ["end"], (segment, { server }) => {
+      const name = `${segment.key} ${server === servers[0] ? "leader" : "follower"}`;
+      return !this.isCoveredEarlier(segment) && !this.tried.has(`${segment.key} leader`) && this.noteTried(name);
+    });
+  }
+
+  /**
+   * Stalls nothing. Later stall policies spare the segments that this server passes until then, so that it gets far
+   * enough to reach others.
+   */
+  spareUsual(server: NodeId): void {
+    this.replace([server], ["end"], ({ key }) => {
+      this.tried.add(`${key} usual`);
+      return false;
+    });
+  }
+
+  /** Stalls no more threads, so that the others can cause what the stalled ones wait for. Returns whether to go on. */
+  remove(): boolean {
+    if (this.draw === undefined) return true;
+    const stalls = this.cluster.stalls!;
+    stalls.setPolicy(undefined);
+    return stalls.servers.length > 0;
+  }
+
+  /** Releases all stalled threads. */
+  release(): void {
+    this.cluster.stalls?.releaseAll();
+  }
+
+  private isChosen(segment: CodeSegment, isTried: boolean, dice: Stream): boolean {
+    const isNew = !isTried && !this.isCoveredEarlier(segment);
+    if (this.isExhaustive) return isNew && segment.endsAtLock;
+    // A stalled lock holder may keep its whole server from changing.
+    return dice.chance(isNew ? UNTRIED_PPM[segment.kind] / (segment.holdsLock ? 4 : 1) : TRIED_PPM);
+  }
+
+  /** Earlier lab parts stall the replica under a service. */
+  private isCoveredEarlier({ isInReplica }: CodeSegment): boolean {
+    return isInReplica && this.cluster.hasService;
+  }
+
+  /** Returns whether the segment was untried. */
+  private noteTried(name: string): boolean {
+    if (this.tried.has(name)) return false;
+    this.tried.add(name);
+    return (this.hasTriedMore = true);
+  }
+
+  private replace(servers: readonly NodeId[], untils: Until[], wants: StallPolicy["wants"]): void {
+    if (this.draw === undefined) return;
+    this.target = servers[0];
+    this.cluster.stalls!.setPolicy({ servers, untils, wants, draw: ++this.draw });
+  }
+}
