@@ -15,7 +15,7 @@ import type { RunName } from "../course/run-name";
 import { testNamed } from "./own/own-files";
 import { parseEdits } from "../engine/trace/edit";
 import { checkEdits } from "../stories/library";
-import { whyUnrepeatable } from "../stories/editions";
+import { whyUnrepeatable } from "../stories/versions";
 
 const TOKEN_BYTES_MOST = 16 * 1024 * 1024;
 

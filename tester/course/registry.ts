@@ -10,7 +10,7 @@ import { ownTest } from "./own-scenario";
 import type { Scenario } from "./scenario";
 import type { LabScope } from "./scope";
 import { AUDITED_QUICK_SEEDS, endsAtGoals } from "./tiers";
-import { OLD_WALKS } from "../stories/editions";
+import { OLD_WALKS } from "../stories/versions";
 import { LAB_POINTS, partRulesOf, type PartRules } from "../score/rules";
 
 /** The name of a lab part, such as `2a`. */

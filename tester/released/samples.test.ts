@@ -118,11 +118,11 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals }) =
   });
 
   if (!["0.5", "0.6"].includes(version))
-    test("a walk's token still names its test and its edition, and its trace opens", async () => {
+    test("a walk's token still names its test and its version, and its trace opens", async () => {
       const [{ lab, scenario, runs }] = jsonOf<Results>("walk.json").scenarios;
       const { edited, trace } = await play(await toyOf("bob"), runs[0].token);
       expect(trace.events[0]).toMatchObject({ lab, scenario });
-      expect(edited.all).toMatchObject([{ kind: "walk", edition: 7 }]);
+      expect(edited.all).toMatchObject([{ kind: "walk", version: 7 }]);
       expect(Trace.parse(textOf("trace-walk.jsonl")).events).toMatchObject(linesOf("trace-walk.jsonl"));
     });
 

@@ -24,7 +24,7 @@ import { protocolOf } from "../protocols/protocols";
 import { languageOf } from "../submission/languages";
 import { playAudit } from "./audit/takeover";
 import { walkedTest } from "../course/walks";
-import { whyUnrepeatable } from "../stories/editions";
+import { whyUnrepeatable } from "../stories/versions";
 import { InspectionLog } from "./inspection-log";
 import { play } from "./play";
 import { EXTENSION_EVENTS, BYTES_AN_EVENT, EXTENSIONS_MAX } from "./limits";

@@ -1,6 +1,6 @@
 /** Looks up the stories by their names in tokens. */
 import { ofKind, parseEdits } from "../engine/trace/edit";
-import { RETIRED } from "./editions";
+import { RETIRED } from "./versions";
 import * as listed from "./list";
 import { stallsIn } from "./stalls/stalls";
 import type { Story } from "./story";

@@ -97,7 +97,7 @@ export type Edit =
   /** Replaces random fault number `fault` and all later ones with new ones, using `draw` as the seed. */
   | { kind: "redraw"; fault: number; draw: number }
   /** Replaces the test's fault schedule with a walk. `edition` names the generator. */
-  | { kind: "walk"; servers: number; draw: number; edition?: number | undefined }
+  | { kind: "walk"; servers: number; draw: number; version?: number | undefined }
   /** Manual moves from the playground. Only the scenario in course/by-hand.ts performs them. */
   | { kind: "moves"; moves: readonly Move[] }
   | Audit
@@ -123,7 +123,7 @@ const FORMS: Readonly<Record<Edit["kind"], string>> = {
   expire: "e{server}.{number}",
   priorities: "p{draw}.{depth}.{within}",
   redraw: "r{fault}.{draw}",
-  walk: "g{servers}.{draw}{edition}",
+  walk: "g{servers}.{draw}{version}",
   moves: "u{moves}",
   powerCut: "a{n}.{members}",
   isolation: "i{n}.{members}",
@@ -154,10 +154,10 @@ const FIELDS: Readonly<Record<string, EditField | undefined>> = {
     read: (text) => (text === "" ? undefined : NUMBERS.read(text.slice(1)).filter((stall) => stall > 0)),
     write: (only: number[] | undefined) => (only === undefined ? "" : `.${NUMBERS.write(only) || 0}`),
   },
-  edition: {
+  version: {
     pattern: /(?:v\d+)?/,
     read: (text) => (text === "" ? undefined : Number(text.slice(1))),
-    write: (edition: number | undefined) => (edition === undefined ? "" : `v${edition}`),
+    write: (version: number | undefined) => (version === undefined ? "" : `v${version}`),
   },
   moves: { pattern: /[^]*/, read: readMoves, write: textOfMoves },
 };

@@ -9,7 +9,7 @@ import { randomnessOf, type Stream } from "../../engine/sim/random";
 import { printEdits, type EditOf } from "../../engine/trace/edit";
 import type { TraceEvent } from "../../engine/trace/event";
 import { withoutTimers } from "../../engine/trace/timers";
-import { EDITION } from "../../stories/editions";
+import { WALK_VERSION } from "../../stories/versions";
 import { languageOf } from "../../submission/languages";
 import { Auditor } from "../audit/auditor";
 import { Playthrough, type RunOptions } from "../playthrough";
@@ -46,7 +46,7 @@ export function walkEventsOf({ abilities }: Pick<Scenario, "abilities">): number
 
 /** Returns a random walk of a size that the test's scope allows. */
 export function drawWalk(test: Scenario, dice: Stream, sizes = usualSizes(test)): EditOf<"walk"> {
-  return { kind: "walk", servers: dice.pick(sizes), draw: dice.int(1, DRAW_MAX), edition: EDITION };
+  return { kind: "walk", servers: dice.pick(sizes), draw: dice.int(1, DRAW_MAX), version: WALK_VERSION };
 }
 
 function usualSizes(test: Scenario): number[] {

@@ -1,6 +1,6 @@
 /**
  * Generates a walk for any protocol, service and language: a short series of random faults and work, with checks of
- * progress among them (docs/internals/search.md#walks). A change to what a walk does needs a new `EDITION`.
+ * progress among them (docs/internals/search.md#walks). A change to what a walk does needs a new `WALK_VERSION`.
  */
 import type { Server } from "../../engine/cluster/server";
 import { reliable } from "../../engine/net/profile";

@@ -5,7 +5,7 @@
 import { ofKind, type Edit } from "../engine/trace/edit";
 
 /** The minor version that last changed what a walk does. Every walk's token ends in it: `g3.17v7`. */
-export const EDITION = 7;
+export const WALK_VERSION = 7;
 
 /** The names under which `raftlab search` played its walks until 0.6. */
 export const OLD_WALKS = /^walk-[345]$/;
@@ -23,13 +23,13 @@ export const RETIRED: ReadonlyMap<string, string> = new Map(
 
 /** Says which version can repeat this run, or returns undefined if this one can. */
 export function whyUnrepeatable(test: string, edits: readonly Edit[]): string | undefined {
-  const walks = ofKind(edits, "walk").filter(({ edition }) => edition !== EDITION);
+  const walks = ofKind(edits, "walk").filter(({ version }) => version !== WALK_VERSION);
   const stories = ofKind(edits, "continuation").flatMap(({ names }) =>
     names.flatMap((name) => RETIRED.get(name) ?? []),
   );
-  const edition = walks.at(0)?.edition;
+  const version = walks.at(0)?.version;
   const last = stories.sort().at(0) ?? (walks.length > 0 || OLD_WALKS.test(test) ? "0.6" : undefined);
   if (last === undefined) return undefined;
-  const version = edition === undefined ? `${last} or earlier` : `0.${edition}`;
-  return `This version of raftlab can't repeat this run, because its token comes from version ${version}. Replay it with the version that made the token, which the student's page names.`;
+  const origin = version === undefined ? `${last} or earlier` : `0.${version}`;
+  return `This version of raftlab can't repeat this run, because its token comes from version ${origin}. Replay it with the version that made the token, which the student's page names.`;
 }

@@ -4,7 +4,7 @@ import { runOnce } from "../run/run";
 import { toyRaft } from "../run/toy.fixture";
 import { LoadedProgram } from "../engine/realm/realm";
 import { programOf } from "../engine/realm/lone-server.fixture";
-import { EDITION, RETIRED } from "./editions";
+import { WALK_VERSION, RETIRED } from "./versions";
 import { STORIES } from "./library";
 
 async function replay(token: string) {
@@ -25,8 +25,8 @@ test.each([
   expect(await replay(token)).toMatchObject({ token, verdict: "unknown", reason });
 });
 
-test("a walk of this edition is played", async () => {
-  expect((await replay(`2a/random-faults/1+g3.17v${EDITION}`)).verdict).not.toBe("unknown");
+test("a walk of this version is played", async () => {
+  expect((await replay(`2a/random-faults/1+g3.17v${WALK_VERSION}`)).verdict).not.toBe("unknown");
 });
 
 test("no story takes the name of one that is gone", () => {
