@@ -50,7 +50,7 @@ export function handRulesOf(part: LabPart): HandRules {
  * Returns the cluster's settings. All servers boot at once, and messages are slow enough to click on. The other
  * settings come from the lab part's tests.
  */
-export function handSettingOf(part: LabPart, servers: number): ClusterSetting {
+export function handSetupOf(part: LabPart, servers: number): ClusterSetting {
   const first = (field: "snapshotEvery" | "maxRaftState"): number | undefined =>
     openTests(part).find((test) => test[field] !== undefined)?.[field];
   const snapshotEvery = first("snapshotEvery");
@@ -68,7 +68,7 @@ export function byHandIn(part: LabPart, name: string, given: readonly Move[] = [
   if (servers === undefined) return undefined;
   const rules = handRulesOf(part);
   if (!rules.sizes.includes(servers)) return undefined;
-  return scenario("driven by hand", { ...handSettingOf(part, servers), points: 0, shows: [] }, async (stage) => {
+  return scenario("driven by hand", { ...handSetupOf(part, servers), points: 0, shows: [] }, async (stage) => {
     const hand = new Hand(stage);
     const { edits, size } = engineOf(stage.cluster);
     for (const move of allowedMoves(edits.last("moves")?.moves ?? given, rules, size)) await hand.make(move);

@@ -21,7 +21,7 @@ import { renamedField, withBothNames } from "./renamed-fields";
 import { isScenario, type Abilities, type Scenario, type ScenarioDefinition } from "./scenario";
 import { checkScopes, type LabScope } from "./scope";
 import { isService, type Service } from "./service";
-import type { Race } from "../stories/setting";
+import type { Race } from "../stories/test-traits";
 
 /** The actions that a search for failures may take, in addition to losing and delaying messages. */
 export interface SearchAbilities {

@@ -22,7 +22,7 @@ import {
   type FieldRule,
 } from "./definition";
 import { renamedField, withBothNames } from "./renamed-fields";
-import type { Race, Walk } from "../stories/setting";
+import type { Race, Walk } from "../stories/test-traits";
 import type { ServiceInterface } from "../engine/realm/entries";
 
 /** The settings of a scenario. Test lists and score sheets are generated from them. */

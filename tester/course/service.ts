@@ -25,7 +25,7 @@ import {
   type FieldRule,
 } from "./definition";
 import { isLaw } from "./lab-law";
-import type { Walk } from "../stories/setting";
+import type { Walk } from "../stories/test-traits";
 
 /** A client's operations, keyed by method name. */
 type Signatures = Readonly<Record<string, Partial<OperationSignature>>>;

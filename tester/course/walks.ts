@@ -9,7 +9,7 @@ import type { EditOf } from "../engine/trace/edit";
 import { generate } from "../stories/generator/generator";
 import { Stage } from "../stories/stage";
 import type { AroundWalk, Scenario } from "./scenario";
-import { settingOf } from "./setting";
+import { traitsOf } from "./test-traits";
 
 /** What a walk with clerks may do. The network itself refuses to repeat a request where the test forbids it. */
 const WITH_CLERKS = { survivesCrashes: true, outlastsFaults: true } as const;
@@ -29,15 +29,15 @@ export function walkedTest(test: Scenario, edit: EditOf<"walk"> | undefined): Sc
   if (edit === undefined || !isWalkable(test)) return test;
   const { aroundWalk = walkAlone } = test;
   const servers = test.groups === undefined ? edit.servers : test.servers;
-  const setting = {
-    ...settingOf({ ...test, ...test.walkable, servers, faults: [] }),
+  const traits = {
+    ...traitsOf({ ...test, ...test.walkable, servers, faults: [] }),
     ...(test.service && WITH_CLERKS),
   };
   const body: Scenario["body"] = (context) => {
     const cluster = engineOf(context.cluster);
     const past = { events: cluster.events!, requests: () => [], label: "set id" };
     cluster.dice.restart(0, edit.draw);
-    return aroundWalk(context, (group) => generate(new Stage(cluster, group, setting, past)));
+    return aroundWalk(context, (group) => generate(new Stage(cluster, group, traits, past)));
   };
   // A service whose writes are never duplicated has nothing to fear from other duplicates.
   const asksOnce = test.asksOnce ?? (test.service?.neverTwice && true);

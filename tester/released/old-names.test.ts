@@ -4,7 +4,7 @@ import { dependenciesOf, fieldsFromPart } from "../course/lab-part";
 import { labPart } from "../course/registry";
 import { canBeReal, faultsOf } from "../course/scenario";
 import * as kit from "../kit";
-import { settingOf } from "../course/setting";
+import { traitsOf } from "../course/test-traits";
 
 const body = () => Promise.resolve();
 const roundsOf = (part: kit.LabPart) => fieldsFromPart(part, { continuations: true }).abilities?.continuationRounds;
@@ -33,7 +33,7 @@ describe.each(["promises", "faults"])("a scenario's %s", (field) => {
   test("can be overridden in a spread", () => {
     const changed = { ...builtIn, lab: "2a", name: "changed", [field]: faults };
     const { mayRestart } = handRulesOf(kit.lab({ title: "ours", scenarios: { changed } }));
-    expect([canBeReal(changed), settingOf(changed).restarts, mayRestart]).toEqual([false, true, true]);
+    expect([canBeReal(changed), traitsOf(changed).restarts, mayRestart]).toEqual([false, true, true]);
     expect(faultsOf({ ...builtIn, [field]: undefined })).toEqual([]);
   });
 });

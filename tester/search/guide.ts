@@ -5,7 +5,7 @@
  */
 import { isWalkable } from "../course/walks";
 import { scenariosOf, scopeIn } from "../course/registry";
-import { settingOf } from "../course/setting";
+import { traitsOf } from "../course/test-traits";
 import type { RunName } from "../course/run-name";
 import { drawWalk, walkEventsOf } from "../run/search/walks";
 import { thoroughnessOf, type Thoroughness } from "../run/thoroughness";
@@ -64,7 +64,7 @@ export interface GuidedTest extends Pick<RunName, "lab" | "scenario"> {
  */
 export function walksOf(lab: string): GuidedTest[] {
   const tests = scenariosOf(lab).filter(isWalkable);
-  const others = scopeIn(lab).walksGoBeyond ? [] : [...tests.filter((each) => settingOf(each).compacts), ...tests];
+  const others = scopeIn(lab).walksGoBeyond ? [] : [...tests.filter((each) => traitsOf(each).compacts), ...tests];
   const test = tests.find((each) => walkEventsOf(each) > 0) ?? others.at(0);
   if (test === undefined) return [];
   return [{ lab, scenario: test.name, edits: (dice) => printEdits([drawWalk(test, dice)]) }];

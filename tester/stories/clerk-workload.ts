@@ -13,7 +13,7 @@ import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
 import type { Json } from "../engine/trace/json-value";
 import { EVENLY } from "./odds";
 import { Operations, readOf } from "./operations";
-import type { OperationCall, Setting } from "./setting";
+import type { OperationCall, TestTraits } from "./test-traits";
 import { OPERATION_MS, ROUND_TRIP_MS } from "./times";
 import { mustProgress, type Load, type Workload } from "./workload";
 
@@ -42,11 +42,11 @@ export class ClerkWorkload implements Workload {
   constructor(
     private readonly cluster: ClusterEngine,
     private readonly servers: readonly NodeId[],
-    private readonly setting: Setting,
+    private readonly traits: TestTraits,
     events: readonly TraceEvent[],
     private readonly label: string,
   ) {
-    const { walk, service } = setting;
+    const { walk, service } = traits;
     this.operations = new Operations(events);
     this.read = walk === undefined ? readOf(service!) : walk.read.length === 2 ? walk.read[0] : undefined;
     this.keys = this.recentKeys().filter((key) => typeof key === "string");
@@ -86,13 +86,13 @@ export class ClerkWorkload implements Workload {
   }
 
   private anyCall({ readPpm }: Load): OperationCall | undefined {
-    const { cluster, setting, label } = this;
+    const { cluster, traits, label } = this;
     const { dice } = cluster;
     if (dice.chance(readPpm)) {
       const keys = this.recentKeys();
       return keys.length === 0 ? this.anyRead() : [this.read!, dice.pick([keys[0], dice.pick(keys)])];
     }
-    const others = dice.chance(EVENLY) ? setting.walk?.others?.(cluster.command(label), this.otherWrites++) : undefined;
+    const others = dice.chance(EVENLY) ? traits.walk?.others?.(cluster.command(label), this.otherWrites++) : undefined;
     return others === undefined ? this.write(dice.int(0, 3)) : dice.pick(others);
   }
 
@@ -129,11 +129,11 @@ export class ClerkWorkload implements Workload {
   }
 
   isOwed({ op }: EventOf<"invoke">): boolean {
-    return this.setting.outlastsFaults && (this.cluster.groups?.length ?? 1) === 1 && this.isPlain(op);
+    return this.traits.outlastsFaults && (this.cluster.groups?.length ?? 1) === 1 && this.isPlain(op);
   }
 
   /** @param clerk the only clerk that must get its reply */
-  async demandAnswers(clerk?: Clerk, isOwed = this.setting.outlastsFaults): Promise<void> {
+  async demandAnswers(clerk?: Clerk, isOwed = this.traits.outlastsFaults): Promise<void> {
     const { cluster } = this;
     const waiting = (): EventOf<"invoke">[] => this.waiting().filter(({ server }) => server === (clerk?.id ?? server));
     await cluster.waitUpTo(1, () => false);
@@ -148,7 +148,7 @@ export class ClerkWorkload implements Workload {
   }
 
   async demandProgress(isOwed?: true): Promise<void> {
-    const { walk } = this.setting;
+    const { walk } = this.traits;
     const keys = this.recentKeys().filter((key) => key !== walk?.read[1]);
     const reads = keys.slice(0, 2).map((key): OperationCall => [this.read!, key]);
     for (const call of walk === undefined ? reads : [this.write(0), ...reads, walk.read])
@@ -184,7 +184,7 @@ export class ClerkWorkload implements Workload {
     const highest = (field: "applied" | "appliedBefore" | "uncommitted"): number =>
       Math.max(...cluster.servers.map((id) => cluster.server(id)[field]));
     const before = highest("appliedBefore");
-    const forgotten = this.setting.hasRanges ? Math.max(0, before - highest("applied")) : before + UNAPPLIED_MAX;
+    const forgotten = this.traits.hasRanges ? Math.max(0, before - highest("applied")) : before + UNAPPLIED_MAX;
     const entries = forgotten + highest("uncommitted");
     return Math.min(2, groups.length) * Math.max(...eachMs) + entries * BACKUP_PER_ENTRY_MS;
   }
@@ -192,13 +192,13 @@ export class ClerkWorkload implements Workload {
   /** Returns the most recently written keys, assuming that a write's first argument is its key. */
   private recentKeys(): Json[] {
     if (this.read === undefined) return [];
-    const { operations } = this.setting.service!;
+    const { operations } = this.traits.service!;
     const writes = this.operations.allWrites().filter(({ op }) => Object.hasOwn(operations, op));
     return [...new Set(writes.flatMap((event) => argumentsOf(event).slice(0, 1)).reverse())].slice(0, KEYS_READ);
   }
 
   private isPlain(op: string): boolean {
-    const { walk } = this.setting;
+    const { walk } = this.traits;
     return [this.read, walk?.read[0], walk?.write("")[0]].includes(op);
   }
 
@@ -218,16 +218,16 @@ export class ClerkWorkload implements Workload {
   }
 
   private anyRead(): OperationCall | undefined {
-    return this.setting.walk?.read ?? this.write(0);
+    return this.traits.walk?.read ?? this.write(0);
   }
 
   /** Returns an operation that probably goes through a log. Different `variety` values may reach different groups. */
   private write(variety: number, bytes = 0): OperationCall | undefined {
-    const { keys, setting } = this;
-    if (setting.walk !== undefined) return setting.walk.write(this.cluster.command(this.label, bytes));
+    const { keys, traits } = this;
+    if (traits.walk !== undefined) return traits.walk.write(this.cluster.command(this.label, bytes));
     if (keys.length === 0) return undefined;
     // A service that doesn't set `outlastsFaults` may support only the keys that its tests use.
-    return [this.read!, setting.outlastsFaults ? (keys[variety] ?? `audit ${variety}`) : keys[variety % keys.length]];
+    return [this.read!, traits.outlastsFaults ? (keys[variety] ?? `audit ${variety}`) : keys[variety % keys.length]];
   }
 
   /** Starts the operation on an idle clerk and returns that clerk, or undefined if all are busy. */

@@ -7,7 +7,7 @@ import type { Stream } from "../engine/sim/random";
 import type { NodeId, TraceEvent } from "../engine/trace/event";
 import { ClerkWorkload } from "./clerk-workload";
 import { EVENLY } from "./odds";
-import type { Setting } from "./setting";
+import type { TestTraits } from "./test-traits";
 import { ELECTION_MS, HEARTBEAT_MS, ROUND_TRIP_MS, OPERATION_MS } from "./times";
 import { StallInjector } from "./stall-injector";
 import { CommandWorkload, type Workload } from "./workload";
@@ -38,15 +38,15 @@ export class Stage {
   constructor(
     readonly cluster: ClusterEngine,
     readonly servers: readonly NodeId[],
-    readonly setting: Setting,
+    readonly traits: TestTraits,
     readonly past: Past,
   ) {
     this.dice = cluster.dice;
     this.majority = cluster.majorityOf(servers).size;
     this.stallInjector = new StallInjector(cluster);
     this.workload = cluster.hasService
-      ? new ClerkWorkload(cluster, servers, setting, past.events, past.label)
-      : new CommandWorkload(cluster, setting.writes, past.label);
+      ? new ClerkWorkload(cluster, servers, traits, past.events, past.label)
+      : new CommandWorkload(cluster, traits.writes, past.label);
   }
 
   except(...servers: readonly NodeId[]): NodeId[] {

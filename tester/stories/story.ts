@@ -5,7 +5,7 @@
 import type { NodeId } from "../engine/trace/event";
 import type { Goal } from "../laws/goals/goal";
 import type { Family } from "../score/families";
-import type { Feature, Setting, Subject } from "./setting";
+import type { Feature, TestTraits, Subject } from "./test-traits";
 import type { Stage } from "./stage";
 
 export interface Story {
@@ -56,8 +56,8 @@ export interface Story {
 
 export const SERVERS_MIN = 3;
 
-export function fits({ needs = [], serversMin = SERVERS_MIN }: Story, setting: Setting): boolean {
-  return setting.servers >= serversMin && needs.every((feature) => setting[feature]);
+export function fits({ needs = [], serversMin = SERVERS_MIN }: Story, traits: TestTraits): boolean {
+  return traits.servers >= serversMin && needs.every((feature) => traits[feature]);
 }
 
 /** Plays a story on a cluster in any state. The messages that it has left in `stage.hold` arrive at its end. */

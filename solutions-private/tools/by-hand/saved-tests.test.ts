@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { compileOwn } from "../../../tester/cli/own/compile-own";
-import { byHandIn, handRulesOf, handSettingOf } from "../../../tester/course/by-hand";
+import { byHandIn, handRulesOf, handSetupOf } from "../../../tester/course/by-hand";
 import { allowedMoves, byHandName } from "../../../tester/course/hand-rules";
 import { findScenario, labPart, protocolOfLab } from "../../../tester/course/registry";
 import { longTest } from "../../../tester/dev/sample.fixture";
@@ -69,7 +69,7 @@ async function expectRepeated(
   expect([outcome.token, outcome.violation]).toEqual([outcome.token, undefined]);
   const moves = allowedMoves(given, handRulesOf(part), servers);
   const forgets = protocolOf(protocolOfLab(lab)).differences?.forgets !== undefined;
-  const setting = handSettingOf(part, servers);
+  const setting = handSetupOf(part, servers);
   const file = `my-tests/${lab}/t${seed}.ts`;
   mkdirSync(join(root, "my-tests", lab), { recursive: true });
   writeFileSync(join(root, file), testFile({ lab, name: "t", title: 'a "title" */', seed, setting, moves, forgets }));

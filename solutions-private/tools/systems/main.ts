@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { system } from "../../../tester/base/platform/system";
 import { EXIT } from "../../../tester/run/outcome";
-import { STEPS, type Setting } from "./steps";
+import { STEPS, type StepContext } from "./steps";
 
 type StepName = keyof typeof STEPS;
 
@@ -13,10 +13,10 @@ export const STEP_NAMES = Object.keys(STEPS) as StepName[];
 const NAME_WIDTH = 14;
 
 /** Runs one step, prints its result, and returns whether it succeeded. */
-async function take(name: StepName, setting: Setting): Promise<boolean> {
+async function take(name: StepName, context: StepContext): Promise<boolean> {
   const beganAtMs = performance.now();
   try {
-    const seen = await STEPS[name](setting);
+    const seen = await STEPS[name](context);
     console.log(`${name.padEnd(NAME_WIDTH)}${seen} (${Math.round((performance.now() - beganAtMs) / 1_000)} s)`);
     return true;
   } catch (error) {
@@ -35,9 +35,9 @@ interface SystemOptions {
 export async function trySystem(names: StepName[], { copies, sandbox, labs }: SystemOptions): Promise<number> {
   console.log(`Node ${process.versions.node} on ${system.name}`);
   const folder = mkdtempSync(join(realpathSync(tmpdir()), "raftlab-systems-"));
-  const setting = { folder, copies, gradeOptions: ["--sandbox", sandbox, "--labs", labs] };
+  const context = { folder, copies, gradeOptions: ["--sandbox", sandbox, "--labs", labs] };
   let code: number = EXIT.pass;
-  for (const name of names.length > 0 ? names : STEP_NAMES) if (!(await take(name, setting))) code = EXIT.fail;
+  for (const name of names.length > 0 ? names : STEP_NAMES) if (!(await take(name, context))) code = EXIT.fail;
   // Retry, because Windows can't delete a file that an exiting process still has open.
   rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
   return code;

@@ -10,7 +10,7 @@ import { Command, raftlab } from "./command";
 import { kitManifest } from "../../../tester/build/runtime-lock";
 import { sheetOf } from "../../../tester/grade/sheet";
 
-export interface Setting {
+export interface StepContext {
   /** An empty folder for the steps to work in. */
   folder: string;
   /** The number of copies of the reference to grade. */
@@ -18,7 +18,7 @@ export interface Setting {
   gradeOptions: readonly string[];
 }
 
-type Step = (setting: Setting) => Promise<string>;
+type Step = (context: StepContext) => Promise<string>;
 
 const TOKEN = "2a/re-election/1";
 
@@ -35,7 +35,7 @@ function copyOfReference(folder: string, comment = ""): string {
 }
 
 /** Returns a copy of the reference whose path has a space and a non-ASCII letter, as students' paths may. */
-function studentsFolder({ folder }: Setting, step: string): string {
+function studentsFolder({ folder }: StepContext, step: string): string {
   return copyOfReference(join(folder, `Zoë's ${step}`));
 }
 
@@ -45,15 +45,15 @@ const doctor: Step = async () => {
 };
 
 /** Runs Lab 2A as `npm run test-2a` does. */
-const test: Step = async (setting) => {
+const test: Step = async (context) => {
   const [, ...args] = kitManifest(kitRoot()).scripts["test-2a"].split(" ");
-  const printed = await new Command(args, { IMPL: studentsFolder(setting, "test") }).ends();
+  const printed = await new Command(args, { IMPL: studentsFolder(context, "test") }).ends();
   assert.match(printed, /100 of 100 points/);
   return "Lab 2A has 100 of 100 points";
 };
 
-const watch: Step = async (setting) => {
-  const impl = studentsFolder(setting, "watch");
+const watch: Step = async (context) => {
+  const impl = studentsFolder(context, "watch");
   const watching = raftlab("test", "2a/initial-election", "--seed", "1", "--impl", impl, "--watch");
   try {
     await watching.prints(/Passed.*Waiting for a change/s);
@@ -65,17 +65,17 @@ const watch: Step = async (setting) => {
   return "saving a file triggers a rerun, which reports its error";
 };
 
-const replay: Step = async (setting) => {
-  const [json, html] = ["run.json", "run.html"].map((name) => join(setting.folder, name));
-  const impl = studentsFolder(setting, "replay");
+const replay: Step = async (context) => {
+  const [json, html] = ["run.json", "run.html"].map((name) => join(context.folder, name));
+  const impl = studentsFolder(context, "replay");
   await raftlab("replay", TOKEN, "--impl", impl, "--json", json, "--html", html).ends();
   assert.ok(existsSync(html));
   await raftlab("replay", TOKEN, "--impl", impl, "--in-process", "--expect", json).ends();
   return `${TOKEN} has trace ${/"traceHash": *"(\w{12})/.exec(readFileSync(json, "utf8"))![1]}`;
 };
 
-const submitCheck: Step = async (setting) => {
-  await raftlab("submit-check", "--impl", studentsFolder(setting, "files")).ends();
+const submitCheck: Step = async (context) => {
+  await raftlab("submit-check", "--impl", studentsFolder(context, "files")).ends();
   return "all lab parts can be graded";
 };
 
@@ -86,9 +86,9 @@ const handout: Step = async ({ folder }) => {
   return `its hash is ${/\b([0-9a-f]{12})[0-9a-f]*\W*$/.exec(printed)![1]}`;
 };
 
-const live: Step = async (setting) => {
-  const data = join(setting.folder, "live");
-  const cluster = raftlab("live", "--impl", studentsFolder(setting, "live"), "--port", "0", "--data", data);
+const live: Step = async (context) => {
+  const data = join(context.folder, "live");
+  const cluster = raftlab("live", "--impl", studentsFolder(context, "live"), "--port", "0", "--data", data);
   try {
     await cluster.prints(/Press Ctrl-C to stop/);
     const [, leader] = await cluster.prints(/(S\d) is the leader in term/);

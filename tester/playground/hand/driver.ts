@@ -1,6 +1,6 @@
 /** Executes hand-driven runs in the suite worker. It caches the compiled program, so a move doesn't recompile. */
 import { allowedMoves, byHandName } from "../../course/hand-rules";
-import { byHandIn, handRulesOf, handSettingOf } from "../../course/by-hand";
+import { byHandIn, handRulesOf, handSetupOf } from "../../course/by-hand";
 import { inheritedFields, labPart, protocolOfLab } from "../../course/registry";
 import { OWN_FOLDER, OWN_PREFIX } from "../../course/own-scenario";
 import { QuickJSProgram } from "../../engine/realm/quickjs";
@@ -58,7 +58,7 @@ async function run(
   });
   if (title === undefined) return { outcome, events: trace.events, states };
   const forgets = protocolOf(protocolOfLab(lab)).differences?.forgets !== undefined;
-  const test = { lab, name: nameFor(title), title, seed, setting: handSettingOf(part, servers), moves, forgets };
+  const test = { lab, name: nameFor(title), title, seed, setting: handSetupOf(part, servers), moves, forgets };
   return {
     outcome,
     events: [],

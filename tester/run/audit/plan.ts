@@ -1,8 +1,8 @@
 /** Collects the audits that a lab part plays from the stories, and deals them to the tests that count. */
 import { faultsOf, type Scenario } from "../../course/scenario";
-import { settingOf } from "../../course/setting";
+import { traitsOf } from "../../course/test-traits";
 import { STORIES, storyNamed } from "../../stories/library";
-import type { Setting, Subject } from "../../stories/setting";
+import type { TestTraits, Subject } from "../../stories/test-traits";
 import { fits, SERVERS_MIN, type Story } from "../../stories/story";
 
 /** The names of the stories of one audit. The last one demands progress. */
@@ -17,7 +17,7 @@ export interface PlannedAudit {
 /** A test that may play audits. */
 interface AuditHost {
   test: Scenario;
-  setting: Setting;
+  traits: TestTraits;
 }
 
 /** @param first the story of the first two audits */
@@ -39,14 +39,14 @@ const deals = new WeakMap<Scenario, Map<string, Deal>>();
 export function chainsOf(test: Scenario, seed: number): Chain[] {
   const { own = [], earlier } = test.relatives?.() ?? {};
   const [first = test] = own;
-  const { subject } = settingOf(test);
+  const { subject } = traitsOf(test);
   const rounds = test.abilities?.continuationRounds ?? 0;
   const known = deals.get(first) ?? deals.set(first, new Map()).get(first)!;
   const key = `${test.role} ${subject} ${rounds}`;
   if (!known.has(key)) {
     const hosts = hostsAmong(own);
     const alike = hostsAmong(earlier).filter(
-      ({ test: { role }, setting }) => role === test.role && setting.subject === subject,
+      ({ test: { role }, traits }) => role === test.role && traits.subject === subject,
     );
     known.set(key, deal(Array.from({ length: rounds }, () => planFor(subject, hosts, alike)).flat(), hosts));
   }
@@ -83,8 +83,8 @@ export function bestHost(tests: readonly Scenario[], audit: PlannedAudit): Scena
  * 1.
  */
 function suitability(story: Story, hosts: readonly AuditHost[]): number {
-  const fitting = hosts.filter(({ setting }) => fits(story, setting));
-  return Math.min(1, fitting.length) + Number(fitting.some(({ setting }) => story.prefers && setting[story.prefers]));
+  const fitting = hosts.filter(({ traits }) => fits(story, traits));
+  return Math.min(1, fitting.length) + Number(fitting.some(({ traits }) => story.prefers && traits[story.prefers]));
 }
 
 function shareOf(test: Scenario, seed: number, dealt: Deal, times: number): Chain[] {
@@ -102,8 +102,8 @@ function shareOf(test: Scenario, seed: number, dealt: Deal, times: number): Chai
 function hostsAmong(tests: readonly Scenario[] = []): AuditHost[] {
   const hosts = tests
     .filter((test) => test.abilities?.isAudited && !faultsOf(test).includes("kill"))
-    .map((test) => ({ test, setting: settingOf(test) }))
-    .filter(({ setting }) => setting.servers >= SERVERS_MIN);
+    .map((test) => ({ test, traits: traitsOf(test) }))
+    .filter(({ traits }) => traits.servers >= SERVERS_MIN);
   return preferring(hosts, ({ test }) => !test.isHidden);
 }
 
@@ -114,7 +114,7 @@ function deal(plan: readonly PlannedAudit[], hosts: readonly AuditHost[]): Deal 
   for (const audit of plan) {
     const [host] = fitting(hosts, audit).sort((a, b) => load(a) - load(b));
     if (host === undefined) continue;
-    const chain = audit.chain.filter((name) => fits(storyNamed(name), host.setting));
+    const chain = audit.chain.filter((name) => fits(storyNamed(name), host.traits));
     shares.get(host.test.name)!.push(chain.filter((name, i) => name !== "silence" || name !== chain[i - 1]));
   }
   return shares;
@@ -124,14 +124,14 @@ function deal(plan: readonly PlannedAudit[], hosts: readonly AuditHost[]): Deal 
 function fitting(hosts: readonly AuditHost[], { chain, servers }: PlannedAudit): AuditHost[] {
   const stories = chain.map(storyNamed);
   const wishes: ((host: AuditHost) => boolean)[] = [
-    ({ setting }) => stories.every((story) => fits(story, setting)),
-    ({ setting }) => setting.restarts || !stories.some(({ needs }) => needs?.includes("survivesCrashes")),
-    ({ setting }) => setting.servers === servers,
-    ({ setting }) => stories.every(({ prefers }) => prefers === undefined || setting[prefers]),
+    ({ traits }) => stories.every((story) => fits(story, traits)),
+    ({ traits }) => traits.restarts || !stories.some(({ needs }) => needs?.includes("survivesCrashes")),
+    ({ traits }) => traits.servers === servers,
+    ({ traits }) => stories.every(({ prefers }) => prefers === undefined || traits[prefers]),
     // Two groups are enough to move something, and each further one costs time.
     ({ test: { groups = [] } }) => groups.filter((group) => group.size >= SERVERS_MIN).length === 2,
   ];
-  const allowed = hosts.filter(({ setting }) => fits(stories[0], setting));
+  const allowed = hosts.filter(({ traits }) => fits(stories[0], traits));
   return wishes.reduce(preferring, allowed);
 }
 

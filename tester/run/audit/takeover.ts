@@ -1,6 +1,6 @@
 /** Plays an audit in place of the rest of a scenario. */
 import type { Scenario } from "../../course/scenario";
-import { settingOf } from "../../course/setting";
+import { traitsOf } from "../../course/test-traits";
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import type { Message } from "../../engine/net/message";
 import { reliable } from "../../engine/net/profile";
@@ -22,24 +22,24 @@ export async function playAudit(
   requests = (): readonly Message[] => [],
 ): Promise<void> {
   const events = cluster.events!;
-  const setting = settingOf(scenario);
-  const servers = setting.race ? cluster.servers : serversOf(cluster, audit);
+  const traits = traitsOf(scenario);
+  const servers = traits.race ? cluster.servers : serversOf(cluster, audit);
   if (servers === undefined) return;
   const n = lengthWithoutPrints(events.slice(0, audit.n));
-  const stage = new Stage(cluster, servers, setting, { events, requests, label: `audit_${n}` });
+  const stage = new Stage(cluster, servers, traits, { events, requests, label: `audit_${n}` });
   cluster.become(reliable);
   if (audit.kind !== "continuation") {
     cluster.dice.restart(n, 0);
     return playBareMajority(stage, audit);
   }
-  if (servers.length < SERVERS_MIN && !(setting.race && audit.names.every((name) => name === "stalls"))) return;
+  if (servers.length < SERVERS_MIN && !(traits.race && audit.names.every((name) => name === "stalls"))) return;
   cluster.dice.restart(0, audit.draw);
   endCutOffClients(cluster, events);
   for (const name of audit.names) {
     const story = storyNamed(name);
     cluster.step(stepOf(name));
     // A program need not save anything before the lab part on persistence, whatever a token says.
-    if (setting.survivesCrashes || !story.needs?.includes("survivesCrashes")) await playStory(stage, story);
+    if (traits.survivesCrashes || !story.needs?.includes("survivesCrashes")) await playStory(stage, story);
   }
 }
 

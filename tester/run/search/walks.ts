@@ -3,7 +3,7 @@
  * budget is counted in events, so it is a pure function of submission, test, seed and scope.
  */
 import type { Scenario } from "../../course/scenario";
-import { settingOf } from "../../course/setting";
+import { traitsOf } from "../../course/test-traits";
 import type { Bootable } from "../../engine/realm/mailbox";
 import { randomnessOf, type Stream } from "../../engine/sim/random";
 import { printEdits, type EditOf } from "../../engine/trace/edit";
@@ -50,7 +50,7 @@ export function drawWalk(test: Scenario, dice: Stream, sizes = usualSizes(test))
 }
 
 function usualSizes(test: Scenario): number[] {
-  const { subject, servers } = settingOf(test);
+  const { subject, servers } = traitsOf(test);
   if (subject === "groups") return [servers];
   return allowedIn(test, subject === "elections" ? SIZES.without : SIZES.withCommands);
 }

@@ -53,9 +53,9 @@ async function runOnly(stage: Stage, members: readonly NodeId[], kind: Audit["ki
 }
 
 /** If too few servers still have their logs, they only run for a while. */
-function demandProgress({ cluster, servers, setting, workload }: Stage): Promise<void> {
+function demandProgress({ cluster, servers, traits, workload }: Stage): Promise<void> {
   if (!mustProgress(cluster, servers)) return cluster.waitUpTo(OPERATION_MS, () => false);
-  return workload.demandProgress(setting.walk && true);
+  return workload.demandProgress(traits.walk && true);
 }
 
 /** Pending operations keep running. The test may have left faults in other groups, so only the laws check this. */

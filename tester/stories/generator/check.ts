@@ -101,11 +101,11 @@ async function demandProgress({ stage, mix }: Schedule): Promise<void> {
 }
 
 async function demandOldWork(stage: Stage): Promise<void> {
-  const { cluster, setting } = stage;
-  if (setting.subject === "log") {
+  const { cluster, traits } = stage;
+  if (traits.subject === "log") {
     const demands = new Demands(cluster);
     const leader = await demands.leader();
     await demands.appliedWhileLeading(leader, cluster.taken.filter(({ server }) => server === leader).at(-1));
   }
-  if (setting.hasContinuations) await demandCatchingUp(stage);
+  if (traits.hasContinuations) await demandCatchingUp(stage);
 }

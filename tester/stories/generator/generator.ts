@@ -17,16 +17,16 @@ const DRAW_MAX = 1_000_000_000;
 const BURST_PPM = { whole: RARELY / 2, divided: 2 * RARELY };
 
 export async function generate(stage: Stage): Promise<void> {
-  const { cluster, dice, servers, setting } = stage;
+  const { cluster, dice, servers, traits } = stage;
   // A lab with groups has its own rules about late requests from clients, so only the replicas' messages are late.
-  const nodes = setting.subject === "groups" ? servers : undefined;
+  const nodes = traits.subject === "groups" ? servers : undefined;
   const mix = drawMix(dice, nodes === undefined);
   const moves = drawMoves(stage);
   // An operation costs several times as much as a command.
   const schedule = { stage, mix, moves, late: new LateMessages(stage, nodes), burstsLeft: cluster.hasService ? 1 : 2 };
   if (dice.chance(USUALLY)) await stage.leaderOf();
   cluster.become(mix.network);
-  if (setting.subject === "log" && dice.chance(RARELY)) void pollFollowers(stage);
+  if (traits.subject === "log" && dice.chance(RARELY)) void pollFollowers(stage);
   for (let round = 0; round < mix.rounds; round++) await playRound(schedule);
   await step(stage, ALL_PPM, () => nextMessages(schedule));
   await step(stage, 2 * RARELY, () => checkMajority(schedule));
@@ -62,7 +62,7 @@ async function playRound(schedule: Schedule): Promise<void> {
     late.close(EVENLY);
     late.sift(mix.holdPpm);
   });
-  for (const id of stage.setting.snapshotEvery === undefined ? [] : servers)
+  for (const id of stage.traits.snapshotEvery === undefined ? [] : servers)
     await step(stage, stepPpm.snapshot, () => giveSnapshot(stage, id));
   await step(stage, ALL_PPM, () => dice.pick(moves)(schedule, target));
   await step(stage, stepPpm.work, () => giveWork(schedule));
@@ -79,8 +79,8 @@ async function pollFollowers({ cluster, servers, workload }: Stage): Promise<voi
   }
 }
 
-function giveSnapshot({ cluster, dice, setting }: Stage, id: NodeId): Promise<void> {
-  return cluster.snapshot(id, cluster.server(id).applied - dice.pick(setting.hasContinuations ? [0, 0, 1, 3] : [0]));
+function giveSnapshot({ cluster, dice, traits }: Stage, id: NodeId): Promise<void> {
+  return cluster.snapshot(id, cluster.server(id).applied - dice.pick(traits.hasContinuations ? [0, 0, 1, 3] : [0]));
 }
 
 function giveWork(schedule: Schedule): Promise<void> {

@@ -100,8 +100,8 @@ const crashWithin: Move = ({ stage }, target) => stage.cluster.crashWithin(targe
 const WEIGHTS = [0, 0, 0, 1, 3];
 
 /** Returns the moves of one walk, repeated by weight. Every walk changes leaders, and crashes servers if it may. */
-export function drawMoves({ dice, setting }: Stage): Move[] {
-  const crashes = setting.survivesCrashes ? [crash, crashWithin] : [];
+export function drawMoves({ dice, traits }: Stage): Move[] {
+  const crashes = traits.survivesCrashes ? [crash, crashWithin] : [];
   const all = [elect, confine, isolate, heal, cut, hold, pause, pauseAll, interrupt, ...crashes];
   const weighted = all.flatMap((move) => Array<Move>(dice.pick(WEIGHTS)).fill(move));
   return [elect, elect, confine, confine, ...crashes.slice(0, 1), ...weighted];

@@ -34,7 +34,7 @@ async function commitTail(stage: Stage, leader: NodeId, follower: NodeId): Promi
   const { cluster } = stage;
   const server = cluster.server(leader);
   await stage.commit(leader, 2);
-  if (server.applied % (stage.setting.snapshotEvery ?? Infinity) === 0) await stage.commit(leader, 2);
+  if (server.applied % (stage.traits.snapshotEvery ?? Infinity) === 0) await stage.commit(leader, 2);
   await stage.untilCaughtUp([follower], leader, 2 * HEARTBEAT_MS);
   return server.applied;
 }
@@ -67,7 +67,7 @@ async function campaignTwice(stage: Stage, members: readonly NodeId[]): Promise<
   });
   for (const id of voters) cluster.resume(id);
   await cluster.sleep(HEARTBEAT_MS + ROUND_TRIP_MS);
-  if (!cluster.server(candidate).isLeader && !(await wins()) && stage.setting.survivesCrashes) {
+  if (!cluster.server(candidate).isLeader && !(await wins()) && stage.traits.survivesCrashes) {
     cluster.crash(candidate);
     await cluster.boot(candidate);
     await wins();

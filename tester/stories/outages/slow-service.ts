@@ -20,7 +20,7 @@ export const slowService: Story = {
   audits: { log: [["silence"], ["loss"]], service: [["loss"], ["reboot", "silence"]], groups: [["loss"]] },
   prefers: "compacts",
   async play(stage, leader) {
-    const { cluster, dice, setting, workload } = stage;
+    const { cluster, dice, traits, workload } = stage;
     const slow = dice.chance(cluster.hasService ? SOMETIMES : RARELY) ? leader : dice.pick(stage.except(leader));
     const server = cluster.server(slow);
     const { applied } = server;
@@ -30,11 +30,11 @@ export const slowService: Story = {
     await stage.commit(leader, 1);
     await cluster.waitUpTo(2 * HEARTBEAT_MS, () => server.applied > applied);
     for (let batches = dice.pick([0, 0, 1, 3]); batches > 0; batches--) await stage.commit(leader, dice.int(1, 2));
-    await (dice.chance(setting.compacts ? OFTEN : RARELY) ? overtake : changeLeader)(stage, slow, leader);
+    await (dice.chance(traits.compacts ? OFTEN : RARELY) ? overtake : changeLeader)(stage, slow, leader);
     await stage.endFaults();
     await cluster.sleep(Math.max(0, endMs - cluster.nowMs) + ROUND_TRIP_MS);
     await workload.offer(await stage.leaderOf(), dice.int(0, 1));
-    if (setting.survivesCrashes && dice.chance(EVENLY)) cluster.crash(slow);
+    if (traits.survivesCrashes && dice.chance(EVENLY)) cluster.crash(slow);
     await stage.endFaults();
     if (dice.chance(EVENLY)) await stage.elect(stage.majorityWith([slow], leader));
   },

@@ -18,7 +18,7 @@ export const largeCommands: Story = {
     stage.keepOnly(stage.except(absent));
     for (const bytes of [0, LARGE_BYTES, 0, LARGE_BYTES]) await stage.workload.offer(leader, 1, bytes);
     await stage.commit(leader, 1);
-    if (stage.setting.compacts) await interruptTransfer(stage, leader, absent);
+    if (stage.traits.compacts) await interruptTransfer(stage, leader, absent);
   },
 };
 
@@ -31,7 +31,7 @@ async function interruptTransfer(stage: Stage, leader: NodeId, absent: NodeId): 
   await stage.endFaults();
   await cluster.untilOver(() => answers.seen.length > 0, ELECTION_MS);
   for (const capture of [large, answers]) capture.close();
-  if (!stage.setting.survivesCrashes) return;
+  if (!stage.traits.survivesCrashes) return;
   cluster.crash(absent);
   await cluster.restart(absent);
 }

@@ -4,7 +4,7 @@
  */
 import type { ContinuationAudit } from "../../engine/trace/edit";
 import type { TraceEvent } from "../../engine/trace/event";
-import type { Race } from "../setting";
+import type { Race } from "../test-traits";
 import { OPERATION_MS, ROUND_TRIP_MS, type Stage } from "../kit";
 
 /** Returns the audit for a passing run. It starts at the first operation, since it needs no history. */

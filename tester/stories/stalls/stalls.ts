@@ -19,7 +19,7 @@ export function stallsIn(stories: readonly Story[]): Story[] {
     family: "delays",
     serversMin: 1,
     keepsFaults: true,
-    play: (stage) => (stage.setting.race ? stallLoneServer(stage, stage.setting.race) : stallReplicas(stage, stories)),
+    play: (stage) => (stage.traits.race ? stallLoneServer(stage, stage.traits.race) : stallReplicas(stage, stories)),
   };
   const summary = `caused elections and other changes while it could delay ${THREAD}s before each lock`;
   return [
@@ -29,9 +29,9 @@ export function stallsIn(stories: readonly Story[]): Story[] {
 }
 
 async function stallReplicas(stage: Stage, stories: readonly Story[], exhaustive?: "exhaustive"): Promise<void> {
-  const { dice, setting, stallInjector } = stage;
-  const subject = setting.subject === "groups" ? "service" : setting.subject;
-  const kind = setting.compacts ? (`${subject} with snapshots` as const) : subject;
+  const { dice, traits, stallInjector } = stage;
+  const subject = traits.subject === "groups" ? "service" : traits.subject;
+  const kind = traits.compacts ? (`${subject} with snapshots` as const) : subject;
   for (const story of dice.shuffle(stories.filter(({ stalls }) => stalls?.[kind])))
     await stallInjector.playRounds(exhaustive ?? story.stalls![kind]!, () => playRound(stage, story));
   if (kind === "service") await readOnTwoServers(stage);
@@ -48,8 +48,8 @@ async function readOnTwoServers(stage: Stage): Promise<void> {
 }
 
 async function playRound(stage: Stage, story: Story): Promise<void> {
-  const { cluster, dice, past, setting, stallInjector } = stage;
-  const crash = setting.survivesCrashes ? dice.pick(CRASHES) : "never";
+  const { cluster, dice, past, traits, stallInjector } = stage;
+  const crash = traits.survivesCrashes ? dice.pick(CRASHES) : "never";
   const begunAt = past.events.length;
   await stage.endFaults();
   // A story misses its aim if a server hasn't heard of the leader yet.

@@ -2,7 +2,7 @@
 import { cpuMs } from "../../../../tester/base/platform/cpu-clock";
 import { scenariosOf } from "../../../../tester/course/registry";
 import { tokenIn } from "../../../../tester/course/scenario";
-import { settingOf } from "../../../../tester/course/setting";
+import { traitsOf } from "../../../../tester/course/test-traits";
 import type { Bootable } from "../../../../tester/engine/realm/mailbox";
 import { Randomness } from "../../../../tester/engine/sim/random";
 import { printEdits } from "../../../../tester/engine/trace/edit";
@@ -20,7 +20,7 @@ export interface StoryTrial {
 
 /** Returns the audits of a story in a lab part. A story that only follows others gets the two usual endings. */
 function auditsOf(story: Story, lab: string): PlannedAudit[] {
-  const { subject } = settingOf(scenariosOf(lab)[0]);
+  const { subject } = traitsOf(scenariosOf(lab)[0]);
   return plannedFor(
     { ...story, audits: { ...(story.keepsFaults && { [subject]: [["loss"], ["silence"]] }), ...story.audits } },
     subject,

@@ -1,14 +1,14 @@
 /** Derives from a test's settings what a story may do in it. */
 import { familyOf } from "../protocols/family";
 import { protocolOf } from "../protocols/protocols";
-import type { Setting } from "../stories/setting";
+import type { TestTraits } from "../stories/test-traits";
 import { faultsOf, type Scenario } from "./scenario";
 
 function forgetsLog(protocol: string): boolean {
   return protocolOf(protocol).differences?.forgets !== undefined;
 }
 
-export function settingOf(test: Omit<Scenario, "lab" | "name" | "title" | "body">): Setting {
+export function traitsOf(test: Omit<Scenario, "lab" | "name" | "title" | "body">): TestTraits {
   const { service, groups, snapshotEvery, maxRaftState = -1 } = test;
   const { mayStart, mayCrash, repeatsRequests, outlastsFaults, hasRanges, hasLoads, walk, race } = test.abilities ?? {};
   const { labProtocol = "raft" } = test;

@@ -53,7 +53,7 @@ interface Features {
 
 export type Feature = keyof Features;
 
-export interface Setting extends Features {
+export interface TestTraits extends Features {
   subject: Subject;
   /** The size of the cluster, or of its largest group. */
   servers: number;
