@@ -84,12 +84,12 @@ async function holdNextCandidates(cluster: Cluster, leader: NodeId, early: NodeI
  * @param early a follower that loses the leader before the others do, so that it is the first candidate
  */
 export async function askAtOnce(
-  stage: ScenarioContext,
+  context: ScenarioContext,
   favorite: (voter: number) => number,
   early?: NodeId,
 ): Promise<void> {
-  const { cluster, demands } = stage;
-  const leader = await knownLeader(stage);
+  const { cluster, demands } = context;
+  const leader = await knownLeader(context);
   const requests = await holdNextCandidates(cluster, leader, early);
   const candidates = await pauseTwoCandidates(cluster, requests);
   const voters = cluster.except(leader, ...candidates);

@@ -10,8 +10,8 @@ export type Absence = "disconnect" | "crash";
  * snapshot. In every third round, that server is the leader. It must then catch up from the snapshot and the entries
  * after it.
  */
-export async function catchingUp(stage: ScenarioContext, absence: Absence, rounds = 4): Promise<void> {
-  const { cluster, demands } = stage;
+export async function catchingUp(context: ScenarioContext, absence: Absence, rounds = 4): Promise<void> {
+  const { cluster, demands } = context;
   await demands.agree("set p");
   for (let round = 0; round < rounds; round++) {
     const leader = await demands.leader();
@@ -20,12 +20,12 @@ export async function catchingUp(stage: ScenarioContext, absence: Absence, round
     await demands.agree("set q");
     const sender = await demands.leader();
     const many = cluster.dice.int(SNAPSHOT_EVERY / 2, SNAPSHOT_EVERY + SNAPSHOT_EVERY / 2);
-    await submitMany(stage, sender, "set q", many);
+    await submitMany(context, sender, "set q", many);
     await demands.agree("set r");
     if (absence === "crash") await cluster.restart(victim);
     else cluster.reconnect(victim);
     await demands.agree("set s");
   }
-  await twoSnapshots(stage);
-  await smallAtRest(stage);
+  await twoSnapshots(context);
+  await smallAtRest(context);
 }

@@ -19,10 +19,10 @@ interface Committed {
  * Clients submit commands to any server that accepts them, while servers randomly crash, restart, disconnect and
  * reconnect. At the end all servers restart, and each command that a client saw committed must still be at its index.
  */
-export async function churn(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
+export async function churn(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
   let isOver = false;
-  const clients = Promise.all(Array.from({ length: CLIENTS }, () => client(stage, () => isOver)));
+  const clients = Promise.all(Array.from({ length: CLIENTS }, () => client(context, () => isOver)));
   const { dice } = cluster;
   for (let round = 0; round < ROUNDS; round++) {
     if (dice.chance(200_000)) cluster.disconnect(dice.pick(cluster.servers));
@@ -41,7 +41,7 @@ export async function churn(stage: ScenarioContext): Promise<void> {
   await cluster.restart(...cluster.servers);
   cluster.become(reliable);
   await demands.agree("set x");
-  await everyoneRestarts(stage);
+  await everyoneRestarts(context);
   for (const { index, command } of committed) demands.holds(index, command);
 }
 

@@ -39,8 +39,13 @@ export function submit(
 }
 
 /** Gives several new commands to one server, and doesn't wait for agreement. */
-export async function submitMany(stage: ScenarioContext, server: NodeId, label: string, count: number): Promise<void> {
-  for (let i = 0; i < count; i++) await submit(stage, server, label);
+export async function submitMany(
+  context: ScenarioContext,
+  server: NodeId,
+  label: string,
+  count: number,
+): Promise<void> {
+  for (let i = 0; i < count; i++) await submit(context, server, label);
 }
 
 /** Returns new commands, for a test that has to recognize them in messages or logs. */
@@ -73,9 +78,9 @@ export async function disconnectLeader({ cluster, demands }: ScenarioContext): P
 }
 
 /** Waits for a leader, and disconnects one of the other servers at random. Returns the leader and that server. */
-export async function disconnectFollower(stage: ScenarioContext): Promise<NodeId[]> {
-  const [leader, follower] = await pickFollower(stage);
-  stage.cluster.disconnect(follower);
+export async function disconnectFollower(context: ScenarioContext): Promise<NodeId[]> {
+  const [leader, follower] = await pickFollower(context);
+  context.cluster.disconnect(follower);
   return [leader, follower];
 }
 
@@ -149,10 +154,10 @@ export function untilApplied(
 // ---- closing steps, which check that the cluster can still change its leader ----
 
 /** Disconnects the leader, waits for a new one, and reconnects the old one. Returns the new one. */
-export async function anotherLeads(stage: ScenarioContext): Promise<NodeId> {
-  const old = await disconnectLeader(stage);
-  const leader = await stage.demands.leader();
-  stage.cluster.reconnect(old);
+export async function anotherLeads(context: ScenarioContext): Promise<NodeId> {
+  const old = await disconnectLeader(context);
+  const leader = await context.demands.leader();
+  context.cluster.reconnect(old);
   return leader;
 }
 
@@ -160,10 +165,10 @@ export async function anotherLeads(stage: ScenarioContext): Promise<NodeId> {
  * Disconnects the leader. The next leader must have all committed entries, and append new ones after them (Raft
  * §5.4.3).
  */
-export async function anotherLeaderCommits(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const { index, command } = await agreeOnNew(stage, "set t");
-  const leader = await disconnectLeader(stage);
+export async function anotherLeaderCommits(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const { index, command } = await agreeOnNew(context, "set t");
+  const leader = await disconnectLeader(context);
   const next = await demands.agree("set u");
   if (next <= index) demands.at(index + 1, next);
   demands.holds(index, command);
@@ -171,13 +176,13 @@ export async function anotherLeaderCommits(stage: ScenarioContext): Promise<void
 }
 
 /** Disconnects the leader. The next leader must accept a client's writes, and must have the earlier ones (Raft §8). */
-export async function anotherServes(stage: ScenarioContext, clerk: Clerk): Promise<void> {
-  const { cluster, clients } = stage;
+export async function anotherServes(context: ScenarioContext, clerk: Clerk): Promise<void> {
+  const { cluster, clients } = context;
   // Stop losing messages. A new leader may back up over a long log one entry at a time (Raft §5.3), and on a lossy
   // network it would be deposed before it finished.
   if (cluster.isLossy) cluster.become(reliable);
   await clients.append(clerk, "k9", "(v1)");
-  const leader = await disconnectLeader(stage);
+  const leader = await disconnectLeader(context);
   // Sometimes the read comes before the new leader's first write.
   if (cluster.dice.chance(500_000)) await clients.get(clerk, "k9");
   await clients.append(clerk, "k9", "(v2)");
@@ -187,12 +192,12 @@ export async function anotherServes(stage: ScenarioContext, clerk: Clerk): Promi
 
 /** Replaces leaders in turn, with a random rest after each. Then the network heals, and one leader must stay. */
 export async function replaceLeaders(
-  stage: ScenarioContext,
+  context: ScenarioContext,
   { rounds, restsUpToMs }: Record<"rounds" | "restsUpToMs", number>,
 ): Promise<void> {
-  const { cluster, demands } = stage;
+  const { cluster, demands } = context;
   for (let round = 0; round < rounds; round++) {
-    await anotherLeads(stage);
+    await anotherLeads(context);
     await cluster.sleep(cluster.dice.int(0, restsUpToMs));
   }
   cluster.become(reliable);

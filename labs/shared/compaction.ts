@@ -48,12 +48,12 @@ export async function fill({ demands }: ScenarioContext, index: number): Promise
  * Commits `atLeast` commands or more, so that the log ends at a snapshot, and waits until that is taken. Returns its
  * index.
  */
-export async function upToASnapshot(stage: ScenarioContext, atLeast = 1): Promise<number> {
-  let last = await burst(stage, atLeast - 1);
+export async function upToASnapshot(context: ScenarioContext, atLeast = 1): Promise<number> {
+  let last = await burst(context, atLeast - 1);
   // A change of leader can add entries, so the first try may overshoot.
   for (let tries = 0; tries < 3 && last % SNAPSHOT_EVERY > 0; tries++)
-    last = await burst(stage, SNAPSHOT_EVERY - (last % SNAPSHOT_EVERY) - 1);
-  await stage.cluster.sleep(SNAPSHOT_TAKEN_MS);
+    last = await burst(context, SNAPSHOT_EVERY - (last % SNAPSHOT_EVERY) - 1);
+  await context.cluster.sleep(SNAPSHOT_TAKEN_MS);
   return last;
 }
 
@@ -61,11 +61,11 @@ export async function upToASnapshot(stage: ScenarioContext, atLeast = 1): Promis
  * Commits enough commands for two snapshots, and waits until they are taken. After two, even a program that keeps some
  * old entries for lagging servers must have compacted its log.
  */
-export async function twoSnapshots(stage: ScenarioContext): Promise<void> {
-  let last = await burst(stage, SNAPSHOT_EVERY);
+export async function twoSnapshots(context: ScenarioContext): Promise<void> {
+  let last = await burst(context, SNAPSHOT_EVERY);
   const end = last + SNAPSHOT_EVERY;
-  while (last < end) last = await burst(stage, SNAPSHOT_EVERY);
-  await stage.cluster.sleep(SNAPSHOT_TAKEN_MS);
+  while (last < end) last = await burst(context, SNAPSHOT_EVERY);
+  await context.cluster.sleep(SNAPSHOT_TAKEN_MS);
 }
 
 /**
@@ -75,11 +75,11 @@ export async function twoSnapshots(stage: ScenarioContext): Promise<void> {
  *
  * @returns the index of the last command
  */
-export async function misses(stage: ScenarioContext, absent: NodeId, count: number): Promise<number> {
-  const { cluster } = stage;
+export async function misses(context: ScenarioContext, absent: NodeId, count: number): Promise<number> {
+  const { cluster } = context;
   const calls = cluster.hold({ to: absent, part: "request" });
   cluster.disconnect(absent);
-  const last = await burst(stage, count);
+  const last = await burst(context, count);
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
   calls.drop();
   return last;
@@ -89,10 +89,10 @@ export async function misses(stage: ScenarioContext, absent: NodeId, count: numb
  * Makes a server miss more than one snapshot interval. The next snapshot is then far off, so it can't repair a faulty
  * transfer.
  */
-export async function fallsBehind(stage: ScenarioContext, absent: NodeId): Promise<void> {
-  const { cluster } = stage;
+export async function fallsBehind(context: ScenarioContext, absent: NodeId): Promise<void> {
+  const { cluster } = context;
   await misses(
-    stage,
+    context,
     absent,
     BEYOND_A_TAIL - (cluster.server(absent).applied % SNAPSHOT_EVERY) + cluster.dice.int(-1, 1),
   );

@@ -34,23 +34,23 @@ export type Knowledge = "stored" | "committed";
  *
  * @param covered "committed" if the receiver has also just learned that the snapshot's entries are committed
  */
-export async function lateSnapshot(stage: ScenarioContext, covered: Knowledge): Promise<void> {
+export async function lateSnapshot(context: ScenarioContext, covered: Knowledge): Promise<void> {
   // Try with one snapshot and with two, because a program that keeps some covered entries sends a snapshot only after
   // the second.
-  for (const snapshots of [1, 2]) await sendLate(stage, covered, snapshots);
+  for (const snapshots of [1, 2]) await sendLate(context, covered, snapshots);
   const wanted = covered === "stored" ? snapshotOfStoredEntries : snapshotOfAppliedEntries;
   for (const extra of [SNAPSHOT_EVERY / 2, BEYOND_A_TAIL])
-    if (!hasReached(stage.cluster, wanted)) await lostEntriesArrive(stage, covered, extra);
-  await upToASnapshot(stage, SNAPSHOT_EVERY);
+    if (!hasReached(context.cluster, wanted)) await lostEntriesArrive(context, covered, extra);
+  await upToASnapshot(context, SNAPSHOT_EVERY);
 }
 
 /** @param count the number of snapshots that come due while the entries are in flight */
-async function sendLate(stage: ScenarioContext, covered: Knowledge, count: number): Promise<void> {
-  const { cluster, demands } = stage;
+async function sendLate(context: ScenarioContext, covered: Knowledge, count: number): Promise<void> {
+  const { cluster, demands } = context;
   let last = await demands.agree("set s");
   while (last % SNAPSHOT_EVERY < SNAPSHOT_EVERY - 3) last = await demands.agree("set s");
   const within = count * SNAPSHOT_EVERY - (last % SNAPSHOT_EVERY);
-  const [leader, late, other] = await drawRoles(stage);
+  const [leader, late, other] = await drawRoles(context);
 
   // Submit commands up to the index of a snapshot, and two beyond it. Hold all of them on their way to `late`, and the
   // last two on their way to `other`.
@@ -58,7 +58,7 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   const toLate = { from: leader, to: late, part: "request" } as const;
   const entries = cluster.hold({ ...toLate, where: carriesOneOf(commands) });
   const after = cluster.hold({ ...toLate, to: other, where: carriesOneOf(commands.slice(within)) });
-  const snapshot = cluster.hold(snapshots(stage, leader, late));
+  const snapshot = cluster.hold(snapshots(context, leader, late));
   const answers = cluster.hold({ from: other, to: leader });
   for (const [i, command] of commands.entries()) {
     if (i <= within) await cluster.sleep(i < within ? ARRIVAL_MS : SENT_WITHIN_MS); // keeps the messages in order
@@ -86,7 +86,7 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
   cluster.release(repairs);
   cluster.reconnect(other);
   await demands.agree("set u");
-  await healAndAgree(stage, "set v");
+  await healAndAgree(context, "set v");
 }
 
 /**
@@ -95,10 +95,10 @@ async function sendLate(stage: ScenarioContext, covered: Knowledge, count: numbe
  *
  * @param extra the number of additional entries that the snapshot covers
  */
-async function lostEntriesArrive(stage: ScenarioContext, covered: Knowledge, extra: number): Promise<void> {
-  const { cluster, demands } = stage;
-  const last = await upToASnapshot(stage);
-  const [leader, late, other] = await drawRoles(stage);
+async function lostEntriesArrive(context: ScenarioContext, covered: Knowledge, extra: number): Promise<void> {
+  const { cluster, demands } = context;
+  const last = await upToASnapshot(context);
+  const [leader, late, other] = await drawRoles(context);
   const commands = makeCommands(cluster, "set t", extra + 4);
   const toLate = { from: leader, to: late, part: "request" } as const;
   const entries = { ...toLate, where: carriesOneOf(commands) };
@@ -113,7 +113,7 @@ async function lostEntriesArrive(stage: ScenarioContext, covered: Knowledge, ext
   if (covered === "committed") await loseUntil(cluster, entries, () => sent.seen.slice(length).some(entries.where));
   sent.close();
 
-  const isPiece = pieces(stage).where!;
+  const isPiece = pieces(context).where!;
   const snapshot = cluster.hold({ ...toLate, where: (message) => !entries.where(message) && isPiece(message) });
   await cluster.snapshot(leader, last + commands.length - 2);
   await loseUntil(cluster, entries, () => snapshot.caught.length > 0);
@@ -137,9 +137,9 @@ async function loseUntil(cluster: Cluster, calls: Selector, isOver: () => boolea
  * server needs nothing from the new snapshot (Raft §7). It is paused during the setup, and gets the entries before it
  * gets the snapshot.
  */
-export async function overtakenSnapshot(stage: ScenarioContext): Promise<void> {
-  const isSent = (await overtake(stage, 0)) || (await overtake(stage, BEYOND_A_TAIL));
-  stage.cluster.mark("a snapshot follows the entries to the paused server", isSent);
+export async function overtakenSnapshot(context: ScenarioContext): Promise<void> {
+  const isSent = (await overtake(context, 0)) || (await overtake(context, BEYOND_A_TAIL));
+  context.cluster.mark("a snapshot follows the entries to the paused server", isSent);
 }
 
 /**
@@ -147,14 +147,14 @@ export async function overtakenSnapshot(stage: ScenarioContext): Promise<void> {
  *
  * @param extra the number of additional entries that the paused server misses
  */
-async function overtake(stage: ScenarioContext, extra: number): Promise<boolean> {
-  const { cluster, demands } = stage;
-  const last = await fill(stage, SNAPSHOT_EVERY + 1);
+async function overtake(context: ScenarioContext, extra: number): Promise<boolean> {
+  const { cluster, demands } = context;
+  const last = await fill(context, SNAPSHOT_EVERY + 1);
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
-  const [leader, late] = await pickFollower(stage);
+  const [leader, late] = await pickFollower(context);
   const commands = makeCommands(cluster, "set w", extra + cluster.dice.int(3, 5));
   const end = last + commands.length;
-  const sleeper = new Sleeper(stage, leader, late, commands);
+  const sleeper = new Sleeper(context, leader, late, commands);
   for (const command of commands) await demands.tryAt(leader, command);
   await untilApplied(cluster, "the leader commits without the paused server", leader, end, COMMIT_WITHIN_MS);
   await sleeper.refuseHeartbeats();
@@ -173,9 +173,9 @@ async function overtake(stage: ScenarioContext, extra: number): Promise<boolean>
  * Like {@link lateSnapshot} with "stored", but for programs that send entries only with heartbeats. The followers are
  * paused until all messages have been sent.
  */
-export async function snapshotBehindEntries(stage: ScenarioContext): Promise<void> {
-  const isSent = (await sendBehind(stage, 0)) || (await sendBehind(stage, BEYOND_A_TAIL));
-  stage.cluster.mark("a snapshot follows the heartbeats to the paused server", isSent);
+export async function snapshotBehindEntries(context: ScenarioContext): Promise<void> {
+  const isSent = (await sendBehind(context, 0)) || (await sendBehind(context, BEYOND_A_TAIL));
+  context.cluster.mark("a snapshot follows the heartbeats to the paused server", isSent);
 }
 
 /**
@@ -183,10 +183,10 @@ export async function snapshotBehindEntries(stage: ScenarioContext): Promise<voi
  *
  * @param extra the number of additional entries that the snapshot covers
  */
-async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolean> {
-  const { cluster, demands } = stage;
-  const last = await fill(stage, 1);
-  const [leader, late, other] = await drawRoles(stage);
+async function sendBehind(context: ScenarioContext, extra: number): Promise<boolean> {
+  const { cluster, demands } = context;
+  const last = await fill(context, 1);
+  const [leader, late, other] = await drawRoles(context);
   const commands = makeCommands(cluster, "set t", extra + 4);
   // Submits commands, and waits for the leader to send them. The wait is short, because a leader that gets no replies
   // may step down.
@@ -201,7 +201,7 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
     await cluster.sleep(SAVED_MS);
   };
   // The leader gets no replies, so nothing is committed yet.
-  const sleeper = new Sleeper(stage, leader, late, commands);
+  const sleeper = new Sleeper(context, leader, late, commands);
   const answers = cluster.hold({ from: other, to: leader, part: "answer" });
   await start(commands.slice(0, -2), other);
   cluster.pause(other);
@@ -224,7 +224,7 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
   cluster.disconnect(leader);
   cluster.resume(other);
   await demands.agree("set u");
-  await healAndAgree(stage, "set v");
+  await healAndAgree(context, "set v");
   return isSent;
 }
 
@@ -234,8 +234,8 @@ async function sendBehind(stage: ScenarioContext, extra: number): Promise<boolea
  *
  * @param waitMs how long to wait for the leader to send the next snapshot, which is then lost
  */
-export async function lateAnswer(stage: ScenarioContext, leader: NodeId, absent: NodeId, waitMs = 0): Promise<void> {
-  const { cluster } = stage;
+export async function lateAnswer(context: ScenarioContext, leader: NodeId, absent: NodeId, waitMs = 0): Promise<void> {
+  const { cluster } = context;
   cluster.reconnect(absent);
   // A program may deliver the snapshot to its service before it saves it, or only after it has replied.
   const server = cluster.server(absent);
@@ -252,10 +252,10 @@ export async function lateAnswer(stage: ScenarioContext, leader: NodeId, absent:
   // Pause the server once it has replied, so that it doesn't start an election.
   await cluster.waitUpTo(SAVED_MS, () => answers.caught.length > 0 && isInstalled());
   cluster.pause(absent);
-  const taken = await submit(stage, leader, "set x");
+  const taken = await submit(context, leader, "set x");
   await committed(cluster, leader, taken, ANNOUNCED_WITHIN_MS);
   await cluster.snapshot(leader);
-  const sent = cluster.capture(pieces(stage, leader, absent));
+  const sent = cluster.capture(pieces(context, leader, absent));
   await cluster.waitUpTo(waitMs, () => sent.seen.length > 0);
   if (waitMs > 0) cluster.mark("the next snapshot is sent and lost", sent.seen.length > 0);
   sent.close();

@@ -39,12 +39,12 @@ export function atMostOnEachLink(
 }
 
 /** Waits for `seconds`, and checks that no server exceeds the heartbeat rate in that time. */
-export async function quietSeconds(stage: ScenarioContext, seconds: number): Promise<void> {
-  const links = countLinks(stage);
-  await stage.cluster.sleep(seconds * 1_000);
+export async function quietSeconds(context: ScenarioContext, seconds: number): Promise<void> {
+  const links = countLinks(context);
+  await context.cluster.sleep(seconds * 1_000);
   const why = `an idle leader may send each peer at most ${QUIET_MESSAGES_A_SECOND} per second`;
   atMostOnEachLink(
-    stage,
+    context,
     links,
     heartbeatsIn(seconds),
     `in ${seconds} idle ${seconds === 1 ? "second" : "seconds"}`,

@@ -21,14 +21,14 @@ export function wereFast({ cluster, clients }: ScenarioContext, operations: numb
 }
 
 /** One client sends each append as soon as the previous one returns. */
-export async function sequentialAppends(stage: ScenarioContext, operations: number): Promise<void> {
-  const { cluster, demands, clients } = stage;
+export async function sequentialAppends(context: ScenarioContext, operations: number): Promise<void> {
+  const { cluster, demands, clients } = context;
   const clerk = await clients.clerk();
   await clients.append(clerk, "x", "v0");
   await demands.leader();
   const beganAtMs = cluster.nowMs;
   for (let i = 0; i < operations; i++) await clients.append(clerk, "x", ` ${i}`);
-  wereFast(stage, operations, beganAtMs);
-  await anotherServes(stage, clerk);
+  wereFast(context, operations, beganAtMs);
+  await anotherServes(context, clerk);
   await clients.get(clerk, "x");
 }

@@ -41,12 +41,12 @@ export interface Entries {
  * @param meanwhile runs after the commands are submitted, and before they are committed
  */
 export async function savedByTwo(
-  stage: ScenarioContext,
+  context: ScenarioContext,
   { leader, holder, absent }: Roles,
   { commands: count, comesBack }: Entries,
   meanwhile?: (commands: readonly string[]) => Promise<void>,
 ): Promise<void> {
-  const { cluster, demands } = stage;
+  const { cluster, demands } = context;
   const commands = makeCommands(cluster, "set p", count);
   const taken: (Started | undefined)[] = [];
   for (const command of commands) taken.push(await demands.tryAt(leader, command));
@@ -64,7 +64,7 @@ export async function savedByTwo(
   cluster.reconnect(absent);
   await demands.agree("set q");
   if (committed) for (const [i, command] of commands.entries()) demands.holds(taken[i]!.index, command);
-  await healAndAgree(stage, "set r");
+  await healAndAgree(context, "set r");
 }
 
 /**
@@ -73,10 +73,10 @@ export async function savedByTwo(
  *
  * @param missed the number of entries that the other two commit meanwhile
  */
-export async function withAnOldTail(stage: ScenarioContext, length: number, missed = 1): Promise<Roles> {
-  const { cluster, demands } = stage;
-  const holder = await disconnectLeader(stage);
-  await submitMany(stage, holder, "set s", length);
+export async function withAnOldTail(context: ScenarioContext, length: number, missed = 1): Promise<Roles> {
+  const { cluster, demands } = context;
+  const holder = await disconnectLeader(context);
+  await submitMany(context, holder, "set s", length);
   for (let i = 0; i < missed; i++) await demands.agree(REPLACING);
   const leader = await demands.leader();
   const absent = cluster.except(leader, holder)[0]!;
@@ -89,9 +89,9 @@ export async function withAnOldTail(stage: ScenarioContext, length: number, miss
  *
  * @param justBefore a fault to inject at the server right before the new entry arrives
  */
-export async function replacedOnDisk(stage: ScenarioContext, justBefore: (holder: NodeId) => unknown): Promise<void> {
-  const { cluster, demands } = stage;
-  const { holder } = await withAnOldTail(stage, 1);
+export async function replacedOnDisk(context: ScenarioContext, justBefore: (holder: NodeId) => unknown): Promise<void> {
+  const { cluster, demands } = context;
+  const { holder } = await withAnOldTail(context, 1);
   const entry = cluster.hold({ to: holder, where: ({ text }) => text.includes(REPLACING) });
   cluster.heal();
   await untilHeld(cluster, "the replacement entry is held", entry, HEARTBEAT_WITHIN_MS);

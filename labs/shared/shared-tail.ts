@@ -17,11 +17,11 @@ const HEARTBEAT_MS = 250;
  * Gives the leader and one follower `count` entries that can't be committed, while the others elect a new leader. The
  * follower restarts a few times, but must still count as only one replica. This step checks nothing itself.
  */
-export async function shareTail(stage: ScenarioContext, count: number): Promise<SharedTail> {
-  const { cluster } = stage;
-  const [former, companion, ...others] = await drawRoles(stage);
+export async function shareTail(context: ScenarioContext, count: number): Promise<SharedTail> {
+  const { cluster } = context;
+  const [former, companion, ...others] = await drawRoles(context);
   cluster.partition([former, companion], others);
-  await submitMany(stage, former, "set t", count);
+  await submitMany(context, former, "set t", count);
   const { term } = cluster.server(former);
   for (let restarts = 0; restarts < 3; restarts++) {
     await cluster.sleep(HEARTBEAT_MS);

@@ -19,16 +19,16 @@ export class Sleeper {
 
   /** Pauses the server. Call this before you submit `commands` to the leader. */
   constructor(
-    stage: ScenarioContext,
+    context: ScenarioContext,
     leader: NodeId,
     private readonly id: NodeId,
     private readonly commands: readonly string[],
   ) {
-    const { cluster } = stage;
+    const { cluster } = context;
     this.cluster = cluster;
     cluster.pause(id);
     this.requests = { from: leader, to: id, part: "request" };
-    const isPiece = pieces(stage).where!;
+    const isPiece = pieces(context).where!;
     const hasEntries = carriesOneOf(commands);
     this.snapshots = cluster.hold({ ...this.requests, where: (message) => !hasEntries(message) && isPiece(message) });
     this.entries = cluster.hold({ ...this.requests, where: hasEntries });

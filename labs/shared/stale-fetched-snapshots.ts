@@ -28,32 +28,32 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "hold", "snapshot"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
-    const aFewEntries = (): Promise<unknown> => burst(stage, 2);
+  async (context) => {
+    const { cluster, demands } = context;
+    const aFewEntries = (): Promise<unknown> => burst(context, 2);
     for (const goOn of [aFewEntries, twoSnapshots, anotherLeaderCommits]) {
       await demands.agree("set u");
-      const [, absent] = await disconnectFollower(stage);
-      await twoSnapshots(stage);
-      const stale = await holdFirstSnapshot(stage, absent);
+      const [, absent] = await disconnectFollower(context);
+      await twoSnapshots(context);
+      const stale = await holdFirstSnapshot(context, absent);
       // The server may never catch up here, because some programs wait for the held reply instead of asking for a
       // second snapshot.
       const { applied } = cluster.server(await demands.leader());
       const hasCaughtUp = (): boolean => cluster.server(absent).applied >= applied;
-      if (await cluster.reach("another snapshot overtakes the held one", hasCaughtUp, SETTLE_MS)) await goOn(stage);
+      if (await cluster.reach("another snapshot overtakes the held one", hasCaughtUp, SETTLE_MS)) await goOn(context);
       cluster.release(stale);
       await cluster.sleep(HANDLED_MS);
       await demands.agree("set v");
     }
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
     await demands.agree("set w");
-    await smallAtRest(stage);
+    await smallAtRest(context);
   },
 );
 
-async function holdFirstSnapshot(stage: ScenarioContext, absent: NodeId): Promise<Hold> {
-  const { cluster } = stage;
-  const hold = cluster.hold(snapshotsTo(stage, absent));
+async function holdFirstSnapshot(context: ScenarioContext, absent: NodeId): Promise<Hold> {
+  const { cluster } = context;
+  const hold = cluster.hold(snapshotsTo(context, absent));
   cluster.reconnect(absent);
   await untilHeld(cluster, "a snapshot is held", hold, SETTLE_MS);
   hold.close();

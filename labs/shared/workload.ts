@@ -27,18 +27,18 @@ const PUT_PPM = 50_000;
  * operations must then complete. At the end, a new leader takes over, and all keys are read again.
  */
 export async function workload(
-  stage: ScenarioContext,
+  context: ScenarioContext,
   work: Workload,
   meanwhile?: (clerks: readonly Clerk[]) => Promise<void>,
 ): Promise<void> {
-  const clerks = await stage.clients.several(work.clerks);
-  const workers = clerks.map((clerk, i) => new ClientWork(stage, work, clerk, i));
+  const clerks = await context.clients.several(work.clerks);
+  const workers = clerks.map((clerk, i) => new ClientWork(context, work, clerk, i));
   const ended = Promise.all(workers.map((worker) => worker.run()));
   await meanwhile?.(clerks);
   for (const worker of workers) await worker.demandAnswers();
   await ended;
-  await anotherServes(stage, clerks[0]);
-  await readBack(stage, clerks, workers);
+  await anotherServes(context, clerks[0]);
+  await readBack(context, clerks, workers);
 }
 
 /** Reads every key once, using the first client that accessed it. */
@@ -74,7 +74,7 @@ class ClientWork {
   private written = 0;
 
   constructor(
-    private readonly stage: ScenarioContext,
+    private readonly context: ScenarioContext,
     private readonly work: Workload,
     private readonly clerk: Clerk,
     private readonly number: number,
@@ -87,7 +87,7 @@ class ClientWork {
   /** Runs the operations one after another, each after its pause. */
   async run(): Promise<void> {
     for (const step of this.steps) {
-      await this.stage.cluster.sleep(step.thinkMs);
+      await this.context.cluster.sleep(step.thinkMs);
       await this.operate(step);
       this.done++;
     }
@@ -95,7 +95,7 @@ class ClientWork {
 
   /** Checks that each pending or remaining operation completes in time. */
   async demandAnswers(): Promise<void> {
-    const { cluster, clients } = this.stage;
+    const { cluster, clients } = this.context;
     while (this.done < this.steps.length) {
       const before = this.done;
       await clients.answered(this.clerk);
@@ -104,7 +104,7 @@ class ClientWork {
   }
 
   private draw(): Step {
-    const { dice } = this.stage.cluster;
+    const { dice } = this.context.cluster;
     const { thinkMs = THINK_MS, getPpm = GET_PPM, putPpm = PUT_PPM } = this.work;
     const draw = dice.int(0, 999_999);
     const op = draw < getPpm ? "get" : draw < getPpm + putPpm ? "put" : "append";
@@ -134,22 +134,22 @@ async function partitionsAndBlackouts(cluster: Cluster, times: number, clerks: r
 }
 
 /** Five clients work on two keys during the partitions and crashes. */
-export async function workloadUnderFaults(stage: ScenarioContext): Promise<void> {
+export async function workloadUnderFaults(context: ScenarioContext): Promise<void> {
   const work = { clerks: 5, operations: 12, keys: 2, thinkMs: 400 };
-  await workload(stage, work, () => partitionsAndBlackouts(stage.cluster, 2));
+  await workload(context, work, () => partitionsAndBlackouts(context.cluster, 2));
 }
 
 /** Fifteen clients work on random keys during the partitions and crashes. The partitions also separate the clients. */
-export async function splitWorkloadUnderFaults(stage: ScenarioContext): Promise<void> {
+export async function splitWorkloadUnderFaults(context: ScenarioContext): Promise<void> {
   const work = { clerks: 15, operations: 6, keys: 4, thinkMs: 700, putPpm: 150_000 };
   const idsOf = (clerks: readonly { id: number }[]): number[] => clerks.map(({ id }) => id);
-  await workload(stage, work, (clerks) => partitionsAndBlackouts(stage.cluster, 1, idsOf(clerks)));
+  await workload(context, work, (clerks) => partitionsAndBlackouts(context.cluster, 1, idsOf(clerks)));
 }
 
 /** Clients work while all servers crash at once, twice. By default, five clients share two keys. */
 export function workloadUnderBlackouts(
-  stage: ScenarioContext,
+  context: ScenarioContext,
   work: Workload = { clerks: 5, operations: 12, keys: 2, thinkMs: 200 },
 ): Promise<void> {
-  return workload(stage, work, () => blackouts(stage.cluster, 2));
+  return workload(context, work, () => blackouts(context.cluster, 2));
 }

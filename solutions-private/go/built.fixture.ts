@@ -2,12 +2,12 @@
 import { inScratchFolder } from "../../tester/base/platform/scratch-folder";
 import { labPart } from "../../tester/course/registry";
 import type { Bootable } from "../../tester/engine/realm/mailbox";
-import { stage } from "../../tester/grade/candidate/candidates";
+import { stageFiles } from "../../tester/grade/candidate/candidates";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { loadProgram } from "../../tester/submission/load";
 
 export function loaded(files: { name: string; text: string }[], lab: string): Promise<Bootable> {
-  return built((folder) => stage(files, folder), lab);
+  return built((folder) => stageFiles(files, folder), lab);
 }
 
 export function built(write: (folder: string) => void, lab: string): Promise<Bootable> {

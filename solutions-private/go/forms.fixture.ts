@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { kitRoot } from "../../tester/base/kit-root";
-import { stage } from "../../tester/grade/candidate/candidates";
+import { stageFiles } from "../../tester/grade/candidate/candidates";
 import { filesIn } from "../../tester/submission/sources";
 import type { GoChange } from "./wrong-forms";
 
@@ -33,14 +33,14 @@ export function changed(
 }
 
 export function writeForm(changes: readonly GoChange[], folder: string): string {
-  stage(changedReference(changes), folder);
+  stageFiles(changedReference(changes), folder);
   return folder;
 }
 
 /** Writes the reference for the course's 2020, 2022 or 2025 edition. */
 export function writeEdition(year: 2020 | 2022 | 2025, folder: string, changes: readonly GoChange[] = []): string {
   const files = changedReference(changes).map(({ name, text }) => EDITIONS[year](name, text));
-  stage(files.flat(), folder);
+  stageFiles(files.flat(), folder);
   return folder;
 }
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { raftlab } from "../../tester/cli/command.fixture";
 import { findScenario } from "../../tester/course/registry";
 import { loadProgram } from "../../tester/submission/load";
-import { stage } from "../../tester/grade/candidate/candidates";
+import { stageFiles } from "../../tester/grade/candidate/candidates";
 import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { runOnce } from "../../tester/run/run";
 import { changedReference, HAS_GO, writeEdition, writeForm } from "./forms.fixture";
@@ -77,7 +77,7 @@ withGo("the 2020 edition gets no grade in Lab 2D", async () => {
     name,
     text: text.replaceAll('"6.5840/', '"../'),
   }));
-  stage(
+  stageFiles(
     older.filter(({ name }) => name.startsWith("raft/")),
     folder,
   );

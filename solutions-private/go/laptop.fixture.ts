@@ -2,7 +2,7 @@
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import type { Trace } from "../../tester/engine/trace/trace";
-import { stage } from "../../tester/grade/candidate/candidates";
+import { stageFiles } from "../../tester/grade/candidate/candidates";
 import { changedReference } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";
 
@@ -18,8 +18,8 @@ const ON_A_LAPTOP: GoChange[] = [
  */
 export function writeLaptop(folder: string): string {
   const files = changedReference(ON_A_LAPTOP).filter(({ name }) => name.startsWith("raft/"));
-  stage(files, join(folder, "src"));
-  stage([{ name: "backup/raft.go", text: "package raft" }], folder);
+  stageFiles(files, join(folder, "src"));
+  stageFiles([{ name: "backup/raft.go", text: "package raft" }], folder);
   cpSync(join(__dirname, "laptop"), join(folder, "src"), { recursive: true });
   return folder;
 }

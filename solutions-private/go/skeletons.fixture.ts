@@ -1,5 +1,5 @@
 /** Writes the Go reference with the names and the folders of other courses' skeletons. */
-import { stage } from "../../tester/grade/candidate/candidates";
+import { stageFiles } from "../../tester/grade/candidate/candidates";
 import { changed, changedReference } from "./forms.fixture";
 import type { GoChange } from "./wrong-forms";
 
@@ -57,7 +57,7 @@ export function writePrinceton(folder: string, changes: readonly GoChange[] = []
   });
   const without = (name: string): Files => files.filter((file) => !file.name.startsWith(name));
   const store = [...without("raft/"), { name: RAFT, text: "package raft\n" }];
-  stage([...below("assignment4/src", without("kvraft/")), ...below("assignment5/src", store)], folder);
+  stageFiles([...below("assignment4/src", without("kvraft/")), ...below("assignment5/src", store)], folder);
   return folder;
 }
 
@@ -97,7 +97,7 @@ export function writeCmu(
     "6.5840/labrpc": "github.com/cmu440/rpc",
     "labrpc.": "rpc.",
   };
-  stage(below("src/github.com/cmu440", renamed(changed(raft, changes), { ...imports, ...names })), folder);
+  stageFiles(below("src/github.com/cmu440", renamed(changed(raft, changes), { ...imports, ...names })), folder);
   return folder;
 }
 

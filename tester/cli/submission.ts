@@ -6,7 +6,7 @@ import { kitRoot, projectRoot } from "../base/kit-root";
 import { line, shown } from "../base/text/shown";
 import { UsageError } from "../base/usage-error";
 import { collectSubmission, hashOf } from "../grade/candidate/submission";
-import { stage } from "../grade/candidate/candidates";
+import { stageFiles } from "../grade/candidate/candidates";
 import { DEFAULT_IMPL } from "../report/run-commands";
 import { fitToWidth } from "../report/terminal/wrap";
 import { widthOf } from "../report/terminal/width";
@@ -93,7 +93,7 @@ function warnOnce(notes: readonly string[]): void {
 
 function unpackToFolder(files: ReturnType<typeof collectSubmission>["files"]): string {
   const folder = join(projectRoot(), BUILT, "submissions", hashOf(files).slice(0, 16));
-  stage(files, folder);
+  stageFiles(files, folder);
   return relative(process.cwd(), folder);
 }
 

@@ -68,9 +68,9 @@ export function byHandIn(part: LabPart, name: string, given: readonly Move[] = [
   if (servers === undefined) return undefined;
   const rules = handRulesOf(part);
   if (!rules.sizes.includes(servers)) return undefined;
-  return scenario("driven by hand", { ...handSetupOf(part, servers), points: 0, shows: [] }, async (stage) => {
-    const hand = new Hand(stage);
-    const { edits, size } = engineOf(stage.cluster);
+  return scenario("driven by hand", { ...handSetupOf(part, servers), points: 0, shows: [] }, async (context) => {
+    const hand = new Hand(context);
+    const { edits, size } = engineOf(context.cluster);
     for (const move of allowedMoves(edits.last("moves")?.moves ?? given, rules, size)) await hand.make(move);
   });
 }
@@ -83,11 +83,11 @@ class Hand {
   private readonly clerks: Clerk[] = [];
   private readonly holds: Hold[] = [];
 
-  constructor(private readonly stage: ScenarioContext) {}
+  constructor(private readonly context: ScenarioContext) {}
 
   /** Executes one move. A move that no longer applies does nothing, such as crashing a server that is already down. */
   async make(move: Move): Promise<unknown> {
-    const { cluster, clients } = this.stage;
+    const { cluster, clients } = this.context;
     switch (move.kind) {
       case "wait":
         return cluster.sleep(move.us / 1_000);
@@ -110,7 +110,7 @@ class Hand {
   }
 
   private atNode({ kind, node }: Exclude<Extract<Move, { node: number }>, { kind: "ask" }>): unknown {
-    const { cluster, demands } = this.stage;
+    const { cluster, demands } = this.context;
     if (kind === "restart") return cluster.boot(node);
     if (kind === "timeOut") return timeOut(cluster, node);
     if (kind === "command") return demands.tryAt(node, cluster.command(COMMAND_LABEL));
@@ -118,7 +118,7 @@ class Hand {
   }
 
   private atLink(move: Extract<Move, { from: number }>): void {
-    const { cluster } = this.stage;
+    const { cluster } = this.context;
     const { kind, from, to } = move;
     if (kind === "hold") return void this.holds.push(holdMessage(cluster, move));
     if (kind === "drop") return dropMessage(cluster, move);

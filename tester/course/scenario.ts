@@ -69,7 +69,10 @@ export interface ScenarioData extends ClusterSetting {
  * @internal What a test does before and after each of its walks, such as starting a service with groups. `walk` injects
  * the faults into these servers, and leaves them healthy.
  */
-export type AroundWalk = (stage: ScenarioContext, walk: (servers: readonly NodeId[]) => Promise<void>) => Promise<void>;
+export type AroundWalk = (
+  context: ScenarioContext,
+  walk: (servers: readonly NodeId[]) => Promise<void>,
+) => Promise<void>;
 
 /** Without `network`, a scenario's network is `reliable`. */
 type WithOptionalNetwork<Settings> = Omit<Settings, "network"> & Partial<Pick<ScenarioData, "network">>;
@@ -92,7 +95,7 @@ export interface ScenarioDefinition extends ScenarioData {
   /** The title that students see: `initial election`. */
   title: string;
   /** The test's steps. */
-  body: (stage: ScenarioContext) => Promise<void>;
+  body: (context: ScenarioContext) => Promise<void>;
   /** Set if the course added this test as a file that lab.ts doesn't list. Its points aren't rescaled. */
   isAdded?: true;
   /** Set if its file is in `hidden/`. It counts for the grade, but students never get it. */

@@ -7,7 +7,7 @@ import { engineOf } from "../engine/cluster/cluster";
 import { reliable } from "../engine/net/profile";
 import type { EditOf } from "../engine/trace/edit";
 import { generate } from "../stories/generator/generator";
-import { Stage } from "../stories/stage";
+import { StoryContext } from "../stories/story-context";
 import type { AroundWalk, Scenario } from "./scenario";
 import { traitsOf } from "./test-traits";
 
@@ -37,7 +37,7 @@ export function walkedTest(test: Scenario, edit: EditOf<"walk"> | undefined): Sc
     const cluster = engineOf(context.cluster);
     const past = { events: cluster.events!, requests: () => [], label: "set id" };
     cluster.dice.restart(0, edit.draw);
-    return aroundWalk(context, (group) => generate(new Stage(cluster, group, traits, past)));
+    return aroundWalk(context, (group) => generate(new StoryContext(cluster, group, traits, past)));
   };
   // A service whose writes are never duplicated has nothing to fear from other duplicates.
   const asksOnce = test.asksOnce ?? (test.service?.neverTwice && true);

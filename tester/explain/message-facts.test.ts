@@ -8,21 +8,21 @@ function factsOf({ events }: TraceBuilder, law: string): string[] {
 }
 
 test("the report of a stuck run counts recent requests and quotes a reply to the most frequent one", () => {
-  const stage = new TraceBuilder();
-  stage.call(0, 1, "Replica.commit", {});
-  for (const to of [1, 2]) stage.answer(stage.call(0, to, "Replica.prepare", { view: 0 }), { view: 1 });
-  expect(factsOf(stage, "agreement")).toEqual([
+  const builder = new TraceBuilder();
+  builder.call(0, 1, "Replica.commit", {});
+  for (const to of [1, 2]) builder.answer(builder.call(0, to, "Replica.prepare", { view: 0 }), { view: 1 });
+  expect(factsOf(builder, "agreement")).toEqual([
     "In the last 2 s, the servers sent 2 prepare, 1 commit.",
     'S2 replied to prepare {"view":0} with {"view":1}.',
   ]);
 });
 
 test("the report of a needless leader change says when the server last heard from the old leader", () => {
-  const stage = new TraceBuilder();
-  stage.state(0, 1, "leader");
-  stage.call(0, 1, "Replica.commit", {});
-  stage.state(1, 2, "leader");
-  expect(factsOf(stage, "calm")).toEqual([
+  const builder = new TraceBuilder();
+  builder.state(0, 1, "leader");
+  builder.call(0, 1, "Replica.commit", {});
+  builder.state(1, 2, "leader");
+  expect(factsOf(builder, "calm")).toEqual([
     expect.stringMatching(/^S1 stopped following S0 at .* last heard from S0 at /),
   ]);
 });

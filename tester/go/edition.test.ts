@@ -5,7 +5,7 @@ import { gapOfEdition } from "../course/editions";
 import type { RoleInterface } from "../engine/realm/entries";
 import { noteEditions, noteOpenScope } from "../grade/class/language-notes";
 import type { Candidate } from "../grade/candidate/candidate";
-import { stage } from "../grade/candidate/candidates";
+import { stageFiles } from "../grade/candidate/candidates";
 import { noListener } from "../grade/listener";
 import type { SubmittedFile } from "../submission/file-selection";
 import { courseEditionOf, raftFolderIn, skeletonOf, targetOf } from "./edition";
@@ -122,7 +122,7 @@ test.each([
 test("grade names the submissions whose skeleton differs from that of the class", () => {
   const folder = mkdtempSync(join(tmpdir(), "raftlab-editions-"));
   const candidates = Object.entries({ ada: CMU, bob: CMU, eve: PRINCETON }).map(([name, text]) => {
-    stage([{ name: "raft/raft.go", text: `package raft\n${text}` }], join(folder, name));
+    stageFiles([{ name: "raft/raft.go", text: `package raft\n${text}` }], join(folder, name));
     return { name, impl: join(folder, name) } as Candidate;
   });
   const notes: string[] = [];

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { replicaFrom } from "../grade/class/plan-options";
 import { noteEditions, noteOwnReplicas } from "../grade/class/language-notes";
-import { candidateOf, stage } from "../grade/candidate/candidates";
+import { candidateOf, stageFiles } from "../grade/candidate/candidates";
 import { noListener } from "../grade/listener";
 import type { GradingPlan } from "../grade/plan";
 import { asSubstitute, isSubstitute } from "../submission/substitute-file";
@@ -24,7 +24,7 @@ afterEach(() => rmSync(root, { recursive: true }));
 
 function writeFolder(files: Record<string, string>): string {
   const folder = mkdtempSync(join(root, "in-"));
-  stage(
+  stageFiles(
     Object.entries(files).map(([name, text]) => ({ name, text })),
     folder,
   );

@@ -52,7 +52,7 @@ const GROUPS = [
 ];
 
 async function play(
-  body: (stage: ScenarioContext) => Promise<unknown>,
+  body: (context: ScenarioContext) => Promise<unknown>,
   data: Partial<ScenarioData> = {},
 ): Promise<Run> {
   const compiled = await compile(new MemoryTree(FILES), toy.interface, protocolOf("raft"));
@@ -60,7 +60,7 @@ async function play(
   const definition = scenario(
     "toy",
     { points: 0, shows: [], servers: 6, groups: GROUPS, network: reliable, ...data },
-    async (stage) => void (await body(stage)),
+    async (context) => void (await body(context)),
   );
   return runOnce(
     new LoadedProgram(compiled.program),

@@ -27,8 +27,8 @@ export async function play(
     onScenarioError(new Error(`scenario ${scenario.lab}/${scenario.name} doesn't end within an hour of virtual time`));
   });
   const demands = new Demands(cluster);
-  const stage = { cluster, demands, clients: new Clients(cluster, demands), groups: new Groups(cluster) };
-  const playing = cluster.bootAll().then(() => scenario.body(stage));
+  const context = { cluster, demands, clients: new Clients(cluster, demands), groups: new Groups(cluster) };
+  const playing = cluster.bootAll().then(() => scenario.body(context));
   const end = (): void => {
     record({ kind: "end" });
     cluster.stop();

@@ -206,7 +206,7 @@ export class Playthrough {
     if (unknown !== undefined) return void (this.violation = { ...NO_VIOLATION, unknown });
     if (powerCut !== undefined) this.triggers.push({ n: powerCut.n, act: () => this.cluster.sim.stop() });
     if (takeover === undefined) return this.play(scenario.body);
-    return this.play((stage) => Promise.race([scenario.body(stage), this.takeOver(takeover)]));
+    return this.play((context) => Promise.race([scenario.body(context), this.takeOver(takeover)]));
   }
 
   /**
@@ -230,7 +230,7 @@ export class Playthrough {
     if (!this.isOver) await this.play(() => playAudit(this.cluster, this.scenario, audit));
   }
 
-  private async play(body: (stage: ScenarioContext) => Promise<unknown>): Promise<void> {
+  private async play(body: (context: ScenarioContext) => Promise<unknown>): Promise<void> {
     await play(this.cluster, { ...this.scenario, body: body as Scenario["body"] }, this.record, () => this.isBroken);
     if (!this.isBroken && this.edited.all.length === 0)
       this.warnings = this.realmsToRelease.flatMap((realm) => realm.review?.() ?? []);

@@ -4,13 +4,13 @@ import { reliable } from "../engine/net/profile";
 import { play } from "./play";
 import { COMES_TO_ITS_END } from "./scenario-error";
 
-type Body = (stage: ScenarioContext) => Promise<unknown>;
+type Body = (context: ScenarioContext) => Promise<unknown>;
 
 /** Returns the text of the step with which the run ended early. */
 async function lastStep(behaviour: Behaviour, body: Body, forgets?: string): Promise<string | undefined> {
   const lone = new LoneCluster(behaviour, { differences: { forgets } });
-  const definition = scenario("a test", { points: 0, shows: [], servers: 3, network: reliable }, async (stage) => {
-    await body(stage);
+  const definition = scenario("a test", { points: 0, shows: [], servers: 3, network: reliable }, async (context) => {
+    await body(context);
   });
   const record = (): void => void lone.trace.record(lone.cluster.nowUs, { kind: "end" });
   await play(lone.cluster, { ...definition, lab: "2a", name: "story" }, record, () => false);

@@ -2,6 +2,6 @@
 export type { NodeId } from "../engine/trace/event";
 export { goal, type Goal } from "../laws/goals/goal";
 export * from "./odds";
-export type { Stage } from "./stage";
+export type { StoryContext } from "./story-context";
 export type { Story } from "./story";
 export * from "./times";

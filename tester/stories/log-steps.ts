@@ -1,6 +1,6 @@
 /** The steps that make the logs grow until a server is far behind, or until the servers compact them. */
 import type { NodeId } from "../engine/trace/event";
-import type { Stage } from "./stage";
+import type { StoryContext } from "./story-context";
 import { HEARTBEAT_MS } from "./times";
 
 /** More entries than most programs send in one message. */
@@ -16,7 +16,7 @@ const COMPACTED = [6, 6, 12];
  * @param counts the numbers of entries to choose from otherwise
  */
 export async function stretch(
-  { cluster, dice, workload, traits }: Stage,
+  { cluster, dice, workload, traits }: StoryContext,
   leader: NodeId,
   counts = cluster.hasService ? [1, 4] : [1, 4, 4, LONG],
 ): Promise<void> {
@@ -27,17 +27,17 @@ export async function stretch(
 }
 
 /** Commits entries until the members have new snapshots. */
-export async function compact(stage: Stage, leader: NodeId, members: readonly NodeId[]): Promise<void> {
-  await stretch(stage, leader, COMPACTED);
-  await stage.untilCaughtUp(members, leader, 2 * HEARTBEAT_MS);
-  for (const id of members) if (id !== leader) await stage.cluster.snapshot(id);
+export async function compact(context: StoryContext, leader: NodeId, members: readonly NodeId[]): Promise<void> {
+  await stretch(context, leader, COMPACTED);
+  await context.untilCaughtUp(members, leader, 2 * HEARTBEAT_MS);
+  for (const id of members) if (id !== leader) await context.cluster.snapshot(id);
 }
 
 /** Pauses and cuts off a server while the others commit more entries. If they take snapshots, it then needs one. */
-export async function leaveBehind(stage: Stage, absent: NodeId, counts?: number[]): Promise<NodeId> {
-  stage.split(stage.except(absent));
-  stage.cluster.pause(absent);
-  const leader = await stage.leaderOf(stage.except(absent));
-  await stretch(stage, leader, counts);
+export async function leaveBehind(context: StoryContext, absent: NodeId, counts?: number[]): Promise<NodeId> {
+  context.split(context.except(absent));
+  context.cluster.pause(absent);
+  const leader = await context.leaderOf(context.except(absent));
+  await stretch(context, leader, counts);
   return leader;
 }

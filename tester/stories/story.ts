@@ -6,7 +6,7 @@ import type { NodeId } from "../engine/trace/event";
 import type { Goal } from "../laws/goals/goal";
 import type { Family } from "../score/families";
 import type { Feature, TestTraits, Subject } from "./test-traits";
-import type { Stage } from "./stage";
+import type { StoryContext } from "./story-context";
 
 export interface Story {
   /** Its name in tokens. */
@@ -51,7 +51,7 @@ export interface Story {
    */
   keepsFaults?: true;
   /** Plays the story. Faults may remain in place at the end. */
-  play: (stage: Stage, leader: NodeId) => Promise<unknown>;
+  play: (context: StoryContext, leader: NodeId) => Promise<unknown>;
 }
 
 export const SERVERS_MIN = 3;
@@ -60,9 +60,9 @@ export function fits({ needs = [], serversMin = SERVERS_MIN }: Story, traits: Te
   return traits.servers >= serversMin && needs.every((feature) => traits[feature]);
 }
 
-/** Plays a story on a cluster in any state. The messages that it has left in `stage.hold` arrive at its end. */
-export async function playStory(stage: Stage, { keepsFaults, play }: Story): Promise<void> {
-  if (!keepsFaults) await stage.endFaults();
-  await play(stage, keepsFaults ? stage.servers[0] : await stage.leaderOf());
-  stage.release();
+/** Plays a story on a cluster in any state. The messages that it has left in `context.hold` arrive at its end. */
+export async function playStory(context: StoryContext, { keepsFaults, play }: Story): Promise<void> {
+  if (!keepsFaults) await context.endFaults();
+  await play(context, keepsFaults ? context.servers[0] : await context.leaderOf());
+  context.release();
 }

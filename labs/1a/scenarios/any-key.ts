@@ -10,10 +10,10 @@ export default scenario(
     goals: ["service"],
     servers: 1,
   },
-  async (stage) => {
-    const { clients } = stage;
+  async (context) => {
+    const { clients } = context;
     const [writer, reader] = await clients.several(2);
-    await writeOddTexts(stage, writer);
-    await readBack(stage, reader, ODD_TEXTS);
+    await writeOddTexts(context, writer);
+    await readBack(context, reader, ODD_TEXTS);
   },
 );

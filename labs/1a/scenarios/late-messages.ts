@@ -17,13 +17,13 @@ export default scenario(
     servers: 1,
     faults: ["hold", "duplicate", "delay"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const clerk = await clients.clerk();
     for (const lateMs of [300, 3_000, 8_000])
       for (const hold of [holdRequest, holdReply]) {
-        const version = await read(stage, clerk, "k0");
-        const late = await hold(cluster, clerk, () => beginPut(stage, clerk, "k0", version));
+        const version = await read(context, clerk, "k0");
+        const late = await hold(cluster, clerk, () => beginPut(context, clerk, "k0", version));
         late.close();
         await cluster.sleep(lateMs);
         cluster.release(late);
@@ -35,7 +35,7 @@ export default scenario(
       longPpm: reordering.longPpm,
       longUs: reordering.longUs,
     });
-    const [, keys] = await withTraffic(stage, { clerks: 3, rounds: 8, keys: 1, thinkMs: 50 });
-    await readBack(stage, clerk, keys);
+    const [, keys] = await withTraffic(context, { clerks: 3, rounds: 8, keys: 1, thinkMs: 50 });
+    await readBack(context, clerk, keys);
   },
 );

@@ -18,19 +18,19 @@ export default scenario(
     servers: 1,
     faults: ["hold", "lose"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const [clerk, other] = await clients.several(2);
     for (const isOverwritten of [false, true]) {
-      const version = await read(stage, clerk, "k");
-      const reply = await holdReply(cluster, clerk, () => beginPut(stage, clerk, "k", version));
+      const version = await read(context, clerk, "k");
+      const reply = await holdReply(cluster, clerk, () => beginPut(context, clerk, "k", version));
       if (isOverwritten) {
-        void beginPut(stage, other, "k", version + 1);
+        void beginPut(context, other, "k", version + 1);
         await untilIdle(cluster, other);
       }
       reply.drop();
       await clients.answered(clerk);
-      await readBack(stage, clerk, ["k"]);
+      await readBack(context, clerk, ["k"]);
     }
   },
 );

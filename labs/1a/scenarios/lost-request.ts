@@ -15,23 +15,23 @@ export default scenario(
     servers: 1,
     faults: ["hold", "lose"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const [clerk, other] = await clients.several(2);
     for (const [key, version, isOvertaken] of [
       ["k", 0, false],
       ["missing", 1_000, false],
       ["k", 1, true],
     ] as const) {
-      const request = await holdRequest(cluster, clerk, () => beginPut(stage, clerk, key, version));
+      const request = await holdRequest(cluster, clerk, () => beginPut(context, clerk, key, version));
       if (isOvertaken) {
-        void beginPut(stage, other, key, version);
+        void beginPut(context, other, key, version);
         await untilIdle(cluster, other);
       }
       request.drop();
       await clients.answered(clerk);
-      await read(stage, clerk, key);
+      await read(context, clerk, key);
     }
-    await readBack(stage, clerk, ["k"]);
+    await readBack(context, clerk, ["k"]);
   },
 );

@@ -17,14 +17,14 @@ export default scenario(
     classic: true,
     faults: ["hold", "lose"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     for (let version = 0; version < 12; version++) {
       const clerk = await clients.clerk();
-      const reply = await holdReply(cluster, clerk, () => beginPut(stage, clerk, "k", version));
+      const reply = await holdReply(cluster, clerk, () => beginPut(context, clerk, "k", version));
       reply.drop();
       await clients.answered(clerk);
     }
-    await readBack(stage, await clients.clerk(), ["k"]);
+    await readBack(context, await clients.clerk(), ["k"]);
   },
 );

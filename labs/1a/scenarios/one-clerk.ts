@@ -11,17 +11,17 @@ export default scenario(
     servers: 1,
     classic: true,
   },
-  async (stage) => {
-    const { clients } = stage;
+  async (context) => {
+    const { clients } = context;
     const clerk = await clients.clerk();
     for (const key of ["k", "other"]) {
-      await read(stage, clerk, key);
-      await put(stage, clerk, key, 1_000);
-      await read(stage, clerk, key);
-      await put(stage, clerk, key, 0);
-      await put(stage, clerk, key, 0);
-      await write(stage, clerk, key);
+      await read(context, clerk, key);
+      await put(context, clerk, key, 1_000);
+      await read(context, clerk, key);
+      await put(context, clerk, key, 0);
+      await put(context, clerk, key, 0);
+      await write(context, clerk, key);
     }
-    await readBack(stage, clerk, ["k", "other"]);
+    await readBack(context, clerk, ["k", "other"]);
   },
 );

@@ -14,12 +14,12 @@ export default scenario(
     network: unreliable,
     faults: ["lose", "delay", "disconnect"],
   },
-  async (stage) => {
+  async (context) => {
     const [clerk, keys] = await withTraffic(
-      stage,
+      context,
       { clerks: 5, rounds: 12, keys: 2, thinkMs: 20 },
       overwriteBeforeRetry,
     );
-    await readBack(stage, clerk, keys);
+    await readBack(context, clerk, keys);
   },
 );

@@ -12,8 +12,8 @@ export default scenario(
     servers: 1,
     classic: true,
   },
-  async (stage) => {
-    const [clerk, keys] = await withTraffic(stage, { clerks: 10, rounds: 8, keys: 1, thinkMs: 5 });
-    await readBack(stage, clerk, keys);
+  async (context) => {
+    const [clerk, keys] = await withTraffic(context, { clerks: 10, rounds: 8, keys: 1, thinkMs: 5 });
+    await readBack(context, clerk, keys);
   },
 );

@@ -12,17 +12,17 @@ export default scenario(
     servers: 1,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const [reader, writer] = await clients.several(2);
-    await put(stage, writer, "k", 0);
-    await read(stage, reader, "k");
+    await put(context, writer, "k", 0);
+    await read(context, reader, "k");
     cluster.disconnect(reader.id, writer.id);
     void reader.ask("get", "k");
-    void beginPut(stage, writer, "k", 1);
+    void beginPut(context, writer, "k", 1);
     await cluster.sleep(30_000);
     cluster.heal();
     await clients.answered();
-    await readBack(stage, reader, ["k"]);
+    await readBack(context, reader, ["k"]);
   },
 );

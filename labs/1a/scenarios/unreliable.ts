@@ -14,10 +14,10 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay"],
   },
-  async (stage) => {
-    const { clients } = stage;
+  async (context) => {
+    const { clients } = context;
     const clerk = await clients.clerk();
-    for (let round = 0; round < 40; round++) await write(stage, clerk, "k");
-    await readBack(stage, clerk, ["k"]);
+    for (let round = 0; round < 40; round++) await write(context, clerk, "k");
+    await readBack(context, clerk, ["k"]);
   },
 );

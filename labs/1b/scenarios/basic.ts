@@ -11,9 +11,9 @@ export default scenario(
     servers: 1,
     classic: true,
   },
-  async (stage) => {
-    const [first, second] = await lockUsers(stage, 2);
-    await keepsOthersOut(stage, [first, second]);
-    await keepsOthersOut(stage, [second, first]);
+  async (context) => {
+    const [first, second] = await lockUsers(context, 2);
+    await keepsOthersOut(context, [first, second]);
+    await keepsOthersOut(context, [second, first]);
   },
 );

@@ -10,7 +10,7 @@ export default scenario(
     goals: ["service"],
     servers: 1,
   },
-  async (stage) => {
-    await keepsOthersOut(stage, await lockUsers(stage, 2), 15_000);
+  async (context) => {
+    await keepsOthersOut(context, await lockUsers(context, 2), 15_000);
   },
 );

@@ -17,10 +17,10 @@ export default scenario(
     servers: 1,
     faults: ["hold", "lose"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
-    const [first, second, third] = await lockUsers(stage, 3);
-    const contest = new Contest(stage);
+  async (context) => {
+    const { cluster, clients } = context;
+    const [first, second, third] = await lockUsers(context, 3);
+    const contest = new Contest(context);
     await clients.ask(first, "acquire", LOCK);
     const reply = await holdReply(cluster, first, () => first.ask("release", LOCK));
     void second.ask("acquire", LOCK);

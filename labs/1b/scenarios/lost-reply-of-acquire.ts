@@ -17,15 +17,15 @@ export default scenario(
     servers: 1,
     faults: ["hold", "lose"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const [winner, other] = await lockUsers(stage, 2);
-    const contest = new Contest(stage);
+  async (context) => {
+    const { cluster } = context;
+    const [winner, other] = await lockUsers(context, 2);
+    const contest = new Contest(context);
     const reply = await holdReply(cluster, winner, () => contest.enter(winner, 1, POLLED_WITHIN_MS));
     contest.enter(other);
     await cluster.sleep(50);
     reply.drop();
     await contest.finish();
-    await keepsOthersOut(stage, [other, winner]);
+    await keepsOthersOut(context, [other, winner]);
   },
 );

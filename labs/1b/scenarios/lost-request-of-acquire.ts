@@ -16,10 +16,10 @@ export default scenario(
     servers: 1,
     faults: ["hold", "lose"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
-    const [loser, winner] = await lockUsers(stage, 2);
-    const contest = new Contest(stage);
+  async (context) => {
+    const { cluster, clients } = context;
+    const [loser, winner] = await lockUsers(context, 2);
+    const contest = new Contest(context);
     const request = await holdRequest(cluster, loser, () => {
       contest.enter(loser);
       void winner.ask("acquire", LOCK);

@@ -14,7 +14,7 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay"],
   },
-  async (stage) => {
-    await takeTurns(stage, 10, 2);
+  async (context) => {
+    await takeTurns(context, 10, 2);
   },
 );

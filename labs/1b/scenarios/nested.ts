@@ -16,14 +16,14 @@ export default scenario(
     servers: 1,
     classic: true,
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
-    const users = await lockUsers(stage, 2);
+  async (context) => {
+    const { cluster, clients } = context;
+    const users = await lockUsers(context, 2);
     for (const shift of [0, 1]) {
       const held = ODD_TEXTS.map((name, i) => ({ name, user: users[(i + shift) % 2] }));
       for (const { name, user } of held) await clients.ask(user, "acquire", name);
       for (const { name, user } of cluster.dice.shuffle(held)) await clients.ask(user, "release", name);
     }
-    await keepsOthersOut(stage, users);
+    await keepsOthersOut(context, users);
   },
 );

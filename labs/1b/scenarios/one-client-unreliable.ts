@@ -15,7 +15,7 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay"],
   },
-  async (stage) => {
-    await takeTurns(stage, 1, 40);
+  async (context) => {
+    await takeTurns(context, 1, 40);
   },
 );

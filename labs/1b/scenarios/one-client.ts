@@ -11,7 +11,7 @@ export default scenario(
     servers: 1,
     classic: true,
   },
-  async (stage) => {
-    await takeTurns(stage, 1, 10);
+  async (context) => {
+    await takeTurns(context, 1, 10);
   },
 );

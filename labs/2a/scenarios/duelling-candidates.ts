@@ -18,18 +18,18 @@ const SETUP = {
  * Holds vote requests until several candidates are running in the same term, and then delivers them all at once, in
  * random order. No server may vote twice (Raft §5.2).
  */
-export default scenario(TITLE, SETUP, async (stage) => {
-  await askInRandomOrder(stage.cluster);
-  await askAtOnce(stage, () => 0);
-  await knownLeader(stage);
+export default scenario(TITLE, SETUP, async (context) => {
+  await askInRandomOrder(context.cluster);
+  await askAtOnce(context, () => 0);
+  await knownLeader(context);
 });
 
 /** The same test, in which the last duel begins with S0, the server with the lowest id. */
-export const duelWithFirstServer = scenario(TITLE, { ...SETUP, faults: [...SETUP.faults, "lose"] }, async (stage) => {
-  await askInRandomOrder(stage.cluster);
-  if ((await knownLeader(stage)) === 0) await askAtOnce(stage, () => 0);
-  await askAtOnce(stage, () => 0, 0);
-  await knownLeader(stage);
+export const duelWithFirstServer = scenario(TITLE, { ...SETUP, faults: [...SETUP.faults, "lose"] }, async (context) => {
+  await askInRandomOrder(context.cluster);
+  if ((await knownLeader(context)) === 0) await askAtOnce(context, () => 0);
+  await askAtOnce(context, () => 0, 0);
+  await knownLeader(context);
 });
 
 async function askInRandomOrder(cluster: Cluster): Promise<void> {

@@ -14,8 +14,8 @@ export default scenario(
     servers: 4,
     faults: ["disconnect", "partition"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     const leader = await demands.leader();
     const [mate, ...others] = cluster.except(leader);
     cluster.partition([leader, mate], others);
@@ -23,6 +23,6 @@ export default scenario(
     cluster.disconnect(leader);
     await demands.noLeader([mate], ELECTION_GRACE_MS);
     cluster.heal();
-    await anotherLeads(stage);
+    await anotherLeads(context);
   },
 );

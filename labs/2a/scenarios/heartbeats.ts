@@ -15,18 +15,18 @@ export default scenario(
     servers: 3,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     const leader = await demands.calm(SETTLE_MS);
     const seconds = 3;
     const heartbeats = cluster
       .except(leader)
       .map((to) => [to, cluster.capture({ from: leader, to, part: "request" })] as const);
-    await quietSeconds(stage, seconds);
+    await quietSeconds(context, seconds);
     for (const [to, { seen }] of heartbeats) {
       const what = `messages from ${cluster.name(leader)} to ${cluster.name(to)} in ${seconds} idle seconds`;
       demands.atLeast(seconds, seen.length, what, "a follower that gets no heartbeats starts an election");
     }
-    await anotherLeads(stage);
+    await anotherLeads(context);
   },
 );

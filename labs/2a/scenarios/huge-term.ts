@@ -20,16 +20,16 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "pause"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
-    const [leader, absent] = await disconnectFollower(stage);
+  async (context) => {
+    const { cluster, demands } = context;
+    const [leader, absent] = await disconnectFollower(context);
     const { term } = cluster.server(leader);
     await cluster.waitUpTo(AWAY.ms, () => cluster.server(absent).term >= term + AWAY.terms);
     cluster.reconnect(absent);
-    await knownLeader(stage);
+    await knownLeader(context);
     await demands.calm(SETTLE_MS);
-    await oneTermAhead(stage);
-    await anotherLeads(stage);
+    await oneTermAhead(context);
+    await anotherLeads(context);
   },
 );
 
@@ -37,8 +37,8 @@ export default scenario(
  * A candidate's requests are lost, and the others stay with their leader. This puts even a server with PreVote a term
  * ahead.
  */
-async function oneTermAhead(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
+async function oneTermAhead(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
   const leader = await demands.leader();
   cluster.pause(leader);
   const candidate = await nextCandidate(cluster, leader);
@@ -49,6 +49,6 @@ async function oneTermAhead(stage: ScenarioContext): Promise<void> {
   cluster.reconnect(candidate);
   // The others may learn of the term only when the candidate asks again.
   await cluster.waitUpTo(ELECTION_GRACE_MS, () => cluster.server(leader).term >= cluster.server(candidate).term);
-  await knownLeader(stage);
+  await knownLeader(context);
   await demands.calm(0);
 }

@@ -30,10 +30,10 @@ export default scenario(
     servers: 5,
     faults: ["disconnect", "cut", "hold", "pause"],
   },
-  async (stage) => {
-    await askLate(stage, { isTermOver: false });
-    await askLate(stage, { isTermOver: true });
-    await stage.demands.calm(SETTLE_MS);
+  async (context) => {
+    await askLate(context, { isTermOver: false });
+    await askLate(context, { isTermOver: true });
+    await context.demands.calm(SETTLE_MS);
   },
 );
 

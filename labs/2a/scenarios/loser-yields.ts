@@ -16,8 +16,8 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "hold"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     const hold = holdCandidates(cluster, cluster.servers);
     await cluster.reach("two candidates' requests are held", () => askersIn(hold).length > 1, LEADER_WITHIN_MS);
     cluster.release(hold);
@@ -27,6 +27,6 @@ export default scenario(
     const term = (id: number): number => cluster.server(id).term;
     const isWon = leader !== undefined && cluster.servers.every((id) => term(id) === term(leader));
     if (isWon) await demands.keeps(leader, ELECTION_GRACE_MS);
-    await anotherLeads(stage);
+    await anotherLeads(context);
   },
 );

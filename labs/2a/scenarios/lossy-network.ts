@@ -12,5 +12,5 @@ export default scenario(
     network: unreliable,
     faults: ["disconnect", "lose", "delay"],
   },
-  (stage) => replaceLeaders(stage, { rounds: 3, restsUpToMs: 1_000 }),
+  (context) => replaceLeaders(context, { rounds: 3, restsUpToMs: 1_000 }),
 );

@@ -13,8 +13,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.leader();
     for (let round = 0; round < 9; round++) {
       const absent = cluster.dice.sample(cluster.servers, 3);
@@ -23,6 +23,6 @@ export default scenario(
       cluster.reconnect(...absent);
       await demands.leader();
     }
-    await anotherLeads(stage);
+    await anotherLeads(context);
   },
 );

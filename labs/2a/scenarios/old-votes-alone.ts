@@ -30,19 +30,19 @@ export default scenario(
     servers: 5,
     faults: ["disconnect", "partition", "cut", "hold", "lose"],
   },
-  async (stage) => {
-    const { cluster } = stage;
+  async (context) => {
+    const { cluster } = context;
     const hold = cluster.hold({ part: "answer" });
     const answers = (id: number): number => hold.caught.filter(({ to }) => to === id).length;
     const asked = (): number | undefined => cluster.servers.find((id) => answers(id) >= cluster.majority);
     await cluster.reach("a majority's replies are held", () => asked() !== undefined, ELECTION_GRACE_MS);
     const candidate = asked();
     if (candidate === undefined) cluster.release(hold);
-    else await campaignAlone(stage, hold, candidate);
+    else await campaignAlone(context, hold, candidate);
     cluster.heal();
-    await oneSlowVoter(stage);
-    await onlyVotesAreLate(stage);
-    await anotherLeads(stage);
+    await oneSlowVoter(context);
+    await onlyVotesAreLate(context);
+    await anotherLeads(context);
   },
 );
 
@@ -69,9 +69,9 @@ async function campaignAlone({ cluster, demands }: ScenarioContext, answers: Hol
  * A candidate can reach only one voter. The replies are slow, so it may ask repeatedly, but must count that vote only
  * once.
  */
-async function oneSlowVoter(stage: ScenarioContext): Promise<void> {
-  const { cluster } = stage;
-  const leader = await knownLeader(stage);
+async function oneSlowVoter(context: ScenarioContext): Promise<void> {
+  const { cluster } = context;
+  const leader = await knownLeader(context);
   const candidate = await nextCandidate(cluster, leader);
   const voter = cluster.dice.pick(cluster.except(leader, candidate));
   splitOff(cluster, candidate, voter);
@@ -95,9 +95,9 @@ async function oneSlowVoter(stage: ScenarioContext): Promise<void> {
  * Like `campaignAlone`, but for programs that use pre-votes. Pre-votes get replies here, so the candidate does reach a
  * later term.
  */
-async function onlyVotesAreLate(stage: ScenarioContext): Promise<void> {
-  const { cluster } = stage;
-  const leader = await knownLeader(stage);
+async function onlyVotesAreLate(context: ScenarioContext): Promise<void> {
+  const { cluster } = context;
+  const leader = await knownLeader(context);
   const sent = cluster.capture({ part: "request" });
   const candidate = await nextCandidate(cluster, leader);
   const { term } = cluster.server(candidate);

@@ -16,8 +16,8 @@ export default scenario(
     servers: 5,
     faults: ["disconnect", "cut"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     const leader = await demands.leader();
     for (const other of cluster.except(leader)) cluster.cut(other, leader);
     await cluster.sleep(ELECTION_GRACE_MS);
@@ -30,7 +30,7 @@ export default scenario(
       if (cluster.dice.chance(400_000)) cluster.mend(from, to);
     }
     cluster.heal();
-    await anotherLeads(stage);
+    await anotherLeads(context);
     await demands.calm(SETTLE_MS);
   },
 );

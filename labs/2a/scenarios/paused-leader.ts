@@ -28,9 +28,9 @@ export default scenario(
     servers: 3,
     faults: ["pause", "hold", "echo", "duplicate", "partition", "lose"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
-    await pausedCandidate(stage);
+  async (context) => {
+    const { cluster, demands } = context;
+    await pausedCandidate(context);
     const leader = await demands.calm(0);
     const { term } = cluster.server(leader);
     const others = cluster.except(leader);
@@ -49,7 +49,7 @@ export default scenario(
     await demands.calm(ELECTION_GRACE_MS);
     if (await elect(cluster, leader)) await cluster.deliverAgain(heartbeats, { thenWaitMs: 1 });
     await demands.calm(0);
-    await onlyFormerLeaders(stage);
+    await onlyFormerLeaders(context);
   },
 );
 

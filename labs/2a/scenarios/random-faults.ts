@@ -14,13 +14,13 @@ export default scenario(
     servers: 5,
     faults: [...SWARM_FAULTS],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await swarm(cluster, { steps: 20, commands: false });
     await demands.leader();
     cluster.heal();
     await cluster.sleep(SETTLE_MS);
-    await anotherLeads(stage);
+    await anotherLeads(context);
     await demands.calm(SETTLE_MS);
   },
 );

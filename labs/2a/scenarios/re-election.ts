@@ -16,9 +16,9 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
-    const first = await disconnectLeader(stage);
+  async (context) => {
+    const { cluster, demands } = context;
+    const first = await disconnectLeader(context);
     const second = await demands.leader();
 
     cluster.reconnect(first);

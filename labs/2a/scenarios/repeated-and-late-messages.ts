@@ -13,5 +13,5 @@ export default scenario(
     network: { ...duplicating, longPpm: reordering.longPpm, longUs: reordering.longUs },
     faults: ["disconnect", "duplicate", "delay"],
   },
-  (stage) => replaceLeaders(stage, { rounds: 4, restsUpToMs: 500 }),
+  (context) => replaceLeaders(context, { rounds: 4, restsUpToMs: 500 }),
 );

@@ -25,10 +25,10 @@ export default scenario(
     bootWithinMs: 1,
     isPunctual: true,
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.leader({ graceMs: PATIENCE_MS });
-    const leader = await disconnectLeader(stage);
+    const leader = await disconnectLeader(context);
     await demands.leader({ graceMs: PATIENCE_MS });
     cluster.reconnect(leader);
     await demands.calm(SETTLE_MS);

@@ -20,8 +20,8 @@ export default scenario(
     servers: 5,
     faults: ["disconnect", "partition", "hold", "pause"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     for (let round = 0; round < 2; round++) {
       cluster.partition(...cluster.servers.map((server) => [server]));
       await sleepBetween(cluster, ...APART_MS);
@@ -29,21 +29,21 @@ export default scenario(
       await demands.leader();
     }
     // Timers rarely split a vote on their own, so give each candidate half of the voters.
-    await askAtOnce(stage, (voter) => voter % 2);
-    await voterFromAnOldTerm(stage);
+    await askAtOnce(context, (voter) => voter % 2);
+    await voterFromAnOldTerm(context);
     await demands.calm(SETTLE_MS);
   },
 );
 
 /** A server misses three terms, and returns when no election can succeed without its vote (Raft §5.1). */
-async function voterFromAnOldTerm(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const behind = cluster.dice.pick(cluster.except(await knownLeader(stage)));
+async function voterFromAnOldTerm(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const behind = cluster.dice.pick(cluster.except(await knownLeader(context)));
   cluster.disconnect(behind);
   cluster.pause(behind);
   for (let i = 0; i < 3; i++) {
-    await anotherLeads(stage);
-    await knownLeader(stage, cluster.except(behind));
+    await anotherLeads(context);
+    await knownLeader(context, cluster.except(behind));
   }
   const leader = await demands.leader();
   cluster.disconnect(leader, cluster.dice.pick(cluster.except(leader, behind)));

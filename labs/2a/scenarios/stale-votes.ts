@@ -19,16 +19,16 @@ export default scenario(
     servers: 5,
     faults: ["disconnect", "cut", "hold"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    await votesMeanwhile(stage);
+  async (context) => {
+    const { cluster } = context;
+    await votesMeanwhile(context);
     for (let round = 0; round < 2; round++) {
       const hold = cluster.hold({ part: "answer" });
       await sleepBetween(cluster, 700, 2_200);
       releaseShuffled(cluster, hold);
       await sleepBetween(cluster, 0, 300);
     }
-    await anotherLeads(stage);
+    await anotherLeads(context);
   },
 );
 

@@ -23,10 +23,10 @@ export default scenario(
     servers: 2,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     cluster.disconnect(0);
-    await loseElections(stage);
+    await loseElections(context);
     cluster.reconnect(0);
     const leader = await demands.calm(SETTLE_MS);
     const [follower] = cluster.except(leader);

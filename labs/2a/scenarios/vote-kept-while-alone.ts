@@ -28,14 +28,14 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "cut", "hold", "pause", "lose"],
   },
-  async (stage) => {
-    const { cluster } = stage;
+  async (context) => {
+    const { cluster } = context;
     if (await askAfterIsolation(cluster, FOLLOWING_MS.long)) {
-      const repeated = await failElection(cluster, await knownLeader(stage));
+      const repeated = await failElection(cluster, await knownLeader(context));
       await askAfterIsolation(cluster, FOLLOWING_MS.short);
       repeated.drop();
     }
-    await anotherLeads(stage);
+    await anotherLeads(context);
   },
 );
 

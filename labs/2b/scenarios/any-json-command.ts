@@ -11,8 +11,8 @@ export default scenario(
     servers: 3,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { demands } = stage;
+  async (context) => {
+    const { demands } = context;
     const commands = [
       null,
       false,
@@ -26,6 +26,6 @@ export default scenario(
       1e21,
     ];
     for (const command of commands) await demands.agree("set a", { command });
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
   },
 );

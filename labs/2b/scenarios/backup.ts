@@ -16,18 +16,18 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "partition"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
 
-    const [first, mate, ...others] = await drawRoles(stage);
+    const [first, mate, ...others] = await drawRoles(context);
     cluster.partition([first, mate], others);
-    await submitMany(stage, first, "set b", 50);
+    await submitMany(context, first, "set b", 50);
     await cluster.sleep(500);
 
     cluster.disconnect(first, mate);
     const second = await demands.leader();
-    await submitMany(stage, second, "set c", 50);
+    await submitMany(context, second, "set c", 50);
     await demands.agree("set c");
 
     const other = others.find((server) => server !== second)!;
@@ -35,16 +35,16 @@ export default scenario(
     const lead = await demands.leader();
     const left = lead === third ? other : third;
     cluster.disconnect(left);
-    await submitMany(stage, lead, "set d", 50);
+    await submitMany(context, lead, "set d", 50);
     await cluster.sleep(500);
 
     cluster.heal();
     cluster.disconnect(...cluster.servers);
     cluster.reconnect(first, mate, left);
     const fourth = await demands.leader();
-    await submitMany(stage, fourth, "set e", 50);
+    await submitMany(context, fourth, "set e", 50);
     await demands.agree("set e");
 
-    await healAndAgree(stage, "set f");
+    await healAndAgree(context, "set f");
   },
 );

@@ -15,12 +15,12 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { demands } = stage;
+  async (context) => {
+    const { demands } = context;
     for (let index = 1; index <= 3; index++) {
       await demands.notCommitted(index, 0);
       demands.at(index, await demands.agree("set a"));
     }
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
   },
 );

@@ -13,19 +13,19 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "hold"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     for (let round = 0; round < 3; round++) {
-      const [leader, slow] = await pickFollower(stage);
+      const [leader, slow] = await pickFollower(context);
       const hold = cluster.hold({ from: [leader, slow], to: [leader, slow] });
       for (let i = 0; i < 4; i++) {
-        await submit(stage, leader, "set b");
+        await submit(context, leader, "set b");
         await sleepBetween(cluster, 1, 250);
       }
       cluster.release(hold, (caught) => (round === 1 ? caught : caught.reverse()));
       await demands.agree("set c");
     }
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
   },
 );

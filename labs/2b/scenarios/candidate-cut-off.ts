@@ -25,8 +25,8 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "pause"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     for (const isLeaderLost of [true, false, true]) {
       await demands.agree("set a");
       const leader = await demands.leader();
@@ -35,25 +35,25 @@ export default scenario(
       cluster.reconnect(leader);
       for (let i = cluster.dice.int(1, 3); i > 0; i--) await demands.agree("set b");
 
-      if (isLeaderLost) await disconnectLeader(stage);
+      if (isLeaderLost) await disconnectLeader(context);
       cluster.reconnect(early);
       await demands.agree("set c");
-      await healAndAgree(stage, "set d");
+      await healAndAgree(context, "set d");
     }
-    await longerLogInAnOlderTerm(stage);
-    await severalTermsBehind(stage);
+    await longerLogInAnOlderTerm(context);
+    await severalTermsBehind(context);
   },
 );
 
 /**
  * The reverse case: the server that was disconnected has the longer log, and the one that stayed has the higher term.
  */
-async function longerLogInAnOlderTerm(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const old = await disconnectLeader(stage);
-  await submit(stage, old, "set e");
+async function longerLogInAnOlderTerm(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const old = await disconnectLeader(context);
+  await submit(context, old, "set e");
   await cluster.waitUpTo(ALONE_MS, () => !cluster.server(old).isLeader);
-  await disconnectLeader(stage);
+  await disconnectLeader(context);
   cluster.reconnect(old);
   await demands.agree("set f");
 }
@@ -62,14 +62,14 @@ async function longerLogInAnOlderTerm(stage: ScenarioContext): Promise<void> {
  * A server misses several terms, and then its vote is needed. It must learn the current term from another server (Raft
  * §5.1).
  */
-async function severalTermsBehind(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  await healAndAgree(stage, "set d");
-  const [leader, behind, other] = await drawRoles(stage);
+async function severalTermsBehind(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  await healAndAgree(context, "set d");
+  const [leader, behind, other] = await drawRoles(context);
   cluster.disconnect(behind);
   for (const id of [other, leader]) await elect(cluster, id);
   await demands.agree("set g");
-  await disconnectLeader(stage);
+  await disconnectLeader(context);
   cluster.reconnect(behind);
   await demands.agree("set h");
 }

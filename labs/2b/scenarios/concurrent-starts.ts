@@ -12,8 +12,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     const leader = await demands.calm(SETTLE_MS);
     const commands = makeCommands(cluster, "set b", 6);
@@ -23,6 +23,6 @@ export default scenario(
       // The next leader may drop the commands of a leader that stepped down.
       if (answer?.term === cluster.server(leader).term) demands.holds(answer.index, commands[i]);
     }
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
   },
 );

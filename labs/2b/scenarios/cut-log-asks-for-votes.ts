@@ -17,22 +17,22 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "pause"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
-    const old = await disconnectLeader(stage);
-    await submitMany(stage, old, "set b", cluster.dice.int(6, 12));
+    const old = await disconnectLeader(context);
+    await submitMany(context, old, "set b", cluster.dice.int(6, 12));
     await demands.agree("set c");
     cluster.reconnect(old);
     await demands.agree("set d");
 
     cluster.disconnect(old);
-    const { index, command } = await agreeOnNew(stage, "set e");
-    await disconnectLeader(stage);
+    const { index, command } = await agreeOnNew(context, "set e");
+    await disconnectLeader(context);
     cluster.reconnect(old);
     await elect(cluster, old);
     await demands.agree("set f");
     demands.holds(index, command);
-    await healAndAgree(stage, "set g");
+    await healAndAgree(context, "set g");
   },
 );

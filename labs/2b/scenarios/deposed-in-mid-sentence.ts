@@ -34,25 +34,25 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "cut", "hold", "echo", "duplicate", "lose", "pause"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     for (let round = 0; round < 3; round++) {
       const old = await demands.leader();
       const replies = round === 0 ? await pauseBeforeReplies(cluster, old) : undefined;
       cluster.disconnect(old);
-      if (round === 1) await submit(stage, old, "set b");
+      if (round === 1) await submit(context, old, "set b");
       await demands.agree("set c");
       await demands.agree("set c");
       const leader = await demands.leader();
       cluster.heal();
-      await (replies ? takenAsItIsRefused(stage, old, replies) : submit(stage, old, "set d"));
+      await (replies ? takenAsItIsRefused(context, old, replies) : submit(context, old, "set d"));
       await sleepBetween(cluster, 0, 1);
-      await submit(stage, leader, "set e");
-      await Promise.all([leadsOn(stage, leader), demands.agree("set f")]);
+      await submit(context, leader, "set e");
+      await Promise.all([leadsOn(context, leader), demands.agree("set f")]);
     }
-    await deposedAtOnce(stage);
-    await askedWhileStoring(stage);
+    await deposedAtOnce(context);
+    await askedWhileStoring(context);
   },
 );
 
@@ -69,8 +69,8 @@ async function pauseBeforeReplies(cluster: Cluster, leader: NodeId): Promise<Hol
 }
 
 /** The old leader accepts a command. Half a millisecond later, it learns that its last heartbeat was rejected. */
-async function takenAsItIsRefused(stage: ScenarioContext, old: NodeId, replies: Hold): Promise<void> {
-  const { cluster } = stage;
+async function takenAsItIsRefused(context: ScenarioContext, old: NodeId, replies: Hold): Promise<void> {
+  const { cluster } = context;
   const early = [...replies.caught];
   const news = cluster.hold({ to: old, where: (message) => isUnsolicited(message) && !early.includes(message) });
   const refusals = cluster.hold({ to: old, where: (message) => !early.includes(message) });
@@ -82,7 +82,7 @@ async function takenAsItIsRefused(stage: ScenarioContext, old: NodeId, replies: 
     () => refusals.caught.length > 0 || !cluster.server(old).isLeader,
     SETTLE_MS,
   );
-  await submit(stage, old, "set d");
+  await submit(context, old, "set d");
   cluster.release(refusals);
   news.drop();
 }
@@ -91,9 +91,9 @@ async function takenAsItIsRefused(stage: ScenarioContext, old: NodeId, replies: 
  * A new leader has a committed entry, but doesn't know yet that it is committed. Its messages are lost, so a server
  * that lacks the entry starts a new term and deposes it. The entry must survive this.
  */
-async function deposedAtOnce(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const [old, absent] = await disconnectFollower(stage);
+async function deposedAtOnce(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const [old, absent] = await disconnectFollower(context);
   const command = cluster.command("set g");
   const taken = await demands.tryAt(old, command);
   const agreed = await committed(cluster, old, taken, COMMIT_WITHIN_MS);
@@ -112,15 +112,15 @@ async function deposedAtOnce(stage: ScenarioContext): Promise<void> {
   }
   await demands.agree("set h");
   if (agreed !== undefined) demands.holds(agreed.index, command);
-  await healAndAgree(stage, "set i");
+  await healAndAgree(context, "set i");
 }
 
 /**
  * A follower gets an entry, and then a vote request twice. It moves to a new term while it may still be saving the
  * entry.
  */
-async function askedWhileStoring(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
+async function askedWhileStoring(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
   const leader = await demands.leader();
   const { voter, requests, release } = await holdVote(cluster, leader);
   const command = cluster.command("set j");
@@ -131,7 +131,7 @@ async function askedWhileStoring(stage: ScenarioContext): Promise<void> {
   const again = [...requests];
   release();
   await cluster.deliverAgain(again, { thenWaitMs: CORRECTED_MS });
-  await healAndAgree(stage, "set k");
+  await healAndAgree(context, "set k");
 }
 
 /**

@@ -15,11 +15,11 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
 
-    const [, absent] = await disconnectFollower(stage);
+    const [, absent] = await disconnectFollower(context);
     await demands.agree("set b");
     await demands.agree("set b");
     await cluster.sleep(SETTLE_MS); // give an unnecessary election time to happen
@@ -30,6 +30,6 @@ export default scenario(
     await demands.agree("set d");
     await cluster.sleep(SETTLE_MS);
     await demands.agree("set e");
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
   },
 );

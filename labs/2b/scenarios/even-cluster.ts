@@ -15,17 +15,17 @@ export default scenario(
     servers: 4,
     faults: ["disconnect", "partition"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
-    const [leader, mate, ...others] = await drawRoles(stage);
+    const [leader, mate, ...others] = await drawRoles(context);
     cluster.partition([leader, mate], others);
     const command = cluster.command("set b");
     await demands.tryAt(leader, command);
     await demands.notApplied([command], ELECTION_GRACE_MS);
-    await healAndAgree(stage, "set c");
-    await disconnectLeader(stage);
+    await healAndAgree(context, "set c");
+    await disconnectLeader(context);
     await demands.agree("set d");
-    await healAndAgree(stage, "set c");
+    await healAndAgree(context, "set c");
   },
 );

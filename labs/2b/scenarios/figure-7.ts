@@ -16,15 +16,15 @@ export default scenario(
     servers: 7,
     faults: ["disconnect", "partition"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     for (let round = 0; round < 4; round++) {
       const leader = await demands.leader();
       // The leader's next entries reach a few random servers, too few to commit. Then another server takes over.
       const few = cluster.dice.sample(cluster.except(leader), round % 3);
       splitOff(cluster, leader, ...few);
-      await submitMany(stage, leader, "set b", cluster.dice.int(1, 3));
+      await submitMany(context, leader, "set b", cluster.dice.int(1, 3));
       await sleepBetween(cluster, 20, 400);
       cluster.heal();
       cluster.disconnect(leader);

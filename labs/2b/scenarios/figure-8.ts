@@ -16,14 +16,14 @@ export default scenario(
     servers: 5,
     faults: ["disconnect", "partition"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     // With several committed entries, a leader that lacks them can't reach a free index by chance.
     for (let i = 0; i < 3; i++) await demands.agree("set a");
     // (a) An entry from the first leader reaches one other server.
-    const [first, mate, ...others] = await drawRoles(stage);
+    const [first, mate, ...others] = await drawRoles(context);
     cluster.partition([first, mate], others);
-    await submit(stage, first, "set b");
+    await submit(context, first, "set b");
     await cluster.sleep(500);
 
     // (b) Another leader accepts an entry that reaches no other server.
@@ -31,7 +31,7 @@ export default scenario(
     const rival = await demands.leader();
     const rest = others.filter((server) => server !== rival);
     cluster.partition([first, mate], [rival], rest);
-    await submit(stage, rival, "set c");
+    await submit(context, rival, "set c");
 
     // (c) One of the first two servers becomes leader, and copies the old entry to a majority. It gets no new command.
     cluster.heal();
@@ -50,6 +50,6 @@ export default scenario(
     cluster.heal();
     cluster.disconnect(again, again === first ? mate : first);
     await demands.agree("set d");
-    await healAndAgree(stage, "set e");
+    await healAndAgree(context, "set e");
   },
 );

@@ -16,10 +16,10 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
-    const [, one] = await disconnectFollower(stage);
+    const [, one] = await disconnectFollower(context);
     await demands.agree("set b");
     await cluster.sleep(SETTLE_MS);
     await demands.agree("set c");
@@ -32,8 +32,8 @@ export default scenario(
     const started = await demands.tryAt(remaining, command);
     if (started !== undefined) await demands.notApplied([command], ELECTION_GRACE_MS);
     // The followers are isolated, so they are candidates by now. A candidate must not claim to be leader.
-    for (const server of cluster.servers) await submit(stage, server, "set e");
+    for (const server of cluster.servers) await submit(context, server, "set e");
     cluster.heal();
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
   },
 );

@@ -14,12 +14,12 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "kill"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
-    await anotherLeaderCommits(stage);
+  async (context) => {
+    const { cluster, demands } = context;
+    await anotherLeaderCommits(context);
     await demands.agree("set a");
     const leader = await demands.leader();
-    await submit(stage, leader, "set b");
+    await submit(context, leader, "set b");
     await killAll(cluster);
   },
 );

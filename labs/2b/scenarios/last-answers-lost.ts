@@ -50,18 +50,18 @@ export default scenario(
     servers: 3,
     faults: ["cut", "disconnect"],
   },
-  async (stage) => {
-    await loseForLong(stage);
-    for (const round of stage.cluster.dice.shuffle(ROUNDS)) await loseTheLast(stage, round);
-    await loseTheCommit(stage);
-    await anotherLeaderCommits(stage);
+  async (context) => {
+    await loseForLong(context);
+    for (const round of context.cluster.dice.shuffle(ROUNDS)) await loseTheLast(context, round);
+    await loseTheCommit(context);
+    await anotherLeaderCommits(context);
   },
 );
 
-async function loseTheLast(stage: ScenarioContext, { loses, commands, isNewLeader }: Round): Promise<void> {
-  const { cluster, demands } = stage;
+async function loseTheLast(context: ScenarioContext, { loses, commands, isNewLeader }: Round): Promise<void> {
+  const { cluster, demands } = context;
   await demands.agree("set a");
-  const leader = isNewLeader ? await anotherLeads(stage) : await demands.leader();
+  const leader = isNewLeader ? await anotherLeads(context) : await demands.leader();
   const followers = cluster.except(leader);
   // Either drop all replies, so that nothing is committed, or drop the commands to one follower, so that it has to
   // catch up.
@@ -88,11 +88,11 @@ async function loseTheLast(stage: ScenarioContext, { loses, commands, isNewLeade
 }
 
 /** The followers have the last entry, but miss the first message that says it is committed. */
-async function loseTheCommit(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
+async function loseTheCommit(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
   await demands.agree("set a");
   const leader = await demands.leader();
-  const taken = await submit(stage, leader, "set c");
+  const taken = await submit(context, leader, "set c");
   await committed(cluster, leader, taken, SETTLE_MS);
   for (const id of cluster.except(leader)) cluster.cut(leader, id);
   await cluster.sleep(DEAF_MS);
@@ -104,10 +104,10 @@ async function loseTheCommit(stage: ScenarioContext): Promise<void> {
  * Drops one follower's replies for a long time. The follower still gets heartbeats, so no election resets the leader's
  * state.
  */
-async function loseForLong(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
+async function loseForLong(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
   await demands.agree("set a");
-  const [leader, silent] = await pickFollower(stage);
+  const [leader, silent] = await pickFollower(context);
   cluster.cut(silent, leader);
   const command = cluster.command("set d");
   const tries = cluster.capture({ from: leader, to: silent, where: carriesOneOf([command]) });

@@ -24,9 +24,9 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "hold", "pause", "lose"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
-    await toAnEmptyLog(stage);
+  async (context) => {
+    const { cluster, demands } = context;
+    await toAnEmptyLog(context);
     await demands.agree("set a");
     await cluster.sleep(QUIET_MS);
     const leader = await demands.leader();
@@ -46,14 +46,14 @@ export default scenario(
       () => hold.caught.length === followers.length,
       COMMIT_WITHIN_MS,
     );
-    const unheard = await commitUnheard(stage, leader);
+    const unheard = await commitUnheard(context, leader);
     // Deliver the held messages now, before the leader's next heartbeat tells the followers about the commit.
     await arriveLast(cluster, hold, leader);
     await demands.agree("set c");
     if (unheard !== undefined) demands.holds(unheard.index, unheard.command);
-    await healAndAgree(stage, "set d");
-    await ofTheTermBefore(stage);
-    await afterAGap(stage);
+    await healAndAgree(context, "set d");
+    await ofTheTermBefore(context);
+    await afterAGap(context);
   },
 );
 
@@ -61,9 +61,9 @@ export default scenario(
  * A server with an empty log rejects two requests from a new leader. Both rejections report the same mismatch, and
  * arrive together.
  */
-async function toAnEmptyLog(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const [old, empty] = await disconnectFollower(stage);
+async function toAnEmptyLog(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const [old, empty] = await disconnectFollower(context);
   await demands.agree("set e");
   cluster.disconnect(old);
   cluster.reconnect(empty);
@@ -93,9 +93,9 @@ async function arriveLast(cluster: Cluster, late: Hold, leader: NodeId): Promise
  * A new leader sends another server an entry from the previous term. That message is delayed until a new entry has been
  * committed. Then it arrives, and the leader is disconnected.
  */
-async function ofTheTermBefore(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const [old, absent] = await disconnectFollower(stage);
+async function ofTheTermBefore(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const [old, absent] = await disconnectFollower(context);
   const command = cluster.command("set f");
   await demands.agree("set f", { command });
   const hold = cluster.hold({
@@ -115,7 +115,7 @@ async function ofTheTermBefore(stage: ScenarioContext): Promise<void> {
   cluster.reconnect(old);
   await demands.agree("set h");
   if (agreed !== undefined) demands.holds(agreed.index, next);
-  await healAndAgree(stage, "set i");
+  await healAndAgree(context, "set i");
 }
 
 /**
@@ -143,15 +143,15 @@ async function commitUnheard(
  * that. The leader's retry is delayed until the other two servers have elected a new leader and committed another
  * entry.
  */
-async function afterAGap(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const [leader, follower, absent] = await drawRoles(stage);
+async function afterAGap(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const [leader, follower, absent] = await drawRoles(context);
   cluster.disconnect(absent);
-  const taken = await submit(stage, leader, "set k");
+  const taken = await submit(context, leader, "set k");
   await committed(cluster, leader, taken, COMMIT_WITHIN_MS, "the entry before the gap is committed");
   const gap = cluster.hold({ from: leader, to: follower });
   for (const label of ["set l", "set m"]) {
-    await submit(stage, leader, label);
+    await submit(context, leader, label);
     await cluster.sleep(ARRIVAL_MS);
   }
   cluster.release(gap, (caught) => caught.slice(-1));

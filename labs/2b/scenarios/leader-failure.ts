@@ -15,19 +15,19 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
-    await disconnectLeader(stage);
+    await disconnectLeader(context);
     await demands.agree("set b");
     await cluster.sleep(SETTLE_MS);
     await demands.agree("set c");
 
-    await disconnectLeader(stage);
+    await disconnectLeader(context);
     const commands = cluster.servers.map(() => cluster.command("set d"));
     for (const server of cluster.servers) await demands.tryAt(server, commands[server]);
     await demands.notApplied(commands, ELECTION_GRACE_MS);
     // An isolated follower is a candidate by now. A candidate must not claim to be leader.
-    for (const server of cluster.servers) await submit(stage, server, "set e");
+    for (const server of cluster.servers) await submit(context, server, "set e");
   },
 );

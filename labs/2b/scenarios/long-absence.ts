@@ -19,10 +19,10 @@ export default scenario(
     servers: 3,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
-    const [, absent] = await disconnectFollower(stage);
+    const [, absent] = await disconnectFollower(context);
     await demands.agree("set b");
     await cluster.sleep(ABSENCE_MS);
     const now = await demands.leader();
@@ -38,6 +38,6 @@ export default scenario(
     );
     cluster.reconnect(absent);
     await demands.agree("set c");
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
   },
 );

@@ -22,13 +22,13 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "pause"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     const first = await demands.leader();
-    for (let i = 1; i < MANY; i++) await submit(stage, first, "set a");
+    for (let i = 1; i < MANY; i++) await submit(context, first, "set a");
     await demands.agree("set a");
-    const old = await disconnectLeader(stage);
-    await submitMany(stage, old, "set b", 6);
+    const old = await disconnectLeader(context);
+    await submitMany(context, old, "set b", 6);
     await demands.agree("set c");
     await demands.agree("set c");
     const leader = await demands.leader();
@@ -39,6 +39,6 @@ export default scenario(
     await untilNotDeposed(cluster, old);
     await askFirst(cluster, old, cluster.except(old, leader)[0]);
     await demands.agree("set d");
-    await healAndAgree(stage, "set e");
+    await healAndAgree(context, "set e");
   },
 );

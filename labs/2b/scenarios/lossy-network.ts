@@ -15,17 +15,17 @@ export default scenario(
     network: unreliable,
     faults: ["disconnect", "lose", "delay"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     for (let round = 0; round < 4; round++) {
       await demands.agree("set a");
       const leader = await demands.leader();
-      await submitMany(stage, leader, "set b", 3);
+      await submitMany(context, leader, "set b", 3);
       cluster.disconnect(leader);
       await demands.agree("set c");
       cluster.reconnect(leader);
     }
     cluster.become(reliable);
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
   },
 );

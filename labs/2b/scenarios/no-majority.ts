@@ -16,8 +16,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     const before = await demands.agree("set a");
     const leader = await demands.leader();
     const absent = cluster.dice.sample(cluster.except(leader), 3);
@@ -31,6 +31,6 @@ export default scenario(
     cluster.reconnect(...absent);
     const after = await demands.agree("set c");
     if (after > before + 2) demands.at(before + 2, after);
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
   },
 );

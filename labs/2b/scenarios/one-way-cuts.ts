@@ -15,18 +15,18 @@ export default scenario(
     servers: 5,
     faults: ["disconnect", "cut"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     for (let round = 0; round < 15; round++) {
       const [from, to] = cluster.dice.sample(cluster.servers, 2);
       cluster.cut(from, to);
       const leader = cluster.claimant();
-      if (leader !== undefined) await submit(stage, leader, "set b");
+      if (leader !== undefined) await submit(context, leader, "set b");
       await sleepBetween(cluster, 20, 400);
       if (cluster.dice.chance(400_000)) cluster.mend(from, to);
     }
-    await healAndAgree(stage, "set c");
-    await anotherLeaderCommits(stage);
+    await healAndAgree(context, "set c");
+    await anotherLeaderCommits(context);
   },
 );

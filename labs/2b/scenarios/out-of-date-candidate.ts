@@ -39,11 +39,11 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "echo", "duplicate", "pause", "hold", "cut", "lose"],
   },
-  async (stage) => {
-    await loserFollows(stage);
-    for (const isVoterPaused of [false, true]) await askAgainAndAgain(stage, { isVoterPaused });
-    await outdatedVoter(stage);
-    await onlyTheFormerLeader(stage);
+  async (context) => {
+    await loserFollows(context);
+    for (const isVoterPaused of [false, true]) await askAgainAndAgain(context, { isVoterPaused });
+    await outdatedVoter(context);
+    await onlyTheFormerLeader(context);
   },
 );
 
@@ -51,9 +51,12 @@ export default scenario(
  * The outdated server's requests keep arriving, from the instant at which the leader leaves. With `isVoterPaused`, the
  * voter gets them only after any lease has ended.
  */
-async function askAgainAndAgain(stage: ScenarioContext, { isVoterPaused }: { isVoterPaused: boolean }): Promise<void> {
-  const { cluster, demands } = stage;
-  const [leader, current, behind] = await drawRoles(stage);
+async function askAgainAndAgain(
+  context: ScenarioContext,
+  { isVoterPaused }: { isVoterPaused: boolean },
+): Promise<void> {
+  const { cluster, demands } = context;
+  const [leader, current, behind] = await drawRoles(context);
   cluster.disconnect(behind);
   await demands.agree("set b");
   await demands.agree("set b");
@@ -68,7 +71,7 @@ async function askAgainAndAgain(stage: ScenarioContext, { isVoterPaused }: { isV
   const echoing = cluster.deliverAgain(capture.seen, { everyMs: 50, forMs: 2 * AGREE_WITHIN_MS, until: led });
   await demands.leader();
   await demands.agree("set c");
-  await healAndAgree(stage, "set d");
+  await healAndAgree(context, "set d");
   await echoing;
   capture.close();
 }
@@ -77,11 +80,11 @@ async function askAgainAndAgain(stage: ScenarioContext, { isVoterPaused }: { isV
  * A disconnected leader accepts an entry, and is then reconnected to one follower. If they hold an election, only the
  * former leader can win it, because its log is longer.
  */
-async function onlyTheFormerLeader(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
+async function onlyTheFormerLeader(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
   const leader = await demands.leader();
   cluster.disconnect(leader, cluster.dice.pick(cluster.except(leader)));
-  await submit(stage, leader, "set e");
+  await submit(context, leader, "set e");
   await cluster.sleep(ELECTION_GRACE_MS);
   cluster.reconnect(leader);
   await demands.agree("set f");
@@ -96,9 +99,9 @@ async function loserFollows({ cluster, demands }: ScenarioContext): Promise<void
 }
 
 /** The outdated server is the only voter for two candidates of one term. */
-async function outdatedVoter(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const [leader, voter] = await disconnectFollower(stage);
+async function outdatedVoter(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const [leader, voter] = await disconnectFollower(context);
   await demands.agree("set g");
   cluster.reconnect(voter);
   const repeated = await failElection(cluster, leader);
@@ -109,7 +112,7 @@ async function outdatedVoter(stage: ScenarioContext): Promise<void> {
   repeated.drop();
   for (const id of cluster.servers) cluster.resume(id);
   await cluster.sleep(SAVED_MS);
-  await healAndAgree(stage, "set h");
+  await healAndAgree(context, "set h");
 }
 
 /**

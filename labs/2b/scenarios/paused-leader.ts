@@ -16,21 +16,21 @@ export default scenario(
     servers: 5,
     faults: ["pause", "partition", "cut"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     for (let round = 0; round < 2; round++) {
       const leader = await demands.leader();
-      await submitMany(stage, leader, "set b", 3);
+      await submitMany(context, leader, "set b", 3);
       await sleepBetween(cluster, 0, 3);
       cluster.pause(leader);
       await demands.agree("set c");
       cluster.resume(leader);
       await sleepBetween(cluster, 0, 30);
-      await submit(stage, leader, "set d");
+      await submit(context, leader, "set d");
       await demands.agree("set e");
     }
-    await twoLeadersAtOnce(stage);
+    await twoLeadersAtOnce(context);
   },
 );
 
@@ -39,19 +39,19 @@ export default scenario(
  * five servers. The follower holds an entry from the first leader, and must not be counted as a third replica (Raft
  * §5.3).
  */
-async function twoLeadersAtOnce(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const [old, follower] = await pickFollower(stage);
+async function twoLeadersAtOnce(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const [old, follower] = await pickFollower(context);
   cluster.pause(follower);
   splitOff(cluster, old, follower);
-  await submitMany(stage, old, "set f", 2);
+  await submitMany(context, old, "set f", 2);
   await cluster.sleep(SENT_WITHIN_MS);
   splitOff(cluster, old);
   const leader = await demands.leader();
   await cluster.sleep(SENT_WITHIN_MS);
   for (const id of [follower, cluster.dice.pick(cluster.except(old, follower, leader))]) cluster.cut(leader, id);
-  await submit(stage, leader, "set g");
+  await submit(context, leader, "set g");
   cluster.resume(follower);
   await cluster.sleep(SENT_WITHIN_MS);
-  await healAndAgree(stage, "set h");
+  await healAndAgree(context, "set h");
 }

@@ -15,5 +15,5 @@ export default scenario(
     servers: 5,
     faults: [...SWARM_FAULTS],
   },
-  (stage) => swarmThenAgreement(stage, { crashes: false }),
+  (context) => swarmThenAgreement(context, { crashes: false }),
 );

@@ -16,14 +16,14 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
-    const first = await disconnectLeader(stage);
-    await submitMany(stage, first, "set b", 3);
+    const first = await disconnectLeader(context);
+    await submitMany(context, first, "set b", 3);
     await demands.agree("set c");
 
-    const second = await disconnectLeader(stage);
+    const second = await disconnectLeader(context);
     cluster.reconnect(first);
     await demands.agree("set d");
 

@@ -12,22 +12,22 @@ export default scenario(
     network: { ...duplicating, longPpm: 300_000, longUs: 400_000 },
     faults: ["disconnect", "duplicate", "delay"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
-    await storm(stage, 6);
+  async (context) => {
+    const { cluster, demands } = context;
+    await storm(context, 6);
     cluster.become(reliable);
     await demands.agree("set a");
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
   },
 );
 
 /** Disconnects and reconnects leaders at random times, always with commands in flight. */
-async function storm(stage: ScenarioContext, rounds: number): Promise<void> {
-  const { cluster, demands } = stage;
+async function storm(context: ScenarioContext, rounds: number): Promise<void> {
+  const { cluster, demands } = context;
   for (let round = 0; round < rounds; round++) {
     const leader = await demands.leader();
     for (let i = cluster.dice.int(1, 4); i > 0; i--) {
-      await submit(stage, leader, "set v");
+      await submit(context, leader, "set v");
       await sleepBetween(cluster, 0, 40);
     }
     cluster.disconnect(leader);

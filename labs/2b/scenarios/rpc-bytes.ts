@@ -28,8 +28,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     const before = cluster.bytes;
     for (let i = 0; i < COMMANDS; i++) {
@@ -40,6 +40,6 @@ export default scenario(
     const why = "each command may be sent to each peer once, and once more while the reply is in flight";
     if (!cluster.allows("resent-commands"))
       demands.atMost(limit, cluster.bytes - before, `bytes for ${COMMANDS} large commands`, why);
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
   },
 );

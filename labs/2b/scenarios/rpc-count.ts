@@ -27,29 +27,29 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
-    const asked = countLinks(stage);
+  async (context) => {
+    const { cluster, demands } = context;
+    const asked = countLinks(context);
     const leader = await demands.leader();
     const untilLeader = heartbeatsIn(Math.ceil(cluster.nowMs / 1_000));
     atMostOnEachLink(
-      stage,
+      context,
       asked,
       untilLeader,
       "before the first leader is elected",
       "a candidate needs to ask for each vote only once per election",
     );
     await demands.calm(SETTLE_MS);
-    const sent = countLinks(stage);
+    const sent = countLinks(context);
     const startedMs = cluster.nowMs;
     const commands = makeCommands(cluster, "set a", COMMANDS);
     const answers = await Promise.all(commands.map((command) => demands.tryAt(leader, command)));
     await demands.applied(Math.max(...answers.map((answer) => answer?.index ?? 0)));
     const limit = COMMANDS * MESSAGES_A_COMMAND + heartbeatsIn((cluster.nowMs - startedMs) / 1_000);
     const why = `a command needs one message, or ${MESSAGES_A_COMMAND} if messages overtake each other`;
-    atMostOnEachLink(stage, sent, limit, `for ${COMMANDS} commands`, why);
+    atMostOnEachLink(context, sent, limit, `for ${COMMANDS} commands`, why);
     await cluster.sleep(SETTLE_MS); // wait for the last replies
-    await quietSeconds(stage, 1);
-    await anotherLeaderCommits(stage);
+    await quietSeconds(context, 1);
+    await anotherLeaderCommits(context);
   },
 );

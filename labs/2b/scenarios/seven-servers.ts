@@ -12,18 +12,18 @@ export default scenario(
     servers: 7,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     for (let round = 0; round < 3; round++) {
       const leader = await demands.leader();
-      await submit(stage, leader, "set b");
+      await submit(context, leader, "set b");
       const absent = cluster.dice.sample(cluster.servers, 3);
       cluster.disconnect(...absent);
       await demands.agree("set c");
       cluster.reconnect(...absent);
       await demands.agree("set d");
     }
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
   },
 );

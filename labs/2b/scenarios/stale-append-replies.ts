@@ -35,21 +35,21 @@ export default scenario(
     servers: 5,
     faults: ["disconnect", "partition", "cut", "hold", "pause"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
-    const [leader, mate, helper, ...others] = await drawRoles(stage);
+    const [leader, mate, helper, ...others] = await drawRoles(context);
 
     // The entries reach one follower. Only its reply to the last entry is held.
     cluster.partition([leader, mate], [helper, ...others]);
     for (let i = 1; i < STORED; i++) {
-      await submit(stage, leader, "set b");
+      await submit(context, leader, "set b");
       await cluster.sleep(APART_MS);
     }
     await cluster.sleep(SAVED_MS);
     const hold = cluster.hold({ from: mate, to: leader, part: "answer" });
     const requests = cluster.hold({ from: leader, to: helper, part: "request" });
-    const last = await submit(stage, leader, "set b");
+    const last = await submit(context, leader, "set b");
     await untilHeld(cluster, "the reply to the last entry is held", hold, SETTLE_MS);
     hold.close();
     requests.close();
@@ -80,8 +80,8 @@ export default scenario(
     cluster.release(hold);
     // The helper could now be elected and commit the entries, so only the laws can tell whether a commit is too early.
     if (started !== undefined) await cluster.sleep(COUNTED_MS);
-    await healAndAgree(stage, "set f");
-    await cutBeforeItsOwnEntries(stage);
+    await healAndAgree(context, "set f");
+    await cutBeforeItsOwnEntries(context);
   },
 );
 
@@ -89,16 +89,16 @@ export default scenario(
  * A leader inherits one uncommitted entry and adds two of its own. Another leader replaces all three. When the earlier
  * leader is re-elected, it must send a lagging server its current log, not the replaced entries.
  */
-async function cutBeforeItsOwnEntries(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const [old, heir] = await pickFollower(stage);
+async function cutBeforeItsOwnEntries(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const [old, heir] = await pickFollower(context);
   splitOff(cluster, old, heir);
-  await submit(stage, old, "set g");
+  await submit(context, old, "set g");
   await cluster.sleep(COUNTED_MS);
   splitOff(cluster, old);
   const leads = cluster.reach("the successor becomes leader", () => cluster.server(heir).isLeader, LEADER_WITHIN_MS);
   await Promise.all([elect(cluster, heir), leads.then(() => cluster.disconnect(heir))]);
-  await submitMany(stage, heir, "set h", 2);
+  await submitMany(context, heir, "set h", 2);
   await demands.agree("set i");
   const index = await demands.agree("set i");
   cluster.heal();

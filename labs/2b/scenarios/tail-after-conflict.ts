@@ -28,18 +28,18 @@ export default scenario(
     servers: 5,
     faults: ["disconnect", "partition"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     // The very first entry of a log can conflict, too.
-    const first = await disconnectLeader(stage);
-    await submit(stage, first, "set a");
+    const first = await disconnectLeader(context);
+    await submit(context, first, "set a");
     await demands.agree("set b");
     cluster.reconnect(first);
 
     await demands.agree("set c");
-    const [old, follower, ...others] = await drawRoles(stage);
+    const [old, follower, ...others] = await drawRoles(context);
     cluster.partition([old, follower], others);
-    await submitMany(stage, old, "set a", 3);
+    await submitMany(context, old, "set a", 3);
     await cluster.sleep(300);
 
     // The others elect a leader, which replaces the follower's three entries with one. `absent` gets neither version.
@@ -52,9 +52,9 @@ export default scenario(
 
     cluster.partition([follower, old, absent], [leader], [present]);
     await demands.agree("set e");
-    await healAndAgree(stage, "set f");
+    await healAndAgree(context, "set f");
     // Where a repair starts depends on the program and on who wins the elections.
-    for (let round = 0; round < 2; round++) await conflictFarAhead(stage);
+    for (let round = 0; round < 2; round++) await conflictFarAhead(context);
   },
 );
 
@@ -62,9 +62,9 @@ export default scenario(
  * A former leader returns with many entries that were committed without its knowledge, followed by one that was
  * replaced. The repair may take several messages, and only the last one reaches the conflict.
  */
-async function conflictFarAhead(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const [old, heir, absent, ...voters] = await drawRoles(stage);
+async function conflictFarAhead(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const [old, heir, absent, ...voters] = await drawRoles(context);
   cluster.partition([old, heir], [absent], voters);
   const commands = makeCommands(cluster, "set g", MANY);
   const last = cluster.capture({ from: old, to: heir, where: carriesOneOf(commands.slice(-1)) });
@@ -75,9 +75,9 @@ async function conflictFarAhead(stage: ScenarioContext): Promise<void> {
 
   // Of these three servers, only `heir` can win.
   cluster.partition([old], [absent], [heir, ...voters]);
-  await submit(stage, old, "set h");
+  await submit(context, old, "set h");
   await demands.agree("set i");
   cluster.partition([old], [heir], [absent, ...voters]);
   await demands.agree("set j");
-  await healAndAgree(stage, "set k");
+  await healAndAgree(context, "set k");
 }

@@ -66,20 +66,22 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "hold", "pause", "crash", "crash within", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     for (const round of ROUNDS) {
       const { replaces, isAtWork, arrivesWith } = round;
-      const roles = await (replaces ? withAnOldTail(stage, cluster.dice.int(...REPLACED)) : beforeAHeartbeat(stage));
-      await savedByTwo(stage, roles, round, async ([command]) => {
+      const roles = await (replaces
+        ? withAnOldTail(context, cluster.dice.int(...REPLACED))
+        : beforeAHeartbeat(context));
+      await savedByTwo(context, roles, round, async ([command]) => {
         if (arrivesWith) await arriveTogether(cluster, roles, command, arrivesWith);
-        if (isAtWork) await growOldTail(stage, roles);
+        if (isAtWork) await growOldTail(context, roles);
         if (replaces) cluster.reconnect(roles.holder);
       });
     }
-    await replacedOnDisk(stage, (holder) => cluster.crashWithin(holder, firstOf(betweenSaves, afterSave)));
-    await everyoneRestarts(stage);
+    await replacedOnDisk(context, (holder) => cluster.crashWithin(holder, firstOf(betweenSaves, afterSave)));
+    await everyoneRestarts(context);
   },
 );
 
@@ -117,9 +119,9 @@ async function arriveTogether(
 }
 
 /** Picks the servers' roles, and waits until just before the leader's next heartbeat. */
-async function beforeAHeartbeat(stage: ScenarioContext): Promise<Roles> {
-  const { cluster } = stage;
-  const [leader, holder, absent] = await drawRoles(stage);
+async function beforeAHeartbeat(context: ScenarioContext): Promise<Roles> {
+  const { cluster } = context;
+  const [leader, holder, absent] = await drawRoles(context);
   cluster.disconnect(absent);
   await untilNextHeartbeat(cluster, leader, holder);
   return { leader, holder, absent };
@@ -129,9 +131,9 @@ async function beforeAHeartbeat(stage: ScenarioContext): Promise<Roles> {
  * Makes `holder`, a disconnected former leader, accept another command just before the current leader's heartbeat. The
  * new entry is then replaced while it is still being saved.
  */
-async function growOldTail(stage: ScenarioContext, { leader, holder }: Roles): Promise<void> {
-  await untilNextHeartbeat(stage.cluster, leader, holder);
-  await submit(stage, holder, "set b");
+async function growOldTail(context: ScenarioContext, { leader, holder }: Roles): Promise<void> {
+  await untilNextHeartbeat(context.cluster, leader, holder);
+  await submit(context, holder, "set b");
 }
 
 /** Measures an idle leader's heartbeat interval, and waits until just before the next heartbeat. */

@@ -25,19 +25,19 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "hold", "pause", "crash within", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     for (const commitAndCrash of [followerCrashes, leaderCrashes]) {
-      const [leader, holder, absent] = await drawRoles(stage);
+      const [leader, holder, absent] = await drawRoles(context);
       cluster.disconnect(absent);
-      await commitAndCrash(stage, { leader, holder, absent });
+      await commitAndCrash(context, { leader, holder, absent });
       cluster.callOffCrashes();
       await sleepBetween(cluster, ARRIVAL_MS, 100);
       await cluster.restart(leader, holder);
       cluster.reconnect(absent);
       await demands.agree("set c");
-      await healAndAgree(stage, "set d");
+      await healAndAgree(context, "set d");
     }
   },
 );
@@ -59,10 +59,10 @@ async function followerCrashes({ cluster, demands }: ScenarioContext, { leader, 
  * The leader crashes right after it applies the entry. It is paused until the reply is there, so no background save
  * finishes.
  */
-async function leaderCrashes(stage: ScenarioContext, roles: Roles): Promise<void> {
-  const { cluster } = stage;
+async function leaderCrashes(context: ScenarioContext, roles: Roles): Promise<void> {
+  const { cluster } = context;
   const { leader, holder } = roles;
-  await sendAheadOfSave(stage, roles);
+  await sendAheadOfSave(context, roles);
   cluster.pause(leader);
   await cluster.sleep(SAVED_MS);
   cluster.crashWithin(leader, afterApply);

@@ -15,16 +15,16 @@ export default scenario(
     servers: 3,
     faults: ["crash", "crash within", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     for (let round = 0; round < 6; round++) {
       const { dice } = cluster;
-      const { index, command } = await agreeOnNew(stage, "set a");
+      const { index, command } = await agreeOnNew(context, "set a");
       const leader = await demands.leader();
       const victims = dice.sample(cluster.servers, dice.int(1, cluster.size));
       for (const id of victims) cluster.crashWithin(id, drawCrash(dice));
       for (let i = dice.int(1, 4); i > 0; i--) {
-        await submit(stage, leader, "set b");
+        await submit(context, leader, "set b");
         await sleepBetween(cluster, 0, 5);
       }
       await sleepBetween(cluster, 0, 500);
@@ -36,6 +36,6 @@ export default scenario(
       await demands.agree("set c");
       demands.holds(index, command);
     }
-    await everyoneRestarts(stage);
+    await everyoneRestarts(context);
   },
 );

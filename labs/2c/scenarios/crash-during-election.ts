@@ -16,12 +16,12 @@ export default scenario(
     servers: 5,
     faults: ["crash", "crash within", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     const { dice } = cluster;
     for (let round = 0; round < 5; round++) {
       const leader = await demands.leader();
-      await submit(stage, leader, "set a");
+      await submit(context, leader, "set a");
       cluster.crash(leader);
       for (const id of dice.sample(cluster.except(leader), dice.int(1, 4))) cluster.crashWithin(id, drawCrash(dice));
       // The random waits start with the election, however long the program's timeouts are.
@@ -37,6 +37,6 @@ export default scenario(
       await cluster.restart(...cluster.servers);
       await demands.agree("set b");
     }
-    await everyoneRestarts(stage);
+    await everyoneRestarts(context);
   },
 );

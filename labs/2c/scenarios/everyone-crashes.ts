@@ -13,12 +13,12 @@ export default scenario(
     servers: 3,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     for (let round = 0; round < 6; round++) {
-      const { index, command } = await agreeOnNew(stage, "set a");
+      const { index, command } = await agreeOnNew(context, "set a");
       const leader = await demands.leader();
-      await submitMany(stage, leader, "set b", cluster.dice.int(0, 3));
+      await submitMany(context, leader, "set b", cluster.dice.int(0, 3));
       await sleepBetween(cluster, 0, 6);
       for (const id of cluster.servers) cluster.crash(id);
       for (const id of cluster.dice.shuffle(cluster.servers)) {

@@ -25,15 +25,15 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "lose", "delay"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     const { dice } = cluster;
     const away = new Set<number>();
     for (let round = 0; round < ROUNDS; round++) {
       if (round === ROUNDS / 4) cluster.become(longReordering);
       let leader: number | undefined;
       for (const id of cluster.servers) {
-        const taken = await submit(stage, id, "set a");
+        const taken = await submit(context, id, "set a");
         if (taken !== undefined && !away.has(id)) leader = id;
       }
       await cluster.sleep(dice.chance(100_000) ? dice.int(0, 499) : dice.int(0, 12));
@@ -50,6 +50,6 @@ export default scenario(
     cluster.heal();
     cluster.become(reliable);
     await demands.agree("set b");
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
   },
 );

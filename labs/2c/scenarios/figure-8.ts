@@ -20,13 +20,13 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     const { dice } = cluster;
     for (let round = 0; round < ROUNDS; round++) {
       let leader: number | undefined;
       for (const id of cluster.servers) {
-        if ((await submit(stage, id, "set a")) !== undefined) leader = id;
+        if ((await submit(context, id, "set a")) !== undefined) leader = id;
       }
       await cluster.sleep(dice.chance(100_000) ? dice.int(0, 499) : dice.int(0, 12));
       if (leader !== undefined) cluster.crash(leader);
@@ -35,6 +35,6 @@ export default scenario(
     }
     await cluster.restart(...cluster.servers);
     await demands.agree("set b");
-    await everyoneRestarts(stage);
+    await everyoneRestarts(context);
   },
 );

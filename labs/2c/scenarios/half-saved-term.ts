@@ -39,8 +39,8 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "cut", "hold", "pause", "crash", "crash within", "restart", "lose"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     for (const crashInTheNextTerm of [asACandidate, whenAsked]) {
       const duel = await Duel.begin(cluster, await demands.leader());
@@ -53,9 +53,9 @@ export default scenario(
       await duel.end();
       await demands.agree("set b");
     }
-    await whileAppending(stage);
-    await whileCatchingUp(stage);
-    await everyoneRestarts(stage);
+    await whileAppending(context);
+    await whileCatchingUp(context);
+    await everyoneRestarts(context);
   },
 );
 
@@ -85,9 +85,9 @@ async function whenAsked(cluster: Cluster, { first, second, voter }: Duel): Prom
  * A follower gets a message that repeats a committed entry and adds a new one. Every save must include the committed
  * entry.
  */
-async function whileAppending(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const [leader, holder, absent] = await drawRoles(stage);
+async function whileAppending(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const [leader, holder, absent] = await drawRoles(context);
   const first = cluster.command("set c");
   const second = cluster.command("set d");
   cluster.disconnect(absent);
@@ -116,10 +116,10 @@ async function whileAppending(stage: ScenarioContext): Promise<void> {
 }
 
 /** A follower gets entries that are already committed, and crashes after its first save. */
-async function whileCatchingUp(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
+async function whileCatchingUp(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
   await demands.agree("set f");
-  const [, behind] = await pickFollower(stage);
+  const [, behind] = await pickFollower(context);
   const command = cluster.command("set g");
   cluster.crash(behind);
   await demands.agree("set g", { command });

@@ -14,12 +14,12 @@ export default scenario(
     servers: 1,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     const committed = new Map<number, string>();
     for (let round = 0; round < 5; round++) {
       for (let i = cluster.dice.int(1, 3); i > 0; i--) {
-        const { index, command } = await agreeOnNew(stage, "set a");
+        const { index, command } = await agreeOnNew(context, "set a");
         committed.set(index, command);
         demands.at(committed.size, index);
       }

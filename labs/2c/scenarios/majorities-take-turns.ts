@@ -15,11 +15,11 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     for (let round = 0; round < 4; round++) {
       await demands.agree("set a");
-      const [leader, a, b, ...followers] = await drawRoles(stage);
+      const [leader, a, b, ...followers] = await drawRoles(context);
       const three = [leader, ...followers];
       for (const id of [a, b]) cluster.crash(id);
       await demands.agree("set b");

@@ -20,13 +20,13 @@ export default scenario(
     servers: 3,
     faults: ["hold", "pause", "crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     const leader = await demands.leader();
     const requests = cluster.hold({ from: leader, part: "request" });
     const replies = cluster.hold({ to: leader, part: "answer" });
-    await submitMany(stage, leader, "set b", 3);
+    await submitMany(context, leader, "set b", 3);
     await untilHeld(cluster, "a request is held", requests, SENT_MS);
     await sleepBetween(cluster, 0, USUAL_HEARTBEAT_MS);
     cluster.crash(leader);
@@ -40,6 +40,6 @@ export default scenario(
     await elect(cluster, leader);
     cluster.release(replies);
     await cluster.sleep(5);
-    await everyoneRestarts(stage);
+    await everyoneRestarts(context);
   },
 );

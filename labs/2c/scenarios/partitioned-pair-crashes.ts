@@ -17,11 +17,11 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     for (const back of ["follower", "leader"]) {
-      const [leader, mate, lagging] = await drawRoles(stage);
+      const [leader, mate, lagging] = await drawRoles(context);
       cluster.disconnect(lagging);
       const index = await demands.agree("set b");
 

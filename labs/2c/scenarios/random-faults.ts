@@ -15,8 +15,8 @@ export default scenario(
     servers: 5,
     faults: [...SWARM_FAULTS, ...SWARM_CRASHES],
   },
-  async (stage) => {
-    await swarmThenAgreement(stage, { crashes: true });
-    await everyoneRestarts(stage);
+  async (context) => {
+    await swarmThenAgreement(context, { crashes: true });
+    await everyoneRestarts(context);
   },
 );

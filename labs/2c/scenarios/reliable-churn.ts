@@ -16,5 +16,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "crash", "restart"],
   },
-  (stage) => churn(stage),
+  (context) => churn(context),
 );

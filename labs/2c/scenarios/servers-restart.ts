@@ -17,8 +17,8 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     await restartAll(cluster);
     await demands.agree("set b");
@@ -33,7 +33,7 @@ export default scenario(
     await cluster.restart(second);
     await demands.agree("set e");
 
-    const [, follower] = await pickFollower(stage);
+    const [, follower] = await pickFollower(context);
     cluster.crash(follower);
     const index = await demands.agree("set f");
     await cluster.restart(follower);

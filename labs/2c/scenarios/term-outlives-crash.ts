@@ -23,10 +23,10 @@ export default scenario(
     servers: 5,
     faults: ["disconnect", "hold", "crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
-    const [former, away] = await pickFollower(stage);
+    const [former, away] = await pickFollower(context);
     cluster.crash(away);
     cluster.disconnect(former);
     const { term } = cluster.server(await demands.leader());
@@ -39,7 +39,7 @@ export default scenario(
     await reboot(cluster, former, away);
     await demands.agree("set b");
 
-    const [, behind, voter] = await drawRoles(stage);
+    const [, behind, voter] = await drawRoles(context);
     cluster.disconnect(behind);
     await demands.agree("set c");
     // The candidate can exchange messages only with the voter.
@@ -53,6 +53,6 @@ export default scenario(
     for (const held of unheard) cluster.release(held);
     await cluster.restart(voter);
     await demands.agree("set d");
-    await everyoneRestarts(stage);
+    await everyoneRestarts(context);
   },
 );

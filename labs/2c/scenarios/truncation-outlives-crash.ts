@@ -26,25 +26,25 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "crash", "restart"],
   },
-  async (stage) => {
-    await stage.demands.agree("set a");
+  async (context) => {
+    await context.demands.agree("set a");
     // The log gets shorter, and the follower crashes at once. Then it keeps its length, and the follower learns of the
     // commit.
-    await replaceTail(stage, 1, 0);
-    await replaceTail(stage, TAIL, ANNOUNCED_WITHIN_MS);
-    await afterALongTerm(stage);
+    await replaceTail(context, 1, 0);
+    await replaceTail(context, TAIL, ANNOUNCED_WITHIN_MS);
+    await afterALongTerm(context);
   },
 );
 
 /**
  * Replaces a former leader's tail with `count` entries. That server crashes `crashAfterMs` after they are committed.
  */
-async function replaceTail(stage: ScenarioContext, count: number, crashAfterMs: number): Promise<void> {
-  const { cluster, demands } = stage;
+async function replaceTail(context: ScenarioContext, count: number, crashAfterMs: number): Promise<void> {
+  const { cluster, demands } = context;
   const former = await demands.leader();
   const [one, other] = cluster.except(former);
   cluster.disconnect(former);
-  await submitMany(stage, former, "set b", TAIL);
+  await submitMany(context, former, "set b", TAIL);
 
   // The former leader rejoins as the only reachable follower, and its tail is replaced.
   const leader = await demands.leader();
@@ -53,7 +53,7 @@ async function replaceTail(stage: ScenarioContext, count: number, crashAfterMs: 
   cluster.reconnect(former);
   let last = 0;
   for (let i = count; i > 0; i--) {
-    last = (await submit(stage, leader, "set c"))?.index ?? last;
+    last = (await submit(context, leader, "set c"))?.index ?? last;
   }
   await untilApplied(cluster, "the replacement entries are committed", leader, last, COMMIT_WITHIN_MS);
   await cluster.sleep(crashAfterMs);
@@ -63,7 +63,7 @@ async function replaceTail(stage: ScenarioContext, count: number, crashAfterMs: 
   await cluster.restart(former);
   cluster.reconnect(lagging);
   await demands.agree("set d");
-  await healAndAgree(stage, "set e");
+  await healAndAgree(context, "set e");
 }
 
 /**
@@ -71,13 +71,13 @@ async function replaceTail(stage: ScenarioContext, count: number, crashAfterMs: 
  * committed. A new leader may resend all those entries in several messages. Each message confirms only the entries that
  * it carries (Raft Figure 2, AppendEntries step 5).
  */
-async function afterALongTerm(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
+async function afterALongTerm(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
   const former = await demands.leader();
-  await submitMany(stage, former, "set f", MANY);
+  await submitMany(context, former, "set f", MANY);
   await demands.agree("set g");
   cluster.disconnect(former);
-  await submit(stage, former, "set b");
+  await submit(context, former, "set b");
   await demands.agree("set c");
   // Force a new election. The next leader starts probing at the end of its log, where the former leader has an entry
   // from another term.

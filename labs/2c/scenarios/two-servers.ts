@@ -14,10 +14,10 @@ export default scenario(
     servers: 2,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     for (const role of ["follower", "leader"]) {
-      const { index, command } = await agreeOnNew(stage, "set a");
+      const { index, command } = await agreeOnNew(context, "set a");
       const leader = await demands.leader();
       const victim = role === "leader" ? leader : cluster.except(leader)[0];
       cluster.crash(victim);
@@ -29,7 +29,7 @@ export default scenario(
       await demands.agree("set c");
       demands.holds(index, command);
     }
-    await restartWhileIdle(stage);
+    await restartWhileIdle(context);
     await restartAll(cluster);
     await demands.agree("set d");
   },
@@ -39,10 +39,10 @@ export default scenario(
  * A follower restarts, and no new command is submitted. It must learn what is committed from heartbeats alone (Figure
  * 2: leaderCommit).
  */
-async function restartWhileIdle(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
+async function restartWhileIdle(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
   const leader = await demands.leader();
-  const taken = await submit(stage, leader, "set e");
+  const taken = await submit(context, leader, "set e");
   await cluster.sleep(SETTLE_MS);
   const [follower] = cluster.except(leader);
   await reboot(cluster, follower);

@@ -36,10 +36,10 @@ export default scenario(
     servers: 5,
     faults: ["disconnect", "partition", "crash", "crash within", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
-    const leader = await disconnectLeader(stage);
+    const leader = await disconnectLeader(context);
     const tail = makeCommands(cluster, "set b", 3);
     for (const command of tail) await demands.tryAt(leader, command);
     await sleepBetween(cluster, 0, 200);
@@ -48,8 +48,8 @@ export default scenario(
     for (let i = cluster.dice.int(1, 4); i > 0; i--) await demands.agree("set c");
     cluster.reconnect(leader);
     await demands.agree("set d");
-    await halfReplaced(stage);
-    await everyoneRestarts(stage);
+    await halfReplaced(context);
+    await everyoneRestarts(context);
   },
 );
 
@@ -57,9 +57,9 @@ export default scenario(
  * Two servers share an uncommitted tail. One of them crashes while it replaces the tail with a new entry, which reaches
  * no other server. Then the old tail is committed after all, and must be the same on both servers.
  */
-async function halfReplaced(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const { former, companion, leader, others } = await shareTail(stage, 3);
+async function halfReplaced(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const { former, companion, leader, others } = await shareTail(context, 3);
   cluster.partition([leader, companion], [former], others);
   // Wait until the companion has saved the new term, so that its next save is the one that truncates its log.
   await cluster.reach(
@@ -69,11 +69,11 @@ async function halfReplaced(stage: ScenarioContext): Promise<void> {
   );
   await cluster.sleep(SAVED_MS);
   cluster.crashWithin(companion, firstOf(betweenSaves, afterSave));
-  await submit(stage, leader, "set e");
+  await submit(context, leader, "set e");
   await untilDown(cluster, "the follower crashes while it replaces its old tail", companion, SAVED_WITHIN_MS);
   cluster.callOffCrashes();
   await cluster.restart(companion);
   cluster.partition([leader], [former, companion, ...others]);
   await demands.agree("set f");
-  await healAndAgree(stage, "set g");
+  await healAndAgree(context, "set g");
 }

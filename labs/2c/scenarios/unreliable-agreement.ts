@@ -16,15 +16,15 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "lose", "delay"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     for (let round = 0; round < 10; round++) {
       const leader = await demands.leader();
-      await submitMany(stage, leader, "set a", 4);
+      await submitMany(context, leader, "set a", 4);
       await demands.agree("set b", { by: "majority" });
     }
     cluster.become(reliable);
     await demands.agree("set c");
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
   },
 );

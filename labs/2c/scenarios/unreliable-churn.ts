@@ -14,5 +14,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "lose", "delay", "crash", "restart"],
   },
-  (stage) => churn(stage),
+  (context) => churn(context),
 );

@@ -27,8 +27,8 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "hold", "pause", "crash", "restart", "lose"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     const { dice } = cluster;
     await demands.agree("set a");
     for (const [voteAfterMs, crashAfterMs] of [
@@ -39,7 +39,7 @@ export default scenario(
       const leader = await demands.leader();
       const voter = dice.pick(cluster.except(leader));
       const entries = cluster.hold({ from: leader, to: voter, part: "request" });
-      const taken = await submit(stage, leader, "set b");
+      const taken = await submit(context, leader, "set b");
       await untilApplied(
         cluster,
         "the entry is committed without the voter",
@@ -61,6 +61,6 @@ export default scenario(
       await duel.end();
       await demands.agree("set c");
     }
-    await everyoneRestarts(stage);
+    await everyoneRestarts(context);
   },
 );

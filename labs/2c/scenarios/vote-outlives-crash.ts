@@ -19,15 +19,15 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "hold", "echo", "duplicate", "pause", "crash", "crash within", "restart", "lose"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     // S0 is once the winner and once the loser, because a program may treat that id differently.
     const [voter, other] = cluster.dice.shuffle(cluster.except(0));
-    await play(stage, await Duel.begin(cluster, voter, other), "ask");
-    await play(stage, await Duel.begin(cluster, voter, 0), "askTwice");
+    await play(context, await Duel.begin(cluster, voter, other), "ask");
+    await play(context, await Duel.begin(cluster, voter, 0), "askTwice");
     for (const then of ["stays up", "restarts"] as const) {
-      await play(stage, await Duel.beginWithLeader(cluster, await demands.leader(), then), "ask");
+      await play(context, await Duel.beginWithLeader(cluster, await demands.leader(), then), "ask");
       if (hasReached(cluster, voteInKnownTerm)) break;
     }
   },

@@ -19,16 +19,16 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "pause"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     for (const isLeaderNew of [true, false]) {
-      await upToASnapshot(stage);
-      const former = await disconnectLeader(stage);
+      await upToASnapshot(context);
+      const former = await disconnectLeader(context);
       // These entries are too few to trigger a snapshot, so the former leader will be sent entries rather than a
       // snapshot.
       const count = cluster.dice.int(1, 3);
       const own = count + cluster.dice.int(0, 2);
-      await submitMany(stage, former, "set a", own);
+      await submitMany(context, former, "set a", own);
       for (let i = 0; i < count; i++) await demands.agree("set b");
       // A new leader starts probing at the end of its log, where the former leader has an entry from a different term.
       if (isLeaderNew) await elect(cluster, cluster.except(former, await demands.leader())[0]);
@@ -37,6 +37,6 @@ export default scenario(
       await elect(cluster, former);
       await demands.agree("set d");
     }
-    await twoSnapshots(stage);
+    await twoSnapshots(context);
   },
 );

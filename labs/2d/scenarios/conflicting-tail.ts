@@ -20,15 +20,15 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "partition", "pause", "crash", "restart", "snapshot"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    await passedOn(stage);
+  async (context) => {
+    const { cluster } = context;
+    await passedOn(context);
     const restartsFirst = cluster.dice.chance(500_000);
-    await overOldTail(stage, { beyond: 6, more: 0, restarts: restartsFirst });
-    await overOldTail(stage, { beyond: 0, more: cluster.dice.int(1, 3), restarts: !restartsFirst });
-    await replacedUpToSnapshot(stage);
-    await upToASnapshot(stage);
-    await smallAtRest(stage);
+    await overOldTail(context, { beyond: 6, more: 0, restarts: restartsFirst });
+    await overOldTail(context, { beyond: 0, more: cluster.dice.int(1, 3), restarts: !restartsFirst });
+    await replacedUpToSnapshot(context);
+    await upToASnapshot(context);
+    await smallAtRest(context);
   },
 );
 
@@ -42,16 +42,16 @@ interface Round {
 }
 
 /** A former leader installs a snapshot over its uncommitted entries, and is elected again. */
-async function overOldTail(stage: ScenarioContext, { beyond, more, restarts }: Round): Promise<void> {
-  const { cluster, demands } = stage;
-  await upToASnapshot(stage);
-  const [former, laggard] = await pickFollower(stage);
+async function overOldTail(context: ScenarioContext, { beyond, more, restarts }: Round): Promise<void> {
+  const { cluster, demands } = context;
+  await upToASnapshot(context);
+  const [former, laggard] = await pickFollower(context);
   cluster.disconnect(former);
   // Crash the lagging server instead of disconnecting it, so that it returns in its old term and won't depose the
   // leader.
   cluster.crash(laggard);
-  await submitMany(stage, former, "set b", SNAPSHOT_EVERY + beyond);
-  await burst(stage, SNAPSHOT_EVERY - 1 + more);
+  await submitMany(context, former, "set b", SNAPSHOT_EVERY + beyond);
+  await burst(context, SNAPSHOT_EVERY - 1 + more);
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
   cluster.reconnect(former);
   const index = await demands.agree("set c");
@@ -63,7 +63,7 @@ async function overOldTail(stage: ScenarioContext, { beyond, more, restarts }: R
   await elect(cluster, former);
   await cluster.restart(laggard);
   await demands.agree("set d");
-  await disconnectLeader(stage);
+  await disconnectLeader(context);
   await demands.agree("set e");
   cluster.heal();
   await demands.applied(index);
@@ -72,11 +72,11 @@ async function overOldTail(stage: ScenarioContext, { beyond, more, restarts }: R
 /**
  * Two servers miss every entry. One installs the snapshot, becomes leader, and sends the snapshot to the other.
  */
-async function passedOn(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
+async function passedOn(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
   const [first, second] = cluster.dice.sample(cluster.except(await demands.leader()), 2);
   for (const id of [first, second]) cluster.crash(id);
-  await burst(stage, SNAPSHOT_EVERY);
+  await burst(context, SNAPSHOT_EVERY);
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
   await cluster.restart(first);
   await demands.agree("set f");
@@ -90,9 +90,9 @@ async function passedOn(stage: ScenarioContext): Promise<void> {
  * server then takes a snapshot and restarts. The rest of its old entries must be gone too, or they could help `former`,
  * which still has them all, win an election.
  */
-async function replacedUpToSnapshot(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const { former, companion, leader, others } = await shareTail(stage, 2 * SNAPSHOT_EVERY);
+async function replacedUpToSnapshot(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const { former, companion, leader, others } = await shareTail(context, 2 * SNAPSHOT_EVERY);
   const [late, helper] = others as [NodeId, NodeId];
   cluster.crash(late);
   cluster.partition([former, late], [companion, leader, helper]);

@@ -26,17 +26,17 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "crash within", "restart", "snapshot"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     const { dice } = cluster;
     await demands.agree("set a");
-    await whileSavingSnapshots(stage);
+    await whileSavingSnapshots(context);
     for (const halves of [true, false, false]) {
       const leader = await demands.leader();
       const absent = dice.pick(cluster.except(leader));
       if (halves || dice.chance(600_000)) cluster.disconnect(absent);
       for (const id of cluster.servers) if (halves || dice.chance(300_000)) cluster.crashWithin(id, plan(halves));
-      await submitMany(stage, leader, "set b", dice.int(SNAPSHOT_EVERY, SNAPSHOT_EVERY + 5));
+      await submitMany(context, leader, "set b", dice.int(SNAPSHOT_EVERY, SNAPSHOT_EVERY + 5));
       await sleepBetween(cluster, 5, 400);
       // Servers that were down or disconnected are far behind, and may crash while they catch up.
       await cluster.restart(...cluster.servers);
@@ -47,8 +47,8 @@ export default scenario(
       await cluster.restart(...cluster.servers);
       await demands.agree("set c");
     }
-    await upToASnapshot(stage, SNAPSHOT_EVERY);
-    await smallAtRest(stage);
+    await upToASnapshot(context, SNAPSHOT_EVERY);
+    await smallAtRest(context);
 
     function plan(halves: boolean): ReturnType<typeof drawCrash> {
       return halves ? betweenSaves : drawCrash(dice);
@@ -57,10 +57,10 @@ export default scenario(
 );
 
 /** A follower crashes as it saves its leader's snapshot, and then as it saves one of its own. */
-async function whileSavingSnapshots(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const [, victim] = await disconnectFollower(stage);
-  await twoSnapshots(stage);
+async function whileSavingSnapshots(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const [, victim] = await disconnectFollower(context);
+  await twoSnapshots(context);
   for (const cause of [() => cluster.reconnect(victim), () => cluster.snapshot(victim)]) {
     crashAtNextSnapshot(cluster, victim);
     await cause();

@@ -18,8 +18,8 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "cut", "hold", "pause", "snapshot"],
   },
-  async (stage) => {
-    await snapshotBehindEntries(stage);
-    await lateSnapshot(stage, "stored");
+  async (context) => {
+    await snapshotBehindEntries(context);
+    await lateSnapshot(context, "stored");
   },
 );

@@ -14,16 +14,16 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     for (let round = 0; round < 4; round++) {
-      const last = await burst(stage, cluster.dice.int(5, 14));
+      const last = await burst(context, cluster.dice.int(5, 14));
       await sleepBetween(cluster, 0, 10);
       await restartAll(cluster);
       const next = await demands.agree("set a");
       if (next <= last) demands.at(last + 1, next);
     }
-    await twoSnapshots(stage);
-    await smallAtRest(stage);
+    await twoSnapshots(context);
+    await smallAtRest(context);
   },
 );

@@ -14,5 +14,5 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart", "snapshot"],
   },
-  (stage) => catchingUp(stage, "crash"),
+  (context) => catchingUp(context, "crash"),
 );

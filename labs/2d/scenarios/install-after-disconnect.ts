@@ -14,5 +14,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "snapshot"],
   },
-  (stage) => catchingUp(stage, "disconnect"),
+  (context) => catchingUp(context, "disconnect"),
 );

@@ -16,5 +16,5 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay", "crash", "restart", "snapshot"],
   },
-  (stage) => catchingUp(stage, "crash"),
+  (context) => catchingUp(context, "crash"),
 );

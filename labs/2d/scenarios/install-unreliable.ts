@@ -16,5 +16,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "lose", "delay", "snapshot"],
   },
-  (stage) => catchingUp(stage, "disconnect"),
+  (context) => catchingUp(context, "disconnect"),
 );

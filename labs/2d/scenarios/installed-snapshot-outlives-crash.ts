@@ -49,15 +49,15 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "hold", "pause", "crash", "crash within", "restart", "snapshot"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     const { dice } = cluster;
-    let last = await burst(stage, dice.int(0, 2));
+    let last = await burst(context, dice.int(0, 2));
     const leader = await demands.leader();
     const [absent, keeper] = dice.shuffle(cluster.except(leader));
     cluster.disconnect(absent);
     for (let i = SNAPSHOT_EVERY + dice.int(0, 3) - last; i > 0; i--) {
-      last = (await submit(stage, leader, "set a"))?.index ?? last;
+      last = (await submit(context, leader, "set a"))?.index ?? last;
     }
     await untilApplied(
       cluster,
@@ -69,7 +69,7 @@ export default scenario(
     cluster.crash(keeper);
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
 
-    const hold = cluster.hold(snapshotsTo(stage, absent));
+    const hold = cluster.hold(snapshotsTo(context, absent));
     cluster.reconnect(absent);
     await untilHeld(cluster, "a snapshot is held", hold, HEARTBEATS_MS);
     const plan = firstOf(betweenSaves, answeredUnsaved, afterAnswer);
@@ -83,17 +83,17 @@ export default scenario(
     if (cluster.server(absent).disk.snapshot !== undefined) cluster.disconnect(leader);
     await cluster.restart(absent, keeper);
     await demands.agree("set b");
-    await healAndAgree(stage, "set c");
+    await healAndAgree(context, "set c");
     // The follower's next entry has the same index as an old entry that it once saved. It must save the new entry
     // anyway.
-    await savedByTwo(stage, await overALongerLog(stage), { commands: 1, comesBack: "holder" });
+    await savedByTwo(context, await overALongerLog(context), { commands: 1, comesBack: "holder" });
     // Keep the regular snapshots out of the next step.
-    await upToASnapshot(stage);
+    await upToASnapshot(context);
     await demands.agree("set c");
-    await replacedOnDisk(stage, (holder) => cluster.snapshot(holder));
-    await shortenedLogLeads(stage);
-    await snapshotWhileSaving(stage);
-    await upToASnapshot(stage, SNAPSHOT_EVERY);
+    await replacedOnDisk(context, (holder) => cluster.snapshot(holder));
+    await shortenedLogLeads(context);
+    await snapshotWhileSaving(context);
+    await upToASnapshot(context, SNAPSHOT_EVERY);
   },
 );
 
@@ -101,19 +101,19 @@ export default scenario(
  * A server whose log has shrunk is elected. Its first entry as leader has the same index as an old entry that it once
  * saved.
  */
-async function shortenedLogLeads(stage: ScenarioContext): Promise<void> {
-  const { leader, holder, absent } = await overALongerLog(stage);
+async function shortenedLogLeads(context: ScenarioContext): Promise<void> {
+  const { leader, holder, absent } = await overALongerLog(context);
   const roles = { leader: holder, holder: leader, absent };
-  if (await elect(stage.cluster, holder)) await savedByTwo(stage, roles, { commands: 1, comesBack: "leader" });
-  stage.cluster.heal();
+  if (await elect(context.cluster, holder)) await savedByTwo(context, roles, { commands: 1, comesBack: "leader" });
+  context.cluster.heal();
 }
 
 /** The leader takes a snapshot while it may still be saving an entry. That save must not bring the old log back. */
-async function snapshotWhileSaving(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
+async function snapshotWhileSaving(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
   await demands.agree("set d");
   const leader = await demands.leader();
-  await submit(stage, leader, "set e");
+  await submit(context, leader, "set e");
   await cluster.snapshot(leader);
   await cluster.sleep(SAVED_MS);
   await reboot(cluster, leader);
@@ -124,9 +124,9 @@ async function snapshotWhileSaving(stage: ScenarioContext): Promise<void> {
  * Gives one follower (`holder`) a log that is longer than the leader's, and then has it install a snapshot over that
  * log.
  */
-async function overALongerLog(stage: ScenarioContext, missed = 1): Promise<Roles> {
-  const { cluster } = stage;
-  const roles = await withAnOldTail(stage, missed + 4, missed);
+async function overALongerLog(context: ScenarioContext, missed = 1): Promise<Roles> {
+  const { cluster } = context;
+  const roles = await withAnOldTail(context, missed + 4, missed);
   await cluster.snapshot(roles.leader);
   // Wait until the messages in flight have been dropped, so that `holder` gets the snapshot and not the entries.
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
@@ -134,8 +134,8 @@ async function overALongerLog(stage: ScenarioContext, missed = 1): Promise<Roles
   if (!(await untilInstalled(cluster, roles.holder)) && missed === 1) {
     // The leader may keep some entries that its snapshot covers.
     cluster.heal();
-    await stage.demands.agree("set c");
-    return overALongerLog(stage, SNAPSHOT_EVERY + 1);
+    await context.demands.agree("set c");
+    return overALongerLog(context, SNAPSHOT_EVERY + 1);
   }
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
   return roles;

@@ -20,9 +20,9 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "cut", "echo", "duplicate", "crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
-    const last = await burst(stage, cluster.dice.int(SNAPSHOT_EVERY - 7, SNAPSHOT_EVERY - 3));
+  async (context) => {
+    const { cluster, demands } = context;
+    const last = await burst(context, cluster.dice.int(SNAPSHOT_EVERY - 7, SNAPSHOT_EVERY - 3));
     const leader = await demands.leader();
     const labels = makeCommands(cluster, "set a", SNAPSHOT_EVERY - last + cluster.dice.int(1, 3));
     const sent = cluster.capture({
@@ -31,11 +31,11 @@ export default scenario(
       where: ({ text }) => labels.some((label) => text.includes(label)),
     });
     for (const command of labels) await demands.tryAt(leader, command);
-    await burst(stage, SNAPSHOT_EVERY / 2);
+    await burst(context, SNAPSHOT_EVERY / 2);
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
     await cluster.deliverAgain(cluster.dice.shuffle(sent.seen), { everyMs: 20, forMs: 40 });
     // Repeat the delivery after two more snapshots, because a program may keep some entries that its snapshot covers.
-    await twoSnapshots(stage);
+    await twoSnapshots(context);
     await cluster.deliverAgain(cluster.dice.shuffle(sent.seen), { everyMs: 20, forMs: 40 });
     await demands.agree("set b");
 
@@ -44,7 +44,7 @@ export default scenario(
     cluster.heal();
     await restartAll(cluster);
     await demands.agree("set d");
-    await newEntryBehindCoveredOnes(stage);
+    await newEntryBehindCoveredOnes(context);
   },
 );
 
@@ -52,16 +52,16 @@ export default scenario(
  * A follower's replies are lost while it takes a snapshot. So the next request starts inside that snapshot, and ends
  * with a new entry. The leader commits that entry with this follower alone, and leaves.
  */
-async function newEntryBehindCoveredOnes(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  await upToASnapshot(stage);
-  const [leader, follower, other] = await drawRoles(stage);
+async function newEntryBehindCoveredOnes(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  await upToASnapshot(context);
+  const [leader, follower, other] = await drawRoles(context);
   cluster.cut(follower, leader);
-  const covered = await submit(stage, leader, "set e");
+  const covered = await submit(context, leader, "set e");
   await cluster.waitUpTo(APPLIED_WITHIN_MS, () => cluster.server(follower).applied >= (covered?.index ?? 0));
   await cluster.snapshot(follower);
   cluster.disconnect(other);
-  const taken = await submit(stage, leader, "set f");
+  const taken = await submit(context, leader, "set f");
   await cluster.sleep(SAVED_MS);
   cluster.mend(follower, leader);
   if (await committed(cluster, leader, taken, APPLIED_WITHIN_MS)) cluster.disconnect(leader);

@@ -25,16 +25,16 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "hold", "crash", "restart", "snapshot"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     const { dice } = cluster;
     await demands.agree("set a");
     for (const { leaves, receiver } of ROUNDS) {
       const leader = await demands.leader();
       const absent = dice.pick(cluster.except(leader));
       cluster.disconnect(absent);
-      await burst(stage, dice.int(SNAPSHOT_EVERY, SNAPSHOT_EVERY + 5));
-      const hold = cluster.hold(snapshotsTo(stage, absent));
+      await burst(context, dice.int(SNAPSHOT_EVERY, SNAPSHOT_EVERY + 5));
+      const hold = cluster.hold(snapshotsTo(context, absent));
       cluster.reconnect(absent);
       await untilHeld(cluster, "a snapshot is held", hold, LEADER_WITHIN_MS);
       // The returning server may have caused an election.
@@ -57,7 +57,7 @@ export default scenario(
       await cluster.restart(sender);
       await demands.agree("set c");
     }
-    await upToASnapshot(stage, SNAPSHOT_EVERY);
-    await smallAtRest(stage);
+    await upToASnapshot(context, SNAPSHOT_EVERY);
+    await smallAtRest(context);
   },
 );

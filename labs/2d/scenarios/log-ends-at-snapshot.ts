@@ -30,13 +30,13 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
 
     // One server lacks the last entry that the snapshot covers. The others have the snapshot and an empty log, and must
     // not elect that server.
-    await burst(stage, SNAPSHOT_EVERY - 2 - (await demands.agree("set a")));
-    const [first, lacking] = await disconnectFollower(stage);
+    await burst(context, SNAPSHOT_EVERY - 2 - (await demands.agree("set a")));
+    const [first, lacking] = await disconnectFollower(context);
     await demands.agree("set a");
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
     cluster.disconnect(first);
@@ -47,13 +47,13 @@ export default scenario(
 
     // Fill the logs exactly up to the next snapshot, which is from a later term. All servers then restart with only
     // that snapshot.
-    await upToASnapshot(stage);
+    await upToASnapshot(context);
     await cluster.sleep(SAVED_MS);
     await restartAll(cluster);
     await elect(cluster, cluster.dice.pick(cluster.servers));
 
     // One server still has only the snapshot, while the others commit more. It must not win an election against them.
-    const [leader, behind] = await disconnectFollower(stage);
+    const [leader, behind] = await disconnectFollower(context);
     await demands.agree("set c");
     if (cluster.dice.chance(500_000)) {
       await reboot(cluster, behind);
@@ -63,8 +63,8 @@ export default scenario(
     cluster.reconnect(behind);
     await demands.agree("set d");
     cluster.heal();
-    await snapshotsPassALaggard(stage);
-    await upToASnapshot(stage, SNAPSHOT_EVERY);
+    await snapshotsPassALaggard(context);
+    await upToASnapshot(context, SNAPSHOT_EVERY);
   },
 );
 
@@ -73,10 +73,10 @@ export default scenario(
  * snapshot after each command, so the start of its log advances one entry at a time. At some point the log starts
  * exactly at the entries being resent, even in a program that retains up to one snapshot interval of old entries.
  */
-async function snapshotsPassALaggard(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
+async function snapshotsPassALaggard(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
   await demands.agree("set e");
-  const [, laggard, next] = await drawRoles(stage);
+  const [, laggard, next] = await drawRoles(context);
   cluster.crash(laggard);
   await demands.agree("set f");
   await elect(cluster, next);
@@ -89,5 +89,5 @@ async function snapshotsPassALaggard(stage: ScenarioContext): Promise<void> {
     await cluster.snapshot(next);
     await cluster.sleep(RETRY_MS);
   }
-  await healAndAgree(stage, "set h");
+  await healAndAgree(context, "set h");
 }

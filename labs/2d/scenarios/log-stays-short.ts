@@ -19,16 +19,16 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "snapshot"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    await stage.demands.agree("set a");
+  async (context) => {
+    const { cluster } = context;
+    await context.demands.agree("set a");
     for (let round = 0; round < 3; round++) {
       const absent = cluster.dice.pick(cluster.servers);
       cluster.disconnect(absent);
-      await burst(stage, 35, COMMAND_BYTES);
+      await burst(context, 35, COMMAND_BYTES);
       cluster.reconnect(absent);
-      await burst(stage, 5, COMMAND_BYTES);
-      await smallAtRest(stage, COMMAND_BYTES);
+      await burst(context, 5, COMMAND_BYTES);
+      await smallAtRest(context, COMMAND_BYTES);
     }
   },
 );

@@ -14,23 +14,23 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     let last = 0;
     for (let round = 0; round < 4; round++) {
-      const next = await burst(stage, cluster.dice.int(3, 20));
+      const next = await burst(context, cluster.dice.int(3, 20));
       if (next <= last) demands.at(last + 1, next);
       last = next;
       await sleepBetween(cluster, 0, 10);
       await reboot(cluster, 0);
     }
     // Two snapshots reach Raft in the wrong order, as they may after any long burst.
-    last = await burst(stage, 2);
+    last = await burst(context, 2);
     await cluster.snapshot(0, last);
     await cluster.snapshot(0, last - 1);
     await demands.agree("set a");
     await reboot(cluster, 0);
-    await twoSnapshots(stage);
-    await smallAtRest(stage);
+    await twoSnapshots(context);
+    await smallAtRest(context);
   },
 );

@@ -39,7 +39,7 @@ const FOR_MS = 200;
 const SILENT_MS = [120, 400] as const;
 
 /** A fault that happens while a snapshot is in flight. */
-type Trouble = (stage: ScenarioContext, leader: NodeId, receiver: NodeId) => Promise<void>;
+type Trouble = (context: ScenarioContext, leader: NodeId, receiver: NodeId) => Promise<void>;
 
 /**
  * While a server catches up from a snapshot, its messages are duplicated and reordered, or the server is disconnected
@@ -95,91 +95,91 @@ export default scenario(
 );
 
 /** For each trouble, makes a follower need a snapshot. */
-async function playAll(stage: ScenarioContext, troubles: readonly Trouble[]): Promise<void> {
-  const { cluster, demands } = stage;
+async function playAll(context: ScenarioContext, troubles: readonly Trouble[]): Promise<void> {
+  const { cluster, demands } = context;
   for (const trouble of cluster.dice.shuffle(troubles)) {
-    const [leader, absent] = await pickFollower(stage);
-    await fallsBehind(stage, absent);
-    await trouble(stage, leader, absent);
+    const [leader, absent] = await pickFollower(context);
+    await fallsBehind(context, absent);
+    await trouble(context, leader, absent);
     await demands.agree("set b");
   }
 }
 
 /** Redelivers the very first entry after every server has compacted it out of its log. */
-async function firstEntryAgain(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
+async function firstEntryAgain(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
   const first = cluster.capture({ part: "request" });
   await demands.agree("set c");
   first.close();
-  await burst(stage, SNAPSHOT_EVERY - 2);
+  await burst(context, SNAPSHOT_EVERY - 2);
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
   await cluster.deliverAgain(first.seen, { thenWaitMs: EVERY_MS });
 }
 
-const repetitions: Trouble = async (stage, leader, absent) => {
-  const { cluster } = stage;
+const repetitions: Trouble = async (context, leader, absent) => {
+  const { cluster } = context;
   cluster.become({ ...reordering, longPpm: 300_000, longUs: 20_000 });
   const sent = cluster.capture({ from: leader, to: absent, part: "request" });
   cluster.reconnect(absent);
   const count = cluster.dice.int(2, 4);
   await cluster.reach("several requests go to the returning server", () => sent.seen.length >= count, SETTLE_MS);
   const again = cluster.deliverAgain([...sent.seen], { everyMs: EVERY_MS, forMs: FOR_MS });
-  await Promise.all([again, burst(stage, SNAPSHOT_EVERY)]);
+  await Promise.all([again, burst(context, SNAPSHOT_EVERY)]);
   cluster.become(reliable);
 };
 
 /** The second piece arrives twice. */
-const pieceTwice: Trouble = async (stage, leader, absent) => {
-  const piece = await secondPiece(stage, leader, absent);
-  if (piece !== undefined) await stage.cluster.deliverAgain([piece], { thenWaitMs: EVERY_MS });
+const pieceTwice: Trouble = async (context, leader, absent) => {
+  const piece = await secondPiece(context, leader, absent);
+  if (piece !== undefined) await context.cluster.deliverAgain([piece], { thenWaitMs: EVERY_MS });
 };
 
 /** The receiver is disconnected during the transfer. When it returns, there is a newer snapshot. */
-const anotherSnapshot: Trouble = async (stage, leader, absent) => {
-  await secondPiece(stage, leader, absent);
-  await misses(stage, absent, SNAPSHOT_EVERY);
-  stage.cluster.reconnect(absent);
+const anotherSnapshot: Trouble = async (context, leader, absent) => {
+  await secondPiece(context, leader, absent);
+  await misses(context, absent, SNAPSHOT_EVERY);
+  context.cluster.reconnect(absent);
 };
 
 /**
  * Like `anotherSnapshot`, but a new leader sends the newer snapshot, because in some programs the same leader would
  * finish sending the older one first.
  */
-const ofAnotherLeader: Trouble = async (stage, leader, absent) => {
-  await anotherSnapshot(stage, leader, absent);
-  stage.cluster.disconnect(leader);
-  await stage.demands.agree("set d");
-  stage.cluster.reconnect(leader);
+const ofAnotherLeader: Trouble = async (context, leader, absent) => {
+  await anotherSnapshot(context, leader, absent);
+  context.cluster.disconnect(leader);
+  await context.demands.agree("set d");
+  context.cluster.reconnect(leader);
 };
 
 /** The second piece of a snapshot is delayed, and arrives when the second piece of a newer one is due. */
-const pieceOfAnOlder: Trouble = async (stage, leader, absent) => {
-  const older = await secondPiece(stage, leader, absent);
+const pieceOfAnOlder: Trouble = async (context, leader, absent) => {
+  const older = await secondPiece(context, leader, absent);
   if (older === undefined) return;
-  await misses(stage, absent, SNAPSHOT_EVERY);
-  await secondPiece(stage, leader, absent);
-  await stage.cluster.deliverAgain([older], { thenWaitMs: EVERY_MS });
+  await misses(context, absent, SNAPSHOT_EVERY);
+  await secondPiece(context, leader, absent);
+  await context.cluster.deliverAgain([older], { thenWaitMs: EVERY_MS });
 };
 
 /** The first piece of a snapshot is delayed, and arrives right after the first piece of a newer one. */
-const beginningOfAnOlder: Trouble = async (stage, leader, absent) => {
-  const { cluster } = stage;
-  const delayed = cluster.hold(pieces(stage, leader, absent));
+const beginningOfAnOlder: Trouble = async (context, leader, absent) => {
+  const { cluster } = context;
+  const delayed = cluster.hold(pieces(context, leader, absent));
   cluster.reconnect(absent);
   await untilHeld(cluster, "a first piece is held", delayed, SETTLE_MS);
   const older = delayed.caught.slice(0, 1);
   delayed.drop();
-  await misses(stage, absent, SNAPSHOT_EVERY);
-  await secondPiece(stage, leader, absent);
+  await misses(context, absent, SNAPSHOT_EVERY);
+  await secondPiece(context, leader, absent);
   await cluster.deliverAgain(older, { thenWaitMs: EVERY_MS });
 };
 
 /**
  * The receiver restarts and loses the pieces that it had. No new command is submitted, so there is no newer snapshot.
  */
-const restart: Trouble = async (stage, leader, absent) => {
-  const { cluster, demands } = stage;
-  await secondPiece(stage, leader, absent);
+const restart: Trouble = async (context, leader, absent) => {
+  const { cluster, demands } = context;
+  await secondPiece(context, leader, absent);
   await reboot(cluster, absent);
   await demands.applied(cluster.server(leader).applied);
 };
@@ -188,9 +188,9 @@ const restart: Trouble = async (stage, leader, absent) => {
  * The sender is disconnected during the transfer. The next election needs the receiver, which has only some of the
  * pieces.
  */
-const withoutSender: Trouble = async (stage, leader, absent) => {
-  const { cluster, demands } = stage;
-  await secondPiece(stage, leader, absent);
+const withoutSender: Trouble = async (context, leader, absent) => {
+  const { cluster, demands } = context;
+  await secondPiece(context, leader, absent);
   cluster.disconnect(leader);
   await demands.agree("set e");
   cluster.reconnect(leader);
@@ -201,13 +201,13 @@ const withoutSender: Trouble = async (stage, leader, absent) => {
  * resends data that the receiver already has. Replication must still make progress, because the leader needs the
  * receiver for a majority.
  */
-const lostAnswers: Trouble = async (stage, leader, absent) => {
-  const { cluster, demands } = stage;
+const lostAnswers: Trouble = async (context, leader, absent) => {
+  const { cluster, demands } = context;
   const third = cluster.except(leader, absent);
   for (const meanwhile of [0, 3, 1]) {
     cluster.cut(absent, leader);
     cluster.reconnect(absent);
-    await submitMany(stage, leader, "set f", meanwhile);
+    await submitMany(context, leader, "set f", meanwhile);
     await sleepBetween(cluster, ...SILENT_MS);
     if (meanwhile > 0) await cluster.snapshot(absent);
     cluster.mend(absent, leader);
@@ -220,11 +220,11 @@ const lostAnswers: Trouble = async (stage, leader, absent) => {
 
 /** Drops `tries` attempts to send the first or the last piece. Other messages get through. */
 function losePiece(mark: string, which: typeof pieces, tries: number): Trouble {
-  return async (stage, leader, absent) => {
-    const { cluster } = stage;
+  return async (context, leader, absent) => {
+    const { cluster } = context;
     cluster.reconnect(absent);
     for (let i = 0; i < tries; i++) {
-      const hold = cluster.hold(which(stage, leader, absent));
+      const hold = cluster.hold(which(context, leader, absent));
       await untilHeld(cluster, mark, hold, SETTLE_MS);
       hold.drop();
     }
@@ -242,29 +242,29 @@ const restartAfter: Trouble = async ({ cluster }, _, absent) => {
  * Only the leader has taken the snapshot, and it is disconnected during the transfer. The next leader sends entries
  * instead.
  */
-async function entriesInstead(stage: ScenarioContext): Promise<void> {
-  const { leader, absent } = await afterASnapshot(stage);
-  await misses(stage, absent, SNAPSHOT_EVERY - 3);
-  await stage.cluster.snapshot(leader);
-  await withoutSender(stage, leader, absent);
+async function entriesInstead(context: ScenarioContext): Promise<void> {
+  const { leader, absent } = await afterASnapshot(context);
+  await misses(context, absent, SNAPSHOT_EVERY - 3);
+  await context.cluster.snapshot(leader);
+  await withoutSender(context, leader, absent);
 }
 
 /**
  * Delayed entries arrive between two pieces. The receiver applies more than the snapshot covers, and no longer needs
  * it.
  */
-async function entriesBetweenPieces(stage: ScenarioContext): Promise<void> {
-  const { missed } = await snapshotAheadOfEntries(stage);
-  await stage.cluster.deliverAgain(missed, { thenWaitMs: EVERY_MS });
+async function entriesBetweenPieces(context: ScenarioContext): Promise<void> {
+  const { missed } = await snapshotAheadOfEntries(context);
+  await context.cluster.deliverAgain(missed, { thenWaitMs: EVERY_MS });
 }
 
 /**
  * The entry after the snapshot is delayed. It arrives right after the last piece, while the receiver may still be
  * saving.
  */
-async function entryAfterTheLastPiece(stage: ScenarioContext): Promise<void> {
-  const { cluster } = stage;
-  const { absent, missed, covered } = await snapshotAheadOfEntries(stage);
+async function entryAfterTheLastPiece(context: ScenarioContext): Promise<void> {
+  const { cluster } = context;
+  const { absent, missed, covered } = await snapshotAheadOfEntries(context);
   const last = missed.filter(({ text }) => text.includes(AFTER_A_BURST)).slice(0, 1);
   await cluster.deliverAgain(last, {
     everyMs: 1,
@@ -278,15 +278,15 @@ async function entryAfterTheLastPiece(stage: ScenarioContext): Promise<void> {
  * flight.
  */
 async function snapshotAheadOfEntries(
-  stage: ScenarioContext,
+  context: ScenarioContext,
 ): Promise<{ absent: NodeId; missed: readonly Message[]; covered: number }> {
-  const { cluster } = stage;
-  const { leader, absent } = await afterASnapshot(stage);
+  const { cluster } = context;
+  const { leader, absent } = await afterASnapshot(context);
   const entries = cluster.capture({ from: leader, to: absent, part: "request" });
-  const covered = (await misses(stage, absent, SNAPSHOT_EVERY - 3)) - 1;
+  const covered = (await misses(context, absent, SNAPSHOT_EVERY - 3)) - 1;
   entries.close();
   await cluster.snapshot(leader, covered);
-  await secondPiece(stage, leader, absent);
+  await secondPiece(context, leader, absent);
   return { absent, missed: entries.seen, covered };
 }
 
@@ -294,9 +294,9 @@ async function snapshotAheadOfEntries(
  * Waits until all servers have just taken a snapshot, so that the next one is as far off as possible. Then picks a
  * follower.
  */
-async function afterASnapshot(stage: ScenarioContext): Promise<{ leader: NodeId; absent: NodeId }> {
-  const { cluster, demands } = stage;
-  await upToASnapshot(stage);
+async function afterASnapshot(context: ScenarioContext): Promise<{ leader: NodeId; absent: NodeId }> {
+  const { cluster, demands } = context;
+  await upToASnapshot(context);
   const leader = await demands.leader();
   return { leader, absent: cluster.dice.pick(cluster.except(leader)) };
 }
@@ -304,9 +304,9 @@ async function afterASnapshot(stage: ScenarioContext): Promise<{ leader: NodeId;
 /**
  * Reconnects a server, and waits until it is sent a second piece. Returns that piece, or `undefined` if none is sent.
  */
-async function secondPiece(stage: ScenarioContext, leader: NodeId, absent: NodeId): Promise<Message | undefined> {
-  const { cluster } = stage;
-  const sent = cluster.capture(pieces(stage, leader, absent));
+async function secondPiece(context: ScenarioContext, leader: NodeId, absent: NodeId): Promise<Message | undefined> {
+  const { cluster } = context;
+  const sent = cluster.capture(pieces(context, leader, absent));
   cluster.reconnect(absent);
   const { applied } = cluster.server(leader);
   const isOver = (): boolean => sent.seen.length > 1 || cluster.server(absent).applied >= applied;

@@ -17,8 +17,8 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: [...SWARM_FAULTS, ...SWARM_CRASHES, "snapshot"],
   },
-  async (stage) => {
-    await swarmThenAgreement(stage, { crashes: true });
-    await twoSnapshots(stage);
+  async (context) => {
+    await swarmThenAgreement(context, { crashes: true });
+    await twoSnapshots(context);
   },
 );

@@ -15,10 +15,10 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     classic: true,
   },
-  async (stage) => {
-    await stage.demands.agree("set a");
-    for (let round = 0; round < 4; round++) await burst(stage, stage.cluster.dice.int(5, 14));
-    await twoSnapshots(stage);
-    await smallAtRest(stage);
+  async (context) => {
+    await context.demands.agree("set a");
+    for (let round = 0; round < 4; round++) await burst(context, context.cluster.dice.int(5, 14));
+    await twoSnapshots(context);
+    await smallAtRest(context);
   },
 );

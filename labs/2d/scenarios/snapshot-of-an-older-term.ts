@@ -22,14 +22,14 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "pause"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
-    await fill(stage, SNAPSHOT_EVERY - 1);
-    const [former, next, ending] = await drawRoles(stage);
+  async (context) => {
+    const { cluster, demands } = context;
+    await fill(context, SNAPSHOT_EVERY - 1);
+    const [former, next, ending] = await drawRoles(context);
 
     // All servers get the entry that triggers a snapshot, but `next` doesn't learn that it is committed.
     cluster.pause(ending);
-    const index = (await submit(stage, former, "set a"))?.index ?? 0;
+    const index = (await submit(context, former, "set a"))?.index ?? 0;
     await untilApplied(cluster, "the leader commits the entry", former, index, COMMIT_WITHIN_MS);
     cluster.disconnect(next);
     await cluster.sleep(ARRIVAL_MS);
@@ -44,9 +44,9 @@ export default scenario(
     await elect(cluster, next);
     await demands.agree("set b");
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
-    await healAndAgree(stage, "set c");
-    await disconnectLeader(stage);
+    await healAndAgree(context, "set c");
+    await disconnectLeader(context);
     await demands.agree("set d");
-    await twoSnapshots(stage);
+    await twoSnapshots(context);
   },
 );

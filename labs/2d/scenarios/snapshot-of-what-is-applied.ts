@@ -18,8 +18,8 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "hold", "pause", "snapshot"],
   },
-  async (stage) => {
-    await overtakenSnapshot(stage);
-    await lateSnapshot(stage, "committed");
+  async (context) => {
+    await overtakenSnapshot(context);
+    await lateSnapshot(context, "committed");
   },
 );

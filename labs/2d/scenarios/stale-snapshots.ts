@@ -28,17 +28,17 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "cut", "hold", "echo", "duplicate", "pause", "snapshot", "lose"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
-    const [leader, absent] = await drawRoles(stage);
-    const sent = cluster.capture(pieces(stage, leader, absent));
-    await fallsBehind(stage, absent);
-    await lateAnswer(stage, leader, absent, ANNOUNCED_WITHIN_MS);
+    const [leader, absent] = await drawRoles(context);
+    const sent = cluster.capture(pieces(context, leader, absent));
+    await fallsBehind(context, absent);
+    await lateAnswer(context, leader, absent, ANNOUNCED_WITHIN_MS);
     await demands.agree("set b");
 
     const again = (forMs = FOR_MS): Promise<void> => cluster.deliverAgain(sent.seen, { everyMs: EVERY_MS, forMs });
-    await Promise.all([again(ANNOUNCED_WITHIN_MS), burst(stage, SNAPSHOT_EVERY)]);
+    await Promise.all([again(ANNOUNCED_WITHIN_MS), burst(context, SNAPSHOT_EVERY)]);
     await again(ANNOUNCED_WITHIN_MS);
     cluster.disconnect(leader);
     await elect(cluster, absent);
@@ -49,11 +49,11 @@ export default scenario(
     const now = await demands.leader();
     await Promise.all([again(), now === absent ? demands.keeps(absent, FOR_MS) : demands.agree("set d")]);
     // The old snapshot must not keep the followers from starting an election.
-    await disconnectLeader(stage);
+    await disconnectLeader(context);
     cluster.reconnect(absent);
     await Promise.all([again(), demands.agree("set e")]);
-    await healAndAgree(stage, "set f");
-    await upToASnapshot(stage);
-    await smallAtRest(stage);
+    await healAndAgree(context, "set f");
+    await upToASnapshot(context);
+    await smallAtRest(context);
   },
 );

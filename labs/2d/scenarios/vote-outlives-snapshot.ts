@@ -23,15 +23,15 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["disconnect", "hold", "pause", "crash", "restart", "snapshot", "cut", "lose"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     for (const whose of ["its own", "its leader's"]) {
       await demands.agree("set a");
       const leader = await demands.leader();
       const voter = whose === "its own" ? leader : cluster.dice.pick(cluster.except(leader));
       if (voter !== leader) {
         cluster.crash(voter);
-        await upToASnapshot(stage, SNAPSHOT_EVERY);
+        await upToASnapshot(context, SNAPSHOT_EVERY);
       }
       const duel = await Duel.begin(cluster, voter);
       const { first, second } = duel;
@@ -56,6 +56,6 @@ export default scenario(
       await duel.end();
       await demands.agree("set b");
     }
-    await everyoneRestarts(stage);
+    await everyoneRestarts(context);
   },
 );

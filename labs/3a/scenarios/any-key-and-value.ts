@@ -14,10 +14,10 @@ export default scenario(
     servers: 3,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const clerk = await stage.clients.clerk();
-    await writeAnyText(stage, clerk);
-    await anotherServes(stage, clerk);
-    await readAnyText(stage, clerk);
+  async (context) => {
+    const clerk = await context.clients.clerk();
+    await writeAnyText(context, clerk);
+    await anotherServes(context, clerk);
+    await readAnyText(context, clerk);
   },
 );

@@ -12,8 +12,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    await workload(stage, { clerks: 1, operations: 50, keys: "own" });
-    stage.demands.noSnapshot();
+  async (context) => {
+    await workload(context, { clerks: 1, operations: 50, keys: "own" });
+    context.demands.noSnapshot();
   },
 );

@@ -15,9 +15,9 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const keys = stage.cluster.dice.chance(500_000) ? "own" : 2;
-    await workload(stage, { clerks: 5, operations: 16, keys });
-    stage.demands.noSnapshot();
+  async (context) => {
+    const keys = context.cluster.dice.chance(500_000) ? "own" : 2;
+    await workload(context, { clerks: 5, operations: 16, keys });
+    context.demands.noSnapshot();
   },
 );

@@ -42,8 +42,8 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "pause", "crash", "crash within", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
+  async (context) => {
+    const { cluster, demands, clients } = context;
     const [clerk, other] = await clients.several(2);
     await clients.append(clerk, "k1", "(a0)");
     for (const [round, isReplaced] of [true, false, true].entries()) {
@@ -58,8 +58,8 @@ export default scenario(
       await cluster.restart(leader);
       await clients.answered(clerk, other);
     }
-    await leadsAgain(stage, clerk);
-    await anotherServes(stage, clerk);
+    await leadsAgain(context, clerk);
+    await anotherServes(context, clerk);
     await clients.get(clerk, "k1");
   },
 );

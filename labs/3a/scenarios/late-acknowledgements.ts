@@ -87,14 +87,14 @@ export default scenario(
     servers: 3,
     faults: ["partition", "cut", "hold", "echo", "duplicate"],
   },
-  async (stage) => {
-    const [reader, second, writer] = await stage.clients.several(3);
+  async (context) => {
+    const [reader, second, writer] = await context.clients.several(3);
     for (const followers of [1, 2]) {
-      const hasLed = await atAnOldLeader(stage, writer, [reader, second], { followers, isPaused: false });
-      if (!hasLed) await atAnOldLeader(stage, writer, [reader, second], { followers, isPaused: true });
+      const hasLed = await atAnOldLeader(context, writer, [reader, second], { followers, isPaused: false });
+      if (!hasLed) await atAnOldLeader(context, writer, [reader, second], { followers, isPaused: true });
     }
     for (const lag of [slowToConfirm, slowToAnswer])
-      await atALaggard(stage, { writer, early: reader, late: second }, lag);
+      await atALaggard(context, { writer, early: reader, late: second }, lag);
   },
 );
 
@@ -109,17 +109,17 @@ interface Round {
 
 /** Returns whether the old leader still considered itself leader when the replies arrived. */
 async function atAnOldLeader(
-  stage: ScenarioContext,
+  context: ScenarioContext,
   writer: Clerk,
   readers: readonly Clerk[],
   { followers, isPaused }: Round,
 ): Promise<boolean> {
-  const { cluster, demands, clients } = stage;
+  const { cluster, demands, clients } = context;
   await clients.put(writer, "x", cluster.command("a"));
   for (const reader of readers) await clients.get(reader, "x");
   const old = await demands.leader();
   const others = cluster.except(old);
-  const { answers, reads } = await duringARead(stage, old, readers, cluster.dice.sample(others, followers));
+  const { answers, reads } = await duringARead(context, old, readers, cluster.dice.sample(others, followers));
   const cutAtUs = cluster.nowUs;
 
   cluster.partition([old, ...readers.map(({ id }) => id)], [...others, writer.id]);
@@ -189,11 +189,11 @@ async function duringARead(
  * acknowledged, and another after. A follower may serve reads, but the second read must see that write (Ongaro's thesis
  * §6.4).
  */
-async function atALaggard(stage: ScenarioContext, clerks: Clerks, lag: Lag): Promise<void> {
-  const { cluster, clients } = stage;
+async function atALaggard(context: ScenarioContext, clerks: Clerks, lag: Lag): Promise<void> {
+  const { cluster, clients } = context;
   const { writer, early, late } = clerks;
   await clients.put(writer, "x", cluster.command("v"));
-  const [leader, laggard] = await pickFollower(stage);
+  const [leader, laggard] = await pickFollower(context);
   await Promise.all([early, late].map((clerk) => readAt(cluster, laggard, clerk, ASKED_WITHIN_MS)));
   if (cluster.mark(FOLLOWER_READS, early.open === undefined)) {
     const entries = cluster.hold({ from: leader, to: laggard, part: "request" });

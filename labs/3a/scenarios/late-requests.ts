@@ -30,12 +30,12 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "echo", "duplicate", "delay", "pause"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
+  async (context) => {
+    const { cluster, demands, clients } = context;
     await demands.leader();
     cluster.become(cluster.dice.pick([duplicating, reordering, { ...duplicating, longPpm: 100_000, longUs: 200_000 }]));
     const asked = cluster.capture({ from: [3, 4, 5], part: "request" });
-    await workload(stage, { clerks: 3, operations: 4, keys: 1, getPpm: 300_000 });
+    await workload(context, { clerks: 3, operations: 4, keys: 1, getPpm: 300_000 });
 
     const reader = await clients.clerk();
     cluster.become(reliable);

@@ -30,10 +30,11 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "cut"],
   },
-  async (stage) => {
-    const clerks = await stage.clients.several(3);
-    for (const lost of stage.cluster.dice.shuffle(["to", "from"] as const)) await askOneWayLeader(stage, clerks, lost);
-    await anotherServes(stage, clerks[2]);
+  async (context) => {
+    const clerks = await context.clients.several(3);
+    for (const lost of context.cluster.dice.shuffle(["to", "from"] as const))
+      await askOneWayLeader(context, clerks, lost);
+    await anotherServes(context, clerks[2]);
   },
 );
 

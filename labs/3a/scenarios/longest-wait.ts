@@ -21,9 +21,9 @@ export default scenario(
     servers: 5,
     faults: ["disconnect", "partition"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
-    await workload(stage, { clerks: 4, operations: 8, keys: 2, thinkMs: 500 }, async (clerks) => {
+  async (context) => {
+    const { cluster, demands, clients } = context;
+    await workload(context, { clerks: 4, operations: 8, keys: 2, thinkMs: 500 }, async (clerks) => {
       for (let round = 0; round < 2; round++) {
         const leader = await demands.leader();
         const away = cluster.dice.sample(cluster.servers, 2);

@@ -44,8 +44,8 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "cut", "pause"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
+  async (context) => {
+    const { cluster, demands, clients } = context;
     const [first, second, other] = await clients.several(3);
     for (const clerk of [first, second, other]) await clients.append(clerk, "k1", `(${clerk.id})`);
     for (const [round, retry] of (["at once", "at a new leader", "much later"] as const).entries()) {
@@ -55,7 +55,7 @@ export default scenario(
       if (retry !== "much later") void second.append(cluster.dice.pick(["k1", "k2"]), `(b${round})`);
       await sleepBetween(cluster, 5, 50);
       await clients.append(other, "k1", `(c${round})`);
-      await readUntil(stage, other, "k1", `(a${round})`);
+      await readUntil(context, other, "k1", `(a${round})`);
       await sleepBetween(cluster, 0, SILENT_MS);
       if (retry === "much later") {
         cluster.disconnect(first.id);
@@ -71,7 +71,7 @@ export default scenario(
       await clients.answered(first, second);
       await clients.get(first, "k1");
     }
-    await anotherServes(stage, second);
+    await anotherServes(context, second);
     await clients.get(second, "k2");
   },
 );

@@ -12,10 +12,10 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "partition"],
   },
-  async (stage) => {
-    await workload(stage, { clerks: 5, operations: 14, keys: 2, thinkMs: 400 }, () =>
-      repartition(stage.cluster, { rounds: 4, lastMs: [400, 1_200] }),
+  async (context) => {
+    await workload(context, { clerks: 5, operations: 14, keys: 2, thinkMs: 400 }, () =>
+      repartition(context.cluster, { rounds: 4, lastMs: [400, 1_200] }),
     );
-    stage.demands.noSnapshot();
+    context.demands.noSnapshot();
   },
 );

@@ -12,10 +12,10 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "partition"],
   },
-  async (stage) => {
-    await workload(stage, { clerks: 1, operations: 40, keys: "own", thinkMs: 150 }, () =>
-      repartition(stage.cluster, { rounds: 4, lastMs: [400, 1_200] }),
+  async (context) => {
+    await workload(context, { clerks: 1, operations: 40, keys: "own", thinkMs: 150 }, () =>
+      repartition(context.cluster, { rounds: 4, lastMs: [400, 1_200] }),
     );
-    stage.demands.noSnapshot();
+    context.demands.noSnapshot();
   },
 );

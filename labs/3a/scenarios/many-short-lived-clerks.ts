@@ -25,14 +25,14 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "cut"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const [patient, last] = await clients.several(2);
     await clients.append(patient, "k1", "(v1)");
     for (const server of cluster.servers) cluster.cut(server, patient.id);
     void patient.append("k1", "(v2)");
     await cluster.sleep(ARRIVAL_MS);
-    await readUntil(stage, last, "k1", "(v2)");
+    await readUntil(context, last, "k1", "(v2)");
     cluster.disconnect(patient.id);
 
     for (let round = 0; round < 8; round++) {
@@ -44,7 +44,7 @@ export default scenario(
     }
     cluster.heal();
     await clients.answered(patient);
-    await anotherServes(stage, last);
+    await anotherServes(context, last);
     await clients.get(last, "k1");
   },
 );

@@ -20,8 +20,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "partition"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
+  async (context) => {
+    const { cluster, demands, clients } = context;
     const [writer, reader, free] = await clients.several(3);
     for (const clerk of [writer, reader, free]) await clients.put(clerk, "k1", `a${clerk.id}`);
 
@@ -41,7 +41,7 @@ export default scenario(
     cluster.heal();
     await clients.answered(writer, reader);
     for (const clerk of [reader, writer, free]) await clients.get(clerk, "k1");
-    await anotherServes(stage, free);
+    await anotherServes(context, free);
     demands.noSnapshot();
   },
 );

@@ -12,8 +12,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "crash", "restart"],
   },
-  async (stage) => {
-    await workloadUnderBlackouts(stage);
-    stage.demands.noSnapshot();
+  async (context) => {
+    await workloadUnderBlackouts(context);
+    context.demands.noSnapshot();
   },
 );

@@ -12,8 +12,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "crash", "restart"],
   },
-  async (stage) => {
-    await workloadUnderBlackouts(stage, { clerks: 1, operations: 30, keys: "own", thinkMs: 100 });
-    stage.demands.noSnapshot();
+  async (context) => {
+    await workloadUnderBlackouts(context, { clerks: 1, operations: 30, keys: "own", thinkMs: 100 });
+    context.demands.noSnapshot();
   },
 );

@@ -16,8 +16,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "partition", "lose", "delay", "crash", "restart"],
   },
-  async (stage) => {
-    await splitWorkloadUnderFaults(stage);
-    stage.demands.noSnapshot();
+  async (context) => {
+    await splitWorkloadUnderFaults(context);
+    context.demands.noSnapshot();
   },
 );

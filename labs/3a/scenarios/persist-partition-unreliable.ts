@@ -13,8 +13,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "partition", "lose", "delay", "crash", "restart"],
   },
-  async (stage) => {
-    await workloadUnderFaults(stage);
-    stage.demands.noSnapshot();
+  async (context) => {
+    await workloadUnderFaults(context);
+    context.demands.noSnapshot();
   },
 );

@@ -12,8 +12,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "partition", "crash", "restart"],
   },
-  async (stage) => {
-    await workloadUnderFaults(stage);
-    stage.demands.noSnapshot();
+  async (context) => {
+    await workloadUnderFaults(context);
+    context.demands.noSnapshot();
   },
 );

@@ -13,8 +13,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "lose", "delay", "crash", "restart"],
   },
-  async (stage) => {
-    await workloadUnderBlackouts(stage);
-    stage.demands.noSnapshot();
+  async (context) => {
+    await workloadUnderBlackouts(context);
+    context.demands.noSnapshot();
   },
 );

@@ -25,11 +25,11 @@ export default scenario(
       "restart",
     ],
   },
-  async (stage) => {
+  async (context) => {
     const work = { clerks: 5, operations: 24, keys: 1, thinkMs: 300, getPpm: 650_000, putPpm: 250_000 };
-    await workload(stage, work, async () => {
-      await swarm(stage.cluster, { steps: 16, commands: false, crashes: true });
-      stage.cluster.heal();
+    await workload(context, work, async () => {
+      await swarm(context.cluster, { steps: 16, commands: false, crashes: true });
+      context.cluster.heal();
     });
   },
 );

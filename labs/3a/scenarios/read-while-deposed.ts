@@ -80,16 +80,16 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "partition", "cut", "hold", "crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const [reader, second, writer] = await clients.several(3);
-    await beforeItsFirstCommit(stage, writer, [reader, second]);
+    await beforeItsFirstCommit(context, writer, [reader, second]);
     for (let i = 0; i < MANY_READS; i++) await clients.get(reader, "x");
     // The voter may time out before it hears from the old leader.
     for (let round = 0; round < 3 && !hasReached(cluster, readAfterHearing); round++)
-      await readAtOldLeader(stage, writer, [reader, second], afterHearing);
+      await readAtOldLeader(context, writer, [reader, second], afterHearing);
     // The writer may find the new leader only after a lease has run out anyway.
-    for (let round = 0; round < 3; round++) await readAtOldLeader(stage, writer, [reader, second], afterRestart);
+    for (let round = 0; round < 3; round++) await readAtOldLeader(context, writer, [reader, second], afterRestart);
   },
 );
 

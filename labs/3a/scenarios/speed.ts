@@ -14,7 +14,7 @@ export default scenario(
     faults: ["disconnect"],
     measuresSpeed: true,
   },
-  async (stage) => {
-    await sequentialAppends(stage, 150);
+  async (context) => {
+    await sequentialAppends(context, 150);
   },
 );

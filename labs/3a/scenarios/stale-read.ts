@@ -38,17 +38,17 @@ const DATA = {
  * on its side of the partition reads, and must not get the old value (Raft §8). A client that can reach all servers
  * must find the new leader.
  */
-export default scenario("a read from a leader that was deposed", DATA, (stage) =>
-  readAtTheDeposed(stage, pastTheMinority),
+export default scenario("a read from a leader that was deposed", DATA, (context) =>
+  readAtTheDeposed(context, pastTheMinority),
 );
 
 /** The variant for courses that let a client wait at a deposed leader until the partition heals. */
-export const readInAMinority = scenario("a read from a leader in a minority", { ...DATA }, (stage) =>
-  readAtTheDeposed(stage),
+export const readInAMinority = scenario("a read from a leader in a minority", { ...DATA }, (context) =>
+  readAtTheDeposed(context),
 );
 
-async function readAtTheDeposed(stage: ScenarioContext, then?: typeof pastTheMinority): Promise<void> {
-  const { cluster, demands, clients } = stage;
+async function readAtTheDeposed(context: ScenarioContext, then?: typeof pastTheMinority): Promise<void> {
+  const { cluster, demands, clients } = context;
   const [reader, writer] = await clients.several(2);
   for (const standsStill of [false, true]) {
     await clients.put(writer, "x", "v1");
@@ -79,7 +79,7 @@ async function readAtTheDeposed(stage: ScenarioContext, then?: typeof pastTheMin
     await clients.answered(reader);
     await clients.get(reader, "x");
   }
-  await then?.(stage, reader, writer);
+  await then?.(context, reader, writer);
 }
 
 /**

@@ -15,7 +15,7 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "lose", "delay"],
   },
-  async (stage) => {
-    await workload(stage, { clerks: 5, operations: 10, keys: 1, getPpm: 0, putPpm: 0 });
+  async (context) => {
+    await workload(context, { clerks: 5, operations: 10, keys: 1, getPpm: 0, putPpm: 0 });
   },
 );

@@ -15,8 +15,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "lose", "delay"],
   },
-  async (stage) => {
-    await workload(stage, { clerks: 5, operations: 14, keys: "own" });
-    stage.demands.noSnapshot();
+  async (context) => {
+    await workload(context, { clerks: 5, operations: 14, keys: "own" });
+    context.demands.noSnapshot();
   },
 );

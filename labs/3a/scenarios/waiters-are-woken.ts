@@ -62,43 +62,44 @@ const DATA = {
  * indices. As soon as the leader learns of the new term, it must reject those operations, so that the clients can retry
  * elsewhere.
  */
-export default scenario("a deposed leader rejects its waiting clients", DATA, (stage) =>
-  depose(stage, { isTimed: true }),
+export default scenario("a deposed leader rejects its waiting clients", DATA, (context) =>
+  depose(context, { isTimed: true }),
 );
 
 /**
  * The variant for courses that let a handler keep waiting until its log entry is replaced. Only the usual time limits
  * apply.
  */
-export const deposedWithWaiters = scenario("a leader is deposed while clients wait", { ...DATA }, (stage) =>
-  depose(stage, { isTimed: false }),
+export const deposedWithWaiters = scenario("a leader is deposed while clients wait", { ...DATA }, (context) =>
+  depose(context, { isTimed: false }),
 );
 
-async function depose(stage: ScenarioContext, { isTimed }: { isTimed: boolean }): Promise<void> {
-  const { cluster, clients } = stage;
+async function depose(context: ScenarioContext, { isTimed }: { isTimed: boolean }): Promise<void> {
+  const { cluster, clients } = context;
   const clerks = await clients.several(3);
   const [writer, reader, other] = clerks;
-  const first = await deposeWhileWaiting(stage, clerks, 0);
-  if (isTimed) demandRejection(stage, first.unawareMs);
-  const { deposed, unawareMs } = await deposeWhileWaiting(stage, clerks, IMPATIENCE_MS);
-  if (isTimed) demandRejection(stage, Math.max(first.unawareMs, unawareMs));
+  const first = await deposeWhileWaiting(context, clerks, 0);
+  if (isTimed) demandRejection(context, first.unawareMs);
+  const { deposed, unawareMs } = await deposeWhileWaiting(context, clerks, IMPATIENCE_MS);
+  if (isTimed) demandRejection(context, Math.max(first.unawareMs, unawareMs));
 
   // Check that the old leader has the same state as the others, using a client that can reach no other server.
   await elect(cluster, deposed);
   await answeredAt(cluster, deposed, reader, FOUND_WITHIN_MS);
   cluster.heal();
   await clients.answered(reader);
-  await leadsAgain(stage, writer);
-  await replacedAndLeadsAgain(stage, writer, other, { isWriterAway: false });
+  await leadsAgain(context, writer);
+  await replacedAndLeadsAgain(context, writer, other, { isWriterAway: false });
   // A server that forwards requests gets the write done before it leads again, unless the client stays away until then.
-  if (!hasReached(cluster, retryInLaterTerm)) await replacedAndLeadsAgain(stage, writer, other, { isWriterAway: true });
+  if (!hasReached(cluster, retryInLaterTerm))
+    await replacedAndLeadsAgain(context, writer, other, { isWriterAway: true });
   // Play it twice, because a server's periodic check for a new term may come between the two pieces of news.
-  const hasLed = await replacedAtOnce(stage, writer, other, { isPaused: false });
+  const hasLed = await replacedAtOnce(context, writer, other, { isPaused: false });
   // These two clients are in step, so a request is replaced by another client's request with the same number.
   const [one, twin] = await clients.several(2);
   await clients.append(twin, "x", `(${cluster.command("w")})`);
-  await replacedAtOnce(stage, one, twin, { isPaused: !hasLed });
-  await replacedAndElectedAtOnce(stage, writer, other);
+  await replacedAtOnce(context, one, twin, { isPaused: !hasLed });
+  await replacedAndElectedAtOnce(context, writer, other);
   await clients.get(other, "x");
 }
 
@@ -173,13 +174,13 @@ async function replacedAndLeadsAgain(
  * write.
  */
 async function replacedAtOnce(
-  stage: ScenarioContext,
+  context: ScenarioContext,
   writer: Clerk,
   other: Clerk,
   { isPaused }: { isPaused: boolean },
 ): Promise<boolean> {
-  const { cluster, clients } = stage;
-  const old = await leaderKnownTo(stage, writer);
+  const { cluster, clients } = context;
+  const old = await leaderKnownTo(context, writer);
   const others = cluster.except(old);
   cluster.partition([old, writer.id], [...others, other.id]);
   const news = cluster.hold({ from: others, to: old });
@@ -201,9 +202,9 @@ async function replacedAtOnce(
  * An old leader accepts a write, and gets the entry that replaces it. It leads again before it knows that entry is
  * committed.
  */
-async function replacedAndElectedAtOnce(stage: ScenarioContext, writer: Clerk, other: Clerk): Promise<void> {
-  const { cluster, clients } = stage;
-  const old = await leaderKnownTo(stage, writer);
+async function replacedAndElectedAtOnce(context: ScenarioContext, writer: Clerk, other: Clerk): Promise<void> {
+  const { cluster, clients } = context;
+  const old = await leaderKnownTo(context, writer);
   const others = cluster.except(old);
   cluster.partition([old, writer.id], [...others, other.id]);
   const news = cluster.hold({ from: others, to: old });

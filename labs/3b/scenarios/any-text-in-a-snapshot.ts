@@ -23,12 +23,12 @@ export default scenario(
     maxRaftState: MAX_RAFT_STATE,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const clerk = await clients.clerk();
-    await writeAnyText(stage, clerk);
-    await smallStateAtRest(stage);
+    await writeAnyText(context, clerk);
+    await smallStateAtRest(context);
     await restartAll(cluster);
-    await readAnyText(stage, clerk);
+    await readAnyText(context, clerk);
   },
 );

@@ -20,9 +20,9 @@ export default scenario(
     faults: ["disconnect", "crash within", "restart", "snapshot"],
     aroundWalk: walkThenSmallState,
   },
-  async (stage) => {
-    const { cluster } = stage;
-    await workload(stage, { clerks: 4, operations: 16, keys: 2, thinkMs: 200 }, async () => {
+  async (context) => {
+    const { cluster } = context;
+    await workload(context, { clerks: 4, operations: 16, keys: 2, thinkMs: 200 }, async () => {
       for (let round = 0; round < 6; round++) {
         for (const id of cluster.dice.sample(cluster.servers, cluster.dice.int(1, 3))) {
           cluster.crashWithin(id, drawCrash(cluster.dice));
@@ -32,6 +32,6 @@ export default scenario(
         await cluster.restart(...cluster.servers);
       }
     });
-    await smallStateAtRest(stage);
+    await smallStateAtRest(context);
   },
 );

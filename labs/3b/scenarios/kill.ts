@@ -16,11 +16,11 @@ export default scenario(
     maxRaftState: MAX_RAFT_STATE,
     faults: ["disconnect", "kill"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const clerk = await clients.clerk();
     for (let i = cluster.dice.int(30, 50); i > 0; i--) await clients.append(clerk, "x", `(${i})`);
-    await smallStateAtRest(stage);
+    await smallStateAtRest(context);
     void clerk.append("x", "(v1)");
     await sleepBetween(cluster, 0, 5);
     cluster.disconnect(clerk.id);

@@ -35,8 +35,8 @@ export default scenario(
     maxRaftState: MAX_RAFT_STATE,
     faults: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
+  async (context) => {
+    const { cluster, demands, clients } = context;
     const [reader, writer] = await clients.several(2);
     for (const key of ["x", "y", "z"]) await clients.put(writer, key, `(${key})`);
     const leader = await demands.leader();
@@ -51,12 +51,12 @@ export default scenario(
     await clients.append(writer, "z", "(v1)");
     await cluster.sleep(600);
     await elect(cluster, laggard);
-    await getAt(stage, laggard, reader, ["x", "y", "z"]);
+    await getAt(context, laggard, reader, ["x", "y", "z"]);
     for (let i = 0; i < 8; i++) await clients.append(writer, "z", `(w${i})`);
     for (const key of ["z", "x"]) await clients.get(reader, key);
-    await readAtOnce(stage, reader, writer);
-    await twoSnapshotsAtOnce(stage, writer);
-    await smallStateAtRest(stage);
+    await readAtOnce(context, reader, writer);
+    await twoSnapshotsAtOnce(context, writer);
+    await smallStateAtRest(context);
   },
 );
 
@@ -64,14 +64,14 @@ export default scenario(
  * If followers serve reads, sends a read to a follower just as it installs a snapshot that covers all committed
  * entries.
  */
-async function readAtOnce(stage: ScenarioContext, reader: Clerk, writer: Clerk): Promise<void> {
-  const { cluster, clients } = stage;
-  const [leader, laggard] = await pickFollower(stage);
+async function readAtOnce(context: ScenarioContext, reader: Clerk, writer: Clerk): Promise<void> {
+  const { cluster, clients } = context;
+  const [leader, laggard] = await pickFollower(context);
   await readAt(cluster, laggard, reader, ASKED_WITHIN_MS);
   if (reader.open === undefined) {
     cluster.disconnect(laggard);
     await clients.append(writer, "x", "(v2)");
-    await appendUntilSnapshot(stage, writer, [leader]);
+    await appendUntilSnapshot(context, writer, [leader]);
     cluster.reconnect(laggard);
     await untilInstalled(cluster, laggard);
     await readAt(cluster, laggard, reader, ASKED_WITHIN_MS);
@@ -84,15 +84,15 @@ async function readAtOnce(stage: ScenarioContext, reader: Clerk, writer: Clerk):
  * A paused server resumes, and gets two things at once: enough entries to take a snapshot itself, and a newer snapshot
  * from its leader. It restarts from the newer snapshot, and becomes leader.
  */
-async function twoSnapshotsAtOnce(stage: ScenarioContext, clerk: Clerk): Promise<void> {
-  const { cluster } = stage;
-  const [leader, laggard] = await pickFollower(stage);
+async function twoSnapshotsAtOnce(context: ScenarioContext, clerk: Clerk): Promise<void> {
+  const { cluster } = context;
+  const [leader, laggard] = await pickFollower(context);
   cluster.pause(laggard);
-  for (let i = 0; i < 3; i++) await appendUntilSnapshot(stage, clerk, [leader], APART_MS);
+  for (let i = 0; i < 3; i++) await appendUntilSnapshot(context, clerk, [leader], APART_MS);
   cluster.resume(laggard);
   await cluster.sleep(SAVED_MS);
   await reboot(cluster, laggard);
   await cluster.sleep(ASKED_WITHIN_MS);
   await elect(cluster, laggard);
-  await getAt(stage, laggard, clerk, ["x", "y"]);
+  await getAt(context, laggard, clerk, ["x", "y"]);
 }

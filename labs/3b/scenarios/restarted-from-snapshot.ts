@@ -35,8 +35,8 @@ export default scenario(
     maxRaftState: MAX_RAFT_STATE,
     faults: ["disconnect", "cut", "pause", "crash", "crash within", "restart", "snapshot", "delay"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const [reader, writer] = await clients.several(2);
     for (const restarted of cluster.dice.shuffle(cluster.servers)) {
       for (let i = cluster.dice.int(8, 15); i > 0; i--) {
@@ -47,11 +47,11 @@ export default scenario(
       if (cluster.dice.chance(500_000)) await clients.append(writer, "x", `(v${restarted})`);
       await cluster.restart(restarted);
       await elect(cluster, restarted);
-      await getAt(stage, restarted, reader, ["x", "y"]);
+      await getAt(context, restarted, reader, ["x", "y"]);
     }
-    await crashWhileSaving(stage, writer);
-    await saveWhileSending(stage, writer);
-    await smallStateAtRest(stage);
+    await crashWhileSaving(context, writer);
+    await saveWhileSending(context, writer);
+    await smallStateAtRest(context);
   },
 );
 
@@ -80,21 +80,21 @@ async function crashWhileSaving({ cluster, demands, clients }: ScenarioContext, 
  * The leader saves new snapshots while it is sending an older one to a lagging server. Keys that are written during
  * that time must survive.
  */
-async function saveWhileSending(stage: ScenarioContext, clerk: Clerk): Promise<void> {
-  const { cluster, clients } = stage;
-  const [leader, laggard] = await disconnectFollower(stage);
+async function saveWhileSending(context: ScenarioContext, clerk: Clerk): Promise<void> {
+  const { cluster, clients } = context;
+  const [leader, laggard] = await disconnectFollower(context);
   await clients.put(clerk, "k1", cluster.command("v", LARGE_BYTES));
-  for (let i = 0; i < 2; i++) await appendUntilSnapshot(stage, clerk, [leader]);
+  for (let i = 0; i < 2; i++) await appendUntilSnapshot(context, clerk, [leader]);
   cluster.become({ ...reliable, name: "slow for one server", links: { [`${leader}>${laggard}`]: SLOW } });
-  const sent = cluster.capture(pieces(stage, leader, laggard));
+  const sent = cluster.capture(pieces(context, leader, laggard));
   cluster.reconnect(laggard);
   await cluster.reach("a second piece is sent to the lagging server", () => sent.seen.length > 1, SETTLE_MS);
   await clients.put(clerk, "k2", "v9");
-  await appendUntilSnapshot(stage, clerk, [leader]);
+  await appendUntilSnapshot(context, clerk, [leader]);
   cluster.become(reliable);
   await cluster.sleep(SETTLE_MS);
-  await appendUntilSnapshot(stage, clerk, [leader]);
+  await appendUntilSnapshot(context, clerk, [leader]);
   await reboot(cluster, leader);
   await elect(cluster, leader);
-  await getAt(stage, leader, clerk, ["k2", "k1"]);
+  await getAt(context, leader, clerk, ["k2", "k1"]);
 }

@@ -43,35 +43,35 @@ export default scenario(
     maxRaftState: MAX_RAFT_STATE,
     faults: ["disconnect", "cut", "pause", "crash", "restart", "snapshot"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const [first, second, reader, other] = await clients.several(4);
     const asking = [first, second, reader];
     for (const each of [...asking, other]) await clients.append(each, "x", `(${each.id})`);
-    const [, laggard] = await disconnectFollower(stage);
+    const [, laggard] = await disconnectFollower(context);
 
     for (const { id } of asking) for (const server of cluster.servers) cluster.cut(server, id);
     void first.append("x", "(v1)");
     void second.append("x", "(v2)");
     void reader.get("x");
     await sleepBetween(cluster, 20, 60);
-    for (const text of ["(v1)", "(v2)"]) await readUntil(stage, other, "x", text);
+    for (const text of ["(v1)", "(v2)"]) await readUntil(context, other, "x", text);
     // Some clients keep retrying. Others are disconnected until everything is in a snapshot.
     for (const { id } of asking) if (cluster.dice.chance(500_000)) cluster.disconnect(id);
     // After two snapshots, even a leader that keeps some old entries has to send one.
-    for (let i = 0; i < 2; i++) await appendUntilSnapshot(stage, other, cluster.except(laggard));
+    for (let i = 0; i < 2; i++) await appendUntilSnapshot(context, other, cluster.except(laggard));
 
     cluster.reconnect(laggard);
     await clients.append(other, "y", "(v3)");
     await cluster.sleep(TOGETHER_MS);
     await elect(cluster, laggard);
     await answeredNow(first);
-    await getAt(stage, laggard, first, ["x"]);
+    await getAt(context, laggard, first, ["x"]);
 
     await reboot(cluster, laggard);
     await elect(cluster, laggard);
     for (const clerk of [second, reader]) await answeredNow(clerk);
-    await getAt(stage, laggard, second, ["x", "y"]);
+    await getAt(context, laggard, second, ["x", "y"]);
 
     async function answeredNow(clerk: Clerk): Promise<void> {
       // Any server may answer a retry from its saved results. Only the lagging server's results are being tested, so at

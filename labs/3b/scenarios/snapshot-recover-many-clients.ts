@@ -14,8 +14,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "crash", "restart"],
   },
-  async (stage) => {
-    await workloadUnderBlackouts(stage, { clerks: 20, operations: 4, keys: 4, thinkMs: 500 });
-    await smallStateAtRest(stage);
+  async (context) => {
+    await workloadUnderBlackouts(context, { clerks: 20, operations: 4, keys: 4, thinkMs: 500 });
+    await smallStateAtRest(context);
   },
 );

@@ -17,8 +17,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "crash", "restart", "snapshot"],
   },
-  async (stage) => {
-    await workloadUnderBlackouts(stage, { clerks: 1, operations: 50, keys: "own", thinkMs: 60 });
-    await smallStateAtRest(stage);
+  async (context) => {
+    await workloadUnderBlackouts(context, { clerks: 1, operations: 50, keys: "own", thinkMs: 60 });
+    await smallStateAtRest(context);
   },
 );

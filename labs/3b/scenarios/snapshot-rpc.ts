@@ -20,8 +20,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "snapshot"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
+  async (context) => {
+    const { cluster, demands, clients } = context;
     const clerk = await clients.clerk();
     await clients.put(clerk, "a", "A");
     const leader = await demands.leader();
@@ -29,7 +29,7 @@ export default scenario(
     cluster.disconnect(laggard);
     for (let i = 0; i < 40; i++) await clients.put(clerk, String(i % 10), `${i}`);
     await clients.append(clerk, "b", "B");
-    await smallStateAtRest(stage);
+    await smallStateAtRest(context);
 
     cluster.heal();
     await clients.put(clerk, "c", "C");

@@ -21,8 +21,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { clients, demands } = stage;
+  async (context) => {
+    const { clients, demands } = context;
     const clerk = await clients.clerk();
     for (let i = 0; i < 50; i++) {
       for (const value of ["0", "1"]) {
@@ -30,8 +30,8 @@ export default scenario(
         await clients.get(clerk, "x");
       }
     }
-    await smallStateAtRest(stage);
+    await smallStateAtRest(context);
     demands.smallSnapshot(SNAPSHOT_MAX_BYTES, "the service holds only a single one-character value, for one client");
-    await anotherServes(stage, clerk);
+    await anotherServes(context, clerk);
   },
 );

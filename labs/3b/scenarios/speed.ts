@@ -16,8 +16,8 @@ export default scenario(
     faults: ["disconnect"],
     measuresSpeed: true,
   },
-  async (stage) => {
-    await sequentialAppends(stage, 120);
-    await smallStateAtRest(stage);
+  async (context) => {
+    await sequentialAppends(context, 120);
+    await smallStateAtRest(context);
   },
 );

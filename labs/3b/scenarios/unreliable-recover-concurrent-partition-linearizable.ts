@@ -19,8 +19,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "partition", "lose", "delay", "crash", "restart", "snapshot"],
   },
-  async (stage) => {
-    await splitWorkloadUnderFaults(stage);
-    await smallStateAtRest(stage);
+  async (context) => {
+    await splitWorkloadUnderFaults(context);
+    await smallStateAtRest(context);
   },
 );

@@ -16,8 +16,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "partition", "lose", "delay", "crash", "restart", "snapshot"],
   },
-  async (stage) => {
-    await workloadUnderFaults(stage);
-    await smallStateAtRest(stage);
+  async (context) => {
+    await workloadUnderFaults(context);
+    await smallStateAtRest(context);
   },
 );

@@ -16,8 +16,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "lose", "delay", "crash", "restart", "snapshot"],
   },
-  async (stage) => {
-    await workloadUnderBlackouts(stage);
-    await smallStateAtRest(stage);
+  async (context) => {
+    await workloadUnderBlackouts(context);
+    await smallStateAtRest(context);
   },
 );

@@ -15,8 +15,8 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "lose", "delay", "snapshot"],
   },
-  async (stage) => {
-    await workload(stage, { clerks: 5, operations: 14, keys: 2 });
-    await smallStateAtRest(stage);
+  async (context) => {
+    await workload(context, { clerks: 5, operations: 14, keys: 2 });
+    await smallStateAtRest(context);
   },
 );

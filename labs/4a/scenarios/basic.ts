@@ -11,10 +11,10 @@ export default scenario(
     servers: 3,
     classic: true,
   },
-  async (stage) => {
-    const { clients } = stage;
+  async (context) => {
+    const { clients } = context;
     const clerk = await clients.clerk();
-    await increment(stage, clerk, 10);
-    await allServersCount(stage, clerk);
+    await increment(context, clerk, 10);
+    await allServersCount(context, clerk);
   },
 );

@@ -14,19 +14,19 @@ export default scenario(
     servers: 3,
     classic: true,
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
+  async (context) => {
+    const { cluster, demands, clients } = context;
     const clerk = await clients.clerk();
-    await increment(stage, clerk);
+    await increment(context, clerk);
     const leader = await demands.leader();
     const { term } = cluster.server(leader);
     const replies = cluster.capture({ from: leader, to: clerk.id });
-    submitAt(stage, clerk, leader, 50);
+    submitAt(context, clerk, leader, 50);
     await clients.answered(clerk);
     const results = replies.seen.filter(({ text }) => text.includes('"OK"')).length;
     const expected = `50 results, because ${cluster.name(leader)} stayed leader`;
     if (cluster.server(leader).isLeader && cluster.server(leader).term === term)
       demands.that(results === 50, expected, `${results} results`, allGetResults);
-    await allServersCount(stage, clerk);
+    await allServersCount(context, clerk);
   },
 );

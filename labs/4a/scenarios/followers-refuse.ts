@@ -13,17 +13,17 @@ export default scenario(
     servers: 3,
     faults: ["partition"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const [clerk, other] = await clients.several(2);
-    await increment(stage, clerk);
-    const [, follower, candidate] = await drawRoles(stage);
+    await increment(context, clerk);
+    const [, follower, candidate] = await drawRoles(context);
     splitOff(cluster, candidate);
     await cluster.sleep(SETTLE_MS);
-    submitAt(stage, clerk, follower, 2);
-    submitAt(stage, other, candidate, 2);
+    submitAt(context, clerk, follower, 2);
+    submitAt(context, other, candidate, 2);
     await clients.answered();
     cluster.heal();
-    await allServersCount(stage, clerk);
+    await allServersCount(context, clerk);
   },
 );

@@ -16,13 +16,13 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const clerk = await clients.clerk();
-    await increment(stage, clerk);
-    const leader = await disconnectLeader(stage);
-    await allServersCount(stage, clerk);
+    await increment(context, clerk);
+    const leader = await disconnectLeader(context);
+    await allServersCount(context, clerk);
     cluster.reconnect(leader);
-    await allServersCount(stage, clerk);
+    await allServersCount(context, clerk);
   },
 );

@@ -27,21 +27,21 @@ export default scenario(
     classic: true,
     faults: ["partition"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const [stranded, free] = await clients.several(2);
-    await increment(stage, free);
-    const leader = await strand(stage, stranded, free);
+    await increment(context, free);
+    const leader = await strand(context, stranded, free);
     const replies = cluster.capture({ from: leader, to: stranded.id });
-    submitAt(stage, stranded, leader, SUBMITS);
-    await increment(stage, free);
+    submitAt(context, stranded, leader, SUBMITS);
+    await increment(context, free);
     cluster.heal();
     if (cluster.hasOwnMessages) {
       await cluster.waitUpTo(RETURN_MS, () => replies.seen.length >= SUBMITS);
       const expected = `all ${SUBMITS} submits at ${cluster.name(leader)} return within ${RETURN_MS} ms after the network heals`;
-      stage.demands.that(replies.seen.length >= SUBMITS, expected, `${replies.seen.length} returned`, allReturn);
+      context.demands.that(replies.seen.length >= SUBMITS, expected, `${replies.seen.length} returned`, allReturn);
     }
     await clients.answered(stranded);
-    await allServersCount(stage, free);
+    await allServersCount(context, free);
   },
 );

@@ -12,13 +12,13 @@ export default scenario(
     servers: 1,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const clerk = await clients.clerk();
-    await increment(stage, clerk, 3);
-    submitAt(stage, clerk, 0, 5);
+    await increment(context, clerk, 3);
+    submitAt(context, clerk, 0, 5);
     await clients.answered(clerk);
     await restartAll(cluster);
-    await allServersCount(stage, clerk);
+    await allServersCount(context, clerk);
   },
 );

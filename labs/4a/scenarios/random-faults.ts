@@ -26,8 +26,8 @@ export default scenario(
       "cut",
     ],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const clerks = await clients.several(4);
     const work = async (): Promise<void> => {
       for (let round = 0; round < 30; round++) {
@@ -35,13 +35,13 @@ export default scenario(
         const clerk = cluster.dice.pick(clerks);
         const server = cluster.dice.pick(cluster.servers);
         if (clerk.open !== undefined) continue;
-        if (cluster.server(server).isLeader) submitAt(stage, clerk, server, 3);
+        if (cluster.server(server).isLeader) submitAt(context, clerk, server, 3);
         else void clerk.ask("increment", cluster.command("add"));
       }
     };
     await Promise.all([work(), swarm(cluster, { steps: 12, commands: false, crashes: true })]);
     cluster.heal();
     await clients.answered();
-    await allServersCount(stage, clerks[0]);
+    await allServersCount(context, clerks[0]);
   },
 );

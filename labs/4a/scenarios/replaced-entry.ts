@@ -12,11 +12,11 @@ const REELECTIONS = 10;
 /**
  * The successor commits nothing and is partitioned away, so only the old leader's longer log can win the next election.
  */
-async function reelect(stage: ScenarioContext, stranded: Clerk, free: Clerk): Promise<void> {
-  const { cluster, demands, clients } = stage;
-  await increment(stage, free);
-  const leader = await strand(stage, stranded, free);
-  submitAt(stage, stranded, leader, 2);
+async function reelect(context: ScenarioContext, stranded: Clerk, free: Clerk): Promise<void> {
+  const { cluster, demands, clients } = context;
+  await increment(context, free);
+  const leader = await strand(context, stranded, free);
+  submitAt(context, stranded, leader, 2);
   const successor = await demands.leader();
   splitOff(cluster, successor);
   const { term } = cluster.server(successor);
@@ -39,25 +39,26 @@ export default scenario(
     servers: 3,
     faults: ["hold", "partition"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const [stranded, free] = await clients.several(2);
     for (let round = 0; round < 2; round++) {
-      await increment(stage, free);
+      await increment(context, free);
       await cluster.sleep(300);
-      const leader = await strand(stage, stranded, free);
-      await increment(stage, free, 2);
+      const leader = await strand(context, stranded, free);
+      await increment(context, free, 2);
       await cluster.sleep(300);
       const news = cluster.hold({ from: cluster.except(leader), to: leader });
       cluster.heal();
       await untilHeld(cluster, "messages to the old leader are held", news, SETTLE_MS);
-      submitAt(stage, stranded, leader, 2);
+      submitAt(context, stranded, leader, 2);
       await cluster.sleep(ARRIVAL_MS);
       cluster.release(news);
       await clients.answered(stranded);
     }
     // No law limits how long a submit waits in a program with its own message formats.
-    if (!cluster.hasOwnMessages) for (let round = 0; round < REELECTIONS; round++) await reelect(stage, stranded, free);
-    await allServersCount(stage, free);
+    if (!cluster.hasOwnMessages)
+      for (let round = 0; round < REELECTIONS; round++) await reelect(context, stranded, free);
+    await allServersCount(context, free);
   },
 );

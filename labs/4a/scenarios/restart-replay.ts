@@ -13,11 +13,11 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const clerk = await clients.clerk();
-    await increment(stage, clerk, 20);
+    await increment(context, clerk, 20);
     await restartAll(cluster);
-    await allServersCount(stage, clerk);
+    await allServersCount(context, clerk);
   },
 );

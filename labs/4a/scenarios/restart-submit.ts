@@ -17,18 +17,18 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
+  async (context) => {
+    const { cluster, demands, clients } = context;
     const [clerk, other] = await clients.several(2);
     for (const crashAfterMs of [1, 2, 3, 4]) {
-      await increment(stage, clerk, 2);
-      submitAt(stage, other, await demands.leader(), 5);
+      await increment(context, clerk, 2);
+      submitAt(context, other, await demands.leader(), 5);
       await cluster.sleep(crashAfterMs);
       await restartAll(cluster);
       await clients.answered(other);
-      submitAt(stage, other, await demands.leader(), 5);
+      submitAt(context, other, await demands.leader(), 5);
       await clients.answered(other);
     }
-    await allServersCount(stage, clerk);
+    await allServersCount(context, clerk);
   },
 );

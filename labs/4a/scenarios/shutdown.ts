@@ -17,11 +17,11 @@ export default scenario(
     classic: true,
     faults: ["kill", "partition"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const [stranded, free] = await clients.several(2);
-    await allServersCount(stage, free);
-    submitAt(stage, stranded, await strand(stage, stranded, free), 20);
+    await allServersCount(context, free);
+    submitAt(context, stranded, await strand(context, stranded, free), 20);
     await cluster.sleep(20);
     await killAll(cluster);
   },

@@ -12,13 +12,13 @@ export default scenario(
     network: unreliable,
     faults: ["lose", "delay"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const clerks = await clients.several(3);
     for (let round = 0; round < 6; round++) {
       for (const clerk of clerks) void clerk.ask("increment", cluster.command("add"));
       await clients.answered();
     }
-    await allServersCount(stage, clerks[0]);
+    await allServersCount(context, clerks[0]);
   },
 );

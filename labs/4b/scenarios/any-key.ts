@@ -11,10 +11,10 @@ export default scenario(
     servers: 3,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { clients } = stage;
+  async (context) => {
+    const { clients } = context;
     const clerk = await clients.clerk();
-    await writeOddTexts(stage, clerk);
-    await anotherServes(stage, clerk, ODD_TEXTS);
+    await writeOddTexts(context, clerk);
+    await anotherServes(context, clerk, ODD_TEXTS);
   },
 );

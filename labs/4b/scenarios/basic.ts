@@ -12,5 +12,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  (stage) => trafficThenFailover(stage, { clerks: 1, rounds: 12, keys: 1, thinkMs: 10 }),
+  (context) => trafficThenFailover(context, { clerks: 1, rounds: 12, keys: 1, thinkMs: 10 }),
 );

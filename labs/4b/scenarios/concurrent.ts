@@ -12,5 +12,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect"],
   },
-  (stage) => trafficThenFailover(stage, { clerks: 5, rounds: 6, keys: 1, thinkMs: 10 }),
+  (context) => trafficThenFailover(context, { clerks: 5, rounds: 6, keys: 1, thinkMs: 10 }),
 );

@@ -15,19 +15,19 @@ export default scenario(
     servers: 3,
     faults: ["cut", "partition", "disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
+  async (context) => {
+    const { cluster, demands, clients } = context;
     const clerk = await clients.clerk();
-    await put(stage, clerk, "k", 0);
+    await put(context, clerk, "k", 0);
     const leader = await demands.leader();
     const followers = cluster.except(leader);
     for (const id of followers) cluster.cut(id, leader);
-    void beginPut(stage, clerk, "k", 1);
+    void beginPut(context, clerk, "k", 1);
     await cluster.sleep(30);
     cluster.partition([leader], followers);
     await cluster.reach("a follower becomes leader", () => cluster.claimant(followers) !== undefined, STEER_MS);
     cluster.heal();
     await clients.answered(clerk);
-    await anotherServes(stage, clerk, ["k"]);
+    await anotherServes(context, clerk, ["k"]);
   },
 );

@@ -12,14 +12,14 @@ export default scenario(
     servers: 3,
     faults: ["partition", "kill", "disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
+  async (context) => {
+    const { cluster, demands, clients } = context;
     const clerk = await clients.clerk();
-    await anotherServes(stage, clerk, ["k"]);
-    const version = await read(stage, clerk, "k");
+    await anotherServes(context, clerk, ["k"]);
+    const version = await read(context, clerk, "k");
     const leader = await demands.leader();
     splitOff(cluster, leader);
-    void beginPut(stage, clerk, "k", version);
+    void beginPut(context, clerk, "k", version);
     await cluster.sleep(20);
     cluster.disconnect(clerk.id);
     await killAll(cluster);

@@ -16,17 +16,17 @@ export default scenario(
     servers: 3,
     faults: ["partition", "disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
+  async (context) => {
+    const { cluster, demands, clients } = context;
     const [writer, reader] = await clients.several(2);
-    await put(stage, writer, "k", 0);
-    await read(stage, reader, "k");
+    await put(context, writer, "k", 0);
+    await read(context, reader, "k");
     const leader = await demands.leader();
     splitOff(cluster, leader);
-    await put(stage, writer, "k", 1);
+    await put(context, writer, "k", 1);
     await cluster.sleep(ELECTION_GRACE_MS);
-    await read(stage, reader, "k");
+    await read(context, reader, "k");
     cluster.heal();
-    await anotherServes(stage, reader, ["k"]);
+    await anotherServes(context, reader, ["k"]);
   },
 );

@@ -14,9 +14,9 @@ export default scenario(
     servers: 3,
     faults: ["partition", "disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
-    await takeTurns(stage, 3, 4, async () => {
+  async (context) => {
+    const { cluster, demands, clients } = context;
+    await takeTurns(context, 3, 4, async () => {
       for (let round = 0; round < 2; round++) {
         const leader = await demands.leader();
         await sleepBetween(cluster, 50, 250);
@@ -25,6 +25,6 @@ export default scenario(
         cluster.heal();
       }
     });
-    await anotherServes(stage, await clients.clerk(), ["k"]);
+    await anotherServes(context, await clients.clerk(), ["k"]);
   },
 );

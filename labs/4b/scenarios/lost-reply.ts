@@ -14,17 +14,17 @@ export default scenario(
     servers: 3,
     faults: ["hold", "disconnect", "lose"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
+  async (context) => {
+    const { cluster, demands, clients } = context;
     const clerk = await clients.clerk();
     for (const isDeposed of [false, true]) {
-      const version = await read(stage, clerk, "k");
+      const version = await read(context, clerk, "k");
       const leader = await demands.leader();
-      const reply = await holdReply(cluster, clerk, () => beginPut(stage, clerk, "k", version));
+      const reply = await holdReply(cluster, clerk, () => beginPut(context, clerk, "k", version));
       if (isDeposed) cluster.disconnect(leader);
       reply.drop();
       await clients.answered(clerk);
-      await readBack(stage, clerk, ["k"]);
+      await readBack(context, clerk, ["k"]);
     }
     demands.noSnapshot();
   },

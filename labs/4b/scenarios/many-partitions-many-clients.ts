@@ -14,5 +14,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "partition"],
   },
-  (stage) => trafficThenFailover(stage, FIVE_CLERKS, partitions),
+  (context) => trafficThenFailover(context, FIVE_CLERKS, partitions),
 );

@@ -12,5 +12,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "partition"],
   },
-  (stage) => trafficThenFailover(stage, ONE_CLERK, partitions),
+  (context) => trafficThenFailover(context, ONE_CLERK, partitions),
 );

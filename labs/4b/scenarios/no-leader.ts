@@ -25,10 +25,10 @@ export default scenario(
     servers: 3,
     faults: ["partition", "disconnect", "crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
+  async (context) => {
+    const { cluster, demands, clients } = context;
     const clerk = await clients.clerk();
-    await put(stage, clerk, "k", 0);
+    await put(context, clerk, "k", 0);
     cluster.partition(...cluster.servers.map((id) => [id]));
     await restartAll(cluster);
     const requests = cluster.capture({ from: clerk.id });
@@ -47,11 +47,11 @@ export default scenario(
     const writer = await clients.clerk();
     for (const id of cluster.servers) cluster.crash(id);
     void clerk.ask("get", "k");
-    void beginPut(stage, writer, "k", 1);
+    void beginPut(context, writer, "k", 1);
     await cluster.sleep(DOWN_MS);
     await cluster.restart(...cluster.except(0));
     await clients.answered(clerk, writer);
     await cluster.restart(0);
-    await anotherServes(stage, clerk, ["k"]);
+    await anotherServes(context, clerk, ["k"]);
   },
 );

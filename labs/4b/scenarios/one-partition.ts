@@ -16,22 +16,22 @@ export default scenario(
     classic: true,
     faults: ["partition", "disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
+  async (context) => {
+    const { cluster, demands, clients } = context;
     const [writer, reader, free] = await clients.several(3);
-    await put(stage, writer, "k", 0);
-    await read(stage, reader, "k");
+    await put(context, writer, "k", 0);
+    await read(context, reader, "k");
     const leader = await demands.leader();
     const minority = [leader, cluster.dice.pick(cluster.except(leader))];
     cluster.partition([...minority, writer.id, reader.id], [...cluster.except(...minority), free.id]);
     // Wait until any read lease of the old leader has expired.
     await cluster.sleep(ELECTION_GRACE_MS);
-    await write(stage, free, "k");
-    void beginPut(stage, writer, "k", 1);
+    await write(context, free, "k");
+    void beginPut(context, writer, "k", 1);
     void reader.ask("get", "k");
     await clients.unanswered([writer, reader], 1_500);
     cluster.heal();
     await clients.answered(writer, reader);
-    await anotherServes(stage, reader, ["k"]);
+    await anotherServes(context, reader, ["k"]);
   },
 );

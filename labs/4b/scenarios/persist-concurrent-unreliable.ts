@@ -16,5 +16,5 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay", "disconnect", "crash", "restart"],
   },
-  (stage) => trafficThenFailover(stage, FIVE_CLERKS, restarts),
+  (context) => trafficThenFailover(context, FIVE_CLERKS, restarts),
 );

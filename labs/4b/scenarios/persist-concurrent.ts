@@ -15,5 +15,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "crash", "restart"],
   },
-  (stage) => trafficThenFailover(stage, FIVE_CLERKS, restarts),
+  (context) => trafficThenFailover(context, FIVE_CLERKS, restarts),
 );

@@ -15,5 +15,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "crash", "restart"],
   },
-  (stage) => trafficThenFailover(stage, ONE_CLERK, restarts),
+  (context) => trafficThenFailover(context, ONE_CLERK, restarts),
 );

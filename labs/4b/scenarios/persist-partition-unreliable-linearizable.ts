@@ -22,5 +22,5 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay", "disconnect", "crash", "restart", "partition"],
   },
-  (stage) => trafficThenFailover(stage, FIFTEEN_CLERKS, separationsAndRestarts),
+  (context) => trafficThenFailover(context, FIFTEEN_CLERKS, separationsAndRestarts),
 );

@@ -21,5 +21,5 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay", "disconnect", "crash", "restart", "partition"],
   },
-  (stage) => trafficThenFailover(stage, FIVE_CLERKS, partitionsAndRestarts),
+  (context) => trafficThenFailover(context, FIVE_CLERKS, partitionsAndRestarts),
 );

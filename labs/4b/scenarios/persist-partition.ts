@@ -20,5 +20,5 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "crash", "restart", "partition"],
   },
-  (stage) => trafficThenFailover(stage, FIVE_CLERKS, partitionsAndRestarts),
+  (context) => trafficThenFailover(context, FIVE_CLERKS, partitionsAndRestarts),
 );

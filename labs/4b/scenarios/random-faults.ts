@@ -23,8 +23,8 @@ export default scenario(
       "cut",
     ],
   },
-  (stage) =>
-    trafficThenFailover(stage, { clerks: 4, rounds: 10, keys: 1, thinkMs: 600 }, async (cluster) => {
+  (context) =>
+    trafficThenFailover(context, { clerks: 4, rounds: 10, keys: 1, thinkMs: 600 }, async (cluster) => {
       await swarm(cluster, { steps: 14, commands: false, crashes: true });
       cluster.heal();
     }),

@@ -13,10 +13,10 @@ export default scenario(
     faults: ["disconnect"],
     measuresSpeed: true,
   },
-  async (stage) => {
-    const { clients } = stage;
+  async (context) => {
+    const { clients } = context;
     const clerk = await clients.clerk();
-    await putsInARow(stage, clerk, "k", 60);
-    await anotherServes(stage, clerk, ["k"]);
+    await putsInARow(context, clerk, "k", 60);
+    await anotherServes(context, clerk, ["k"]);
   },
 );

@@ -13,5 +13,5 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay", "disconnect"],
   },
-  (stage) => trafficThenFailover(stage, { clerks: 5, rounds: 6, keys: 1, thinkMs: 10 }, overwriteBeforeRetry),
+  (context) => trafficThenFailover(context, { clerks: 5, rounds: 6, keys: 1, thinkMs: 10 }, overwriteBeforeRetry),
 );

@@ -19,10 +19,10 @@ export default scenario(
     maxRaftState: MAX_RAFT_STATE,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { clients } = stage;
+  async (context) => {
+    const { clients } = context;
     const clerk = await clients.clerk();
-    await writeOddTexts(stage, clerk);
-    await snapshotsServe(stage, clerk, ODD_TEXTS);
+    await writeOddTexts(context, clerk);
+    await snapshotsServe(context, clerk, ODD_TEXTS);
   },
 );

@@ -25,14 +25,14 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const clerk = await clients.other("counter");
-    const before = await increment(stage, clerk, INCREMENTS);
-    await smallStateAtRest(stage, SLACK);
+    const before = await increment(context, clerk, INCREMENTS);
+    await smallStateAtRest(context, SLACK);
     await restartAll(cluster);
     // An attempt that the client repeats may count too, so the count can grow by more than one.
-    const after = await increment(stage, clerk);
-    stage.demands.that(after > before, `a count above ${before} from the next increment`, `${after}`, layerRestores);
+    const after = await increment(context, clerk);
+    context.demands.that(after > before, `a count above ${before} from the next increment`, `${after}`, layerRestores);
   },
 );

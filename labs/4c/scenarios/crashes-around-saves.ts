@@ -20,8 +20,8 @@ export default scenario(
     faults: ["crash within", "crash", "restart", "snapshot"],
     aroundWalk: walkThenSmallState,
   },
-  (stage) =>
-    trafficThenSnapshots(stage, { clerks: 4, rounds: 10, keys: 2, thinkMs: 300 }, async (cluster) => {
+  (context) =>
+    trafficThenSnapshots(context, { clerks: 4, rounds: 10, keys: 2, thinkMs: 300 }, async (cluster) => {
       for (let round = 0; round < 6; round++) {
         cluster.crashWithin(cluster.dice.pick(cluster.servers), drawCrash(cluster.dice));
         await sleepBetween(cluster, 50, 500);

@@ -15,14 +15,14 @@ export default scenario(
     maxRaftState: MAX_RAFT_STATE,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
+  async (context) => {
+    const { cluster, demands, clients } = context;
     const first = await clients.clerk();
-    await put(stage, first, "k", 0);
-    await untilSnapshots(stage, first);
+    await put(context, first, "k", 0);
+    await untilSnapshots(context, first);
     const beforeBytes = Math.max(...cluster.servers.map((id) => cluster.server(id).disk.snapshot?.length ?? 0));
-    for (let version = 1; version <= 20; version++) await put(stage, await clients.clerk(), "k", version);
-    await snapshotsServe(stage, first, ["k"]);
+    for (let version = 1; version <= 20; version++) await put(context, await clients.clerk(), "k", version);
+    await snapshotsServe(context, first, ["k"]);
     const why = `it was ${beforeBytes} bytes before 20 more clerks wrote, and they added no keys`;
     if (beforeBytes > 0) demands.smallSnapshot(beforeBytes + SLACK_BYTES, why);
   },

@@ -16,5 +16,5 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart", "snapshot", "disconnect"],
   },
-  (stage) => trafficThenSnapshots(stage, { clerks: 20, rounds: 3, keys: 2, thinkMs: 1_200 }, restarts),
+  (context) => trafficThenSnapshots(context, { clerks: 20, rounds: 3, keys: 2, thinkMs: 1_200 }, restarts),
 );

@@ -22,5 +22,5 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart", "disconnect"],
   },
-  (stage) => trafficThenSnapshots(stage, ONE_CLERK, restarts),
+  (context) => trafficThenSnapshots(context, ONE_CLERK, restarts),
 );

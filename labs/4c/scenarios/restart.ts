@@ -25,16 +25,16 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const clerk = await clients.clerk();
     for (let round = 0; round < 2; round++) {
-      await write(stage, clerk, "early");
-      await untilSnapshots(stage, clerk);
-      await write(stage, clerk, "late");
+      await write(context, clerk, "early");
+      await untilSnapshots(context, clerk);
+      await write(context, clerk, "late");
       await restartAll(cluster);
-      await readBack(stage, clerk, ["early", "late"]);
+      await readBack(context, clerk, ["early", "late"]);
     }
-    await snapshotsServe(stage, clerk, ["early", "late"]);
+    await snapshotsServe(context, clerk, ["early", "late"]);
   },
 );

@@ -14,16 +14,16 @@ import {
 /** A round trip on this network is shorter than any timer. */
 const FASTEST = { ...reliable, name: "fast", maxUs: reliable.minUs };
 
-async function entryFollowsSnapshot(stage: ScenarioContext, clerk: Clerk): Promise<void> {
-  const { cluster, demands } = stage;
+async function entryFollowsSnapshot(context: ScenarioContext, clerk: Clerk): Promise<void> {
+  const { cluster, demands } = context;
   const leader = await demands.leader();
   const [laggard, third] = cluster.except(leader);
   cluster.crash(laggard);
-  await write(stage, clerk, "k");
-  await untilSnapshots(stage, clerk);
+  await write(context, clerk, "k");
+  await untilSnapshots(context, clerk);
   const { snapshot } = cluster.server(leader).disk;
-  await put(stage, clerk, "next", 0);
-  if (cluster.server(leader).disk.snapshot !== snapshot) await put(stage, clerk, "next", 1);
+  await put(context, clerk, "next", 0);
+  if (cluster.server(leader).disk.snapshot !== snapshot) await put(context, clerk, "next", 1);
   cluster.become(FASTEST);
   // Let the leader's earlier RPCs to the laggard fail, so that it is free to send the entry at once.
   const news = cluster.hold({ to: laggard });
@@ -39,10 +39,10 @@ async function entryFollowsSnapshot(stage: ScenarioContext, clerk: Clerk): Promi
 
   // The third server misses a write, so only the laggard can win the next election.
   cluster.crash(third);
-  await put(stage, clerk, "last", 0);
+  await put(context, clerk, "last", 0);
   cluster.crash(leader);
   await cluster.restart(third);
-  await readBack(stage, clerk, ["k", "next", "last"]);
+  await readBack(context, clerk, ["k", "next", "last"]);
   await cluster.restart(leader);
 }
 
@@ -61,15 +61,15 @@ export default scenario(
     maxRaftState: MAX_RAFT_STATE,
     faults: ["partition", "snapshot", "crash", "restart", "hold"],
   },
-  async (stage) => {
-    const { cluster, demands, clients } = stage;
+  async (context) => {
+    const { cluster, demands, clients } = context;
     const [stranded, free] = await clients.several(2);
-    await put(stage, stranded, "k", 0);
+    await put(context, stranded, "k", 0);
     const leader = await demands.leader();
     cluster.partition([leader, stranded.id], [...cluster.except(leader), free.id]);
-    void beginPut(stage, stranded, "k", 1);
-    await write(stage, free, "k");
-    await untilSnapshots(stage, free);
+    void beginPut(context, stranded, "k", 1);
+    await write(context, free, "k");
+    await untilSnapshots(context, free);
     // The old leader learns of the new term and gets the snapshot at the same instant.
     const news = cluster.hold({ from: cluster.except(leader), to: leader });
     cluster.heal();
@@ -78,7 +78,7 @@ export default scenario(
     // The clerk may have moved on, so wait until the old leader's reply is overdue.
     await cluster.sleep(SETTLE_MS + 300);
     await clients.answered(stranded);
-    await entryFollowsSnapshot(stage, free);
-    await snapshotsServe(stage, free, ["k"]);
+    await entryFollowsSnapshot(context, free);
+    await snapshotsServe(context, free, ["k"]);
   },
 );

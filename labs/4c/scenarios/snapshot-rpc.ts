@@ -25,20 +25,20 @@ export default scenario(
     classic: true,
     faults: ["disconnect", "pause", "snapshot", "crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, clients } = stage;
+  async (context) => {
+    const { cluster, clients } = context;
     const clerk = await clients.clerk();
-    await put(stage, clerk, "k", 0);
-    const [, laggard] = await disconnectFollower(stage);
-    for (const key of ["k", "new"]) await write(stage, clerk, key);
-    await untilSnapshots(stage, clerk);
+    await put(context, clerk, "k", 0);
+    const [, laggard] = await disconnectFollower(context);
+    for (const key of ["k", "new"]) await write(context, clerk, key);
+    await untilSnapshots(context, clerk);
     cluster.heal();
     cluster.disconnect(cluster.dice.pick(cluster.except(laggard)));
-    await write(stage, clerk, "after");
+    await write(context, clerk, "after");
     cluster.heal();
     await cluster.sleep(SETTLE_MS);
     await elect(cluster, laggard);
-    await readBack(stage, clerk, ["k", "new", "after"]);
-    await snapshotsServe(stage, clerk, ["k", "new", "after"]);
+    await readBack(context, clerk, ["k", "new", "after"]);
+    await snapshotsServe(context, clerk, ["k", "new", "after"]);
   },
 );

@@ -20,16 +20,16 @@ export default scenario(
     classic: true,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { demands, clients } = stage;
+  async (context) => {
+    const { demands, clients } = context;
     const clerk = await clients.clerk();
     for (let version = 0; version < PUTS; version++) {
-      await read(stage, clerk, "k");
+      await read(context, clerk, "k");
       await clients.ask(clerk, "put", "k", `${version % 10}`, version);
     }
-    await smallStateAtRest(stage);
+    await smallStateAtRest(context);
     // The limit is MIT's, so the store must hold no more than in MIT's test. The last step adds a large value.
     demands.smallSnapshot(500, "the store holds only one key, with a one-character value");
-    await snapshotsServe(stage, clerk, ["k"]);
+    await snapshotsServe(context, clerk, ["k"]);
   },
 );

@@ -14,10 +14,10 @@ export default scenario(
     faults: ["crash", "restart"],
     measuresSpeed: true,
   },
-  async (stage) => {
-    const { clients } = stage;
+  async (context) => {
+    const { clients } = context;
     const clerk = await clients.clerk();
-    await putsInARow(stage, clerk, "k", 60);
-    await snapshotsServe(stage, clerk, ["k"]);
+    await putsInARow(context, clerk, "k", 60);
+    await snapshotsServe(context, clerk, ["k"]);
   },
 );

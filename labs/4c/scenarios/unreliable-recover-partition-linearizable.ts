@@ -25,5 +25,5 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay", "crash", "restart", "partition", "snapshot", "disconnect"],
   },
-  (stage) => trafficThenSnapshots(stage, FIFTEEN_CLERKS, separationsAndRestarts),
+  (context) => trafficThenSnapshots(context, FIFTEEN_CLERKS, separationsAndRestarts),
 );

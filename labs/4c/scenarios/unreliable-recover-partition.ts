@@ -24,5 +24,5 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay", "crash", "restart", "partition", "snapshot", "disconnect"],
   },
-  (stage) => trafficThenSnapshots(stage, FIVE_CLERKS, partitionsAndRestarts),
+  (context) => trafficThenSnapshots(context, FIVE_CLERKS, partitionsAndRestarts),
 );

@@ -24,5 +24,5 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay", "crash", "restart", "snapshot", "disconnect"],
   },
-  (stage) => trafficThenSnapshots(stage, FIVE_CLERKS, restarts),
+  (context) => trafficThenSnapshots(context, FIVE_CLERKS, restarts),
 );

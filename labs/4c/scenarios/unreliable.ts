@@ -19,5 +19,5 @@ export default scenario(
     classic: true,
     faults: ["lose", "delay", "crash", "restart", "snapshot", "disconnect"],
   },
-  (stage) => trafficThenSnapshots(stage, { clerks: 5, rounds: 6, keys: 1, thinkMs: 10 }, overwriteBeforeRetry),
+  (context) => trafficThenSnapshots(context, { clerks: 5, rounds: 6, keys: 1, thinkMs: 10 }, overwriteBeforeRetry),
 );

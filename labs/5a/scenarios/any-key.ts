@@ -25,8 +25,8 @@ export default scenario(
     maxRaftState: 1_000,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const store = await Deployment.start(stage, []);
+  async (context) => {
+    const store = await Deployment.start(context, []);
     for (const [i, key] of ODD_TEXTS.entries()) {
       await store.read(key);
       store.keys.add(key);

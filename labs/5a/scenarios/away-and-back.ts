@@ -31,8 +31,8 @@ export default scenario(
     goals: GOALS,
     faults: ["hold", "cut"],
   },
-  async (stage) => {
-    const { store } = await moveAwayAndBack(stage);
+  async (context) => {
+    const { store } = await moveAwayAndBack(context);
     await store.readAll();
   },
 );
@@ -50,8 +50,8 @@ export const withAbsentStore = scenario(
     goals: [...GOALS, waitsForStore("changeConfigTo"), waitsForStore("query")],
     faults: ["hold", "cut", "disconnect", "crash", "restart"],
   },
-  async (stage) => {
-    const { store, shard, clerk } = await moveAwayAndBack(stage);
+  async (context) => {
+    const { store, shard, clerk } = await moveAwayAndBack(context);
     const key = keyIn(shard);
     await storeAwayAtEachRequest(store, "changeConfigTo", store.moving({ [shard]: "G2" }));
     void store.begin(clerk, "get", key);
@@ -63,9 +63,9 @@ export const withAbsentStore = scenario(
   },
 );
 
-async function moveAwayAndBack(stage: ScenarioContext): Promise<{ store: Deployment; shard: number; clerk: Clerk }> {
-  const { cluster } = stage;
-  const [store, shard] = await startWithShard(stage);
+async function moveAwayAndBack(context: ScenarioContext): Promise<{ store: Deployment; shard: number; clerk: Clerk }> {
+  const { cluster } = context;
+  const [store, shard] = await startWithShard(context);
   const key = keyIn(shard);
   const clerk = await store.warmClerk(key);
   const installs = await holdInstall(store, store.moving({ [shard]: "G2" }));

@@ -16,9 +16,9 @@ export default scenario(
     ...withGroups(2),
     maxRaftState: 1_000,
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const store = await Deployment.start(stage, []);
+  async (context) => {
+    const { cluster } = context;
+    const store = await Deployment.start(context, []);
     const moved = ALL_SHARDS.slice(1, 7);
     for (const shard of moved) await store.write(keyIn(shard), VALUE_BYTES);
     await store.change(store.moving(Object.fromEntries(moved.map((shard) => [shard, "G2"]))));
@@ -30,7 +30,7 @@ export default scenario(
       ? "G1 has one small key left, because configuration 2 gives shards 1 to 6 to G2"
       : "G1 has one small key left, and it has deleted shards 1 to 6 for configuration 2";
     if (cluster.mark("the shards have moved", store.config.num === 2))
-      stage.groups.demands("G1").smallSnapshot(VALUE_BYTES, why);
+      context.groups.demands("G1").smallSnapshot(VALUE_BYTES, why);
     await store.readAll();
   },
 );

@@ -25,9 +25,9 @@ export default scenario(
     ...withGroups(2),
     faults: ["cut", "partition"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const [store, shard] = await startWithShard(stage);
+  async (context) => {
+    const { cluster } = context;
+    const [store, shard] = await startWithShard(context);
     const key = keyIn(shard);
     const leader = await store.leader("G1");
     const followers = store.servers("G1").filter((id) => id !== leader);

@@ -16,14 +16,14 @@ export default scenario(
     ...withGroups(1),
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const store = await Deployment.start(stage, [], (starting) => starting.switchOff("G1"));
-    await store.ask(await stage.clients.other("controller"), "query");
+  async (context) => {
+    const store = await Deployment.start(context, [], (starting) => starting.switchOff("G1"));
+    await store.ask(await context.clients.other("controller"), "query");
     await store.switchOn("G1");
     await store.write("k");
     await store.readAll();
     // A get needs no log entry, so the followers may not learn of the put's commit until the next heartbeat. Wait for
     // it.
-    await stage.cluster.sleep(1_000);
+    await context.cluster.sleep(1_000);
   },
 );

@@ -27,10 +27,10 @@ export default scenario(
     maxRaftState: 1_000,
     faults: ["hold", "echo", "restart", "duplicate", "crash", "disconnect", "snapshot"],
   },
-  async (stage) => {
-    const { cluster } = stage;
+  async (context) => {
+    const { cluster } = context;
     const [shard, other] = cluster.dice.sample(ALL_SHARDS, 2);
-    const store = await Deployment.start(stage, [shard]);
+    const store = await Deployment.start(context, [shard]);
     const reader = await store.warmClerk(keyIn(shard));
     const writer = await store.warmClerk(keyIn(shard));
     const installs = await holdInstall(store, store.moving({ [shard]: "G2" }));

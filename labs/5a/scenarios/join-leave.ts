@@ -16,8 +16,8 @@ export default scenario(
     ...withGroups(2),
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const store = await Deployment.start(stage, SOME_SHARDS);
+  async (context) => {
+    const store = await Deployment.start(context, SOME_SHARDS);
     const unaware = await store.warmClerk(keyIn(SOME_SHARDS[0]));
     await store.change(store.among("G1", "G2"));
     await store.change(store.among("G2"));

@@ -15,9 +15,9 @@ export default scenario(
     ...withGroups(2),
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const store = await Deployment.start(stage);
-    const other = await stage.clients.other("controller");
+  async (context) => {
+    const store = await Deployment.start(context);
+    const other = await context.clients.other("controller");
     await store.ask(other, "query");
     await store.change(store.among("G1", "G2"));
     await store.ask(other, "query");

@@ -11,9 +11,9 @@ export default scenario(
     ...withGroups(2),
     faults: ["kill"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const store = await Deployment.start(stage, [0]);
+  async (context) => {
+    const { cluster } = context;
+    const store = await Deployment.start(context, [0]);
     await store.change(store.among("G2"));
     await store.readAll();
     cluster.kill(...store.servers("G1"));

@@ -12,5 +12,5 @@ export default scenario(
     ...withGroups(2),
     faults: ["echo", "duplicate"],
   },
-  async (stage) => lateSteps(await Deployment.start(stage, []), ["freeze"]),
+  async (context) => lateSteps(await Deployment.start(context, []), ["freeze"]),
 );

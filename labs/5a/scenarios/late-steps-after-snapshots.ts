@@ -24,8 +24,8 @@ export default scenario(
     maxRaftState: 1_000,
     faults: ["echo", "restart", "crash", "duplicate", "disconnect"],
   },
-  async (stage) => {
-    const store = await Deployment.start(stage, []);
+  async (context) => {
+    const store = await Deployment.start(context, []);
     await lateSteps(store, VERBS, (key) => restartFromSnapshots(store, key));
     await retriesAfterSnapshots(store);
   },

@@ -26,9 +26,9 @@ export default scenario(
     ...withGroups(2),
     faults: ["partition", "crash", "restart"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const [store, shard] = await startWithShard(stage);
+  async (context) => {
+    const { cluster } = context;
+    const [store, shard] = await startWithShard(context);
     const key = keyIn(shard);
     const reader = await store.warmClerk(key);
     const writer = await store.warmClerk(key);

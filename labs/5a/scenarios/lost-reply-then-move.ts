@@ -16,7 +16,7 @@ import {
 
 /** A put and a get lose their replies from G2, which then leaves and is shut down. */
 async function ownerLeaves(store: Deployment, key: string, writer: Clerk): Promise<void> {
-  const { cluster } = store.stage;
+  const { cluster } = store.context;
   const version = await store.readVersion(key);
   const clerks = [writer, store.clerk];
   for (const { id } of clerks) for (const server of store.servers("G2")) cluster.cut(server, id);
@@ -52,14 +52,14 @@ export default scenario(
     ...withGroups(2),
     faults: ["hold", "disconnect", "lose", "crash", "cut"],
   },
-  async (stage) => {
-    const { cluster } = stage;
+  async (context) => {
+    const { cluster } = context;
     const [shard, atFirst, atSecond] = cluster.dice.sample(ALL_SHARDS, 3);
     const key = keyIn(shard);
-    const store = await Deployment.start(stage, [shard], (starting) => losingWrites(starting, [starting.controller]));
+    const store = await Deployment.start(context, [shard], (starting) => losingWrites(starting, [starting.controller]));
     store.beginChange(store.moving({ [atSecond]: "G2" }));
     await losingWrites(store, [store.controller]);
-    const clerk = await stage.clients.clerk();
+    const clerk = await context.clients.clerk();
     for (const hearsWrongGroup of [true, true, false]) {
       // Let the clerk find both leaders first. Otherwise a follower's rejection, rather than the lost reply, could
       // cause ErrMaybe.

@@ -16,5 +16,5 @@ export default scenario(
     network: unreliable,
     faults: ["lose", "delay"],
   },
-  (stage) => clerksDuringMoves(stage, 5, 3),
+  (context) => clerksDuringMoves(context, 5, 3),
 );

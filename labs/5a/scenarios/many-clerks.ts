@@ -11,5 +11,5 @@ export default scenario(
     classic: true,
     ...withGroups(3),
   },
-  (stage) => clerksDuringMoves(stage, 5, 5),
+  (context) => clerksDuringMoves(context, 5, 5),
 );

@@ -16,5 +16,5 @@ export default scenario(
     network: unreliable,
     faults: ["lose", "crash", "delay", "restart"],
   },
-  (stage) => joinsAndLeaves(stage, SOME_SHARDS),
+  (context) => joinsAndLeaves(context, SOME_SHARDS),
 );

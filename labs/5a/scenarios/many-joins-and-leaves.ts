@@ -16,5 +16,5 @@ export default scenario(
     ...withGroups(9),
     faults: ["crash", "restart"],
   },
-  (stage) => joinsAndLeaves(stage),
+  (context) => joinsAndLeaves(context),
 );

@@ -13,5 +13,5 @@ export default scenario(
     network: unreliable,
     faults: ["lose", "delay"],
   },
-  (stage) => clerksDuringMoves(stage, 1, 3),
+  (context) => clerksDuringMoves(context, 1, 3),
 );

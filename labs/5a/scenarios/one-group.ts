@@ -16,14 +16,14 @@ export default scenario(
     ...withGroups(1),
     faults: ["crash"],
   },
-  async (stage) => {
-    const store = await Deployment.start(stage);
+  async (context) => {
+    const store = await Deployment.start(context);
     const key = keyIn(0);
     await store.read("missing");
     await store.ask(store.clerk, "put", "missing", "w0", 1);
     await store.write(key);
     for (const version of [0, 1, 1_000]) await store.ask(store.clerk, "put", key, `x${version}`, version);
-    stage.cluster.crash(await store.leader("G1"));
+    context.cluster.crash(await store.leader("G1"));
     await store.write(key);
     await store.readAll();
   },

@@ -15,16 +15,16 @@ export default scenario(
     ...withGroups(3),
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const store = await Deployment.start(stage, [0, 1, 2, 3]);
+  async (context) => {
+    const store = await Deployment.start(context, [0, 1, 2, 3]);
     await store.change(store.moving({ 1: "G2" }));
     await hangingChange(store, store.moving({ 2: "G2", 3: "G3" }), "G3");
-    const clerk = await stage.clients.clerk();
+    const clerk = await context.clients.clerk();
     for (const key of [0, 1, 0, 1].map((shard) => keyIn(shard))) {
       await store.write(key);
       await store.read(key, clerk);
     }
-    await store.ask(await stage.clients.other("controller"), "query");
+    await store.ask(await context.clients.other("controller"), "query");
     await store.switchOn("G3");
     await store.awaitAnswers(store.controller);
     await store.readAll();

@@ -15,13 +15,13 @@ export default scenario(
     ...withGroups(4),
     faults: ["crash"],
   },
-  async (stage) => {
-    const store = await Deployment.start(stage, []);
+  async (context) => {
+    const store = await Deployment.start(context, []);
     await store.change(store.among(...store.names));
     for (const shard of ALL_SHARDS) await store.write(keyIn(shard));
-    const [first, second, ...up] = stage.cluster.dice.shuffle(store.names);
+    const [first, second, ...up] = context.cluster.dice.shuffle(store.names);
     store.switchOff(first, second);
-    const clerk = await stage.clients.clerk();
+    const clerk = await context.clients.clerk();
     for (const shard of up.flatMap((group) => shardsOf(group, store.config))) {
       await store.write(keyIn(shard));
       await store.read(keyIn(shard), clerk);

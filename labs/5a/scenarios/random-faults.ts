@@ -18,10 +18,10 @@ export default scenario(
     faults: ["partition", "crash within", "restart", "lose", "delay"],
     aroundWalk: walkDuringAMove,
   },
-  async (stage) => {
-    const { cluster } = stage;
+  async (context) => {
+    const { cluster } = context;
     const { dice } = cluster;
-    const [store, shards] = await startWithShards(stage, 3);
+    const [store, shards] = await startWithShards(context, 3);
     const injure = (): void => {
       const servers = store.servers(store.config.shards[dice.pick(shards)]);
       const victim = dice.chance(700_000) ? (cluster.claimant(servers) ?? servers[0]) : dice.pick(servers);
@@ -53,11 +53,11 @@ export default scenario(
 
 /** Plays a walk in the group that loses or gains a shard, while the shard moves and two clerks use it. */
 async function walkDuringAMove(
-  stage: ScenarioContext,
+  context: ScenarioContext,
   walk: (servers: readonly NodeId[]) => Promise<void>,
 ): Promise<void> {
-  const { dice } = stage.cluster;
-  const [store, shards] = await startWithShards(stage, 2);
+  const { dice } = context.cluster;
+  const [store, shards] = await startWithShards(context, 2);
   await withTraffic(store, { clerks: 2, shards, thinkMs: dice.pick([20, 400]) }, async () => {
     const next = store.shuffling(shards.slice(dice.int(0, 1)));
     const group = dice.pick([store.config, next]).shards[shards[1]];

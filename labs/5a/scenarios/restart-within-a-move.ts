@@ -27,9 +27,9 @@ export default scenario(
     ...withGroups(2),
     faults: ["crash within", "restart", "crash"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const [store, shard] = await startWithShard(stage);
+  async (context) => {
+    const { cluster } = context;
+    const [store, shard] = await startWithShard(context);
     for (const verb of VERBS) {
       const config = store.shuffling([shard]);
       const group = groupAt(store, verb, shard, config);
@@ -43,7 +43,7 @@ export default scenario(
       await store.awaitAnswers(store.controller);
       await store.write(keyIn(shard));
     }
-    const clerks: [Clerk, Clerk] = [await stage.clients.clerk(), store.clerk];
+    const clerks: [Clerk, Clerk] = [await context.clients.clerk(), store.clerk];
     for (const verb of VERBS) await groupAwayAt(store, verb, shard, verb === "freeze" ? clerks : undefined);
     await store.readAll();
   },

@@ -16,8 +16,8 @@ export default scenario(
     ...withGroups(3),
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const store = await Deployment.start(stage);
+  async (context) => {
+    const store = await Deployment.start(context);
     const unaware = await store.warmClerk(keyIn(0));
     await store.change(store.among("G1", "G2"));
     await store.change(store.among("G1", "G2", "G3"));
@@ -26,6 +26,6 @@ export default scenario(
     await store.readAll(unaware);
     // This kit's handout forbids snapshots when the state size is unlimited. Programs with their own message formats
     // come from other courses, which have no such rule.
-    if (!stage.cluster.hasOwnMessages) stage.demands.noSnapshot();
+    if (!context.cluster.hasOwnMessages) context.demands.noSnapshot();
   },
 );

@@ -24,9 +24,9 @@ export default scenario(
     ...withGroups(2),
     faults: ["hold"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const [store, shard] = await startWithShard(stage);
+  async (context) => {
+    const { cluster } = context;
+    const [store, shard] = await startWithShard(context);
     for (const order of [
       [METHODS.freeze, PUT],
       [PUT, METHODS.freeze],

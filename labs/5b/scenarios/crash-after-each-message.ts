@@ -22,8 +22,8 @@ export default scenario(
     ...withGroups(3),
     faults: ["crash within"],
   },
-  async (stage) => {
-    const [store, shards] = await startWithShards(stage, 2);
+  async (context) => {
+    const [store, shards] = await startWithShards(context, 2);
     await store.change(store.moving({ [shards[0]]: "G2", [shards[1]]: "G2" }));
     for (let count = 1; count <= MESSAGES_MAX; count++) {
       const { controller } = store;

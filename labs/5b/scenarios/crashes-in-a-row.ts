@@ -25,13 +25,13 @@ export default scenario(
     maxRaftState: 1_000,
     faults: ["crash within", "restart", "crash"],
   },
-  async (stage) => {
-    const [store, shards] = await startWithShards(stage, 2);
+  async (context) => {
+    const [store, shards] = await startWithShards(context, 2);
     for (const verb of ["freeze", "delete"] as const) {
       await abandonChange(store, store.shuffling(shards), verb);
       let isDown = true;
       for (let count = 2; isDown && count <= MESSAGES_MAX; count++) {
-        const next = await stage.clients.other("controller");
+        const next = await context.clients.other("controller");
         isDown = await crashAfterMessage(store, next, count, () => store.begin(next, "initController"));
       }
       await store.newController();

@@ -29,9 +29,9 @@ export default scenario(
     ...withGroups(2),
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const store = await Deployment.start(stage, SOME_SHARDS);
+  async (context) => {
+    const { cluster } = context;
+    const store = await Deployment.start(context, SOME_SHARDS);
     for (const members of [["G1", "G2"], ["G1"]]) {
       await hangingChange(store, store.among(...members), "G1");
       await cluster.sleep(Math.min(DOWN_MS, awayMs(cluster)));

@@ -28,8 +28,8 @@ export default scenario(
     goals: GOALS,
     faults: ["hold", "lose", "crash"],
   },
-  async (stage) => {
-    const { store } = await loseReplies(stage);
+  async (context) => {
+    const { store } = await loseReplies(context);
     await store.readAll();
   },
 );
@@ -44,8 +44,8 @@ export const withAbsentStore = scenario(
     goals: [...GOALS, waitsForStore("initController")],
     faults: ["hold", "lose", "crash", "restart", "disconnect"],
   },
-  async (stage) => {
-    const { store, shard } = await loseReplies(stage);
+  async (context) => {
+    const { store, shard } = await loseReplies(context);
 
     await abandonChange(store, store.shuffling([shard]), "install");
     await storeAwayAtEachRequest(store, "initController");
@@ -54,8 +54,8 @@ export const withAbsentStore = scenario(
   },
 );
 
-async function loseReplies(stage: ScenarioContext): Promise<{ store: Deployment; shard: number }> {
-  const [store, shard] = await startWithShard(stage);
+async function loseReplies(context: ScenarioContext): Promise<{ store: Deployment; shard: number }> {
+  const [store, shard] = await startWithShard(context);
   for (let round = 0; round < 2; round++) {
     const controller = await store.newController();
     void store.begin(controller, "changeConfigTo", store.shuffling([shard]));

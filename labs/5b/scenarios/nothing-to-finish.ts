@@ -15,8 +15,8 @@ export default scenario(
     ...withGroups(2),
     faults: ["crash"],
   },
-  async (stage) => {
-    const [store, shard] = await startWithShard(stage);
+  async (context) => {
+    const [store, shard] = await startWithShard(context);
     for (const owner of ["G2", "G1", "G1", "G2"]) {
       await store.newController();
       await store.ask(store.controller, "query");

@@ -13,5 +13,5 @@ export default scenario(
     network: unreliable,
     faults: ["lose", "disconnect", "restart", "delay", "crash"],
   },
-  (stage) => interruptedChanges(stage, { rounds: 2, clerks: 2, comesBack: false }),
+  (context) => interruptedChanges(context, { rounds: 2, clerks: 2, comesBack: false }),
 );

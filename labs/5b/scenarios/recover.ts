@@ -15,5 +15,5 @@ export default scenario(
     ...withGroups(2),
     faults: ["disconnect", "restart", "crash"],
   },
-  (stage) => interruptedChanges(stage, { rounds: 3, clerks: 0, comesBack: false }),
+  (context) => interruptedChanges(context, { rounds: 3, clerks: 0, comesBack: false }),
 );

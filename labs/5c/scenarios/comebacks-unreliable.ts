@@ -17,5 +17,5 @@ export default scenario(
     network: unreliable,
     faults: ["lose", "disconnect", "restart", "delay", "crash"],
   },
-  (stage) => interruptedChanges(stage, { rounds: 2, clerks: 0, comesBack: true }),
+  (context) => interruptedChanges(context, { rounds: 2, clerks: 0, comesBack: true }),
 );

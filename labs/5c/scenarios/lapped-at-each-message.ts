@@ -15,8 +15,8 @@ export default scenario(
     ...withGroups(2),
     faults: ["hold"],
   },
-  async (stage) => {
-    const [store, shard] = await startWithShard(stage);
+  async (context) => {
+    const [store, shard] = await startWithShard(context);
     for (const moves of [1, 2]) await pausedAtEachMessage(store, shard, moves);
   },
 );

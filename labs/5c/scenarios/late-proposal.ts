@@ -13,8 +13,8 @@ export default scenario(
     goals: ["service"],
     ...withGroups(3),
   },
-  async (stage) => {
-    const [store, shard] = await startWithShard(stage);
+  async (context) => {
+    const [store, shard] = await startWithShard(context);
     const late = store.controller;
     const proposal = store.moving({ [shard]: "G3" });
     await store.newController();

@@ -15,10 +15,10 @@ export default scenario(
     ...withGroups(2),
     faults: ["disconnect", "restart", "crash"],
   },
-  async (stage) => {
-    const store = await Deployment.start(stage, SOME_SHARDS);
+  async (context) => {
+    const store = await Deployment.start(context, SOME_SHARDS);
     const old = await overtakenJoin(store);
-    stage.cluster.reconnect(old.id);
+    context.cluster.reconnect(old.id);
     await store.awaitAnswers(old);
     await store.readAll();
   },

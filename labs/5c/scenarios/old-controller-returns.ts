@@ -26,9 +26,9 @@ export default scenario(
     ...withGroups(2),
     faults: ["disconnect", "restart", "crash"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const store = await Deployment.start(stage, SOME_SHARDS);
+  async (context) => {
+    const { cluster } = context;
+    const store = await Deployment.start(context, SOME_SHARDS);
     const old = await overtakenJoin(store);
     await store.change(store.among("G1"));
     store.switchOff("G2");

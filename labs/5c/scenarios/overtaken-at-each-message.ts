@@ -20,8 +20,8 @@ export default scenario(
     ...withGroups(2),
     faults: ["hold", "crash"],
   },
-  async (stage) => {
-    const [store, shard] = await startWithShard(stage);
+  async (context) => {
+    const [store, shard] = await startWithShard(context);
     await pausedAtEachMessage(store, shard, 0);
     await pausedAtEachMessage(store, shard, 1, () => abandonChange(store, store.shuffling([shard]), "freeze"));
   },

@@ -17,5 +17,5 @@ export default scenario(
     network: unreliable,
     faults: ["lose", "delay"],
   },
-  (stage) => rivals(stage, 3, 3),
+  (context) => rivals(context, 3, 3),
 );

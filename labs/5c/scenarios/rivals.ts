@@ -14,5 +14,5 @@ export default scenario(
     classic: true,
     ...withGroups(3),
   },
-  (stage) => rivals(stage, 4, 4),
+  (context) => rivals(context, 4, 4),
 );

@@ -21,9 +21,9 @@ export default scenario(
     ...withGroups(3),
     faults: ["hold", "lose"],
   },
-  async (stage) => {
-    const { cluster } = stage;
-    const [store, shards] = await startWithShards(stage, 2);
+  async (context) => {
+    const { cluster } = context;
+    const [store, shards] = await startWithShards(context, 2);
     const both = [await store.newController(), await store.newController()];
     for (const losesReplies of [true, false, true]) {
       const claims = cluster.hold({ method: "Store.put", part: "request" });

@@ -39,20 +39,20 @@ export default scenario(
     servers: 5,
     faults: ["disconnect", "partition", "hold", "pause"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
-    const [leader, mate, ...others] = await drawRoles(stage);
+    const [leader, mate, ...others] = await drawRoles(context);
     const answers = cluster.hold({ from: mate, to: leader });
     cluster.partition([leader, mate], others);
-    await propose(stage, leader, [mate]);
+    await propose(context, leader, [mate]);
     answers.close();
 
     // A second leader is elected and disconnected. It gets a different command for the same slot, which no other server
     // sees.
     cluster.disconnect(leader, mate);
-    const rival = await disconnectLeader(stage);
-    await submit(stage, rival, "set c");
+    const rival = await disconnectLeader(context);
+    await submit(context, rival, "set c");
 
     // The first leader is preempted and wins again. From then on, its proposals reach only one server.
     const [helper, witness] = others.filter((id) => id !== rival);
@@ -71,6 +71,6 @@ export default scenario(
     cluster.disconnect(leader, helper);
     cluster.release(unheard);
     await demands.agree("set d");
-    await healAndAgree(stage, "set e");
+    await healAndAgree(context, "set e");
   },
 );

@@ -28,10 +28,10 @@ export default scenario(
     servers: 5,
     faults: ["hold", "disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
-    const leader = await disconnectLeader(stage);
+    const leader = await disconnectLeader(context);
     for (let round = 0; round < ROUNDS; round++) {
       const hold = cluster.hold({ from: cluster.except(leader), part: "request" });
       const runners = (): number => new Set(hold.caught.map(({ from }) => from)).size;

@@ -54,25 +54,25 @@ export default scenario(
     servers: 5,
     faults: ["partition", "disconnect", "pause", "delay"],
   },
-  async (stage) => {
-    await stage.demands.agree("set a");
+  async (context) => {
+    await context.demands.agree("set a");
     for (const [i, source] of SOURCES.entries()) {
-      await chooseBetweenCommands(stage, source);
-      if (!hasReached(stage.cluster, GOALS[i])) await chooseBetweenCommands(stage, source);
+      await chooseBetweenCommands(context, source);
+      if (!hasReached(context.cluster, GOALS[i])) await chooseBetweenCommands(context, source);
     }
   },
 );
 
-async function chooseBetweenCommands(stage: ScenarioContext, source: Source): Promise<void> {
-  const { cluster, demands } = stage;
-  const [old, mate, ...others] = await drawRoles(stage);
+async function chooseBetweenCommands(context: ScenarioContext, source: Source): Promise<void> {
+  const { cluster, demands } = context;
+  const [old, mate, ...others] = await drawRoles(context);
   cluster.partition([old, mate], others);
-  await propose(stage, old, [mate], 3);
+  await propose(context, old, [mate], 3);
 
   cluster.disconnect(old, mate);
   const leader = await demands.leader();
-  await submit(stage, leader, "set c");
-  await committed(cluster, leader, await submit(stage, leader, "set c"), DECIDED_WITHIN_MS);
+  await submit(context, leader, "set c");
+  await committed(cluster, leader, await submit(context, leader, "set c"), DECIDED_WITHIN_MS);
 
   // Cut off the leader that knows the decision, and one of its two acceptors. The other acceptor then forms a majority
   // with the two servers that have the old command.
@@ -85,5 +85,5 @@ async function chooseBetweenCommands(stage: ScenarioContext, source: Source): Pr
   await elect(cluster, next);
   cluster.become(reliable);
   await demands.agree("set d");
-  await healAndAgree(stage, "set e");
+  await healAndAgree(context, "set e");
 }

@@ -48,8 +48,8 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "hold"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     for (let round = 0; round < 2 && !hasReached(cluster, hole); round++) {
       const leader = await demands.calm(SETTLE_MS);
@@ -58,11 +58,11 @@ export default scenario(
       await demands.tryAt(leader, missing);
       await untilHeld(cluster, "a proposal is held", hold, SETTLE_MS);
       await cluster.sleep(BATCH_MS);
-      await propose(stage, leader, cluster.except(leader));
+      await propose(context, leader, cluster.except(leader));
       cluster.disconnect(leader);
       await demands.agree("set d");
       cluster.release(hold);
-      await healAndAgree(stage, "set e");
+      await healAndAgree(context, "set e");
     }
   },
 );

@@ -29,25 +29,25 @@ export default scenario(
     servers: 3,
     faults: ["hold", "disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     for (const isKnown of cluster.dice.shuffle([false, true])) {
       const former = await demands.leader();
       const proposals = cluster.hold({ from: former, part: "request" });
-      await propose(stage, former, cluster.except(former), 3);
+      await propose(context, former, cluster.except(former), 3);
       proposals.close();
       cluster.disconnect(former);
       if (isKnown) await demands.agree("set c");
       const leader = await demands.leader();
-      if (!isKnown) await committed(cluster, leader, await submit(stage, leader, "set c"), SETTLE_MS);
+      if (!isKnown) await committed(cluster, leader, await submit(context, leader, "set c"), SETTLE_MS);
 
       cluster.disconnect(leader);
       cluster.reconnect(former);
       releaseShuffled(cluster, proposals);
       await cluster.sleep(ARRIVAL_MS);
       await demands.agree("set d");
-      await healAndAgree(stage, "set e");
+      await healAndAgree(context, "set e");
     }
   },
 );

@@ -34,22 +34,22 @@ export default scenario(
     servers: 5,
     faults: ["hold", "partition", "disconnect", "pause"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
-    for (let round = 0; round < ROUNDS && !hasReached(cluster, overtaken); round++) await overtake(stage);
+    for (let round = 0; round < ROUNDS && !hasReached(cluster, overtaken); round++) await overtake(context);
   },
 );
 
-async function overtake(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const [former, acceptor, ...others] = await drawRoles(stage);
+async function overtake(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const [former, acceptor, ...others] = await drawRoles(context);
   // The acceptor is paused while the others elect a leader. Otherwise it would time out, and promise a ballot of its
   // own.
   cluster.pause(acceptor);
   cluster.partition([former], [acceptor], others);
   const late = cluster.hold({ from: former, to: acceptor, part: "request" });
-  await propose(stage, former, [acceptor], 3);
+  await propose(context, former, [acceptor], 3);
   late.close();
   await demands.agree("set c");
 
@@ -57,7 +57,7 @@ async function overtake(stage: ScenarioContext): Promise<void> {
   const [mate, away] = cluster.dice.shuffle(others.filter((id) => id !== leader));
   cluster.partition([leader, acceptor, mate], [away], [former]);
   const { applied } = cluster.server(leader);
-  await propose(stage, leader, [acceptor]);
+  await propose(context, leader, [acceptor]);
   cluster.resume(acceptor);
   await cluster.reach("the leader decides the slot", () => cluster.server(leader).applied > applied, SETTLE_MS);
 
@@ -67,5 +67,5 @@ async function overtake(stage: ScenarioContext): Promise<void> {
   cluster.release(late);
   await cluster.sleep(ARRIVAL_MS);
   await demands.agree("set d");
-  await healAndAgree(stage, "set e");
+  await healAndAgree(context, "set e");
 }

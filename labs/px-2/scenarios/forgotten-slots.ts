@@ -33,12 +33,12 @@ export default scenario(
     snapshotEvery: 10,
     faults: ["disconnect", "pause", "snapshot"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     for (const asksLeader of cluster.dice.shuffle([true, false])) {
-      const [, away] = await disconnectFollower(stage);
-      await burst(stage, cluster.dice.int(11, 25));
+      const [, away] = await disconnectFollower(context);
+      await burst(context, cluster.dice.int(11, 25));
       await cluster.sleep(SNAPSHOT_TAKEN_MS);
       await untilRequestFrom(cluster, away);
 
@@ -47,7 +47,7 @@ export default scenario(
       cluster.reconnect(away);
       await elect(cluster, away);
       await demands.agree("set c");
-      await healAndAgree(stage, "set d");
+      await healAndAgree(context, "set d");
     }
   },
 );

@@ -44,12 +44,12 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "hold", "crash", "restart", "crash within", "pause"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     const former = await demands.leader();
     const late = cluster.hold({ from: former, part: "request" });
-    await propose(stage, former, cluster.except(former));
+    await propose(context, former, cluster.except(former));
     late.close();
     cluster.disconnect(former);
 
@@ -65,10 +65,10 @@ export default scenario(
     await cluster.sleep(DECIDED_WITHIN_MS);
     cluster.disconnect(former);
     cluster.reconnect(leader);
-    await submit(stage, leader, "set c");
+    await submit(context, leader, "set c");
     await demands.agree("set d");
-    await healAndAgree(stage, "set e");
-    await leaderRestarts(stage);
+    await healAndAgree(context, "set e");
+    await leaderRestarts(context);
   },
 );
 
@@ -76,12 +76,12 @@ export default scenario(
  * A leader crashes just before it saves a command. Anything that it has sent by then reaches one acceptor, the witness.
  * The leader restarts, and decides another command with the third server. The witness learns of that decision last.
  */
-async function leaderRestarts(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const [leader, witness, other] = await drawRoles(stage);
+async function leaderRestarts(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const [leader, witness, other] = await drawRoles(context);
   cluster.disconnect(other);
   cluster.crashWithin(leader, beforeSave);
-  await submit(stage, leader, "set f");
+  await submit(context, leader, "set f");
   await untilDown(cluster, "the leader crashes before it saves", leader, SETTLE_MS);
   cluster.callOffCrashes();
   await cluster.sleep(ARRIVAL_MS);

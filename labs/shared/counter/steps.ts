@@ -23,15 +23,15 @@ export function submitAt({ cluster }: ScenarioContext, clerk: Clerk, server: Nod
 /**
  * The final step of a test: every server whose Raft has delivered the last increment must have executed all requests.
  */
-export async function allServersCount(stage: ScenarioContext, clerk: Clerk): Promise<void> {
-  const { cluster, demands, clients } = stage;
+export async function allServersCount(context: ScenarioContext, clerk: Clerk): Promise<void> {
+  const { cluster, demands, clients } = context;
   if (cluster.isLossy) cluster.become(reliable);
   let count = 0;
   let index = Infinity;
   const hasIt = (id: NodeId): boolean => cluster.server(id).applied >= index;
   const members = demands.owing();
   for (let attempt = 0; attempt < ATTEMPTS && !members.every(hasIt); attempt++) {
-    count = await increment(stage, clerk);
+    count = await increment(context, clerk);
     index = Math.max(...members.map((id) => cluster.server(id).applied));
     await cluster.waitUpTo(SETTLE_MS, () => members.every(hasIt));
   }

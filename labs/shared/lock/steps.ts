@@ -21,7 +21,7 @@ export class Contest {
   private readonly busy = new Set<Clerk>();
   private steps = 0;
 
-  constructor(private readonly stage: ScenarioContext) {}
+  constructor(private readonly context: ScenarioContext) {}
 
   /** Makes the client acquire the lock `rounds` times, and hold it for `holdMs` each time. */
   enter(user: Clerk, rounds = 1, holdMs = 10): void {
@@ -31,7 +31,7 @@ export class Contest {
 
   /** Checks that the lock keeps changing hands until every client has had its turns. */
   async finish(): Promise<void> {
-    const { cluster, clients } = this.stage;
+    const { cluster, clients } = this.context;
     while (this.busy.size > 0) {
       const before = this.steps;
       const isOn = (): boolean => this.steps !== before || this.busy.size === 0;
@@ -44,7 +44,7 @@ export class Contest {
     for (let round = 0; round < rounds; round++) {
       await user.ask("acquire", LOCK);
       this.steps++;
-      await this.stage.cluster.sleep(holdMs);
+      await this.context.cluster.sleep(holdMs);
       await user.ask("release", LOCK);
       this.steps++;
     }
@@ -52,12 +52,16 @@ export class Contest {
 }
 
 /** Lets the holder keep the lock for `forMs` while the others wait. Then each of them must get it. */
-export async function keepsOthersOut(stage: ScenarioContext, [holder, ...others]: Clerk[], forMs = 300): Promise<void> {
-  const contest = new Contest(stage);
-  await stage.clients.ask(holder, "acquire", LOCK);
+export async function keepsOthersOut(
+  context: ScenarioContext,
+  [holder, ...others]: Clerk[],
+  forMs = 300,
+): Promise<void> {
+  const contest = new Contest(context);
+  await context.clients.ask(holder, "acquire", LOCK);
   for (const other of others) contest.enter(other);
-  await stage.cluster.sleep(forMs);
-  await stage.clients.ask(holder, "release", LOCK);
+  await context.cluster.sleep(forMs);
+  await context.clients.ask(holder, "release", LOCK);
   await contest.finish();
 }
 
@@ -66,15 +70,15 @@ export async function keepsOthersOut(stage: ScenarioContext, [holder, ...others]
  * healthy.
  */
 export async function takeTurns(
-  stage: ScenarioContext,
+  context: ScenarioContext,
   count: number,
   rounds: number,
   meanwhile?: () => Promise<void>,
 ): Promise<void> {
-  const users = await lockUsers(stage, Math.max(2, count));
-  const contest = new Contest(stage);
-  for (const user of users.slice(0, count)) contest.enter(user, rounds, stage.cluster.dice.int(10, 100));
+  const users = await lockUsers(context, Math.max(2, count));
+  const contest = new Contest(context);
+  for (const user of users.slice(0, count)) contest.enter(user, rounds, context.cluster.dice.int(10, 100));
   await meanwhile?.();
   await contest.finish();
-  await keepsOthersOut(stage, users.slice(0, 2));
+  await keepsOthersOut(context, users.slice(0, 2));
 }

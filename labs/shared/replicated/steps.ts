@@ -10,33 +10,33 @@ import { put, read, readBack, withTraffic, write, type Faults, type Traffic } fr
 const FILLER = { key: "filler", puts: 24, sizeBytes: 100 };
 
 /** The final step of a test without snapshots: the leader is disconnected, and the next one must have all keys. */
-export async function anotherServes(stage: ScenarioContext, clerk: Clerk, keys: readonly string[]): Promise<void> {
-  const { cluster, demands } = stage;
+export async function anotherServes(context: ScenarioContext, clerk: Clerk, keys: readonly string[]): Promise<void> {
+  const { cluster, demands } = context;
   // Stop losing messages, or a new leader that backs up over a long log one entry at a time would be deposed before it
   // finished.
   if (cluster.isLossy) cluster.become(reliable);
-  await write(stage, clerk, keys[0]);
-  const leader = await disconnectLeader(stage);
-  await readBack(stage, clerk, keys);
+  await write(context, clerk, keys[0]);
+  const leader = await disconnectLeader(context);
+  await readBack(context, clerk, keys);
   cluster.reconnect(leader);
   demands.noSnapshot();
 }
 
 /** The final step of a test with snapshots: all servers restart from a snapshot, and must have all keys. */
-export async function snapshotsServe(stage: ScenarioContext, clerk: Clerk, keys: readonly string[]): Promise<void> {
-  const { cluster } = stage;
+export async function snapshotsServe(context: ScenarioContext, clerk: Clerk, keys: readonly string[]): Promise<void> {
+  const { cluster } = context;
   if (cluster.isLossy) cluster.become(reliable);
-  await untilSnapshots(stage, clerk);
-  await smallStateAtRest(stage);
+  await untilSnapshots(context, clerk);
+  await smallStateAtRest(context);
   await restartAll(cluster);
-  await readBack(stage, clerk, [...keys, FILLER.key]);
+  await readBack(context, clerk, [...keys, FILLER.key]);
 }
 
 /** Writes one key until each healthy server has saved a new snapshot. */
-export async function untilSnapshots(stage: ScenarioContext, clerk: Clerk): Promise<void> {
-  const { cluster, demands, clients } = stage;
+export async function untilSnapshots(context: ScenarioContext, clerk: Clerk): Promise<void> {
+  const { cluster, demands, clients } = context;
   const members = demands.owing();
-  const version = await read(stage, clerk, FILLER.key);
+  const version = await read(context, clerk, FILLER.key);
   const isCovered = watchSnapshots(cluster, members);
   for (let i = 0; i < FILLER.puts && !isCovered(); i++)
     await clients.ask(clerk, "put", FILLER.key, cluster.command("v", FILLER.sizeBytes), version + i);
@@ -44,11 +44,11 @@ export async function untilSnapshots(stage: ScenarioContext, clerk: Clerk): Prom
 }
 
 /** Checks the latency of one clerk's sequential puts to a new key. */
-export async function putsInARow(stage: ScenarioContext, clerk: Clerk, key: string, count: number): Promise<void> {
-  await put(stage, clerk, key, 0);
-  const beganAtMs = stage.cluster.nowMs;
-  for (let version = 1; version <= count; version++) await put(stage, clerk, key, version);
-  wereFast(stage, count, beganAtMs);
+export async function putsInARow(context: ScenarioContext, clerk: Clerk, key: string, count: number): Promise<void> {
+  await put(context, clerk, key, 0);
+  const beganAtMs = context.cluster.nowMs;
+  for (let version = 1; version <= count; version++) await put(context, clerk, key, version);
+  wereFast(context, count, beganAtMs);
 }
 
 const PARTITIONS = { rounds: 3, lastMs: [400, 1_000] } as const;
@@ -94,11 +94,11 @@ export const FIVE_CLERKS = { clerks: 5, rounds: 6, keys: 1, thinkMs: 700 };
 export const FIFTEEN_CLERKS = { clerks: 15, rounds: 3, keys: 4, thinkMs: 1_200 };
 
 /** Clerks work during the faults. Then the next leader must have all keys. */
-export async function trafficThenFailover(stage: ScenarioContext, traffic: Traffic, faults?: Faults): Promise<void> {
-  await anotherServes(stage, ...(await withTraffic(stage, traffic, faults)));
+export async function trafficThenFailover(context: ScenarioContext, traffic: Traffic, faults?: Faults): Promise<void> {
+  await anotherServes(context, ...(await withTraffic(context, traffic, faults)));
 }
 
 /** Clerks work during the faults. Then all servers restart from a snapshot, and must have all keys. */
-export async function trafficThenSnapshots(stage: ScenarioContext, traffic: Traffic, faults: Faults): Promise<void> {
-  await snapshotsServe(stage, ...(await withTraffic(stage, traffic, faults)));
+export async function trafficThenSnapshots(context: ScenarioContext, traffic: Traffic, faults: Faults): Promise<void> {
+  await snapshotsServe(context, ...(await withTraffic(context, traffic, faults)));
 }

@@ -28,7 +28,7 @@ export function groupAt(store: Deployment, verb: Verb, shard: number, config: Co
 
 /** Waits until a matching message is in flight, and returns it. Gives up when the controller's operation is over. */
 async function nextMessage(
-  { stage: { cluster }, controller }: Deployment,
+  { context: { cluster }, controller }: Deployment,
   selector: Selector,
 ): Promise<Message | undefined> {
   const messages = cluster.capture(selector);
@@ -43,15 +43,15 @@ async function nextMessage(
 export async function changeUntil(store: Deployment, config: Config, selector: Selector): Promise<boolean> {
   store.beginChange(config);
   const message = await nextMessage(store, selector);
-  return store.stage.cluster.mark("the change gets to the chosen step", message !== undefined);
+  return store.context.cluster.mark("the change gets to the chosen step", message !== undefined);
 }
 
 /** Starts a change, and crashes its controller when it sends the request for a step. The successor is still idle. */
 export async function abandonChange(store: Deployment, config: Config, verb: Verb): Promise<void> {
   await changeUntil(store, config, { method: METHODS[verb] });
-  store.stage.cluster.crash(store.controller.id);
+  store.context.cluster.crash(store.controller.id);
   await untilArrived(store);
-  store.controller = await store.stage.clients.other("controller");
+  store.controller = await store.context.clients.other("controller");
 }
 
 /**
@@ -87,7 +87,7 @@ export async function recoveryWaitsAtEachStep(store: Deployment, shard: number):
   void store.begin(store.controller, "initController");
   for (const [i, verb] of VERBS.entries()) {
     const request = await nextMessage(store, { from: store.controller.id, method: METHODS[verb] });
-    if (store.stage.cluster.mark("the recovery gets to the chosen step", request !== undefined))
+    if (store.context.cluster.mark("the recovery gets to the chosen step", request !== undefined))
       await groupsAway(store, groups[i]);
   }
   await store.awaitAnswers(store.controller);
@@ -98,7 +98,7 @@ export async function recoveryWaitsAtEachStep(store: Deployment, shard: number):
  * client that polls them, could exhaust a correct program's CPU time.
  */
 async function groupsAway(store: Deployment, ...groups: string[]): Promise<void> {
-  const { cluster } = store.stage;
+  const { cluster } = store.context;
   store.switchOff(...groups);
   await cluster.sleep(SHORT_AWAY_MS);
   if (awayMs(cluster) > SHORT_AWAY_MS) {
@@ -113,7 +113,7 @@ async function groupsAway(store: Deployment, ...groups: string[]): Promise<void>
  * short.
  */
 export async function storeAway(store: Deployment): Promise<void> {
-  const { cluster } = store.stage;
+  const { cluster } = store.context;
   cluster.disconnect(store.storeServer);
   await groupsAway(store, ...store.names);
   for (const group of store.names) await store.leader(group);
@@ -146,7 +146,7 @@ export async function leaderAwayAt(
   shard: number,
   until: "deposed" | "moved",
 ): Promise<void> {
-  const { cluster } = store.stage;
+  const { cluster } = store.context;
   const config = store.shuffling([shard]);
   const group = groupAt(store, verb, shard, config);
   const leader = await store.leader(group);
@@ -167,7 +167,7 @@ export async function leaderAwayAt(
  * writes.
  */
 export async function eachServerAway(store: Deployment, shard: number): Promise<void> {
-  const { cluster, clients } = store.stage;
+  const { cluster, clients } = store.context;
   for (const position of store.servers(store.names[0]).keys()) {
     const away = store.names.map((group) => store.servers(group)[position]);
     for (const id of away) cluster.crash(id);

@@ -82,7 +82,7 @@ export class Deployment {
   private isOutdated = false;
 
   private constructor(
-    readonly stage: ScenarioContext,
+    readonly context: ScenarioContext,
     /** The controller that makes the changes. A test may replace it. */
     public controller: Clerk,
   ) {
@@ -96,17 +96,17 @@ export class Deployment {
    * @param meanwhile injects faults into `initConfig`, which hasn't sent anything yet
    */
   static async start(
-    stage: ScenarioContext,
+    context: ScenarioContext,
     shards = ALL_SHARDS,
     meanwhile?: (store: Deployment) => unknown,
   ): Promise<Deployment> {
-    const store = new Deployment(stage, await stage.clients.other("controller"));
-    if (stage.cluster.hasOwnMessages) store.observer = await stage.clients.other("controller");
+    const store = new Deployment(context, await context.clients.other("controller"));
+    if (context.cluster.hasOwnMessages) store.observer = await context.clients.other("controller");
     void store.begin(store.controller, "initConfig", store.moving({}));
     await meanwhile?.(store);
     await store.awaitAnswers(store.controller);
     // Create the clerk only now, because its constructor may read the configuration.
-    store.clerk = await stage.clients.clerk();
+    store.clerk = await context.clients.clerk();
     for (const shard of shards) await store.write(keyIn(shard));
     return store;
   }
@@ -115,7 +115,7 @@ export class Deployment {
 
   /** The names of all shard groups in the run. */
   get names(): string[] {
-    return this.stage.groups.all.map(({ name }) => name).filter((name) => name !== STORE_GROUP);
+    return this.context.groups.all.map(({ name }) => name).filter((name) => name !== STORE_GROUP);
   }
 
   ownerOf(key: string): string {
@@ -136,7 +136,7 @@ export class Deployment {
   /** Returns the next configuration, with each of the given shards moved to a random other group. */
   shuffling(shards: readonly number[], config = this.config): Config {
     const other = (shard: number): string =>
-      this.stage.cluster.dice.pick(this.names.filter((name) => name !== config.shards[shard]));
+      this.context.cluster.dice.pick(this.names.filter((name) => name !== config.shards[shard]));
     return this.moving(Object.fromEntries(shards.map((shard) => [shard, other(shard)])), config);
   }
 
@@ -149,7 +149,7 @@ export class Deployment {
   }
 
   private members(names: readonly string[]): Config["groups"] {
-    const { cluster, groups } = this.stage;
+    const { cluster, groups } = this.context;
     return Object.fromEntries(names.map((name) => [name, groups.serversOf(name).map((id) => cluster.name(id))]));
   }
 
@@ -175,7 +175,7 @@ export class Deployment {
 
   private async observe(observer: Clerk): Promise<void> {
     // Let `begin` finish its bookkeeping for the operations that have just completed.
-    await this.stage.cluster.waitUpTo(1, () => false);
+    await this.context.cluster.waitUpTo(1, () => false);
     if (!this.isOutdated || observer.open !== undefined) return;
     this.isOutdated = false;
     const queried = observer.ask<Config | null>("query");
@@ -186,7 +186,7 @@ export class Deployment {
 
   private demandAnswers(clients: readonly Clerk[]): Promise<void> {
     const by = [STORE_GROUP, ...this.names].filter((name) => !this.off.has(name));
-    return this.stage.groups.answer(clients, { by, steps: () => this.steps.size + this.operations });
+    return this.context.groups.answer(clients, { by, steps: () => this.steps.size + this.operations });
   }
 
   /** Starts an operation, and checks that it completes in time. */
@@ -203,7 +203,7 @@ export class Deployment {
     task.then(end, end);
     while (!isDone) {
       await this.awaitAnswers(...clients);
-      await this.stage.cluster.waitUpTo(10, () => isDone);
+      await this.context.cluster.waitUpTo(10, () => isDone);
     }
     await task;
   }
@@ -221,7 +221,7 @@ export class Deployment {
    * Starts a new controller, and lets it finish any incomplete change. All later changes go through this controller.
    */
   async newController(): Promise<Clerk> {
-    this.controller = await this.stage.clients.other("controller");
+    this.controller = await this.context.clients.other("controller");
     await this.ask(this.controller, "initController");
     return this.controller;
   }
@@ -246,7 +246,7 @@ export class Deployment {
   /** Starts a put with a unique value. */
   beginPut(clerk: Clerk, key: string, version: number, sizeBytes = 0): Promise<PutResult> {
     this.keys.add(key);
-    return this.begin<PutResult>(clerk, "put", key, this.stage.cluster.command("v", sizeBytes), version);
+    return this.begin<PutResult>(clerk, "put", key, this.context.cluster.command("v", sizeBytes), version);
   }
 
   /** Reads every key. The laws check the results. */
@@ -256,7 +256,7 @@ export class Deployment {
 
   /** Returns a new clerk that has read `key`, so it may have cached the configuration and a leader. */
   async warmClerk(key: string): Promise<Clerk> {
-    const clerk = await this.stage.clients.clerk();
+    const clerk = await this.context.clients.clerk();
     await this.read(key, clerk);
     return clerk;
   }
@@ -264,7 +264,7 @@ export class Deployment {
   // ---- groups ----
 
   servers(...names: string[]): NodeId[] {
-    return this.stage.groups.serversOf(...names);
+    return this.context.groups.serversOf(...names);
   }
 
   /** The server that holds the configuration. */
@@ -273,17 +273,17 @@ export class Deployment {
   }
 
   leader(name: string): Promise<NodeId> {
-    return this.stage.groups.demands(name).leader();
+    return this.context.groups.demands(name).leader();
   }
 
   /** Crashes all servers of the given groups. */
   switchOff(...names: string[]): void {
     for (const name of names) this.off.add(name);
-    for (const id of this.servers(...names)) this.stage.cluster.crash(id);
+    for (const id of this.servers(...names)) this.context.cluster.crash(id);
   }
 
   async switchOn(...names: string[]): Promise<void> {
-    await this.stage.cluster.restart(...this.servers(...names));
+    await this.context.cluster.restart(...this.servers(...names));
     for (const name of names) this.off.delete(name);
   }
 
@@ -294,7 +294,7 @@ export class Deployment {
 
   /** Watches the clients' messages, and records each new configuration in the trace. */
   private async follow(): Promise<void> {
-    const { cluster } = this.stage;
+    const { cluster } = this.context;
     const { seen } = cluster.capture({ where: ({ from, to }) => from >= cluster.size || to >= cluster.size });
     const requests = new Map<number, Message>();
     let read = 0;
@@ -309,7 +309,7 @@ export class Deployment {
     for (let published = this.config; ; published = this.config) {
       await cluster.waitUpTo(FOREVER_MS, () => next() !== published);
       const owns = this.names.map((name) => [name, shardsOf(name, this.config).map(String)]);
-      this.stage.groups.assign(
+      this.context.groups.assign(
         `configuration ${this.config.num}: ${describeOwners(this.config)}`,
         Object.fromEntries(owns) as Record<string, string[]>,
       );
@@ -329,7 +329,7 @@ export class Deployment {
    * Records a request and its reply. Their fields can be trusted, because the laws have already checked both messages.
    */
   private note(request: Message, reply: Message): void {
-    if (this.stage.cluster.hasOwnMessages) return this.noteOwn(request);
+    if (this.context.cluster.hasOwnMessages) return this.noteOwn(request);
     if (bodyOf(reply).status !== "OK") return;
     const { key, value, shard, num } = bodyOf(request);
     if (request.method.endsWith("Shard")) this.steps.add(JSON.stringify([request.method, shard, num]));

@@ -8,7 +8,7 @@ import { restartFromSnapshots, toAllServers, untilSnapshots } from "./steps";
 
 /** Reads a key, and returns the request. */
 async function recordGet(store: Deployment, key: string): Promise<Message[]> {
-  const gets = store.stage.cluster.capture({ from: store.clerk.id, method: "ShardServer.get" });
+  const gets = store.context.cluster.capture({ from: store.clerk.id, method: "ShardServer.get" });
   await store.read(key);
   gets.close();
   return gets.seen.slice(0, 1);
@@ -20,7 +20,7 @@ async function recordGet(store: Deployment, key: string): Promise<Message[]> {
  */
 async function askAgain(store: Deployment, group: string, requests: readonly Message[]): Promise<void> {
   await store.leader(group);
-  await store.stage.cluster.deliverAgain(toAllServers(store, requests), { thenWaitMs: 100 });
+  await store.context.cluster.deliverAgain(toAllServers(store, requests), { thenWaitMs: 100 });
 }
 
 /**
@@ -28,7 +28,7 @@ async function askAgain(store: Deployment, group: string, requests: readonly Mes
  * shard.
  */
 export async function retriesAfterSnapshots(store: Deployment): Promise<void> {
-  const { cluster } = store.stage;
+  const { cluster } = store.context;
   const shard = store.config.shards.indexOf("G1");
   await store.write(keyIn(shard));
   for (const verb of VERBS) {
@@ -61,7 +61,7 @@ export async function retriesAfterSnapshots(store: Deployment): Promise<void> {
  * becomes leader, and is asked for both shards.
  */
 export async function laggardMissesChange(store: Deployment, gained: number, lost: number): Promise<void> {
-  const { cluster } = store.stage;
+  const { cluster } = store.context;
   const unaware = await store.warmClerk(keyIn(lost));
   const get = await recordGet(store, keyIn(lost));
   const first = await store.leader("G1");

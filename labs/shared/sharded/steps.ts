@@ -20,20 +20,20 @@ export const STEER_MS = 10_000;
 export const SOME_SHARDS: readonly number[] = [2, 5, 7, 11];
 
 /** Starts the service, with a key in one random shard. Returns it with that shard. */
-export async function startWithShard(stage: ScenarioContext): Promise<[Deployment, number]> {
-  const shard = stage.cluster.dice.pick(ALL_SHARDS);
-  return [await Deployment.start(stage, [shard]), shard];
+export async function startWithShard(context: ScenarioContext): Promise<[Deployment, number]> {
+  const shard = context.cluster.dice.pick(ALL_SHARDS);
+  return [await Deployment.start(context, [shard]), shard];
 }
 
 /** Starts the service, with a key in each of `count` random shards. Returns it with those shards. */
-export async function startWithShards(stage: ScenarioContext, count: number): Promise<[Deployment, number[]]> {
-  const shards = stage.cluster.dice.sample(ALL_SHARDS, count);
-  return [await Deployment.start(stage, shards), shards];
+export async function startWithShards(context: ScenarioContext, count: number): Promise<[Deployment, number[]]> {
+  const shards = context.cluster.dice.sample(ALL_SHARDS, count);
+  return [await Deployment.start(context, shards), shards];
 }
 
 /** Begins a change, and holds its install request. The shard is then frozen, and no group serves it. */
 export async function holdInstall(store: Deployment, config: Config): Promise<Hold> {
-  const { cluster } = store.stage;
+  const { cluster } = store.context;
   const installs = cluster.hold({ from: store.controller.id, method: METHODS.install });
   store.beginChange(config);
   await untilHeld(cluster, "the install is held", installs, STEER_MS);
@@ -44,8 +44,8 @@ export async function holdInstall(store: Deployment, config: Config): Promise<Ho
  * Waits for an old controller's last message to arrive, since a new controller can't know about a message in flight. It
  * doesn't use `sleep`, because shrinking may shorten a sleep.
  */
-export function untilArrived({ stage }: Deployment): Promise<void> {
-  return stage.cluster.waitUpTo(IN_FLIGHT_MS, () => false);
+export function untilArrived({ context }: Deployment): Promise<void> {
+  return context.cluster.waitUpTo(IN_FLIGHT_MS, () => false);
 }
 
 /**
@@ -53,7 +53,7 @@ export function untilArrived({ stage }: Deployment): Promise<void> {
  * restarts.
  */
 export async function outage(store: Deployment, group: string): Promise<void> {
-  const { cluster, clients } = store.stage;
+  const { cluster, clients } = store.context;
   cluster.step(`${group} is shut down`);
   store.switchOff(group);
   const isTheirs = (key: string): boolean => store.ownerOf(key) === group;
@@ -66,11 +66,11 @@ export async function outage(store: Deployment, group: string): Promise<void> {
 }
 
 /** All groups join one by one. Then they leave one by one, and each is shut down as soon as it has left. */
-export async function joinsAndLeaves(stage: ScenarioContext, shards = ALL_SHARDS): Promise<void> {
-  const store = await Deployment.start(stage, shards);
+export async function joinsAndLeaves(context: ScenarioContext, shards = ALL_SHARDS): Promise<void> {
+  const store = await Deployment.start(context, shards);
   const { names } = store;
   for (let count = 2; count <= names.length; count++) await store.change(store.among(...names.slice(0, count)));
-  await outage(store, store.config.shards[stage.cluster.dice.pick(shards)]);
+  await outage(store, store.config.shards[context.cluster.dice.pick(shards)]);
   for (let count = names.length - 1; count >= 1; count--) {
     await store.change(store.among(...names.slice(0, count)));
     store.switchOff(names[count]);
@@ -79,9 +79,9 @@ export async function joinsAndLeaves(stage: ScenarioContext, shards = ALL_SHARDS
 }
 
 /** Clerks work on several keys while those keys' shards keep moving. */
-export async function clerksDuringMoves(stage: ScenarioContext, clerks: number, changes: number): Promise<void> {
-  const { cluster } = stage;
-  const [store, shards] = await startWithShards(stage, 3);
+export async function clerksDuringMoves(context: ScenarioContext, clerks: number, changes: number): Promise<void> {
+  const { cluster } = context;
+  const [store, shards] = await startWithShards(context, 3);
   await withTraffic(store, { clerks, shards, thinkMs: cluster.isLossy ? 100 * clerks : 12 * clerks }, async () => {
     for (let change = 0; change < changes; change++) {
       await store.change(store.shuffling(cluster.dice.sample(shards, 2)));
@@ -96,7 +96,7 @@ export async function untilSnapshots(
   key: string,
   servers = store.servers(store.ownerOf(key)),
 ): Promise<void> {
-  const { cluster, groups } = store.stage;
+  const { cluster, groups } = store.context;
   const group = store.ownerOf(key);
   await groups.demands(group).applied(Math.max(...servers.map((id) => cluster.server(id).applied)));
   // The write makes the next snapshot differ from the last one.
@@ -119,7 +119,7 @@ export async function lateSteps(
   before?: (key: string) => Promise<void>,
   isOnlyOlder = false,
 ): Promise<void> {
-  const { cluster } = store.stage;
+  const { cluster } = store.context;
   const [shard, atFirst, atSecond] = cluster.dice.sample(ALL_SHARDS, 3);
   await store.change(store.moving({ [atSecond]: "G2" }));
   await store.write(keyIn(shard));
@@ -156,14 +156,14 @@ export async function restartFromSnapshots(store: Deployment, key: string): Prom
 
 /** Copies each distinct request to all servers in the recipient's group, because the leader may have changed. */
 export function toAllServers(store: Deployment, requests: readonly Message[]): Message[] {
-  const groupOf = ({ to }: Message) => store.stage.groups.all.find(({ servers }) => servers.includes(to))!;
+  const groupOf = ({ to }: Message) => store.context.groups.all.find(({ servers }) => servers.includes(to))!;
   const different = new Map(requests.map((each) => [`${each.method} ${each.text} ${groupOf(each).name}`, each]));
   return [...different.values()].flatMap((request) => groupOf(request).servers.map((to) => ({ ...request, to })));
 }
 
 /** Starts a change that gets stuck, because it needs a group that is down. */
 export async function hangingChange(store: Deployment, config: Config, down: string): Promise<void> {
-  const { cluster } = store.stage;
+  const { cluster } = store.context;
   store.switchOff(down);
   const calls = cluster.capture({ from: store.controller.id, to: store.servers(down) });
   store.beginChange(config);
@@ -178,7 +178,7 @@ export async function hangingChange(store: Deployment, config: Config, down: str
 export async function overtakenJoin(store: Deployment): Promise<Clerk> {
   const old = store.controller;
   await hangingChange(store, store.among("G1", "G2"), "G2");
-  store.stage.cluster.disconnect(old.id);
+  store.context.cluster.disconnect(old.id);
   await store.switchOn("G2");
   await store.newController();
   for (const key of store.keys) await store.write(key);
@@ -198,11 +198,11 @@ interface Interruptions {
  * another.
  */
 export async function interruptedChanges(
-  stage: ScenarioContext,
+  context: ScenarioContext,
   { rounds, clerks, comesBack }: Interruptions,
 ): Promise<void> {
-  const { cluster } = stage;
-  const [store, shards] = await startWithShards(stage, 2);
+  const { cluster } = context;
+  const [store, shards] = await startWithShards(context, 2);
   await withTraffic(store, { clerks, shards, thinkMs: cluster.isLossy ? 800 : 250 }, async () => {
     for (let round = 0; round < rounds; round++) {
       const old = store.controller;
@@ -232,7 +232,7 @@ export async function crashAfterMessage(
   count: number,
   begin: () => unknown,
 ): Promise<boolean> {
-  const { cluster } = store.stage;
+  const { cluster } = store.context;
   let left = count;
   cluster.crashWithin(client.id, (effects) => {
     const last = effects.findIndex(([kind]) => kind === "send" && --left === 0);
@@ -262,7 +262,7 @@ export async function pausedAtEachMessage(
   moves: number,
   abandon?: () => Promise<void>,
 ): Promise<void> {
-  const { cluster } = store.stage;
+  const { cluster } = store.context;
   for (let passed = 0; passed < MESSAGES_MAX; passed++) {
     await abandon?.();
     const old = store.controller;
@@ -288,9 +288,9 @@ export async function pausedAtEachMessage(
 }
 
 /** Several controllers repeatedly and concurrently start, read the configuration, and propose their own changes. */
-export async function rivals(stage: ScenarioContext, count: number, rounds: number): Promise<void> {
-  const { cluster, clients } = stage;
-  const [store, shards] = await startWithShards(stage, 3);
+export async function rivals(context: ScenarioContext, count: number, rounds: number): Promise<void> {
+  const { cluster, clients } = context;
+  const [store, shards] = await startWithShards(context, 3);
   const controllers: Clerk[] = [];
   while (controllers.length < count) controllers.push(await clients.other("controller"));
   const compete = async (controller: Clerk): Promise<void> => {
@@ -313,7 +313,7 @@ export async function rivals(stage: ScenarioContext, count: number, rounds: numb
  * newest controller has to succeed.
  */
 export async function changeOnceMore(store: Deployment, shards: readonly number[]): Promise<void> {
-  if (store.stage.cluster.hasOwnMessages) await store.newController();
+  if (store.context.cluster.hasOwnMessages) await store.newController();
   await store.change(store.shuffling(shards));
 }
 
@@ -324,7 +324,7 @@ const LOST_IN_A_ROW = 3;
 
 /** Checks that the controllers return, even though the replies to their successful writes to the store are lost. */
 export async function losingWrites(store: Deployment, controllers: readonly Clerk[]): Promise<void> {
-  const { cluster } = store.stage;
+  const { cluster } = store.context;
   const isOver = (): boolean => controllers.every(({ open }) => open === undefined);
   for (let writes = 0; writes < MESSAGES_MAX && !isOver(); writes++) {
     const hold = cluster.hold({ method: "Store.put", part: "reply", where: hasStatus("OK") });

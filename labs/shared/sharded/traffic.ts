@@ -22,7 +22,7 @@ const ROUNDS_MAX = 40;
  * again.
  */
 export async function withTraffic(store: Deployment, traffic: Traffic, body: () => Promise<void>): Promise<void> {
-  const { clients, cluster } = store.stage;
+  const { clients, cluster } = store.context;
   const clerks = await clients.several(traffic.clerks);
   let isOver = false;
   const work = async (clerk: Clerk): Promise<void> => {

@@ -16,35 +16,35 @@ export function beginPut({ cluster }: ScenarioContext, clerk: Clerk, key: string
 }
 
 /** Puts a unique value, and checks that the put completes in time. */
-export async function put(stage: ScenarioContext, clerk: Clerk, key: string, version: number): Promise<void> {
-  void beginPut(stage, clerk, key, version);
-  await stage.clients.answered(clerk);
+export async function put(context: ScenarioContext, clerk: Clerk, key: string, version: number): Promise<void> {
+  void beginPut(context, clerk, key, version);
+  await context.clients.answered(clerk);
 }
 
 /** Reads a key's version, and puts a new value. */
-export async function write(stage: ScenarioContext, clerk: Clerk, key: string): Promise<void> {
-  await put(stage, clerk, key, await read(stage, clerk, key));
+export async function write(context: ScenarioContext, clerk: Clerk, key: string): Promise<void> {
+  await put(context, clerk, key, await read(context, clerk, key));
 }
 
 /**
  * Reads each key. Then tries two puts on the first key, one with an outdated version and one with a version that the
  * key never reaches.
  */
-export async function readBack(stage: ScenarioContext, clerk: Clerk, keys: readonly string[]): Promise<void> {
-  for (const key of keys.slice(1)) await read(stage, clerk, key);
-  const version = await read(stage, clerk, keys[0]);
-  await put(stage, clerk, keys[0], Math.max(0, version - 1));
-  await put(stage, clerk, keys[0], version + 1_000);
-  await read(stage, clerk, keys[0]);
+export async function readBack(context: ScenarioContext, clerk: Clerk, keys: readonly string[]): Promise<void> {
+  for (const key of keys.slice(1)) await read(context, clerk, key);
+  const version = await read(context, clerk, keys[0]);
+  await put(context, clerk, keys[0], Math.max(0, version - 1));
+  await put(context, clerk, keys[0], version + 1_000);
+  await read(context, clerk, keys[0]);
 }
 
 /** Writes unusual strings as keys and as values. Some keys are written twice. */
-export async function writeOddTexts(stage: ScenarioContext, clerk: Clerk): Promise<void> {
-  const values = stage.cluster.dice.shuffle(ODD_TEXTS);
+export async function writeOddTexts(context: ScenarioContext, clerk: Clerk): Promise<void> {
+  const values = context.cluster.dice.shuffle(ODD_TEXTS);
   for (const [i, key] of ODD_TEXTS.entries()) {
-    await read(stage, clerk, key);
-    if (i % 3 === 0) await put(stage, clerk, key, 0);
-    await stage.clients.ask(clerk, "put", key, values[i], i % 3 === 0 ? 1 : 0);
+    await read(context, clerk, key);
+    if (i % 3 === 0) await put(context, clerk, key, 0);
+    await context.clients.ask(clerk, "put", key, values[i], i % 3 === 0 ? 1 : 0);
   }
 }
 
@@ -70,15 +70,15 @@ export type Faults = (cluster: Cluster, clerks: readonly Clerk[]) => Promise<voi
  * operations must then complete. Returns a clerk and the keys, for the test's final step.
  */
 export async function withTraffic(
-  stage: ScenarioContext,
+  context: ScenarioContext,
   traffic: Traffic,
   meanwhile?: Faults,
 ): Promise<[Clerk, string[]]> {
-  const { cluster, clients } = stage;
+  const { cluster, clients } = context;
   const keys = Array.from({ length: traffic.keys }, (_, i) => `k${i}`);
   const clerks = await clients.several(traffic.clerks);
   const done = new Set<Clerk>();
-  const working = Promise.all(clerks.map((clerk) => work(stage, traffic, clerk, keys).then(() => done.add(clerk))));
+  const working = Promise.all(clerks.map((clerk) => work(context, traffic, clerk, keys).then(() => done.add(clerk))));
   await meanwhile?.(cluster, clerks);
   for (const clerk of clerks)
     while (!done.has(clerk)) {
@@ -89,8 +89,8 @@ export async function withTraffic(
   return [clerks[0], keys];
 }
 
-async function work(stage: ScenarioContext, traffic: Traffic, clerk: Clerk, keys: readonly string[]): Promise<void> {
-  const { cluster } = stage;
+async function work(context: ScenarioContext, traffic: Traffic, clerk: Clerk, keys: readonly string[]): Promise<void> {
+  const { cluster } = context;
   // Make the random choices up front, so that one clerk's timing doesn't affect another's choices.
   const rounds = Array.from({ length: traffic.rounds }, (_, round) => ({
     key: cluster.dice.pick(keys),
@@ -101,6 +101,6 @@ async function work(stage: ScenarioContext, traffic: Traffic, clerk: Clerk, keys
     await cluster.sleep(pauseMs);
     const version = versionIn(await clerk.ask<GetResult>("get", key));
     await cluster.sleep(1);
-    if (writes) await beginPut(stage, clerk, key, version);
+    if (writes) await beginPut(context, clerk, key, version);
   }
 }

@@ -32,8 +32,8 @@ export default scenario(
     servers: 3,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     for (let round = 0; round < 3; round++) {
       await demands.agree("set a");
       const primary = await demands.leader();
@@ -47,7 +47,7 @@ export default scenario(
 
       cluster.disconnect(primary);
       cluster.reconnect(next);
-      await submitMany(stage, primary, "set d", MISSED_MAX);
+      await submitMany(context, primary, "set d", MISSED_MAX);
       await demands.agree("set e");
       demands.holds(last, command);
 
@@ -55,7 +55,7 @@ export default scenario(
       cluster.reconnect(primary);
       await demands.agree("set f");
       demands.holds(last, command);
-      await healAndAgree(stage, "set g");
+      await healAndAgree(context, "set g");
     }
   },
 );

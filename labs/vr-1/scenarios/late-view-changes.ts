@@ -40,8 +40,8 @@ export default scenario(
     servers: 5,
     faults: ["disconnect", "hold", "cut", "echo", "duplicate", "lose"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     for (const changes of cluster.dice.shuffle([0, 2])) {
       await demands.agree("set a");
       const primary = await demands.leader();
@@ -56,22 +56,22 @@ export default scenario(
       );
       said.close();
       cluster.heal();
-      const { index, command } = await agreeOnNew(stage, "set b");
-      for (let i = 0; i < changes; i++) await anotherLeaderCommits(stage);
+      const { index, command } = await agreeOnNew(context, "set b");
+      for (let i = 0; i < changes; i++) await anotherLeaderCommits(context);
       releaseShuffled(cluster, said);
       await demands.agree("set c");
       demands.holds(index, command);
     }
-    await repeatViewChange(stage);
+    await repeatViewChange(context);
   },
 );
 
 /**
  * The messages of a view change arrive again, when only the new primary knows that its first operation is committed.
  */
-async function repeatViewChange(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
-  const former = await disconnectLeader(stage);
+async function repeatViewChange(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const former = await disconnectLeader(context);
   const change = cluster.capture({ from: cluster.except(former), to: cluster.except(former), part: "request" });
   const primary = await demands.leader();
   await cluster.sleep(ARRIVAL_MS);
@@ -85,6 +85,6 @@ async function repeatViewChange(stage: ScenarioContext): Promise<void> {
   news.drop();
   cluster.reconnect(former);
   await demands.agree("set e");
-  await healAndAgree(stage, "set f");
+  await healAndAgree(context, "set f");
   if (agreed !== undefined) demands.holds(agreed.index, command);
 }

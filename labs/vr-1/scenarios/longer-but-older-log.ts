@@ -47,14 +47,14 @@ export default scenario(
     servers: 3,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     for (const round of cluster.dice.shuffle(["older leads", "newer leads", "interrupted"] as const)) {
       await demands.agree("set a");
-      const old = await disconnectLeader(stage);
-      await submitMany(stage, old, "set b", NEVER_COMMITTED);
+      const old = await disconnectLeader(context);
+      await submitMany(context, old, "set b", NEVER_COMMITTED);
       await demands.agree("set c");
-      if (round === "older leads") await endView(stage, old);
+      if (round === "older leads") await endView(context, old);
 
       const primary = await demands.leader();
       const command = cluster.command("set d");
@@ -63,7 +63,7 @@ export default scenario(
       cluster.reconnect(old);
       if (round === "interrupted") await interruptViewChange(cluster, old, cluster.server(primary).term);
       await demands.agree("set e");
-      await healAndAgree(stage, "set f");
+      await healAndAgree(context, "set f");
       if (agreed !== undefined) demands.holds(agreed.index, command);
     }
   },

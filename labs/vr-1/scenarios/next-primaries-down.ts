@@ -21,18 +21,18 @@ export default scenario(
     servers: 7,
     faults: ["disconnect"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     for (const others of [1, 2, 2]) {
       const primary = await demands.leader();
-      await submit(stage, primary, "set b");
+      await submit(context, primary, "set b");
       const away = Array.from({ length: others + 1 }, (_, i) => (primary + i) % cluster.size);
       cluster.disconnect(...away);
       await demands.agree("set c");
       cluster.reconnect(...away);
       await demands.agree("set d");
     }
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
   },
 );

@@ -42,14 +42,14 @@ export default scenario(
     servers: 3,
     faults: ["hold", "disconnect", "lose"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     for (let round = 0; round < 4; round++) {
       await demands.agree("set a");
       const primary = await demands.leader();
       const backups = cluster.except(primary);
       const late = cluster.hold({ from: primary, to: backups, part: "request" });
-      await submit(stage, primary, "set b");
+      await submit(context, primary, "set b");
       // The old primary doesn't learn that its view has ended.
       const unheard = cluster.hold({ from: backups, to: primary, part: "request" });
       const asked = cluster.capture({ from: backups, part: "request" });
@@ -64,8 +64,8 @@ export default scenario(
       cluster.release(unheard);
       await demands.agree("set c");
     }
-    await operationIsLost(stage);
-    await anotherLeaderCommits(stage);
+    await operationIsLost(context);
+    await anotherLeaderCommits(context);
   },
 );
 
@@ -82,11 +82,11 @@ async function releaseAsViewStarts(cluster: Cluster, backups: readonly NodeId[],
  * An operation's message is lost, and nothing else is submitted. The primary must resend the operation, unless its view
  * ends.
  */
-async function operationIsLost(stage: ScenarioContext): Promise<void> {
-  const { cluster, demands } = stage;
+async function operationIsLost(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
   const primary = await demands.leader();
   const lost = cluster.hold({ from: primary, part: "request" });
-  const taken = await submit(stage, primary, "set d");
+  const taken = await submit(context, primary, "set d");
   await cluster.sleep(LOST_FOR_MS);
   lost.drop();
   await demands.appliedWhileLeading(primary, taken);

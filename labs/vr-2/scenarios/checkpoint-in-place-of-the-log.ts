@@ -27,11 +27,11 @@ export default scenario(
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
-    for (let i = 0; i < BURSTS; i++) await burst(stage, 2 * SNAPSHOT_EVERY, OPERATION_BYTES);
+  async (context) => {
+    const { cluster, demands } = context;
+    for (let i = 0; i < BURSTS; i++) await burst(context, 2 * SNAPSHOT_EVERY, OPERATION_BYTES);
     await cluster.sleep(10);
-    const [, victim] = await pickFollower(stage);
+    const [, victim] = await pickFollower(context);
     cluster.crash(victim);
     const before = cluster.bytes;
     await cluster.restart(victim);
@@ -40,6 +40,6 @@ export default scenario(
       "the log is truncated at each checkpoint, and a replica that needs older operations gets the checkpoint";
     const limit = OPERATIONS_SENT_MAX * OPERATION_BYTES;
     demands.atMost(limit, cluster.bytes - before, "bytes for a recovery", why);
-    await twoSnapshots(stage);
+    await twoSnapshots(context);
   },
 );

@@ -48,8 +48,8 @@ export default scenario(
     servers: 5,
     faults: ["disconnect", "partition", "cut", "hold", "pause"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     const first = await demands.leader();
     const next = (first + 1) % cluster.size;
@@ -71,13 +71,13 @@ export default scenario(
 
     cluster.partition([next, late], without, [first]);
     cluster.cut(late, next);
-    await submit(stage, next, "set c");
+    await submit(context, next, "set c");
     await hearsOfTheView(cluster, next, late, command);
 
     cluster.heal();
     cluster.disconnect(first, next);
     await demands.agree("set d");
-    await healAndAgree(stage, "set e");
+    await healAndAgree(context, "set e");
     if (agreed !== undefined) demands.holds(agreed.index, command);
   },
 );

@@ -25,17 +25,17 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "hold", "crash", "restart", "lose"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     const late: Hold[] = [];
-    await oneAsksAndCrashes(stage, late);
+    await oneAsksAndCrashes(context, late);
     for (let step = 0; step < STEPS; step++) {
-      await cluster.dice.pick(EVENTS)(stage, late);
+      await cluster.dice.pick(EVENTS)(context, late);
     }
     for (const hold of late) cluster.release(hold);
-    await healAndAgree(stage, "set b");
-    await anotherLeaderCommits(stage);
+    await healAndAgree(context, "set b");
+    await anotherLeaderCommits(context);
   },
 );
 
@@ -43,8 +43,8 @@ export default scenario(
 const EVENTS = [oneIsAway, oneIsAway, oneIsAway, oneMissesACommand, oneAsksAndCrashes, oneAsksAndCrashes] as const;
 
 /** Disconnects one replica. The other two run until shortly after one of them becomes primary. */
-async function oneIsAway(stage: ScenarioContext, late: Hold[]): Promise<void> {
-  const { cluster } = stage;
+async function oneIsAway(context: ScenarioContext, late: Hold[]): Promise<void> {
+  const { cluster } = context;
   const { dice } = cluster;
   cluster.heal();
   const away = dice.pick(cluster.servers);
@@ -52,16 +52,16 @@ async function oneIsAway(stage: ScenarioContext, late: Hold[]): Promise<void> {
   arriveLate(cluster, late);
   const leads = (): boolean => cluster.except(away).some((id) => cluster.server(id).isLeader);
   await cluster.reach("one of the other two becomes primary", leads, PATIENCE_MS);
-  await command(stage);
+  await command(context);
   await sleepBetween(cluster, 0, MOMENT_MS);
 }
 
-async function oneMissesACommand(stage: ScenarioContext): Promise<void> {
-  const { cluster } = stage;
+async function oneMissesACommand(context: ScenarioContext): Promise<void> {
+  const { cluster } = context;
   cluster.heal();
   const backups = cluster.servers.filter((id) => id !== cluster.claimant());
   const missed = cluster.hold({ to: cluster.dice.pick(backups), part: "request" });
-  await command(stage);
+  await command(context);
   await cluster.sleep(MOMENT_MS);
   missed.drop();
 }
@@ -95,9 +95,9 @@ function arriveLate(cluster: Cluster, late: Hold[]): void {
 }
 
 /** Submits a command to every replica that claims to be primary. */
-async function command(stage: ScenarioContext): Promise<void> {
-  const { cluster } = stage;
+async function command(context: ScenarioContext): Promise<void> {
+  const { cluster } = context;
   for (const id of cluster.servers) {
-    if (cluster.server(id).isLeader) await submit(stage, id, "set c");
+    if (cluster.server(id).isLeader) await submit(context, id, "set c");
   }
 }

@@ -38,8 +38,8 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "cut", "crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     for (const hearsBoth of cluster.dice.shuffle([true, false])) {
       await demands.agree("set a");
       const before = await demands.leader();
@@ -47,7 +47,7 @@ export default scenario(
       // line, which starts a view change.
       const absent = hearsBoth ? (before + 1) % cluster.size : before;
       cluster.disconnect(absent);
-      const { index, command } = await agreeOnNew(stage, "set b");
+      const { index, command } = await agreeOnNew(context, "set b");
       const primary = await demands.leader();
       const [holder] = cluster.except(primary, absent);
       const isAsking = (): boolean => cluster.server(absent).term > cluster.server(primary).term;
@@ -65,12 +65,12 @@ export default scenario(
       await cluster.sleep(ASKED_MS);
       if (hearsBoth) cluster.disconnect(primary);
       await back;
-      await submit(stage, absent, "set c");
+      await submit(context, absent, "set c");
       // If the restarted replica is still recovering, neither replica may become primary. Otherwise, just wait.
       if (cluster.remembers(holder)) await cluster.sleep(ELECTION_GRACE_MS);
       else await demands.noLeader([holder, absent], ELECTION_GRACE_MS);
 
-      await healAndAgree(stage, "set d");
+      await healAndAgree(context, "set d");
       demands.holds(index, command);
     }
   },

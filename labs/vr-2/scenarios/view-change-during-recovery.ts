@@ -29,22 +29,22 @@ export default scenario(
     servers: 5,
     faults: ["disconnect", "crash", "restart"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     const { dice } = cluster;
     for (let round = 0; round < 4; round++) {
-      const { index, command } = await agreeOnNew(stage, "set a");
+      const { index, command } = await agreeOnNew(context, "set a");
       const primary = await demands.leader();
       const next = (primary + 1) % cluster.size;
       const victim = round % 2 === 0 ? next : dice.pick(cluster.except(primary, next));
-      await submit(stage, primary, "set b");
+      await submit(context, primary, "set b");
       cluster.crash(victim);
       await sleepBetween(cluster, 0, WITHIN_MS);
 
       const back = cluster.restart(victim);
       // In the first two rounds, the primary is gone before it can reply.
       await cluster.sleep(round < 2 ? 0 : dice.int(0, WITHIN_MS) / 4);
-      await submit(stage, primary, "set b");
+      await submit(context, primary, "set b");
       cluster.disconnect(primary);
       await back;
       await demands.agree("set c");
@@ -52,6 +52,6 @@ export default scenario(
       cluster.reconnect(primary);
       await demands.agree("set d");
     }
-    await anotherLeaderCommits(stage);
+    await anotherLeaderCommits(context);
   },
 );

@@ -32,8 +32,8 @@ export default scenario(
     servers: 3,
     faults: ["disconnect", "hold", "crash", "restart", "lose"],
   },
-  async (stage) => {
-    const { cluster, demands } = stage;
+  async (context) => {
+    const { cluster, demands } = context;
     await demands.agree("set a");
     const primary = await demands.leader();
     const next = (primary + 1) % cluster.size;
@@ -59,7 +59,7 @@ export default scenario(
     kept.drop();
     cluster.release(log);
     await demands.agree("set c");
-    await healAndAgree(stage, "set d");
+    await healAndAgree(context, "set d");
     if (agreed !== undefined) demands.holds(agreed.index, command);
   },
 );

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { stage } from "../../../tester/grade/candidate/candidates";
+import { stageFiles } from "../../../tester/grade/candidate/candidates";
 import { changed, writeEdition } from "../forms.fixture";
 import type { GoChange } from "../wrong-forms";
 
@@ -22,7 +22,10 @@ func (rf *Raft) Kill() {
 \trf.committed.Signal()
 }`;
 
-/** In 2025, a killed Raft closes `applyCh`, which stops the layer above it. In 2026, the tester kills the server's process. */
+/**
+ * In 2025, a killed Raft closes `applyCh`, which stops the layer above it. In 2026, the tester kills the server's
+ * process.
+ */
 const RAFT_CHANGES: Record<Year, readonly GoChange[]> = {
   2025: [["raft/raft.go", "applier() {\n", "applier() {\n\tdefer close(rf.applyCh)\n"]],
   2026: [["raft/raft.go", RAFT_KILL, ""]],
@@ -80,6 +83,6 @@ export function writeRepository(year: Year, folder: string, changes: readonly Go
           text: text.replaceAll(SERVICES, "[]any"),
         }));
   writeEdition(2025, folder, RAFT_CHANGES[year]);
-  stage(files, join(folder, "src"));
+  stageFiles(files, join(folder, "src"));
   return folder;
 }

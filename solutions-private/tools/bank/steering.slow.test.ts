@@ -13,7 +13,7 @@ import { buildProgram } from "../../programs/build";
 const SEEDS = 3;
 
 /** The steps that many tests share. In a simple setting, they must work on every seed. */
-const STEPS: Readonly<Record<string, (stage: ScenarioContext) => Promise<boolean>>> = {
+const STEPS: Readonly<Record<string, (context: ScenarioContext) => Promise<boolean>>> = {
   "elects the server that is wanted": async ({ cluster, demands }) =>
     elect(cluster, cluster.dice.pick(cluster.except(await demands.leader()))),
 
@@ -31,12 +31,12 @@ const STEPS: Readonly<Record<string, (stage: ScenarioContext) => Promise<boolean
     return (await duel.win()) && cluster.server(duel.first).term === cluster.server(duel.second).term;
   },
 
-  "recognizes a snapshot and its pieces": async (stage) => {
-    const { cluster, demands } = stage;
+  "recognizes a snapshot and its pieces": async (context) => {
+    const { cluster, demands } = context;
     const absent = cluster.dice.pick(cluster.except(await demands.leader()));
     cluster.crash(absent);
-    await twoSnapshots(stage);
-    const counts = [pieces, snapshots].map((selector) => cluster.capture(selector(stage, undefined, absent)));
+    await twoSnapshots(context);
+    const counts = [pieces, snapshots].map((selector) => cluster.capture(selector(context, undefined, absent)));
     await cluster.restart(absent);
     await demands.agree("by all");
     return counts.every(({ seen }) => seen.length > 0);
@@ -52,9 +52,9 @@ test.each(sample)("the shared steps always work with %s", async (_, design) => {
   const program = new LoadedProgram(await buildProgram(design, "raft"));
   const missed: string[] = [];
   for (const [name, step] of Object.entries(STEPS)) {
-    const story = scenario(name, data, async (stage) => {
-      await stage.demands.agree("before");
-      if (!(await step(stage))) missed.push(name);
+    const story = scenario(name, data, async (context) => {
+      await context.demands.agree("before");
+      if (!(await step(context))) missed.push(name);
     });
     for (let seed = 1; seed <= SEEDS; seed++) {
       const { outcome } = await runOnce(program, { ...story, lab: "2d", name: "steering" }, seed, "");

@@ -22,8 +22,8 @@ const TRIES = 2;
  */
 export function staged(schedule: Schedule, departs: () => void): Scenario {
   const data = { points: 0, shows: [], servers: SERVERS.length, network: reliable };
-  const story = scenario("a schedule of the model", data, async (stage) => {
-    const cluster = engineOf(stage.cluster);
+  const story = scenario("a schedule of the model", data, async (context) => {
+    const cluster = engineOf(context.cluster);
     for (const { action, state } of schedule) {
       cluster.partition(...SERVERS.map((id) => [id]));
       for (const id of SERVERS) if (!cluster.server(id).isLeader) cluster.crash(id);
@@ -33,7 +33,7 @@ export function staged(schedule: Schedule, departs: () => void): Scenario {
     }
     cluster.heal();
     await cluster.restart(...SERVERS);
-    await stage.demands.agree("in the end");
+    await context.demands.agree("in the end");
   });
   const name = schedule.map(({ action: { kind, by, peer } }) => `${kind}${by}${peer}`).join("-");
   return { ...story, lab: "2c", name };

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { unzipSync } from "fflate";
 import { kitRoot } from "../../base/kit-root";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
-import { stage } from "../../grade/candidate/candidates";
+import { stageFiles } from "../../grade/candidate/candidates";
 import { gradescopeBundle } from "./bundle";
 import { recordedVersion } from "../../go/recorded-version";
 import { GO_PROGRAMS, releaseAt } from "../../go/release";
@@ -26,7 +26,7 @@ test("a bundle includes only the Go files that a build needs, and rejects an inc
   inScratchFolder((root) => {
     const needed = ["LICENSE", "VERSION", "go.env", ...GO_PROGRAMS, "pkg/include/textflag.h", "src/fmt/print.go"];
     const others = ["src/fmt/print_test.go", "src/fmt/testdata/a.go", "src/cmd/go/main.go", "test/a.go"];
-    stage(
+    stageFiles(
       [...needed, ...others].map((name) => ({ name, text: "" })),
       root,
     );
@@ -38,7 +38,7 @@ test("a bundle includes only the Go files that a build needs, and rejects an inc
 test("a bundle has the licenses of the kit, of each package that is built into it, and of the course's Go", () =>
   inScratchFolder((go) => {
     const needed = ["LICENSE", "VERSION", "go.env", ...GO_PROGRAMS, "pkg/include/a.h", "src/a.go"];
-    stage(
+    stageFiles(
       needed.map((name) => ({ name, text: `Go's ${name}` })),
       go,
     );
@@ -92,7 +92,7 @@ test("run_autograder gives the grader Gradescope's metadata", () =>
   inScratchFolder((root) => {
     const source = { "node-path": "echo\n", options: "--labs\n2a\n" };
     const files = Object.entries(source).map(([name, text]) => ({ name: `source/${name}`, text }));
-    stage([...files, { name: "submission_metadata.json", text: "{}" }], root);
+    stageFiles([...files, { name: "submission_metadata.json", text: "{}" }], root);
     const env = { ...process.env, AUTOGRADER_ROOT: root };
     const { stdout } = spawnSync("bash", [join(__dirname, "run_autograder")], { env, encoding: "utf8" });
     expect(stdout).toContain(`--labs 2a --submitted ${root}/submission_metadata.json --write`);

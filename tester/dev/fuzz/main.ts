@@ -39,29 +39,29 @@ async function campaign(seed: number, total: number, only: string): Promise<numb
   // run.
   const kit = sha256((["fuzz.js", "cli.js", "child.js", "inside.js"] as const).map((name) => builtFile(name)));
   const checkpoint = new Checkpoint<CaseProgress>(file, kit);
-  const stage = (process.env.FRESH ? undefined : checkpoint.read()) ?? { done: 0, findings: 0, digest: "" };
-  if (stage.done > 0) say(line`Resuming after ${stage.done} cases (FRESH=1 starts over).`);
+  const reached = (process.env.FRESH ? undefined : checkpoint.read()) ?? { done: 0, findings: 0, digest: "" };
+  if (reached.done > 0) say(line`Resuming after ${reached.done} cases (FRESH=1 starts over).`);
   const draws = new Draws(seed, only);
   const judging = new CaseProcess([__filename, "judge", String(seed), only], LIMIT_MS);
   const signal = interruptSignal();
   signal.addEventListener("abort", () => judging.end());
   const progress = progressOn(process.stderr, "cases");
-  while (stage.done < total) {
-    const answer = await judging.judge(stage.done);
+  while (reached.done < total) {
+    const answer = await judging.judge(reached.done);
     if (signal.aborted) break;
     if (answer.finding !== undefined) {
       progress.clear();
-      stage.findings++;
-      tell(stage.done, draws.case(stage.done), answer);
+      reached.findings++;
+      tell(reached.done, draws.case(reached.done), answer);
     }
-    stage.digest = sha256([stage.digest, answer.hash]);
-    if (++stage.done % CHECKPOINT_EVERY === 0) checkpoint.write(stage);
-    progress.update(stage.done, total);
+    reached.digest = sha256([reached.digest, answer.hash]);
+    if (++reached.done % CHECKPOINT_EVERY === 0) checkpoint.write(reached);
+    progress.update(reached.done, total);
   }
   judging.end();
   progress.clear();
-  checkpoint.write(stage);
-  const { done, findings, digest } = stage;
+  checkpoint.write(reached);
+  const { done, findings, digest } = reached;
   say(
     line`${done} cases with seed ${seed}, ${findings} findings. Hash of all output: ${shownLine(digest.slice(0, 16))}`,
   );

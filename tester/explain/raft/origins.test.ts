@@ -9,19 +9,19 @@ function finding(rule: RuleName, term: number, n = 1): RaftFinding {
 }
 
 test("log bugs and findings from another term aren't blamed for two leaders", () => {
-  const stage = new TraceBuilder();
-  stage.state(0, 2, "leader");
+  const builder = new TraceBuilder();
+  builder.state(0, 2, "leader");
   const found = [finding("own-term-commits", 1), finding("one-vote-a-term", 1), finding("one-vote-a-term", 2)];
-  const world = new World(stage.events);
-  const violation = { ...stage.violation("one-leader-a-term"), n: stage.events.length - 2 };
+  const world = new World(builder.events);
+  const violation = { ...builder.violation("one-leader-a-term"), n: builder.events.length - 2 };
   expect(originsOf(found, world, violation)).toEqual([found[2]]);
   expect(originsOf(found.slice(0, 2), world, violation)).toEqual([found[1]]);
   expect(originsOf(found, world, { ...violation, law: "leader" })).toEqual(found);
 });
 
 test("a double vote that elected no second leader isn't blamed for a changed log", () => {
-  const stage = new TraceBuilder();
-  stage.state(0, 2, "leader");
+  const builder = new TraceBuilder();
+  builder.state(0, 2, "leader");
   const oldVote: RaftFinding = finding("no-vote-unasked", 1);
   const found = [
     oldVote,
@@ -29,14 +29,16 @@ test("a double vote that elected no second leader isn't blamed for a changed log
     finding("higher-term-adopted", 2),
     finding("own-term-commits", 2),
   ];
-  expect(originsOf(found, new World(stage.events), stage.violation("same-command-same-index"))).toEqual(found.slice(2));
+  expect(originsOf(found, new World(builder.events), builder.violation("same-command-same-index"))).toEqual(
+    found.slice(2),
+  );
 });
 
 test("a rule that was broken in earlier terms too comes before one that wasn't", () => {
-  const stage = new TraceBuilder();
-  stage.state(0, 2, "leader");
+  const builder = new TraceBuilder();
+  builder.state(0, 2, "leader");
   const earlier = finding("one-vote-a-term", 1, 2);
   const found = [earlier, finding("leader-leads-on", 2, 3), finding("one-vote-a-term", 2, 4)];
-  const violation = { ...stage.violation("one-leader-a-term"), n: stage.events.length - 2 };
-  expect(originsOf(found, new World(stage.events), violation)).toEqual([found[2]]);
+  const violation = { ...builder.violation("one-leader-a-term"), n: builder.events.length - 2 };
+  expect(originsOf(found, new World(builder.events), violation)).toEqual([found[2]]);
 });

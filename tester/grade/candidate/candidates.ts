@@ -82,7 +82,7 @@ function withSubstituteReplica(
  */
 function stagingFault(files: readonly SubmittedFile[], impl: string): string | undefined {
   try {
-    stage(files, impl);
+    stageFiles(files, impl);
     return undefined;
   } catch (error) {
     const code = systemCode(error);
@@ -93,14 +93,14 @@ function stagingFault(files: readonly SubmittedFile[], impl: string): string | u
   }
 }
 
-/** Reads back the files that {@link stage} wrote. @throws KitFault if they are missing or have changed */
+/** Reads back the files that {@link stageFiles} wrote. @throws KitFault if they are missing or have changed */
 export function stagedFiles({ impl, hash }: Candidate): SubmittedFile[] {
   verifyChecksum(impl, hash);
   return fileNamesUnder(impl).map((name) => ({ name, text: readText(impl, name) }));
 }
 
 /** Writes a submission's files to the folder in which they are run, which no other submission may share. */
-export function stage(files: readonly SubmittedFile[], folder: string): void {
+export function stageFiles(files: readonly SubmittedFile[], folder: string): void {
   makeFolder(folder);
   for (const { name, text } of files) {
     const file = join(folder, name);

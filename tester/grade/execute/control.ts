@@ -21,7 +21,7 @@ import { runCommand } from "../../run/sandbox/child-command";
 import type { Confinement } from "../../run/sandbox/sandbox";
 import type { Program } from "../../engine/realm/program";
 import type { Language } from "../../submission/language";
-import { stage } from "../candidate/candidates";
+import { stageFiles } from "../candidate/candidates";
 import { collectSubmission, hashOf } from "../candidate/submission";
 import pLimit from "p-limit";
 
@@ -84,10 +84,10 @@ function stageControl(scratch: string, texts: Readonly<Record<string, string>>):
   const handedIn = join(scratch, "handed-in");
   const impl = join(scratch, "staged");
   const written = Object.entries(texts).map(([name, text]) => ({ name, text }));
-  stage(written, handedIn);
+  stageFiles(written, handedIn);
   const { files, fault, problem = fault } = collectSubmission(handedIn, CONTROL_PROTOCOL);
   if (problem !== undefined) throw new ControlFailure(`can't be copied here (${causeIn(problem)})`);
-  stage(files, impl);
+  stageFiles(files, impl);
   return { impl, hash: hashOf(files) };
 }
 

@@ -14,7 +14,7 @@ import { lookupAmong, withExactImports } from "../../submission/imports";
 import { Sources } from "../../submission/sources";
 import { type Exercise, exerciseOf, huntOf, rosterOf, huntKeyIn } from "./hunt-key";
 import type { Grade, LabGrade, TestGrade } from "../result";
-import { stage } from "../candidate/candidates";
+import { stageFiles } from "../candidate/candidates";
 import { scoredLab } from "../execute/unit";
 import { earnedBySeeds } from "../../score/test-score";
 import type { PartRules } from "../../score/rules";
@@ -56,7 +56,7 @@ function linesIn(sources: Sources): string[] {
   const exact = sources.files.map((file) => ({ name: file.name, text: withExactImports(file, lookup) }));
   const folder = mkdtempSync(join(tmpdir(), "raftlab-hunt-"));
   try {
-    stage(exact, folder);
+    stageFiles(exact, folder);
     return linesOf({ entryPoints: [join(folder, sources.findByName("raft.ts")!.name)] });
   } finally {
     rmSync(folder, { recursive: true });

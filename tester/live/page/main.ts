@@ -98,7 +98,7 @@ find("network").append(
   commandButton("Drop no messages", () => ["loss", "0"]),
 );
 const size = button("Larger", () => {
-  size.textContent = document.body.classList.toggle("stage") ? "Smaller" : "Larger";
+  size.textContent = document.body.classList.toggle("enlarged") ? "Smaller" : "Larger";
 });
 const picture = element("a", "", "Open the timeline so far");
 picture.href = `/run?secret=${encodeURIComponent(secret)}`;

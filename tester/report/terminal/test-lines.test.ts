@@ -41,12 +41,12 @@ Not run
 
 /** Returns a result in which S0's term decreases. */
 function failedBackwards(token: string): ExplainedResult {
-  const stage = new TraceBuilder();
-  stage.state(0, 3);
-  stage.fire(0);
-  stage.state(0, 2);
-  const violation = { ...VIOLATION, ...stage.violation("terms-only-grow", [0]) };
-  const trace = stage.events.map((event) => JSON.stringify(event)).join("\n");
+  const builder = new TraceBuilder();
+  builder.state(0, 3);
+  builder.fire(0);
+  builder.state(0, 2);
+  const violation = { ...VIOLATION, ...builder.violation("terms-only-grow", [0]) };
+  const trace = builder.events.map((event) => JSON.stringify(event)).join("\n");
   return withRunReport(resultWith([{ ...FAILED, token, violation }], { verdict: "fail", trace }));
 }
 

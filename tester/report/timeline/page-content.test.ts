@@ -146,15 +146,15 @@ test("the server's saved log is shown only if the cause involves persistence", (
 });
 
 test("a server that crashes in the middle of an event shows the state that it had reached", () => {
-  const stage = new TraceBuilder();
-  stage.fire(0);
-  stage.send(0, 1, "Raft.requestVote", { term: 4, candidateId: 0 });
-  const sent = stage.events.length - 1;
-  stage.record({ kind: "crash", server: 0, incarnation: 1, kept: 1, cut: 2 });
+  const builder = new TraceBuilder();
+  builder.fire(0);
+  builder.send(0, 1, "Raft.requestVote", { term: 4, candidateId: 0 });
+  const sent = builder.events.length - 1;
+  builder.record({ kind: "crash", server: 0, incarnation: 1, kept: 1, cut: 2 });
   const fields = JSON.stringify({ currentTerm: 4, all: [["Raft.currentTerm", "4"]] });
   const states = [{ n: sent + 1, server: 0, fields }];
   const passed = runReportOf({ ...outcome, verdict: "pass", violation: undefined });
-  const { data } = timelineReport({ runReport: passed, events: stage.events, states, impl: "starter" });
+  const { data } = timelineReport({ runReport: passed, events: builder.events, states, impl: "starter" });
   expect(RunAnimation.of(data.events, data.states).states.at(sent)[0]).toMatchObject({
     isUp: true,
     term: { value: 4 },

@@ -9,7 +9,7 @@ import type { Group, NodeId, TraceEvent } from "../../engine/trace/event";
 import { playBareMajority } from "../../stories/checks/bare-majority";
 import { storyNamed } from "../../stories/library";
 import { Operations } from "../../stories/operations";
-import { Stage } from "../../stories/stage";
+import { StoryContext } from "../../stories/story-context";
 import { playStory, SERVERS_MIN } from "../../stories/story";
 import { lengthWithoutPrints } from "./choose";
 import { withoutTimers } from "../../engine/trace/timers";
@@ -26,11 +26,11 @@ export async function playAudit(
   const servers = traits.race ? cluster.servers : serversOf(cluster, audit);
   if (servers === undefined) return;
   const n = lengthWithoutPrints(events.slice(0, audit.n));
-  const stage = new Stage(cluster, servers, traits, { events, requests, label: `audit_${n}` });
+  const context = new StoryContext(cluster, servers, traits, { events, requests, label: `audit_${n}` });
   cluster.become(reliable);
   if (audit.kind !== "continuation") {
     cluster.dice.restart(n, 0);
-    return playBareMajority(stage, audit);
+    return playBareMajority(context, audit);
   }
   if (servers.length < SERVERS_MIN && !(traits.race && audit.names.every((name) => name === "stalls"))) return;
   cluster.dice.restart(0, audit.draw);
@@ -39,7 +39,7 @@ export async function playAudit(
     const story = storyNamed(name);
     cluster.step(stepOf(name));
     // A program need not save anything before the lab part on persistence, whatever a token says.
-    if (traits.survivesCrashes || !story.needs?.includes("survivesCrashes")) await playStory(stage, story);
+    if (traits.survivesCrashes || !story.needs?.includes("survivesCrashes")) await playStory(context, story);
   }
 }
 

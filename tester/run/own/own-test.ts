@@ -7,7 +7,7 @@ import type { OwnScript, Scenario, ScenarioContext } from "../../course/scenario
 import type { ClusterEngine } from "../../engine/cluster/cluster";
 import type { RunReply, RunRequest } from "../child/child-messages";
 import { makeUnfinishedOutcome } from "../child/runaway";
-import { checkedStage } from "./checked-stage";
+import { checkedContext } from "./checked-context";
 import { definitionIn, mistakeOf, STANDS_STILL } from "./script";
 
 /** An endless scenario must stop before the run hits the CPU limit, which would be blamed on the servers. */
@@ -16,8 +16,8 @@ const WAITS_AT_ONCE_MAX = 10_000;
 const ENDLESS = `The scenario hasn't finished after ${SCENARIO_MAX_MINUTES} minutes of virtual time, which is the limit.`;
 
 /** Plays the scenario. Its console output becomes steps, so that it appears in the failure and on the timeline. */
-async function play(script: OwnScript, stage: ScenarioContext): Promise<void> {
-  const { cluster } = stage;
+async function play(script: OwnScript, context: ScenarioContext): Promise<void> {
+  const { cluster } = context;
   const print = (...values: unknown[]): void => cluster.step(format(...values));
   // The error is recreated at each wait, so that its stack points to the most recent wait.
   let endless = new Error(ENDLESS);
@@ -31,7 +31,7 @@ async function play(script: OwnScript, stage: ScenarioContext): Promise<void> {
     if (instant.atUs !== cluster.nowUs) instant = { atUs: cluster.nowUs, waits: 0 };
     if (++instant.waits > WAITS_AT_ONCE_MAX) throw new Error(STANDS_STILL);
   };
-  await Promise.race([body(checkedStage(stage, waits)), isOverdue]);
+  await Promise.race([body(checkedContext(context, waits)), isOverdue]);
 }
 
 /**
@@ -48,9 +48,9 @@ export function loadOwnTest(lab: string, name: string, script: OwnScript, notice
       throw new Error(
         `A scenario of Lab ${lab.toUpperCase()} needs the "groups" setting. See docs/students/own-tests.md.`,
       );
-    const body: Scenario["body"] = (stage) =>
-      play(script, stage).catch((thrown: unknown) => {
-        if (!(stage.cluster as ClusterEngine).edits.changesScenario) noticed?.(thrown);
+    const body: Scenario["body"] = (context) =>
+      play(script, context).catch((thrown: unknown) => {
+        if (!(context.cluster as ClusterEngine).edits.changesScenario) noticed?.(thrown);
         throw mistakeOf(thrown, script);
       });
     const laws = [...(carried.laws ?? []), ...(definition.laws ?? [])];

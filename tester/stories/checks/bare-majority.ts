@@ -3,42 +3,49 @@ import { LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
 import type { Audit } from "../../engine/trace/edit";
 import { mustProgress } from "../workload";
 import { silence } from "./silence";
-import { OPERATION_MS, SOMETIMES, type NodeId, type Stage, type Story } from "../kit";
+import { OPERATION_MS, SOMETIMES, type NodeId, type StoryContext, type Story } from "../kit";
 
 /** The servers that have applied the fewest entries survive. */
 export const bareMajority: Story = {
   name: "loss",
   summary: "kept only a bare majority running",
   keepsFaults: true,
-  async play(stage) {
-    const { cluster, dice } = stage;
-    const states = dice.shuffle(stage.servers).map((id) => cluster.server(id));
-    const leader = stage.latestLeader(states.map(({ id }) => id));
+  async play(context) {
+    const { cluster, dice } = context;
+    const states = dice.shuffle(context.servers).map((id) => cluster.server(id));
+    const leader = context.latestLeader(states.map(({ id }) => id));
     const laggards = states.sort((a, b) => a.applied - b.applied).map(({ id }) => id);
     cluster.heal();
-    await playBareMajority(stage, { kind: "isolation", members: dice.shuffle(stage.majorityWith(laggards, leader)) });
-    if (cluster.groups !== undefined) await silence.play(stage, stage.servers[0]);
+    await playBareMajority(context, {
+      kind: "isolation",
+      members: dice.shuffle(context.majorityWith(laggards, leader)),
+    });
+    if (cluster.groups !== undefined) await silence.play(context, context.servers[0]);
   },
 };
 
 /**
  * Plays the audit whose surviving majority is chosen. Its first member campaigns first. Finally, all servers come back.
  */
-export async function playBareMajority(stage: Stage, audit: Omit<Audit, "n">): Promise<void> {
-  const { cluster, dice, servers } = stage;
-  const members = stage.majorityWith(audit.members.filter((id) => servers.includes(id)));
-  if (cluster.groups !== undefined) return cutPowerToGroup(stage, members);
-  await runOnly(stage, members, audit.kind);
+export async function playBareMajority(context: StoryContext, audit: Omit<Audit, "n">): Promise<void> {
+  const { cluster, dice, servers } = context;
+  const members = context.majorityWith(audit.members.filter((id) => servers.includes(id)));
+  if (cluster.groups !== undefined) return cutPowerToGroup(context, members);
+  await runOnly(context, members, audit.kind);
   if (members.length === servers.length) return;
   if (dice.chance(SOMETIMES))
-    await runOnly(stage, stage.majorityWith(dice.shuffle(stage.except(...members)), cluster.claimant(members)));
+    await runOnly(context, context.majorityWith(dice.shuffle(context.except(...members)), cluster.claimant(members)));
   cluster.step("audit: all servers are back");
-  await stage.endFaults();
-  await demandProgress(stage);
+  await context.endFaults();
+  await demandProgress(context);
 }
 
-async function runOnly(stage: Stage, members: readonly NodeId[], kind: Audit["kind"] = "isolation"): Promise<void> {
-  const { cluster } = stage;
+async function runOnly(
+  context: StoryContext,
+  members: readonly NodeId[],
+  kind: Audit["kind"] = "isolation",
+): Promise<void> {
+  const { cluster } = context;
   const names = cluster.name(...members);
   const s = members.length === 1 ? "s" : "";
   cluster.step(
@@ -46,26 +53,26 @@ async function runOnly(stage: Stage, members: readonly NodeId[], kind: Audit["ki
       ? `audit: all servers lose power, and only ${names} restart${s}`
       : `audit: only ${names} keep${s} running`,
   );
-  stage.keepOnly(members);
-  await stage.wake(members);
-  if (members.length > 1 && !cluster.server(members[0]).isLeader) await stage.triggerElection(members);
-  await demandProgress(stage);
+  context.keepOnly(members);
+  await context.wake(members);
+  if (members.length > 1 && !cluster.server(members[0]).isLeader) await context.triggerElection(members);
+  await demandProgress(context);
 }
 
 /** If too few servers still have their logs, they only run for a while. */
-function demandProgress({ cluster, servers, traits, workload }: Stage): Promise<void> {
+function demandProgress({ cluster, servers, traits, workload }: StoryContext): Promise<void> {
   if (!mustProgress(cluster, servers)) return cluster.waitUpTo(OPERATION_MS, () => false);
   return workload.demandProgress(traits.walk && true);
 }
 
 /** Pending operations keep running. The test may have left faults in other groups, so only the laws check this. */
-async function cutPowerToGroup(stage: Stage, members: readonly NodeId[]): Promise<void> {
-  const { cluster, servers, workload } = stage;
+async function cutPowerToGroup(context: StoryContext, members: readonly NodeId[]): Promise<void> {
+  const { cluster, servers, workload } = context;
   const group = cluster.groups!.find((each) => each.servers.includes(servers[0]))!;
   cluster.step(`audit: ${group.name} loses power, and the tester restarts ${cluster.name(...members)}`);
   for (const id of servers) cluster.crash(id);
   await cluster.restart(...members);
   await cluster.waitUpTo(LEADER_WITHIN_MS, () => cluster.claimant(members) !== undefined);
   await workload.readRecentKeys?.("amidOthers");
-  await stage.untilIdle(OPERATION_MS);
+  await context.untilIdle(OPERATION_MS);
 }

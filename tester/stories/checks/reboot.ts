@@ -9,9 +9,9 @@ export const reboot: Story = {
   goals: [goal("servers restart", (run) => run.all("boot").some(({ incarnation }) => incarnation > 1))],
   audits: { groups: [["echoed-requests", "silence"]] },
   keepsFaults: true,
-  async play(stage) {
+  async play(context) {
     // A protocol that keeps its log in memory loses only as many servers as it tolerates.
-    for (const id of stage.dice.shuffle(stage.servers)) stage.cluster.crash(id);
-    await stage.endFaults();
+    for (const id of context.dice.shuffle(context.servers)) context.cluster.crash(id);
+    await context.endFaults();
   },
 };

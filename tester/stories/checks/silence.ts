@@ -1,7 +1,7 @@
 /** Checks that pending work finishes by itself. The faults end, and no new command or request follows. */
 import { BACKUP_PER_ENTRY_MS, UNAPPLIED_MAX } from "../../engine/cluster/bounds";
 import { demandsOn, mustProgress } from "../workload";
-import type { NodeId, Stage, Story } from "../kit";
+import type { NodeId, StoryContext, Story } from "../kit";
 
 /**
  * A reconnected server may depose the leader. The deadline restarts with each new leader, for at most this many
@@ -13,11 +13,11 @@ export const silence: Story = {
   name: "silence",
   summary: "ended all faults and waited before sending new work",
   keepsFaults: true,
-  async play(stage) {
-    await stage.endFaults();
-    await demandCatchingUp(stage);
-    await stage.workload.demandAnswers?.();
-    await stage.workload.demandProgress();
+  async play(context) {
+    await context.endFaults();
+    await demandCatchingUp(context);
+    await context.workload.demandAnswers?.();
+    await context.workload.demandProgress();
   },
 };
 
@@ -25,8 +25,8 @@ export const silence: Story = {
  * Requires every server to apply what the leader has applied. It can't require more, because a new leader may not know
  * what is committed until it gets a command (Raft §5.4.2).
  */
-export async function demandCatchingUp(stage: Stage): Promise<void> {
-  const { cluster, servers } = stage;
+export async function demandCatchingUp(context: StoryContext): Promise<void> {
+  const { cluster, servers } = context;
   const demands = demandsOn(cluster, servers);
   for (let leaders = 0; leaders < LEADERS_MAX; leaders++) {
     const members = mustProgress(cluster, servers);
@@ -39,7 +39,7 @@ export async function demandCatchingUp(stage: Stage): Promise<void> {
     // committed.
     const index = leader.applied > leader.restored ? leader.applied : 0;
     const isDeposed = (): boolean => !leader.isLeader || leader.term !== term || cluster.claimant(members) !== id;
-    const isOver = (): boolean => isDeposed() || members.every((member) => mayHave(stage, member, index));
+    const isOver = (): boolean => isDeposed() || members.every((member) => mayHave(context, member, index));
     // Allow extra time: the usual deadline counts only the tester's commands, and a service submits its own.
     const entries = cluster.outstanding(index + UNAPPLIED_MAX, members);
     if (cluster.hasService) await cluster.waitUpTo(entries * BACKUP_PER_ENTRY_MS, isOver);
@@ -49,7 +49,7 @@ export async function demandCatchingUp(stage: Stage): Promise<void> {
 }
 
 /** Whether a server may have reached the index. The tester can't read a service's snapshot, so any snapshot counts. */
-function mayHave({ cluster }: Stage, id: NodeId, index: number): boolean {
+function mayHave({ cluster }: StoryContext, id: NodeId, index: number): boolean {
   const { applied, disk } = cluster.server(id);
   return applied >= index || !cluster.remembers(id) || (cluster.hasService && disk.snapshot !== undefined);
 }

@@ -8,15 +8,15 @@ export const lateReplies: Story = {
   family: "old messages",
   goals: [goal("a reply reaches a client late", (run) => lateIn(run).some(({ to }) => to >= run.servers))],
   audits: { service: [["silence"]], groups: [["echoed-requests", "silence"]] },
-  async play(stage, leader) {
-    const { cluster, servers, workload } = stage;
+  async play(context, leader) {
+    const { cluster, servers, workload } = context;
     const late = cluster.hold({ from: leader, part: "reply", where: ({ to }) => to >= cluster.size });
     await workload.readAt?.(leader);
     await workload.offer(leader, 1);
     await cluster.waitUpTo(ELECTION_MS, () => late.caught.length > 1);
     late.close();
-    await stage.untilIdle(ELECTION_MS);
-    await stage.commit(leader, 1);
+    await context.untilIdle(ELECTION_MS);
+    await context.commit(leader, 1);
     const later = cluster.hold({ to: servers, part: "request", where: ({ from }) => from >= cluster.size });
     await workload.readAt?.(leader);
     await workload.offer(leader, 1);

@@ -2,7 +2,7 @@
 import { groupBy } from "../../base/group-by";
 import type { Message } from "../../engine/net/message";
 import { isCopy } from "../deliveries";
-import { goal, HEARTBEAT_MS, ROUND_TRIP_MS, type Stage, type Story } from "../kit";
+import { goal, HEARTBEAT_MS, ROUND_TRIP_MS, type StoryContext, type Story } from "../kit";
 
 /** The maximum number of steps at which old requests arrive again. */
 const STEPS_MAX = 8;
@@ -24,10 +24,10 @@ export const oldRequests: Story = {
   needs: ["repeatsRequests"],
   goals: [repeated],
   keepsFaults: true,
-  async play(stage) {
-    await stage.leaderOf(stage.cluster.healthy(stage.servers));
-    await echo(stage, ECHOED.atEnd);
-    await stage.cluster.sleep(10 * ROUND_TRIP_MS);
+  async play(context) {
+    await context.leaderOf(context.cluster.healthy(context.servers));
+    await echo(context, ECHOED.atEnd);
+    await context.cluster.sleep(10 * ROUND_TRIP_MS);
   },
 };
 
@@ -39,44 +39,44 @@ export const echoedRequests: Story = {
   needs: ["repeatsRequests"],
   goals: [repeated],
   audits: { service: [["loss"]], groups: [["silence"]] },
-  async play(stage, leader) {
-    const sent = stage.cluster.capture({ part: "request", where: (request) => isForLeader(stage, request) });
+  async play(context, leader) {
+    const sent = context.cluster.capture({ part: "request", where: (request) => isForLeader(context, request) });
     const state = { isDone: false };
     const work = async (): Promise<void> => {
-      await stage.untilIdle();
-      await stage.workload.fill(leader, 2);
-      await stage.workload.offer(await stage.leaderOf(), 1);
-      await stage.untilIdle();
+      await context.untilIdle();
+      await context.workload.fill(leader, 2);
+      await context.workload.offer(await context.leaderOf(), 1);
+      await context.untilIdle();
     };
     const watch = async (): Promise<void> => {
       let times = 0;
       let read = 0;
       const isDue = (): boolean => sent.seen.length > read && times < STEPS_MAX;
       while (!state.isDone) {
-        await stage.cluster.waitUpTo(HEARTBEAT_MS, () => state.isDone || isDue());
+        await context.cluster.waitUpTo(HEARTBEAT_MS, () => state.isDone || isDue());
         if (!isDue()) continue;
         times = times + 1;
         read = sent.seen.length;
-        await echo(stage, ECHOED.atStep);
+        await echo(context, ECHOED.atStep);
       }
     };
     await Promise.all([work().finally(() => (state.isDone = true)), watch()]);
     sent.close();
-    await oldRequests.play(stage, leader);
-    await stage.workload.readRecentKeys?.();
+    await oldRequests.play(context, leader);
+    await context.workload.readRecentKeys?.();
   },
 };
 
-function isForLeader({ cluster }: Stage, { from, to }: Message): boolean {
+function isForLeader({ cluster }: StoryContext, { from, to }: Message): boolean {
   return from >= cluster.size && to < cluster.size && cluster.server(to).isLeader;
 }
 
 /** Repeats the latest requests of each method that the current leaders were sent, newest first. */
-async function echo(stage: Stage, count: number): Promise<void> {
-  const all = stage.past.requests().filter((request) => isForLeader(stage, request));
+async function echo(context: StoryContext, count: number): Promise<void> {
+  const all = context.past.requests().filter((request) => isForLeader(context, request));
   const distinct = new Map(all.map((request) => [`${request.to} ${request.method} ${request.text}`, request]));
   const methods = [...groupBy([...distinct.values()], ({ method }) => method).values()];
   const chosen = methods.flatMap((alike) => alike.slice(-Math.ceil(count / methods.length)));
   chosen.sort((a, b) => b.call - a.call);
-  if (chosen.length > 0) await stage.cluster.deliverAgain(chosen, { thenWaitMs: 1 });
+  if (chosen.length > 0) await context.cluster.deliverAgain(chosen, { thenWaitMs: 1 });
 }

@@ -12,7 +12,7 @@ import {
   ROUND_TRIP_MS,
   USUALLY,
   type NodeId,
-  type Stage,
+  type StoryContext,
 } from "../kit";
 import { mustProgress } from "../workload";
 import type { Schedule } from "./moves";
@@ -22,19 +22,19 @@ import type { Schedule } from "./moves";
  * a server that is stuck. Otherwise, it lacks the leader, which shows whether the others have what is committed.
  */
 export function checkMajority(schedule: Schedule): Promise<void> {
-  const { stage } = schedule;
-  const { cluster, dice } = stage;
-  const leader = stage.latestLeader();
-  if (leader === undefined || !dice.chance(OFTEN)) return check(schedule, stage.majorityWith([], leader));
-  const others = dice.shuffle(stage.except(leader));
+  const { context } = schedule;
+  const { cluster, dice } = context;
+  const leader = context.latestLeader();
+  if (leader === undefined || !dice.chance(OFTEN)) return check(schedule, context.majorityWith([], leader));
+  const others = dice.shuffle(context.except(leader));
   if (dice.chance(OFTEN)) others.sort((a, b) => cluster.server(a).applied - cluster.server(b).applied);
-  return check(schedule, stage.majorityWith([leader, ...others]));
+  return check(schedule, context.majorityWith([leader, ...others]));
 }
 
 /** Checks these servers, and usually again after old messages or after one more fault, which finds them at rest. */
 export async function check(schedule: Schedule, members: readonly NodeId[]): Promise<void> {
-  const { stage, late, mix, moves } = schedule;
-  const { cluster, dice } = stage;
+  const { context, late, mix, moves } = schedule;
+  const { cluster, dice } = context;
   await reunite(schedule, members);
   await demandProgress(schedule);
   if (dice.chance(USUALLY)) {
@@ -51,8 +51,8 @@ export async function check(schedule: Schedule, members: readonly NodeId[]): Pro
 }
 
 /** Lets only the members run, and ends their faults. Messages usually stay at risk while the members catch up. */
-async function reunite({ stage, late, mix }: Schedule, members: readonly NodeId[]): Promise<void> {
-  const { cluster, dice } = stage;
+async function reunite({ context, late, mix }: Schedule, members: readonly NodeId[]): Promise<void> {
+  const { cluster, dice } = context;
   const states = members.map((id) => cluster.server(id));
   const [first] = states;
   const hasSettled = (): boolean =>
@@ -62,10 +62,10 @@ async function reunite({ stage, late, mix }: Schedule, members: readonly NodeId[
   cluster.callOffCrashes();
   late.close(ALL_PPM);
   if (isRough) late.sift(mix.holdPpm);
-  stage.keepOnly(members);
+  context.keepOnly(members);
   // A clerk may wait seconds for a request that lies at a paused server.
-  if (cluster.hasService) for (const id of stage.except(...members)) cluster.resume(id);
-  await resume(stage, members);
+  if (cluster.hasService) for (const id of context.except(...members)) cluster.resume(id);
+  await resume(context, members);
   if (isRough) await cluster.untilOver(hasSettled, ELECTION_MS);
   late.close(ALL_PPM);
   cluster.become(reliable);
@@ -73,25 +73,25 @@ async function reunite({ stage, late, mix }: Schedule, members: readonly NodeId[
 }
 
 /** A paused follower resumes once the leader has sent it something, since its overdue timer would start an election. */
-async function resume(stage: Stage, [first, ...rest]: readonly NodeId[]): Promise<void> {
-  const { cluster } = stage;
+async function resume(context: StoryContext, [first, ...rest]: readonly NodeId[]): Promise<void> {
+  const { cluster } = context;
   const paused = rest.filter((id) => cluster.server(id).paused);
   cluster.resume(first);
-  if (cluster.server(first).isLeader) await Promise.all(paused.map((id) => stage.wakeBy(id, first)));
+  if (cluster.server(first).isLeader) await Promise.all(paused.map((id) => context.wakeBy(id, first)));
   for (const id of paused) cluster.resume(id);
   await cluster.boot(first, ...rest);
 }
 
-async function demandProgress({ stage, mix }: Schedule): Promise<void> {
-  const { cluster, dice, servers, workload } = stage;
+async function demandProgress({ context, mix }: Schedule): Promise<void> {
+  const { cluster, dice, servers, workload } = context;
   if (mustProgress(cluster, servers) === undefined) return;
   // New work would also finish the old work, and hide that the cluster made no progress on it.
-  if (dice.chance(EVENLY)) await demandOldWork(stage);
+  if (dice.chance(EVENLY)) await demandOldWork(context);
   if (workload.demandLoad === undefined) return workload.demandProgress();
   await workload.demandLoad();
   // A server may treat a request differently once it has been idle.
   if (dice.chance(OFTEN)) {
-    await stage.leaderOf(cluster.healthy(servers));
+    await context.leaderOf(cluster.healthy(servers));
     await cluster.sleep(dice.int(1, 4) * HEARTBEAT_MS);
   }
   for (const readPpm of mix.readPpm === ALL_PPM ? [ALL_PPM] : [ALL_PPM, 0]) {
@@ -100,12 +100,12 @@ async function demandProgress({ stage, mix }: Schedule): Promise<void> {
   }
 }
 
-async function demandOldWork(stage: Stage): Promise<void> {
-  const { cluster, traits } = stage;
+async function demandOldWork(context: StoryContext): Promise<void> {
+  const { cluster, traits } = context;
   if (traits.subject === "log") {
     const demands = new Demands(cluster);
     const leader = await demands.leader();
     await demands.appliedWhileLeading(leader, cluster.taken.filter(({ server }) => server === leader).at(-1));
   }
-  if (traits.hasContinuations) await demandCatchingUp(stage);
+  if (traits.hasContinuations) await demandCatchingUp(context);
 }

@@ -5,7 +5,7 @@
 import type { Server } from "../../engine/cluster/server";
 import { reliable } from "../../engine/net/profile";
 import { ALL_PPM } from "../../engine/sim/random";
-import { ELECTION_MS, EVENLY, HEARTBEAT_MS, RARELY, SOMETIMES, USUALLY, type NodeId, type Stage } from "../kit";
+import { ELECTION_MS, EVENLY, HEARTBEAT_MS, RARELY, SOMETIMES, USUALLY, type NodeId, type StoryContext } from "../kit";
 import { check, checkMajority } from "./check";
 import { LateMessages } from "./late-messages";
 import { drawMix } from "./mix";
@@ -16,76 +16,82 @@ const DRAW_MAX = 1_000_000_000;
 /** The chance that work is a burst. It is higher while a server is missing, which then has much to catch up on. */
 const BURST_PPM = { whole: RARELY / 2, divided: 2 * RARELY };
 
-export async function generate(stage: Stage): Promise<void> {
-  const { cluster, dice, servers, traits } = stage;
+export async function generate(context: StoryContext): Promise<void> {
+  const { cluster, dice, servers, traits } = context;
   // A lab with groups has its own rules about late requests from clients, so only the replicas' messages are late.
   const nodes = traits.subject === "groups" ? servers : undefined;
   const mix = drawMix(dice, nodes === undefined);
-  const moves = drawMoves(stage);
+  const moves = drawMoves(context);
   // An operation costs several times as much as a command.
-  const schedule = { stage, mix, moves, late: new LateMessages(stage, nodes), burstsLeft: cluster.hasService ? 1 : 2 };
-  if (dice.chance(USUALLY)) await stage.leaderOf();
+  const schedule = {
+    context,
+    mix,
+    moves,
+    late: new LateMessages(context, nodes),
+    burstsLeft: cluster.hasService ? 1 : 2,
+  };
+  if (dice.chance(USUALLY)) await context.leaderOf();
   cluster.become(mix.network);
-  if (traits.subject === "log" && dice.chance(RARELY)) void pollFollowers(stage);
+  if (traits.subject === "log" && dice.chance(RARELY)) void pollFollowers(context);
   for (let round = 0; round < mix.rounds; round++) await playRound(schedule);
-  await step(stage, ALL_PPM, () => nextMessages(schedule));
-  await step(stage, 2 * RARELY, () => checkMajority(schedule));
-  const leader = stage.latestLeader() ?? servers[0];
-  await check(schedule, [leader, ...stage.except(leader)]);
+  await step(context, ALL_PPM, () => nextMessages(schedule));
+  await step(context, 2 * RARELY, () => checkMajority(schedule));
+  const leader = context.latestLeader() ?? servers[0];
+  await check(schedule, [leader, ...context.except(leader)]);
   cluster.become(reliable);
   schedule.late.release("all");
-  await stage.endFaults();
-  await stage.workload.readRecentKeys?.("amidOthers");
+  await context.endFaults();
+  await context.workload.readRecentKeys?.("amidOthers");
 }
 
 /**
  * Plays a step with this chance, unless an edit omits it. Each has its own number and its own random choices, so
  * omitting one leaves the others as they are.
  */
-async function step({ cluster, dice }: Stage, ppm: number, play: () => unknown): Promise<void> {
+async function step({ cluster, dice }: StoryContext, ppm: number, play: () => unknown): Promise<void> {
   const next = dice.int(1, DRAW_MAX);
   if (dice.chance(ppm) && cluster.edits.next("step") !== undefined) await play();
   dice.restart(0, next);
 }
 
 async function playRound(schedule: Schedule): Promise<void> {
-  const { stage, mix, moves, late } = schedule;
-  const { cluster, dice, servers } = stage;
+  const { context, mix, moves, late } = schedule;
+  const { cluster, dice, servers } = context;
   const { stepPpm } = mix;
   let [target] = servers;
   cluster.beginRandomFault();
-  await step(stage, ALL_PPM, async () => {
-    const active = await (dice.chance(SOMETIMES) ? nextChange(stage) : nextMessages(schedule));
+  await step(context, ALL_PPM, async () => {
+    const active = await (dice.chance(SOMETIMES) ? nextChange(context) : nextMessages(schedule));
     target = dice.pick([active, cluster.claimant(servers) ?? active, dice.pick(servers)]);
   });
-  await step(stage, ALL_PPM, () => {
+  await step(context, ALL_PPM, () => {
     late.close(EVENLY);
     late.sift(mix.holdPpm);
   });
-  for (const id of stage.traits.snapshotEvery === undefined ? [] : servers)
-    await step(stage, stepPpm.snapshot, () => giveSnapshot(stage, id));
-  await step(stage, ALL_PPM, () => dice.pick(moves)(schedule, target));
-  await step(stage, stepPpm.work, () => giveWork(schedule));
-  await step(stage, stepPpm.release, () => late.release("some"));
-  await step(stage, stepPpm.repeat, () => late.repeat(target));
-  await step(stage, stepPpm.check, () => checkMajority(schedule));
+  for (const id of context.traits.snapshotEvery === undefined ? [] : servers)
+    await step(context, stepPpm.snapshot, () => giveSnapshot(context, id));
+  await step(context, ALL_PPM, () => dice.pick(moves)(schedule, target));
+  await step(context, stepPpm.work, () => giveWork(schedule));
+  await step(context, stepPpm.release, () => late.release("some"));
+  await step(context, stepPpm.repeat, () => late.repeat(target));
+  await step(context, stepPpm.check, () => checkMajority(schedule));
 }
 
 /** Offers commands to the servers that don't lead, like a service that looks for the leader, until the run ends. */
-async function pollFollowers({ cluster, servers, workload }: Stage): Promise<void> {
+async function pollFollowers({ cluster, servers, workload }: StoryContext): Promise<void> {
   for (;;) {
     await cluster.waitUpTo(HEARTBEAT_MS, () => false);
     for (const id of servers) if (!cluster.server(id).isLeader) await workload.offer(id, 1);
   }
 }
 
-function giveSnapshot({ cluster, dice, traits }: Stage, id: NodeId): Promise<void> {
+function giveSnapshot({ cluster, dice, traits }: StoryContext, id: NodeId): Promise<void> {
   return cluster.snapshot(id, cluster.server(id).applied - dice.pick(traits.hasContinuations ? [0, 0, 1, 3] : [0]));
 }
 
 function giveWork(schedule: Schedule): Promise<void> {
-  const { stage, mix } = schedule;
-  const { cluster, dice, servers, workload } = stage;
+  const { context, mix } = schedule;
+  const { cluster, dice, servers, workload } = context;
   const isWhole = cluster.healthy(servers)?.length === servers.length;
   const isTaken = cluster.hasService || cluster.claimant(servers) !== undefined;
   const isBurst = isTaken && dice.chance(BURST_PPM[isWhole ? "whole" : "divided"]) && schedule.burstsLeft-- > 0;
@@ -93,8 +99,8 @@ function giveWork(schedule: Schedule): Promise<void> {
 }
 
 /** Waits until a few more messages have been sent, and returns a server that the last one concerns. */
-async function nextMessages({ stage, mix, late: { sent } }: Schedule): Promise<NodeId> {
-  const { cluster, dice, servers } = stage;
+async function nextMessages({ context, mix, late: { sent } }: Schedule): Promise<NodeId> {
+  const { cluster, dice, servers } = context;
   const count = sent.length + dice.int(0, dice.int(0, mix.gap));
   await cluster.untilOver(() => sent.length >= count, HEARTBEAT_MS);
   const { from = -1, to = -1 } = sent.at(-1) ?? {};
@@ -108,7 +114,7 @@ const WATCHED: Record<"led" | "unled", readonly ((server: Readonly<Server>) => u
 };
 
 /** Waits until a server's state changes. Returns that server, or a random one if nothing changed. */
-async function nextChange({ cluster, dice, servers }: Stage): Promise<NodeId> {
+async function nextChange({ cluster, dice, servers }: StoryContext): Promise<NodeId> {
   const leader = cluster.claimant(servers);
   const isLed = leader !== undefined && cluster.healthy(servers)?.includes(leader);
   const watched = dice.pick(isLed ? WATCHED.led : WATCHED.unled);

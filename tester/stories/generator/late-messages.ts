@@ -4,7 +4,7 @@ import { repeatSome } from "../../engine/faults/swarm";
 import type { Message, Selector } from "../../engine/net/message";
 import type { NodeId } from "../../engine/trace/event";
 import { EVENLY, OFTEN } from "../odds";
-import type { Stage } from "../stage";
+import type { StoryContext } from "../story-context";
 import type { Mix } from "./mix";
 
 /** Half of the time, only this many of the latest requests may arrive again. */
@@ -23,16 +23,16 @@ export class LateMessages {
 
   /** @param among the nodes whose messages may be late, or undefined for all */
   constructor(
-    private readonly stage: Stage,
+    private readonly context: StoryContext,
     among: readonly NodeId[] | undefined,
   ) {
-    this.sent = stage.cluster.capture({ from: among, to: among }).seen;
+    this.sent = context.cluster.capture({ from: among, to: among }).seen;
     // A clerk may wait seconds for a held message, and the servers' heartbeats make that expensive.
-    this.nodes = stage.cluster.hasService && stage.dice.chance(OFTEN) ? stage.servers : among;
+    this.nodes = context.cluster.hasService && context.dice.chance(OFTEN) ? context.servers : among;
   }
 
   hold({ from = this.nodes, to = this.nodes, ...rest }: Selector): void {
-    const hold = this.stage.cluster.hold({ from, to, ...rest });
+    const hold = this.context.cluster.hold({ from, to, ...rest });
     this.holds.push(hold);
     this.open.add(hold);
   }
@@ -42,7 +42,7 @@ export class LateMessages {
    * a new length.
    */
   sift({ usual, novel }: Mix["holdPpm"]): void {
-    const { cluster, dice } = this.stage;
+    const { cluster, dice } = this.context;
     const spared = dice.pick(["requests", "requests", "answers", "none"]);
     const where = ({ from, to, method, text, isAnswer }: Message): boolean => {
       if (spared === (isAnswer ? "answers" : "requests")) return false;
@@ -54,12 +54,12 @@ export class LateMessages {
 
   /** Lets new messages pass each open hold, with this chance. */
   close(ppm: number): void {
-    for (const hold of this.open) if (this.stage.dice.chance(ppm) && this.open.delete(hold)) hold.close();
+    for (const hold of this.open) if (this.context.dice.chance(ppm) && this.open.delete(hold)) hold.close();
   }
 
   /** Ends all holds or the latest ones. Each delivers its messages in any order, and may lose some. */
   release(which: "all" | "some"): void {
-    const { cluster, dice } = this.stage;
+    const { cluster, dice } = this.context;
     const reorder = (all: Message[]): Message[] =>
       dice.pick([all, all, [...all].reverse(), dice.shuffle(all), all.filter(() => dice.chance(EVENLY)), []]);
     for (const hold of this.holds.splice(which === "all" ? 0 : dice.int(0, Math.max(0, this.holds.length - 1)))) {
@@ -70,7 +70,7 @@ export class LateMessages {
 
   /** Delivers old requests again, to this server or to all. Identical ones count once. */
   repeat(target: NodeId): Promise<void> {
-    const { cluster, dice } = this.stage;
+    const { cluster, dice } = this.context;
     const isAimed = dice.chance(EVENLY);
     const requests = this.sent.filter(({ part, to }) => part === "request" && (to === target || !isAimed));
     const distinct = [...new Map(requests.map((each) => [`${each.to} ${each.text}`, each])).values()];

@@ -1,13 +1,13 @@
 /** The faults from which a walk draws its moves. */
 import { drawCrash } from "../../engine/faults/crash-plans";
 import { isUnsolicited } from "../../engine/faults/steering";
-import { ELECTION_MS, EVENLY, HEARTBEAT_MS, OFTEN, USUALLY, type NodeId, type Stage } from "../kit";
+import { ELECTION_MS, EVENLY, HEARTBEAT_MS, OFTEN, USUALLY, type NodeId, type StoryContext } from "../kit";
 import type { LateMessages } from "./late-messages";
 import type { Mix } from "./mix";
 
 /** The state of one walk, which its moves share. */
 export interface Schedule {
-  stage: Stage;
+  context: StoryContext;
   mix: Mix;
   moves: readonly Move[];
   late: LateMessages;
@@ -18,9 +18,9 @@ export interface Schedule {
 type Move = (schedule: Schedule, target: NodeId) => unknown;
 
 /** Connects these servers, and resumes or restarts them. The others are cut off from them, and may be paused. */
-function connect({ stage, mix }: Schedule, members: readonly NodeId[]): Promise<void> {
-  const { cluster, dice } = stage;
-  const others = stage.except(...members);
+function connect({ context, mix }: Schedule, members: readonly NodeId[]): Promise<void> {
+  const { cluster, dice } = context;
+  const others = context.except(...members);
   cluster.heal();
   if (others.length > 0 && members.length > 0) cluster.partition(members, others);
   if (dice.chance(mix.pausePpm)) for (const id of others) cluster.pause(id);
@@ -30,45 +30,48 @@ function connect({ stage, mix }: Schedule, members: readonly NodeId[]): Promise<
 
 /** Lets a server reach too few of the others, or just enough. */
 const confine: Move = (schedule, target) => {
-  const { stage } = schedule;
-  return connect(schedule, [target, ...stage.dice.sample(stage.except(target), stage.dice.int(0, stage.majority - 1))]);
+  const { context } = schedule;
+  return connect(schedule, [
+    target,
+    ...context.dice.sample(context.except(target), context.dice.int(0, context.majority - 1)),
+  ]);
 };
 
 /** Lets a majority without the leader hold an election. One server has a head start, often a former leader. */
 const elect: Move = async (schedule) => {
-  const { stage } = schedule;
-  const { cluster, dice, servers } = stage;
+  const { context } = schedule;
+  const { cluster, dice, servers } = context;
   const formers = dice.chance(EVENLY) ? servers.filter((id) => cluster.server(id).termsLed.size > 0) : [];
-  const members = stage.majorityWith(dice.shuffle(formers), cluster.claimant(servers));
+  const members = context.majorityWith(dice.shuffle(formers), cluster.claimant(servers));
   await connect(schedule, members);
-  await stage.triggerElection(members);
+  await context.triggerElection(members);
   if (dice.chance(USUALLY)) await cluster.untilOver(() => cluster.claimant(members) !== undefined, 2 * HEARTBEAT_MS);
   const leader = cluster.claimant(members);
   if (leader !== undefined && dice.chance(schedule.mix.confinePpm)) await confine(schedule, leader);
 };
 
 /** Lets a server start an election, and then pauses it and holds its requests. Another one may win that term. */
-const interrupt: Move = async ({ stage, late }, target) => {
-  const { cluster } = stage;
+const interrupt: Move = async ({ context, late }, target) => {
+  const { cluster } = context;
   late.hold({ from: target, where: isUnsolicited });
-  await stage.triggerElection([target, ...stage.except(target).filter((id) => cluster.server(id).isRunning)]);
+  await context.triggerElection([target, ...context.except(target).filter((id) => cluster.server(id).isRunning)]);
   cluster.pause(target);
 };
 
-const isolate: Move = (schedule, target) => connect(schedule, schedule.stage.except(target));
+const isolate: Move = (schedule, target) => connect(schedule, schedule.context.except(target));
 
-const heal: Move = (schedule) => connect(schedule, schedule.stage.servers);
+const heal: Move = (schedule) => connect(schedule, schedule.context.servers);
 
 /** Cuts one or all of a server's links in one direction. */
-const cut: Move = ({ stage }, target) => {
-  const { cluster, dice, servers } = stage;
+const cut: Move = ({ context }, target) => {
+  const { cluster, dice, servers } = context;
   const isInward = dice.chance(EVENLY);
-  for (const other of dice.sample(stage.except(target), dice.pick([1, servers.length])))
+  for (const other of dice.sample(context.except(target), dice.pick([1, servers.length])))
     cluster.cut(isInward ? other : target, isInward ? target : other);
 };
 
 /** Holds some or all of a server's messages. */
-const hold: Move = ({ stage: { dice, servers }, late }, target) => {
+const hold: Move = ({ context: { dice, servers }, late }, target) => {
   const other = dice.pick([undefined, dice.pick(servers)]);
   const inward = { from: other, to: target };
   const link = dice.pick([{ from: target, to: other }, inward, { ...inward, part: "answer" as const }]);
@@ -76,17 +79,17 @@ const hold: Move = ({ stage: { dice, servers }, late }, target) => {
   late.hold({ ...link, where: ({ number }) => number % every === 0 });
 };
 
-const pause: Move = ({ stage }, target) => stage.cluster.pause(target);
+const pause: Move = ({ context }, target) => context.cluster.pause(target);
 
 /** Pauses the running servers until their timers are overdue, so that several start an election in the same term. */
-const pauseAll: Move = async ({ stage: { cluster, servers } }) => {
+const pauseAll: Move = async ({ context: { cluster, servers } }) => {
   const running = servers.filter((id) => cluster.server(id).isRunning);
   for (const id of running) cluster.pause(id);
   await cluster.sleep(ELECTION_MS);
   for (const id of running) cluster.resume(id);
 };
 
-const crash: Move = async ({ stage: { cluster, dice, servers } }, target) => {
+const crash: Move = async ({ context: { cluster, dice, servers } }, target) => {
   const victims = dice.chance(OFTEN)
     ? [target]
     : dice.pick([servers, dice.sample(servers, dice.int(1, servers.length))]);
@@ -94,13 +97,13 @@ const crash: Move = async ({ stage: { cluster, dice, servers } }, target) => {
   if (dice.chance(OFTEN)) await cluster.boot(...victims);
 };
 
-const crashWithin: Move = ({ stage }, target) => stage.cluster.crashWithin(target, drawCrash(stage.dice));
+const crashWithin: Move = ({ context }, target) => context.cluster.crashWithin(target, drawCrash(context.dice));
 
 /** The possible weights of a move. Most walks never use it, and some use it heavily. */
 const WEIGHTS = [0, 0, 0, 1, 3];
 
 /** Returns the moves of one walk, repeated by weight. Every walk changes leaders, and crashes servers if it may. */
-export function drawMoves({ dice, traits }: Stage): Move[] {
+export function drawMoves({ dice, traits }: StoryContext): Move[] {
   const crashes = traits.survivesCrashes ? [crash, crashWithin] : [];
   const all = [elect, confine, isolate, heal, cut, hold, pause, pauseAll, interrupt, ...crashes];
   const weighted = all.flatMap((move) => Array<Move>(dice.pick(WEIGHTS)).fill(move));

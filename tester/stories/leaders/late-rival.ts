@@ -5,7 +5,7 @@ import type { Hold } from "../../engine/cluster/verbs";
 import type { Delivery, RunView } from "../../laws/goals/run-view";
 import { lateIn } from "../deliveries";
 import { SAVED_MS } from "../../engine/faults/steering";
-import { ELECTION_MS, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Stage, type Story } from "../kit";
+import { ELECTION_MS, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type StoryContext, type Story } from "../kit";
 
 export const lateRival: Story = {
   name: "late-rival",
@@ -20,27 +20,27 @@ export const lateRival: Story = {
   audits: { elections: [["silence"]], log: [["loss"]] },
   sizes: [5],
   isBasic: true,
-  async play(stage, leader) {
-    const { cluster, dice, majority } = stage;
-    const [rival, winner, ...others] = dice.shuffle(stage.except(leader));
+  async play(context, leader) {
+    const { cluster, dice, majority } = context;
+    const [rival, winner, ...others] = dice.shuffle(context.except(leader));
     const voters = others.slice(0, majority - 1);
     // Let the voters fall behind, so that the winner has to repair their logs.
-    stage.split(stage.except(...voters));
+    context.split(context.except(...voters));
     for (const id of voters) cluster.pause(id);
-    await stage.commit(leader, dice.int(1, 2));
+    await context.commit(leader, dice.int(1, 2));
     cluster.pause(winner);
 
-    stage.split([rival, ...voters]);
-    const requests = await heldCampaign(stage, rival, voters);
+    context.split([rival, ...voters]);
+    const requests = await heldCampaign(context, rival, voters);
 
     cluster.resume(winner);
     // Add no entry here, since that would make the rival's log out of date.
-    await stage.elect([winner, ...voters]);
+    await context.elect([winner, ...voters]);
     await cluster.sleep(dice.pick([1, 2]) * HEARTBEAT_MS);
     // A voter may reject all candidates for a while after it hears from a leader, so wait that out with the voters
     // paused.
     for (const id of voters) cluster.pause(id);
-    stage.split([rival, ...voters]);
+    context.split([rival, ...voters]);
     await cluster.sleep(ELECTION_MS);
     cluster.release(requests);
     for (const id of [...voters, rival]) {
@@ -60,19 +60,19 @@ export const lateRefusal: Story = {
   goals: [goal("a candidate gets a held answer after one from a later term", isOutdatedFirst)],
   audits: { elections: [["silence"]], log: [["loss"]] },
   isBasic: true,
-  async play(stage, leader) {
-    const { cluster, dice } = stage;
-    const [rival, ...voters] = dice.shuffle(stage.except(leader));
+  async play(context, leader) {
+    const { cluster, dice } = context;
+    const [rival, ...voters] = dice.shuffle(context.except(leader));
     cluster.pause(leader);
-    const requests = await heldCampaign(stage, rival, voters);
+    const requests = await heldCampaign(context, rival, voters);
     const last = cluster.hold({ from: rival, to: leader });
     const votes = cluster.hold({ to: rival, from: voters, part: "answer" });
     cluster.release(requests);
     await cluster.sleep(SAVED_MS);
     votes.close();
     cluster.resume(leader);
-    await stage.elect([...voters, leader]);
-    stage.hold({ to: rival, part: "request" });
+    await context.elect([...voters, leader]);
+    context.hold({ to: rival, part: "request" });
     cluster.heal();
     cluster.release(last);
     await cluster.sleep(SAVED_MS);
@@ -93,12 +93,12 @@ function isOutdatedFirst(run: RunView): boolean {
 }
 
 /** Lets a server enter a new term, holds its requests, and pauses it. */
-async function heldCampaign(stage: Stage, id: NodeId, voters: readonly NodeId[]): Promise<Hold> {
-  const { cluster } = stage;
+async function heldCampaign(context: StoryContext, id: NodeId, voters: readonly NodeId[]): Promise<Hold> {
+  const { cluster } = context;
   const server = cluster.server(id);
   const { term } = server;
   let requests = cluster.hold({ from: id, part: "request" });
-  await stage.triggerElection([id, ...voters]);
+  await context.triggerElection([id, ...voters]);
   // If the term hasn't increased, the held requests are only pre-votes. Deliver them, and hold the requests that
   // follow.
   if (server.term <= term) {

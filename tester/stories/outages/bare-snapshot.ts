@@ -6,7 +6,7 @@
 import { isUnsolicited, SAVED_MS } from "../../engine/faults/steering";
 import { compact } from "../log-steps";
 import type { RunView } from "../../laws/goals/run-view";
-import { ELECTION_MS, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Stage, type Story } from "../kit";
+import { ELECTION_MS, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type StoryContext, type Story } from "../kit";
 
 export const bareSnapshot: Story = {
   name: "bare-snapshot",
@@ -15,51 +15,51 @@ export const bareSnapshot: Story = {
   needs: ["sendsBareSnapshots"],
   goals: [goal("a server installs a snapshot from an earlier term, and then campaigns", campaignsOnSnapshot)],
   audits: { log: [["silence"], ["silence"]] },
-  async play(stage, first) {
-    const { cluster, dice } = stage;
-    const [laggard, next] = dice.shuffle(stage.except(first));
-    stage.keepOnly(stage.except(laggard));
-    await compact(stage, first, stage.except(laggard));
-    const index = await commitTail(stage, first, next);
-    const sender = await stage.electAmong(stage.majorityWith([next, laggard], first));
+  async play(context, first) {
+    const { cluster, dice } = context;
+    const [laggard, next] = dice.shuffle(context.except(first));
+    context.keepOnly(context.except(laggard));
+    await compact(context, first, context.except(laggard));
+    const index = await commitTail(context, first, next);
+    const sender = await context.electAmong(context.majorityWith([next, laggard], first));
     // The sender takes this snapshot in its own term, which the snapshot's last entry isn't from.
     await cluster.snapshot(sender, Math.min(index - 1, cluster.server(sender).applied));
-    await installOnly(stage, laggard, sender);
-    await campaignTwice(stage, stage.majorityWith([laggard, first], sender));
+    await installOnly(context, laggard, sender);
+    await campaignTwice(context, context.majorityWith([laggard, first], sender));
   },
 };
 
 /** Commits entries that no snapshot covers, and lets the follower apply them. Returns the last index. */
-async function commitTail(stage: Stage, leader: NodeId, follower: NodeId): Promise<number> {
-  const { cluster } = stage;
+async function commitTail(context: StoryContext, leader: NodeId, follower: NodeId): Promise<number> {
+  const { cluster } = context;
   const server = cluster.server(leader);
-  await stage.commit(leader, 2);
-  if (server.applied % (stage.traits.snapshotEvery ?? Infinity) === 0) await stage.commit(leader, 2);
-  await stage.untilCaughtUp([follower], leader, 2 * HEARTBEAT_MS);
+  await context.commit(leader, 2);
+  if (server.applied % (context.traits.snapshotEvery ?? Infinity) === 0) await context.commit(leader, 2);
+  await context.untilCaughtUp([follower], leader, 2 * HEARTBEAT_MS);
   return server.applied;
 }
 
 /** Lets the laggard hear from the sender until it has a new snapshot, and then isolates all servers. */
-async function installOnly(stage: Stage, laggard: NodeId, sender: NodeId): Promise<void> {
-  const { cluster } = stage;
+async function installOnly(context: StoryContext, laggard: NodeId, sender: NodeId): Promise<void> {
+  const { cluster } = context;
   const server = cluster.server(laggard);
   const { restored } = server;
   const { snapshot } = server.disk;
-  stage.keepOnly([laggard, sender]);
+  context.keepOnly([laggard, sender]);
   await cluster.waitUpTo(ELECTION_MS, () => server.restored > restored || server.disk.snapshot !== snapshot);
-  stage.split();
+  context.split();
   await cluster.sleep(SAVED_MS);
 }
 
 /** Lets only the first member campaign, before and after a restart. If it wins, it gets a command. */
-async function campaignTwice(stage: Stage, members: readonly NodeId[]): Promise<void> {
-  const { cluster } = stage;
+async function campaignTwice(context: StoryContext, members: readonly NodeId[]): Promise<void> {
+  const { cluster } = context;
   const [candidate, ...voters] = members;
   const wins = async (): Promise<boolean> => {
-    await stage.triggerElection(members);
+    await context.triggerElection(members);
     return cluster.untilOver(() => cluster.server(candidate).isLeader, 2 * SAVED_MS);
   };
-  stage.keepOnly(members);
+  context.keepOnly(members);
   // A former leader's requests pass, because it may refuse all candidates until an answer deposes it.
   const rivalry = cluster.hold({
     from: voters,
@@ -67,13 +67,13 @@ async function campaignTwice(stage: Stage, members: readonly NodeId[]): Promise<
   });
   for (const id of voters) cluster.resume(id);
   await cluster.sleep(HEARTBEAT_MS + ROUND_TRIP_MS);
-  if (!cluster.server(candidate).isLeader && !(await wins()) && stage.traits.survivesCrashes) {
+  if (!cluster.server(candidate).isLeader && !(await wins()) && context.traits.survivesCrashes) {
     cluster.crash(candidate);
     await cluster.boot(candidate);
     await wins();
   }
   rivalry.drop();
-  if (cluster.server(candidate).isLeader) await stage.commit(candidate, 1);
+  if (cluster.server(candidate).isLeader) await context.commit(candidate, 1);
 }
 
 /**

@@ -4,7 +4,17 @@ import type { Capture } from "../../engine/cluster/verbs";
 import type { RunView } from "../../laws/goals/run-view";
 import { demandCatchingUp } from "../checks/silence";
 import { LONG, stretch } from "../log-steps";
-import { EVENLY, goal, HEARTBEAT_MS, OFTEN, ROUND_TRIP_MS, USUALLY, type NodeId, type Stage, type Story } from "../kit";
+import {
+  EVENLY,
+  goal,
+  HEARTBEAT_MS,
+  OFTEN,
+  ROUND_TRIP_MS,
+  USUALLY,
+  type NodeId,
+  type StoryContext,
+  type Story,
+} from "../kit";
 
 const OLD_REQUESTS = ["old-requests", "silence"];
 
@@ -25,13 +35,13 @@ export const caughtUp: Story = {
     groups: [OLD_REQUESTS, OLD_REQUESTS, OLD_REQUESTS],
   },
   prefers: "compacts",
-  async play(stage, first) {
-    const { absent } = await absence(stage, first);
-    await stage.endFaults();
-    await demandCatchingUp(stage);
-    const last = await stage.leaderOf();
-    await stage.untilCaughtUp([absent], last, SETTLE_MS);
-    if (last !== absent) await stage.electFirst(stage.majorityWith([absent], last));
+  async play(context, first) {
+    const { absent } = await absence(context, first);
+    await context.endFaults();
+    await demandCatchingUp(context);
+    const last = await context.leaderOf();
+    await context.untilCaughtUp([absent], last, SETTLE_MS);
+    if (last !== absent) await context.electFirst(context.majorityWith([absent], last));
   },
 };
 
@@ -46,46 +56,51 @@ export const halfCaughtUp: Story = {
     ),
   ],
   audits: { log: [["silence"], ["loss"]] },
-  async play(stage, first) {
-    const { absent, leader } = await absence(stage, first);
-    stage.split();
-    await stage.cluster.sleep(ROUND_TRIP_MS);
-    await stage.hear(absent, leader);
+  async play(context, first) {
+    const { absent, leader } = await absence(context, first);
+    context.split();
+    await context.cluster.sleep(ROUND_TRIP_MS);
+    await context.hear(absent, leader);
   },
 };
 
 /** Disconnects a server while the others continue. Returns that server, and the leader of the others. */
-async function absence(stage: Stage, first: NodeId): Promise<{ absent: NodeId; leader: NodeId }> {
-  const { cluster, dice, workload } = stage;
+async function absence(context: StoryContext, first: NodeId): Promise<{ absent: NodeId; leader: NodeId }> {
+  const { cluster, dice, workload } = context;
   await workload.readRecentKeys?.();
   const wasBusy = !cluster.hasService && dice.chance(EVENLY);
-  if (wasBusy) await burst(stage, first);
+  if (wasBusy) await burst(context, first);
   // A former leader also has the most old requests of clients that can arrive again.
-  const absent = dice.chance(wasBusy || cluster.hasService ? USUALLY : OFTEN) ? first : dice.pick(stage.except(first));
-  const rest = stage.except(absent);
-  stage.split(rest);
+  const absent = dice.chance(wasBusy || cluster.hasService ? USUALLY : OFTEN)
+    ? first
+    : dice.pick(context.except(first));
+  const rest = context.except(absent);
+  context.split(rest);
   if (absent === first && cluster.groups === undefined) await workload.offer(absent, dice.int(wasBusy ? 1 : 0, 2));
   cluster.disconnect(absent);
   if (dice.chance(EVENLY)) cluster.pause(absent);
-  const leader = await stage.leaderOf(rest);
-  await stretch(stage, leader);
+  const leader = await context.leaderOf(rest);
+  await stretch(context, leader);
   // Often change the leader, because a new leader doesn't know how far behind the absent server is.
-  return { absent, leader: dice.chance(wasBusy ? USUALLY : EVENLY) ? await successor(stage, leader, absent) : leader };
+  return {
+    absent,
+    leader: dice.chance(wasBusy ? USUALLY : EVENLY) ? await successor(context, leader, absent) : leader,
+  };
 }
 
 /**
  * Gives the leader many commands. Usually drops the last replies, so that the leader can't tell who has the entries.
  */
-async function burst(stage: Stage, leader: NodeId): Promise<void> {
-  const { cluster, dice, workload, past } = stage;
+async function burst(context: StoryContext, leader: NodeId): Promise<void> {
+  const { cluster, dice, workload, past } = context;
   await cluster.sleep(2 * ROUND_TRIP_MS);
   const isDeaf = dice.chance(USUALLY);
-  if (isDeaf) for (const id of stage.except(leader)) cluster.cut(id, leader);
+  if (isDeaf) for (const id of context.except(leader)) cluster.cut(id, leader);
   const sent = cluster.capture({ from: leader, part: "request", where: ({ text }) => text.includes(past.label) });
   if (await workload.offer(leader, LONG)) {
     const last = past.events.filter((event) => event.kind === "start").at(-1)?.command ?? "";
     await cluster.sleep(dice.pick([1, 3]) * HEARTBEAT_MS);
-    if (isDeaf && !sent.seen.some(({ text }) => text.includes(last))) await loseReplies(stage, leader, sent);
+    if (isDeaf && !sent.seen.some(({ text }) => text.includes(last))) await loseReplies(context, leader, sent);
   }
   sent.close();
 }
@@ -94,7 +109,7 @@ async function burst(stage: Stage, leader: NodeId): Promise<void> {
  * Drops only the replies to requests with entries. A leader that sends small batches needs the other replies to
  * proceed.
  */
-async function loseReplies({ cluster }: Stage, leader: NodeId, sent: Capture): Promise<void> {
+async function loseReplies({ cluster }: StoryContext, leader: NodeId, sent: Capture): Promise<void> {
   cluster.heal();
   const replies = cluster.hold({
     to: leader,
@@ -106,14 +121,14 @@ async function loseReplies({ cluster }: Stage, leader: NodeId, sent: Capture): P
 }
 
 /** Makes the connected servers hold a new election. Returns the leader as soon as it is elected. */
-async function successor(stage: Stage, leader: NodeId, absent: NodeId): Promise<NodeId> {
-  const { cluster, dice } = stage;
+async function successor(context: StoryContext, leader: NodeId, absent: NodeId): Promise<NodeId> {
+  const { cluster, dice } = context;
   // With PreVote, a reachable leader is never deposed, so include the leader only if it is needed for a majority.
-  const followers = dice.shuffle(stage.except(absent, leader));
-  const members = followers.length >= stage.majority ? followers : [...followers, leader];
+  const followers = dice.shuffle(context.except(absent, leader));
+  const members = followers.length >= context.majority ? followers : [...followers, leader];
   // Give the followers time to learn what is committed.
   await cluster.sleep(HEARTBEAT_MS);
-  return stage.elect(members);
+  return context.elect(members);
 }
 
 function wasCutOff(run: RunView, server: NodeId, before: number): boolean {

@@ -23,20 +23,20 @@ export const longOutage: Story = {
   goals: [goal("a majority stays away for long", (run) => pausesOf(run, ELECTION_GRACE_MS).length > 1)],
   audits: { elections: [[]], log: [[]], service: [[]], groups: [[]] },
   isBasic: true,
-  async play(stage, leader) {
-    const { cluster, dice, servers, workload, past } = stage;
+  async play(context, leader) {
+    const { cluster, dice, servers, workload, past } = context;
     const lone = dice.pick([leader, dice.pick(servers)]);
-    stage.split([lone]);
+    context.split([lone]);
     await workload.offer(lone, 1);
     if (lone !== leader) {
-      stage.split(stage.except(lone));
-      await stage.commit(leader, 1);
+      context.split(context.except(lone));
+      await context.commit(leader, 1);
     }
-    for (const id of stage.except(lone)) cluster.pause(id);
+    for (const id of context.except(lone)) cluster.pause(id);
     await cluster.untilOver(hasGrown(past.events), OUTAGE_MS);
-    const members = stage.majorityWith(dice.pick([[lone, leader], stage.except(lone)]));
+    const members = context.majorityWith(dice.pick([[lone, leader], context.except(lone)]));
     cluster.heal();
-    cluster.disconnect(...stage.except(...members));
+    cluster.disconnect(...context.except(...members));
     for (const id of members) cluster.resume(id);
     // The program may have backed off, so allow extra time.
     await cluster.waitUpTo(LEADER_WITHIN_MS, () => cluster.claimant(members) !== undefined);

@@ -3,7 +3,7 @@
  * which is paused before it can repair anything.
  */
 import { reboot } from "../checks/reboot";
-import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Stage, type Story } from "../kit";
+import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type StoryContext, type Story } from "../kit";
 
 const common = {
   family: "old messages",
@@ -16,15 +16,15 @@ export const answersAfterRestart: Story = {
   ...common,
   name: "answers-after-restart",
   summary: "delayed the first replies to a restarted server",
-  async play(stage, leader) {
-    const { cluster } = stage;
-    const witness = stage.dice.pick(stage.except(leader));
+  async play(context, leader) {
+    const { cluster } = context;
+    const witness = context.dice.pick(context.except(leader));
     const late = cluster.hold({ to: witness, part: "answer" });
-    await restart(stage, witness);
+    await restart(context, witness);
     await cluster.sleep(ROUND_TRIP_MS);
     late.close();
     await cluster.sleep(2 * HEARTBEAT_MS);
-    await commitWith(stage, leader, witness);
+    await commitWith(context, leader, witness);
     cluster.heal();
     cluster.release(late);
     await cluster.sleep(ROUND_TRIP_MS);
@@ -36,26 +36,26 @@ export const requestsAfterRestart: Story = {
   name: "requests-after-restart",
   summary: "delivered old requests to a restarted server",
   audits: { log: [["loss"], ["loss"]] },
-  async play(stage, first) {
-    const members = stage.majorityWith([], first);
-    const leader = await stage.elect(members);
+  async play(context, first) {
+    const members = context.majorityWith([], first);
+    const leader = await context.elect(members);
     const witness = members.find((id) => id !== leader)!;
-    await commitWith(stage, leader, witness);
-    await restart(stage, witness);
-    const requests = stage.past.requests().filter(({ to }) => to === witness);
+    await commitWith(context, leader, witness);
+    await restart(context, witness);
+    const requests = context.past.requests().filter(({ to }) => to === witness);
     const latest = new Map(requests.map((each) => [each.method, each]));
-    await stage.cluster.deliverAgain([...latest.values()], { thenWaitMs: 1 });
+    await context.cluster.deliverAgain([...latest.values()], { thenWaitMs: 1 });
   },
 };
 
-function restart({ cluster }: Stage, id: NodeId): Promise<void> {
+function restart({ cluster }: StoryContext, id: NodeId): Promise<void> {
   cluster.crash(id);
   return cluster.boot(id);
 }
 
 /** Commits on a bare majority that includes the witness, and then pauses the leader. */
-async function commitWith(stage: Stage, leader: NodeId, witness: NodeId): Promise<void> {
-  stage.split(stage.majorityWith([leader, witness]));
-  await stage.commit(leader, 2);
-  stage.cluster.pause(leader);
+async function commitWith(context: StoryContext, leader: NodeId, witness: NodeId): Promise<void> {
+  context.split(context.majorityWith([leader, witness]));
+  await context.commit(leader, 2);
+  context.cluster.pause(leader);
 }

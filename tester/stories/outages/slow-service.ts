@@ -3,7 +3,7 @@
  * late.
  */
 import { leaveBehind } from "../log-steps";
-import { EVENLY, goal, OFTEN, RARELY, SOMETIMES, type NodeId, type Stage, type Story } from "../kit";
+import { EVENLY, goal, OFTEN, RARELY, SOMETIMES, type NodeId, type StoryContext, type Story } from "../kit";
 import { HEARTBEAT_MS, ROUND_TRIP_MS } from "../times";
 
 /**
@@ -19,38 +19,38 @@ export const slowService: Story = {
   goals: [goal("entries are applied while a service is slow", (run) => run.all("apply").length > 0)],
   audits: { log: [["silence"], ["loss"]], service: [["loss"], ["reboot", "silence"]], groups: [["loss"]] },
   prefers: "compacts",
-  async play(stage, leader) {
-    const { cluster, dice, traits, workload } = stage;
-    const slow = dice.chance(cluster.hasService ? SOMETIMES : RARELY) ? leader : dice.pick(stage.except(leader));
+  async play(context, leader) {
+    const { cluster, dice, traits, workload } = context;
+    const slow = dice.chance(cluster.hasService ? SOMETIMES : RARELY) ? leader : dice.pick(context.except(leader));
     const server = cluster.server(slow);
     const { applied } = server;
     const endMs = cluster.nowMs + SLOW_MS;
     cluster.slowDown(slow, SLOW_MS);
     // The service blocks on this entry, and later ones may queue up behind it.
-    await stage.commit(leader, 1);
+    await context.commit(leader, 1);
     await cluster.waitUpTo(2 * HEARTBEAT_MS, () => server.applied > applied);
-    for (let batches = dice.pick([0, 0, 1, 3]); batches > 0; batches--) await stage.commit(leader, dice.int(1, 2));
-    await (dice.chance(traits.compacts ? OFTEN : RARELY) ? overtake : changeLeader)(stage, slow, leader);
-    await stage.endFaults();
+    for (let batches = dice.pick([0, 0, 1, 3]); batches > 0; batches--) await context.commit(leader, dice.int(1, 2));
+    await (dice.chance(traits.compacts ? OFTEN : RARELY) ? overtake : changeLeader)(context, slow, leader);
+    await context.endFaults();
     await cluster.sleep(Math.max(0, endMs - cluster.nowMs) + ROUND_TRIP_MS);
-    await workload.offer(await stage.leaderOf(), dice.int(0, 1));
+    await workload.offer(await context.leaderOf(), dice.int(0, 1));
     if (traits.survivesCrashes && dice.chance(EVENLY)) cluster.crash(slow);
-    await stage.endFaults();
-    if (dice.chance(EVENLY)) await stage.elect(stage.majorityWith([slow], leader));
+    await context.endFaults();
+    if (dice.chance(EVENLY)) await context.elect(context.majorityWith([slow], leader));
   },
 };
 
 /** Lets the others continue without the slow server. If they take snapshots, it receives one when it reconnects. */
-async function overtake(stage: Stage, slow: NodeId): Promise<void> {
-  const next = await leaveBehind(stage, slow);
-  stage.cluster.heal();
-  await stage.wakeBy(slow, next);
+async function overtake(context: StoryContext, slow: NodeId): Promise<void> {
+  const next = await leaveBehind(context, slow);
+  context.cluster.heal();
+  await context.wakeBy(slow, next);
 }
 
 /** Starts a new term. The slow server steps down if it was leader, and otherwise may be elected. */
-async function changeLeader(stage: Stage, slow: NodeId, leader: NodeId): Promise<void> {
-  const next = await stage.elect(stage.majorityWith(slow === leader ? [] : [slow], leader));
+async function changeLeader(context: StoryContext, slow: NodeId, leader: NodeId): Promise<void> {
+  const next = await context.elect(context.majorityWith(slow === leader ? [] : [slow], leader));
   // Read right away, while the new leader's service may still lack writes that another server has acknowledged.
-  await stage.workload.readAt?.(next);
-  await stage.commit(next, stage.dice.int(1, 2));
+  await context.workload.readAt?.(next);
+  await context.commit(next, context.dice.int(1, 2));
 }

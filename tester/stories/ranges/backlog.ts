@@ -1,5 +1,5 @@
 /** Checks the longest term and the longest backlog that the handouts promise. */
-import { goal, HEARTBEAT_MS, type NodeId, type Stage, type Story } from "../kit";
+import { goal, HEARTBEAT_MS, type NodeId, type StoryContext, type Story } from "../kit";
 
 /** The number of commands or operations in one term. */
 const COMMANDS = 1_000;
@@ -22,38 +22,38 @@ export const backlog: Story = {
   sizes: [5],
   prefers: "restarts",
   isBasic: true,
-  play: (stage, leader) => (stage.cluster.hasService ? oneByOne : inBursts)(stage, leader),
+  play: (context, leader) => (context.cluster.hasService ? oneByOne : inBursts)(context, leader),
 };
 
-async function oneByOne(stage: Stage, leader: NodeId): Promise<void> {
-  const { cluster, dice, workload } = stage;
-  const absent = dice.pick(stage.except(leader));
+async function oneByOne(context: StoryContext, leader: NodeId): Promise<void> {
+  const { cluster, dice, workload } = context;
+  const absent = dice.pick(context.except(leader));
   const isEnough = (): boolean => cluster.volume > VOLUME_MAX || !cluster.server(leader).isLeader;
   await workload.fill(leader, COMMANDS - MISSED, isEnough);
-  stage.keepOnly(stage.except(absent));
+  context.keepOnly(context.except(absent));
   await workload.fill(leader, MISSED, isEnough);
   cluster.heal();
-  await stage.wakeBy(absent, leader);
+  await context.wakeBy(absent, leader);
 }
 
 /**
  * Only a minority gets the last burst at first. Its follower later learns in one message that all of it is committed.
  */
-async function inBursts(stage: Stage, leader: NodeId): Promise<void> {
-  const { dice, servers, majority } = stage;
-  const witnesses = dice.sample(stage.except(leader), servers.length - majority - 1);
-  for (let given = 0; given < COMMANDS - MISSED; given += BURST) await burst(stage, leader, BURST);
-  stage.keepOnly([leader, ...witnesses]);
-  await burst(stage, leader, MISSED);
-  for (const back of [stage.except(leader, ...witnesses), stage.except(leader)]) {
-    stage.keepOnly([leader, ...back]);
-    await Promise.all(back.map((id) => stage.wakeBy(id, leader)));
-    await stage.cluster.sleep(2 * HEARTBEAT_MS);
+async function inBursts(context: StoryContext, leader: NodeId): Promise<void> {
+  const { dice, servers, majority } = context;
+  const witnesses = dice.sample(context.except(leader), servers.length - majority - 1);
+  for (let given = 0; given < COMMANDS - MISSED; given += BURST) await burst(context, leader, BURST);
+  context.keepOnly([leader, ...witnesses]);
+  await burst(context, leader, MISSED);
+  for (const back of [context.except(leader, ...witnesses), context.except(leader)]) {
+    context.keepOnly([leader, ...back]);
+    await Promise.all(back.map((id) => context.wakeBy(id, leader)));
+    await context.cluster.sleep(2 * HEARTBEAT_MS);
   }
 }
 
 /** Loses the leader's requests during the burst. It then has to send as many entries at once as it can. */
-async function burst({ cluster, workload }: Stage, leader: NodeId, count: number): Promise<void> {
+async function burst({ cluster, workload }: StoryContext, leader: NodeId, count: number): Promise<void> {
   const lost = cluster.hold({ from: leader });
   for (let i = 0; i < count && cluster.volume < VOLUME_MAX; i++) await workload.offer(leader, 1);
   await cluster.sleep(1);

@@ -1,5 +1,5 @@
 /** Checks that short outages of one follower leave nothing behind, such as a slot in a window of requests. */
-import { EVENLY, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type Stage, type Story } from "../kit";
+import { EVENLY, goal, HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId, type StoryContext, type Story } from "../kit";
 
 const OUTAGES = 48;
 
@@ -12,21 +12,21 @@ export const flapping: Story = {
   audits: { elections: [["silence"]], log: [["silence"]], service: [["silence"]] },
   prefers: "compacts",
   isBasic: true,
-  async play(stage, leader) {
-    const follower = stage.dice.pick(stage.except(leader));
-    for (let i = 0; i < OUTAGES; i++) await interrupt(stage, leader, follower);
+  async play(context, leader) {
+    const follower = context.dice.pick(context.except(leader));
+    for (let i = 0; i < OUTAGES; i++) await interrupt(context, leader, follower);
     // A new leader would hide a follower that this one has given up on.
-    stage.keepOnly(stage.majorityWith([leader, follower]));
-    await stage.workload.demandProgress();
+    context.keepOnly(context.majorityWith([leader, follower]));
+    await context.workload.demandProgress();
   },
 };
 
 /** Loses the messages in one direction, too briefly to cause an election. Then the follower gets through again. */
-async function interrupt(stage: Stage, leader: NodeId, follower: NodeId): Promise<void> {
-  const { cluster, dice } = stage;
+async function interrupt(context: StoryContext, leader: NodeId, follower: NodeId): Promise<void> {
+  const { cluster, dice } = context;
   const [from, to] = dice.chance(EVENLY) ? [leader, follower] : [follower, leader];
   const lost = cluster.hold({ from, to });
-  await stage.workload.offer(leader, dice.int(1, 2));
+  await context.workload.offer(leader, dice.int(1, 2));
   await cluster.untilOver(() => lost.caught.length > 0, HEARTBEAT_MS);
   await cluster.sleep(ROUND_TRIP_MS);
   lost.drop();

@@ -19,10 +19,10 @@ export const manyClerks: Story = {
   audits: { service: [["silence"]] },
   prefers: "compacts",
   isBasic: true,
-  async play(stage, leader) {
-    const { cluster, workload, past } = stage;
+  async play(context, leader) {
+    const { cluster, workload, past } = context;
     const replies = cluster.hold({ from: leader, part: "reply", where: ({ to }) => to >= cluster.size });
-    await stage.commit(leader, 1);
+    await context.commit(leader, 1);
     await cluster.waitUpTo(HEARTBEAT_MS, () => replies.caught.length > 0);
     cluster.disconnect(...new Operations(past.events).open("clerks").map(({ server }) => server));
     replies.drop();

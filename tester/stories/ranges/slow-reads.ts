@@ -13,14 +13,14 @@ export const slowReads: Story = {
   needs: ["hasRanges"],
   goals: [goal("a server with a slow service is elected", electsSlowServer)],
   audits: { service: [["silence"]] },
-  async play(stage, leader) {
-    const { cluster, dice, workload } = stage;
-    const slow = dice.pick(stage.except(leader));
-    await stage.untilIdle();
+  async play(context, leader) {
+    const { cluster, dice, workload } = context;
+    const slow = dice.pick(context.except(leader));
+    await context.untilIdle();
     cluster.slowDown(slow, SLOW_MS);
     // The service may take the first entry before it blocks.
     await workload.fill(leader, 2);
-    const next = await stage.electAmong(stage.majorityWith([slow], leader));
+    const next = await context.electAmong(context.majorityWith([slow], leader));
     // The first read may wait for an entry of the new term, which commits the earlier ones.
     for (let reads = 0; reads < 3; reads++) {
       await workload.readAt?.(next);

@@ -21,9 +21,9 @@ export const staggeredFollowers: Story = {
   audits: { log: [["loss"], ["loss"]] },
   sizes: [7, 5],
   isBasic: true,
-  async play(stage, leader) {
-    const { cluster, dice, workload } = stage;
-    const holds = stage.except(leader).map((to) => cluster.hold({ from: leader, to }));
+  async play(context, leader) {
+    const { cluster, dice, workload } = context;
+    const holds = context.except(leader).map((to) => cluster.hold({ from: leader, to }));
     for (let step = 0; step < STEPS; step++) {
       await workload.offer(leader, 1);
       await cluster.sleep(ROUND_TRIP_MS);

@@ -1,32 +1,43 @@
 /** The stories that stall threads during an election, and then cause what their stalls wait for. */
 import { isUnsolicited } from "../../engine/faults/steering";
-import { ELECTION_MS, HEARTBEAT_MS, OFTEN, ROUND_TRIP_MS, USUALLY, type NodeId, type Stage, type Story } from "../kit";
+import {
+  ELECTION_MS,
+  HEARTBEAT_MS,
+  OFTEN,
+  ROUND_TRIP_MS,
+  USUALLY,
+  type NodeId,
+  type StoryContext,
+  type Story,
+} from "../kit";
 
 /** A candidate votes for a rival in the next term. The rival can reach only a bare majority. */
 export const rivals: Story = {
   name: "rivals",
   summary: "let a candidate vote for a rival",
   stalls: { elections: 3, log: 1 },
-  async play(stage, leader) {
-    const { cluster, dice, stallInjector } = stage;
-    const [first, second] = dice.shuffle(stage.except(leader));
-    const voters = stage.except(first, second);
+  async play(context, leader) {
+    const { cluster, dice, stallInjector } = context;
+    const [first, second] = dice.shuffle(context.except(leader));
+    const voters = context.except(first, second);
     // The rival loses an election first. Otherwise, it might not hear of the candidate's term, and run in the same one.
-    stage.split(stage.except(second));
-    await stage.triggerElection([second]);
+    context.split(context.except(second));
+    await context.triggerElection([second]);
     cluster.pause(second);
     const votes = dice.chance(OFTEN) ? cluster.hold({ to: first, part: "answer" }) : undefined;
     stallInjector.set(first, "term", "term", "term", "end");
-    await (dice.chance(USUALLY) ? insistOnElection(stage, first, voters) : stage.triggerElection([first, ...voters]));
+    await (dice.chance(USUALLY)
+      ? insistOnElection(context, first, voters)
+      : context.triggerElection([first, ...voters]));
     await cluster.sleep(2 * ROUND_TRIP_MS);
     votes?.drop();
     if (!stallInjector.remove()) return;
     cluster.heal();
     cluster.resume(second);
-    for (const id of stage.except(...stage.majorityWith([second, first]))) cluster.cut(second, id);
-    await stage.triggerElection([second, ...stage.except(second)]);
+    for (const id of context.except(...context.majorityWith([second, first]))) cluster.cut(second, id);
+    await context.triggerElection([second, ...context.except(second)]);
     await cluster.sleep(2 * ROUND_TRIP_MS);
-    await stage.commit(cluster.claimant(stage.servers) ?? second, 1);
+    await context.commit(cluster.claimant(context.servers) ?? second, 1);
   },
 };
 
@@ -37,10 +48,10 @@ export const twoRequests: Story = {
   name: "two-requests",
   summary: "let two candidates ask one voter at once",
   stalls: { elections: 2 },
-  async play(stage, voter) {
-    const { cluster, dice, stallInjector } = stage;
-    const rest = dice.shuffle(stage.except(voter));
-    const sides = [rest.slice(0, stage.majority - 1), rest.slice(stage.majority - 1)];
+  async play(context, voter) {
+    const { cluster, dice, stallInjector } = context;
+    const rest = dice.shuffle(context.except(voter));
+    const sides = [rest.slice(0, context.majority - 1), rest.slice(context.majority - 1)];
     const heartbeats = cluster.hold({ from: voter, part: "request" });
     const requests = cluster.hold({ to: voter, part: "request" });
     for (const one of sides[0])
@@ -48,7 +59,7 @@ export const twoRequests: Story = {
         cluster.cut(one, other);
         cluster.cut(other, one);
       }
-    for (const [candidate] of sides) await stage.triggerElection([candidate, ...stage.except(candidate)]);
+    for (const [candidate] of sides) await context.triggerElection([candidate, ...context.except(candidate)]);
     await cluster.sleep(ROUND_TRIP_MS);
     stallInjector.set(voter, "overtaken", "end");
     cluster.release(requests);
@@ -67,14 +78,14 @@ export const candidateAgain: Story = {
   name: "candidate-again",
   summary: "let a candidate run again while it counted its votes",
   stalls: { elections: 2, log: 1 },
-  async play(stage, leader) {
-    const { cluster, dice, stallInjector } = stage;
-    const target = dice.pick(stage.except(leader));
+  async play(context, leader) {
+    const { cluster, dice, stallInjector } = context;
+    const target = dice.pick(context.except(leader));
     // In a bare majority every vote is needed, so one stall is enough.
-    const members = stage.majorityWith([target, leader]);
+    const members = context.majorityWith([target, leader]);
     const votes = cluster.hold({ to: target, part: "answer" });
-    stage.split(members);
-    await stage.triggerElection([target, ...stage.except(target)]);
+    context.split(members);
+    await context.triggerElection([target, ...context.except(target)]);
     await cluster.sleep(ROUND_TRIP_MS);
     // The stall policy is brief, so that it spares the election timer.
     stallInjector.set(target, "end");
@@ -82,7 +93,7 @@ export const candidateAgain: Story = {
     await cluster.sleep(2 * ROUND_TRIP_MS);
     if (!stallInjector.remove() || cluster.server(target).isLeader) return;
     cluster.pause(target);
-    const { term } = cluster.server(await stage.elect([leader, ...stage.except(leader, target)]));
+    const { term } = cluster.server(await context.elect([leader, ...context.except(leader, target)]));
     cluster.resume(target);
     await cluster.until(() => cluster.server(target).term >= term, 2 * ELECTION_MS);
     stallInjector.release();
@@ -95,7 +106,7 @@ export const candidateAgain: Story = {
  * then.
  */
 async function insistOnElection(
-  { cluster, stallInjector }: Stage,
+  { cluster, stallInjector }: StoryContext,
   id: NodeId,
   voters: readonly NodeId[],
 ): Promise<void> {

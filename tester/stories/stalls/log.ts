@@ -1,7 +1,16 @@
 /**
  * The stories that stall threads while they handle a command, and then cause what their stalls wait for.
  */
-import { HEARTBEAT_MS, OFTEN, RARELY, ROUND_TRIP_MS, SOMETIMES, type NodeId, type Stage, type Story } from "../kit";
+import {
+  HEARTBEAT_MS,
+  OFTEN,
+  RARELY,
+  ROUND_TRIP_MS,
+  SOMETIMES,
+  type NodeId,
+  type StoryContext,
+  type Story,
+} from "../kit";
 
 /** Slightly more than the usual timeouts of a service's handlers. */
 const TIMEOUTS_MS = [1_100, 1_100, 2_100];
@@ -11,14 +20,14 @@ export const traffic: Story = {
   name: "traffic",
   summary: "sent overlapping commands",
   stalls: { log: 1, service: 1 },
-  async play(stage, leader) {
-    const { cluster, dice, stallInjector } = stage;
-    const follower = dice.pick(stage.except(leader));
-    if (stallInjector.isExhaustive) return overtake(stage, leader, follower);
+  async play(context, leader) {
+    const { cluster, dice, stallInjector } = context;
+    const follower = dice.pick(context.except(leader));
+    if (stallInjector.isExhaustive) return overtake(context, leader, follower);
     const target = dice.pick([leader, leader, follower]);
     for (let batches = dice.int(2, 3); batches > 0; batches--) {
       stallInjector.set(target, "idle", "overtaken", "request", "reply", "save", "apply", "apply", "snapshot");
-      await stage.commit(leader, dice.int(1, 2));
+      await context.commit(leader, dice.int(1, 2));
       if (target !== leader) await cluster.sleep(HEARTBEAT_MS);
     }
   },
@@ -28,13 +37,13 @@ export const traffic: Story = {
  * Stalls a command in its next untried segments, until a second one is committed and a service's handlers have timed
  * out.
  */
-async function overtake(stage: Stage, leader: NodeId, follower: NodeId): Promise<void> {
-  const { cluster, dice, stallInjector } = stage;
+async function overtake(context: StoryContext, leader: NodeId, follower: NodeId): Promise<void> {
+  const { cluster, dice, stallInjector } = context;
   stallInjector.setEverywhere([leader, follower]);
-  await stage.commit(leader, 1);
+  await context.commit(leader, 1);
   if (cluster.stalls!.servers.length === 0) await cluster.sleep(HEARTBEAT_MS);
   if (!stallInjector.remove()) return;
-  await stage.commit(leader, 1);
+  await context.commit(leader, 1);
   if (cluster.hasService) await cluster.sleep(dice.pick(TIMEOUTS_MS));
 }
 
@@ -43,9 +52,9 @@ export const lateCommit: Story = {
   name: "late-commit",
   summary: "let a command commit after its handler's timeout",
   stalls: { service: 1 },
-  async play(stage, leader) {
-    const { cluster, dice, workload, stallInjector } = stage;
-    const replies = cluster.hold({ from: stage.servers, to: leader, part: "answer" });
+  async play(context, leader) {
+    const { cluster, dice, workload, stallInjector } = context;
+    const replies = cluster.hold({ from: context.servers, to: leader, part: "answer" });
     await workload.offer(leader, 1);
     stallInjector.set(leader, "apply", "end");
     await cluster.sleep(dice.pick(TIMEOUTS_MS));
@@ -59,19 +68,19 @@ export const newLeader: Story = {
   name: "new-leader",
   summary: "replaced a leader while it handled a command",
   stalls: { elections: 3, log: 3, service: 1 },
-  async play(stage, leader) {
-    const { cluster, dice, workload, stallInjector } = stage;
-    const rest = dice.shuffle(stage.except(leader));
+  async play(context, leader) {
+    const { cluster, dice, workload, stallInjector } = context;
+    const rest = dice.shuffle(context.except(leader));
     const [isCutFirst, isRepairedFirst] = [OFTEN, SOMETIMES].map((ppm) => dice.chance(ppm));
-    if (isCutFirst) stage.split(rest);
+    if (isCutFirst) context.split(rest);
     if (isCutFirst) await workload.offer(leader, 1);
     stallInjector.set(leader, isRepairedFirst ? "end" : "term");
     await workload.offer(leader, 1);
     await cluster.sleep(HEARTBEAT_MS);
     if (!stallInjector.remove()) return;
-    stage.split(rest);
+    context.split(rest);
     if (!isCutFirst) await workload.offer(leader, dice.int(1, 2));
-    await stage.commit(await stage.elect(rest), dice.int(1, 2));
+    await context.commit(await context.elect(rest), dice.int(1, 2));
     if (dice.chance(RARELY)) stallInjector.set(leader, "idle", "request", "reply", "save");
     // A reply tells the old leader the new term, but doesn't repair its log.
     const requests = isRepairedFirst ? undefined : cluster.hold({ from: rest, to: leader, part: "request" });
@@ -87,13 +96,14 @@ export const oldRequest: Story = {
   name: "old-request",
   summary: "replaced a leader while a follower handled its entry",
   stalls: { log: 2 },
-  async play(stage, leader) {
-    const { cluster, dice, workload, stallInjector } = stage;
-    const [next, target] = dice.shuffle(stage.except(leader));
-    stage.split([leader, target]);
+  async play(context, leader) {
+    const { cluster, dice, workload, stallInjector } = context;
+    const [next, target] = dice.shuffle(context.except(leader));
+    context.split([leader, target]);
     stallInjector.set(target, "end");
     await workload.offer(leader, 1);
     await cluster.until(() => cluster.stalls!.servers.length > 0, HEARTBEAT_MS);
-    if (stallInjector.remove()) await stage.commit(await stage.elect(stage.majorityWith([next, target], leader)), 2);
+    if (stallInjector.remove())
+      await context.commit(await context.elect(context.majorityWith([next, target], leader)), 2);
   },
 };

@@ -5,16 +5,16 @@
 import type { ContinuationAudit } from "../../engine/trace/edit";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { Race } from "../test-traits";
-import { OPERATION_MS, ROUND_TRIP_MS, type Stage } from "../kit";
+import { OPERATION_MS, ROUND_TRIP_MS, type StoryContext } from "../kit";
 
 /** Returns the audit for a passing run. It starts at the first operation, since it needs no history. */
 export function raceAfter(events: readonly TraceEvent[]): ContinuationAudit {
   return { kind: "continuation", n: events.find(({ kind }) => kind === "invoke")!.n, draw: 1, names: ["stalls"] };
 }
 
-export async function stallLoneServer(stage: Stage, race: Race): Promise<void> {
-  const { cluster, stallInjector } = stage;
-  await stage.endFaults();
+export async function stallLoneServer(context: StoryContext, race: Race): Promise<void> {
+  const { cluster, stallInjector } = context;
+  await context.endFaults();
   // The test's own requests must not use up the segments.
   await cluster.sleep(OPERATION_MS);
   const clerks = [await cluster.clerk(), await cluster.clerk(), await cluster.clerk()];
@@ -22,7 +22,7 @@ export async function stallLoneServer(stage: Stage, race: Race): Promise<void> {
   const isIdle = (): boolean => clerks.every(({ open }) => open === undefined);
   await stallInjector.playRounds("exhaustive", async () => {
     if (!isIdle()) return;
-    const { read, write } = race(cluster.command(stage.past.label));
+    const { read, write } = race(cluster.command(context.past.label));
     stallInjector.setEverywhere(cluster.servers);
     void writer.ask(...write);
     void reader.ask(...read);

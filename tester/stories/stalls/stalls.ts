@@ -6,7 +6,7 @@ import { THREAD } from "../../engine/trace/stalls";
 import { playStory, type Story } from "../story";
 import { stallLoneServer } from "./lone-server";
 import { demandWakeUps } from "./wake-ups";
-import { HEARTBEAT_MS, ROUND_TRIP_MS, type Stage } from "../kit";
+import { HEARTBEAT_MS, ROUND_TRIP_MS, type StoryContext } from "../kit";
 
 /** Whether the server of a round's last stall policy crashes before or after its threads are released. */
 const CRASHES = ["before", "after", "never", "never", "never", "never"] as const;
@@ -19,50 +19,55 @@ export function stallsIn(stories: readonly Story[]): Story[] {
     family: "delays",
     serversMin: 1,
     keepsFaults: true,
-    play: (stage) => (stage.traits.race ? stallLoneServer(stage, stage.traits.race) : stallReplicas(stage, stories)),
+    play: (context) =>
+      context.traits.race ? stallLoneServer(context, context.traits.race) : stallReplicas(context, stories),
   };
   const summary = `caused elections and other changes while it could delay ${THREAD}s before each lock`;
   return [
     random,
-    { ...random, name: "stall-sweep", summary, play: (stage) => stallReplicas(stage, stories, "exhaustive") },
+    { ...random, name: "stall-sweep", summary, play: (context) => stallReplicas(context, stories, "exhaustive") },
   ];
 }
 
-async function stallReplicas(stage: Stage, stories: readonly Story[], exhaustive?: "exhaustive"): Promise<void> {
-  const { dice, traits, stallInjector } = stage;
+async function stallReplicas(
+  context: StoryContext,
+  stories: readonly Story[],
+  exhaustive?: "exhaustive",
+): Promise<void> {
+  const { dice, traits, stallInjector } = context;
   const subject = traits.subject === "groups" ? "service" : traits.subject;
   const kind = traits.compacts ? (`${subject} with snapshots` as const) : subject;
   for (const story of dice.shuffle(stories.filter(({ stalls }) => stalls?.[kind])))
-    await stallInjector.playRounds(exhaustive ?? story.stalls![kind]!, () => playRound(stage, story));
-  if (kind === "service") await readOnTwoServers(stage);
+    await stallInjector.playRounds(exhaustive ?? story.stalls![kind]!, () => playRound(context, story));
+  if (kind === "service") await readOnTwoServers(context);
 }
 
 /** A service that has applied two commands out of order looks correct until another server replies. */
-async function readOnTwoServers(stage: Stage): Promise<void> {
-  const { workload } = stage;
-  await stage.endFaults();
-  const leader = await stage.leaderOf();
+async function readOnTwoServers(context: StoryContext): Promise<void> {
+  const { workload } = context;
+  await context.endFaults();
+  const leader = await context.leaderOf();
   await workload.readAt?.(leader);
   await workload.demandAnswers?.();
-  await workload.readAt?.(await stage.elect(stage.majorityWith([], leader)));
+  await workload.readAt?.(await context.elect(context.majorityWith([], leader)));
 }
 
-async function playRound(stage: Stage, story: Story): Promise<void> {
-  const { cluster, dice, past, traits, stallInjector } = stage;
+async function playRound(context: StoryContext, story: Story): Promise<void> {
+  const { cluster, dice, past, traits, stallInjector } = context;
   const crash = traits.survivesCrashes ? dice.pick(CRASHES) : "never";
   const begunAt = past.events.length;
-  await stage.endFaults();
+  await context.endFaults();
   // A story misses its aim if a server hasn't heard of the leader yet.
-  const { term } = cluster.server(await stage.leaderOf());
-  await cluster.waitUpTo(2 * HEARTBEAT_MS, () => stage.servers.every((id) => cluster.server(id).term >= term));
-  await playStory(stage, story);
+  const { term } = cluster.server(await context.leaderOf());
+  await cluster.waitUpTo(2 * HEARTBEAT_MS, () => context.servers.every((id) => cluster.server(id).term >= term));
+  await playStory(context, story);
   stallInjector.remove();
   if (crash === "before") cluster.crash(stallInjector.target!);
-  await stage.endFaults();
+  await context.endFaults();
   stallInjector.release();
   // Edits can't skip this wait, so no thread is stalled when a deadline starts.
   await cluster.waitUpTo(ROUND_TRIP_MS, () => false);
   if (crash === "after") cluster.crash(stallInjector.target!);
-  await stage.endFaults();
-  await demandWakeUps(stage, begunAt);
+  await context.endFaults();
+  await demandWakeUps(context, begunAt);
 }

@@ -3,28 +3,28 @@ import { CLERK_STUCK_MS } from "../../engine/cluster/bounds";
 import { Demands } from "../../engine/cluster/demands";
 import { methodName, secondsOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { demandCatchingUp } from "../checks/silence";
-import type { Stage } from "../stage";
+import type { StoryContext } from "../story-context";
 import { mustProgress } from "../workload";
 
 /** A handler may recover from a lost wake-up with its own timeout. This allows for a very long one. */
 const HANDLER_WITHIN_MS = 30_000;
 
 /** @param begunAt the number of the round's first event */
-export async function demandWakeUps(stage: Stage, begunAt: number): Promise<void> {
-  const { cluster, servers, workload } = stage;
+export async function demandWakeUps(context: StoryContext, begunAt: number): Promise<void> {
+  const { cluster, servers, workload } = context;
   if (mustProgress(cluster, servers) === undefined) return;
   const last = cluster.taken.at(-1);
   if (last !== undefined) await new Demands(cluster).appliedWhileLeading(last.server, last);
-  await demandCatchingUp(stage);
+  await demandCatchingUp(context);
   await workload.demandAnswers?.();
-  await demandReplies(stage, begunAt);
+  await demandReplies(context, begunAt);
 }
 
 /**
  * Requires a server that stays leader to reply to a request that a clerk keeps waiting for. Only the simulator's
  * timeout for RPCs frees such a clerk. In the course's own network, it would wait forever.
  */
-async function demandReplies({ cluster, past, workload }: Stage, begunAt: number): Promise<void> {
+async function demandReplies({ cluster, past, workload }: StoryContext, begunAt: number): Promise<void> {
   const round = past.events.slice(begunAt);
   for (const request of awaitedInVain(round, (invoke) => workload.isOwed?.(invoke) === true)) {
     const { to, call, server: clerk } = request;

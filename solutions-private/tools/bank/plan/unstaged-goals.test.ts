@@ -10,7 +10,8 @@ import { runOnce } from "../../../../tester/run/run";
 import { bankOf } from "../../../programs/bank";
 import { buildProgram } from "../../../programs/build";
 
-const failOver = async (stage: ScenarioContext): Promise<void> => anotherServes(stage, await stage.clients.clerk());
+const failOver = async (context: ScenarioContext): Promise<void> =>
+  anotherServes(context, await context.clients.clerk());
 
 test.each([
   [

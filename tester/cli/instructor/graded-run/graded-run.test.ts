@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Command } from "commander";
 import { graderKit } from "../../../grade/execute/grader-kit";
 import { FAILED_TEST, FAULT_LAB, gradeWith, labWith, provenanceWith, testWith } from "../../../grade/grade.fixture";
-import { stage } from "../../../grade/candidate/candidates";
+import { stageFiles } from "../../../grade/candidate/candidates";
 import { hashOf } from "../../../grade/candidate/submission";
 import type { Provenance } from "../../../grade/provenance";
 import { asSubstitute } from "../../../submission/substitute-file";
@@ -33,7 +33,7 @@ afterEach(() => {
 });
 
 function record(changes: Partial<Provenance> | "none" = {}, files = FILES, folder = out): void {
-  stage(files, join(folder, "submissions", "ada"));
+  stageFiles(files, join(folder, "submissions", "ada"));
   const provenance = changes === "none" ? undefined : provenanceWith(["ada"], { kit, ...changes });
   const grades = [{ ...GRADE, submissionHash: hashOf(files) }];
   writeFileSync(join(folder, "grades.json"), JSON.stringify({ format: "raftlab/grades/1", provenance, grades }));
@@ -89,7 +89,7 @@ test("the graded files are found from a backup, and after an unfinished grading"
   rmSync(join(backup, "submissions"), { recursive: true });
   expect(await replay(PASSED, backup)).toMatchObject({ said: "", impl: copy });
   renameSync(join(out, "submissions"), join(out, "submissions.before"));
-  stage([{ name: "raft.ts", text: "resubmitted" }], copy);
+  stageFiles([{ name: "raft.ts", text: "resubmitted" }], copy);
   expect((await replay()).impl).toBe(join(out, "submissions.before", "ada"));
 });
 

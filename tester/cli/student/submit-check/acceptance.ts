@@ -1,7 +1,7 @@
 /** Determines, for each lab part, whether the grader will accept a submission. */
 import { realpathSync } from "node:fs";
 import { collectSubmission, type Submission, type SubmittedFile } from "../../../grade/candidate/submission";
-import { stage } from "../../../grade/candidate/candidates";
+import { stageFiles } from "../../../grade/candidate/candidates";
 import { GAP_ADVICE, KitGap } from "../../../base/fault";
 import { inScratchFolder } from "../../../base/platform/scratch-folder";
 import type { Problem } from "../../../submission/compiler/problem";
@@ -55,7 +55,7 @@ function problemsByProgram(
   parts: readonly CheckedLabPart[],
 ): Promise<Map<string, CheckedProgram>> {
   return inScratchFolder(async (folder) => {
-    stage(files, folder);
+    stageFiles(files, folder);
     const found = new Map<string, CheckedProgram>();
     for (const part of parts) {
       if (!found.has(programOf(part))) found.set(programOf(part), await checkProgram(folder, part));

@@ -39,40 +39,40 @@ class AcknowledgedLog extends TraceBuilder {
   private applied = 0;
 }
 
-const listFindings = (stage: AcknowledgedLog): string[] =>
-  brokenRules(stage.events).flatMap(({ rule, what }) => (rule === "majority-elects" ? [] : what));
+const listFindings = (builder: AcknowledgedLog): string[] =>
+  brokenRules(builder.events).flatMap(({ rule, what }) => (rule === "majority-elects" ? [] : what));
 
 test("one-way messages are read as acknowledgments of earlier requests", () => {
-  const stage = new AcknowledgedLog();
-  stage.acknowledges(1);
-  stage.acknowledges(2);
-  const { calls, hasSuccesses, events } = new World(stage.events);
+  const builder = new AcknowledgedLog();
+  builder.acknowledges(1);
+  builder.acknowledges(2);
+  const { calls, hasSuccesses, events } = new World(builder.events);
   expect(hasSuccesses).toBe(true);
   expect(calls.size).toBe(0);
   expect(events.filter(({ kind }) => kind === "return")).toHaveLength(2);
-  expect(listFindings(stage)).toEqual([]);
+  expect(listFindings(builder)).toEqual([]);
 });
 
 test("reports a commit that no acknowledgment justifies", () => {
-  const stage = new AcknowledgedLog();
-  for (let upTo = 1; upTo < 7; upTo++) stage.acknowledges(upTo);
-  stage.acknowledges(7, 8);
-  expect(listFindings(stage)).toEqual([
+  const builder = new AcknowledgedLog();
+  for (let upTo = 1; upTo < 7; upTo++) builder.acknowledges(upTo);
+  builder.acknowledges(7, 8);
+  expect(listFindings(builder)).toEqual([
     "S0, leader of term 1, applies index 8, but no follower has confirmed that index in this term. The reply it just received from S1 is for entries up to index 7",
   ]);
 });
 
 test("reports a follower that acknowledges more than it was sent", () => {
-  const stage = new AcknowledgedLog();
-  for (let upTo = 1; upTo < 10; upTo++) stage.acknowledges(upTo);
-  stage.sends(10);
+  const builder = new AcknowledgedLog();
+  for (let upTo = 1; upTo < 10; upTo++) builder.acknowledges(upTo);
+  builder.sends(10);
   // S1 has saved all the entries that it claims, so nothing is reported unless "committed-by-a-majority" is violated
   // too.
-  expect(listFindings(stage)).toEqual([]);
-  const apply = stage.events.filter(({ kind }) => kind === "apply").at(-1)!;
+  expect(listFindings(builder)).toEqual([]);
+  const apply = builder.events.filter(({ kind }) => kind === "apply").at(-1)!;
   const words = { title: "", source: "", what: "", expected: "", got: "", often: "" };
   const law = { law: "committed-by-a-majority", n: apply.n, atUs: apply.atUs, servers: [0], frames: [], ...words };
-  expect(diagnose(stage.events, law).broken[0].what).toBe(
+  expect(diagnose(builder.events, law).broken[0].what).toBe(
     "S0, leader of term 1, applies index 9 after S1 confirmed index 9, in reply to a request that ended at index 8",
   );
 });

@@ -6,29 +6,29 @@ type EntryMaker = (index: number) => object;
 
 /** S0 leads term 1 and accepts four commands. After each one, it saves the state that `stateOf` returns. */
 function leader(stateOf: (first: number, last: number) => object): TraceBuilder {
-  const stage = new TraceBuilder(3, "2d");
-  stage.fire(0);
-  stage.state(0, 1, "leader");
+  const builder = new TraceBuilder(3, "2d");
+  builder.fire(0);
+  builder.state(0, 1, "leader");
   for (let index = 1; index <= 4; index++) {
-    stage.record({ kind: "start", server: 0, command: `"command ${index}"` });
-    save(stage, stateOf(1, index));
-    stage.record({ kind: "started", server: 0, index, term: 1, isLeader: true });
+    builder.record({ kind: "start", server: 0, command: `"command ${index}"` });
+    save(builder, stateOf(1, index));
+    builder.record({ kind: "started", server: 0, index, term: 1, isLeader: true });
   }
-  return stage;
+  return builder;
 }
 
-function save(stage: TraceBuilder, fields: object, snapshot?: string): void {
+function save(builder: TraceBuilder, fields: object, snapshot?: string): void {
   const state = JSON.stringify(fields);
   const carried = snapshot === undefined ? {} : { snapshot, snapshotBytes: snapshot.length };
-  stage.record({ kind: "save", server: 0, state, sizeBytes: state.length, ...carried });
+  builder.record({ kind: "save", server: 0, state, sizeBytes: state.length, ...carried });
 }
 
-function cutAt(stage: TraceBuilder, index: number, state: object, snapshot?: string): World {
+function cutAt(builder: TraceBuilder, index: number, state: object, snapshot?: string): World {
   const text = `up to ${index}`;
-  stage.record({ kind: "snapshot", server: 0, index, snapshot: text });
-  save(stage, state, snapshot);
-  stage.record({ kind: "end" });
-  return new World(stage.events);
+  builder.record({ kind: "snapshot", server: 0, index, snapshot: text });
+  save(builder, state, snapshot);
+  builder.record({ kind: "end" });
+  return new World(builder.events);
 }
 
 function row(entry: EntryMaker, first: number, last: number): object[] {
@@ -47,10 +47,10 @@ const figure13 = (first: number, last: number): object => {
 };
 
 test("a log trimmed without its snapshot is still parsed, and the missing snapshot is noted", () => {
-  const stage = leader(figure13);
-  const world = cutAt(stage, 3, figure13(4, 4));
+  const builder = leader(figure13);
+  const world = cutAt(builder, 3, figure13(4, 4));
   expect(world.read(JSON.stringify(figure13(4, 4)))).toMatchObject({ base: 3, entries: [{ command: '"command 4"' }] });
-  expect(brokenRules(stage.events).map(({ what }) => what)).toContain(
+  expect(brokenRules(builder.events).map(({ what }) => what)).toContain(
     "S0 saves a log that starts after index 3, but passes no snapshot to the persister with it",
   );
 });
@@ -70,9 +70,9 @@ test("a field named Term beside one named Index is the snapshot's term, not the 
   const state = (first: number, last: number, curTerm = 1): object => {
     return { curTerm, entries: row(indexed, first, last), Last: { Index: first - 1, Term: first > 1 ? 1 : 0 } };
   };
-  const stage = leader(state);
-  stage.state(0, 2, "follower");
-  const world = cutAt(stage, 3, state(4, 4, 2), "up to 3");
+  const builder = leader(state);
+  builder.state(0, 2, "follower");
+  const world = cutAt(builder, 3, state(4, 4, 2), "up to 3");
   expect(world.read(JSON.stringify(state(4, 4, 2)))).toMatchObject({ term: 2, base: 3, baseTerm: 1 });
 });
 
@@ -125,10 +125,10 @@ test("commands may be stored as JSON text or in an opaque encoding", () => {
 });
 
 test("a trimmed log that overlaps its snapshot by one entry is reported as a fact", () => {
-  const stage = leader(figure13);
-  stage.record({ kind: "snapshot", server: 0, index: 3, snapshot: "up to 3" });
-  for (let i = 0; i < 9; i++) save(stage, { ...figure13(3, 4), lastIncludedIndex: 3 }, "up to 3");
-  const { facts, hidden } = diagnose(stage.events, stage.violation("start-keeps-its-promise"));
+  const builder = leader(figure13);
+  builder.record({ kind: "snapshot", server: 0, index: 3, snapshot: "up to 3" });
+  for (let i = 0; i < 9; i++) save(builder, { ...figure13(3, 4), lastIncludedIndex: 3 }, "up to 3");
+  const { facts, hidden } = diagnose(builder.events, builder.violation("start-keeps-its-promise"));
   expect(facts![0].text).toBe(
     "S0 saved a log that starts with the command for index 3, but its snapshot ends at index 3.",
   );
@@ -163,15 +163,15 @@ describe("a sentinel entry may appear or disappear with the first snapshot", () 
 
   /** The leader compacts its four entries up to `base`, and accepts two more. */
   function goesOn(state: (base: number, last: number) => object, base: number, snapshot?: string): TraceBuilder {
-    const stage = leader((_, last) => state(0, last));
-    stage.record({ kind: "snapshot", server: 0, index: base, snapshot: `up to ${base}` });
-    save(stage, state(base, 4), snapshot);
+    const builder = leader((_, last) => state(0, last));
+    builder.record({ kind: "snapshot", server: 0, index: base, snapshot: `up to ${base}` });
+    save(builder, state(base, 4), snapshot);
     for (const index of [5, 6]) {
-      stage.record({ kind: "start", server: 0, command: `"command ${index}"` });
-      save(stage, state(base, index));
-      stage.record({ kind: "started", server: 0, index, term: 1, isLeader: true });
+      builder.record({ kind: "start", server: 0, command: `"command ${index}"` });
+      save(builder, state(base, index));
+      builder.record({ kind: "started", server: 0, index, term: 1, isLeader: true });
     }
-    return stage;
+    return builder;
   }
 
   const ofSnapshots = ({ events }: TraceBuilder): string[] =>
@@ -179,15 +179,15 @@ describe("a sentinel entry may appear or disappear with the first snapshot", () 
 
   describe.each(Object.entries(SHAPES))("%s", (_, state) => {
     test.each([2, 4])("a log trimmed at index %i is parsed and breaks no rule", (base) => {
-      const stage = goesOn(state, base, `up to ${base}`);
-      const world = new World(stage.events);
+      const builder = goesOn(state, base, `up to ${base}`);
+      const world = new World(builder.events);
       const read = (at: number, last: number): unknown => world.read(JSON.stringify(state(at, last)));
       const entries = (first: number, last: number): object[] =>
         row((index) => ({ term: 1, command: `"command ${index}"` }), first, last);
       expect(read(0, 4)).toMatchObject({ base: 0, entries: entries(1, 4) });
       expect(read(base, 4)).toMatchObject({ base, baseTerm: 1, entries: entries(base + 1, 4) });
       expect(read(base, 6)).toMatchObject({ base, baseTerm: 1, entries: entries(base + 1, 6) });
-      expect(ofSnapshots(stage)).toEqual([]);
+      expect(ofSnapshots(builder)).toEqual([]);
     });
 
     test("an unsaved snapshot is still reported", () => {

@@ -6,21 +6,21 @@ import { World } from "../world";
 import { parseRun } from "./parsed-run";
 
 /** A candidate requests votes, receives these replies, and is elected. */
-function elect(stage: TraceBuilder, candidate: number, term: number, replies: ReadonlyMap<number, object>): void {
-  stage.fire(candidate);
-  const calls = [...replies].map(([to, reply]) => ({ call: ask(stage, candidate, to, term), to, reply }));
-  stage.state(candidate, term);
+function elect(builder: TraceBuilder, candidate: number, term: number, replies: ReadonlyMap<number, object>): void {
+  builder.fire(candidate);
+  const calls = [...replies].map(([to, reply]) => ({ call: ask(builder, candidate, to, term), to, reply }));
+  builder.state(candidate, term);
   for (const { call, to, reply } of calls) {
-    stage.deliver(call);
-    stage.answer(call, reply);
-    stage.state(to, term);
+    builder.deliver(call);
+    builder.answer(call, reply);
+    builder.state(to, term);
   }
-  stage.return(calls[0].call);
-  stage.state(candidate, term, "leader");
+  builder.return(calls[0].call);
+  builder.state(candidate, term, "leader");
 }
 
-function ask(stage: TraceBuilder, who: number, to: number, epoch: number): number {
-  return stage.send(who, to, "Raft.deliver", { kind: "ballot", epoch, who, tail: { i: 0, e: 0 } });
+function ask(builder: TraceBuilder, who: number, to: number, epoch: number): number {
+  return builder.send(who, to, "Raft.deliver", { kind: "ballot", epoch, who, tail: { i: 0, e: 0 } });
 }
 
 test.each([
@@ -28,9 +28,9 @@ test.each([
   ["words", (epoch: number, isYes: boolean) => ({ epoch, verdict: isYes ? "yours" : "taken" })],
   ["arrays", (epoch: number, isYes: boolean) => [epoch, isYes]],
 ])("detects a second vote expressed in %s", (_, reply) => {
-  const stage = new TraceBuilder();
+  const builder = new TraceBuilder();
   elect(
-    stage,
+    builder,
     0,
     1,
     new Map([
@@ -38,42 +38,42 @@ test.each([
       [2, reply(1, false)],
     ]),
   );
-  elect(stage, 1, 2, new Map([[0, reply(2, true)]]));
-  stage.fire(2);
-  const second = ask(stage, 2, 0, 2);
-  stage.state(2, 2);
-  stage.deliver(second);
-  stage.answer(second, reply(2, true));
-  expect(brokenRules(stage.events).map(({ rule, what }) => [rule, what])).toEqual([
+  elect(builder, 1, 2, new Map([[0, reply(2, true)]]));
+  builder.fire(2);
+  const second = ask(builder, 2, 0, 2);
+  builder.state(2, 2);
+  builder.deliver(second);
+  builder.answer(second, reply(2, true));
+  expect(brokenRules(builder.events).map(({ rule, what }) => [rule, what])).toEqual([
     ["one-vote-a-term", "S0 voted for S1 in term 2, but now votes for S2 in the same term"],
   ]);
 });
 
 test("duplicate requests with different replies aren't used to infer what a reply means", () => {
-  const stage = new TraceBuilder();
-  stage.fire(1);
-  const call = ask(stage, 1, 0, 1);
-  stage.state(1, 1);
-  stage.deliver(call);
-  stage.answer(call, { epoch: 1, verdict: "yours" });
-  stage.state(0, 1);
-  stage.deliver(call);
-  stage.answer(call, { epoch: 1, verdict: "taken" });
-  stage.return(call);
-  stage.state(1, 1, "leader");
-  stage.fire(2);
-  const second = ask(stage, 2, 0, 1);
-  stage.state(2, 1);
-  stage.deliver(second);
-  stage.answer(second, { epoch: 1, verdict: "taken" });
-  expect(brokenRules(stage.events)).toEqual([]);
+  const builder = new TraceBuilder();
+  builder.fire(1);
+  const call = ask(builder, 1, 0, 1);
+  builder.state(1, 1);
+  builder.deliver(call);
+  builder.answer(call, { epoch: 1, verdict: "yours" });
+  builder.state(0, 1);
+  builder.deliver(call);
+  builder.answer(call, { epoch: 1, verdict: "taken" });
+  builder.return(call);
+  builder.state(1, 1, "leader");
+  builder.fire(2);
+  const second = ask(builder, 2, 0, 1);
+  builder.state(2, 1);
+  builder.deliver(second);
+  builder.answer(second, { epoch: 1, verdict: "taken" });
+  expect(brokenRules(builder.events)).toEqual([]);
 });
 
 test("ids 0 and 1 in replies aren't mistaken for booleans", () => {
-  const stage = new TraceBuilder();
+  const builder = new TraceBuilder();
   const reply = (from: number): object => ({ epoch: 1, from });
   elect(
-    stage,
+    builder,
     2,
     1,
     new Map([
@@ -81,13 +81,13 @@ test("ids 0 and 1 in replies aren't mistaken for booleans", () => {
       [0, reply(0)],
     ]),
   );
-  const world = new World(stage.events);
-  const answers = stage.events.filter((event) => event.kind === "answer");
+  const world = new World(builder.events);
+  const answers = builder.events.filter((event) => event.kind === "answer");
   expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([undefined, undefined]);
 });
 
 test("a log that is saved as a Map, with a sentinel at index 0, holds what its leader sends", () => {
-  const stage = new TraceBuilder();
+  const builder = new TraceBuilder();
   const [first, second] = [1, 2].map((index) => ({ t: 1, cmd: `command ${index}` }));
   const state = JSON.stringify({
     epoch: 1,
@@ -98,30 +98,30 @@ test("a log that is saved as a Map, with a sentinel at index 0, holds what its l
       [2, second],
     ],
   });
-  stage.state(0, 1, "leader");
+  builder.state(0, 1, "leader");
   for (const [i, { cmd }] of [first, second].entries()) {
-    stage.record({ kind: "start", server: 0, command: JSON.stringify(cmd) });
-    stage.record({ kind: "save", server: 0, state, sizeBytes: state.length });
-    stage.record({ kind: "started", server: 0, index: i + 1, term: 1, isLeader: true });
+    builder.record({ kind: "start", server: 0, command: JSON.stringify(cmd) });
+    builder.record({ kind: "save", server: 0, state, sizeBytes: state.length });
+    builder.record({ kind: "started", server: 0, index: i + 1, term: 1, isLeader: true });
   }
   for (const after of [0, 1]) {
-    stage.fire(0);
+    builder.fire(0);
     const lines = [first, second].slice(after);
-    stage.call(0, 1, "Raft.feed", { epoch: 1, who: 0, after, afterEpoch: after, lines, safe: 0 });
+    builder.call(0, 1, "Raft.feed", { epoch: 1, who: 0, after, afterEpoch: after, lines, safe: 0 });
   }
-  expect(brokenRules(stage.events).map(({ what }) => what)).toEqual([]);
+  expect(brokenRules(builder.events).map(({ what }) => what)).toEqual([]);
 });
 
 test("a heartbeat that omits its entries has none, but one with unparsable entries may have some", () => {
-  const stage = new TraceBuilder();
-  stage.state(0, 1, "leader");
+  const builder = new TraceBuilder();
+  builder.state(0, 1, "leader");
   const place = { term: 1, leaderId: 0, prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
   const entry = { term: 1, command: "the first" };
   for (const more of [{ entries: [entry] }, {}, { entries: [entry, "nothing known"] }]) {
-    stage.fire(0);
-    stage.call(0, 1, "Raft.appendEntries", { ...place, ...more });
+    builder.fire(0);
+    builder.call(0, 1, "Raft.appendEntries", { ...place, ...more });
   }
-  const world = new World(stage.events);
+  const world = new World(builder.events);
   expect([0, 1, 2].map((call) => world.requestOf({ call }))).toMatchObject([
     { kind: "append", entries: [{ term: 1 }] },
     { kind: "append", entries: [] },
@@ -131,15 +131,15 @@ test("a heartbeat that omits its entries has none, but one with unparsable entri
 
 test("a follower's match index is recognized in a reply, whatever its name or base", () => {
   for (const above of [0, 1]) {
-    const stage = new TraceBuilder();
-    stage.state(0, 1, "leader");
+    const builder = new TraceBuilder();
+    builder.state(0, 1, "leader");
     const calls = [1, 2, 3].map((end) => {
-      stage.fire(0);
-      const call = stage.appendEntries(0, 1, 1, [0, 0], Array<number>(end).fill(1));
-      stage.answer(call, { term: 1, success: true, place: end + above });
+      builder.fire(0);
+      const call = builder.appendEntries(0, 1, 1, [0, 0], Array<number>(end).fill(1));
+      builder.answer(call, { term: 1, success: true, place: end + above });
       return call;
     });
-    const world = new World(stage.events);
+    const world = new World(builder.events);
     expect(calls.map((call) => world.replyOf({ call, reply: `{"success":true,"place":${9 + above}}` }).upTo)).toEqual([
       9, 9, 9,
     ]);
@@ -147,46 +147,46 @@ test("a follower's match index is recognized in a reply, whatever its name or ba
 });
 
 test("a reply may say who the server voted for, and ids 0 and 1 aren't mistaken for booleans", () => {
-  const stage = new TraceBuilder();
+  const builder = new TraceBuilder();
   const asks = (candidate: number, to: number, term: number, vote: number, wins: boolean): void => {
-    stage.fire(candidate);
-    const call = stage.send(candidate, to, "Raft.requestVote", { term, candidateId: candidate });
-    stage.state(candidate, term);
-    stage.deliver(call);
-    stage.answer(call, { term, vote });
-    stage.state(to, term);
-    stage.return(call);
-    if (wins) stage.state(candidate, term, "leader");
+    builder.fire(candidate);
+    const call = builder.send(candidate, to, "Raft.requestVote", { term, candidateId: candidate });
+    builder.state(candidate, term);
+    builder.deliver(call);
+    builder.answer(call, { term, vote });
+    builder.state(to, term);
+    builder.return(call);
+    if (wins) builder.state(candidate, term, "leader");
   };
   asks(0, 1, 1, 0, true);
   asks(1, 2, 3, 1, true);
   asks(2, 0, 3, 1, false);
-  const world = new World(stage.events);
-  const answers = stage.events.filter((event) => event.kind === "answer");
+  const world = new World(builder.events);
+  const answers = builder.events.filter((event) => event.kind === "answer");
   expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([true, true, false]);
 });
 
 test("indexes may include a sentinel entry, and messages may name both servers", () => {
-  const stage = new TraceBuilder();
+  const builder = new TraceBuilder();
   const send = (to: number, type: string, body: object): number =>
-    stage.send(0, to, "Raft.deliver", { src: "n0", dest: `n${to}`, body: { type, term: 1, ...body } });
-  stage.fire(0);
+    builder.send(0, to, "Raft.deliver", { src: "n0", dest: `n${to}`, body: { type, term: 1, ...body } });
+  builder.fire(0);
   const votes = [1, 2].map((to) => send(to, "request_vote", { last_log_index: 1, last_log_term: 0 }));
-  stage.state(0, 1, "leader");
+  builder.state(0, 1, "leader");
   const place = { prev_log_index: 1, prev_log_term: 0 };
   const heartbeats = [1, 2].map((to) => send(to, "append_entries", { ...place, entries: [], leader_commit: 0 }));
-  expect([...votes, ...heartbeats].map((call) => new World(stage.events).requestOf({ call }))).toMatchObject([
+  expect([...votes, ...heartbeats].map((call) => new World(builder.events).requestOf({ call }))).toMatchObject([
     { kind: "vote", log: { index: 0 } },
     { kind: "vote", log: { index: 0 } },
     { kind: "append", prevLogIndex: 0, leaderCommit: 0 },
     { kind: "append", prevLogIndex: 0, leaderCommit: 0 },
   ]);
-  stage.record({ kind: "start", server: 0, command: '"the first"' });
-  stage.record({ kind: "started", server: 0, index: 1, term: 1, isLeader: true });
-  stage.apply(0, 1, "the first");
+  builder.record({ kind: "start", server: 0, command: '"the first"' });
+  builder.record({ kind: "started", server: 0, index: 1, term: 1, isLeader: true });
+  builder.apply(0, 1, "the first");
   const entries = [{ term: 1, op: "the first" }];
   const call = send(1, "append_entries", { ...place, entries, leader_commit: 2 });
-  expect(new World(stage.events).requestOf({ call })).toMatchObject({ prevLogIndex: 0, leaderCommit: 1 });
+  expect(new World(builder.events).requestOf({ call })).toMatchObject({ prevLogIndex: 0, leaderCommit: 1 });
 });
 
 /** Returns the last saved state. */
@@ -195,97 +195,97 @@ function savedIn(events: readonly TraceEvent[]): string {
 }
 
 test("a message's kind may be split across two words, and saved state may contain nested JSON text", () => {
-  const stage = new TraceBuilder();
+  const builder = new TraceBuilder();
   const send = (from: number, to: number, procedure: string, callType: string, body: object): number =>
-    stage.send(from, to, "Raft.receive", { endpoint: `n${from}`, message: { callType, procedure, ...body } });
+    builder.send(from, to, "Raft.receive", { endpoint: `n${from}`, message: { callType, procedure, ...body } });
   const state = JSON.stringify({ currentTerm: "1", votedFor: "n0", log: JSON.stringify([{ command: null, term: 0 }]) });
-  stage.fire(0);
-  stage.record({ kind: "save", server: 0, state, sizeBytes: state.length });
+  builder.fire(0);
+  builder.record({ kind: "save", server: 0, state, sizeBytes: state.length });
   const ask = { arguments: { term: 1, candidateId: "n0", lastLogIndex: 0, lastLogTerm: 0 } };
   const calls = [1, 2].map((to) => send(0, to, "vote", "request", ask));
-  stage.state(0, 1);
+  builder.state(0, 1);
   for (const [i, call] of calls.entries()) {
-    stage.deliver(call);
+    builder.deliver(call);
     send(i + 1, 0, "vote", "response", { results: { term: 1, voteGranted: true } });
-    stage.answer(call, {});
-    stage.state(i + 1, 1);
+    builder.answer(call, {});
+    builder.state(i + 1, 1);
   }
-  const world = new World(stage.events);
+  const world = new World(builder.events);
   expect(world.requestOf({ call: calls[0] })).toMatchObject({ kind: "vote", candidate: 0, log: { index: 0 } });
   expect(world.read(savedIn(world.events))).toMatchObject({ term: 1, votedFor: 0, entries: [] });
 });
 
 test("a server's own id in its saved state isn't mistaken for a vote", () => {
-  const stage = new TraceBuilder();
+  const builder = new TraceBuilder();
   const save = (server: number, currentTerm: number): void => {
     const state = JSON.stringify({ ID: server, currentTerm, logs: [] });
-    stage.record({ kind: "save", server, state, sizeBytes: state.length });
+    builder.record({ kind: "save", server, state, sizeBytes: state.length });
   };
   for (const candidate of [0, 1]) {
-    stage.fire(candidate);
+    builder.fire(candidate);
     save(candidate, candidate + 1);
-    stage.requestVote(candidate, 2, candidate + 1);
-    stage.state(candidate, candidate + 1);
+    builder.requestVote(candidate, 2, candidate + 1);
+    builder.state(candidate, candidate + 1);
     save(2, candidate + 1);
-    stage.state(2, candidate + 1);
+    builder.state(2, candidate + 1);
   }
-  expect(new World(stage.events).read(savedIn(stage.events))).toMatchObject({ term: 2, votedFor: undefined });
+  expect(new World(builder.events).read(savedIn(builder.events))).toMatchObject({ term: 2, votedFor: undefined });
 });
 
 test("a message's kind may be a number, and equal numbers are told apart by their names", () => {
-  const stage = new TraceBuilder();
+  const builder = new TraceBuilder();
   const send = (to: number, MsgType: number, Term: number, body: object): number =>
-    stage.send(0, to, "Raft.step", { MsgType, From: 1, To: to + 1, Term, ...body });
+    builder.send(0, to, "Raft.step", { MsgType, From: 1, To: to + 1, Term, ...body });
   const votes = [0, 1].flatMap((last) => {
-    stage.save(0, last, { log: last === 0 ? [] : [1] });
-    stage.fire(0);
+    builder.save(0, last, { log: last === 0 ? [] : [1] });
+    builder.fire(0);
     const calls = [1, 2].map((to) => send(to, 5, last + 1, { LogTerm: last, Index: last }));
-    stage.state(0, last + 1);
+    builder.state(0, last + 1);
     return calls;
   });
-  stage.fire(0);
-  stage.state(0, 2, "leader");
-  stage.fire(0);
+  builder.fire(0);
+  builder.state(0, 2, "leader");
+  builder.fire(0);
   const [heartbeat] = [1, 2].map((to) => send(to, 8, 2, { Commit: 1 }));
-  const world = new World(stage.events);
+  const world = new World(builder.events);
   expect(world.requestOf({ call: votes[3] })).toMatchObject({ kind: "vote", log: { index: 1, term: 1 } });
   expect(world.requestOf({ call: heartbeat })).toMatchObject({ kind: "heartbeat", leaderCommit: 1 });
 });
 
 test("a hint's default isn't read as a yes if a refusal may leave it unset", () => {
-  const stage = new TraceBuilder();
-  stage.state(0, 1, "leader");
+  const builder = new TraceBuilder();
+  builder.state(0, 1, "leader");
   const exchange = (previous: [number, number], terms: number[], reply: object) => {
-    stage.fire(0);
-    const call = stage.appendEntries(0, 1, 1, previous, terms);
-    stage.answer(call, { term: 1, ...reply });
-    stage.return(call);
+    builder.fire(0);
+    const call = builder.appendEntries(0, 1, 1, previous, terms);
+    builder.answer(call, { term: 1, ...reply });
+    builder.return(call);
   };
   exchange([1, 1], [], { code: 3, conflict: 1 });
   exchange([0, 0], [1], { code: 1, conflict: 0 });
-  stage.apply(0, 1);
+  builder.apply(0, 1);
   exchange([5, 1], [], { code: 2, conflict: 0 });
-  const world = new World(stage.events);
-  expect(world.replyOf(stage.events.findLast((event) => event.kind === "answer")!).yes).not.toBe(true);
+  const world = new World(builder.events);
+  expect(world.replyOf(builder.events.findLast((event) => event.kind === "answer")!).yes).not.toBe(true);
 });
 
 test("a number that signals success or failure is ignored in a reply from a later term", () => {
-  const stage = new TraceBuilder();
-  stage.state(0, 1, "leader");
-  stage.fire(0);
-  const refused = stage.appendEntries(0, 1, 1, [1, 1], []);
-  stage.answer(refused, { term: 1, has: null, retryAt: 1 });
-  stage.return(refused);
-  const accepted = stage.appendEntries(0, 1, 1, [0, 0], [1]);
-  stage.answer(accepted, { term: 1, has: 1, retryAt: 0 });
-  stage.return(accepted);
-  stage.apply(0, 1);
-  stage.state(2, 2);
-  stage.fire(0);
-  const late = stage.appendEntries(0, 2, 1, [0, 0], [1]);
-  stage.answer(late, { term: 2, has: null, retryAt: 0 });
-  const world = new World(stage.events);
-  const answers = stage.events.filter((event) => event.kind === "answer");
+  const builder = new TraceBuilder();
+  builder.state(0, 1, "leader");
+  builder.fire(0);
+  const refused = builder.appendEntries(0, 1, 1, [1, 1], []);
+  builder.answer(refused, { term: 1, has: null, retryAt: 1 });
+  builder.return(refused);
+  const accepted = builder.appendEntries(0, 1, 1, [0, 0], [1]);
+  builder.answer(accepted, { term: 1, has: 1, retryAt: 0 });
+  builder.return(accepted);
+  builder.apply(0, 1);
+  builder.state(2, 2);
+  builder.fire(0);
+  const late = builder.appendEntries(0, 2, 1, [0, 0], [1]);
+  builder.answer(late, { term: 2, has: null, retryAt: 0 });
+  const world = new World(builder.events);
+  const answers = builder.events.filter((event) => event.kind === "answer");
   expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([false, true, undefined]);
 });
 
@@ -293,112 +293,112 @@ test.each([
   [{ term: 2 }, { who: 1, base: 10, baseTerm: 2, data: "up to 10" }],
   [{ mandato: 2 }, { lider: 1, hasta: 10, mandatoHasta: 2, datos: "up to 10" }],
 ])("a sender's id isn't mistaken for a snapshot's last term, even if the values match", (heartbeat, install) => {
-  const stage = new TraceBuilder(3, "2d");
+  const builder = new TraceBuilder(3, "2d");
   for (const [server, term] of [
     [0, 1],
     [1, 2],
   ]) {
-    stage.state(server, term, "leader");
-    stage.record({ kind: "start", server, command: `"command of ${term}"` });
-    stage.record({ kind: "started", server, index: 10, term, isLeader: true });
+    builder.state(server, term, "leader");
+    builder.record({ kind: "start", server, command: `"command of ${term}"` });
+    builder.record({ kind: "started", server, index: 10, term, isLeader: true });
   }
-  stage.record({ kind: "snapshot", server: 1, index: 10, snapshot: "up to 10" });
-  stage.fire(1);
-  stage.call(1, 2, "Raft.beat", heartbeat);
-  const call = stage.call(1, 2, "Raft.install", { ...heartbeat, ...install });
-  expect(new World(stage.events).requestOf({ call })).toMatchObject({ lastIncludedIndex: 10, lastIncludedTerm: 2 });
+  builder.record({ kind: "snapshot", server: 1, index: 10, snapshot: "up to 10" });
+  builder.fire(1);
+  builder.call(1, 2, "Raft.beat", heartbeat);
+  const call = builder.call(1, 2, "Raft.install", { ...heartbeat, ...install });
+  expect(new World(builder.events).requestOf({ call })).toMatchObject({ lastIncludedIndex: 10, lastIncludedTerm: 2 });
 });
 
 test("a snapshot ends where the service took it, even if the sender's id matches another snapshot's end", () => {
-  const stage = new TraceBuilder(3, "2d");
-  stage.state(1, 2, "leader");
-  for (const index of [1, 10]) stage.record({ kind: "snapshot", server: 1, index, snapshot: `up to ${index}` });
-  stage.fire(1);
-  stage.call(1, 2, "Raft.latido", { mandato: 2 });
+  const builder = new TraceBuilder(3, "2d");
+  builder.state(1, 2, "leader");
+  for (const index of [1, 10]) builder.record({ kind: "snapshot", server: 1, index, snapshot: `up to ${index}` });
+  builder.fire(1);
+  builder.call(1, 2, "Raft.latido", { mandato: 2 });
   const copy = { mandato: 2, lider: 1, hasta: 10, mandatoHasta: 1, datos: "up to 10" };
-  const call = stage.call(1, 2, "Raft.copia", copy);
-  expect(new World(stage.events).requestOf({ call })).toMatchObject({ lastIncludedIndex: 10, lastIncludedTerm: 1 });
+  const call = builder.call(1, 2, "Raft.copia", copy);
+  expect(new World(builder.events).requestOf({ call })).toMatchObject({ lastIncludedIndex: 10, lastIncludedTerm: 1 });
 });
 
 test("a null match index in a follower's reply means rejection", () => {
-  const stage = new TraceBuilder();
-  stage.state(0, 1, "leader");
+  const builder = new TraceBuilder();
+  builder.state(0, 1, "leader");
   for (const [i, has] of [null, 2, null, null, 6].entries()) {
-    stage.fire(0);
-    const call = stage.appendEntries(0, 1, 1, [i, 1], has === null ? [] : Array<number>(has - i).fill(1));
-    stage.answer(call, { term: 1, has, goOnAt: has === null ? 5 + i : 0 });
+    builder.fire(0);
+    const call = builder.appendEntries(0, 1, 1, [i, 1], has === null ? [] : Array<number>(has - i).fill(1));
+    builder.answer(call, { term: 1, has, goOnAt: has === null ? 5 + i : 0 });
   }
-  const world = new World(stage.events);
-  const answers = stage.events.filter((event) => event.kind === "answer");
+  const world = new World(builder.events);
+  const answers = builder.events.filter((event) => event.kind === "answer");
   expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([false, true, false, false, true]);
 });
 
 test("0 in an AppendEntries reply may be an index rather than a rejection", () => {
-  const stage = new TraceBuilder();
-  stage.state(0, 1, "leader");
+  const builder = new TraceBuilder();
+  builder.state(0, 1, "leader");
   for (const end of [0, 1]) {
-    stage.fire(0);
-    const call = stage.appendEntries(0, 1, 1, [0, 0], Array<number>(end).fill(1));
-    stage.answer(call, { term: 1, place: end });
-    stage.return(call);
-    if (end > 0) stage.apply(0, end);
+    builder.fire(0);
+    const call = builder.appendEntries(0, 1, 1, [0, 0], Array<number>(end).fill(1));
+    builder.answer(call, { term: 1, place: end });
+    builder.return(call);
+    if (end > 0) builder.apply(0, end);
   }
-  const world = new World(stage.events);
-  const answers = stage.events.filter((event) => event.kind === "answer");
+  const world = new World(builder.events);
+  const answers = builder.events.filter((event) => event.kind === "answer");
   expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([true, true]);
 });
 
 test("a term isn't mistaken for a follower's last index, even if the values match", () => {
-  const stage = new TraceBuilder(7);
+  const builder = new TraceBuilder(7);
   for (const term of [2, 3, 4]) {
-    stage.fire(0);
-    stage.state(0, term, "leader");
-    const call = stage.appendEntries(0, 1, term, [0, 0], Array<number>(term - 1).fill(1));
-    stage.answer(call, { term, hint: "none" });
+    builder.fire(0);
+    builder.state(0, term, "leader");
+    const call = builder.appendEntries(0, 1, term, [0, 0], Array<number>(term - 1).fill(1));
+    builder.answer(call, { term, hint: "none" });
   }
-  const world = new World(stage.events);
-  const answers = stage.events.filter((event) => event.kind === "answer");
+  const world = new World(builder.events);
+  const answers = builder.events.filter((event) => event.kind === "answer");
   expect(answers.map((answer) => world.replyOf(answer).upTo)).toEqual([undefined, undefined, undefined]);
 });
 
 test("a number that means rejection still does in a reply from a later term", () => {
-  const stage = new TraceBuilder();
+  const builder = new TraceBuilder();
   const ask = (term: number, to: number, given: number, replyTerm = term): void => {
-    stage.fire(0);
-    const call = stage.requestVote(0, to, term);
-    stage.state(0, term);
-    stage.answer(call, { term: replyTerm, given });
-    stage.state(to, replyTerm);
-    stage.return(call);
-    if (given === 1) stage.state(0, term, "leader");
+    builder.fire(0);
+    const call = builder.requestVote(0, to, term);
+    builder.state(0, term);
+    builder.answer(call, { term: replyTerm, given });
+    builder.state(to, replyTerm);
+    builder.return(call);
+    if (given === 1) builder.state(0, term, "leader");
   };
   ask(1, 1, 1);
   ask(2, 2, 1);
   ask(3, 1, 0, 5);
-  const world = new World(stage.events);
-  const answers = stage.events.filter((event) => event.kind === "answer");
+  const world = new World(builder.events);
+  const answers = builder.events.filter((event) => event.kind === "answer");
   expect(answers.map((answer) => world.replyOf(answer).yes)).toEqual([true, true, false]);
 });
 
 test("a message's kind may end with punctuation", () => {
-  const stage = new TraceBuilder();
+  const builder = new TraceBuilder();
   const base = { kind: "log?", epoch: 1, after: { at: 0, epoch: 0 } };
-  const vote = stage.send(1, 0, "Raft.handle", { kind: "vote?", epoch: 1, who: 1, tail: { at: 0, epoch: 0 } });
-  stage.state(1, 1, "leader");
-  const beat = stage.send(1, 0, "Raft.handle", { ...base, items: [] });
-  const world = new World(stage.events);
+  const vote = builder.send(1, 0, "Raft.handle", { kind: "vote?", epoch: 1, who: 1, tail: { at: 0, epoch: 0 } });
+  builder.state(1, 1, "leader");
+  const beat = builder.send(1, 0, "Raft.handle", { ...base, items: [] });
+  const world = new World(builder.events);
   expect([vote, beat].map((call) => world.requestOf({ call })?.kind)).toEqual(["vote", "heartbeat"]);
 });
 
 test("in a single-term run, the term is the numeric field that all requests share", () => {
-  const stage = new TraceBuilder();
-  stage.fire(1);
-  const vote = stage.send(1, 0, "Raft.pedirVoto", { mandato: 1, candidato: 1, ultimoIndice: 0, ultimoMandato: 0 });
-  stage.state(1, 1);
-  stage.fire(1);
-  const beat = stage.send(1, 0, "Raft.latido", { lider: 1, mandato: 1 });
-  stage.state(1, 1, "leader");
-  const world = new World(stage.events);
+  const builder = new TraceBuilder();
+  builder.fire(1);
+  const vote = builder.send(1, 0, "Raft.pedirVoto", { mandato: 1, candidato: 1, ultimoIndice: 0, ultimoMandato: 0 });
+  builder.state(1, 1);
+  builder.fire(1);
+  const beat = builder.send(1, 0, "Raft.latido", { lider: 1, mandato: 1 });
+  builder.state(1, 1, "leader");
+  const world = new World(builder.events);
   expect([vote, beat].map((call) => world.requestOf({ call }))).toMatchObject([
     { kind: "vote", term: 1 },
     { kind: "heartbeat", term: 1 },
@@ -406,42 +406,42 @@ test("in a single-term run, the term is the numeric field that all requests shar
 });
 
 test("a short snapshot isn't mistaken for the message's kind", () => {
-  const stage = new TraceBuilder();
-  stage.state(2, 1, "leader");
+  const builder = new TraceBuilder();
+  builder.state(2, 1, "leader");
   const calls = [10, 20].map((index) => {
     const snapshot = `up to ${index}`;
-    stage.record({ kind: "snapshot", server: 2, index, snapshot });
-    return stage.send(2, 0, "Raft.installSnapshot", [1, 2, index, 1, snapshot]);
+    builder.record({ kind: "snapshot", server: 2, index, snapshot });
+    return builder.send(2, 0, "Raft.installSnapshot", [1, 2, index, 1, snapshot]);
   });
-  const { messages } = parseRun(stage.events, 3);
+  const { messages } = parseRun(builder.events, 3);
   expect(calls.map((call) => messages.formOf(call))).toEqual(["Raft.installSnapshot", "Raft.installSnapshot"]);
 });
 
 test("an index that keeps pace with the term for a while isn't read as the term", () => {
-  const stage = new TraceBuilder();
+  const builder = new TraceBuilder();
   for (const [i, term] of [1, 2, 3, 4, 5, 6, 7, 8, 9, 9].entries()) {
-    stage.fire(0);
-    stage.state(0, term, "leader");
-    const call = stage.appendEntries(0, 1, term, [i, i], [term]);
-    stage.answer(call, { stored: [i + 1] });
-    stage.state(1, term);
+    builder.fire(0);
+    builder.state(0, term, "leader");
+    const call = builder.appendEntries(0, 1, term, [i, i], [term]);
+    builder.answer(call, { stored: [i + 1] });
+    builder.state(1, term);
   }
-  expect(brokenRules(stage.events).map(({ rule }) => rule)).not.toContain("one-current-term");
+  expect(brokenRules(builder.events).map(({ rule }) => rule)).not.toContain("one-current-term");
 });
 
 test.each([
   ["an address", (epoch: number, to: number) => ({ epoch, to, kind: "outdated" })],
   ["a flag with an unknown name", (epoch: number) => ({ epoch, outdated: true })],
 ])("a reply isn't a yes just because it has %s", (_, outdated) => {
-  const stage = new TraceBuilder();
-  elect(stage, 0, 1, new Map([[1, { epoch: 1, to: 0, kind: "ballot" }]]));
-  elect(stage, 2, 2, new Map([[1, { epoch: 2, to: 2, kind: "ballot" }]]));
-  stage.fire(0);
-  stage.state(0, 1);
-  stage.fire(0);
-  const call = ask(stage, 0, 1, 2);
-  stage.state(0, 2);
-  stage.deliver(call);
-  stage.answer(call, outdated(2, 0));
-  expect(brokenRules(stage.events)).toEqual([]);
+  const builder = new TraceBuilder();
+  elect(builder, 0, 1, new Map([[1, { epoch: 1, to: 0, kind: "ballot" }]]));
+  elect(builder, 2, 2, new Map([[1, { epoch: 2, to: 2, kind: "ballot" }]]));
+  builder.fire(0);
+  builder.state(0, 1);
+  builder.fire(0);
+  const call = ask(builder, 0, 1, 2);
+  builder.state(0, 2);
+  builder.deliver(call);
+  builder.answer(call, outdated(2, 0));
+  expect(brokenRules(builder.events)).toEqual([]);
 });

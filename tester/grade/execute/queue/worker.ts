@@ -7,7 +7,7 @@ import { MachineFault } from "../../../base/fault";
 import { machineSentence } from "../../../base/machine-error";
 import type { Done } from "../grader";
 import type { LocalExecutor } from "../local";
-import { stage } from "../../candidate/candidates";
+import { stageFiles } from "../../candidate/candidates";
 import {
   type QueueAddress,
   briefly,
@@ -126,7 +126,7 @@ class JobRunner {
     impl: string,
     { submission, hash, files, problem, lab, earlier }: GradingJob,
   ): Promise<Done | undefined> {
-    stage(files, impl);
+    stageFiles(files, impl);
     const done = await this.executor.execute({ name: submission, hash, impl, notes: [], problem }, lab, earlier);
     if (done === undefined) return undefined;
     if (done.result.isUnsupported) return done;

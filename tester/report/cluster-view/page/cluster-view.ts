@@ -12,7 +12,7 @@ import type { Point, SpriteTarget } from "../sprite";
 import { STYLE } from "../style";
 import { Controls } from "./controls";
 import { Menu, type MenuAction } from "./menu";
-import { SvgStage, svgElement } from "./stage";
+import { SvgSurface, svgElement } from "./svg-surface";
 
 interface ViewOptions {
   /** Called when the view moves its own cursor, but not when the page moves it with `goTo`. */
@@ -38,7 +38,7 @@ export class ClusterViewer {
   player!: Player;
   /** The state that is drawn now, or undefined while the animation is empty. */
   moment: Moment | undefined;
-  private readonly stage = new SvgStage((target) => this.actionsOf(target).length > 0);
+  private readonly surface = new SvgSurface((target) => this.actionsOf(target).length > 0);
   private readonly controls = new Controls(this);
   private readonly menu = new Menu();
   private readonly legend = element("ul", "cv-legend");
@@ -53,8 +53,8 @@ export class ClusterViewer {
     animation: RunAnimation,
     private readonly options: ViewOptions = {},
   ) {
-    const { stage, controls } = this;
-    const picture = element("div", "cv-picture", stage.element);
+    const { surface, controls } = this;
+    const picture = element("div", "cv-picture", surface.element);
     host.classList.add("cv");
     host.append(element("style", "", STYLE), controls.caption, picture, controls.bar, this.legend, this.menu.element);
     picture.addEventListener("click", (event) => this.pick(event, { x: event.clientX, y: event.clientY }));
@@ -176,7 +176,9 @@ export class ClusterViewer {
     if (isStepped) for (const message of moment.messages) if (!message.isHeld) message.part = 0.5;
     this.moment = moment;
     const width = Math.max(WIDTH_MIN_PX, this.widthPx);
-    this.stage.draw(sceneOf(animation, moment, width, emphasisOf(player), featuredNodes(animation, player.keyEvents)));
+    this.surface.draw(
+      sceneOf(animation, moment, width, emphasisOf(player), featuredNodes(animation, player.keyEvents)),
+    );
     this.explain(animation);
     this.controls.show(player, moment.atUs, this.place);
   }
@@ -186,7 +188,7 @@ export class ClusterViewer {
   }
 
   private pick(event: Event, at?: Point): void {
-    const found = this.stage.targetOf(event);
+    const found = this.surface.targetOf(event);
     const actions = found === undefined ? [] : this.actionsOf(found.target);
     if (actions.length === 0) return;
     event.preventDefault();

@@ -4,7 +4,7 @@ import { secondsOf } from "../../../engine/trace/event";
 import { button, element } from "../../element";
 import { headingOf, latestNews, turnCaption } from "../captions";
 import { causeOf, type Player, type PlayerStep } from "../player";
-import { svgElement } from "./stage";
+import { svgElement } from "./svg-surface";
 
 const SPEEDS = [0.25, 0.5, 1, 2, 4, 16];
 

@@ -21,7 +21,7 @@ interface DrawnSprite {
   transform: string;
 }
 
-export class SvgStage {
+export class SvgSurface {
   readonly element = svgElement(["svg", { role: "group", "aria-label": "The cluster" }]);
   private readonly layers: SVGElement[] = [];
   private drawn = new Map<string, DrawnSprite>();

@@ -86,10 +86,10 @@ function addChecks<T extends object>(name: string, verbs: T, cluster: Cluster, w
  *
  * @param waits called during each call that returns a promise
  */
-export function checkedStage(stage: ScenarioContext, waits: () => void): ScenarioContext {
-  const { cluster, demands } = stage;
+export function checkedContext(context: ScenarioContext, waits: () => void): ScenarioContext {
+  const { cluster, demands } = context;
   return {
-    ...stage,
+    ...context,
     cluster: addChecks("cluster", cluster, cluster, waits),
     demands: addChecks("demands", demands, cluster, waits),
   };

@@ -1,4 +1,4 @@
-/** The stage on which every story plays: one set of replicas, and the steps that several stories share. */
+/** The context in which every story plays: one set of replicas, and the steps that several stories share. */
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import type { Hold } from "../engine/cluster/verbs";
 import { giveHeadStart } from "../engine/faults/steering";
@@ -13,20 +13,20 @@ import { StallInjector } from "./stall-injector";
 import { CommandWorkload, type Workload } from "./workload";
 import { Operations } from "./operations";
 
-/** The run that a stage takes over. */
+/** The run that a story takes over. */
 export interface Past {
   /** The run's trace, which keeps growing. */
   events: readonly TraceEvent[];
   /** Returns every request that has been sent to a server. */
   requests: () => readonly Message[];
-  /** The prefix of the stage's commands, which no earlier command of the run has. */
+  /** The prefix of the story's commands, which no earlier command of the run has. */
   label: string;
 }
 
 /** How long a step waits for an election. A timeout doesn't fail the run. */
 const ELECTED_WITHIN_MS = 3 * ELECTION_MS;
 
-export class Stage {
+export class StoryContext {
   readonly dice: Stream;
   readonly majority: number;
   readonly workload: Workload;
