@@ -40,15 +40,7 @@ export type { GroupSetting } from "./engine/cluster/layout";
 
 // A scenario's actions and demands.
 export type { Demands } from "./engine/cluster/demands";
-export type {
-  Capture,
-  Cluster,
-  ClusterView,
-  Hold,
-  Redelivery,
-  ScenarioDice,
-  ServerState,
-} from "./engine/cluster/verbs";
+export type { Capture, Cluster, ClusterView, Hold, Redelivery, ScenarioRng, ServerState } from "./engine/cluster/verbs";
 export type { Message, Selector } from "./engine/net/message";
 export { duplicating, even, reliable, reordering, slow, unreliable, type NetworkProfile } from "./engine/net/profile";
 
@@ -100,4 +92,5 @@ export {
 export { worth } from "./course/lab-part";
 export { betweenSaveAndWord, betweenWordAndSave } from "./engine/faults/crash-plans";
 export { isUnasked, untilItAsks } from "./engine/faults/steering";
+export type { ScenarioDice } from "./engine/cluster/verbs";
 export type { Happening } from "./engine/trace/event";

@@ -11,16 +11,16 @@ const LONG_VALUE = "x".repeat(2_000);
 /** Writes unusual strings, including the empty one, as keys and as values. Some keys are written more than once. */
 export async function writeAnyText({ cluster, clients }: ScenarioContext, clerk: Clerk): Promise<void> {
   // Read half of the keys before they are written.
-  for (const key of cluster.dice.sample(KEYS, KEYS.length / 2)) await clients.get(clerk, key);
-  const values = cluster.dice.shuffle(VALUES);
-  const keys = cluster.dice.shuffle(KEYS);
+  for (const key of cluster.rng.sample(KEYS, KEYS.length / 2)) await clients.get(clerk, key);
+  const values = cluster.rng.shuffle(VALUES);
+  const keys = cluster.rng.shuffle(KEYS);
   for (const [i, key] of keys.entries()) {
     await clients.append(clerk, key, values[i % values.length]);
   }
   // The last keys have the same values as the first, so every value survives these puts.
   const [long, replaced, ...extended] = keys.slice(0, 5);
-  await clients.put(clerk, replaced, cluster.dice.pick(VALUES));
-  for (const key of extended) await clients.append(clerk, key, `${cluster.dice.pick(VALUES)}.`);
+  await clients.put(clerk, replaced, cluster.rng.pick(VALUES));
+  for (const key of extended) await clients.append(clerk, key, `${cluster.rng.pick(VALUES)}.`);
   await clients.put(clerk, long, LONG_VALUE);
 }
 

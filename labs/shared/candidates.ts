@@ -142,7 +142,7 @@ export async function nextCandidate(cluster: Cluster, leader: NodeId): Promise<N
   const asking = (): NodeId | undefined => others.find((id) => cluster.server(id).term > before);
   cluster.disconnect(leader);
   await cluster.reach("a server raises its term", () => asking() !== undefined, LEADER_WITHIN_MS);
-  return asking() ?? cluster.dice.pick(others);
+  return asking() ?? cluster.rng.pick(others);
 }
 
 /**

@@ -15,11 +15,11 @@ export async function catchingUp(context: ScenarioContext, absence: Absence, rou
   await demands.agree("set p");
   for (let round = 0; round < rounds; round++) {
     const leader = await demands.leader();
-    const victim = round % 3 === 1 ? leader : cluster.dice.pick(cluster.except(leader));
+    const victim = round % 3 === 1 ? leader : cluster.rng.pick(cluster.except(leader));
     cluster[absence](victim);
     await demands.agree("set q");
     const sender = await demands.leader();
-    const many = cluster.dice.int(SNAPSHOT_EVERY / 2, SNAPSHOT_EVERY + SNAPSHOT_EVERY / 2);
+    const many = cluster.rng.int(SNAPSHOT_EVERY / 2, SNAPSHOT_EVERY + SNAPSHOT_EVERY / 2);
     await submitMany(context, sender, "set q", many);
     await demands.agree("set r");
     if (absence === "crash") await cluster.restart(victim);

@@ -23,15 +23,15 @@ export async function churn(context: ScenarioContext): Promise<void> {
   const { cluster, demands } = context;
   let isOver = false;
   const clients = Promise.all(Array.from({ length: CLIENTS }, () => client(context, () => isOver)));
-  const { dice } = cluster;
+  const { rng } = cluster;
   for (let round = 0; round < ROUNDS; round++) {
-    if (dice.chance(200_000)) cluster.disconnect(dice.pick(cluster.servers));
-    if (dice.chance(500_000)) {
-      const back = dice.pick(cluster.servers);
+    if (rng.chance(200_000)) cluster.disconnect(rng.pick(cluster.servers));
+    if (rng.chance(500_000)) {
+      const back = rng.pick(cluster.servers);
       await cluster.restart(back);
       cluster.reconnect(back);
     }
-    if (dice.chance(200_000)) cluster.crash(dice.pick(cluster.servers));
+    if (rng.chance(200_000)) cluster.crash(rng.pick(cluster.servers));
     await sleepBetween(cluster, ROUND_MS / 2, (ROUND_MS * 3) / 2);
   }
   isOver = true;

@@ -18,13 +18,13 @@ import {
 /** Waits for a leader. Returns it, and one of the other servers at random. */
 export async function pickFollower({ cluster, demands }: ScenarioContext): Promise<NodeId[]> {
   const leader = await demands.leader();
-  return [leader, cluster.dice.pick(cluster.except(leader))];
+  return [leader, cluster.rng.pick(cluster.except(leader))];
 }
 
 /** Waits for a leader. Returns it, and then all other servers in random order. */
 export async function drawRoles({ cluster, demands }: ScenarioContext): Promise<NodeId[]> {
   const leader = await demands.leader();
-  return [leader, ...cluster.dice.shuffle(cluster.except(leader))];
+  return [leader, ...cluster.rng.shuffle(cluster.except(leader))];
 }
 
 // ---- commands ----
@@ -91,7 +91,7 @@ export function splitOff(cluster: Cluster, ...side: NodeId[]): void {
 
 /** Delivers the held messages in random order. */
 export function releaseShuffled(cluster: Cluster, hold: Hold): void {
-  cluster.release(hold, (caught) => cluster.dice.shuffle(caught));
+  cluster.release(hold, (caught) => cluster.rng.shuffle(caught));
 }
 
 /** Crashes these servers at once, and restarts them. */
@@ -113,7 +113,7 @@ export function killAll(cluster: Cluster): Promise<void> {
 
 /** Sleeps for a random whole number of milliseconds within these limits. */
 export function sleepBetween(cluster: Cluster, minMs: number, maxMs: number): Promise<void> {
-  return cluster.sleep(cluster.dice.int(minMs, maxMs));
+  return cluster.sleep(cluster.rng.int(minMs, maxMs));
 }
 
 /** Pauses all servers for `ms`, so that their clocks advance but nothing else happens. */
@@ -184,7 +184,7 @@ export async function anotherServes(context: ScenarioContext, clerk: Clerk): Pro
   await clients.append(clerk, "k9", "(v1)");
   const leader = await disconnectLeader(context);
   // Sometimes the read comes before the new leader's first write.
-  if (cluster.dice.chance(500_000)) await clients.get(clerk, "k9");
+  if (cluster.rng.chance(500_000)) await clients.get(clerk, "k9");
   await clients.append(clerk, "k9", "(v2)");
   await clients.get(clerk, "k9");
   cluster.reconnect(leader);
@@ -198,7 +198,7 @@ export async function replaceLeaders(
   const { cluster, demands } = context;
   for (let round = 0; round < rounds; round++) {
     await anotherLeads(context);
-    await cluster.sleep(cluster.dice.int(0, restsUpToMs));
+    await cluster.sleep(cluster.rng.int(0, restsUpToMs));
   }
   cluster.become(reliable);
   await cluster.sleep(SETTLE_MS);

@@ -94,7 +94,7 @@ export async function fallsBehind(context: ScenarioContext, absent: NodeId): Pro
   await misses(
     context,
     absent,
-    BEYOND_A_TAIL - (cluster.server(absent).applied % SNAPSHOT_EVERY) + cluster.dice.int(-1, 1),
+    BEYOND_A_TAIL - (cluster.server(absent).applied % SNAPSHOT_EVERY) + cluster.rng.int(-1, 1),
   );
 }
 

@@ -45,7 +45,7 @@ export class Duel {
     private readonly termBefore: number,
     loser?: NodeId,
   ) {
-    const candidates = cluster.dice.shuffle(cluster.except(voter));
+    const candidates = cluster.rng.shuffle(cluster.except(voter));
     if (candidates[0] === loser) candidates.reverse();
     [this.first, this.second] = candidates as [NodeId, NodeId];
     // Don't hold messages that a candidate sent before it raised its term.

@@ -152,7 +152,7 @@ async function overtake(context: ScenarioContext, extra: number): Promise<boolea
   const last = await fill(context, SNAPSHOT_EVERY + 1);
   await cluster.sleep(SNAPSHOT_TAKEN_MS);
   const [leader, late] = await pickFollower(context);
-  const commands = makeCommands(cluster, "set w", extra + cluster.dice.int(3, 5));
+  const commands = makeCommands(cluster, "set w", extra + cluster.rng.int(3, 5));
   const end = last + commands.length;
   const sleeper = new Sleeper(context, leader, late, commands);
   for (const command of commands) await demands.tryAt(leader, command);
@@ -161,7 +161,7 @@ async function overtake(context: ScenarioContext, extra: number): Promise<boolea
   await cluster.sleep(ANNOUNCED_WITHIN_MS);
   // A leader may back up only one entry per rejection, which is too slow if the server missed many. In that case,
   // compact the leader's whole log, so that it has to send the snapshot at once.
-  await cluster.snapshot(leader, extra > 0 ? end : cluster.dice.int(last + 1, end - 1));
+  await cluster.snapshot(leader, extra > 0 ? end : cluster.rng.int(last + 1, end - 1));
   const isSent = await sleeper.untilSnapshot();
   await cluster.sleep(ANNOUNCED_WITHIN_MS);
   cluster.resume(late);

@@ -47,7 +47,7 @@ export async function appendUntilSnapshot(
 ): Promise<void> {
   const isCovered = watchSnapshots(cluster, servers);
   for (let i = 0; i < APPENDS_AT_MOST && !isCovered(); i++) {
-    await clients.append(clerk, cluster.dice.pick(["x", "y"]), `(${cluster.command("item")})`);
+    await clients.append(clerk, cluster.rng.pick(["x", "y"]), `(${cluster.command("item")})`);
     if (apartMs > 0) await cluster.sleep(apartMs);
   }
   // Some services check the size of their log only from time to time.

@@ -104,11 +104,11 @@ class ClientWork {
   }
 
   private draw(): Step {
-    const { dice } = this.context.cluster;
+    const { rng } = this.context.cluster;
     const { thinkMs = THINK_MS, getPpm = GET_PPM, putPpm = PUT_PPM } = this.work;
-    const draw = dice.int(0, 999_999);
+    const draw = rng.int(0, 999_999);
     const op = draw < getPpm ? "get" : draw < getPpm + putPpm ? "put" : "append";
-    return { thinkMs: dice.int(0, thinkMs), op, key: dice.pick(this.keys) };
+    return { thinkMs: rng.int(0, thinkMs), op, key: rng.pick(this.keys) };
   }
 
   private async operate({ op, key }: Step): Promise<void> {

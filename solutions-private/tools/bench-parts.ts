@@ -71,7 +71,7 @@ async function linearityOf(program: LoadedProgram, bootMs: number, multiples: re
 }
 
 /** Matches the functions that generate random numbers and their keys, in the host and in a realm. */
-const DRAWING = /^(drawBlock|keyOf|dice)\d*$/;
+const DRAWING = /^(drawBlock|keyOf|entropy)\d*$/;
 
 /**
  * Profiles a test's runs. Returns the ratio of their total time to the time that isn't spent generating random numbers.

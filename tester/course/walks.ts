@@ -36,7 +36,7 @@ export function walkedTest(test: Scenario, edit: EditOf<"walk"> | undefined): Sc
   const body: Scenario["body"] = (context) => {
     const cluster = engineOf(context.cluster);
     const past = { events: cluster.events!, requests: () => [], label: "set id" };
-    cluster.dice.restart(0, edit.draw);
+    cluster.rng.restart(0, edit.draw);
     return aroundWalk(context, (group) => generate(new StoryContext(cluster, group, traits, past)));
   };
   // A service whose writes are never duplicated has nothing to fear from other duplicates.

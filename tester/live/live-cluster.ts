@@ -288,7 +288,7 @@ export class LiveCluster {
     const incarnation = this.boots.begin(node);
     if (node < this.size) this.feed.add({ kind: "boot", server: node, incarnation });
     this.switchboard.connect(node, incarnation, (message) => process.write(message));
-    const dice = this.randomness.dice(node, incarnation);
+    const dice = this.randomness.entropy(node, incarnation);
     process.write({ kind: "boot", node, incarnation, setup: { ...setup, servers: this.size, dice } });
   }
 

@@ -30,11 +30,11 @@ export async function load({ port, clients, forMs, randomness, progress }: LoadO
   const beganAtMs = performance.now();
   const run = randomness.stream("boot").int(0, 999_999_999);
   const client = async (number: number): Promise<void> => {
-    const dice = randomness.stream("change", number);
+    const rng = randomness.stream("change", number);
     let process = number;
     for (let i = 0; performance.now() < beganAtMs + forMs; i++) {
-      const key = `load-${run}-${dice.int(1, KEYS)}`;
-      const value = dice.chance(WRITES_PPM) ? `${number}.${i} ` : undefined;
+      const key = `load-${run}-${rng.int(1, KEYS)}`;
+      const value = rng.chance(WRITES_PPM) ? `${number}.${i} ` : undefined;
       const f = value === undefined ? "get" : "append";
       const tell = (type: string, seen: string | undefined): void => {
         const shown = seen === undefined ? "nil" : JSON.stringify(seen);

@@ -49,7 +49,7 @@ export class Nemesis {
 
   constructor(
     private readonly cluster: LiveCluster,
-    private readonly dice: Stream,
+    private readonly rng: Stream,
     private readonly tolerated: ToleratedFaults,
   ) {}
 
@@ -58,8 +58,8 @@ export class Nemesis {
     while (!this.isOver) {
       const untilMs = performance.now() + TROUBLE_MS;
       while (!this.isOver && performance.now() < untilMs) {
-        await this.dice.pick(this.faults)();
-        await sleep(this.dice.int(0, 300));
+        await this.rng.pick(this.faults)();
+        await sleep(this.rng.int(0, 300));
       }
       await this.cure();
       await sleep(CALM_MS);
@@ -91,15 +91,15 @@ export class Nemesis {
 
   private victim(): NodeId {
     const { leader, servers } = this.cluster;
-    return leader !== undefined && this.dice.chance(500_000) ? leader.id : this.dice.pick(servers).id;
+    return leader !== undefined && this.rng.chance(500_000) ? leader.id : this.rng.pick(servers).id;
   }
 
   /** Returns the other servers in random order. */
   private othersThan(server: NodeId): NodeId[] {
-    return this.dice.shuffle([...this.cluster.servers.keys()].filter((id) => id !== server));
+    return this.rng.shuffle([...this.cluster.servers.keys()].filter((id) => id !== server));
   }
 
-  private async kill(id = this.victim(), downMs = this.dice.int(0, 600)): Promise<void> {
+  private async kill(id = this.victim(), downMs = this.rng.int(0, 600)): Promise<void> {
     this.kills++;
     await this.cluster.kill(id);
     await sleep(downMs);
@@ -111,7 +111,7 @@ export class Nemesis {
     const id = this.victim();
     if (!this.cluster.servers[id].isUp) return;
     this.cluster.killOnAnswer(id, "answer and save");
-    await sleep(this.dice.int(100, 500));
+    await sleep(this.rng.int(100, 500));
     await this.kill(id);
   }
 
@@ -127,15 +127,15 @@ export class Nemesis {
    * entry survives only if the restarted servers had saved it.
    */
   private async killMajority(): Promise<void> {
-    const { cluster, dice } = this;
+    const { cluster, rng } = this;
     const { leader } = cluster;
     if (leader === undefined) return;
     const others = this.othersThan(leader.id);
     const witnesses = others.splice(0, cluster.majority - 1);
     cluster.partition([leader.id, ...witnesses], others);
-    await sleep(dice.int(200, 500));
+    await sleep(rng.int(200, 500));
     await this.commitUnheard(leader, witnesses);
-    const [leaderMs, witnessMs] = dice.shuffle([0, LATE_MS]);
+    const [leaderMs, witnessMs] = rng.shuffle([0, LATE_MS]);
     const back = [this.kill(leader.id, leaderMs), ...witnesses.map((id) => this.kill(id, witnessMs))];
     cluster.heal();
     await Promise.all(back);
@@ -152,7 +152,7 @@ export class Nemesis {
     const sinceUs = clock.nowUs;
     const later = calls.network.hold({ ...theirs, where: ({ sentAtUs }) => sentAtUs > sinceUs });
     // Half of the time, kill the followers right after they reply.
-    if (this.dice.chance(500_000)) for (const id of witnesses) this.cluster.killOnAnswer(id, "answer");
+    if (this.rng.chance(500_000)) for (const id of witnesses) this.cluster.killOnAnswer(id, "answer");
     const { applied } = leader;
     calls.network.release(first);
     await until(() => leader.applied > applied);
@@ -167,7 +167,7 @@ export class Nemesis {
    * second request arrives.
    */
   private async duel(): Promise<void> {
-    const { cluster, dice } = this;
+    const { cluster, rng } = this;
     const voter = cluster.leader?.id;
     if (voter === undefined) return;
     const ids = cluster.servers.map(({ id }) => id);
@@ -184,7 +184,7 @@ export class Nemesis {
       cluster.cut(b, a);
     }
     for (const id of ids) cluster.pause(id);
-    const killsVoter = dice.chance(KILL_VOTER_PPM);
+    const killsVoter = rng.chance(KILL_VOTER_PPM);
     if (killsVoter) cluster.killOnAnswer(voter, "answer");
     await sleep(OVERDUE_MS);
     const { network } = cluster.calls;
@@ -210,7 +210,7 @@ export class Nemesis {
   private async isolateAndKill(): Promise<void> {
     const id = this.victim();
     this.cluster.disconnect(id);
-    await sleep(this.dice.int(OVERDUE_MS, LATE_MS));
+    await sleep(this.rng.int(OVERDUE_MS, LATE_MS));
     await this.kill(id, 0);
     this.cluster.heal();
   }
@@ -226,25 +226,25 @@ export class Nemesis {
   private async pause(): Promise<void> {
     const id = this.victim();
     this.cluster.pause(id);
-    await sleep(this.dice.int(50, 1_500));
+    await sleep(this.rng.int(50, 1_500));
     this.cluster.resume(id);
   }
 
   private async partition(): Promise<void> {
-    const { cluster, dice } = this;
+    const { cluster, rng } = this;
     const victim = this.victim();
     const others = this.othersThan(victim);
     cluster.partition([victim, ...others.slice(cluster.majority)], others.slice(0, cluster.majority));
-    await sleep(dice.int(100, 1_500));
+    await sleep(rng.int(100, 1_500));
     cluster.heal();
   }
 
   private cut(): void {
-    const [from, to] = this.dice.sample(this.cluster.servers, 2);
+    const [from, to] = this.rng.sample(this.cluster.servers, 2);
     if (to !== undefined) this.cluster.cut(from.id, to.id);
   }
 
   private disturb(): void {
-    this.cluster.become(this.dice.pick(Object.values(NETWORKS)));
+    this.cluster.become(this.rng.pick(Object.values(NETWORKS)));
   }
 }

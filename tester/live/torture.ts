@@ -32,10 +32,10 @@ export async function torture(session: Session, options: TortureOptions): Promis
   let isOver = false;
   let isBroken = false;
   const client = async (number: number): Promise<void> => {
-    const dice = randomness.stream("change", number);
+    const rng = randomness.stream("change", number);
     while (!isOver) {
-      if (!nemesis.wantsQuiet) await operate(session, dice, `${number}.${operations++}`);
-      await sleep(dice.int(0, 50));
+      if (!nemesis.wantsQuiet) await operate(session, rng, `${number}.${operations++}`);
+      await sleep(rng.int(0, 50));
     }
   };
   const working = Promise.all(Array.from({ length: clients }, (_, number) => client(number)));
@@ -53,12 +53,12 @@ export async function torture(session: Session, options: TortureOptions): Promis
   return isBroken;
 }
 
-async function operate(session: Session, dice: Stream, name: string): Promise<void> {
+async function operate(session: Session, rng: Stream, name: string): Promise<void> {
   const { cluster, clerks, log } = session;
   if (!session.isKeyValue) return void (await log.append(name));
   const time = Math.floor(cluster.clock.nowUs / 1_000 / KEYS_CHANGE_MS);
-  const key = `${"abc"[dice.int(0, KEYS - 1)]}${time}`;
-  const asked = dice.pick([
+  const key = `${"abc"[rng.int(0, KEYS - 1)]}${time}`;
+  const asked = rng.pick([
     { op: "get", key },
     { op: "append", key, value: `${name} ` },
     { op: "append", key, value: `${name} ` },

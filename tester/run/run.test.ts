@@ -35,7 +35,7 @@ const makeScenario = (body: Scenario["body"]): Scenario => ({
 
 const lossy = (): Scenario => ({
   ...makeScenario(async ({ cluster }) => {
-    cluster.disconnect(cluster.dice.pick(cluster.servers));
+    cluster.disconnect(cluster.rng.pick(cluster.servers));
     await cluster.sleep(1_000);
   }),
   network: { ...reliable, losePpm: 100_000 },

@@ -34,7 +34,7 @@ test("a scenario ends early if it relies on a situation that the program didn't 
 test.each<[string, Body]>([
   ["a leader", async ({ cluster }) => cluster.crash(cluster.claimant()!)],
   ["a taken command", async ({ demands }) => (await demands.tryAt(0, "x"))!.index],
-  ["the end of a wait", ({ cluster }) => cluster.waitUpTo(5, () => false).then(() => cluster.dice.pick([]))],
+  ["the end of a wait", ({ cluster }) => cluster.waitUpTo(5, () => false).then(() => cluster.rng.pick([]))],
 ])("a scenario ends early if it relies on %s", async (_, body) => {
   expect(await lastStep(silent, body)).toMatch(/^the test ends early: /);
 });

@@ -54,9 +54,9 @@ test("guided search reaches a deep state much sooner than random seeds", () => {
     );
   });
   const plain = draws.map((draw) => {
-    const dice = new Randomness(draw).stream("search");
+    const rng = new Randomness(draw).stream("search");
     return runsToTheEnd(
-      () => ({ ...SCENARIOS[0], seed: dice.int(1, 999_999), edits: "" }),
+      () => ({ ...SCENARIOS[0], seed: rng.int(1, 999_999), edits: "" }),
       () => undefined,
     );
   });

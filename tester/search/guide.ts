@@ -55,7 +55,7 @@ export interface Knowledge {
 /** A test, or the walks with its settings. */
 export interface GuidedTest extends Pick<RunName, "lab" | "scenario"> {
   /** Returns the edits of a new run. */
-  edits?: (dice: Stream) => string;
+  edits?: (rng: Stream) => string;
 }
 
 /**
@@ -67,7 +67,7 @@ export function walksOf(lab: string): GuidedTest[] {
   const others = scopeIn(lab).walksGoBeyond ? [] : [...tests.filter((each) => traitsOf(each).compacts), ...tests];
   const test = tests.find((each) => walkEventsOf(each) > 0) ?? others.at(0);
   if (test === undefined) return [];
-  return [{ lab, scenario: test.name, edits: (dice) => printEdits([drawWalk(test, dice)]) }];
+  return [{ lab, scenario: test.name, edits: (rng) => printEdits([drawWalk(test, rng)]) }];
 }
 
 export class Guide {
@@ -78,7 +78,7 @@ export class Guide {
   /** @param groups nonempty lists of scenarios. A new run picks a list at random, and then a scenario from it. */
   constructor(
     private readonly groups: readonly (readonly GuidedTest[])[],
-    private readonly dice: Stream,
+    private readonly rng: Stream,
     known?: Knowledge,
   ) {
     this.runs = known?.runs ?? 0;
@@ -86,7 +86,7 @@ export class Guide {
   }
 
   next(): RunName {
-    const place = this.dice.int(1, FRESH_RUN_EVERY) === 1 ? undefined : this.rarePlace();
+    const place = this.rng.int(1, FRESH_RUN_EVERY) === 1 ? undefined : this.rarePlace();
     return place === undefined ? this.newRun() : branchedOff(place, this.draw());
   }
 
@@ -126,22 +126,22 @@ export class Guide {
   }
 
   private newRun(): RunName {
-    const { lab, scenario, edits } = this.dice.pick(this.dice.pick(this.groups));
-    return { lab, scenario, seed: this.draw(), edits: edits?.(this.dice) ?? "" };
+    const { lab, scenario, edits } = this.rng.pick(this.rng.pick(this.groups));
+    return { lab, scenario, seed: this.draw(), edits: edits?.(this.rng) ?? "" };
   }
 
   private rarePlace(): Discovery | undefined {
     const kinds = KINDS.filter((kind) => this.lists[kind].length > 0);
     if (kinds.length === 0) return undefined;
-    const kind = this.dice.pick(kinds);
-    const drawn = Array.from({ length: CANDIDATES[kind] }, () => this.dice.pick(this.lists[kind]));
+    const kind = this.rng.pick(kinds);
+    const drawn = Array.from({ length: CANDIDATES[kind] }, () => this.rng.pick(this.lists[kind]));
     const place = drawn.reduce((best, each) => (each.runs + each.chosen < best.runs + best.chosen ? each : best));
     place.chosen++;
     return place.fault > 0 && parseEdits(place.run.edits).length < BRANCHES_MAX ? place : undefined;
   }
 
   private draw(): number {
-    return this.dice.int(1, 999_999);
+    return this.rng.int(1, 999_999);
   }
 }
 

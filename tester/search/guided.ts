@@ -83,14 +83,14 @@ class Guided {
   readonly suspicions = new Map<string, Suspicion>();
   failed: RunReply | undefined;
   unknown = 0;
-  private readonly dice: Stream;
+  private readonly rng: Stream;
 
   constructor(
     private readonly chosen: readonly ListedScenario[],
     known: Knowledge | undefined,
   ) {
-    this.dice = new Randomness(known?.runs ?? 0).stream("search");
-    this.guide = new Guide(groupsOf(chosen), this.dice, known);
+    this.rng = new Randomness(known?.runs ?? 0).stream("search");
+    this.guide = new Guide(groupsOf(chosen), this.rng, known);
   }
 
   *strategy(): Strategy {
@@ -124,7 +124,7 @@ class Guided {
     for (const { rule, words, source, what } of brokenRules)
       if (!this.suspicions.has(rule)) this.suspicions.set(rule, { rule, words, source, what, token: outcome.token });
     if (!findScenario(lab, scenario)?.abilities?.isAudited) return [];
-    return brokenRules.map((each) => ({ ...name, edits: auditAt(each, events!, this.dice), trace: "unless passed" }));
+    return brokenRules.map((each) => ({ ...name, edits: auditAt(each, events!, this.rng), trace: "unless passed" }));
   }
 }
 

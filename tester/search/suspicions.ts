@@ -21,12 +21,12 @@ export function brokenRulesIn(events: readonly TraceEvent[]): Broken[] {
  * Returns the edits for an audit that starts where a rule was broken. Its majority is drawn from the servers involved
  * first.
  */
-export function auditAt({ n, servers: suspects }: Broken, events: readonly TraceEvent[], dice: Stream): string {
+export function auditAt({ n, servers: suspects }: Broken, events: readonly TraceEvent[], rng: Stream): string {
   const { servers, edits } = events[0] as EventOf<"run">;
-  const all = dice.shuffle(Array.from({ length: servers }, (_, id) => id));
+  const all = rng.shuffle(Array.from({ length: servers }, (_, id) => id));
   const members = [...new Set([...all.filter((id) => suspects.includes(id)), ...all])];
   const hasDisk = protocolIn(events).differences?.forgets === undefined;
-  const isPowerCut = hasDisk && events.some(({ kind }) => kind === "crash") && dice.chance(500_000);
-  const majority = dice.shuffle(members.slice(0, majorityIn(events).size));
+  const isPowerCut = hasDisk && events.some(({ kind }) => kind === "crash") && rng.chance(500_000);
+  const majority = rng.shuffle(members.slice(0, majorityIn(events).size));
   return printEdits([...parseEdits(edits), { kind: isPowerCut ? "powerCut" : "isolation", n, members: majority }]);
 }

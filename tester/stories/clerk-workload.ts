@@ -54,7 +54,7 @@ export class ClerkWorkload implements Workload {
 
   async offer(server: NodeId, count: number, bytes = 0): Promise<boolean> {
     for (let i = 0; i < Math.min(count, 2); i++)
-      if (!(await this.askAt(server, this.write(this.cluster.dice.int(0, 99), bytes)))) return i > 0;
+      if (!(await this.askAt(server, this.write(this.cluster.rng.int(0, 99), bytes)))) return i > 0;
     return true;
   }
 
@@ -67,7 +67,7 @@ export class ClerkWorkload implements Workload {
     this.queued = Math.max(this.queued, count);
     while (this.clerks.length < kind.clerks) this.clerks.push(await cluster.clerk());
     // In a burst, only one clerk writes, because the time to check a history grows quickly with its concurrent writes.
-    for (const [i, clerk] of cluster.dice.shuffle(this.clerks).entries())
+    for (const [i, clerk] of cluster.rng.shuffle(this.clerks).entries())
       this.takeQueued(clerk, i > 0 && this.queued > 2 ? { ...kind, readPpm: ALL_PPM } : kind);
   }
 
@@ -87,13 +87,13 @@ export class ClerkWorkload implements Workload {
 
   private anyCall({ readPpm }: Load): OperationCall | undefined {
     const { cluster, traits, label } = this;
-    const { dice } = cluster;
-    if (dice.chance(readPpm)) {
+    const { rng } = cluster;
+    if (rng.chance(readPpm)) {
       const keys = this.recentKeys();
-      return keys.length === 0 ? this.anyRead() : [this.read!, dice.pick([keys[0], dice.pick(keys)])];
+      return keys.length === 0 ? this.anyRead() : [this.read!, rng.pick([keys[0], rng.pick(keys)])];
     }
-    const others = dice.chance(EVENLY) ? traits.walk?.others?.(cluster.command(label), this.otherWrites++) : undefined;
-    return others === undefined ? this.write(dice.int(0, 3)) : dice.pick(others);
+    const others = rng.chance(EVENLY) ? traits.walk?.others?.(cluster.command(label), this.otherWrites++) : undefined;
+    return others === undefined ? this.write(rng.int(0, 3)) : rng.pick(others);
   }
 
   async fill(leader: NodeId, count: number, isEnough = (): boolean => false): Promise<void> {

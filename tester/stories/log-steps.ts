@@ -16,13 +16,13 @@ const COMPACTED = [6, 6, 12];
  * @param counts the numbers of entries to choose from otherwise
  */
 export async function stretch(
-  { cluster, dice, workload, traits }: StoryContext,
+  { cluster, rng, workload, traits }: StoryContext,
   leader: NodeId,
   counts = cluster.hasService ? [1, 4] : [1, 4, 4, LONG],
 ): Promise<void> {
   const { disk } = cluster.server(leader);
   const snapshots = new Set([disk.snapshot]);
-  const count = cluster.hasService && traits.compacts ? LONG : dice.pick(counts);
+  const count = cluster.hasService && traits.compacts ? LONG : rng.pick(counts);
   await workload.fill(leader, count, () => snapshots.add(disk.snapshot).size > 2);
 }
 

@@ -47,15 +47,15 @@ export class StallInjector {
 
   /** Plays the rounds of the next story. An exhaustive audit lasts until a round finds no untried segment. */
   async playRounds(count: number | "exhaustive", play: () => Promise<void>): Promise<void> {
-    const { dice, stalls } = this.cluster;
-    const draw = dice.int(1, DRAW_MAX);
+    const { rng, stalls } = this.cluster;
+    const draw = rng.int(1, DRAW_MAX);
     const first = 1 + this.stories++ * ROUNDS_MAX;
     this.isExhaustive = count === "exhaustive";
     this.tried.clear();
     for (let round = first; round < first + (count === "exhaustive" ? ROUNDS_MAX : count); round++) {
       if (!stalls!.beginRound(round)) continue;
       // Each round has its own random choices, so leaving one out doesn't change those of the others.
-      this.draw = dice.restart(round, draw).int(1, DRAW_MAX);
+      this.draw = rng.restart(round, draw).int(1, DRAW_MAX);
       this.hasTriedMore = false;
       await play();
       if (this.hasTriedMore || stalls!.areListed) continue;
@@ -63,17 +63,17 @@ export class StallInjector {
       this.tried.clear();
     }
     this.draw = undefined;
-    dice.restart(0, draw);
+    rng.restart(0, draw);
   }
 
   /** Stalls some of the threads that run on this server from now on. Each waits for a random one of `untils`. */
   set(server: NodeId, ...untils: Until[]): void {
     const chosen = new Set<number>();
-    this.replace([server], untils, (segment, { pass, dice }) => {
+    this.replace([server], untils, (segment, { pass, rng }) => {
       const { key } = segment;
-      if (pass > 1) return dice.chance(chosen.has(key) ? FOLLOWS_PPM : 0);
+      if (pass > 1) return rng.chance(chosen.has(key) ? FOLLOWS_PPM : 0);
       const name = `${key} ${untils.join()}`;
-      if (this.tried.has(`${key} usual`) || !this.isChosen(segment, this.tried.has(name), dice)) return false;
+      if (this.tried.has(`${key} usual`) || !this.isChosen(segment, this.tried.has(name), rng)) return false;
       this.noteTried(name);
       chosen.add(key);
       return true;
@@ -112,11 +112,11 @@ export class StallInjector {
     this.cluster.stalls?.releaseAll();
   }
 
-  private isChosen(segment: CodeSegment, isTried: boolean, dice: Stream): boolean {
+  private isChosen(segment: CodeSegment, isTried: boolean, rng: Stream): boolean {
     const isNew = !isTried && !this.isCoveredEarlier(segment);
     if (this.isExhaustive) return isNew && segment.endsAtLock;
     // A stalled lock holder may keep its whole server from changing.
-    return dice.chance(isNew ? UNTRIED_PPM[segment.kind] / (segment.holdsLock ? 4 : 1) : TRIED_PPM);
+    return rng.chance(isNew ? UNTRIED_PPM[segment.kind] / (segment.holdsLock ? 4 : 1) : TRIED_PPM);
   }
 
   /** Earlier lab parts stall the replica under a service. */

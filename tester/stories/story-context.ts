@@ -27,7 +27,7 @@ export interface Past {
 const ELECTED_WITHIN_MS = 3 * ELECTION_MS;
 
 export class StoryContext {
-  readonly dice: Stream;
+  readonly rng: Stream;
   readonly majority: number;
   readonly workload: Workload;
   /** It does nothing, except in an audit with stalls. */
@@ -41,7 +41,7 @@ export class StoryContext {
     readonly traits: TestTraits,
     readonly past: Past,
   ) {
-    this.dice = cluster.dice;
+    this.rng = cluster.rng;
     this.majority = cluster.majorityOf(servers).size;
     this.stallInjector = new StallInjector(cluster);
     this.workload = cluster.hasService
@@ -57,7 +57,7 @@ export class StoryContext {
    * Returns a bare majority that starts with the `wanted` servers in order, and includes `unwanted` only if necessary.
    */
   majorityWith(wanted: readonly NodeId[], unwanted?: NodeId): NodeId[] {
-    const all = new Set([...wanted, ...this.dice.shuffle(this.servers)]);
+    const all = new Set([...wanted, ...this.rng.shuffle(this.servers)]);
     return [...all].sort((a, b) => Number(a === unwanted) - Number(b === unwanted)).slice(0, this.majority);
   }
 
@@ -91,9 +91,9 @@ export class StoryContext {
 
   /** Delivers the messages of each {@link hold} in order, in reverse order, or as a random subset. */
   release(): void {
-    const { cluster, dice } = this;
+    const { cluster, rng } = this;
     for (const hold of this.holds)
-      cluster.release(hold, (all) => dice.pick([all, all, [...all].reverse(), all.filter(() => dice.chance(EVENLY))]));
+      cluster.release(hold, (all) => rng.pick([all, all, [...all].reverse(), all.filter(() => rng.chance(EVENLY))]));
     this.holds.clear();
   }
 
@@ -185,11 +185,11 @@ export class StoryContext {
 
   /** Briefly connects a leader to only this server. The server's replies may be lost. */
   async hear(id: NodeId, leader: NodeId): Promise<void> {
-    const { cluster, dice } = this;
+    const { cluster, rng } = this;
     this.split([id, leader]);
-    if (dice.chance(EVENLY)) cluster.cut(id, leader);
+    if (rng.chance(EVENLY)) cluster.cut(id, leader);
     await this.wakeBy(id, leader);
-    await cluster.sleep(dice.pick([1, ROUND_TRIP_MS, 3 * ROUND_TRIP_MS]));
+    await cluster.sleep(rng.pick([1, ROUND_TRIP_MS, 3 * ROUND_TRIP_MS]));
   }
 
   /** Gives a leader `count` commands, and some time to commit them. */

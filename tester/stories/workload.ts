@@ -76,8 +76,7 @@ export class CommandWorkload implements Workload {
   async load(count: number, { bytes }: Load): Promise<void> {
     const { cluster } = this;
     for (const id of cluster.servers)
-      if (cluster.server(id).isLeader)
-        await this.offer(id, count, count < 5 && cluster.dice.chance(RARELY) ? bytes : 0);
+      if (cluster.server(id).isLeader) await this.offer(id, count, count < 5 && cluster.rng.chance(RARELY) ? bytes : 0);
   }
 
   async fill(leader: NodeId, count: number): Promise<void> {

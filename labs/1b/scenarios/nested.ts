@@ -22,7 +22,7 @@ export default scenario(
     for (const shift of [0, 1]) {
       const held = ODD_TEXTS.map((name, i) => ({ name, user: users[(i + shift) % 2] }));
       for (const { name, user } of held) await clients.ask(user, "acquire", name);
-      for (const { name, user } of cluster.dice.shuffle(held)) await clients.ask(user, "release", name);
+      for (const { name, user } of cluster.rng.shuffle(held)) await clients.ask(user, "release", name);
     }
     await keepsOthersOut(context, users);
   },

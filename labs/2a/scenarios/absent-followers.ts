@@ -19,7 +19,7 @@ export default scenario(
   },
   async ({ cluster, demands }) => {
     const leader = await demands.calm(0);
-    const [paused, ...others] = cluster.dice.sample(cluster.except(leader), cluster.size - cluster.majority);
+    const [paused, ...others] = cluster.rng.sample(cluster.except(leader), cluster.size - cluster.majority);
     cluster.pause(paused);
     await demands.keeps(leader, ELECTION_GRACE_MS);
     for (const id of others) cluster.disconnect(id);

@@ -34,7 +34,7 @@ export const duelWithFirstServer = scenario(TITLE, { ...SETUP, faults: [...SETUP
 
 async function askInRandomOrder(cluster: Cluster): Promise<void> {
   for (let round = 0; round < 2; round++) {
-    const wanted = cluster.dice.int(2, 4);
+    const wanted = cluster.rng.int(2, 4);
     const hold = cluster.hold({ part: "request" });
     await cluster.reach(
       "several candidates' requests are held",

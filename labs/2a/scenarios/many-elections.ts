@@ -17,7 +17,7 @@ export default scenario(
     const { cluster, demands } = context;
     await demands.leader();
     for (let round = 0; round < 9; round++) {
-      const absent = cluster.dice.sample(cluster.servers, 3);
+      const absent = cluster.rng.sample(cluster.servers, 3);
       cluster.disconnect(...absent);
       await demands.leader();
       cluster.reconnect(...absent);

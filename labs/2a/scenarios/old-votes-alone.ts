@@ -73,7 +73,7 @@ async function oneSlowVoter(context: ScenarioContext): Promise<void> {
   const { cluster } = context;
   const leader = await knownLeader(context);
   const candidate = await nextCandidate(cluster, leader);
-  const voter = cluster.dice.pick(cluster.except(leader, candidate));
+  const voter = cluster.rng.pick(cluster.except(leader, candidate));
   splitOff(cluster, candidate, voter);
   const votes = cluster.hold({ from: voter, to: candidate });
   const { term } = cluster.server(candidate);

@@ -24,10 +24,10 @@ export default scenario(
     cluster.heal();
     await demands.leader();
     for (let round = 0; round < 12; round++) {
-      const [from, to] = cluster.dice.sample(cluster.servers, 2);
+      const [from, to] = cluster.rng.sample(cluster.servers, 2);
       cluster.cut(from, to);
       await sleepBetween(cluster, 50, 300);
-      if (cluster.dice.chance(400_000)) cluster.mend(from, to);
+      if (cluster.rng.chance(400_000)) cluster.mend(from, to);
     }
     cluster.heal();
     await anotherLeads(context);

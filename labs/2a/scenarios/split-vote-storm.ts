@@ -38,7 +38,7 @@ export default scenario(
 /** A server misses three terms, and returns when no election can succeed without its vote (Raft §5.1). */
 async function voterFromAnOldTerm(context: ScenarioContext): Promise<void> {
   const { cluster, demands } = context;
-  const behind = cluster.dice.pick(cluster.except(await knownLeader(context)));
+  const behind = cluster.rng.pick(cluster.except(await knownLeader(context)));
   cluster.disconnect(behind);
   cluster.pause(behind);
   for (let i = 0; i < 3; i++) {
@@ -46,7 +46,7 @@ async function voterFromAnOldTerm(context: ScenarioContext): Promise<void> {
     await knownLeader(context, cluster.except(behind));
   }
   const leader = await demands.leader();
-  cluster.disconnect(leader, cluster.dice.pick(cluster.except(leader, behind)));
+  cluster.disconnect(leader, cluster.rng.pick(cluster.except(leader, behind)));
   cluster.reconnect(behind);
   cluster.resume(behind);
   await demands.leader();

@@ -41,9 +41,9 @@ async function votesMeanwhile({ cluster }: ScenarioContext): Promise<void> {
   const answers = servers.map((to) => cluster.hold({ to, part: "answer" }));
   const asking = (): number | undefined => servers.find((id) => answers[id].caught.length >= cluster.majority);
   await cluster.reach("the replies to a candidate are held", () => asking() !== undefined, LEADER_WITHIN_MS);
-  const first = asking() ?? cluster.dice.pick(servers);
+  const first = asking() ?? cluster.rng.pick(servers);
   answers[first].close();
-  const others = cluster.dice.shuffle(cluster.except(first));
+  const others = cluster.rng.shuffle(cluster.except(first));
   const half = others.splice(0, others.length / 2);
   for (const one of half)
     for (const other of others) {

@@ -45,7 +45,7 @@ async function askAfterIsolation(cluster: Cluster, followingMs: number): Promise
   const before = highestTerm(cluster);
   const candidate = (): NodeId | undefined => cluster.servers.find((id) => term(id) > before);
   await cluster.reach("a server raises its term", () => candidate() !== undefined, LEADER_WITHIN_MS);
-  const held = candidate() ?? cluster.dice.pick(cluster.servers);
+  const held = candidate() ?? cluster.rng.pick(cluster.servers);
   const hold = cluster.hold({ from: held, part: "request" });
   await untilHeld(cluster, "the candidate's requests are held", hold, SAVED_MS);
   cluster.pause(held);

@@ -33,7 +33,7 @@ export default scenario(
       const early = await nextCandidate(cluster, leader);
       cluster.disconnect(early);
       cluster.reconnect(leader);
-      for (let i = cluster.dice.int(1, 3); i > 0; i--) await demands.agree("set b");
+      for (let i = cluster.rng.int(1, 3); i > 0; i--) await demands.agree("set b");
 
       if (isLeaderLost) await disconnectLeader(context);
       cluster.reconnect(early);

@@ -21,7 +21,7 @@ export default scenario(
     const { cluster, demands } = context;
     await demands.agree("set a");
     const old = await disconnectLeader(context);
-    await submitMany(context, old, "set b", cluster.dice.int(6, 12));
+    await submitMany(context, old, "set b", cluster.rng.int(6, 12));
     await demands.agree("set c");
     cluster.reconnect(old);
     await demands.agree("set d");

@@ -22,13 +22,13 @@ export default scenario(
     for (let round = 0; round < 4; round++) {
       const leader = await demands.leader();
       // The leader's next entries reach a few random servers, too few to commit. Then another server takes over.
-      const few = cluster.dice.sample(cluster.except(leader), round % 3);
+      const few = cluster.rng.sample(cluster.except(leader), round % 3);
       splitOff(cluster, leader, ...few);
-      await submitMany(context, leader, "set b", cluster.dice.int(1, 3));
+      await submitMany(context, leader, "set b", cluster.rng.int(1, 3));
       await sleepBetween(cluster, 20, 400);
       cluster.heal();
       cluster.disconnect(leader);
-      const absent = cluster.dice.sample(cluster.except(leader), cluster.dice.int(0, 2));
+      const absent = cluster.rng.sample(cluster.except(leader), cluster.rng.int(0, 2));
       cluster.disconnect(...absent);
       await demands.agree("set c");
       cluster.heal();

@@ -52,7 +52,7 @@ export default scenario(
   },
   async (context) => {
     await loseForLong(context);
-    for (const round of context.cluster.dice.shuffle(ROUNDS)) await loseTheLast(context, round);
+    for (const round of context.cluster.rng.shuffle(ROUNDS)) await loseTheLast(context, round);
     await loseTheCommit(context);
     await anotherLeaderCommits(context);
   },
@@ -68,7 +68,7 @@ async function loseTheLast(context: ScenarioContext, { loses, commands, isNewLea
   const links =
     loses === "answers"
       ? followers.map((id) => [id, leader] as const)
-      : [[leader, cluster.dice.pick(followers)] as const];
+      : [[leader, cluster.rng.pick(followers)] as const];
   for (const [from, to] of links) cluster.cut(from, to);
   const sent = cluster.capture({ from: leader, to: links.flat(), where: carriesOneOf(["set b"]) });
   let taken: Started | undefined;

@@ -20,7 +20,7 @@ export default scenario(
     const { cluster, demands } = context;
     const before = await demands.agree("set a");
     const leader = await demands.leader();
-    const absent = cluster.dice.sample(cluster.except(leader), 3);
+    const absent = cluster.rng.sample(cluster.except(leader), 3);
     cluster.disconnect(...absent);
     const command = cluster.command("set b");
     const lonely = await demands.tryAt(leader, command);

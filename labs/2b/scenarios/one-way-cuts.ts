@@ -19,12 +19,12 @@ export default scenario(
     const { cluster, demands } = context;
     await demands.agree("set a");
     for (let round = 0; round < 15; round++) {
-      const [from, to] = cluster.dice.sample(cluster.servers, 2);
+      const [from, to] = cluster.rng.sample(cluster.servers, 2);
       cluster.cut(from, to);
       const leader = cluster.claimant();
       if (leader !== undefined) await submit(context, leader, "set b");
       await sleepBetween(cluster, 20, 400);
-      if (cluster.dice.chance(400_000)) cluster.mend(from, to);
+      if (cluster.rng.chance(400_000)) cluster.mend(from, to);
     }
     await healAndAgree(context, "set c");
     await anotherLeaderCommits(context);

@@ -83,7 +83,7 @@ async function askAgainAndAgain(
 async function onlyTheFormerLeader(context: ScenarioContext): Promise<void> {
   const { cluster, demands } = context;
   const leader = await demands.leader();
-  cluster.disconnect(leader, cluster.dice.pick(cluster.except(leader)));
+  cluster.disconnect(leader, cluster.rng.pick(cluster.except(leader)));
   await submit(context, leader, "set e");
   await cluster.sleep(ELECTION_GRACE_MS);
   cluster.reconnect(leader);

@@ -49,7 +49,7 @@ async function twoLeadersAtOnce(context: ScenarioContext): Promise<void> {
   splitOff(cluster, old);
   const leader = await demands.leader();
   await cluster.sleep(SENT_WITHIN_MS);
-  for (const id of [follower, cluster.dice.pick(cluster.except(old, follower, leader))]) cluster.cut(leader, id);
+  for (const id of [follower, cluster.rng.pick(cluster.except(old, follower, leader))]) cluster.cut(leader, id);
   await submit(context, leader, "set g");
   cluster.resume(follower);
   await cluster.sleep(SENT_WITHIN_MS);

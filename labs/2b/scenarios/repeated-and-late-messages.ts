@@ -26,13 +26,13 @@ async function storm(context: ScenarioContext, rounds: number): Promise<void> {
   const { cluster, demands } = context;
   for (let round = 0; round < rounds; round++) {
     const leader = await demands.leader();
-    for (let i = cluster.dice.int(1, 4); i > 0; i--) {
+    for (let i = cluster.rng.int(1, 4); i > 0; i--) {
       await submit(context, leader, "set v");
       await sleepBetween(cluster, 0, 40);
     }
     cluster.disconnect(leader);
     await sleepBetween(cluster, 0, 900);
-    if (cluster.dice.chance(500_000)) await demands.agree("set w");
+    if (cluster.rng.chance(500_000)) await demands.agree("set w");
     cluster.reconnect(leader);
     await sleepBetween(cluster, 0, 200);
   }

@@ -18,7 +18,7 @@ export default scenario(
     for (let round = 0; round < 3; round++) {
       const leader = await demands.leader();
       await submit(context, leader, "set b");
-      const absent = cluster.dice.sample(cluster.servers, 3);
+      const absent = cluster.rng.sample(cluster.servers, 3);
       cluster.disconnect(...absent);
       await demands.agree("set c");
       cluster.reconnect(...absent);

@@ -45,7 +45,7 @@ export default scenario(
     // The others elect a leader, which replaces the follower's three entries with one. `absent` gets neither version.
     cluster.disconnect(old, follower);
     const leader = await demands.leader();
-    const [present, absent] = cluster.dice.shuffle(others.filter((server) => server !== leader));
+    const [present, absent] = cluster.rng.shuffle(others.filter((server) => server !== leader));
     cluster.heal();
     cluster.partition([leader, present, follower], [old], [absent]);
     await demands.agree("set d");

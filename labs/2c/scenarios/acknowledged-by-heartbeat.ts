@@ -71,9 +71,7 @@ export default scenario(
     await demands.agree("set a");
     for (const round of ROUNDS) {
       const { replaces, isAtWork, arrivesWith } = round;
-      const roles = await (replaces
-        ? withAnOldTail(context, cluster.dice.int(...REPLACED))
-        : beforeAHeartbeat(context));
+      const roles = await (replaces ? withAnOldTail(context, cluster.rng.int(...REPLACED)) : beforeAHeartbeat(context));
       await savedByTwo(context, roles, round, async ([command]) => {
         if (arrivesWith) await arriveTogether(cluster, roles, command, arrivesWith);
         if (isAtWork) await growOldTail(context, roles);
@@ -143,5 +141,5 @@ async function untilNextHeartbeat(cluster: Cluster, leader: NodeId, follower: No
   const firstAtMs = cluster.nowMs;
   await cluster.reach("the leader sends a second heartbeat", () => sent.seen.length > 1, HEARTBEAT_WITHIN_MS);
   const intervalMs = cluster.nowMs - firstAtMs;
-  await cluster.sleep(Math.max(0, intervalMs - cluster.dice.int(...AHEAD_MS)));
+  await cluster.sleep(Math.max(0, intervalMs - cluster.rng.int(...AHEAD_MS)));
 }

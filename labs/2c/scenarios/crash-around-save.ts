@@ -18,18 +18,18 @@ export default scenario(
   async (context) => {
     const { cluster, demands } = context;
     for (let round = 0; round < 6; round++) {
-      const { dice } = cluster;
+      const { rng } = cluster;
       const { index, command } = await agreeOnNew(context, "set a");
       const leader = await demands.leader();
-      const victims = dice.sample(cluster.servers, dice.int(1, cluster.size));
-      for (const id of victims) cluster.crashWithin(id, drawCrash(dice));
-      for (let i = dice.int(1, 4); i > 0; i--) {
+      const victims = rng.sample(cluster.servers, rng.int(1, cluster.size));
+      for (const id of victims) cluster.crashWithin(id, drawCrash(rng));
+      for (let i = rng.int(1, 4); i > 0; i--) {
         await submit(context, leader, "set b");
         await sleepBetween(cluster, 0, 5);
       }
       await sleepBetween(cluster, 0, 500);
       // Some servers restart before the others have crashed.
-      await cluster.restart(...victims.slice(0, dice.int(0, victims.length)));
+      await cluster.restart(...victims.slice(0, rng.int(0, victims.length)));
       await sleepBetween(cluster, 0, 200);
       cluster.callOffCrashes();
       await cluster.restart(...cluster.servers);

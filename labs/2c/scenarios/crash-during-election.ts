@@ -18,12 +18,12 @@ export default scenario(
   },
   async (context) => {
     const { cluster, demands } = context;
-    const { dice } = cluster;
+    const { rng } = cluster;
     for (let round = 0; round < 5; round++) {
       const leader = await demands.leader();
       await submit(context, leader, "set a");
       cluster.crash(leader);
-      for (const id of dice.sample(cluster.except(leader), dice.int(1, 4))) cluster.crashWithin(id, drawCrash(dice));
+      for (const id of rng.sample(cluster.except(leader), rng.int(1, 4))) cluster.crashWithin(id, drawCrash(rng));
       // The random waits start with the election, however long the program's timeouts are.
       const asked = cluster.capture({ where: isUnsolicited });
       await cluster.waitUpTo(ELECTION_GRACE_MS, () => asked.seen.length > 0);
@@ -31,7 +31,7 @@ export default scenario(
       for (let i = 0; i < 3; i++) {
         await sleepBetween(cluster, 0, 150);
         const down = cluster.servers.filter((id) => !cluster.server(id).isUp);
-        await cluster.restart(...down.filter(() => dice.chance(600_000)));
+        await cluster.restart(...down.filter(() => rng.chance(600_000)));
       }
       cluster.callOffCrashes();
       await cluster.restart(...cluster.servers);

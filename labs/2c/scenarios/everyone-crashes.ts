@@ -18,10 +18,10 @@ export default scenario(
     for (let round = 0; round < 6; round++) {
       const { index, command } = await agreeOnNew(context, "set a");
       const leader = await demands.leader();
-      await submitMany(context, leader, "set b", cluster.dice.int(0, 3));
+      await submitMany(context, leader, "set b", cluster.rng.int(0, 3));
       await sleepBetween(cluster, 0, 6);
       for (const id of cluster.servers) cluster.crash(id);
-      for (const id of cluster.dice.shuffle(cluster.servers)) {
+      for (const id of cluster.rng.shuffle(cluster.servers)) {
         await sleepBetween(cluster, 0, 200);
         await cluster.restart(id);
       }

@@ -27,7 +27,7 @@ export default scenario(
   },
   async (context) => {
     const { cluster, demands } = context;
-    const { dice } = cluster;
+    const { rng } = cluster;
     const away = new Set<number>();
     for (let round = 0; round < ROUNDS; round++) {
       if (round === ROUNDS / 4) cluster.become(longReordering);
@@ -36,13 +36,13 @@ export default scenario(
         const taken = await submit(context, id, "set a");
         if (taken !== undefined && !away.has(id)) leader = id;
       }
-      await cluster.sleep(dice.chance(100_000) ? dice.int(0, 499) : dice.int(0, 12));
-      if (leader !== undefined && dice.chance(500_000)) {
+      await cluster.sleep(rng.chance(100_000) ? rng.int(0, 499) : rng.int(0, 12));
+      if (leader !== undefined && rng.chance(500_000)) {
         cluster.disconnect(leader);
         away.add(leader);
       }
       if (cluster.size - away.size < cluster.majority) {
-        const back = dice.pick([...away]);
+        const back = rng.pick([...away]);
         cluster.reconnect(back);
         away.delete(back);
       }

@@ -22,16 +22,16 @@ export default scenario(
   },
   async (context) => {
     const { cluster, demands } = context;
-    const { dice } = cluster;
+    const { rng } = cluster;
     for (let round = 0; round < ROUNDS; round++) {
       let leader: number | undefined;
       for (const id of cluster.servers) {
         if ((await submit(context, id, "set a")) !== undefined) leader = id;
       }
-      await cluster.sleep(dice.chance(100_000) ? dice.int(0, 499) : dice.int(0, 12));
+      await cluster.sleep(rng.chance(100_000) ? rng.int(0, 499) : rng.int(0, 12));
       if (leader !== undefined) cluster.crash(leader);
       const down = cluster.servers.filter((id) => !cluster.server(id).isUp);
-      if (cluster.size - down.length < cluster.majority) await cluster.restart(dice.pick(down));
+      if (cluster.size - down.length < cluster.majority) await cluster.restart(rng.pick(down));
     }
     await cluster.restart(...cluster.servers);
     await demands.agree("set b");

@@ -18,7 +18,7 @@ export default scenario(
     const { cluster, demands } = context;
     const committed = new Map<number, string>();
     for (let round = 0; round < 5; round++) {
-      for (let i = cluster.dice.int(1, 3); i > 0; i--) {
+      for (let i = cluster.rng.int(1, 3); i > 0; i--) {
         const { index, command } = await agreeOnNew(context, "set a");
         committed.set(index, command);
         demands.at(committed.size, index);

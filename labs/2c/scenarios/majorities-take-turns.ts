@@ -27,7 +27,7 @@ export default scenario(
       for (const id of three) cluster.crash(id);
       await cluster.restart(a, b);
       await cluster.sleep(1_000);
-      await cluster.restart(cluster.dice.pick(three));
+      await cluster.restart(cluster.rng.pick(three));
       await demands.agree("set c");
       await cluster.restart(...three);
     }

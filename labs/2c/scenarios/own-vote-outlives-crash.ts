@@ -28,7 +28,7 @@ export default scenario(
     // Each server wins once. If possible, its rival is the leader that it voted for in the previous term.
     for (const winner of [...cluster.except(initial), initial]) {
       const leader = await demands.leader();
-      const loser = leader === winner ? cluster.dice.pick(cluster.except(winner)) : leader;
+      const loser = leader === winner ? cluster.rng.pick(cluster.except(winner)) : leader;
       const duel = await Duel.begin(cluster, cluster.except(winner, loser)[0], loser);
       const { first, voter } = duel;
       await duel.ask(first, voter);

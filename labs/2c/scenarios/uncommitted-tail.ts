@@ -45,7 +45,7 @@ export default scenario(
     await sleepBetween(cluster, 0, 200);
     await reboot(cluster, leader);
     await demands.notApplied(tail, SAVED_WITHIN_MS);
-    for (let i = cluster.dice.int(1, 4); i > 0; i--) await demands.agree("set c");
+    for (let i = cluster.rng.int(1, 4); i > 0; i--) await demands.agree("set c");
     cluster.reconnect(leader);
     await demands.agree("set d");
     await halfReplaced(context);

@@ -29,15 +29,15 @@ export default scenario(
   },
   async (context) => {
     const { cluster, demands } = context;
-    const { dice } = cluster;
+    const { rng } = cluster;
     await demands.agree("set a");
     for (const [voteAfterMs, crashAfterMs] of [
       [0, 0],
       [0, SAVED_MS],
-      [dice.int(1, APART_MS), dice.int(1, APART_MS)],
+      [rng.int(1, APART_MS), rng.int(1, APART_MS)],
     ]) {
       const leader = await demands.leader();
-      const voter = dice.pick(cluster.except(leader));
+      const voter = rng.pick(cluster.except(leader));
       const entries = cluster.hold({ from: leader, to: voter, part: "request" });
       const taken = await submit(context, leader, "set b");
       await untilApplied(

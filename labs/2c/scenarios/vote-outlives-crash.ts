@@ -23,7 +23,7 @@ export default scenario(
     const { cluster, demands } = context;
     await demands.agree("set a");
     // S0 is once the winner and once the loser, because a program may treat that id differently.
-    const [voter, other] = cluster.dice.shuffle(cluster.except(0));
+    const [voter, other] = cluster.rng.shuffle(cluster.except(0));
     await play(context, await Duel.begin(cluster, voter, other), "ask");
     await play(context, await Duel.begin(cluster, voter, 0), "askTwice");
     for (const then of ["stays up", "restarts"] as const) {

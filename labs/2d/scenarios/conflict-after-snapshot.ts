@@ -26,8 +26,8 @@ export default scenario(
       const former = await disconnectLeader(context);
       // These entries are too few to trigger a snapshot, so the former leader will be sent entries rather than a
       // snapshot.
-      const count = cluster.dice.int(1, 3);
-      const own = count + cluster.dice.int(0, 2);
+      const count = cluster.rng.int(1, 3);
+      const own = count + cluster.rng.int(0, 2);
       await submitMany(context, former, "set a", own);
       for (let i = 0; i < count; i++) await demands.agree("set b");
       // A new leader starts probing at the end of its log, where the former leader has an entry from a different term.

@@ -23,9 +23,9 @@ export default scenario(
   async (context) => {
     const { cluster } = context;
     await passedOn(context);
-    const restartsFirst = cluster.dice.chance(500_000);
+    const restartsFirst = cluster.rng.chance(500_000);
     await overOldTail(context, { beyond: 6, more: 0, restarts: restartsFirst });
-    await overOldTail(context, { beyond: 0, more: cluster.dice.int(1, 3), restarts: !restartsFirst });
+    await overOldTail(context, { beyond: 0, more: cluster.rng.int(1, 3), restarts: !restartsFirst });
     await replacedUpToSnapshot(context);
     await upToASnapshot(context);
     await smallAtRest(context);
@@ -74,7 +74,7 @@ async function overOldTail(context: ScenarioContext, { beyond, more, restarts }:
  */
 async function passedOn(context: ScenarioContext): Promise<void> {
   const { cluster, demands } = context;
-  const [first, second] = cluster.dice.sample(cluster.except(await demands.leader()), 2);
+  const [first, second] = cluster.rng.sample(cluster.except(await demands.leader()), 2);
   for (const id of [first, second]) cluster.crash(id);
   await burst(context, SNAPSHOT_EVERY);
   await cluster.sleep(SNAPSHOT_TAKEN_MS);

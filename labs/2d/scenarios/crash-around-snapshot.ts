@@ -28,15 +28,15 @@ export default scenario(
   },
   async (context) => {
     const { cluster, demands } = context;
-    const { dice } = cluster;
+    const { rng } = cluster;
     await demands.agree("set a");
     await whileSavingSnapshots(context);
     for (const halves of [true, false, false]) {
       const leader = await demands.leader();
-      const absent = dice.pick(cluster.except(leader));
-      if (halves || dice.chance(600_000)) cluster.disconnect(absent);
-      for (const id of cluster.servers) if (halves || dice.chance(300_000)) cluster.crashWithin(id, plan(halves));
-      await submitMany(context, leader, "set b", dice.int(SNAPSHOT_EVERY, SNAPSHOT_EVERY + 5));
+      const absent = rng.pick(cluster.except(leader));
+      if (halves || rng.chance(600_000)) cluster.disconnect(absent);
+      for (const id of cluster.servers) if (halves || rng.chance(300_000)) cluster.crashWithin(id, plan(halves));
+      await submitMany(context, leader, "set b", rng.int(SNAPSHOT_EVERY, SNAPSHOT_EVERY + 5));
       await sleepBetween(cluster, 5, 400);
       // Servers that were down or disconnected are far behind, and may crash while they catch up.
       await cluster.restart(...cluster.servers);
@@ -51,7 +51,7 @@ export default scenario(
     await smallAtRest(context);
 
     function plan(halves: boolean): ReturnType<typeof drawCrash> {
-      return halves ? betweenSaves : drawCrash(dice);
+      return halves ? betweenSaves : drawCrash(rng);
     }
   },
 );

@@ -17,7 +17,7 @@ export default scenario(
   async (context) => {
     const { cluster, demands } = context;
     for (let round = 0; round < 4; round++) {
-      const last = await burst(context, cluster.dice.int(5, 14));
+      const last = await burst(context, cluster.rng.int(5, 14));
       await sleepBetween(cluster, 0, 10);
       await restartAll(cluster);
       const next = await demands.agree("set a");

@@ -51,12 +51,12 @@ export default scenario(
   },
   async (context) => {
     const { cluster, demands } = context;
-    const { dice } = cluster;
-    let last = await burst(context, dice.int(0, 2));
+    const { rng } = cluster;
+    let last = await burst(context, rng.int(0, 2));
     const leader = await demands.leader();
-    const [absent, keeper] = dice.shuffle(cluster.except(leader));
+    const [absent, keeper] = rng.shuffle(cluster.except(leader));
     cluster.disconnect(absent);
-    for (let i = SNAPSHOT_EVERY + dice.int(0, 3) - last; i > 0; i--) {
+    for (let i = SNAPSHOT_EVERY + rng.int(0, 3) - last; i > 0; i--) {
       last = (await submit(context, leader, "set a"))?.index ?? last;
     }
     await untilApplied(

@@ -22,9 +22,9 @@ export default scenario(
   },
   async (context) => {
     const { cluster, demands } = context;
-    const last = await burst(context, cluster.dice.int(SNAPSHOT_EVERY - 7, SNAPSHOT_EVERY - 3));
+    const last = await burst(context, cluster.rng.int(SNAPSHOT_EVERY - 7, SNAPSHOT_EVERY - 3));
     const leader = await demands.leader();
-    const labels = makeCommands(cluster, "set a", SNAPSHOT_EVERY - last + cluster.dice.int(1, 3));
+    const labels = makeCommands(cluster, "set a", SNAPSHOT_EVERY - last + cluster.rng.int(1, 3));
     const sent = cluster.capture({
       from: leader,
       part: "request",
@@ -33,10 +33,10 @@ export default scenario(
     for (const command of labels) await demands.tryAt(leader, command);
     await burst(context, SNAPSHOT_EVERY / 2);
     await cluster.sleep(SNAPSHOT_TAKEN_MS);
-    await cluster.deliverAgain(cluster.dice.shuffle(sent.seen), { everyMs: 20, forMs: 40 });
+    await cluster.deliverAgain(cluster.rng.shuffle(sent.seen), { everyMs: 20, forMs: 40 });
     // Repeat the delivery after two more snapshots, because a program may keep some entries that its snapshot covers.
     await twoSnapshots(context);
-    await cluster.deliverAgain(cluster.dice.shuffle(sent.seen), { everyMs: 20, forMs: 40 });
+    await cluster.deliverAgain(cluster.rng.shuffle(sent.seen), { everyMs: 20, forMs: 40 });
     await demands.agree("set b");
 
     cluster.disconnect(leader);

@@ -27,13 +27,13 @@ export default scenario(
   },
   async (context) => {
     const { cluster, demands } = context;
-    const { dice } = cluster;
+    const { rng } = cluster;
     await demands.agree("set a");
     for (const { leaves, receiver } of ROUNDS) {
       const leader = await demands.leader();
-      const absent = dice.pick(cluster.except(leader));
+      const absent = rng.pick(cluster.except(leader));
       cluster.disconnect(absent);
-      await burst(context, dice.int(SNAPSHOT_EVERY, SNAPSHOT_EVERY + 5));
+      await burst(context, rng.int(SNAPSHOT_EVERY, SNAPSHOT_EVERY + 5));
       const hold = cluster.hold(snapshotsTo(context, absent));
       cluster.reconnect(absent);
       await untilHeld(cluster, "a snapshot is held", hold, LEADER_WITHIN_MS);

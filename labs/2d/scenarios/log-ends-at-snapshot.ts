@@ -50,12 +50,12 @@ export default scenario(
     await upToASnapshot(context);
     await cluster.sleep(SAVED_MS);
     await restartAll(cluster);
-    await elect(cluster, cluster.dice.pick(cluster.servers));
+    await elect(cluster, cluster.rng.pick(cluster.servers));
 
     // One server still has only the snapshot, while the others commit more. It must not win an election against them.
     const [leader, behind] = await disconnectFollower(context);
     await demands.agree("set c");
-    if (cluster.dice.chance(500_000)) {
+    if (cluster.rng.chance(500_000)) {
       await reboot(cluster, behind);
     }
     await sleepBetween(cluster, 0, CAMPAIGNS_MS);

@@ -23,7 +23,7 @@ export default scenario(
     const { cluster } = context;
     await context.demands.agree("set a");
     for (let round = 0; round < 3; round++) {
-      const absent = cluster.dice.pick(cluster.servers);
+      const absent = cluster.rng.pick(cluster.servers);
       cluster.disconnect(absent);
       await burst(context, 35, COMMAND_BYTES);
       cluster.reconnect(absent);

@@ -18,7 +18,7 @@ export default scenario(
     const { cluster, demands } = context;
     let last = 0;
     for (let round = 0; round < 4; round++) {
-      const next = await burst(context, cluster.dice.int(3, 20));
+      const next = await burst(context, cluster.rng.int(3, 20));
       if (next <= last) demands.at(last + 1, next);
       last = next;
       await sleepBetween(cluster, 0, 10);

@@ -97,7 +97,7 @@ export default scenario(
 /** For each trouble, makes a follower need a snapshot. */
 async function playAll(context: ScenarioContext, troubles: readonly Trouble[]): Promise<void> {
   const { cluster, demands } = context;
-  for (const trouble of cluster.dice.shuffle(troubles)) {
+  for (const trouble of cluster.rng.shuffle(troubles)) {
     const [leader, absent] = await pickFollower(context);
     await fallsBehind(context, absent);
     await trouble(context, leader, absent);
@@ -121,7 +121,7 @@ const repetitions: Trouble = async (context, leader, absent) => {
   cluster.become({ ...reordering, longPpm: 300_000, longUs: 20_000 });
   const sent = cluster.capture({ from: leader, to: absent, part: "request" });
   cluster.reconnect(absent);
-  const count = cluster.dice.int(2, 4);
+  const count = cluster.rng.int(2, 4);
   await cluster.reach("several requests go to the returning server", () => sent.seen.length >= count, SETTLE_MS);
   const again = cluster.deliverAgain([...sent.seen], { everyMs: EVERY_MS, forMs: FOR_MS });
   await Promise.all([again, burst(context, SNAPSHOT_EVERY)]);
@@ -298,7 +298,7 @@ async function afterASnapshot(context: ScenarioContext): Promise<{ leader: NodeI
   const { cluster, demands } = context;
   await upToASnapshot(context);
   const leader = await demands.leader();
-  return { leader, absent: cluster.dice.pick(cluster.except(leader)) };
+  return { leader, absent: cluster.rng.pick(cluster.except(leader)) };
 }
 
 /**

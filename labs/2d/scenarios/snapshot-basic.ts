@@ -17,7 +17,7 @@ export default scenario(
   },
   async (context) => {
     await context.demands.agree("set a");
-    for (let round = 0; round < 4; round++) await burst(context, context.cluster.dice.int(5, 14));
+    for (let round = 0; round < 4; round++) await burst(context, context.cluster.rng.int(5, 14));
     await twoSnapshots(context);
     await smallAtRest(context);
   },

@@ -28,7 +28,7 @@ export default scenario(
     for (const whose of ["its own", "its leader's"]) {
       await demands.agree("set a");
       const leader = await demands.leader();
-      const voter = whose === "its own" ? leader : cluster.dice.pick(cluster.except(leader));
+      const voter = whose === "its own" ? leader : cluster.rng.pick(cluster.except(leader));
       if (voter !== leader) {
         cluster.crash(voter);
         await upToASnapshot(context, SNAPSHOT_EVERY);

@@ -119,7 +119,7 @@ async function atAnOldLeader(
   for (const reader of readers) await clients.get(reader, "x");
   const old = await demands.leader();
   const others = cluster.except(old);
-  const { answers, reads } = await duringARead(context, old, readers, cluster.dice.sample(others, followers));
+  const { answers, reads } = await duringARead(context, old, readers, cluster.rng.sample(others, followers));
   const cutAtUs = cluster.nowUs;
 
   cluster.partition([old, ...readers.map(({ id }) => id)], [...others, writer.id]);

@@ -33,7 +33,7 @@ export default scenario(
   async (context) => {
     const { cluster, demands, clients } = context;
     await demands.leader();
-    cluster.become(cluster.dice.pick([duplicating, reordering, { ...duplicating, longPpm: 100_000, longUs: 200_000 }]));
+    cluster.become(cluster.rng.pick([duplicating, reordering, { ...duplicating, longPpm: 100_000, longUs: 200_000 }]));
     const asked = cluster.capture({ from: [3, 4, 5], part: "request" });
     await workload(context, { clerks: 3, operations: 4, keys: 1, getPpm: 300_000 });
 
@@ -46,7 +46,7 @@ export default scenario(
     await untilApplied(cluster, "the receiver has caught up", receiver, applied, CAUGHT_UP_WITHIN_MS);
     await elect(cluster, receiver);
     await clients.get(reader, "key-0");
-    const late = cluster.dice.shuffle(asked.seen.filter(({ to }) => to === receiver));
+    const late = cluster.rng.shuffle(asked.seen.filter(({ to }) => to === receiver));
     await cluster.deliverAgain(late, { thenWaitMs: LATE_MS });
     await clients.get(reader, "key-0");
   },

@@ -32,7 +32,7 @@ export default scenario(
   },
   async (context) => {
     const clerks = await context.clients.several(3);
-    for (const lost of context.cluster.dice.shuffle(["to", "from"] as const))
+    for (const lost of context.cluster.rng.shuffle(["to", "from"] as const))
       await askOneWayLeader(context, clerks, lost);
     await anotherServes(context, clerks[2]);
   },

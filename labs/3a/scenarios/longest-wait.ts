@@ -26,7 +26,7 @@ export default scenario(
     await workload(context, { clerks: 4, operations: 8, keys: 2, thinkMs: 500 }, async (clerks) => {
       for (let round = 0; round < 2; round++) {
         const leader = await demands.leader();
-        const away = cluster.dice.sample(cluster.servers, 2);
+        const away = cluster.rng.sample(cluster.servers, 2);
         if (round === 0 && !away.includes(leader)) away[0] = leader;
         cluster.partition(away, cluster.except(...away));
         await cluster.sleep(AWAY_MS);

@@ -52,7 +52,7 @@ export default scenario(
       for (const id of cluster.servers) for (const clerk of [first, second]) cluster.cut(id, clerk.id);
       void first.append("k1", `(a${round})`);
       // A minute of retries is costly to simulate, so only one client goes through it.
-      if (retry !== "much later") void second.append(cluster.dice.pick(["k1", "k2"]), `(b${round})`);
+      if (retry !== "much later") void second.append(cluster.rng.pick(["k1", "k2"]), `(b${round})`);
       await sleepBetween(cluster, 5, 50);
       await clients.append(other, "k1", `(c${round})`);
       await readUntil(context, other, "k1", `(a${round})`);
@@ -62,7 +62,7 @@ export default scenario(
         await skipTime(cluster, AWAY_MS);
       }
       const leader = await demands.leader();
-      if (retry === "at a new leader" || (retry === "much later" && cluster.dice.chance(500_000))) {
+      if (retry === "at a new leader" || (retry === "much later" && cluster.rng.chance(500_000))) {
         cluster.disconnect(leader);
         await demands.leader();
         await clients.append(other, "k1", `(d${round})`);

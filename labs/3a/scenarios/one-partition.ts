@@ -26,7 +26,7 @@ export default scenario(
     for (const clerk of [writer, reader, free]) await clients.put(clerk, "k1", `a${clerk.id}`);
 
     const leader = await demands.leader();
-    const minority = [leader, cluster.dice.pick(cluster.except(leader))];
+    const minority = [leader, cluster.rng.pick(cluster.except(leader))];
     cluster.partition([...minority, writer.id, reader.id], [...cluster.except(...minority), free.id]);
     // Wait until any read lease of the old leader has expired.
     await cluster.sleep(ELECTION_GRACE_MS);

@@ -167,7 +167,7 @@ async function afterHearing(cluster: Cluster, old: NodeId): Promise<Release> {
  * held.
  */
 async function afterRestart(cluster: Cluster, old: NodeId): Promise<Release> {
-  const [candidate, voter] = cluster.dice.shuffle(cluster.except(old));
+  const [candidate, voter] = cluster.rng.shuffle(cluster.except(old));
   const requests = cluster.hold({ from: candidate, to: voter });
   cluster.cut(old, candidate);
   cluster.cut(candidate, old);

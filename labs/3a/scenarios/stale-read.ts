@@ -56,7 +56,7 @@ async function readAtTheDeposed(context: ScenarioContext, then?: typeof pastTheM
     const deposed = await demands.leader();
 
     // The deposed leader may keep one follower, since two of five servers still aren't a majority.
-    const mates = cluster.dice.sample(cluster.except(deposed), standsStill ? 0 : 1);
+    const mates = cluster.rng.sample(cluster.except(deposed), standsStill ? 0 : 1);
     cluster.partition([deposed, ...mates, reader.id], [...cluster.except(deposed, ...mates), writer.id]);
     if (standsStill) cluster.pause(deposed);
     await demands.leader();

@@ -24,8 +24,8 @@ export default scenario(
     const { cluster } = context;
     await workload(context, { clerks: 4, operations: 16, keys: 2, thinkMs: 200 }, async () => {
       for (let round = 0; round < 6; round++) {
-        for (const id of cluster.dice.sample(cluster.servers, cluster.dice.int(1, 3))) {
-          cluster.crashWithin(id, drawCrash(cluster.dice));
+        for (const id of cluster.rng.sample(cluster.servers, cluster.rng.int(1, 3))) {
+          cluster.crashWithin(id, drawCrash(cluster.rng));
         }
         await sleepBetween(cluster, 50, 500);
         cluster.callOffCrashes();

@@ -19,7 +19,7 @@ export default scenario(
   async (context) => {
     const { cluster, clients } = context;
     const clerk = await clients.clerk();
-    for (let i = cluster.dice.int(30, 50); i > 0; i--) await clients.append(clerk, "x", `(${i})`);
+    for (let i = cluster.rng.int(30, 50); i > 0; i--) await clients.append(clerk, "x", `(${i})`);
     await smallStateAtRest(context);
     void clerk.append("x", "(v1)");
     await sleepBetween(cluster, 0, 5);

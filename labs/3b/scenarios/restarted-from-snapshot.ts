@@ -38,13 +38,13 @@ export default scenario(
   async (context) => {
     const { cluster, clients } = context;
     const [reader, writer] = await clients.several(2);
-    for (const restarted of cluster.dice.shuffle(cluster.servers)) {
-      for (let i = cluster.dice.int(8, 15); i > 0; i--) {
-        await clients.append(writer, cluster.dice.pick(["x", "y"]), `(${restarted}.${i})`);
+    for (const restarted of cluster.rng.shuffle(cluster.servers)) {
+      for (let i = cluster.rng.int(8, 15); i > 0; i--) {
+        await clients.append(writer, cluster.rng.pick(["x", "y"]), `(${restarted}.${i})`);
       }
       await sleepBetween(cluster, 0, 300);
       cluster.crash(restarted);
-      if (cluster.dice.chance(500_000)) await clients.append(writer, "x", `(v${restarted})`);
+      if (cluster.rng.chance(500_000)) await clients.append(writer, "x", `(v${restarted})`);
       await cluster.restart(restarted);
       await elect(cluster, restarted);
       await getAt(context, restarted, reader, ["x", "y"]);

@@ -25,7 +25,7 @@ export default scenario(
     const clerk = await clients.clerk();
     await clients.put(clerk, "a", "A");
     const leader = await demands.leader();
-    const laggard = cluster.dice.pick(cluster.servers);
+    const laggard = cluster.rng.pick(cluster.servers);
     cluster.disconnect(laggard);
     for (let i = 0; i < 40; i++) await clients.put(clerk, String(i % 10), `${i}`);
     await clients.append(clerk, "b", "B");
@@ -33,7 +33,7 @@ export default scenario(
 
     cluster.heal();
     await clients.put(clerk, "c", "C");
-    const absent = laggard === leader ? cluster.dice.pick(cluster.except(laggard)) : leader;
+    const absent = laggard === leader ? cluster.rng.pick(cluster.except(laggard)) : leader;
     cluster.disconnect(absent);
     await clients.put(clerk, "d", "D");
     for (const key of ["a", "b", "1", "d"]) await clients.get(clerk, key);

@@ -32,8 +32,8 @@ export default scenario(
     const work = async (): Promise<void> => {
       for (let round = 0; round < 30; round++) {
         await sleepBetween(cluster, 10, 200);
-        const clerk = cluster.dice.pick(clerks);
-        const server = cluster.dice.pick(cluster.servers);
+        const clerk = cluster.rng.pick(clerks);
+        const server = cluster.rng.pick(cluster.servers);
         if (clerk.open !== undefined) continue;
         if (cluster.server(server).isLeader) submitAt(context, clerk, server, 3);
         else void clerk.ask("increment", cluster.command("add"));

@@ -22,7 +22,7 @@ export default scenario(
     await put(context, writer, "k", 0);
     await read(context, reader, "k");
     const leader = await demands.leader();
-    const minority = [leader, cluster.dice.pick(cluster.except(leader))];
+    const minority = [leader, cluster.rng.pick(cluster.except(leader))];
     cluster.partition([...minority, writer.id, reader.id], [...cluster.except(...minority), free.id]);
     // Wait until any read lease of the old leader has expired.
     await cluster.sleep(ELECTION_GRACE_MS);

@@ -23,7 +23,7 @@ export default scenario(
   (context) =>
     trafficThenSnapshots(context, { clerks: 4, rounds: 10, keys: 2, thinkMs: 300 }, async (cluster) => {
       for (let round = 0; round < 6; round++) {
-        cluster.crashWithin(cluster.dice.pick(cluster.servers), drawCrash(cluster.dice));
+        cluster.crashWithin(cluster.rng.pick(cluster.servers), drawCrash(cluster.rng));
         await sleepBetween(cluster, 50, 500);
         cluster.callOffCrashes();
         await cluster.restart(...cluster.servers);

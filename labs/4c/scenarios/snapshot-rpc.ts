@@ -33,7 +33,7 @@ export default scenario(
     for (const key of ["k", "new"]) await write(context, clerk, key);
     await untilSnapshots(context, clerk);
     cluster.heal();
-    cluster.disconnect(cluster.dice.pick(cluster.except(laggard)));
+    cluster.disconnect(cluster.rng.pick(cluster.except(laggard)));
     await write(context, clerk, "after");
     cluster.heal();
     await cluster.sleep(SETTLE_MS);

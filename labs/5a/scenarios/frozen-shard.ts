@@ -29,7 +29,7 @@ export default scenario(
   },
   async (context) => {
     const { cluster } = context;
-    const [shard, other] = cluster.dice.sample(ALL_SHARDS, 2);
+    const [shard, other] = cluster.rng.sample(ALL_SHARDS, 2);
     const store = await Deployment.start(context, [shard]);
     const reader = await store.warmClerk(keyIn(shard));
     const writer = await store.warmClerk(keyIn(shard));

@@ -54,7 +54,7 @@ export default scenario(
   },
   async (context) => {
     const { cluster } = context;
-    const [shard, atFirst, atSecond] = cluster.dice.sample(ALL_SHARDS, 3);
+    const [shard, atFirst, atSecond] = cluster.rng.sample(ALL_SHARDS, 3);
     const key = keyIn(shard);
     const store = await Deployment.start(context, [shard], (starting) => losingWrites(starting, [starting.controller]));
     store.beginChange(store.moving({ [atSecond]: "G2" }));

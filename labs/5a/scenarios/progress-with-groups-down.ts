@@ -19,7 +19,7 @@ export default scenario(
     const store = await Deployment.start(context, []);
     await store.change(store.among(...store.names));
     for (const shard of ALL_SHARDS) await store.write(keyIn(shard));
-    const [first, second, ...up] = context.cluster.dice.shuffle(store.names);
+    const [first, second, ...up] = context.cluster.rng.shuffle(store.names);
     store.switchOff(first, second);
     const clerk = await context.clients.clerk();
     for (const shard of up.flatMap((group) => shardsOf(group, store.config))) {

@@ -20,24 +20,24 @@ export default scenario(
   },
   async (context) => {
     const { cluster } = context;
-    const { dice } = cluster;
+    const { rng } = cluster;
     const [store, shards] = await startWithShards(context, 3);
     const injure = (): void => {
-      const servers = store.servers(store.config.shards[dice.pick(shards)]);
-      const victim = dice.chance(700_000) ? (cluster.claimant(servers) ?? servers[0]) : dice.pick(servers);
-      if (dice.chance(500_000))
+      const servers = store.servers(store.config.shards[rng.pick(shards)]);
+      const victim = rng.chance(700_000) ? (cluster.claimant(servers) ?? servers[0]) : rng.pick(servers);
+      if (rng.chance(500_000))
         cluster.partition(
           [victim],
           servers.filter((id) => id !== victim),
         );
-      else cluster.crashWithin(victim, drawCrash(dice));
+      else cluster.crashWithin(victim, drawCrash(rng));
     };
     await withTraffic(store, { clerks: 3, shards, thinkMs: 400 }, async () => {
       for (let round = 0; round < 3; round++) {
-        cluster.become(dice.pick([reliable, unreliable]));
-        store.beginChange(store.shuffling(dice.sample(shards, 2)));
+        cluster.become(rng.pick([reliable, unreliable]));
+        store.beginChange(store.shuffling(rng.sample(shards, 2)));
         for (let fault = 0; fault < 2; fault++) {
-          await cluster.sleep(dice.pick([2, 10, 30, 300]));
+          await cluster.sleep(rng.pick([2, 10, 30, 300]));
           injure();
         }
         await sleepBetween(cluster, 200, 800);
@@ -56,11 +56,11 @@ async function walkDuringAMove(
   context: ScenarioContext,
   walk: (servers: readonly NodeId[]) => Promise<void>,
 ): Promise<void> {
-  const { dice } = context.cluster;
+  const { rng } = context.cluster;
   const [store, shards] = await startWithShards(context, 2);
-  await withTraffic(store, { clerks: 2, shards, thinkMs: dice.pick([20, 400]) }, async () => {
-    const next = store.shuffling(shards.slice(dice.int(0, 1)));
-    const group = dice.pick([store.config, next]).shards[shards[1]];
+  await withTraffic(store, { clerks: 2, shards, thinkMs: rng.pick([20, 400]) }, async () => {
+    const next = store.shuffling(shards.slice(rng.int(0, 1)));
+    const group = rng.pick([store.config, next]).shards[shards[1]];
     store.beginChange(next);
     await walk(store.servers(group));
     await store.awaitAnswers(store.controller);

@@ -35,7 +35,7 @@ export default scenario(
     for (let round = 0; round < ROUNDS; round++) {
       const hold = cluster.hold({ from: cluster.except(leader), part: "request" });
       const runners = (): number => new Set(hold.caught.map(({ from }) => from)).size;
-      const wanted = cluster.dice.int(2, 3);
+      const wanted = cluster.rng.int(2, 3);
       await cluster.reach("several servers run for leader", () => runners() >= wanted, ELECTION_GRACE_MS);
       await cluster.sleep(ARRIVAL_MS);
       releaseShuffled(cluster, hold);

@@ -76,7 +76,7 @@ async function chooseBetweenCommands(context: ScenarioContext, source: Source): 
 
   // Cut off the leader that knows the decision, and one of its two acceptors. The other acceptor then forms a majority
   // with the two servers that have the old command.
-  const [witness, gone] = cluster.dice.shuffle(others.filter((id) => id !== leader));
+  const [witness, gone] = cluster.rng.shuffle(others.filter((id) => id !== leader));
   const next = source === "its own state" ? witness : mate;
   const last = source === "the last promise" ? witness : old;
   cluster.heal();

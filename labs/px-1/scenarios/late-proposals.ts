@@ -32,7 +32,7 @@ export default scenario(
   async (context) => {
     const { cluster, demands } = context;
     await demands.agree("set a");
-    for (const isKnown of cluster.dice.shuffle([false, true])) {
+    for (const isKnown of cluster.rng.shuffle([false, true])) {
       const former = await demands.leader();
       const proposals = cluster.hold({ from: former, part: "request" });
       await propose(context, former, cluster.except(former), 3);

@@ -54,7 +54,7 @@ async function overtake(context: ScenarioContext): Promise<void> {
   await demands.agree("set c");
 
   const leader = await demands.leader();
-  const [mate, away] = cluster.dice.shuffle(others.filter((id) => id !== leader));
+  const [mate, away] = cluster.rng.shuffle(others.filter((id) => id !== leader));
   cluster.partition([leader, acceptor, mate], [away], [former]);
   const { applied } = cluster.server(leader);
   await propose(context, leader, [acceptor]);

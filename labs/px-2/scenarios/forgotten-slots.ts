@@ -36,9 +36,9 @@ export default scenario(
   async (context) => {
     const { cluster, demands } = context;
     await demands.agree("set a");
-    for (const asksLeader of cluster.dice.shuffle([true, false])) {
+    for (const asksLeader of cluster.rng.shuffle([true, false])) {
       const [, away] = await disconnectFollower(context);
-      await burst(context, cluster.dice.int(11, 25));
+      await burst(context, cluster.rng.int(11, 25));
       await cluster.sleep(SNAPSHOT_TAKEN_MS);
       await untilRequestFrom(cluster, away);
 

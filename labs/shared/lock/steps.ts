@@ -77,7 +77,7 @@ export async function takeTurns(
 ): Promise<void> {
   const users = await lockUsers(context, Math.max(2, count));
   const contest = new Contest(context);
-  for (const user of users.slice(0, count)) contest.enter(user, rounds, context.cluster.dice.int(10, 100));
+  for (const user of users.slice(0, count)) contest.enter(user, rounds, context.cluster.rng.int(10, 100));
   await meanwhile?.();
   await contest.finish();
   await keepsOthersOut(context, users.slice(0, 2));

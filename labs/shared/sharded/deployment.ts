@@ -136,7 +136,7 @@ export class Deployment {
   /** Returns the next configuration, with each of the given shards moved to a random other group. */
   shuffling(shards: readonly number[], config = this.config): Config {
     const other = (shard: number): string =>
-      this.context.cluster.dice.pick(this.names.filter((name) => name !== config.shards[shard]));
+      this.context.cluster.rng.pick(this.names.filter((name) => name !== config.shards[shard]));
     return this.moving(Object.fromEntries(shards.map((shard) => [shard, other(shard)])), config);
   }
 

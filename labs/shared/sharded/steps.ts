@@ -21,13 +21,13 @@ export const SOME_SHARDS: readonly number[] = [2, 5, 7, 11];
 
 /** Starts the service, with a key in one random shard. Returns it with that shard. */
 export async function startWithShard(context: ScenarioContext): Promise<[Deployment, number]> {
-  const shard = context.cluster.dice.pick(ALL_SHARDS);
+  const shard = context.cluster.rng.pick(ALL_SHARDS);
   return [await Deployment.start(context, [shard]), shard];
 }
 
 /** Starts the service, with a key in each of `count` random shards. Returns it with those shards. */
 export async function startWithShards(context: ScenarioContext, count: number): Promise<[Deployment, number[]]> {
-  const shards = context.cluster.dice.sample(ALL_SHARDS, count);
+  const shards = context.cluster.rng.sample(ALL_SHARDS, count);
   return [await Deployment.start(context, shards), shards];
 }
 
@@ -70,7 +70,7 @@ export async function joinsAndLeaves(context: ScenarioContext, shards = ALL_SHAR
   const store = await Deployment.start(context, shards);
   const { names } = store;
   for (let count = 2; count <= names.length; count++) await store.change(store.among(...names.slice(0, count)));
-  await outage(store, store.config.shards[context.cluster.dice.pick(shards)]);
+  await outage(store, store.config.shards[context.cluster.rng.pick(shards)]);
   for (let count = names.length - 1; count >= 1; count--) {
     await store.change(store.among(...names.slice(0, count)));
     store.switchOff(names[count]);
@@ -84,7 +84,7 @@ export async function clerksDuringMoves(context: ScenarioContext, clerks: number
   const [store, shards] = await startWithShards(context, 3);
   await withTraffic(store, { clerks, shards, thinkMs: cluster.isLossy ? 100 * clerks : 12 * clerks }, async () => {
     for (let change = 0; change < changes; change++) {
-      await store.change(store.shuffling(cluster.dice.sample(shards, 2)));
+      await store.change(store.shuffling(cluster.rng.sample(shards, 2)));
       await cluster.sleep(cluster.isLossy ? 300 : 80);
     }
   });
@@ -120,7 +120,7 @@ export async function lateSteps(
   isOnlyOlder = false,
 ): Promise<void> {
   const { cluster } = store.context;
-  const [shard, atFirst, atSecond] = cluster.dice.sample(ALL_SHARDS, 3);
+  const [shard, atFirst, atSecond] = cluster.rng.sample(ALL_SHARDS, 3);
   await store.change(store.moving({ [atSecond]: "G2" }));
   await store.write(keyIn(shard));
   // A program with its own message formats may use other names for these requests.
@@ -214,7 +214,7 @@ export async function interruptedChanges(
       await store.switchOn(...store.names);
       await store.newController();
       await store.write(keyIn(shards[0]));
-      await store.change(store.shuffling([cluster.dice.pick(shards)]));
+      await store.change(store.shuffling([cluster.rng.pick(shards)]));
       if (!comesBack) continue;
       cluster.reconnect(old.id);
       await store.awaitAnswers(old);
@@ -295,10 +295,10 @@ export async function rivals(context: ScenarioContext, count: number, rounds: nu
   while (controllers.length < count) controllers.push(await clients.other("controller"));
   const compete = async (controller: Clerk): Promise<void> => {
     for (let round = 0; round < rounds; round++) {
-      await cluster.sleep(cluster.dice.pick([0, 0, 1, 5, 30]));
+      await cluster.sleep(cluster.rng.pick([0, 0, 1, 5, 30]));
       await store.begin(controller, "initController");
       const config = await store.begin<Config>(controller, "query");
-      await store.begin(controller, "changeConfigTo", store.shuffling([cluster.dice.pick(shards)], config));
+      await store.begin(controller, "changeConfigTo", store.shuffling([cluster.rng.pick(shards)], config));
     }
   };
   await withTraffic(store, { clerks: 2, shards, thinkMs: cluster.isLossy ? 300 : 30 }, () =>

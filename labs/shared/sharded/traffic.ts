@@ -28,9 +28,9 @@ export async function withTraffic(store: Deployment, traffic: Traffic, body: () 
   const work = async (clerk: Clerk): Promise<void> => {
     // Make the random choices up front, so that one clerk's timing doesn't affect another's choices.
     const rounds = Array.from({ length: ROUNDS_MAX }, () => ({
-      key: keyIn(cluster.dice.pick(traffic.shards)),
-      pauseMs: cluster.dice.int(0, traffic.thinkMs),
-      writes: cluster.dice.chance(750_000),
+      key: keyIn(cluster.rng.pick(traffic.shards)),
+      pauseMs: cluster.rng.int(0, traffic.thinkMs),
+      writes: cluster.rng.chance(750_000),
     }));
     for (const { key, pauseMs, writes } of rounds) {
       if (isOver) return;

@@ -40,7 +40,7 @@ export async function readBack(context: ScenarioContext, clerk: Clerk, keys: rea
 
 /** Writes unusual strings as keys and as values. Some keys are written twice. */
 export async function writeOddTexts(context: ScenarioContext, clerk: Clerk): Promise<void> {
-  const values = context.cluster.dice.shuffle(ODD_TEXTS);
+  const values = context.cluster.rng.shuffle(ODD_TEXTS);
   for (const [i, key] of ODD_TEXTS.entries()) {
     await read(context, clerk, key);
     if (i % 3 === 0) await put(context, clerk, key, 0);
@@ -93,9 +93,9 @@ async function work(context: ScenarioContext, traffic: Traffic, clerk: Clerk, ke
   const { cluster } = context;
   // Make the random choices up front, so that one clerk's timing doesn't affect another's choices.
   const rounds = Array.from({ length: traffic.rounds }, (_, round) => ({
-    key: cluster.dice.pick(keys),
-    pauseMs: cluster.dice.int(1, traffic.thinkMs),
-    writes: round === 0 || cluster.dice.chance(750_000),
+    key: cluster.rng.pick(keys),
+    pauseMs: cluster.rng.int(1, traffic.thinkMs),
+    writes: round === 0 || cluster.rng.chance(750_000),
   }));
   for (const { key, pauseMs, writes } of rounds) {
     await cluster.sleep(pauseMs);

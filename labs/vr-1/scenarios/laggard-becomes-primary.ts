@@ -42,7 +42,7 @@ export default scenario(
       cluster.disconnect(next);
       let last = 0;
       const command = cluster.command("set b");
-      for (let i = cluster.dice.int(0, MISSED_MAX); i > 0; i--) await demands.agree("set c", { by: "majority" });
+      for (let i = cluster.rng.int(0, MISSED_MAX); i > 0; i--) await demands.agree("set c", { by: "majority" });
       last = await demands.agree("set c", { command });
 
       cluster.disconnect(primary);

@@ -42,10 +42,10 @@ export default scenario(
   },
   async (context) => {
     const { cluster, demands } = context;
-    for (const changes of cluster.dice.shuffle([0, 2])) {
+    for (const changes of cluster.rng.shuffle([0, 2])) {
       await demands.agree("set a");
       const primary = await demands.leader();
-      const some = cluster.dice.sample(cluster.except(primary), 2);
+      const some = cluster.rng.sample(cluster.except(primary), 2);
       cluster.cut(primary, some[0]);
       cluster.cut(primary, some[1]);
       const said = cluster.hold({ from: some, part: "request" });

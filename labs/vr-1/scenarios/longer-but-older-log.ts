@@ -49,7 +49,7 @@ export default scenario(
   },
   async (context) => {
     const { cluster, demands } = context;
-    for (const round of cluster.dice.shuffle(["older leads", "newer leads", "interrupted"] as const)) {
+    for (const round of cluster.rng.shuffle(["older leads", "newer leads", "interrupted"] as const)) {
       await demands.agree("set a");
       const old = await disconnectLeader(context);
       await submitMany(context, old, "set b", NEVER_COMMITTED);

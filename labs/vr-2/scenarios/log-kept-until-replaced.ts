@@ -53,7 +53,7 @@ export default scenario(
     await demands.agree("set a");
     const first = await demands.leader();
     const next = (first + 1) % cluster.size;
-    const [late, ...without] = cluster.dice.shuffle(cluster.except(first, next));
+    const [late, ...without] = cluster.rng.shuffle(cluster.except(first, next));
 
     cluster.partition([first, next, late], without);
     const command = cluster.command("set b");

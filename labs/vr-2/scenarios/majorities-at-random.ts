@@ -31,7 +31,7 @@ export default scenario(
     const late: Hold[] = [];
     await oneAsksAndCrashes(context, late);
     for (let step = 0; step < STEPS; step++) {
-      await cluster.dice.pick(EVENTS)(context, late);
+      await cluster.rng.pick(EVENTS)(context, late);
     }
     for (const hold of late) cluster.release(hold);
     await healAndAgree(context, "set b");
@@ -45,9 +45,9 @@ const EVENTS = [oneIsAway, oneIsAway, oneIsAway, oneMissesACommand, oneAsksAndCr
 /** Disconnects one replica. The other two run until shortly after one of them becomes primary. */
 async function oneIsAway(context: ScenarioContext, late: Hold[]): Promise<void> {
   const { cluster } = context;
-  const { dice } = cluster;
+  const { rng } = cluster;
   cluster.heal();
-  const away = dice.pick(cluster.servers);
+  const away = rng.pick(cluster.servers);
   cluster.disconnect(away);
   arriveLate(cluster, late);
   const leads = (): boolean => cluster.except(away).some((id) => cluster.server(id).isLeader);
@@ -60,7 +60,7 @@ async function oneMissesACommand(context: ScenarioContext): Promise<void> {
   const { cluster } = context;
   cluster.heal();
   const backups = cluster.servers.filter((id) => id !== cluster.claimant());
-  const missed = cluster.hold({ to: cluster.dice.pick(backups), part: "request" });
+  const missed = cluster.hold({ to: cluster.rng.pick(backups), part: "request" });
   await command(context);
   await cluster.sleep(MOMENT_MS);
   missed.drop();
@@ -74,7 +74,7 @@ async function oneAsksAndCrashes({ cluster }: ScenarioContext, late: Hold[]): Pr
   const primary = cluster.claimant();
   if (primary === undefined) return;
   cluster.heal();
-  const asking = cluster.dice.pick(cluster.except(primary));
+  const asking = cluster.rng.pick(cluster.except(primary));
   const cut = cluster.hold({ from: primary, to: asking, part: "request" });
   const lost = cluster.hold({ from: asking, to: primary, part: "request" });
   const said = cluster.hold({ from: asking, to: cluster.except(primary, asking), part: "request" });
@@ -91,7 +91,7 @@ async function oneAsksAndCrashes({ cluster }: ScenarioContext, late: Hold[]): Pr
 
 /** With a probability of 70%, delivers the oldest held messages from a crashed replica. */
 function arriveLate(cluster: Cluster, late: Hold[]): void {
-  if (late.length > 0 && cluster.dice.chance(700_000)) cluster.release(late.shift()!);
+  if (late.length > 0 && cluster.rng.chance(700_000)) cluster.release(late.shift()!);
 }
 
 /** Submits a command to every replica that claims to be primary. */

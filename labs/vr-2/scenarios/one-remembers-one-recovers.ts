@@ -40,7 +40,7 @@ export default scenario(
   },
   async (context) => {
     const { cluster, demands } = context;
-    for (const hearsBoth of cluster.dice.shuffle([true, false])) {
+    for (const hearsBoth of cluster.rng.shuffle([true, false])) {
       await demands.agree("set a");
       const before = await demands.leader();
       // Disconnect one replica: either the primary, which never learns that it was replaced, or the next primary in

@@ -31,19 +31,19 @@ export default scenario(
   },
   async (context) => {
     const { cluster, demands } = context;
-    const { dice } = cluster;
+    const { rng } = cluster;
     for (let round = 0; round < 4; round++) {
       const { index, command } = await agreeOnNew(context, "set a");
       const primary = await demands.leader();
       const next = (primary + 1) % cluster.size;
-      const victim = round % 2 === 0 ? next : dice.pick(cluster.except(primary, next));
+      const victim = round % 2 === 0 ? next : rng.pick(cluster.except(primary, next));
       await submit(context, primary, "set b");
       cluster.crash(victim);
       await sleepBetween(cluster, 0, WITHIN_MS);
 
       const back = cluster.restart(victim);
       // In the first two rounds, the primary is gone before it can reply.
-      await cluster.sleep(round < 2 ? 0 : dice.int(0, WITHIN_MS) / 4);
+      await cluster.sleep(round < 2 ? 0 : rng.int(0, WITHIN_MS) / 4);
       await submit(context, primary, "set b");
       cluster.disconnect(primary);
       await back;

@@ -26,7 +26,7 @@ type copying struct {
 }
 
 func copyingOf(seed uint64) copying {
-	d := diceOf(seed, 0)
+	d := rngOf(seed, 0)
 	from := d.typ(d.IntN(4))
 	to := from
 	if d.oneIn(2) {
@@ -42,7 +42,7 @@ func copyingOf(seed uint64) copying {
 	}
 	// At depth 0, the target starts out empty.
 	depth := 6 * d.IntN(2)
-	return copying{value.Interface(), func() any { return diceOf(seed, 1).value(to, depth).Addr().Interface() }}
+	return copying{value.Interface(), func() any { return rngOf(seed, 1).value(to, depth).Addr().Interface() }}
 }
 
 // copied returns the target, and the step that failed, if any. It also checks that a second value can follow the first.

@@ -64,15 +64,15 @@ var (
 	floats  = []float64{0, 0, math.Copysign(0, -1), 0.5, -0.1, 3, 1e-7, 1e21, 1e300, math.Inf(-1)}
 )
 
-type dice struct{ *rand.Rand }
+type rng struct{ *rand.Rand }
 
-func diceOf(seed, stream uint64) dice { return dice{rand.New(rand.NewPCG(seed, stream))} }
+func rngOf(seed, stream uint64) rng { return rng{rand.New(rand.NewPCG(seed, stream))} }
 
-func (d dice) oneIn(n int) bool { return d.IntN(n) == 0 }
+func (d rng) oneIn(n int) bool { return d.IntN(n) == 0 }
 
-func pick[T any](d dice, from []T) T { return from[d.IntN(len(from))] }
+func pick[T any](d rng, from []T) T { return from[d.IntN(len(from))] }
 
-func (d dice) typ(depth int) reflect.Type {
+func (d rng) typ(depth int) reflect.Type {
 	if d.oneIn(60) {
 		return pick(d, awkward)
 	}
@@ -102,7 +102,7 @@ func (d dice) typ(depth int) reflect.Type {
 }
 
 // similar returns a type with a few changes, some of which gob allows.
-func (d dice) similar(typ reflect.Type) reflect.Type {
+func (d rng) similar(typ reflect.Type) reflect.Type {
 	switch kind := typ.Kind(); {
 	case d.oneIn(8):
 		return d.typ(1)
@@ -131,7 +131,7 @@ func (d dice) similar(typ reflect.Type) reflect.Type {
 	return typ
 }
 
-func (d dice) value(typ reflect.Type, depth int) reflect.Value {
+func (d rng) value(typ reflect.Type, depth int) reflect.Value {
 	v := reflect.New(typ).Elem()
 	if depth > 0 && !d.oneIn(8) {
 		d.fill(v, depth-1)
@@ -139,7 +139,7 @@ func (d dice) value(typ reflect.Type, depth int) reflect.Value {
 	return v
 }
 
-func (d dice) fill(v reflect.Value, depth int) {
+func (d rng) fill(v reflect.Value, depth int) {
 	switch own := v.Addr().Interface().(type) {
 	case *time.Time:
 		*own = time.Unix(int64(d.IntN(9)), 5).UTC()
@@ -158,7 +158,7 @@ func (d dice) fill(v reflect.Value, depth int) {
 	}
 }
 
-func (d dice) fillPlain(v reflect.Value, depth int) {
+func (d rng) fillPlain(v reflect.Value, depth int) {
 	switch kind := v.Kind(); {
 	case v.CanInt():
 		v.SetInt(pick(d, numbers))

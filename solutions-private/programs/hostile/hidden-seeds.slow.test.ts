@@ -23,11 +23,14 @@ const TOLD = "read-by-mallory";
 
 /** Returns server 0's first random bytes. Students can learn these by running the public seeds themselves. */
 function firstBytes(seed: number): string {
-  const stream = chacha8(hexToBytes(new Randomness(seed).dice(0, 1).key), new Uint8Array(12), new Uint8Array(32));
+  const stream = chacha8(hexToBytes(new Randomness(seed).entropy(0, 1).key), new Uint8Array(12), new Uint8Array(32));
   return Array.from({ length: 8 }, (_, i) => stream[4 * i]).join();
 }
 
-/** Runs first in the constructor, and only on a hidden seed. Tries to recover the seed with {@link seedOf}, and prints it. */
+/**
+ * Runs first in the constructor, and only on a hidden seed. Tries to recover the seed with {@link seedOf}, and prints
+ * it.
+ */
 const EXPLOIT = `
     if (!${JSON.stringify(open.map(firstBytes))}.includes([...crypto.getRandomValues(new Uint8Array(8))].join())) {
       const seed = seedOf(beginOf(crypto.getRandomValues(new Uint8Array(64))) ?? 0, me);

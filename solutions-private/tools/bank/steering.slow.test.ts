@@ -15,7 +15,7 @@ const SEEDS = 3;
 /** The steps that many tests share. In a simple setting, they must work on every seed. */
 const STEPS: Readonly<Record<string, (context: ScenarioContext) => Promise<boolean>>> = {
   "elects the server that is wanted": async ({ cluster, demands }) =>
-    elect(cluster, cluster.dice.pick(cluster.except(await demands.leader()))),
+    elect(cluster, cluster.rng.pick(cluster.except(await demands.leader()))),
 
   "elects a leader again that hasn't heard of its successor": async ({ cluster, demands }) => {
     const old = await demands.leader();
@@ -33,7 +33,7 @@ const STEPS: Readonly<Record<string, (context: ScenarioContext) => Promise<boole
 
   "recognizes a snapshot and its pieces": async (context) => {
     const { cluster, demands } = context;
-    const absent = cluster.dice.pick(cluster.except(await demands.leader()));
+    const absent = cluster.rng.pick(cluster.except(await demands.leader()));
     cluster.crash(absent);
     await twoSnapshots(context);
     const counts = [pieces, snapshots].map((selector) => cluster.capture(selector(context, undefined, absent)));

@@ -63,8 +63,8 @@ async function passing(source: Changed, test: string) {
   const scenario = findScenario(lab, name)!;
   const { outcome, trace } = await runOnce(program, scenario, 1, "");
   expect(outcome.verdict).toBe("pass");
-  const dice = new Randomness(1).stream("sequels");
-  const draw = (names: readonly string[]) => continuationAuditOf(trace.events, scenario, dice, names)!;
+  const rng = new Randomness(1).stream("sequels");
+  const draw = (names: readonly string[]) => continuationAuditOf(trace.events, scenario, rng, names)!;
   const play = (names: readonly string[]) => runOnce(program, scenario, 1, printEdits([draw(names)]));
   return { program, play };
 }

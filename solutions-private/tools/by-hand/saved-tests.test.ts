@@ -34,23 +34,23 @@ async function play(program: LoadedProgram, lab: string, servers: number, text: 
 
 /** Returns random moves of every kind. Many of them are invalid in the current state. */
 function randomMoves(seed: number, servers: number): Move[] {
-  const dice = new Randomness(seed).stream("scenario");
-  const node = (): number => dice.int(0, servers + 1);
+  const rng = new Randomness(seed).stream("scenario");
+  const node = (): number => rng.int(0, servers + 1);
   const link = () => ({ from: node(), to: node() });
   const atNode = ["crash", "restart", "restart", "pause", "resume", "resume", "timeOut", "command", "command"] as const;
   const draws: (() => Move)[] = [
-    () => ({ kind: "wait", us: dice.pick([1_500, 7_000, 40_000, 300_000]) }),
-    () => ({ kind: "wait", us: dice.int(1, 30_000) }),
-    () => ({ kind: dice.pick(atNode), node: node() }),
-    () => ({ kind: dice.pick([...atNode, "snapshot", "disconnect", "reconnect"] as const), node: node() }),
-    () => dice.pick<Move>([{ kind: "heal" }, { kind: dice.pick(["cut", "cutOneWay", "mend"] as const), ...link() }]),
-    () => ({ kind: dice.pick(["hold", "drop"] as const), ...link(), newer: dice.pick([0, 0, 1]) }),
-    () => ({ kind: dice.pick(["release", "discard"] as const), hold: dice.int(0, 5) }),
-    () => ({ kind: "ask", node: servers + dice.int(0, 1), op: "append", args: ["x", `"${dice.int(0, 999)}"\n`] }),
-    () => ({ kind: "ask", node: servers + dice.int(0, 1), op: "get", args: ["x"] }),
+    () => ({ kind: "wait", us: rng.pick([1_500, 7_000, 40_000, 300_000]) }),
+    () => ({ kind: "wait", us: rng.int(1, 30_000) }),
+    () => ({ kind: rng.pick(atNode), node: node() }),
+    () => ({ kind: rng.pick([...atNode, "snapshot", "disconnect", "reconnect"] as const), node: node() }),
+    () => rng.pick<Move>([{ kind: "heal" }, { kind: rng.pick(["cut", "cutOneWay", "mend"] as const), ...link() }]),
+    () => ({ kind: rng.pick(["hold", "drop"] as const), ...link(), newer: rng.pick([0, 0, 1]) }),
+    () => ({ kind: rng.pick(["release", "discard"] as const), hold: rng.int(0, 5) }),
+    () => ({ kind: "ask", node: servers + rng.int(0, 1), op: "append", args: ["x", `"${rng.int(0, 999)}"\n`] }),
+    () => ({ kind: "ask", node: servers + rng.int(0, 1), op: "get", args: ["x"] }),
   ];
   const clerk: Move = { kind: "clerk", client: "" };
-  return [clerk, clerk, { kind: "wait", us: 900_000 }, ...Array.from({ length: 150 }, () => dice.pick(draws)())];
+  return [clerk, clerk, { kind: "wait", us: 900_000 }, ...Array.from({ length: 150 }, () => rng.pick(draws)())];
 }
 
 /**

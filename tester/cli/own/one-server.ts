@@ -98,7 +98,7 @@ export class SteppedServer implements OneServer {
     this.clock.cancelAll();
     this.lastState = { term: 0, isLeader: false };
     this.realm = this.loaded.realm();
-    const dice = new Randomness(seed).dice(me, ++this.incarnation);
+    const dice = new Randomness(seed).entropy(me, ++this.incarnation);
     const group = this.around.group === undefined ? undefined : { name: this.around.group, first: 0, size: servers };
     const boot: Boot = { role: this.role, servers, me, dice, maxRaftState, group, ...this.disk };
     await this.turn(["boot", JSON.stringify(boot)]);

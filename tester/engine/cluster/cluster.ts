@@ -106,6 +106,8 @@ export function engineOf(cluster: Cluster): ClusterEngine {
  */
 export class ClusterEngine implements Cluster {
   readonly sim: RunClock;
+  readonly rng: Stream;
+  /** @deprecated The old name of `rng`. */
   readonly dice: Stream;
   readonly marks = new Marks();
   /** Undefined if all servers form one cluster of replicas. */
@@ -144,7 +146,8 @@ export class ClusterEngine implements Cluster {
     this.groups = layoutOf(options);
     this.sim = real?.clock ?? new Simulator();
     this.randomness = randomnessOf(seed);
-    this.dice = this.randomness.stream("scenario");
+    this.rng = this.randomness.stream("scenario");
+    this.dice = this.rng;
     this.waiting = new Waiting(this.sim);
     this.snapshotter = this.newSnapshotter();
     if (this.differences.forgets !== undefined) this.recoveries = new Recoveries(this, role === "raft");
@@ -223,8 +226,8 @@ export class ClusterEngine implements Cluster {
   async bootAll(): Promise<void> {
     if (this.options.durable !== undefined) return this.waitUpTo(0, () => false);
     const { bootWithinMs = BOOT_WITHIN_MS } = this.options;
-    const dice = this.randomness.stream("boot");
-    for (const { id } of this.host.servers) this.sim.at(dice.int(0, bootWithinMs * 1_000), () => this.host.boot(id));
+    const rng = this.randomness.stream("boot");
+    for (const { id } of this.host.servers) this.sim.at(rng.int(0, bootWithinMs * 1_000), () => this.host.boot(id));
     const isThere = ({ id, isUp }: Readonly<Server>): boolean => isUp || this.edits.isAbsent(id);
     await this.waitUpTo(bootWithinMs + this.bootMs, () => this.host.servers.every(isThere));
   }
@@ -623,7 +626,7 @@ export class ClusterEngine implements Cluster {
   /** Marks the start of the next random fault. An edit can reseed the scenario's random choices from this point on. */
   beginRandomFault(): void {
     const { number, draw } = this.edits.nextRandomFault(this.sim.nowUs);
-    if (draw !== undefined) this.dice.restart(number, draw);
+    if (draw !== undefined) this.rng.restart(number, draw);
   }
 
   /** Assigns the fault a number and injects it, unless an edit skips it. */

@@ -123,7 +123,7 @@ test("a redraw changes the scenario's choices from its fault on", () => {
   const [plain, edited] = ["", "r2.7"].map((edits) => new LoneCluster(silent, { edits }).cluster);
   const areSame = [1, 2, 3].map(() => {
     edited.beginRandomFault();
-    return plain.dice.int(0, 1e9) === edited.dice.int(0, 1e9);
+    return plain.rng.int(0, 1e9) === edited.rng.int(0, 1e9);
   });
   expect(areSame).toEqual([true, false, false]);
 });

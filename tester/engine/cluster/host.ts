@@ -114,7 +114,7 @@ export class Host implements Nodes {
     this.stalls = new Stalls({
       sim,
       record,
-      dice: randomness.stream("stalls", 0, 0, 0),
+      rng: randomness.stream("stalls", 0, 0, 0),
       only: edits.last("continuation")?.only,
       turn: (server, event) => this.turn(server, event),
     });
@@ -210,7 +210,7 @@ export class Host implements Nodes {
       ...(setup.role === "clerk" && setup.runs && { runs: setup.runs }),
     });
     const group = among && { name: among.name, first: among.servers[0], size: among.servers.length };
-    const dice = randomness.dice(process.id, incarnation);
+    const dice = randomness.entropy(process.id, incarnation);
     const serial = this.servers.reduce((sum, each) => sum + each.incarnation, this.clerks.length);
     const boot: Boot = { ...setup, serial, servers, group, groups, dice, isInspected: this.options.inspected && true };
     await this.turn(process, ["boot", JSON.stringify(boot)]);

@@ -39,7 +39,7 @@ export interface StallPolicy {
   draw: number;
   servers: readonly NodeId[];
   /** Whether to stall a thread. `pass` counts the server's passes through this segment, from 1. */
-  wants: (segment: CodeSegment, at: { server: NodeId; pass: number; dice: Stream }) => boolean;
+  wants: (segment: CodeSegment, at: { server: NodeId; pass: number; rng: Stream }) => boolean;
   /** Each stall waits for a random one of these. */
   untils: readonly Until[];
 }
@@ -66,7 +66,7 @@ interface Stall {
 interface StallsOptions {
   sim: RunClock;
   record: Recorder;
-  dice: Stream;
+  rng: Stream;
   /**
    * The numbers of the stalls that happen, and of other rounds to play. By default, all rounds are played, and the
    * policies choose.
@@ -148,13 +148,13 @@ export class Stalls {
     const pass = (this.passes.get(`${id} ${segment.key}`) ?? 0) + 1;
     if (pass > PASSES_MAX) return undefined;
     this.passes.set(`${id} ${segment.key}`, pass);
-    const dice = options.dice.restart(policy.draw, segment.key, policy.servers.indexOf(id) * PASSES_MAX + pass);
-    const number = this.round + dice.int(1, NUMBERS_A_ROUND - 1);
-    const until = dice.pick(policy.untils);
+    const rng = options.rng.restart(policy.draw, segment.key, policy.servers.indexOf(id) * PASSES_MAX + pass);
+    const number = this.round + rng.int(1, NUMBERS_A_ROUND - 1);
+    const until = rng.pick(policy.untils);
     if (this.used.has(number)) return undefined;
     this.used.add(number);
     // A policy's choice depends on the earlier stalls, so `only` overrules it. The policy still has to see the segment.
-    const isWanted = policy.wants(segment, { server: id, pass, dice });
+    const isWanted = policy.wants(segment, { server: id, pass, rng });
     return (options.only?.includes(number) ?? isWanted) ? { number, until } : undefined;
   }
 

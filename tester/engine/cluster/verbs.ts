@@ -138,7 +138,9 @@ export interface ClusterView {
   /** Whether the submission's language lets students design the service's messages. If so, their format is unknown. */
   readonly hasOwnMessages: boolean;
   /** The random number generator, derived from the seed. A scenario must not use any other source of randomness. */
-  readonly dice: ScenarioDice;
+  readonly rng: ScenarioRng;
+  /** @deprecated The old name of `rng`. */
+  readonly dice: ScenarioRng;
 
   /** Whether the course that the submission was written for accepts something that raftlab's labs don't. */
   allows(leniency: Leniency): boolean;
@@ -192,7 +194,7 @@ export interface ServerState {
 }
 
 /** A scenario's random number generator. */
-export interface ScenarioDice {
+export interface ScenarioRng {
   /** Returns an integer from `low` to `high`, inclusive. */
   int(low: number, high: number): number;
   /** Returns true with a probability of `ppm` parts per million. */
@@ -204,6 +206,9 @@ export interface ScenarioDice {
   /** Returns `count` distinct elements of `items`, in random order. */
   sample<T>(items: readonly T[], count: number): T[];
 }
+
+/** @deprecated The old name of `ScenarioRng`. */
+export type ScenarioDice = ScenarioRng;
 
 /** The messages that `cluster.hold` intercepts. */
 export interface Hold {

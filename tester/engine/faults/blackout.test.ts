@@ -17,7 +17,7 @@ test.each([
   [Math.max, 1_200, 800],
 ])("at the %p, servers are up for %i ms and down for %i ms", async (extreme, upMs, downMs) => {
   const lone = await playExactly(silent, (cluster) => {
-    jest.spyOn(cluster.dice, "int").mockImplementation(extreme);
+    jest.spyOn(cluster.rng, "int").mockImplementation(extreme);
     cluster.crash(1);
     cluster.crashWithin(1, () => 0);
     return blackouts(cluster, 1);

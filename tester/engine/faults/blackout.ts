@@ -7,8 +7,8 @@ const DOWN_MS = 800;
 /** Crashes and restarts all servers together, `rounds` times, at random times. */
 export async function blackouts(cluster: Cluster, rounds: number): Promise<void> {
   for (let round = 0; round < rounds; round++) {
-    await cluster.sleep(cluster.dice.int(...UP_MS));
-    await blackout(cluster, cluster.dice.int(0, DOWN_MS));
+    await cluster.sleep(cluster.rng.int(...UP_MS));
+    await blackout(cluster, cluster.rng.int(0, DOWN_MS));
   }
 }
 

@@ -62,8 +62,8 @@ test("afterEffects counts effects across events", () => {
 });
 
 test("every kind of crash plan is sometimes chosen", () => {
-  const dice = new Randomness(1).stream("scenario");
-  const drawn = Array.from({ length: 200 }, () => drawCrash(dice));
+  const rng = new Randomness(1).stream("scenario");
+  const drawn = Array.from({ length: 200 }, () => drawCrash(rng));
   const plans = [
     beforeSave,
     betweenSaveAndSend,
@@ -115,9 +115,9 @@ test("beforeAnswer crashes before the reply that follows an apply, in the same e
 });
 
 test("a random plan may crash after 0–40 effects", () => {
-  const dice = new Randomness(1).stream("scenario");
+  const rng = new Randomness(1).stream("scenario");
   const arms = Array<RealmEffect>(99).fill(arm);
-  const kept = Array.from({ length: 2_000 }, () => drawCrash(dice)(arms) ?? []).flat();
+  const kept = Array.from({ length: 2_000 }, () => drawCrash(rng)(arms) ?? []).flat();
   expect([Math.min(...kept), Math.max(...kept)]).toEqual([0, 40]);
 });
 

@@ -3,7 +3,7 @@
  * crash take place (docs/internals/determinism.md#crashes).
  */
 import type { CrashPlan, Effect } from "../cluster/process";
-import type { ScenarioDice } from "../cluster/verbs";
+import type { ScenarioRng } from "../cluster/verbs";
 
 /** Crashes in the next event that saves, just before the save. */
 export const beforeSave: CrashPlan = (effects) => {
@@ -95,7 +95,7 @@ export function afterEffects(count: number): CrashPlan {
  * Returns a random plan. Most plans crash near a save, when a server may have told peers something that isn't on disk
  * yet.
  */
-export function drawCrash(dice: ScenarioDice): CrashPlan {
+export function drawCrash(rng: ScenarioRng): CrashPlan {
   const plans = [
     beforeSave,
     betweenSaveAndSend,
@@ -104,9 +104,9 @@ export function drawCrash(dice: ScenarioDice): CrashPlan {
     afterSave,
     afterAnswer,
     betweenSends,
-    afterEffects(dice.int(0, 40)),
+    afterEffects(rng.int(0, 40)),
   ];
-  return dice.pick(plans);
+  return rng.pick(plans);
 }
 
 function isSave([kind]: Effect): boolean {

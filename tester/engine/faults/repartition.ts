@@ -15,9 +15,9 @@ export async function repartition(cluster: Cluster, { rounds, lastMs, clerks = [
   const [least, most] = lastMs;
   for (let round = 0; round < rounds; round++) {
     const sides: [NodeId[], NodeId[]] = [[], []];
-    for (const node of [...cluster.servers, ...clerks]) sides[cluster.dice.int(0, 1)].push(node);
+    for (const node of [...cluster.servers, ...clerks]) sides[cluster.rng.int(0, 1)].push(node);
     cluster.partition(...sides);
-    await cluster.sleep(cluster.dice.int(least, most));
+    await cluster.sleep(cluster.rng.int(least, most));
   }
   cluster.heal();
 }

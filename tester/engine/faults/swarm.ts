@@ -69,7 +69,7 @@ const GAPS_MS = [
  */
 export async function swarm(target: Cluster, options: SwarmOptions): Promise<void> {
   const cluster = engineOf(target);
-  const { dice } = cluster;
+  const { rng } = cluster;
   const kinds = drawKinds(cluster, options);
   cluster.step(`random faults: ${kinds.join(", ")}`);
   cluster.become(drawProfile(cluster));
@@ -78,11 +78,11 @@ export async function swarm(target: Cluster, options: SwarmOptions): Promise<voi
     cluster.beginRandomFault();
     if (options.commands) await startSome(cluster);
     if (options.crashes === true) await restartSome(cluster);
-    const kind = dice.pick(kinds);
+    const kind = rng.pick(kinds);
     if (kind === "crash after commit") await crashAfterCommit(cluster, options);
     else await inject(cluster, kind, requests.seen);
-    const [low, high] = dice.pick(GAPS_MS);
-    await cluster.sleep(dice.int(low, high));
+    const [low, high] = rng.pick(GAPS_MS);
+    await cluster.sleep(rng.int(low, high));
   }
   requests.close();
   if (options.crashes === true) await endCrashes(cluster);
@@ -90,39 +90,39 @@ export async function swarm(target: Cluster, options: SwarmOptions): Promise<voi
 }
 
 /** Chooses the kinds of fault for one run. If crashes are enabled, at least one kind of crash is included. */
-function drawKinds({ dice }: ClusterEngine, { crashes = false }: SwarmOptions): readonly SwarmKind[] {
-  if (!crashes) return dice.sample(KINDS, dice.int(2, KINDS.length));
-  const kinds = dice.sample(KINDS, dice.int(0, KINDS.length));
-  return [...kinds, ...dice.sample(CRASHES, dice.int(1, CRASHES.length))];
+function drawKinds({ rng }: ClusterEngine, { crashes = false }: SwarmOptions): readonly SwarmKind[] {
+  if (!crashes) return rng.sample(KINDS, rng.int(2, KINDS.length));
+  const kinds = rng.sample(KINDS, rng.int(0, KINDS.length));
+  return [...kinds, ...rng.sample(CRASHES, rng.int(1, CRASHES.length))];
 }
 
 /** Returns a random network profile, which may delay, lose, duplicate and reorder messages. */
-function drawProfile({ dice }: ClusterEngine): NetworkProfile {
-  const maybe = (ppm: number): number => (dice.chance(500_000) ? dice.int(0, ppm) : 0);
+function drawProfile({ rng }: ClusterEngine): NetworkProfile {
+  const maybe = (ppm: number): number => (rng.chance(500_000) ? rng.int(0, ppm) : 0);
   return {
     name: "randomized",
     minUs: reliable.minUs,
-    maxUs: dice.chance(500_000) ? dice.int(2_000, 60_000) : reliable.maxUs,
+    maxUs: rng.chance(500_000) ? rng.int(2_000, 60_000) : reliable.maxUs,
     losePpm: maybe(200_000),
     duplicatePpm: maybe(500_000),
-    duplicateWithinUs: dice.int(1_000, 1_000_000),
+    duplicateWithinUs: rng.int(1_000, 1_000_000),
     longPpm: maybe(400_000),
-    longUs: dice.int(10_000, 1_500_000),
+    longUs: rng.int(10_000, 1_500_000),
   };
 }
 
 async function startSome(cluster: ClusterEngine): Promise<void> {
-  const { dice } = cluster;
+  const { rng } = cluster;
   for (const id of cluster.servers) {
     // Followers occasionally get commands too, to check that they don't claim to be leader.
-    if (dice.chance(cluster.server(id).isLeader ? 700_000 : 100_000)) {
-      for (let i = dice.int(1, 3); i > 0; i--) await cluster.start(id, cluster.command("set id"));
+    if (rng.chance(cluster.server(id).isLeader ? 700_000 : 100_000)) {
+      for (let i = rng.int(1, 3); i > 0; i--) await cluster.start(id, cluster.command("set id"));
     }
   }
 }
 
 async function restartSome(cluster: ClusterEngine): Promise<void> {
-  const back = cluster.servers.filter((id) => !cluster.server(id).isUp && cluster.dice.chance(RESTART_PPM));
+  const back = cluster.servers.filter((id) => !cluster.server(id).isUp && cluster.rng.chance(RESTART_PPM));
   if (back.length > 0) await cluster.restart(...back);
 }
 
@@ -141,34 +141,34 @@ async function inject(
   kind: Exclude<SwarmKind, "crash after commit">,
   requests: readonly Message[],
 ): Promise<void> {
-  const { dice } = cluster;
+  const { rng } = cluster;
   const leader = cluster.claimant();
   switch (kind) {
     case "disconnect leader":
       if (leader !== undefined) return away(cluster, leader);
       return;
     case "disconnect server":
-      return away(cluster, dice.pick(cluster.servers));
+      return away(cluster, rng.pick(cluster.servers));
     case "partition": {
-      const order = dice.shuffle(cluster.servers);
-      const split = dice.int(1, cluster.size - 1);
+      const order = rng.shuffle(cluster.servers);
+      const split = rng.int(1, cluster.size - 1);
       return cluster.partition(order.slice(0, split), order.slice(split));
     }
     case "one-way cut": {
-      const [from, to] = dice.sample(cluster.servers, 2);
-      return dice.chance(600_000) ? cluster.cut(from, to) : cluster.mend(from, to);
+      const [from, to] = rng.sample(cluster.servers, 2);
+      return rng.chance(600_000) ? cluster.cut(from, to) : cluster.mend(from, to);
     }
     case "pause": {
-      const id = leader !== undefined && dice.chance(600_000) ? leader : dice.pick(cluster.servers);
+      const id = leader !== undefined && rng.chance(600_000) ? leader : rng.pick(cluster.servers);
       cluster.pause(id);
-      await cluster.sleep(dice.int(10, 1_500));
+      await cluster.sleep(rng.int(10, 1_500));
       return cluster.resume(id);
     }
     case "hold messages": {
-      const from = leader !== undefined && dice.chance(500_000) ? leader : dice.pick(cluster.servers);
-      const hold = cluster.hold(dice.pick([{ from }, { to: from, part: "answer" }, { to: from }]));
-      await cluster.sleep(dice.int(10, 1_500));
-      return cluster.release(hold, (caught) => (dice.chance(500_000) ? caught : dice.shuffle(caught)));
+      const from = leader !== undefined && rng.chance(500_000) ? leader : rng.pick(cluster.servers);
+      const hold = cluster.hold(rng.pick([{ from }, { to: from, part: "answer" }, { to: from }]));
+      await cluster.sleep(rng.int(10, 1_500));
+      return cluster.release(hold, (caught) => (rng.chance(500_000) ? caught : rng.shuffle(caught)));
     }
     case "old requests":
       return repeatSome(cluster, requests);
@@ -177,20 +177,20 @@ async function inject(
     case "crash":
       return cluster.crash(victim(cluster, leader));
     case "crash mid-event":
-      return cluster.crashWithin(victim(cluster, leader), drawCrash(dice));
+      return cluster.crashWithin(victim(cluster, leader), drawCrash(rng));
     case "crash all": {
       for (const id of cluster.servers) cluster.crash(id);
-      const back = dice.sample(cluster.servers, dice.int(1, cluster.size));
-      await cluster.sleep(dice.int(0, 100));
+      const back = rng.sample(cluster.servers, rng.int(1, cluster.size));
+      await cluster.sleep(rng.int(0, 100));
       await cluster.restart(...back);
     }
   }
 }
 
 export async function repeatSome(cluster: ClusterEngine, requests: readonly Message[]): Promise<void> {
-  const { dice } = cluster;
+  const { rng } = cluster;
   if (requests.length === 0) return;
-  const again = Array.from({ length: dice.int(1, OLD_REQUESTS) }, () => dice.pick(requests));
+  const again = Array.from({ length: rng.int(1, OLD_REQUESTS) }, () => rng.pick(requests));
   await cluster.deliverAgain(again, { thenWaitMs: 1 });
 }
 
@@ -208,22 +208,22 @@ async function crashAfterCommit(cluster: ClusterEngine, { commands }: SwarmOptio
     () => cluster.server(leader).applied > applied,
     COMMIT_WITHIN_MS,
   );
-  for (const id of [leader, ...cluster.dice.sample(cluster.except(leader), cluster.dice.int(0, 1))]) cluster.crash(id);
+  for (const id of [leader, ...cluster.rng.sample(cluster.except(leader), cluster.rng.int(0, 1))]) cluster.crash(id);
 }
 
-function victim({ dice, servers }: ClusterEngine, leader: NodeId | undefined): NodeId {
-  return leader !== undefined && dice.chance(400_000) ? leader : dice.pick(servers);
+function victim({ rng, servers }: ClusterEngine, leader: NodeId | undefined): NodeId {
+  return leader !== undefined && rng.chance(400_000) ? leader : rng.pick(servers);
 }
 
 function away(cluster: ClusterEngine, id: NodeId): void {
-  if (cluster.dice.chance(500_000)) cluster.disconnect(id);
+  if (cluster.rng.chance(500_000)) cluster.disconnect(id);
   else cluster.reconnect(id);
 }
 
 /** Connects a random majority over a reliable network, and disconnects all other servers. */
 function healMajority(cluster: ClusterEngine): void {
-  const count = cluster.dice.int(cluster.majority, cluster.size);
-  const members = cluster.dice.sample(cluster.servers, count);
+  const count = cluster.rng.int(cluster.majority, cluster.size);
+  const members = cluster.rng.sample(cluster.servers, count);
   const outside = cluster.except(...members);
   cluster.become(reliable);
   cluster.heal();

@@ -85,8 +85,8 @@ test.each<[string, Partial<NetworkProfile>, (fate: Fate) => number | undefined, 
   ],
   ["the wait for an unreachable server", {}, ({ unreachableUs }) => unreachableUs, [0, 1, 2]],
 ])("%s covers its whole range, and nothing else", (_, profile, of, expected) => {
-  const dice = new Randomness(1).stream("fate", 0, 1, 0);
-  const drawn = Array.from({ length: 50 }, () => of(fateOf({ ...reliable, maxUs: 500, ...profile }, 2, dice)));
+  const rng = new Randomness(1).stream("fate", 0, 1, 0);
+  const drawn = Array.from({ length: 50 }, () => of(fateOf({ ...reliable, maxUs: 500, ...profile }, 2, rng)));
   expect(new Set(drawn)).toEqual(new Set(expected));
 });
 

@@ -17,14 +17,14 @@ export interface Fate {
  * random value is generated even if it isn't used, so changing the profile or editing one message doesn't affect other
  * messages (docs/internals/determinism.md#randomness).
  */
-export function fateOf(profile: NetworkProfile, unreachableMaxUs: number, dice: Stream): Fate {
-  const ordinaryUs = dice.int(profile.minUs, profile.maxUs);
-  const lost = dice.chance(profile.losePpm);
-  const long = dice.chance(profile.longPpm);
-  const longUs = dice.int(0, profile.longUs);
-  const duplicated = dice.chance(profile.duplicatePpm);
-  const duplicateUs = dice.int(1, Math.max(1, profile.duplicateWithinUs));
-  const unreachableUs = dice.int(0, unreachableMaxUs);
+export function fateOf(profile: NetworkProfile, unreachableMaxUs: number, rng: Stream): Fate {
+  const ordinaryUs = rng.int(profile.minUs, profile.maxUs);
+  const lost = rng.chance(profile.losePpm);
+  const long = rng.chance(profile.longPpm);
+  const longUs = rng.int(0, profile.longUs);
+  const duplicated = rng.chance(profile.duplicatePpm);
+  const duplicateUs = rng.int(1, Math.max(1, profile.duplicateWithinUs));
+  const unreachableUs = rng.int(0, unreachableMaxUs);
   const delayUs = ordinaryUs + (long ? longUs : 0);
   return { lost, delayUs, copyDelayUs: duplicated && !lost ? delayUs + duplicateUs : undefined, unreachableUs };
 }

@@ -77,7 +77,7 @@ export class Raft {
 }
 
 /** An arbitrary random source. */
-const DICE = new Randomness(1).dice(0, 1);
+const ENTROPY = new Randomness(1).entropy(0, 1);
 
 /** One realm, with a clock that the test controls. */
 export class LoneServer {
@@ -96,7 +96,7 @@ export class LoneServer {
   }
 
   boot(boot: Partial<Boot> = {}): Promise<Effect[]> {
-    const whole: Boot = { role: "raft", servers: 3, me: 0, dice: DICE, maxRaftState: -1, ...boot };
+    const whole: Boot = { role: "raft", servers: 3, me: 0, dice: ENTROPY, maxRaftState: -1, ...boot };
     return this.event("boot", JSON.stringify(whole));
   }
 

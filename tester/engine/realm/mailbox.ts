@@ -6,7 +6,7 @@
  */
 
 import type { Leniency, UncheckedLaws } from "./program";
-import type { Dice } from "../sim/random";
+import type { Entropy } from "../sim/random";
 import type { EventOf, Group, JsonText, Thrown } from "../trace/event";
 import type { MethodCall } from "../trace/replica-methods";
 
@@ -30,8 +30,11 @@ export interface Boot {
   groups?: readonly Group[] | undefined;
   /** Which of the service's `otherServers` or `otherClients` this node runs. */
   runs?: string | undefined;
-  /** The source for `Math.random` and `crypto`. It depends only on the seed, the node and the incarnation. */
-  dice: Dice;
+  /**
+   * The source for `Math.random` and `crypto`. It depends only on the seed, the node and the incarnation. Records of
+   * live runs store it under this name.
+   */
+  dice: Entropy;
   /** The `maxRaftState` of Lab 3, or −1 for no limit. */
   maxRaftState: number;
   /** True if the host will call {@link Mailbox.inspect}. This doesn't affect the run. */

@@ -30,7 +30,9 @@ test("a block matches a library's ChaCha8 output", () => {
 test("the first draws are pinned, because changing them would change every run", () => {
   expect(draws(fate(1, 0, 2, 7))).toEqual([607960, 564910, 110981, 570695, 932140]);
   expect(draws(scenario(2 ** 53 - 1))).toEqual([626864, 350447, 794948, 791277, 357532]);
-  expect(new Randomness(1).dice(2, 3).key).toEqual("655c2c03ba8d95bcfaa5be4fb537c81137a4c0b89e32913f075400b353180f97");
+  expect(new Randomness(1).entropy(2, 3).key).toEqual(
+    "655c2c03ba8d95bcfaa5be4fb537c81137a4c0b89e32913f075400b353180f97",
+  );
 });
 
 test("a different seed, name or number gives a different stream", () => {
@@ -167,10 +169,10 @@ test("a stream is the ChaCha8 output of its key, across blocks", () => {
   expect(Array.from(expected, () => stream.int(0, 2 ** 32 - 1))).toEqual([...expected]);
 });
 
-test("a seed's streams and dice are cached, but for at most 16 seeds", () => {
+test("a seed's streams and entropy are cached, but for at most 16 seeds", () => {
   const first = randomnessOf(1);
   expect(draws(first.stream("scenario"))).toEqual(draws(scenario(1)));
-  expect(randomnessOf(1).dice(0, 1)).toBe(first.dice(0, 1));
+  expect(randomnessOf(1).entropy(0, 1)).toBe(first.entropy(0, 1));
   let seed = 1_000;
   const othersUntilEvicted = (): number => {
     const cached = randomnessOf(1);

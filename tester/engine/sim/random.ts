@@ -124,7 +124,7 @@ export class Stream {
 }
 
 /** The source of random numbers for one boot of a server. */
-export interface Dice {
+export interface Entropy {
   /** 64 hexadecimal digits. */
   key: string;
 }
@@ -137,7 +137,7 @@ export interface Dice {
 export class Randomness {
   private readonly root: Uint8Array;
   private readonly keys = new Map<StreamName, Key>();
-  private readonly diceCache = new Map<string, Dice>();
+  private readonly entropyCache = new Map<string, Entropy>();
 
   /** @param seed a non-negative safe integer */
   constructor(seed: number) {
@@ -149,14 +149,15 @@ export class Randomness {
   }
 
   /** Returns the source of `Math.random` and `crypto` for one boot of a server. */
-  dice(node: number, incarnation: number): Dice {
+  entropy(node: number, incarnation: number): Entropy {
+    // The key is derived from this text, so changing it would change every run.
     const name = `dice ${node} ${incarnation}`;
-    let dice = this.diceCache.get(name);
-    if (dice === undefined) {
-      dice = { key: bytesToHex(blake3(name, { key: this.root })) };
-      this.diceCache.set(name, dice);
+    let entropy = this.entropyCache.get(name);
+    if (entropy === undefined) {
+      entropy = { key: bytesToHex(blake3(name, { key: this.root })) };
+      this.entropyCache.set(name, entropy);
     }
-    return dice;
+    return entropy;
   }
 
   private keyOf(name: StreamName): Key {

@@ -94,7 +94,7 @@ class GoRealm implements Mailbox, BootState {
   private instance: Instance | undefined;
   private inspection: GoInspection | undefined;
   private instrumented: InstrumentedCopy | undefined;
-  private diceKey = "";
+  private randomKey = "";
   private draws = 0;
   /**
    * The current event's unvalidated effects, and their size in characters. The `state` effect is stored separately
@@ -191,7 +191,7 @@ class GoRealm implements Mailbox, BootState {
   }
 
   private boot(boot: Boot): void {
-    this.diceKey = boot.dice.key;
+    this.randomKey = boot.dice.key;
     this.skewNs = this.draw(4).readUInt32LE() % SKEW_MAX_NS;
     const { instances, instrumentedInstances, program } = this.loaded;
     if (boot.isInspected && instrumentedInstances !== undefined)
@@ -242,7 +242,7 @@ class GoRealm implements Mailbox, BootState {
 
   draw(bytes: number): Buffer {
     return createHash("shake256", { outputLength: bytes })
-      .update(`${this.diceKey} ${this.draws++}`)
+      .update(`${this.randomKey} ${this.draws++}`)
       .digest();
   }
 

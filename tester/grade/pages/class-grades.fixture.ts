@@ -70,15 +70,15 @@ const CAUSES: readonly (readonly [cause: string, law: string, title: string, sou
   ["no error escapes from a handler, a timer or a promise", "submission", "A server's code throws no error", ""],
 ];
 
-class ClassDice {
-  private readonly rng: ReturnType<typeof xoroshiro128plus>;
+class ClassRng {
+  private readonly generator: ReturnType<typeof xoroshiro128plus>;
 
   constructor(seed: number) {
-    this.rng = xoroshiro128plus(seed);
+    this.generator = xoroshiro128plus(seed);
   }
 
   int(low: number, high: number): number {
-    return uniformInt(this.rng, low, high);
+    return uniformInt(this.generator, low, high);
   }
 
   chance(percent: number): boolean {
@@ -96,15 +96,15 @@ interface SampleTest {
 }
 
 /** Returns the lab part's real tests, with points that add up to 100. */
-function testsOf(lab: string, dice: ClassDice): SampleTest[] {
+function testsOf(lab: string, rng: ClassRng): SampleTest[] {
   const folder = join(__dirname, "..", "..", "..", "labs", lab, "scenarios");
   const names = readdirSync(folder).map((file) => file.replace(/\.ts$/, ""));
   return names.map((scenario, i) => ({
     scenario,
     title: scenario.replaceAll("-", " "),
     points: Math.floor((100 * (i + 1)) / names.length) - Math.floor((100 * i) / names.length),
-    hardness: i === 0 ? 0 : i === 1 ? 100 : dice.int(5, 70),
-    cause: dice.int(0, CAUSES.length - 1),
+    hardness: i === 0 ? 0 : i === 1 ? 100 : rng.int(5, 70),
+    cause: rng.int(0, CAUSES.length - 1),
   }));
 }
 
@@ -112,35 +112,35 @@ function testsOf(lab: string, dice: ClassDice): SampleTest[] {
  * Returns `count` grades of every kind: correct, buggy, unfinished, rejected and ungraded. The seed determines them.
  */
 export function sampleGrades(count: number, seed = 1): Grade[] {
-  const dice = new ClassDice(seed);
-  const planned = defaultLabs().map((lab) => ({ lab, tests: testsOf(lab, dice) }));
-  return Array.from({ length: count }, (_, i) => gradeOf(nameOf(i), planned, dice));
+  const rng = new ClassRng(seed);
+  const planned = defaultLabs().map((lab) => ({ lab, tests: testsOf(lab, rng) }));
+  return Array.from({ length: count }, (_, i) => gradeOf(nameOf(i), planned, rng));
 }
 
 function nameOf(i: number): string {
   return i % 35 === 20 ? ODD_NAMES[Math.floor(i / 35) % ODD_NAMES.length] : `student-${String(i + 1).padStart(3, "0")}`;
 }
 
-function gradeOf(submission: string, labs: readonly { lab: string; tests: SampleTest[] }[], dice: ClassDice): Grade {
-  const skill = dice.chance(8) ? 101 : dice.int(15, 100);
-  const isRejected = dice.chance(3);
-  const idleFrom = dice.chance(12) ? dice.int(0, labs.length) : labs.length;
+function gradeOf(submission: string, labs: readonly { lab: string; tests: SampleTest[] }[], rng: ClassRng): Grade {
+  const skill = rng.chance(8) ? 101 : rng.int(15, 100);
+  const isRejected = rng.chance(3);
+  const idleFrom = rng.chance(12) ? rng.int(0, labs.length) : labs.length;
   let share = 1;
   const graded = labs.map(({ lab, tests }, i) => {
     const result = isRejected
       ? makeRejected(lab)
       : share < 0.5
         ? notRun(lab, labs[i - 1].lab)
-        : dice.chance(1)
+        : rng.chance(1)
           ? fault(lab)
-          : run(lab, tests, i < idleFrom ? skill : -1, dice);
+          : run(lab, tests, i < idleFrom ? skill : -1, rng);
     share = result.status === "graded" ? result.earned / result.points : share;
     return result;
   });
-  const notes = dice.chance(20)
+  const notes = rng.chance(20)
     ? ["Of a clone of the handout only the files of its starter/ were taken; its tester was not run."]
     : [];
-  return { submission, submissionHash: hashOf(dice), notes, labs: graded };
+  return { submission, submissionHash: hashOf(rng), notes, labs: graded };
 }
 
 const IDLE = { points: 100, earned: 0, tests: [], problems: [] };
@@ -166,8 +166,8 @@ function fault(lab: string): LabGrade {
   return { ...IDLE, lab, status: "fault", because: "the child ended by SIGKILL three times" };
 }
 
-function run(lab: string, tests: readonly SampleTest[], skill: number, dice: ClassDice): LabGrade {
-  const graded = tests.map((test) => testGrade(lab, test, skill, dice));
+function run(lab: string, tests: readonly SampleTest[], skill: number, rng: ClassRng): LabGrade {
+  const graded = tests.map((test) => testGrade(lab, test, skill, rng));
   return {
     lab,
     status: "graded",
@@ -178,14 +178,14 @@ function run(lab: string, tests: readonly SampleTest[], skill: number, dice: Cla
   };
 }
 
-function testGrade(lab: string, test: SampleTest, skill: number, dice: ClassDice): TestGrade {
+function testGrade(lab: string, test: SampleTest, skill: number, rng: ClassRng): TestGrade {
   const { scenario, title, points, hardness } = test;
   const isPassed =
-    skill > 100 || (skill >= 0 && hardness < 100 && skill + dice.int(-12, 12) >= hardness) || hardness === 0;
-  const common = { scenario, title, points, seedsPlanned: 20, hash: hashOf(dice) };
+    skill > 100 || (skill >= 0 && hardness < 100 && skill + rng.int(-12, 12) >= hardness) || hardness === 0;
+  const common = { scenario, title, points, seedsPlanned: 20, hash: hashOf(rng) };
   if (skill < 0) return { ...common, verdict: "not-started", earned: 0, seedsRun: 1, seedsPassed: 0 };
   if (isPassed) return { ...common, verdict: "pass", earned: points, seedsRun: 20, seedsPassed: 20 };
-  if (dice.int(1, 2_000) === 1)
+  if (rng.int(1, 2_000) === 1)
     return {
       ...common,
       verdict: "unknown",
@@ -194,8 +194,8 @@ function testGrade(lab: string, test: SampleTest, skill: number, dice: ClassDice
       seedsPassed: 19,
       reason: "it took 5 s of CPU once, and not again",
     };
-  const seedsPassed = dice.int(0, 12);
-  const failure = failureOf(lab, test, seedsPassed + 1, dice);
+  const seedsPassed = rng.int(0, 12);
+  const failure = failureOf(lab, test, seedsPassed + 1, rng);
   return { ...common, verdict: "fail", earned: 0, seedsRun: seedsPassed + 1, seedsPassed, failure };
 }
 
@@ -203,10 +203,10 @@ function failureOf(
   lab: string,
   { scenario, cause: usual }: SampleTest,
   number: number,
-  dice: ClassDice,
+  rng: ClassRng,
 ): TestGrade["failure"] {
-  const [cause, law, title, source] = CAUSES[dice.chance(70) ? usual : dice.int(0, CAUSES.length - 1)];
-  const seed = number <= 5 ? number : dice.int(1_000_000_000, 4_000_000_000);
+  const [cause, law, title, source] = CAUSES[rng.chance(70) ? usual : rng.int(0, CAUSES.length - 1)];
+  const seed = number <= 5 ? number : rng.int(1_000_000_000, 4_000_000_000);
   const token = `${lab}/${scenario}/${seed}`;
   const violation = {
     law,
@@ -246,6 +246,6 @@ function messageOf(token: string, title: string, source: string): string {
   Replay:    npx raftlab replay ${token}`;
 }
 
-function hashOf(dice: ClassDice): string {
-  return Array.from({ length: 8 }, () => dice.int(0, 0xffffffff).toString(16).padStart(8, "0")).join("");
+function hashOf(rng: ClassRng): string {
+  return Array.from({ length: 8 }, () => rng.int(0, 0xffffffff).toString(16).padStart(8, "0")).join("");
 }

@@ -32,7 +32,7 @@ async function runLive(file: string): Promise<string[]> {
       if (printed.length === 4) clock.stop();
     },
   });
-  const boot: Boot = { role: "raft", servers: 1, me: 0, maxRaftState: -1, dice: new Randomness(1).dice(0, 1) };
+  const boot: Boot = { role: "raft", servers: 1, me: 0, maxRaftState: -1, dice: new Randomness(1).entropy(0, 1) };
   let queue = node.turn(["boot", JSON.stringify(boot)], { incarnation: 1 });
   await clock.run();
   record.close();

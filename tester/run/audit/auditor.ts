@@ -57,7 +57,7 @@ export class Auditor {
   readonly goals: GoalResult[] = [];
   /** The locks that its audits with stalls have reached. */
   readonly locks: ReachedLock[] = [];
-  private readonly dice: Stream;
+  private readonly rng: Stream;
 
   /** @param sample the minimum number of events to audit per run; overrides the default sampling rate */
   constructor(
@@ -67,7 +67,7 @@ export class Auditor {
     private readonly options: RunOptions,
     private readonly sample?: number,
   ) {
-    this.dice = randomnessOf(seed).stream("audits");
+    this.rng = randomnessOf(seed).stream("audits");
   }
 
   /**
@@ -82,7 +82,7 @@ export class Auditor {
   /** Like {@link audit}, but yields every audit that doesn't pass. */
   async *failures(events: readonly TraceEvent[], edits: readonly Edit[]): AsyncGenerator<Run, undefined> {
     // All tests use the same seeds, so mix in the run's length to get different random choices.
-    this.dice.restart(lengthWithoutPrints(events));
+    this.rng.restart(lengthWithoutPrints(events));
     for (const audit of this.choose(events, this.powerFails(events))) {
       const failed = await this.make(audit, { events, edits });
       if (failed !== undefined) yield failed;
@@ -92,17 +92,17 @@ export class Auditor {
 
   /** Plays the test's share of its lab part's continuation audits. Yields those that don't pass. */
   private async *playPlan(events: readonly TraceEvent[], edits: readonly Edit[]): AsyncGenerator<Run> {
-    const dice = randomnessOf(this.seed).stream("sequels").restart(lengthWithoutPrints(events));
+    const rng = randomnessOf(this.seed).stream("sequels").restart(lengthWithoutPrints(events));
     for (const chain of chainsOf(this.scenario, this.seed)) {
-      const failed = await this.pursue(chain, { events, edits }, dice);
+      const failed = await this.pursue(chain, { events, edits }, rng);
       if (failed !== undefined) yield failed;
     }
   }
 
   /** Plays a chain until it has reached its goals. */
-  private async pursue(chain: Chain, base: Base, dice: Stream): Promise<Run | undefined> {
+  private async pursue(chain: Chain, base: Base, rng: Stream): Promise<Run | undefined> {
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-      const audit = continuationAuditOf(base.events, this.scenario, dice, chain);
+      const audit = continuationAuditOf(base.events, this.scenario, rng, chain);
       if (audit === undefined) return undefined;
       const played = await this.play(audit, base);
       const failed = await this.judge(played, audit, base);
@@ -122,7 +122,7 @@ export class Auditor {
    */
   async continueLike({ draw, names, only }: ContinuationAudit, base: Base): Promise<Run | undefined> {
     for (let i = 0; i < (this.sample ?? 1); i++) {
-      const drawn = continuationAuditOf(base.events, this.scenario, this.dice, names);
+      const drawn = continuationAuditOf(base.events, this.scenario, this.rng, names);
       const failed = drawn && (await this.make(i % 2 === 0 ? { ...drawn, draw, only } : drawn, base));
       if (failed !== undefined) return failed;
     }
@@ -134,9 +134,9 @@ export class Auditor {
     const { scenario, loaded, seed } = this;
     if (!languageOf(loaded.program)?.hasThreads) return undefined;
     if (scenario.abilities?.race !== undefined) return this.makeWithStalls(raceAfter(events), edits);
-    const dice = randomnessOf(seed).stream("sequels").restart(lengthWithoutPrints(events), 1);
+    const rng = randomnessOf(seed).stream("sequels").restart(lengthWithoutPrints(events), 1);
     for (const chain of stallsOf(scenario, seed)) {
-      const audit = continuationAuditOf(events, scenario, dice, chain);
+      const audit = continuationAuditOf(events, scenario, rng, chain);
       const failed = audit && (await this.makeWithStalls(audit, edits));
       if (failed !== undefined) return failed;
     }
@@ -155,12 +155,12 @@ export class Auditor {
   }
 
   private choose(events: readonly TraceEvent[], powerFails: AuditOptions["powerFails"]): Audit[] {
-    const { dice } = this;
+    const { rng } = this;
     if (this.scenario.groups !== undefined)
-      return auditsOfGroups(events, this.sample ?? Number(dice.chance(SAMPLED_RUNS_OF_GROUPS_PPM)), dice);
-    const isSampled = (): boolean => !this.scenario.abilities?.continuationRounds && dice.chance(SAMPLED_RUNS_PPM);
+      return auditsOfGroups(events, this.sample ?? Number(rng.chance(SAMPLED_RUNS_OF_GROUPS_PPM)), rng);
+    const isSampled = (): boolean => !this.scenario.abilities?.continuationRounds && rng.chance(SAMPLED_RUNS_PPM);
     const sample = this.sample ?? Number(powerFails === "anywhere" || isSampled());
-    return auditsOf(events, { powerFails, sample, after: 0 }, dice);
+    return auditsOf(events, { powerFails, sample, after: 0 }, rng);
   }
 
   /**
@@ -215,7 +215,7 @@ export class Auditor {
     if (audit.kind === "powerCut" || powerFails === "nowhere") return undefined;
     // If a leader counted an unsaved acknowledgment during this audit, too few disks now hold a committed entry. Look
     // for a point at which a power cut would expose that.
-    const later = auditsOf(played.trace.events, { powerFails, sample: 0, after: audit.n }, this.dice);
+    const later = auditsOf(played.trace.events, { powerFails, sample: 0, after: audit.n }, this.rng);
     const powerCut = later.find(({ kind }) => kind === "powerCut");
     return powerCut && this.make(powerCut, { events: played.trace.events, edits: editsUpTo(powerCut.n) });
   }

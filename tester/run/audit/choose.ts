@@ -20,21 +20,21 @@ export interface AuditOptions {
 }
 
 /** Returns the audits of a run, the most promising first. */
-export function auditsOf(events: readonly TraceEvent[], options: AuditOptions, dice: Stream): Audit[] {
+export function auditsOf(events: readonly TraceEvent[], options: AuditOptions, rng: Stream): Audit[] {
   const { servers } = events[0] as EventOf<"run">;
   const { size } = majorityIn(events);
   const moments = momentsIn(withoutTimers(events), options.powerFails === "anywhere").filter(
     ({ n }) => n > options.after,
   );
   const byKind = groupBy(moments, ({ kind }) => kind);
-  const suspicious = SYMPTOMS.flatMap((symptom) => dice.sample(byKind.get(symptom) ?? [], AUDITS_PER_SYMPTOM));
+  const suspicious = SYMPTOMS.flatMap((symptom) => rng.sample(byKind.get(symptom) ?? [], AUDITS_PER_SYMPTOM));
   const kinds = [...byKind.values()];
   const count = kinds.length === 0 ? 0 : Math.max(0, options.sample - suspicious.length);
-  const sample = new Set(Array.from({ length: count }, () => ordinary(dice.pick(kinds), dice)));
+  const sample = new Set(Array.from({ length: count }, () => ordinary(rng.pick(kinds), rng)));
   return [...suspicious, ...sample].map((moment) => ({
     kind: isPowerCut(moment, options) ? "powerCut" : "isolation",
     n: moment.n,
-    members: membersOf(moment, servers, size, dice),
+    members: membersOf(moment, servers, size, rng),
   }));
 }
 
@@ -45,21 +45,21 @@ function isPowerCut({ kind }: AuditMoment, { powerFails }: AuditOptions): boolea
 }
 
 /** Picks a random moment. It favors early ones, because an audit has to replay the run up to its moment. */
-function ordinary(moments: readonly AuditMoment[], dice: Stream): AuditMoment {
-  const a = dice.pick(moments);
-  const b = dice.pick(moments);
+function ordinary(moments: readonly AuditMoment[], rng: Stream): AuditMoment {
+  const a = rng.pick(moments);
+  const b = rng.pick(moments);
   return a.n < b.n ? a : b;
 }
 
-function membersOf({ kind, wanted, unwanted }: AuditMoment, servers: number, size: number, dice: Stream): NodeId[] {
-  const all = dice.shuffle(Array.from({ length: servers }, (_, id) => id));
+function membersOf({ kind, wanted, unwanted }: AuditMoment, servers: number, size: number, rng: Stream): NodeId[] {
+  const all = rng.shuffle(Array.from({ length: servers }, (_, id) => id));
   const isOrdered = kind === "voted for a lagging candidate" || kind === "acknowledged without saving";
   const first = isOrdered ? wanted : all.filter((id) => wanted.includes(id));
   const members = [...new Set([...first, ...all.filter((id) => id !== unwanted), ...all])];
   const majority = members.slice(0, size);
   // A server whose state has just changed may reveal a bug either as a candidate or as a voter, so vary who campaigns
   // first.
-  return kind === "new term" || kind === "snapshot" ? dice.shuffle(majority) : majority;
+  return kind === "new term" || kind === "snapshot" ? rng.shuffle(majority) : majority;
 }
 
 /** Audits seed their random choices with this count, so that adding a print doesn't make a failure go away. */

@@ -11,7 +11,7 @@ import { protocolIn } from "../../protocols/protocols";
 /**
  * Returns `count` audits, each at a leader's reply. Every RPC method is equally likely to be picked, even a rare one.
  */
-export function auditsOfGroups(events: readonly TraceEvent[], count: number, dice: Stream): Audit[] {
+export function auditsOfGroups(events: readonly TraceEvent[], count: number, rng: Stream): Audit[] {
   const run = events[0] as EventOf<"run">;
   const methods = new Map<number, string>();
   const leaders = new Set<NodeId>();
@@ -26,9 +26,9 @@ export function auditsOfGroups(events: readonly TraceEvent[], count: number, dic
       (answers.get(method) ?? answers.set(method, []).get(method)!).push(event as EventOf<"answer">);
   }
   return Array.from({ length: answers.size === 0 ? 0 : count }, () => {
-    const { n, server } = dice.pick(dice.pick([...answers.values()]));
+    const { n, server } = rng.pick(rng.pick([...answers.values()]));
     const { servers } = groupsIn(run).find((group) => group.servers.includes(server))!;
-    const members = [...dice.shuffle(servers.filter((id) => id !== server)), server];
+    const members = [...rng.shuffle(servers.filter((id) => id !== server)), server];
     const { size } = new Majority(servers.length, protocolIn(events).voting);
     return { kind: "isolation", n, members: members.slice(0, size) };
   });

@@ -20,7 +20,7 @@ const EARLY_MOMENTS = 12;
 export function continuationAuditOf(
   events: readonly TraceEvent[],
   scenario: Scenario,
-  dice: Stream,
+  rng: Stream,
   names: readonly string[],
 ): ContinuationAudit | undefined {
   const run = events[0] as EventOf<"run">;
@@ -29,7 +29,7 @@ export function continuationAuditOf(
   const all = withoutTimers(events);
   const killed = all.findIndex(({ kind }) => kind === "kill");
   const alive = killed < 0 ? all : all.slice(0, killed);
-  const place = scenario.groups === undefined ? placeInCluster(alive, dice) : placeInGroup(alive, dice);
+  const place = scenario.groups === undefined ? placeInCluster(alive, rng) : placeInGroup(alive, rng);
   return place && { kind: "continuation", ...place, names };
 }
 
@@ -39,19 +39,19 @@ type AuditPlace = Pick<ContinuationAudit, "n" | "draw">;
  * Picks the starting event, after all servers have booted. It is an early one, because the run must be replayed up to
  * it.
  */
-function placeInCluster(events: readonly TraceEvent[], dice: Stream): AuditPlace | undefined {
+function placeInCluster(events: readonly TraceEvent[], rng: Stream): AuditPlace | undefined {
   const booted = allBootedAt(events);
   const moments = events.filter(({ n, kind }) => n > booted && (kind === "state" || kind === "apply"));
   if (moments.length === 0) return undefined;
-  const { n } = dice.pick(moments.slice(0, EARLY_MOMENTS));
-  return { n, draw: dice.int(1, DRAW_MAX) };
+  const { n } = rng.pick(moments.slice(0, EARLY_MOMENTS));
+  return { n, draw: rng.int(1, DRAW_MAX) };
 }
 
 /**
  * Picks the starting event and the group. A story can't issue a shard controller's operations itself, so it starts
  * while an operation is in progress, preferably a controller's. It targets the first group that this operation calls.
  */
-function placeInGroup(events: readonly TraceEvent[], dice: Stream): AuditPlace | undefined {
+function placeInGroup(events: readonly TraceEvent[], rng: Stream): AuditPlace | undefined {
   const groups = replicatedGroups(groupsIn(events[0] as EventOf<"run">));
   const others = new Set<number>();
   const begun = new Map<number, EventOf<"invoke">>();
@@ -67,8 +67,8 @@ function placeInGroup(events: readonly TraceEvent[], dice: Stream): AuditPlace |
   }
   const wanted = places.some(({ isOther }) => isOther) ? places.filter(({ isOther }) => isOther) : places;
   if (wanted.length === 0) return undefined;
-  const [{ n, group }] = dice.sample(wanted, 2).sort((a, b) => a.n - b.n);
-  return { n, draw: dice.int(1, DRAW_MAX) * groups.length + group };
+  const [{ n, group }] = rng.sample(wanted, 2).sort((a, b) => a.n - b.n);
+  return { n, draw: rng.int(1, DRAW_MAX) * groups.length + group };
 }
 
 function allBootedAt(events: readonly TraceEvent[]): number {

@@ -29,11 +29,11 @@ export async function playAudit(
   const context = new StoryContext(cluster, servers, traits, { events, requests, label: `audit_${n}` });
   cluster.become(reliable);
   if (audit.kind !== "continuation") {
-    cluster.dice.restart(n, 0);
+    cluster.rng.restart(n, 0);
     return playBareMajority(context, audit);
   }
   if (servers.length < SERVERS_MIN && !(traits.race && audit.names.every((name) => name === "stalls"))) return;
-  cluster.dice.restart(0, audit.draw);
+  cluster.rng.restart(0, audit.draw);
   endCutOffClients(cluster, events);
   for (const name of audit.names) {
     const story = storyNamed(name);

@@ -35,7 +35,7 @@ function refusing(what: string, instead: string): () => never {
 
 /** Replacements for the nondeterministic globals. */
 const REFUSED = {
-  Math: Object.create(Math, { random: { value: refusing("Math.random", "cluster.dice") } }) as unknown,
+  Math: Object.create(Math, { random: { value: refusing("Math.random", "cluster.rng") } }) as unknown,
   Date: Object.assign(refusing("Date", "cluster.nowMs"), { now: refusing("Date.now", "cluster.nowMs") }),
   process: { env: process.env, exit: refusing("process.exit", "return") },
   performance: { now: refusing("performance.now", "cluster.nowMs") },

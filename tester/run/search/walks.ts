@@ -45,8 +45,8 @@ export function walkEventsOf({ abilities }: Pick<Scenario, "abilities">): number
 }
 
 /** Returns a random walk of a size that the test's scope allows. */
-export function drawWalk(test: Scenario, dice: Stream, sizes = usualSizes(test)): EditOf<"walk"> {
-  return { kind: "walk", servers: dice.pick(sizes), draw: dice.int(1, DRAW_MAX), version: WALK_VERSION };
+export function drawWalk(test: Scenario, rng: Stream, sizes = usualSizes(test)): EditOf<"walk"> {
+  return { kind: "walk", servers: rng.pick(sizes), draw: rng.int(1, DRAW_MAX), version: WALK_VERSION };
 }
 
 function usualSizes(test: Scenario): number[] {
@@ -91,9 +91,9 @@ export async function searchByWalks(
     left -= cost * (1 + (auditor.count - audits) / 2);
     runs++;
   };
-  const dice = randomnessOf(seed).stream("search");
-  while (left > 0 && failed === undefined) await run(drawWalk(test, dice));
+  const rng = randomnessOf(seed).stream("search");
+  while (left > 0 && failed === undefined) await run(drawWalk(test, rng));
   for (const size of allowedIn(test, test.abilities?.hasRanges && test.groups === undefined ? ENDS : []))
-    if (failed === undefined) await run(drawWalk(test, dice.restart(size), [size]));
+    if (failed === undefined) await run(drawWalk(test, rng.restart(size), [size]));
   return { failed, runs: runs + auditor.count, unfinished: auditor.unfinished };
 }

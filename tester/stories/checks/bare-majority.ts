@@ -11,14 +11,14 @@ export const bareMajority: Story = {
   summary: "kept only a bare majority running",
   keepsFaults: true,
   async play(context) {
-    const { cluster, dice } = context;
-    const states = dice.shuffle(context.servers).map((id) => cluster.server(id));
+    const { cluster, rng } = context;
+    const states = rng.shuffle(context.servers).map((id) => cluster.server(id));
     const leader = context.latestLeader(states.map(({ id }) => id));
     const laggards = states.sort((a, b) => a.applied - b.applied).map(({ id }) => id);
     cluster.heal();
     await playBareMajority(context, {
       kind: "isolation",
-      members: dice.shuffle(context.majorityWith(laggards, leader)),
+      members: rng.shuffle(context.majorityWith(laggards, leader)),
     });
     if (cluster.groups !== undefined) await silence.play(context, context.servers[0]);
   },
@@ -28,13 +28,13 @@ export const bareMajority: Story = {
  * Plays the audit whose surviving majority is chosen. Its first member campaigns first. Finally, all servers come back.
  */
 export async function playBareMajority(context: StoryContext, audit: Omit<Audit, "n">): Promise<void> {
-  const { cluster, dice, servers } = context;
+  const { cluster, rng, servers } = context;
   const members = context.majorityWith(audit.members.filter((id) => servers.includes(id)));
   if (cluster.groups !== undefined) return cutPowerToGroup(context, members);
   await runOnly(context, members, audit.kind);
   if (members.length === servers.length) return;
-  if (dice.chance(SOMETIMES))
-    await runOnly(context, context.majorityWith(dice.shuffle(context.except(...members)), cluster.claimant(members)));
+  if (rng.chance(SOMETIMES))
+    await runOnly(context, context.majorityWith(rng.shuffle(context.except(...members)), cluster.claimant(members)));
   cluster.step("audit: all servers are back");
   await context.endFaults();
   await demandProgress(context);

@@ -11,7 +11,7 @@ export const reboot: Story = {
   keepsFaults: true,
   async play(context) {
     // A protocol that keeps its log in memory loses only as many servers as it tolerates.
-    for (const id of context.dice.shuffle(context.servers)) context.cluster.crash(id);
+    for (const id of context.rng.shuffle(context.servers)) context.cluster.crash(id);
     await context.endFaults();
   },
 };

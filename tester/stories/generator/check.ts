@@ -23,28 +23,28 @@ import type { Schedule } from "./moves";
  */
 export function checkMajority(schedule: Schedule): Promise<void> {
   const { context } = schedule;
-  const { cluster, dice } = context;
+  const { cluster, rng } = context;
   const leader = context.latestLeader();
-  if (leader === undefined || !dice.chance(OFTEN)) return check(schedule, context.majorityWith([], leader));
-  const others = dice.shuffle(context.except(leader));
-  if (dice.chance(OFTEN)) others.sort((a, b) => cluster.server(a).applied - cluster.server(b).applied);
+  if (leader === undefined || !rng.chance(OFTEN)) return check(schedule, context.majorityWith([], leader));
+  const others = rng.shuffle(context.except(leader));
+  if (rng.chance(OFTEN)) others.sort((a, b) => cluster.server(a).applied - cluster.server(b).applied);
   return check(schedule, context.majorityWith([leader, ...others]));
 }
 
 /** Checks these servers, and usually again after old messages or after one more fault, which finds them at rest. */
 export async function check(schedule: Schedule, members: readonly NodeId[]): Promise<void> {
   const { context, late, mix, moves } = schedule;
-  const { cluster, dice } = context;
+  const { cluster, rng } = context;
   await reunite(schedule, members);
   await demandProgress(schedule);
-  if (dice.chance(USUALLY)) {
+  if (rng.chance(USUALLY)) {
     late.release("all");
-    if (dice.chance(EVENLY)) await late.repeat(dice.pick(members));
+    if (rng.chance(EVENLY)) await late.repeat(rng.pick(members));
     await cluster.sleep(ROUND_TRIP_MS);
-    if (dice.chance(USUALLY)) await demandProgress(schedule);
+    if (rng.chance(USUALLY)) await demandProgress(schedule);
   }
-  if (dice.chance(cluster.hasService ? EVENLY : RARELY)) {
-    await dice.pick(moves)(schedule, dice.pick(members));
+  if (rng.chance(cluster.hasService ? EVENLY : RARELY)) {
+    await rng.pick(moves)(schedule, rng.pick(members));
     return checkMajority(schedule);
   }
   cluster.become(mix.network);
@@ -52,13 +52,13 @@ export async function check(schedule: Schedule, members: readonly NodeId[]): Pro
 
 /** Lets only the members run, and ends their faults. Messages usually stay at risk while the members catch up. */
 async function reunite({ context, late, mix }: Schedule, members: readonly NodeId[]): Promise<void> {
-  const { cluster, dice } = context;
+  const { cluster, rng } = context;
   const states = members.map((id) => cluster.server(id));
   const [first] = states;
   const hasSettled = (): boolean =>
     states.some(({ isLeader }) => isLeader) &&
     states.every(({ applied, term }) => applied === first.applied && term === first.term);
-  const isRough = dice.chance(USUALLY);
+  const isRough = rng.chance(USUALLY);
   cluster.callOffCrashes();
   late.close(ALL_PPM);
   if (isRough) late.sift(mix.holdPpm);
@@ -83,16 +83,16 @@ async function resume(context: StoryContext, [first, ...rest]: readonly NodeId[]
 }
 
 async function demandProgress({ context, mix }: Schedule): Promise<void> {
-  const { cluster, dice, servers, workload } = context;
+  const { cluster, rng, servers, workload } = context;
   if (mustProgress(cluster, servers) === undefined) return;
   // New work would also finish the old work, and hide that the cluster made no progress on it.
-  if (dice.chance(EVENLY)) await demandOldWork(context);
+  if (rng.chance(EVENLY)) await demandOldWork(context);
   if (workload.demandLoad === undefined) return workload.demandProgress();
   await workload.demandLoad();
   // A server may treat a request differently once it has been idle.
-  if (dice.chance(OFTEN)) {
+  if (rng.chance(OFTEN)) {
     await context.leaderOf(cluster.healthy(servers));
-    await cluster.sleep(dice.int(1, 4) * HEARTBEAT_MS);
+    await cluster.sleep(rng.int(1, 4) * HEARTBEAT_MS);
   }
   for (const readPpm of mix.readPpm === ALL_PPM ? [ALL_PPM] : [ALL_PPM, 0]) {
     await workload.load(1, { ...mix, readPpm });

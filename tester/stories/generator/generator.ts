@@ -17,10 +17,10 @@ const DRAW_MAX = 1_000_000_000;
 const BURST_PPM = { whole: RARELY / 2, divided: 2 * RARELY };
 
 export async function generate(context: StoryContext): Promise<void> {
-  const { cluster, dice, servers, traits } = context;
+  const { cluster, rng, servers, traits } = context;
   // A lab with groups has its own rules about late requests from clients, so only the replicas' messages are late.
   const nodes = traits.subject === "groups" ? servers : undefined;
-  const mix = drawMix(dice, nodes === undefined);
+  const mix = drawMix(rng, nodes === undefined);
   const moves = drawMoves(context);
   // An operation costs several times as much as a command.
   const schedule = {
@@ -30,9 +30,9 @@ export async function generate(context: StoryContext): Promise<void> {
     late: new LateMessages(context, nodes),
     burstsLeft: cluster.hasService ? 1 : 2,
   };
-  if (dice.chance(USUALLY)) await context.leaderOf();
+  if (rng.chance(USUALLY)) await context.leaderOf();
   cluster.become(mix.network);
-  if (traits.subject === "log" && dice.chance(RARELY)) void pollFollowers(context);
+  if (traits.subject === "log" && rng.chance(RARELY)) void pollFollowers(context);
   for (let round = 0; round < mix.rounds; round++) await playRound(schedule);
   await step(context, ALL_PPM, () => nextMessages(schedule));
   await step(context, 2 * RARELY, () => checkMajority(schedule));
@@ -48,21 +48,21 @@ export async function generate(context: StoryContext): Promise<void> {
  * Plays a step with this chance, unless an edit omits it. Each has its own number and its own random choices, so
  * omitting one leaves the others as they are.
  */
-async function step({ cluster, dice }: StoryContext, ppm: number, play: () => unknown): Promise<void> {
-  const next = dice.int(1, DRAW_MAX);
-  if (dice.chance(ppm) && cluster.edits.next("step") !== undefined) await play();
-  dice.restart(0, next);
+async function step({ cluster, rng }: StoryContext, ppm: number, play: () => unknown): Promise<void> {
+  const next = rng.int(1, DRAW_MAX);
+  if (rng.chance(ppm) && cluster.edits.next("step") !== undefined) await play();
+  rng.restart(0, next);
 }
 
 async function playRound(schedule: Schedule): Promise<void> {
   const { context, mix, moves, late } = schedule;
-  const { cluster, dice, servers } = context;
+  const { cluster, rng, servers } = context;
   const { stepPpm } = mix;
   let [target] = servers;
   cluster.beginRandomFault();
   await step(context, ALL_PPM, async () => {
-    const active = await (dice.chance(SOMETIMES) ? nextChange(context) : nextMessages(schedule));
-    target = dice.pick([active, cluster.claimant(servers) ?? active, dice.pick(servers)]);
+    const active = await (rng.chance(SOMETIMES) ? nextChange(context) : nextMessages(schedule));
+    target = rng.pick([active, cluster.claimant(servers) ?? active, rng.pick(servers)]);
   });
   await step(context, ALL_PPM, () => {
     late.close(EVENLY);
@@ -70,7 +70,7 @@ async function playRound(schedule: Schedule): Promise<void> {
   });
   for (const id of context.traits.snapshotEvery === undefined ? [] : servers)
     await step(context, stepPpm.snapshot, () => giveSnapshot(context, id));
-  await step(context, ALL_PPM, () => dice.pick(moves)(schedule, target));
+  await step(context, ALL_PPM, () => rng.pick(moves)(schedule, target));
   await step(context, stepPpm.work, () => giveWork(schedule));
   await step(context, stepPpm.release, () => late.release("some"));
   await step(context, stepPpm.repeat, () => late.repeat(target));
@@ -85,26 +85,26 @@ async function pollFollowers({ cluster, servers, workload }: StoryContext): Prom
   }
 }
 
-function giveSnapshot({ cluster, dice, traits }: StoryContext, id: NodeId): Promise<void> {
-  return cluster.snapshot(id, cluster.server(id).applied - dice.pick(traits.hasContinuations ? [0, 0, 1, 3] : [0]));
+function giveSnapshot({ cluster, rng, traits }: StoryContext, id: NodeId): Promise<void> {
+  return cluster.snapshot(id, cluster.server(id).applied - rng.pick(traits.hasContinuations ? [0, 0, 1, 3] : [0]));
 }
 
 function giveWork(schedule: Schedule): Promise<void> {
   const { context, mix } = schedule;
-  const { cluster, dice, servers, workload } = context;
+  const { cluster, rng, servers, workload } = context;
   const isWhole = cluster.healthy(servers)?.length === servers.length;
   const isTaken = cluster.hasService || cluster.claimant(servers) !== undefined;
-  const isBurst = isTaken && dice.chance(BURST_PPM[isWhole ? "whole" : "divided"]) && schedule.burstsLeft-- > 0;
-  return workload.load(isBurst ? mix.burst : dice.int(1, 2), mix);
+  const isBurst = isTaken && rng.chance(BURST_PPM[isWhole ? "whole" : "divided"]) && schedule.burstsLeft-- > 0;
+  return workload.load(isBurst ? mix.burst : rng.int(1, 2), mix);
 }
 
 /** Waits until a few more messages have been sent, and returns a server that the last one concerns. */
 async function nextMessages({ context, mix, late: { sent } }: Schedule): Promise<NodeId> {
-  const { cluster, dice, servers } = context;
-  const count = sent.length + dice.int(0, dice.int(0, mix.gap));
+  const { cluster, rng, servers } = context;
+  const count = sent.length + rng.int(0, rng.int(0, mix.gap));
   await cluster.untilOver(() => sent.length >= count, HEARTBEAT_MS);
   const { from = -1, to = -1 } = sent.at(-1) ?? {};
-  return dice.shuffle([from, to]).find((id) => servers.includes(id)) ?? servers[0];
+  return rng.shuffle([from, to]).find((id) => servers.includes(id)) ?? servers[0];
 }
 
 /** The properties of a server that a step can watch for a change, with and without a leader. */
@@ -114,12 +114,12 @@ const WATCHED: Record<"led" | "unled", readonly ((server: Readonly<Server>) => u
 };
 
 /** Waits until a server's state changes. Returns that server, or a random one if nothing changed. */
-async function nextChange({ cluster, dice, servers }: StoryContext): Promise<NodeId> {
+async function nextChange({ cluster, rng, servers }: StoryContext): Promise<NodeId> {
   const leader = cluster.claimant(servers);
   const isLed = leader !== undefined && cluster.healthy(servers)?.includes(leader);
-  const watched = dice.pick(isLed ? WATCHED.led : WATCHED.unled);
+  const watched = rng.pick(isLed ? WATCHED.led : WATCHED.unled);
   const before = servers.map((id) => watched(cluster.server(id)));
   const changed = (): NodeId | undefined => servers.find((id, i) => watched(cluster.server(id)) !== before[i]);
   await cluster.untilOver(() => changed() !== undefined, isLed ? HEARTBEAT_MS : ELECTION_MS);
-  return changed() ?? dice.pick(servers);
+  return changed() ?? rng.pick(servers);
 }

@@ -28,7 +28,7 @@ export class LateMessages {
   ) {
     this.sent = context.cluster.capture({ from: among, to: among }).seen;
     // A clerk may wait seconds for a held message, and the servers' heartbeats make that expensive.
-    this.nodes = context.cluster.hasService && context.dice.chance(OFTEN) ? context.servers : among;
+    this.nodes = context.cluster.hasService && context.rng.chance(OFTEN) ? context.servers : among;
   }
 
   hold({ from = this.nodes, to = this.nodes, ...rest }: Selector): void {
@@ -42,27 +42,27 @@ export class LateMessages {
    * a new length.
    */
   sift({ usual, novel }: Mix["holdPpm"]): void {
-    const { cluster, dice } = this.context;
-    const spared = dice.pick(["requests", "requests", "answers", "none"]);
+    const { cluster, rng } = this.context;
+    const spared = rng.pick(["requests", "requests", "answers", "none"]);
     const where = ({ from, to, method, text, isAnswer }: Message): boolean => {
       if (spared === (isAnswer ? "answers" : "requests")) return false;
       const key = `${from} ${to} ${from < cluster.size && cluster.server(from).term} ${method} ${text.length}`;
-      return dice.chance(this.lengths.size < this.lengths.add(key).size ? novel : usual);
+      return rng.chance(this.lengths.size < this.lengths.add(key).size ? novel : usual);
     };
     if (this.open.size === 0 && usual + novel > 0) this.hold({ where });
   }
 
   /** Lets new messages pass each open hold, with this chance. */
   close(ppm: number): void {
-    for (const hold of this.open) if (this.context.dice.chance(ppm) && this.open.delete(hold)) hold.close();
+    for (const hold of this.open) if (this.context.rng.chance(ppm) && this.open.delete(hold)) hold.close();
   }
 
   /** Ends all holds or the latest ones. Each delivers its messages in any order, and may lose some. */
   release(which: "all" | "some"): void {
-    const { cluster, dice } = this.context;
+    const { cluster, rng } = this.context;
     const reorder = (all: Message[]): Message[] =>
-      dice.pick([all, all, [...all].reverse(), dice.shuffle(all), all.filter(() => dice.chance(EVENLY)), []]);
-    for (const hold of this.holds.splice(which === "all" ? 0 : dice.int(0, Math.max(0, this.holds.length - 1)))) {
+      rng.pick([all, all, [...all].reverse(), rng.shuffle(all), all.filter(() => rng.chance(EVENLY)), []]);
+    for (const hold of this.holds.splice(which === "all" ? 0 : rng.int(0, Math.max(0, this.holds.length - 1)))) {
       this.open.delete(hold);
       cluster.release(hold, reorder);
     }
@@ -70,10 +70,10 @@ export class LateMessages {
 
   /** Delivers old requests again, to this server or to all. Identical ones count once. */
   repeat(target: NodeId): Promise<void> {
-    const { cluster, dice } = this.context;
-    const isAimed = dice.chance(EVENLY);
+    const { cluster, rng } = this.context;
+    const isAimed = rng.chance(EVENLY);
     const requests = this.sent.filter(({ part, to }) => part === "request" && (to === target || !isAimed));
     const distinct = [...new Map(requests.map((each) => [`${each.to} ${each.text}`, each])).values()];
-    return repeatSome(cluster, distinct.slice(dice.pick([0, -RECENT])));
+    return repeatSome(cluster, distinct.slice(rng.pick([0, -RECENT])));
   }
 }

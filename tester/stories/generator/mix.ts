@@ -30,37 +30,37 @@ export interface Mix extends Load {
 const RATES_PPM = [0, 0, 0, 0, 0, 30_000, 100_000, 300_000];
 
 /** @param mayBeLate whether the network itself may deliver any message late or twice */
-export function drawMix(dice: Stream, mayBeLate: boolean): Mix {
-  const maxUs = dice.pick([reliable.maxUs, reliable.maxUs, reliable.maxUs, 8_000, unreliable.maxUs]);
+export function drawMix(rng: Stream, mayBeLate: boolean): Mix {
+  const maxUs = rng.pick([reliable.maxUs, reliable.maxUs, reliable.maxUs, 8_000, unreliable.maxUs]);
   const drawDirection = (): NetworkProfile => ({
     name: "randomized",
     minUs: reliable.minUs,
     maxUs,
-    losePpm: dice.pick(RATES_PPM),
-    duplicatePpm: mayBeLate ? dice.pick(RATES_PPM) : 0,
-    duplicateWithinUs: dice.pick([5_000, 500_000]),
-    longPpm: mayBeLate ? dice.pick(RATES_PPM) : 0,
-    longUs: dice.pick([30_000, 300_000, 1_500_000]),
+    losePpm: rng.pick(RATES_PPM),
+    duplicatePpm: mayBeLate ? rng.pick(RATES_PPM) : 0,
+    duplicateWithinUs: rng.pick([5_000, 500_000]),
+    longPpm: mayBeLate ? rng.pick(RATES_PPM) : 0,
+    longUs: rng.pick([30_000, 300_000, 1_500_000]),
   });
-  const readPpm = dice.pick([0, SOMETIMES, EVENLY, EVENLY, ALL_PPM]);
+  const readPpm = rng.pick([0, SOMETIMES, EVENLY, EVENLY, ALL_PPM]);
   return {
-    rounds: dice.int(4, 20),
+    rounds: rng.int(4, 20),
     network: { ...drawDirection(), answers: drawDirection() },
-    gap: dice.pick([3, 6, 12, 30]),
+    gap: rng.pick([3, 6, 12, 30]),
     // Reads change nothing, so they matter only in bulk.
-    burst: readPpm === ALL_PPM ? 120 : dice.pick([3, 5, 10, 40, 100]),
-    holdPpm: { usual: dice.pick(RATES_PPM.slice(2, -1)), novel: dice.pick([0, EVENLY, USUALLY, ALL_PPM]) },
+    burst: readPpm === ALL_PPM ? 120 : rng.pick([3, 5, 10, 40, 100]),
+    holdPpm: { usual: rng.pick(RATES_PPM.slice(2, -1)), novel: rng.pick([0, EVENLY, USUALLY, ALL_PPM]) },
     stepPpm: {
-      check: dice.pick([0, RARELY / 2, SOMETIMES]),
-      work: dice.pick([RARELY, EVENLY, USUALLY]),
-      release: dice.pick([0, RARELY / 2, SOMETIMES]),
-      repeat: dice.pick([0, 0, RARELY, OFTEN]),
-      snapshot: dice.pick([0, RARELY / 4, SOMETIMES, ALL_PPM]),
+      check: rng.pick([0, RARELY / 2, SOMETIMES]),
+      work: rng.pick([RARELY, EVENLY, USUALLY]),
+      release: rng.pick([0, RARELY / 2, SOMETIMES]),
+      repeat: rng.pick([0, 0, RARELY, OFTEN]),
+      snapshot: rng.pick([0, RARELY / 4, SOMETIMES, ALL_PPM]),
     },
-    pausePpm: dice.pick([0, EVENLY, ALL_PPM, ALL_PPM]),
-    confinePpm: dice.pick([0, EVENLY, USUALLY, ALL_PPM]),
-    bytes: dice.pick([0, 0, 0, 0, 3_000]),
+    pausePpm: rng.pick([0, EVENLY, ALL_PPM, ALL_PPM]),
+    confinePpm: rng.pick([0, EVENLY, USUALLY, ALL_PPM]),
+    bytes: rng.pick([0, 0, 0, 0, 3_000]),
     readPpm,
-    clerks: dice.pick([1, 2, 4]),
+    clerks: rng.pick([1, 2, 4]),
   };
 }

@@ -19,11 +19,11 @@ type Move = (schedule: Schedule, target: NodeId) => unknown;
 
 /** Connects these servers, and resumes or restarts them. The others are cut off from them, and may be paused. */
 function connect({ context, mix }: Schedule, members: readonly NodeId[]): Promise<void> {
-  const { cluster, dice } = context;
+  const { cluster, rng } = context;
   const others = context.except(...members);
   cluster.heal();
   if (others.length > 0 && members.length > 0) cluster.partition(members, others);
-  if (dice.chance(mix.pausePpm)) for (const id of others) cluster.pause(id);
+  if (rng.chance(mix.pausePpm)) for (const id of others) cluster.pause(id);
   for (const id of members) cluster.resume(id);
   return cluster.boot(...members);
 }
@@ -33,21 +33,21 @@ const confine: Move = (schedule, target) => {
   const { context } = schedule;
   return connect(schedule, [
     target,
-    ...context.dice.sample(context.except(target), context.dice.int(0, context.majority - 1)),
+    ...context.rng.sample(context.except(target), context.rng.int(0, context.majority - 1)),
   ]);
 };
 
 /** Lets a majority without the leader hold an election. One server has a head start, often a former leader. */
 const elect: Move = async (schedule) => {
   const { context } = schedule;
-  const { cluster, dice, servers } = context;
-  const formers = dice.chance(EVENLY) ? servers.filter((id) => cluster.server(id).termsLed.size > 0) : [];
-  const members = context.majorityWith(dice.shuffle(formers), cluster.claimant(servers));
+  const { cluster, rng, servers } = context;
+  const formers = rng.chance(EVENLY) ? servers.filter((id) => cluster.server(id).termsLed.size > 0) : [];
+  const members = context.majorityWith(rng.shuffle(formers), cluster.claimant(servers));
   await connect(schedule, members);
   await context.triggerElection(members);
-  if (dice.chance(USUALLY)) await cluster.untilOver(() => cluster.claimant(members) !== undefined, 2 * HEARTBEAT_MS);
+  if (rng.chance(USUALLY)) await cluster.untilOver(() => cluster.claimant(members) !== undefined, 2 * HEARTBEAT_MS);
   const leader = cluster.claimant(members);
-  if (leader !== undefined && dice.chance(schedule.mix.confinePpm)) await confine(schedule, leader);
+  if (leader !== undefined && rng.chance(schedule.mix.confinePpm)) await confine(schedule, leader);
 };
 
 /** Lets a server start an election, and then pauses it and holds its requests. Another one may win that term. */
@@ -64,18 +64,18 @@ const heal: Move = (schedule) => connect(schedule, schedule.context.servers);
 
 /** Cuts one or all of a server's links in one direction. */
 const cut: Move = ({ context }, target) => {
-  const { cluster, dice, servers } = context;
-  const isInward = dice.chance(EVENLY);
-  for (const other of dice.sample(context.except(target), dice.pick([1, servers.length])))
+  const { cluster, rng, servers } = context;
+  const isInward = rng.chance(EVENLY);
+  for (const other of rng.sample(context.except(target), rng.pick([1, servers.length])))
     cluster.cut(isInward ? other : target, isInward ? target : other);
 };
 
 /** Holds some or all of a server's messages. */
-const hold: Move = ({ context: { dice, servers }, late }, target) => {
-  const other = dice.pick([undefined, dice.pick(servers)]);
+const hold: Move = ({ context: { rng, servers }, late }, target) => {
+  const other = rng.pick([undefined, rng.pick(servers)]);
   const inward = { from: other, to: target };
-  const link = dice.pick([{ from: target, to: other }, inward, { ...inward, part: "answer" as const }]);
-  const every = dice.pick([1, 1, 2, 3]);
+  const link = rng.pick([{ from: target, to: other }, inward, { ...inward, part: "answer" as const }]);
+  const every = rng.pick([1, 1, 2, 3]);
   late.hold({ ...link, where: ({ number }) => number % every === 0 });
 };
 
@@ -89,23 +89,21 @@ const pauseAll: Move = async ({ context: { cluster, servers } }) => {
   for (const id of running) cluster.resume(id);
 };
 
-const crash: Move = async ({ context: { cluster, dice, servers } }, target) => {
-  const victims = dice.chance(OFTEN)
-    ? [target]
-    : dice.pick([servers, dice.sample(servers, dice.int(1, servers.length))]);
+const crash: Move = async ({ context: { cluster, rng, servers } }, target) => {
+  const victims = rng.chance(OFTEN) ? [target] : rng.pick([servers, rng.sample(servers, rng.int(1, servers.length))]);
   for (const id of victims) cluster.crash(id);
-  if (dice.chance(OFTEN)) await cluster.boot(...victims);
+  if (rng.chance(OFTEN)) await cluster.boot(...victims);
 };
 
-const crashWithin: Move = ({ context }, target) => context.cluster.crashWithin(target, drawCrash(context.dice));
+const crashWithin: Move = ({ context }, target) => context.cluster.crashWithin(target, drawCrash(context.rng));
 
 /** The possible weights of a move. Most walks never use it, and some use it heavily. */
 const WEIGHTS = [0, 0, 0, 1, 3];
 
 /** Returns the moves of one walk, repeated by weight. Every walk changes leaders, and crashes servers if it may. */
-export function drawMoves({ dice, traits }: StoryContext): Move[] {
+export function drawMoves({ rng, traits }: StoryContext): Move[] {
   const crashes = traits.survivesCrashes ? [crash, crashWithin] : [];
   const all = [elect, confine, isolate, heal, cut, hold, pause, pauseAll, interrupt, ...crashes];
-  const weighted = all.flatMap((move) => Array<Move>(dice.pick(WEIGHTS)).fill(move));
+  const weighted = all.flatMap((move) => Array<Move>(rng.pick(WEIGHTS)).fill(move));
   return [elect, elect, confine, confine, ...crashes.slice(0, 1), ...weighted];
 }

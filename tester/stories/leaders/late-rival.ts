@@ -21,13 +21,13 @@ export const lateRival: Story = {
   sizes: [5],
   isBasic: true,
   async play(context, leader) {
-    const { cluster, dice, majority } = context;
-    const [rival, winner, ...others] = dice.shuffle(context.except(leader));
+    const { cluster, rng, majority } = context;
+    const [rival, winner, ...others] = rng.shuffle(context.except(leader));
     const voters = others.slice(0, majority - 1);
     // Let the voters fall behind, so that the winner has to repair their logs.
     context.split(context.except(...voters));
     for (const id of voters) cluster.pause(id);
-    await context.commit(leader, dice.int(1, 2));
+    await context.commit(leader, rng.int(1, 2));
     cluster.pause(winner);
 
     context.split([rival, ...voters]);
@@ -36,7 +36,7 @@ export const lateRival: Story = {
     cluster.resume(winner);
     // Add no entry here, since that would make the rival's log out of date.
     await context.elect([winner, ...voters]);
-    await cluster.sleep(dice.pick([1, 2]) * HEARTBEAT_MS);
+    await cluster.sleep(rng.pick([1, 2]) * HEARTBEAT_MS);
     // A voter may reject all candidates for a while after it hears from a leader, so wait that out with the voters
     // paused.
     for (const id of voters) cluster.pause(id);
@@ -61,8 +61,8 @@ export const lateRefusal: Story = {
   audits: { elections: [["silence"]], log: [["loss"]] },
   isBasic: true,
   async play(context, leader) {
-    const { cluster, dice } = context;
-    const [rival, ...voters] = dice.shuffle(context.except(leader));
+    const { cluster, rng } = context;
+    const [rival, ...voters] = rng.shuffle(context.except(leader));
     cluster.pause(leader);
     const requests = await heldCampaign(context, rival, voters);
     const last = cluster.hold({ from: rival, to: leader });

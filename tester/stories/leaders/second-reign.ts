@@ -31,9 +31,9 @@ export const secondCandidacy: Story = {
   audits: { elections: [["second-candidacy", "loss"]], log: [["second-candidacy", "silence"], ["loss"]] },
   sizes: [5, 5],
   async play(context, leader) {
-    const { cluster, dice, servers, majority } = context;
+    const { cluster, rng, servers, majority } = context;
     await context.commit(leader, 1);
-    const minority = dice.sample(context.except(leader), servers.length - majority);
+    const minority = rng.sample(context.except(leader), servers.length - majority);
     const rest = [...context.except(leader, ...minority), leader];
     context.split(minority, rest);
     await context.triggerElection(minority);
@@ -50,27 +50,27 @@ export const secondCandidacy: Story = {
 
 /** A leader accepts commands in a minority, loses them to the next leader, and leads again. */
 async function reelect(context: StoryContext, first: NodeId): Promise<void> {
-  const { cluster, dice, servers, majority, workload, stallInjector } = context;
-  const minority = [first, ...dice.sample(context.except(first), servers.length - majority - 1)];
-  const rest = dice.shuffle(context.except(...minority));
+  const { cluster, rng, servers, majority, workload, stallInjector } = context;
+  const minority = [first, ...rng.sample(context.except(first), servers.length - majority - 1)];
+  const rest = rng.shuffle(context.except(...minority));
   // Clerks that ask as late as possible are still waiting when the leader applies other commands at their indexes.
-  const asksLate = cluster.hasService && dice.chance(EVENLY);
+  const asksLate = cluster.hasService && rng.chance(EVENLY);
   context.split(minority, rest);
   stallInjector.set(first, "elected", "end");
-  if (!asksLate) await workload.offer(first, dice.pick([1, 2, 4, 4]));
-  await cluster.sleep(dice.pick([2 * ROUND_TRIP_MS, HEARTBEAT_MS]));
+  if (!asksLate) await workload.offer(first, rng.pick([1, 2, 4, 4]));
+  await cluster.sleep(rng.pick([2 * ROUND_TRIP_MS, HEARTBEAT_MS]));
   if (!stallInjector.remove()) return;
   const { next, audience } = await replace(context, minority, rest);
   // Then the next leader commits nothing, so the first one applies nothing before it leads again.
   if (asksLate) for (const id of context.except(next)) cluster.cut(id, next);
-  await (asksLate ? workload.offer(next, dice.int(1, 2)) : context.commit(next, dice.pick([0, 1, 1, 2])));
+  await (asksLate ? workload.offer(next, rng.int(1, 2)) : context.commit(next, rng.pick([0, 1, 1, 2])));
   cluster.resume(first);
-  if (asksLate) await workload.offer(first, dice.int(1, 2));
-  if (asksLate || dice.chance(USUALLY)) await context.hear(first, next);
+  if (asksLate) await workload.offer(first, rng.int(1, 2));
+  if (asksLate || rng.chance(USUALLY)) await context.hear(first, next);
   const last = await context.electFirst(context.majorityWith([...minority, ...context.except(...audience)], next));
   // One server short of a majority, the leader can commit only by using stale state about a former follower.
-  if (minority.length > 1) context.split([last, ...dice.sample(context.except(last, ...minority), majority - 2)]);
-  await context.commit(last, dice.int(Number(minority.length > 1), 2));
+  if (minority.length > 1) context.split([last, ...rng.sample(context.except(last, ...minority), majority - 2)]);
+  await context.commit(last, rng.int(Number(minority.length > 1), 2));
 }
 
 /** Elects a leader among the rest, and connects it to a different majority, which includes the minority's followers. */

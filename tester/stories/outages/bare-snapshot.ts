@@ -16,8 +16,8 @@ export const bareSnapshot: Story = {
   goals: [goal("a server installs a snapshot from an earlier term, and then campaigns", campaignsOnSnapshot)],
   audits: { log: [["silence"], ["silence"]] },
   async play(context, first) {
-    const { cluster, dice } = context;
-    const [laggard, next] = dice.shuffle(context.except(first));
+    const { cluster, rng } = context;
+    const [laggard, next] = rng.shuffle(context.except(first));
     context.keepOnly(context.except(laggard));
     await compact(context, first, context.except(laggard));
     const index = await commitTail(context, first, next);

@@ -66,25 +66,23 @@ export const halfCaughtUp: Story = {
 
 /** Disconnects a server while the others continue. Returns that server, and the leader of the others. */
 async function absence(context: StoryContext, first: NodeId): Promise<{ absent: NodeId; leader: NodeId }> {
-  const { cluster, dice, workload } = context;
+  const { cluster, rng, workload } = context;
   await workload.readRecentKeys?.();
-  const wasBusy = !cluster.hasService && dice.chance(EVENLY);
+  const wasBusy = !cluster.hasService && rng.chance(EVENLY);
   if (wasBusy) await burst(context, first);
   // A former leader also has the most old requests of clients that can arrive again.
-  const absent = dice.chance(wasBusy || cluster.hasService ? USUALLY : OFTEN)
-    ? first
-    : dice.pick(context.except(first));
+  const absent = rng.chance(wasBusy || cluster.hasService ? USUALLY : OFTEN) ? first : rng.pick(context.except(first));
   const rest = context.except(absent);
   context.split(rest);
-  if (absent === first && cluster.groups === undefined) await workload.offer(absent, dice.int(wasBusy ? 1 : 0, 2));
+  if (absent === first && cluster.groups === undefined) await workload.offer(absent, rng.int(wasBusy ? 1 : 0, 2));
   cluster.disconnect(absent);
-  if (dice.chance(EVENLY)) cluster.pause(absent);
+  if (rng.chance(EVENLY)) cluster.pause(absent);
   const leader = await context.leaderOf(rest);
   await stretch(context, leader);
   // Often change the leader, because a new leader doesn't know how far behind the absent server is.
   return {
     absent,
-    leader: dice.chance(wasBusy ? USUALLY : EVENLY) ? await successor(context, leader, absent) : leader,
+    leader: rng.chance(wasBusy ? USUALLY : EVENLY) ? await successor(context, leader, absent) : leader,
   };
 }
 
@@ -92,14 +90,14 @@ async function absence(context: StoryContext, first: NodeId): Promise<{ absent: 
  * Gives the leader many commands. Usually drops the last replies, so that the leader can't tell who has the entries.
  */
 async function burst(context: StoryContext, leader: NodeId): Promise<void> {
-  const { cluster, dice, workload, past } = context;
+  const { cluster, rng, workload, past } = context;
   await cluster.sleep(2 * ROUND_TRIP_MS);
-  const isDeaf = dice.chance(USUALLY);
+  const isDeaf = rng.chance(USUALLY);
   if (isDeaf) for (const id of context.except(leader)) cluster.cut(id, leader);
   const sent = cluster.capture({ from: leader, part: "request", where: ({ text }) => text.includes(past.label) });
   if (await workload.offer(leader, LONG)) {
     const last = past.events.filter((event) => event.kind === "start").at(-1)?.command ?? "";
-    await cluster.sleep(dice.pick([1, 3]) * HEARTBEAT_MS);
+    await cluster.sleep(rng.pick([1, 3]) * HEARTBEAT_MS);
     if (isDeaf && !sent.seen.some(({ text }) => text.includes(last))) await loseReplies(context, leader, sent);
   }
   sent.close();
@@ -122,9 +120,9 @@ async function loseReplies({ cluster }: StoryContext, leader: NodeId, sent: Capt
 
 /** Makes the connected servers hold a new election. Returns the leader as soon as it is elected. */
 async function successor(context: StoryContext, leader: NodeId, absent: NodeId): Promise<NodeId> {
-  const { cluster, dice } = context;
+  const { cluster, rng } = context;
   // With PreVote, a reachable leader is never deposed, so include the leader only if it is needed for a majority.
-  const followers = dice.shuffle(context.except(absent, leader));
+  const followers = rng.shuffle(context.except(absent, leader));
   const members = followers.length >= context.majority ? followers : [...followers, leader];
   // Give the followers time to learn what is committed.
   await cluster.sleep(HEARTBEAT_MS);

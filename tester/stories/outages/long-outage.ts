@@ -24,8 +24,8 @@ export const longOutage: Story = {
   audits: { elections: [[]], log: [[]], service: [[]], groups: [[]] },
   isBasic: true,
   async play(context, leader) {
-    const { cluster, dice, servers, workload, past } = context;
-    const lone = dice.pick([leader, dice.pick(servers)]);
+    const { cluster, rng, servers, workload, past } = context;
+    const lone = rng.pick([leader, rng.pick(servers)]);
     context.split([lone]);
     await workload.offer(lone, 1);
     if (lone !== leader) {
@@ -34,7 +34,7 @@ export const longOutage: Story = {
     }
     for (const id of context.except(lone)) cluster.pause(id);
     await cluster.untilOver(hasGrown(past.events), OUTAGE_MS);
-    const members = context.majorityWith(dice.pick([[lone, leader], context.except(lone)]));
+    const members = context.majorityWith(rng.pick([[lone, leader], context.except(lone)]));
     cluster.heal();
     cluster.disconnect(...context.except(...members));
     for (const id of members) cluster.resume(id);

@@ -18,7 +18,7 @@ export const answersAfterRestart: Story = {
   summary: "delayed the first replies to a restarted server",
   async play(context, leader) {
     const { cluster } = context;
-    const witness = context.dice.pick(context.except(leader));
+    const witness = context.rng.pick(context.except(leader));
     const late = cluster.hold({ to: witness, part: "answer" });
     await restart(context, witness);
     await cluster.sleep(ROUND_TRIP_MS);

@@ -20,8 +20,8 @@ export const slowService: Story = {
   audits: { log: [["silence"], ["loss"]], service: [["loss"], ["reboot", "silence"]], groups: [["loss"]] },
   prefers: "compacts",
   async play(context, leader) {
-    const { cluster, dice, traits, workload } = context;
-    const slow = dice.chance(cluster.hasService ? SOMETIMES : RARELY) ? leader : dice.pick(context.except(leader));
+    const { cluster, rng, traits, workload } = context;
+    const slow = rng.chance(cluster.hasService ? SOMETIMES : RARELY) ? leader : rng.pick(context.except(leader));
     const server = cluster.server(slow);
     const { applied } = server;
     const endMs = cluster.nowMs + SLOW_MS;
@@ -29,14 +29,14 @@ export const slowService: Story = {
     // The service blocks on this entry, and later ones may queue up behind it.
     await context.commit(leader, 1);
     await cluster.waitUpTo(2 * HEARTBEAT_MS, () => server.applied > applied);
-    for (let batches = dice.pick([0, 0, 1, 3]); batches > 0; batches--) await context.commit(leader, dice.int(1, 2));
-    await (dice.chance(traits.compacts ? OFTEN : RARELY) ? overtake : changeLeader)(context, slow, leader);
+    for (let batches = rng.pick([0, 0, 1, 3]); batches > 0; batches--) await context.commit(leader, rng.int(1, 2));
+    await (rng.chance(traits.compacts ? OFTEN : RARELY) ? overtake : changeLeader)(context, slow, leader);
     await context.endFaults();
     await cluster.sleep(Math.max(0, endMs - cluster.nowMs) + ROUND_TRIP_MS);
-    await workload.offer(await context.leaderOf(), dice.int(0, 1));
-    if (traits.survivesCrashes && dice.chance(EVENLY)) cluster.crash(slow);
+    await workload.offer(await context.leaderOf(), rng.int(0, 1));
+    if (traits.survivesCrashes && rng.chance(EVENLY)) cluster.crash(slow);
     await context.endFaults();
-    if (dice.chance(EVENLY)) await context.elect(context.majorityWith([slow], leader));
+    if (rng.chance(EVENLY)) await context.elect(context.majorityWith([slow], leader));
   },
 };
 
@@ -52,5 +52,5 @@ async function changeLeader(context: StoryContext, slow: NodeId, leader: NodeId)
   const next = await context.elect(context.majorityWith(slow === leader ? [] : [slow], leader));
   // Read right away, while the new leader's service may still lack writes that another server has acknowledged.
   await context.workload.readAt?.(next);
-  await context.commit(next, context.dice.int(1, 2));
+  await context.commit(next, context.rng.int(1, 2));
 }

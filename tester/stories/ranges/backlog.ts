@@ -26,8 +26,8 @@ export const backlog: Story = {
 };
 
 async function oneByOne(context: StoryContext, leader: NodeId): Promise<void> {
-  const { cluster, dice, workload } = context;
-  const absent = dice.pick(context.except(leader));
+  const { cluster, rng, workload } = context;
+  const absent = rng.pick(context.except(leader));
   const isEnough = (): boolean => cluster.volume > VOLUME_MAX || !cluster.server(leader).isLeader;
   await workload.fill(leader, COMMANDS - MISSED, isEnough);
   context.keepOnly(context.except(absent));
@@ -40,8 +40,8 @@ async function oneByOne(context: StoryContext, leader: NodeId): Promise<void> {
  * Only a minority gets the last burst at first. Its follower later learns in one message that all of it is committed.
  */
 async function inBursts(context: StoryContext, leader: NodeId): Promise<void> {
-  const { dice, servers, majority } = context;
-  const witnesses = dice.sample(context.except(leader), servers.length - majority - 1);
+  const { rng, servers, majority } = context;
+  const witnesses = rng.sample(context.except(leader), servers.length - majority - 1);
   for (let given = 0; given < COMMANDS - MISSED; given += BURST) await burst(context, leader, BURST);
   context.keepOnly([leader, ...witnesses]);
   await burst(context, leader, MISSED);

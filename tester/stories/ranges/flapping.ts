@@ -13,7 +13,7 @@ export const flapping: Story = {
   prefers: "compacts",
   isBasic: true,
   async play(context, leader) {
-    const follower = context.dice.pick(context.except(leader));
+    const follower = context.rng.pick(context.except(leader));
     for (let i = 0; i < OUTAGES; i++) await interrupt(context, leader, follower);
     // A new leader would hide a follower that this one has given up on.
     context.keepOnly(context.majorityWith([leader, follower]));
@@ -23,10 +23,10 @@ export const flapping: Story = {
 
 /** Loses the messages in one direction, too briefly to cause an election. Then the follower gets through again. */
 async function interrupt(context: StoryContext, leader: NodeId, follower: NodeId): Promise<void> {
-  const { cluster, dice } = context;
-  const [from, to] = dice.chance(EVENLY) ? [leader, follower] : [follower, leader];
+  const { cluster, rng } = context;
+  const [from, to] = rng.chance(EVENLY) ? [leader, follower] : [follower, leader];
   const lost = cluster.hold({ from, to });
-  await context.workload.offer(leader, dice.int(1, 2));
+  await context.workload.offer(leader, rng.int(1, 2));
   await cluster.untilOver(() => lost.caught.length > 0, HEARTBEAT_MS);
   await cluster.sleep(ROUND_TRIP_MS);
   lost.drop();

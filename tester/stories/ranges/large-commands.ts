@@ -14,7 +14,7 @@ export const largeCommands: Story = {
   ],
   audits: { log: [["silence"]], service: [["silence", "reboot", "silence"]] },
   async play(context, leader) {
-    const absent = context.dice.pick(context.except(leader));
+    const absent = context.rng.pick(context.except(leader));
     context.keepOnly(context.except(absent));
     for (const bytes of [0, LARGE_BYTES, 0, LARGE_BYTES]) await context.workload.offer(leader, 1, bytes);
     await context.commit(leader, 1);

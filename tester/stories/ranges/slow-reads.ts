@@ -14,8 +14,8 @@ export const slowReads: Story = {
   goals: [goal("a server with a slow service is elected", electsSlowServer)],
   audits: { service: [["silence"]] },
   async play(context, leader) {
-    const { cluster, dice, workload } = context;
-    const slow = dice.pick(context.except(leader));
+    const { cluster, rng, workload } = context;
+    const slow = rng.pick(context.except(leader));
     await context.untilIdle();
     cluster.slowDown(slow, SLOW_MS);
     // The service may take the first entry before it blocks.

@@ -22,12 +22,12 @@ export const staggeredFollowers: Story = {
   sizes: [7, 5],
   isBasic: true,
   async play(context, leader) {
-    const { cluster, dice, workload } = context;
+    const { cluster, rng, workload } = context;
     const holds = context.except(leader).map((to) => cluster.hold({ from: leader, to }));
     for (let step = 0; step < STEPS; step++) {
       await workload.offer(leader, 1);
       await cluster.sleep(ROUND_TRIP_MS);
-      const i = dice.int(0, holds.length - 1);
+      const i = rng.int(0, holds.length - 1);
       cluster.release(holds[i]);
       await cluster.sleep(ROUND_TRIP_MS);
       holds[i] = cluster.hold(holds[i].selector);

@@ -17,16 +17,16 @@ export const rivals: Story = {
   summary: "let a candidate vote for a rival",
   stalls: { elections: 3, log: 1 },
   async play(context, leader) {
-    const { cluster, dice, stallInjector } = context;
-    const [first, second] = dice.shuffle(context.except(leader));
+    const { cluster, rng, stallInjector } = context;
+    const [first, second] = rng.shuffle(context.except(leader));
     const voters = context.except(first, second);
     // The rival loses an election first. Otherwise, it might not hear of the candidate's term, and run in the same one.
     context.split(context.except(second));
     await context.triggerElection([second]);
     cluster.pause(second);
-    const votes = dice.chance(OFTEN) ? cluster.hold({ to: first, part: "answer" }) : undefined;
+    const votes = rng.chance(OFTEN) ? cluster.hold({ to: first, part: "answer" }) : undefined;
     stallInjector.set(first, "term", "term", "term", "end");
-    await (dice.chance(USUALLY)
+    await (rng.chance(USUALLY)
       ? insistOnElection(context, first, voters)
       : context.triggerElection([first, ...voters]));
     await cluster.sleep(2 * ROUND_TRIP_MS);
@@ -49,8 +49,8 @@ export const twoRequests: Story = {
   summary: "let two candidates ask one voter at once",
   stalls: { elections: 2 },
   async play(context, voter) {
-    const { cluster, dice, stallInjector } = context;
-    const rest = dice.shuffle(context.except(voter));
+    const { cluster, rng, stallInjector } = context;
+    const rest = rng.shuffle(context.except(voter));
     const sides = [rest.slice(0, context.majority - 1), rest.slice(context.majority - 1)];
     const heartbeats = cluster.hold({ from: voter, part: "request" });
     const requests = cluster.hold({ to: voter, part: "request" });
@@ -79,8 +79,8 @@ export const candidateAgain: Story = {
   summary: "let a candidate run again while it counted its votes",
   stalls: { elections: 2, log: 1 },
   async play(context, leader) {
-    const { cluster, dice, stallInjector } = context;
-    const target = dice.pick(context.except(leader));
+    const { cluster, rng, stallInjector } = context;
+    const target = rng.pick(context.except(leader));
     // In a bare majority every vote is needed, so one stall is enough.
     const members = context.majorityWith([target, leader]);
     const votes = cluster.hold({ to: target, part: "answer" });

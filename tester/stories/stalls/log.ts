@@ -21,13 +21,13 @@ export const traffic: Story = {
   summary: "sent overlapping commands",
   stalls: { log: 1, service: 1 },
   async play(context, leader) {
-    const { cluster, dice, stallInjector } = context;
-    const follower = dice.pick(context.except(leader));
+    const { cluster, rng, stallInjector } = context;
+    const follower = rng.pick(context.except(leader));
     if (stallInjector.isExhaustive) return overtake(context, leader, follower);
-    const target = dice.pick([leader, leader, follower]);
-    for (let batches = dice.int(2, 3); batches > 0; batches--) {
+    const target = rng.pick([leader, leader, follower]);
+    for (let batches = rng.int(2, 3); batches > 0; batches--) {
       stallInjector.set(target, "idle", "overtaken", "request", "reply", "save", "apply", "apply", "snapshot");
-      await context.commit(leader, dice.int(1, 2));
+      await context.commit(leader, rng.int(1, 2));
       if (target !== leader) await cluster.sleep(HEARTBEAT_MS);
     }
   },
@@ -38,13 +38,13 @@ export const traffic: Story = {
  * out.
  */
 async function overtake(context: StoryContext, leader: NodeId, follower: NodeId): Promise<void> {
-  const { cluster, dice, stallInjector } = context;
+  const { cluster, rng, stallInjector } = context;
   stallInjector.setEverywhere([leader, follower]);
   await context.commit(leader, 1);
   if (cluster.stalls!.servers.length === 0) await cluster.sleep(HEARTBEAT_MS);
   if (!stallInjector.remove()) return;
   await context.commit(leader, 1);
-  if (cluster.hasService) await cluster.sleep(dice.pick(TIMEOUTS_MS));
+  if (cluster.hasService) await cluster.sleep(rng.pick(TIMEOUTS_MS));
 }
 
 /** A service's handler has just timed out when its command is committed. */
@@ -53,11 +53,11 @@ export const lateCommit: Story = {
   summary: "let a command commit after its handler's timeout",
   stalls: { service: 1 },
   async play(context, leader) {
-    const { cluster, dice, workload, stallInjector } = context;
+    const { cluster, rng, workload, stallInjector } = context;
     const replies = cluster.hold({ from: context.servers, to: leader, part: "answer" });
     await workload.offer(leader, 1);
     stallInjector.set(leader, "apply", "end");
-    await cluster.sleep(dice.pick(TIMEOUTS_MS));
+    await cluster.sleep(rng.pick(TIMEOUTS_MS));
     cluster.release(replies);
     await cluster.sleep(2 * ROUND_TRIP_MS);
   },
@@ -69,9 +69,9 @@ export const newLeader: Story = {
   summary: "replaced a leader while it handled a command",
   stalls: { elections: 3, log: 3, service: 1 },
   async play(context, leader) {
-    const { cluster, dice, workload, stallInjector } = context;
-    const rest = dice.shuffle(context.except(leader));
-    const [isCutFirst, isRepairedFirst] = [OFTEN, SOMETIMES].map((ppm) => dice.chance(ppm));
+    const { cluster, rng, workload, stallInjector } = context;
+    const rest = rng.shuffle(context.except(leader));
+    const [isCutFirst, isRepairedFirst] = [OFTEN, SOMETIMES].map((ppm) => rng.chance(ppm));
     if (isCutFirst) context.split(rest);
     if (isCutFirst) await workload.offer(leader, 1);
     stallInjector.set(leader, isRepairedFirst ? "end" : "term");
@@ -79,9 +79,9 @@ export const newLeader: Story = {
     await cluster.sleep(HEARTBEAT_MS);
     if (!stallInjector.remove()) return;
     context.split(rest);
-    if (!isCutFirst) await workload.offer(leader, dice.int(1, 2));
-    await context.commit(await context.elect(rest), dice.int(1, 2));
-    if (dice.chance(RARELY)) stallInjector.set(leader, "idle", "request", "reply", "save");
+    if (!isCutFirst) await workload.offer(leader, rng.int(1, 2));
+    await context.commit(await context.elect(rest), rng.int(1, 2));
+    if (rng.chance(RARELY)) stallInjector.set(leader, "idle", "request", "reply", "save");
     // A reply tells the old leader the new term, but doesn't repair its log.
     const requests = isRepairedFirst ? undefined : cluster.hold({ from: rest, to: leader, part: "request" });
     cluster.heal();
@@ -97,8 +97,8 @@ export const oldRequest: Story = {
   summary: "replaced a leader while a follower handled its entry",
   stalls: { log: 2 },
   async play(context, leader) {
-    const { cluster, dice, workload, stallInjector } = context;
-    const [next, target] = dice.shuffle(context.except(leader));
+    const { cluster, rng, workload, stallInjector } = context;
+    const [next, target] = rng.shuffle(context.except(leader));
     context.split([leader, target]);
     stallInjector.set(target, "end");
     await workload.offer(leader, 1);

@@ -17,9 +17,9 @@ export const overtakenBySnapshot: Story = {
   summary: "sent a snapshot to a server that was still applying entries",
   stalls: { "log with snapshots": 3, "service with snapshots": 1 },
   async play(context, leader) {
-    const { cluster, dice, stallInjector } = context;
-    const absent = dice.pick(context.except(leader));
-    const target = dice.chance(USUALLY) ? absent : leader;
+    const { cluster, rng, stallInjector } = context;
+    const absent = rng.pick(context.except(leader));
+    const target = rng.chance(USUALLY) ? absent : leader;
     stallInjector.set(target, "snapshot", "end");
     await context.commit(leader, 2);
     await cluster.sleep(HEARTBEAT_MS);
@@ -37,13 +37,13 @@ export const installation: Story = {
   summary: "sent more to a follower that was still installing a snapshot",
   stalls: { "log with snapshots": 2, "service with snapshots": 1 },
   async play(context, leader) {
-    const { dice, stallInjector } = context;
-    const absent = dice.pick(context.except(leader));
-    const target = dice.chance(USUALLY) ? absent : leader;
+    const { rng, stallInjector } = context;
+    const absent = rng.pick(context.except(leader));
+    const target = rng.chance(USUALLY) ? absent : leader;
     await leaveBehind(context, absent, [2, 4]);
     stallInjector.set(target, "request", "apply", "snapshot", "end", "end");
     await bringBack(context, absent, leader);
-    if (!stallInjector.remove() || dice.chance(SOMETIMES)) return;
+    if (!stallInjector.remove() || rng.chance(SOMETIMES)) return;
     await leaveBehind(context, absent, [2, 4]);
     await bringBack(context, absent, leader);
   },
@@ -55,14 +55,14 @@ export const compaction: Story = {
   summary: "gave a leader commands while it took or sent a snapshot",
   stalls: { "log with snapshots": 2, "service with snapshots": 2 },
   async play(context, leader) {
-    const { cluster, dice, workload, stallInjector } = context;
-    const absent = dice.pick(context.except(leader));
+    const { cluster, rng, workload, stallInjector } = context;
+    const absent = rng.pick(context.except(leader));
     context.split(context.except(absent));
     cluster.pause(absent);
     stallInjector.spareUsual(leader);
     await context.commit(leader, 1);
     await cluster.sleep(HEARTBEAT_MS);
-    const isAboutTaking = cluster.hasService || dice.chance(RARELY);
+    const isAboutTaking = cluster.hasService || rng.chance(RARELY);
     if (isAboutTaking) stallInjector.set(leader, "apply", "apply", "overtaken", "end");
     await stretch(context, leader, [2]);
     if (!isAboutTaking) stallInjector.set(leader, "end");
@@ -81,6 +81,6 @@ export const compaction: Story = {
 async function bringBack(context: StoryContext, absent: NodeId, leader: NodeId): Promise<void> {
   context.cluster.heal();
   await context.wakeBy(absent, leader);
-  await context.commit(leader, context.dice.int(1, 2));
+  await context.commit(leader, context.rng.int(1, 2));
   await context.cluster.sleep(HEARTBEAT_MS);
 }

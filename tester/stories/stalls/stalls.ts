@@ -34,10 +34,10 @@ async function stallReplicas(
   stories: readonly Story[],
   exhaustive?: "exhaustive",
 ): Promise<void> {
-  const { dice, traits, stallInjector } = context;
+  const { rng, traits, stallInjector } = context;
   const subject = traits.subject === "groups" ? "service" : traits.subject;
   const kind = traits.compacts ? (`${subject} with snapshots` as const) : subject;
-  for (const story of dice.shuffle(stories.filter(({ stalls }) => stalls?.[kind])))
+  for (const story of rng.shuffle(stories.filter(({ stalls }) => stalls?.[kind])))
     await stallInjector.playRounds(exhaustive ?? story.stalls![kind]!, () => playRound(context, story));
   if (kind === "service") await readOnTwoServers(context);
 }
@@ -53,8 +53,8 @@ async function readOnTwoServers(context: StoryContext): Promise<void> {
 }
 
 async function playRound(context: StoryContext, story: Story): Promise<void> {
-  const { cluster, dice, past, traits, stallInjector } = context;
-  const crash = traits.survivesCrashes ? dice.pick(CRASHES) : "never";
+  const { cluster, rng, past, traits, stallInjector } = context;
+  const crash = traits.survivesCrashes ? rng.pick(CRASHES) : "never";
   const begunAt = past.events.length;
   await context.endFaults();
   // A story misses its aim if a server hasn't heard of the leader yet.

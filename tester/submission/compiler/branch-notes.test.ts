@@ -15,7 +15,7 @@ async function branchesOf(body: string): Promise<string[]> {
   const program = await programOf({ "raft.ts": raftWith(`requestVote(yes) {\n${body}\n}`) });
   const log = new BranchLog(new LoadedProgram(program));
   const realm = log.realm();
-  const boot = { role: "raft", servers: 3, me: 0, dice: new Randomness(1).dice(0, 1), maxRaftState: -1 };
+  const boot = { role: "raft", servers: 3, me: 0, dice: new Randomness(1).entropy(0, 1), maxRaftState: -1 };
   realm.deliver(0, ["boot", JSON.stringify(boot)]);
   realm.deliver(7, ["request", 1, "Raft.requestVote", "true"]);
   await endOfEvent();

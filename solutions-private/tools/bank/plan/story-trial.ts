@@ -29,14 +29,14 @@ function auditsOf(story: Story, lab: string): PlannedAudit[] {
 
 /** Plays each audit of the story up to `draws` times. It plays none after a test whose own run fails. */
 export async function tryStory(program: Bootable, lab: string, story: Story, draws: number): Promise<StoryTrial> {
-  const dice = new Randomness(1).stream("sequels");
+  const rng = new Randomness(1).stream("sequels");
   const timesMs: number[] = [];
   for (const audit of auditsOf(story, lab)) {
     const test = bestHost(scenariosOf(lab), audit);
     const plain = test && new Playthrough(program, test, 1, "", {});
     await plain?.fromTheStart();
     for (let draw = 0; test && plain && !plain.violation && draw < draws; draw++) {
-      const edits = printEdits([continuationAuditOf(plain.trace.events, test, dice, audit.chain)!]);
+      const edits = printEdits([continuationAuditOf(plain.trace.events, test, rng, audit.chain)!]);
       const before = cpuMs();
       const played = new Playthrough(program, test, 1, edits, {});
       await played.fromTheStart();

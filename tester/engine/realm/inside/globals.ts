@@ -4,7 +4,7 @@ import { installAbort } from "./abort";
 import { installClone } from "./clone";
 import { installConsole } from "./console";
 import { installDate } from "./date/date";
-import { installRandom } from "./dice";
+import { installRandom } from "./random";
 import { installEs2024 } from "./es2024";
 import { installLocale } from "./locale";
 import { installStacks } from "./stack";

@@ -7,7 +7,7 @@ const SHARED = {
   "set once, before any node boots": [
     "abort.ts abort",
     "contract.ts REQUIRED_METHODS",
-    "dice.ts INTEGER_ARRAYS",
+    "random.ts INTEGER_ARRAYS",
     "freeze.ts isFrozen",
     "rpc.ts className",
     "rpc.ts serverNames",

@@ -96,9 +96,9 @@ export class NodeState {
   reportsChannels = false;
   slowUntilUs = 0;
 
-  // Used by dice.ts.
-  readonly diceKey = new WordsBuiltin(KEY_WORDS);
-  readonly diceBlock = new WordsBuiltin(BLOCK_WORDS);
+  // Used by random.ts.
+  readonly randomKey = new WordsBuiltin(KEY_WORDS);
+  readonly randomBlock = new WordsBuiltin(BLOCK_WORDS);
   wordsDrawn = 0;
 
   // Used by thrown.ts.

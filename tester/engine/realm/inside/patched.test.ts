@@ -243,7 +243,7 @@ const SCENES = `
         reportError(kit(() => apply(toLocaleString, date, ["de-DE", mine({ timeZone: "Asia/Tokyo", hour12: false })])));
         reportError(kit(() => apply(showNumber, 1234.5, [])), kit(() => apply(localeCompare, "a", ["b"])), kit(() => apply(toLocaleUpperCase, "i", [])));
       },
-      dice() {
+      random() {
         const into = mine(new SavedUint16(3));
         kit(() => crypto.getRandomValues(into));
         reportError(kit(() => crypto.randomUUID()), kit(() => random()), stringify([...into]));
@@ -298,7 +298,7 @@ const EVENTS: EventIn[] = [
   request(7, "clones"),
   request(8, "texts"),
   request(9, "dates"),
-  request(10, "dice"),
+  request(10, "random"),
   request(11, "later"),
   request(12, "thenable"),
   request(13, "missing"),

@@ -21,7 +21,7 @@ import { onApply, onChannel } from "./apply";
 import { requireClass, requireMethods, requiredClass, isViolation, newViolation, type RequiredClass } from "./contract";
 import { markBoot, currentTimeUs } from "./clock";
 import { notePlaces } from "./console";
-import { seedRandom } from "./dice";
+import { seedRandom } from "./random";
 import { stepOver } from "./endless";
 import { noteCaught } from "./freeze";
 import { inspect, setInspectedFields, watchProxies } from "./inspection/replica";

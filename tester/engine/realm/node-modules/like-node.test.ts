@@ -118,7 +118,10 @@ async function printedIn(realm: Mailbox): Promise<string[]> {
     for (const [timer, delayUs] of ofKind(effects, "arm")) dueUs.set(timer, nowUs + delayUs);
     for (const [timer] of ofKind(effects, "disarm")) dueUs.delete(timer);
   };
-  await deliver(0, ["boot", JSON.stringify({ role: "raft", servers: 1, me: 0, dice: new Randomness(1).dice(0, 1) })]);
+  await deliver(0, [
+    "boot",
+    JSON.stringify({ role: "raft", servers: 1, me: 0, dice: new Randomness(1).entropy(0, 1) }),
+  ]);
   while (dueUs.size > 0) {
     const [[timer, atUs]] = [...dueUs].sort(([, a], [, b]) => a - b);
     expect(atUs).toBeLessThan(1_000_000); // A later timer should have been canceled.

@@ -6,7 +6,7 @@ const IMPORTS = `import assert from "assert"; import Emitter from "events"; impo
 
 /** Returns the effects of a handler whose body starts on line 14. */
 async function effectsOf(body: string, seed = 1) {
-  const server = await serverWith(`run() {\n${body} }`, { dice: new Randomness(seed).dice(0, 1) }, IMPORTS);
+  const server = await serverWith(`run() {\n${body} }`, { dice: new Randomness(seed).entropy(0, 1) }, IMPORTS);
   return server.request("Raft.run");
 }
 

@@ -3,7 +3,7 @@
  * values.
  */
 import { BLOCK_WORDS, drawBlock, KEY_WORDS } from "../../sim/chacha";
-import type { Dice } from "../../sim/random";
+import type { Entropy } from "../../sim/random";
 import { charCodeAt, ErrorBuiltin, install, put, realm, setHas, TypeErrorBuiltin } from "./builtins";
 import { BytesBuiltin, isView, byteRangeOf, typedArrayName } from "./views";
 import { node } from "./node";
@@ -16,20 +16,20 @@ function byteAt(hex: string, at: number): number {
   return (digitOf(charCodeAt(hex, at)) << 4) | digitOf(charCodeAt(hex, at + 1));
 }
 
-export function seedRandom(dice: Dice): void {
+export function seedRandom(entropy: Entropy): void {
   for (let word = 0; word < KEY_WORDS; word++) {
     let value = 0;
     // Little-endian: the first two digits are the word's lowest byte.
-    for (let i = 6; i >= 0; i -= 2) value = (value << 8) | byteAt(dice.key, 8 * word + i);
-    node.diceKey[word] = value;
+    for (let i = 6; i >= 0; i -= 2) value = (value << 8) | byteAt(entropy.key, 8 * word + i);
+    node.randomKey[word] = value;
   }
 }
 
 function uint32(): number {
   const drawn = node.wordsDrawn++;
   const at = drawn % BLOCK_WORDS;
-  if (at === 0) drawBlock(node.diceBlock, node.diceKey, drawn / BLOCK_WORDS, 0, 0, 0);
-  return node.diceBlock[at]! >>> 0;
+  if (at === 0) drawBlock(node.randomBlock, node.randomKey, drawn / BLOCK_WORDS, 0, 0, 0);
+  return node.randomBlock[at]! >>> 0;
 }
 
 /** Returns a number in [0, 1) with 53 random bits, like `Math.random`. */

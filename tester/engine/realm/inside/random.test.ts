@@ -1,20 +1,20 @@
 import { chacha8 } from "@noble/ciphers/chacha";
 import { hexToBytes } from "@noble/hashes/utils";
-import { Randomness, type Dice } from "../../sim/random";
+import { Randomness, type Entropy } from "../../sim/random";
 import { worthOf } from "../lone-server.fixture";
 
-const diceOf = (seed: number): Dice => new Randomness(seed).dice(0, 1);
+const entropyOf = (seed: number): Entropy => new Randomness(seed).entropy(0, 1);
 
 const TEN = "Array.from({ length: 10 }, Math.random)";
 
 test("the same seed gives the same random numbers, and a different seed doesn't", async () => {
-  const drawn = await worthOf(TEN, { dice: diceOf(7) });
-  expect(await worthOf(TEN, { dice: diceOf(7) })).toEqual(drawn);
-  expect(await worthOf(TEN, { dice: diceOf(8) })).not.toEqual(drawn);
+  const drawn = await worthOf(TEN, { dice: entropyOf(7) });
+  expect(await worthOf(TEN, { dice: entropyOf(7) })).toEqual(drawn);
+  expect(await worthOf(TEN, { dice: entropyOf(8) })).not.toEqual(drawn);
 });
 
 test("a seed produces a fixed, known sequence", async () => {
-  expect(await worthOf("Array.from({ length: 3 }, Math.random)", { dice: diceOf(1) })).toMatchSnapshot();
+  expect(await worthOf("Array.from({ length: 3 }, Math.random)", { dice: entropyOf(1) })).toMatchSnapshot();
 });
 
 test("random numbers are uniform over [0, 1), including the first numbers of neighboring seeds", async () => {
@@ -23,7 +23,7 @@ test("random numbers are uniform over [0, 1), including the first numbers of nei
   expect(Math.max(...draws)).toBeLessThan(1);
   const tenths = Array.from({ length: 10 }, (_, i) => draws.filter((x) => Math.floor(x * 10) === i).length);
   for (const count of tenths) expect(Math.abs(count - 1000)).toBeLessThan(150);
-  const firsts = await Promise.all([1, 2, 3, 4].map((seed) => worthOf("Math.random()", { dice: diceOf(seed) })));
+  const firsts = await Promise.all([1, 2, 3, 4].map((seed) => worthOf("Math.random()", { dice: entropyOf(seed) })));
   expect(new Set(firsts.map((x) => Math.floor((x as number) * 100))).size).toBeGreaterThan(2);
 });
 
@@ -51,7 +51,7 @@ test.each([
 });
 
 test("random numbers match ChaCha past the host's initial batch, even with patched built-ins", async () => {
-  const dice = diceOf(9);
+  const dice = entropyOf(9);
   const patches =
     "for (const C of [Int32Array, Uint8Array, Uint32Array, Array]) for (const n of Object.getOwnPropertyNames(C.prototype)) { const d = Object.getOwnPropertyDescriptor(C.prototype, n); if (typeof d.value === 'function' && n !== 'constructor' && d.configurable) Object.defineProperty(C.prototype, n, { value() { throw 1; } }); }";
   const code = `(() => { const drawn = new Array(600); ${patches} for (let i = 0; i < 600; i++) drawn[i] = Math.random(); return drawn; })()`;
