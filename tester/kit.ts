@@ -45,6 +45,7 @@ export type { Message, Selector } from "./engine/net/message";
 export { duplicating, even, reliable, reordering, slow, unreliable, type NetworkProfile } from "./engine/net/profile";
 
 // Steps that steer a run, and schedules of random faults.
+export { percent } from "./engine/sim/random";
 export { blackouts } from "./engine/faults/blackout";
 export { everyoneRestarts } from "./engine/faults/everyone-restarts";
 export { repartition } from "./engine/faults/repartition";

@@ -1,5 +1,5 @@
 /** Crashes, disconnections and leader changes while clients submit commands. */
-import { everyoneRestarts, reliable, type ScenarioContext } from "raftlab/kit";
+import { everyoneRestarts, percent, reliable, type ScenarioContext } from "raftlab/kit";
 import { sleepBetween } from "./cluster-steps";
 
 const CLIENTS = 3;
@@ -25,13 +25,13 @@ export async function churn(context: ScenarioContext): Promise<void> {
   const clients = Promise.all(Array.from({ length: CLIENTS }, () => client(context, () => isOver)));
   const { rng } = cluster;
   for (let round = 0; round < ROUNDS; round++) {
-    if (rng.chance(200_000)) cluster.disconnect(rng.pick(cluster.servers));
-    if (rng.chance(500_000)) {
+    if (rng.chance(percent(20))) cluster.disconnect(rng.pick(cluster.servers));
+    if (rng.chance(percent(50))) {
       const back = rng.pick(cluster.servers);
       await cluster.restart(back);
       cluster.reconnect(back);
     }
-    if (rng.chance(200_000)) cluster.crash(rng.pick(cluster.servers));
+    if (rng.chance(percent(20))) cluster.crash(rng.pick(cluster.servers));
     await sleepBetween(cluster, ROUND_MS / 2, (ROUND_MS * 3) / 2);
   }
   isOver = true;

@@ -2,6 +2,7 @@
 import {
   ELECTION_GRACE_MS,
   KILL_GRACE_MS,
+  percent,
   reliable,
   SETTLE_MS,
   type Capture,
@@ -184,7 +185,7 @@ export async function anotherServes(context: ScenarioContext, clerk: Clerk): Pro
   await clients.append(clerk, "k9", "(v1)");
   const leader = await disconnectLeader(context);
   // Sometimes the read comes before the new leader's first write.
-  if (cluster.rng.chance(500_000)) await clients.get(clerk, "k9");
+  if (cluster.rng.chance(percent(50))) await clients.get(clerk, "k9");
   await clients.append(clerk, "k9", "(v2)");
   await clients.get(clerk, "k9");
   cluster.reconnect(leader);

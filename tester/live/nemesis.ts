@@ -1,7 +1,7 @@
 /** Injects random faults into a live cluster: it kills and pauses processes, and cuts links. */
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Selector } from "../engine/net/message";
-import type { Stream } from "../engine/sim/random";
+import { percent, type Stream } from "../engine/sim/random";
 import type { NodeId } from "../engine/trace/event";
 import type { LiveCluster } from "./live-cluster";
 import { loopback, NETWORKS } from "./networks";
@@ -91,7 +91,7 @@ export class Nemesis {
 
   private victim(): NodeId {
     const { leader, servers } = this.cluster;
-    return leader !== undefined && this.rng.chance(500_000) ? leader.id : this.rng.pick(servers).id;
+    return leader !== undefined && this.rng.chance(percent(50)) ? leader.id : this.rng.pick(servers).id;
   }
 
   /** Returns the other servers in random order. */
@@ -152,7 +152,7 @@ export class Nemesis {
     const sinceUs = clock.nowUs;
     const later = calls.network.hold({ ...theirs, where: ({ sentAtUs }) => sentAtUs > sinceUs });
     // Half of the time, kill the followers right after they reply.
-    if (this.rng.chance(500_000)) for (const id of witnesses) this.cluster.killOnAnswer(id, "answer");
+    if (this.rng.chance(percent(50))) for (const id of witnesses) this.cluster.killOnAnswer(id, "answer");
     const { applied } = leader;
     calls.network.release(first);
     await until(() => leader.applied > applied);

@@ -1,5 +1,5 @@
 /** Runs the diagnosis on passing runs. A rule that such a run breaks guides the search, but never affects a verdict. */
-import type { Stream } from "../engine/sim/random";
+import { percent, type Stream } from "../engine/sim/random";
 import { parseEdits, printEdits } from "../engine/trace/edit";
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { brokenRules } from "../explain/explainers";
@@ -26,7 +26,7 @@ export function auditAt({ n, servers: suspects }: Broken, events: readonly Trace
   const all = rng.shuffle(Array.from({ length: servers }, (_, id) => id));
   const members = [...new Set([...all.filter((id) => suspects.includes(id)), ...all])];
   const hasDisk = protocolIn(events).differences?.forgets === undefined;
-  const isPowerCut = hasDisk && events.some(({ kind }) => kind === "crash") && rng.chance(500_000);
+  const isPowerCut = hasDisk && events.some(({ kind }) => kind === "crash") && rng.chance(percent(50));
   const majority = rng.shuffle(members.slice(0, majorityIn(events).size));
   return printEdits([...parseEdits(edits), { kind: isPowerCut ? "powerCut" : "isolation", n, members: majority }]);
 }

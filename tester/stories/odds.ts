@@ -1,7 +1,8 @@
 /** The probabilities of the stories' random choices, in parts per million. */
+import { percent } from "../engine/sim/random";
 
-export const RARELY = 200_000;
-export const SOMETIMES = 300_000;
-export const EVENLY = 500_000;
-export const OFTEN = 650_000;
-export const USUALLY = 850_000;
+export const RARELY = percent(20);
+export const SOMETIMES = percent(30);
+export const EVENLY = percent(50);
+export const OFTEN = percent(65);
+export const USUALLY = percent(85);

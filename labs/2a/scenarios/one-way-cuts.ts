@@ -1,4 +1,4 @@
-import { ELECTION_GRACE_MS, scenario, SETTLE_MS } from "raftlab/kit";
+import { ELECTION_GRACE_MS, percent, scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherLeads, sleepBetween } from "../../shared/cluster-steps";
 
 /**
@@ -27,7 +27,7 @@ export default scenario(
       const [from, to] = cluster.rng.sample(cluster.servers, 2);
       cluster.cut(from, to);
       await sleepBetween(cluster, 50, 300);
-      if (cluster.rng.chance(400_000)) cluster.mend(from, to);
+      if (cluster.rng.chance(percent(40))) cluster.mend(from, to);
     }
     cluster.heal();
     await anotherLeads(context);

@@ -1,4 +1,4 @@
-import { scenario } from "raftlab/kit";
+import { percent, scenario } from "raftlab/kit";
 import { anotherLeaderCommits, healAndAgree, sleepBetween, submit } from "../../shared/cluster-steps";
 
 /**
@@ -24,7 +24,7 @@ export default scenario(
       const leader = cluster.claimant();
       if (leader !== undefined) await submit(context, leader, "set b");
       await sleepBetween(cluster, 20, 400);
-      if (cluster.rng.chance(400_000)) cluster.mend(from, to);
+      if (cluster.rng.chance(percent(40))) cluster.mend(from, to);
     }
     await healAndAgree(context, "set c");
     await anotherLeaderCommits(context);

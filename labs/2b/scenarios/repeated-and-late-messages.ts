@@ -1,4 +1,4 @@
-import { duplicating, reliable, scenario, type ScenarioContext } from "raftlab/kit";
+import { duplicating, percent, reliable, scenario, type ScenarioContext } from "raftlab/kit";
 import { anotherLeaderCommits, sleepBetween, submit } from "../../shared/cluster-steps";
 
 /** Requests arrive twice and out of order while leaders change. */
@@ -32,7 +32,7 @@ async function storm(context: ScenarioContext, rounds: number): Promise<void> {
     }
     cluster.disconnect(leader);
     await sleepBetween(cluster, 0, 900);
-    if (cluster.rng.chance(500_000)) await demands.agree("set w");
+    if (cluster.rng.chance(percent(50))) await demands.agree("set w");
     cluster.reconnect(leader);
     await sleepBetween(cluster, 0, 200);
   }

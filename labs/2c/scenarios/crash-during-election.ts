@@ -1,4 +1,4 @@
-import { drawCrash, ELECTION_GRACE_MS, everyoneRestarts, isUnsolicited, scenario } from "raftlab/kit";
+import { drawCrash, ELECTION_GRACE_MS, everyoneRestarts, isUnsolicited, percent, scenario } from "raftlab/kit";
 import { sleepBetween, submit } from "../../shared/cluster-steps";
 import { crashesWithinAnEvent } from "../../shared/goals/crashes";
 
@@ -31,7 +31,7 @@ export default scenario(
       for (let i = 0; i < 3; i++) {
         await sleepBetween(cluster, 0, 150);
         const down = cluster.servers.filter((id) => !cluster.server(id).isUp);
-        await cluster.restart(...down.filter(() => rng.chance(600_000)));
+        await cluster.restart(...down.filter(() => rng.chance(percent(60))));
       }
       cluster.callOffCrashes();
       await cluster.restart(...cluster.servers);

@@ -1,4 +1,4 @@
-import { reliable, scenario, unreliable, type NetworkProfile } from "raftlab/kit";
+import { percent, reliable, scenario, unreliable, type NetworkProfile } from "raftlab/kit";
 import { anotherLeaderCommits, submit } from "../../shared/cluster-steps";
 
 /** MIT's test does one run of 1,000 rounds. This test does fewer rounds per run, but runs with many seeds. */
@@ -36,8 +36,8 @@ export default scenario(
         const taken = await submit(context, id, "set a");
         if (taken !== undefined && !away.has(id)) leader = id;
       }
-      await cluster.sleep(rng.chance(100_000) ? rng.int(0, 499) : rng.int(0, 12));
-      if (leader !== undefined && rng.chance(500_000)) {
+      await cluster.sleep(rng.chance(percent(10)) ? rng.int(0, 499) : rng.int(0, 12));
+      if (leader !== undefined && rng.chance(percent(50))) {
         cluster.disconnect(leader);
         away.add(leader);
       }

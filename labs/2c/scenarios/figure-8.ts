@@ -1,4 +1,4 @@
-import { everyoneRestarts, scenario } from "raftlab/kit";
+import { everyoneRestarts, percent, scenario } from "raftlab/kit";
 import { submit } from "../../shared/cluster-steps";
 
 /** MIT's test does one run of 1,000 rounds. This test does fewer rounds per run, but runs with many seeds. */
@@ -28,7 +28,7 @@ export default scenario(
       for (const id of cluster.servers) {
         if ((await submit(context, id, "set a")) !== undefined) leader = id;
       }
-      await cluster.sleep(rng.chance(100_000) ? rng.int(0, 499) : rng.int(0, 12));
+      await cluster.sleep(rng.chance(percent(10)) ? rng.int(0, 499) : rng.int(0, 12));
       if (leader !== undefined) cluster.crash(leader);
       const down = cluster.servers.filter((id) => !cluster.server(id).isUp);
       if (cluster.size - down.length < cluster.majority) await cluster.restart(rng.pick(down));

@@ -1,4 +1,4 @@
-import { elect, scenario, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { elect, percent, scenario, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { disconnectLeader, pickFollower, reboot, submitMany } from "../../shared/cluster-steps";
 import { burst, smallAtRest, SNAPSHOT_EVERY, SNAPSHOT_TAKEN_MS, upToASnapshot } from "../../shared/compaction";
 import { snapshotEndsInOldTail, snapshotIsPassedOn } from "../../shared/goals/compacted-logs";
@@ -23,7 +23,7 @@ export default scenario(
   async (context) => {
     const { cluster } = context;
     await passedOn(context);
-    const restartsFirst = cluster.rng.chance(500_000);
+    const restartsFirst = cluster.rng.chance(percent(50));
     await overOldTail(context, { beyond: 6, more: 0, restarts: restartsFirst });
     await overOldTail(context, { beyond: 0, more: cluster.rng.int(1, 3), restarts: !restartsFirst });
     await replacedUpToSnapshot(context);

@@ -3,6 +3,7 @@ import {
   betweenSaves,
   drawCrash,
   LEADER_WITHIN_MS,
+  percent,
   scenario,
   type Cluster,
   type NodeId,
@@ -34,8 +35,8 @@ export default scenario(
     for (const halves of [true, false, false]) {
       const leader = await demands.leader();
       const absent = rng.pick(cluster.except(leader));
-      if (halves || rng.chance(600_000)) cluster.disconnect(absent);
-      for (const id of cluster.servers) if (halves || rng.chance(300_000)) cluster.crashWithin(id, plan(halves));
+      if (halves || rng.chance(percent(60))) cluster.disconnect(absent);
+      for (const id of cluster.servers) if (halves || rng.chance(percent(30))) cluster.crashWithin(id, plan(halves));
       await submitMany(context, leader, "set b", rng.int(SNAPSHOT_EVERY, SNAPSHOT_EVERY + 5));
       await sleepBetween(cluster, 5, 400);
       // Servers that were down or disconnected are far behind, and may crash while they catch up.

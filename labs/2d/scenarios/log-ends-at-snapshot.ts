@@ -1,4 +1,4 @@
-import { committed, elect, SAVED_MS, scenario, type ScenarioContext } from "raftlab/kit";
+import { committed, elect, percent, SAVED_MS, scenario, type ScenarioContext } from "raftlab/kit";
 import {
   disconnectFollower,
   drawRoles,
@@ -55,7 +55,7 @@ export default scenario(
     // One server still has only the snapshot, while the others commit more. It must not win an election against them.
     const [leader, behind] = await disconnectFollower(context);
     await demands.agree("set c");
-    if (cluster.rng.chance(500_000)) {
+    if (cluster.rng.chance(percent(50))) {
       await reboot(cluster, behind);
     }
     await sleepBetween(cluster, 0, CAMPAIGNS_MS);

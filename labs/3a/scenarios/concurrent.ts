@@ -1,4 +1,4 @@
-import { scenario } from "raftlab/kit";
+import { percent, scenario } from "raftlab/kit";
 import { workload } from "../../shared/workload";
 
 /**
@@ -16,7 +16,7 @@ export default scenario(
     faults: ["disconnect"],
   },
   async (context) => {
-    const keys = context.cluster.rng.chance(500_000) ? "own" : 2;
+    const keys = context.cluster.rng.chance(percent(50)) ? "own" : 2;
     await workload(context, { clerks: 5, operations: 16, keys });
     context.demands.noSnapshot();
   },

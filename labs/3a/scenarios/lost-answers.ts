@@ -1,4 +1,4 @@
-import { scenario, type RunView } from "raftlab/kit";
+import { percent, scenario, type RunView } from "raftlab/kit";
 import { anotherServes, skipTime, sleepBetween } from "../../shared/cluster-steps";
 import { nextElection } from "../../shared/goals/history";
 import { repeatsAnAppend, requestGoal, type ClientRequest } from "../../shared/goals/requests";
@@ -62,7 +62,7 @@ export default scenario(
         await skipTime(cluster, AWAY_MS);
       }
       const leader = await demands.leader();
-      if (retry === "at a new leader" || (retry === "much later" && cluster.rng.chance(500_000))) {
+      if (retry === "at a new leader" || (retry === "much later" && cluster.rng.chance(percent(50)))) {
         cluster.disconnect(leader);
         await demands.leader();
         await clients.append(other, "k1", `(d${round})`);

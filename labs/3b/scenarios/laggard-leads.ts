@@ -1,4 +1,4 @@
-import { elect, SAVED_MS, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
+import { elect, percent, SAVED_MS, scenario, type Clerk, type ScenarioContext } from "raftlab/kit";
 import { pickFollower, reboot, sleepBetween } from "../../shared/cluster-steps";
 import { untilInstalled } from "../../shared/compaction";
 import { afterInstall, atLeader, isRead, readAfterRestart, requestGoal } from "../../shared/goals/requests";
@@ -40,7 +40,7 @@ export default scenario(
     const [reader, writer] = await clients.several(2);
     for (const key of ["x", "y", "z"]) await clients.put(writer, key, `(${key})`);
     const leader = await demands.leader();
-    const laggard = cluster.rng.chance(300_000) ? leader : cluster.rng.pick(cluster.except(leader));
+    const laggard = cluster.rng.chance(percent(30)) ? leader : cluster.rng.pick(cluster.except(leader));
     cluster.disconnect(laggard);
     for (let i = 0; i < 20; i++) await clients.append(writer, i % 2 === 0 ? "x" : "y", `(${i})`);
     await sleepBetween(cluster, 0, 400);

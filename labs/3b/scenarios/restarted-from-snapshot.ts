@@ -1,4 +1,13 @@
-import { afterSnapshot, elect, reliable, scenario, SETTLE_MS, type Clerk, type ScenarioContext } from "raftlab/kit";
+import {
+  afterSnapshot,
+  elect,
+  percent,
+  reliable,
+  scenario,
+  SETTLE_MS,
+  type Clerk,
+  type ScenarioContext,
+} from "raftlab/kit";
 import { disconnectFollower, reboot, sleepBetween } from "../../shared/cluster-steps";
 import { pieces } from "../../shared/compaction";
 import { atLeader, isRead, readAfterRestart, requestGoal } from "../../shared/goals/requests";
@@ -44,7 +53,7 @@ export default scenario(
       }
       await sleepBetween(cluster, 0, 300);
       cluster.crash(restarted);
-      if (cluster.rng.chance(500_000)) await clients.append(writer, "x", `(v${restarted})`);
+      if (cluster.rng.chance(percent(50))) await clients.append(writer, "x", `(v${restarted})`);
       await cluster.restart(restarted);
       await elect(cluster, restarted);
       await getAt(context, restarted, reader, ["x", "y"]);

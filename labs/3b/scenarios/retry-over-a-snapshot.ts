@@ -1,4 +1,4 @@
-import { elect, scenario, SETTLE_MS, type Clerk } from "raftlab/kit";
+import { elect, percent, scenario, SETTLE_MS, type Clerk } from "raftlab/kit";
 import { disconnectFollower, reboot, sleepBetween } from "../../shared/cluster-steps";
 import {
   afterBootFromSnapshot,
@@ -57,7 +57,7 @@ export default scenario(
     await sleepBetween(cluster, 20, 60);
     for (const text of ["(v1)", "(v2)"]) await readUntil(context, other, "x", text);
     // Some clients keep retrying. Others are disconnected until everything is in a snapshot.
-    for (const { id } of asking) if (cluster.rng.chance(500_000)) cluster.disconnect(id);
+    for (const { id } of asking) if (cluster.rng.chance(percent(50))) cluster.disconnect(id);
     // After two snapshots, even a leader that keeps some old entries has to send one.
     for (let i = 0; i < 2; i++) await appendUntilSnapshot(context, other, cluster.except(laggard));
 

@@ -1,4 +1,4 @@
-import { drawCrash, reliable, scenario, unreliable, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { drawCrash, percent, reliable, scenario, unreliable, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { sleepBetween } from "../../shared/cluster-steps";
 import { clerkMeetsMove, startWithShards, withGroups, withTraffic } from "../../shared/sharded/index";
 
@@ -24,8 +24,8 @@ export default scenario(
     const [store, shards] = await startWithShards(context, 3);
     const injure = (): void => {
       const servers = store.servers(store.config.shards[rng.pick(shards)]);
-      const victim = rng.chance(700_000) ? (cluster.claimant(servers) ?? servers[0]) : rng.pick(servers);
-      if (rng.chance(500_000))
+      const victim = rng.chance(percent(70)) ? (cluster.claimant(servers) ?? servers[0]) : rng.pick(servers);
+      if (rng.chance(percent(50)))
         cluster.partition(
           [victim],
           servers.filter((id) => id !== victim),

@@ -1,5 +1,5 @@
 /** Clerks that read and write in the background of a test. */
-import type { Clerk } from "raftlab/kit";
+import { percent, type Clerk } from "raftlab/kit";
 import { versionIn, type GetResult } from "../versioned/store";
 import { keyIn } from "./config";
 import type { Deployment } from "./deployment";
@@ -30,7 +30,7 @@ export async function withTraffic(store: Deployment, traffic: Traffic, body: () 
     const rounds = Array.from({ length: ROUNDS_MAX }, () => ({
       key: keyIn(cluster.rng.pick(traffic.shards)),
       pauseMs: cluster.rng.int(0, traffic.thinkMs),
-      writes: cluster.rng.chance(750_000),
+      writes: cluster.rng.chance(percent(75)),
     }));
     for (const { key, pauseMs, writes } of rounds) {
       if (isOver) return;

@@ -1,5 +1,5 @@
 /** Reads and writes for the tests of the single-server and replicated stores. The laws check every result. */
-import type { Clerk, Cluster, ScenarioContext } from "raftlab/kit";
+import { percent, type Clerk, type Cluster, type ScenarioContext } from "raftlab/kit";
 import { versionIn, type GetResult, type PutResult } from "./store";
 
 /** Strings that a careless store might mishandle. */
@@ -95,7 +95,7 @@ async function work(context: ScenarioContext, traffic: Traffic, clerk: Clerk, ke
   const rounds = Array.from({ length: traffic.rounds }, (_, round) => ({
     key: cluster.rng.pick(keys),
     pauseMs: cluster.rng.int(1, traffic.thinkMs),
-    writes: round === 0 || cluster.rng.chance(750_000),
+    writes: round === 0 || cluster.rng.chance(percent(75)),
   }));
   for (const { key, pauseMs, writes } of rounds) {
     await cluster.sleep(pauseMs);

@@ -1,4 +1,4 @@
-import { ARRIVAL_MS, scenario, type Cluster, type Hold, type ScenarioContext } from "raftlab/kit";
+import { ARRIVAL_MS, percent, scenario, type Cluster, type Hold, type ScenarioContext } from "raftlab/kit";
 import { anotherLeaderCommits, healAndAgree, sleepBetween, submit } from "../../shared/cluster-steps";
 
 /** The number of random events. */
@@ -91,7 +91,7 @@ async function oneAsksAndCrashes({ cluster }: ScenarioContext, late: Hold[]): Pr
 
 /** With a probability of 70%, delivers the oldest held messages from a crashed replica. */
 function arriveLate(cluster: Cluster, late: Hold[]): void {
-  if (late.length > 0 && cluster.rng.chance(700_000)) cluster.release(late.shift()!);
+  if (late.length > 0 && cluster.rng.chance(percent(70))) cluster.release(late.shift()!);
 }
 
 /** Submits a command to every replica that claims to be primary. */

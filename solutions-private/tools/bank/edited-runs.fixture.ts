@@ -1,4 +1,4 @@
-import { Randomness, type Stream } from "../../../tester/engine/sim/random";
+import { percent, Randomness, type Stream } from "../../../tester/engine/sim/random";
 
 /** The number of different edit types. */
 const KINDS = 7;
@@ -14,8 +14,8 @@ export function drawEdits(draw: number, servers: number): string {
   const rng = new Randomness(draw).stream("edits");
   const parts: string[] = [];
   for (const kind of rng.sample(["f", "c", "w", "v", "m", "s", "k"], rng.int(1, KINDS))) {
-    if (kind === "m") parts.push(rng.chance(500_000) ? "m" : exemption(rng, servers));
-    else if (kind === "s") parts.push(...(rng.chance(600_000) ? [`s${rng.int(1, servers)}`] : []));
+    if (kind === "m") parts.push(rng.chance(percent(50)) ? "m" : exemption(rng, servers));
+    else if (kind === "s") parts.push(...(rng.chance(percent(60)) ? [`s${rng.int(1, servers)}`] : []));
     else if (kind === "k") parts.push(`k${rng.int(0, servers + CLERKS - 1)}`);
     else if (kind === "v") for (let i = rng.int(1, 9); i > 0; i--) parts.push(`w${i}.${rng.int(1, 500)}`);
     else for (let i = rng.int(1, 4); i > 0; i--) parts.push(kind + stretch(rng));
@@ -33,5 +33,5 @@ function exemption(rng: Stream, servers: number): string {
 /** Returns a random number or range. Small numbers are more likely, because most scenarios are short. */
 function stretch(rng: Stream): string {
   const first = rng.int(1, rng.pick([6, 20, 100]));
-  return rng.chance(500_000) ? `${first}` : `${first}-${first + rng.int(1, rng.pick([3, 20, 300]))}`;
+  return rng.chance(percent(50)) ? `${first}` : `${first}-${first + rng.int(1, rng.pick([3, 20, 300]))}`;
 }

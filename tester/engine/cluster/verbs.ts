@@ -197,7 +197,7 @@ export interface ServerState {
 export interface ScenarioRng {
   /** Returns an integer from `low` to `high`, inclusive. */
   int(low: number, high: number): number;
-  /** Returns true with a probability of `ppm` parts per million. */
+  /** Returns true with a probability of `ppm` parts per million, such as `percent(50)`. */
   chance(ppm: number): boolean;
   /** Returns one of `items`, which must not be empty. */
   pick<T>(items: readonly T[]): T;

@@ -1,3 +1,4 @@
+import { percent } from "../sim/random";
 import { engineOf, type ClusterEngine } from "../cluster/cluster";
 import type { Cluster } from "../cluster/verbs";
 import type { NodeId } from "../trace/event";
@@ -98,11 +99,11 @@ function drawKinds({ rng }: ClusterEngine, { crashes = false }: SwarmOptions): r
 
 /** Returns a random network profile, which may delay, lose, duplicate and reorder messages. */
 function drawProfile({ rng }: ClusterEngine): NetworkProfile {
-  const maybe = (ppm: number): number => (rng.chance(500_000) ? rng.int(0, ppm) : 0);
+  const maybe = (ppm: number): number => (rng.chance(percent(50)) ? rng.int(0, ppm) : 0);
   return {
     name: "randomized",
     minUs: reliable.minUs,
-    maxUs: rng.chance(500_000) ? rng.int(2_000, 60_000) : reliable.maxUs,
+    maxUs: rng.chance(percent(50)) ? rng.int(2_000, percent(6)) : reliable.maxUs,
     losePpm: maybe(200_000),
     duplicatePpm: maybe(500_000),
     duplicateWithinUs: rng.int(1_000, 1_000_000),
@@ -115,7 +116,7 @@ async function startSome(cluster: ClusterEngine): Promise<void> {
   const { rng } = cluster;
   for (const id of cluster.servers) {
     // Followers occasionally get commands too, to check that they don't claim to be leader.
-    if (rng.chance(cluster.server(id).isLeader ? 700_000 : 100_000)) {
+    if (rng.chance(cluster.server(id).isLeader ? percent(70) : percent(10))) {
       for (let i = rng.int(1, 3); i > 0; i--) await cluster.start(id, cluster.command("set id"));
     }
   }
@@ -156,19 +157,19 @@ async function inject(
     }
     case "one-way cut": {
       const [from, to] = rng.sample(cluster.servers, 2);
-      return rng.chance(600_000) ? cluster.cut(from, to) : cluster.mend(from, to);
+      return rng.chance(percent(60)) ? cluster.cut(from, to) : cluster.mend(from, to);
     }
     case "pause": {
-      const id = leader !== undefined && rng.chance(600_000) ? leader : rng.pick(cluster.servers);
+      const id = leader !== undefined && rng.chance(percent(60)) ? leader : rng.pick(cluster.servers);
       cluster.pause(id);
       await cluster.sleep(rng.int(10, 1_500));
       return cluster.resume(id);
     }
     case "hold messages": {
-      const from = leader !== undefined && rng.chance(500_000) ? leader : rng.pick(cluster.servers);
+      const from = leader !== undefined && rng.chance(percent(50)) ? leader : rng.pick(cluster.servers);
       const hold = cluster.hold(rng.pick([{ from }, { to: from, part: "answer" }, { to: from }]));
       await cluster.sleep(rng.int(10, 1_500));
-      return cluster.release(hold, (caught) => (rng.chance(500_000) ? caught : rng.shuffle(caught)));
+      return cluster.release(hold, (caught) => (rng.chance(percent(50)) ? caught : rng.shuffle(caught)));
     }
     case "old requests":
       return repeatSome(cluster, requests);
@@ -212,11 +213,11 @@ async function crashAfterCommit(cluster: ClusterEngine, { commands }: SwarmOptio
 }
 
 function victim({ rng, servers }: ClusterEngine, leader: NodeId | undefined): NodeId {
-  return leader !== undefined && rng.chance(400_000) ? leader : rng.pick(servers);
+  return leader !== undefined && rng.chance(percent(40)) ? leader : rng.pick(servers);
 }
 
 function away(cluster: ClusterEngine, id: NodeId): void {
-  if (cluster.rng.chance(500_000)) cluster.disconnect(id);
+  if (cluster.rng.chance(percent(50))) cluster.disconnect(id);
   else cluster.reconnect(id);
 }
 

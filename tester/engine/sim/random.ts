@@ -5,6 +5,11 @@ import { BLOCK_WORDS, drawBlock, KEY_WORDS, type Key } from "./chacha";
 /** A probability of 1. Rates are integers in parts per million, so random choices need no floating point. */
 export const ALL_PPM = 1_000_000;
 
+/** Converts a percentage to parts per million: `rng.chance(percent(50))` is true half of the time. */
+export function percent(percentage: number): number {
+  return Math.round((percentage * ALL_PPM) / 100);
+}
+
 /** Separates these keys from any other use of the seed. Increment the number whenever the generator changes. */
 const CONTEXT = "raftlab 2: the streams of a run";
 
