@@ -10,7 +10,7 @@ import type { NetworkProfile } from "../engine/net/profile";
 import type { Program } from "../engine/realm/program";
 import type { Started } from "../engine/cluster/host";
 import { withFile } from "../base/machine-error";
-import { unreachableMaxMs } from "../run/playthrough";
+import { unreachableMaxMs } from "../run/execution";
 import { Majority } from "../engine/trace/majority";
 import { nameOf, type EventData, type Fault, type JsonText, type NodeId } from "../engine/trace/event";
 import { recordedFault } from "../engine/trace/fault-text";

@@ -6,7 +6,7 @@ import type { Program } from "../engine/realm/program";
 import { protocolOf } from "../protocols/protocols";
 import { machineSentence } from "../base/machine-error";
 import { play } from "../run/play";
-import { unreachableMaxMs } from "../run/playthrough";
+import { unreachableMaxMs } from "../run/execution";
 import type { Scenario } from "../course/scenario";
 import { Edits } from "../engine/trace/edits";
 import type { EventData } from "../engine/trace/event";

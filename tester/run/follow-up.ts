@@ -12,7 +12,7 @@ import { familyOf } from "./audit/family";
 import { withFailedAudit, withUnfinishedAudit } from "./audit/stall-warnings";
 import type { FollowUpPlan } from "./child/child-messages";
 import type { RunOutcome } from "./outcome";
-import type { RunOptions } from "./playthrough";
+import type { RunOptions } from "./execution";
 import { runOnce, type Run } from "./run";
 import { searchByWalks, walkEventsOf, type WalkOptions } from "./search/walks";
 import { worstOf } from "./worst";

@@ -7,7 +7,7 @@ import { runSizeOf } from "./run-size";
 import type { Notice, RunReply, RunRequest } from "./child/child-messages";
 import { findScenario } from "../course/registry";
 import { followUp } from "./follow-up";
-import type { RunOptions } from "./playthrough";
+import type { RunOptions } from "./execution";
 import { runOnce, type Run } from "./run";
 import { passesChecked } from "../score/run";
 import { situationsIn } from "./situations";

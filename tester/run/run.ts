@@ -18,7 +18,7 @@ import { UNCHECKED } from "../score/families";
 import type { Language } from "../submission/language";
 import { languageOf } from "../submission/languages";
 import type { RunOutcome, RunStats } from "./outcome";
-import { Playthrough, type RunOptions } from "./playthrough";
+import { Execution, type RunOptions } from "./execution";
 import { withUnfinishedAudit } from "./audit/stall-warnings";
 import { describeStalls } from "./audit/stall-report";
 import { describeLastEvents, printedBefore, withoutKitWarnings } from "./last-events";
@@ -35,21 +35,21 @@ export interface Run {
   whole?: Trace | undefined;
 }
 
-/** The playthroughs of a run. They are the same one, unless the run has a power cut. */
+/** The executions of a run. They are the same one, unless the run has a power cut. */
 interface Played {
-  first: Playthrough;
-  last: Playthrough;
+  first: Execution;
+  last: Execution;
 }
 
-async function playRun(...run: ConstructorParameters<typeof Playthrough>): Promise<Played> {
+async function playRun(...run: ConstructorParameters<typeof Execution>): Promise<Played> {
   const [, , , , { states }] = run;
-  const first = new Playthrough(...run);
+  const first = new Execution(...run);
   await first.fromTheStart();
   const powerCut = first.edited.last("powerCut");
   if (powerCut === undefined || (first.violation !== undefined && first.trace.events.length - 1 <= powerCut.n))
     return { first, last: first };
   while ((states?.at(-1)?.n ?? 0) > powerCut.n) states!.pop();
-  const last = new Playthrough(...run);
+  const last = new Execution(...run);
   await last.afterPowerCut(first.trace.events);
   return { first, last };
 }
@@ -65,7 +65,7 @@ function confirmedLawsOf({ program }: Bootable): Set<string> {
  * Whether a run in shared realms must be repeated, which costs three times as much as the run. An error may come from a
  * frozen built-in, whatever caused the earlier ones.
  */
-function needsFreshRealms(loaded: Bootable, { violation }: Playthrough): boolean {
+function needsFreshRealms(loaded: Bootable, { violation }: Execution): boolean {
   if (violation === undefined) return false;
   return violation.law === submissionErrors.name || !confirmedLawsOf(loaded).has(violation.law);
 }
@@ -145,7 +145,7 @@ export async function runOnce(
 
 /** Reports expect a failed run's trace and states to end at the violation, even if the run went on. */
 function cutAtFailure(
-  { violation, unchecked, trace }: Playthrough,
+  { violation, unchecked, trace }: Execution,
   { states = [] }: RunOptions,
 ): Pick<Run, "trace" | "whole"> {
   if (violation !== undefined || unchecked === undefined) return { trace };
@@ -155,7 +155,7 @@ function cutAtFailure(
 }
 
 /** A passing run has reached its required goals, since a law checks those. */
-function goalsOf({ goals = [] }: Scenario, played: Playthrough): Pick<RunOutcome, "goals"> {
+function goalsOf({ goals = [] }: Scenario, played: Execution): Pick<RunOutcome, "goals"> {
   const aims = goals.filter((each) => typeof each !== "string");
   if (aims.length === 0 || played.violation !== undefined || played.edited.all.length > 0) return {};
   return { goals: resultsOfGoals(aims, new IndexedRun(played.trace.events, played.cluster.marks.all)) };
@@ -170,7 +170,7 @@ function stallsToBlame({ events }: Trace, control: Run): string[] | undefined {
   return control.outcome.verdict === "pass" ? describeStalls(events, control.trace.events) : undefined;
 }
 
-function warningsOf({ warnings }: Playthrough): Pick<RunOutcome, "warnings"> {
+function warningsOf({ warnings }: Execution): Pick<RunOutcome, "warnings"> {
   return warnings.length === 0 ? {} : { warnings };
 }
 

@@ -7,7 +7,7 @@ import { findScenario } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { withPool } from "../../../tester/run/child/with-pool";
-import { Playthrough } from "../../../tester/run/playthrough";
+import { Execution } from "../../../tester/run/execution";
 import { runOnce } from "../../../tester/run/run";
 import { compile } from "../../../tester/run/gate/compile";
 import { buildProgram, writeProgram } from "../build";
@@ -23,7 +23,9 @@ async function referenceWith(...changes: Change[]) {
   return new LoadedProgram(await buildProgram({ name: "changed", changes }, "raft"));
 }
 
-/** Compiles the reference as for a debugger, so that the kit doesn't see it catch errors. An attacker may find a way. */
+/**
+ * Compiles the reference as for a debugger, so that the kit doesn't see it catch errors. An attacker may find a way.
+ */
 function uninstrumented(changes: Change[]): Promise<LoadedProgram> {
   return inScratchFolder(async (folder) => {
     writeProgram(folder, { name: "changed", changes });
@@ -120,7 +122,7 @@ const STASHES = {
 /** Plays a test in shared realms only, even if it fails there. */
 async function playShared(program: LoadedProgram, test: string) {
   const [lab, name] = test.split("/");
-  const played = new Playthrough(program, findScenario(lab, name)!, 1, "", { isShared: true });
+  const played = new Execution(program, findScenario(lab, name)!, 1, "", { isShared: true });
   await played.fromTheStart();
   return played;
 }

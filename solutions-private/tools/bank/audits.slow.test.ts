@@ -8,7 +8,7 @@ import { diagnose } from "../../../tester/explain/explainers";
 import { auditNote } from "../../../tester/report/audit-note";
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { perform } from "../../../tester/run/perform";
-import { Playthrough } from "../../../tester/run/playthrough";
+import { Execution } from "../../../tester/run/execution";
 import { runOnce } from "../../../tester/run/run";
 import { SearchBudget } from "../../../tester/run/search/budget";
 import { shrinkRun } from "../../../tester/search/shrink/shrinker";
@@ -72,7 +72,7 @@ test.each([
   const scenario = findScenario(lab, name)!;
   const { events } = (await runOnce(program, scenario, 1, "")).trace;
   const { n } = lastApply(events);
-  const quick = new Playthrough(program, scenario, 1, `a${n}.2-0`, {});
+  const quick = new Execution(program, scenario, 1, `a${n}.2-0`, {});
   await quick.afterPowerCut(events);
   const { outcome, trace } = await runOnce(program, scenario, 1, `a${n}.2-0`);
   expect(outcome).toMatchObject({ verdict: "pass", traceHash: quick.trace.hash() });

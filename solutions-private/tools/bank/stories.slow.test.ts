@@ -29,7 +29,7 @@ import { STORIES, storyNamed } from "../../../tester/stories/library";
 import { PROOFS } from "../../programs/story-proofs";
 import { tryStory } from "./plan/story-trial";
 import { chainsOf } from "../../../tester/run/audit/plan";
-import { Playthrough } from "../../../tester/run/playthrough";
+import { Execution } from "../../../tester/run/execution";
 import { extraTest, sampleOf } from "../../../tester/dev/sample.fixture";
 
 const VR = bankOf("vr").variants[0];
@@ -309,7 +309,7 @@ test("a backlog stops growing for a program that sends its whole log", async () 
   });
   const { program } = await passing(wasteful, "2b/basic-agreement");
   const test = findScenario("2b", "basic-agreement")!;
-  const played = new Playthrough(program, test, 1, "q150.7.backlog.silence", {});
+  const played = new Execution(program, test, 1, "q150.7.backlog.silence", {});
   await played.fromTheStart();
   expect([played.violation, played.isCutShort]).toEqual([undefined, false]);
   expect(played.cluster.accepted).toBeLessThan(1_000);
@@ -333,7 +333,7 @@ test("a run earns CPU time by the size of its requests", async () => {
   const earnedBy = async (source: Changed) => {
     const advances = jest.fn();
     const program = new LoadedProgram(await buildProgram(source, "raft"));
-    await new Playthrough(program, findScenario("2b", "basic-agreement")!, 1, "", { advances }).fromTheStart();
+    await new Execution(program, findScenario("2b", "basic-agreement")!, 1, "", { advances }).fromTheStart();
     return advances.mock.calls.length > 0;
   };
   expect([await earnedBy(REFERENCE), await earnedBy(padded)]).toEqual([false, true]);

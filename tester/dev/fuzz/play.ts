@@ -12,7 +12,7 @@ import { paintFor } from "../../report/terminal/paint";
 import { compile } from "../../run/gate/compile";
 import { messageFrom } from "../../run/child/checked-answer";
 import { runOnce } from "../../run/run";
-import type { MailboxWrapper } from "../../run/playthrough";
+import type { MailboxWrapper } from "../../run/execution";
 import type { SuiteResult } from "../../run/result";
 import { findScenario, labPart } from "../../course/registry";
 import { tokenOf } from "../../course/token";

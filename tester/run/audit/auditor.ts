@@ -20,7 +20,7 @@ import { begunIn } from "./takeover";
 import { goalsOfAudit } from "./goals";
 import { continuationAuditOf } from "./place";
 import { chainsOf, stallsOf, type Chain } from "./plan";
-import { Playthrough, type RunOptions } from "../playthrough";
+import { Execution, type RunOptions } from "../execution";
 import { confirmFailure, type Run } from "../run";
 import { auditsOf, lengthWithoutPrints, type AuditOptions } from "./choose";
 import { withFewestStalls } from "./fewest-stalls";
@@ -181,10 +181,10 @@ export class Auditor {
     return this.judge(await this.play(audit, base), audit, base);
   }
 
-  private async play(audit: AnyAudit, { events, edits: before }: Base): Promise<Playthrough> {
+  private async play(audit: AnyAudit, { events, edits: before }: Base): Promise<Execution> {
     const { loaded, scenario, seed, options } = this;
     const edits = printEdits([...before, audit]);
-    const played = new Playthrough(loaded, scenario, seed, edits, options);
+    const played = new Execution(loaded, scenario, seed, edits, options);
     this.count++;
     await (audit.kind === "powerCut" ? played.afterPowerCut(events) : played.fromTheStart());
     this.noteEnd(played, edits);
@@ -192,13 +192,13 @@ export class Auditor {
   }
 
   /** Remembers the token of a run that was cut short. */
-  noteEnd({ isCutShort }: Playthrough, edits: string): void {
+  noteEnd({ isCutShort }: Execution, edits: string): void {
     const { loaded, scenario, seed } = this;
     if (isCutShort) this.unfinished = tokenIn(scenario, { protocol: loaded.program.protocol, seed, edits });
   }
 
   /** Returns the audit's run if it has failed, or else a power cut within it that fails. */
-  private async judge(played: Playthrough, audit: AnyAudit, base: Base): Promise<Run | undefined> {
+  private async judge(played: Execution, audit: AnyAudit, base: Base): Promise<Run | undefined> {
     const { loaded, scenario, seed, options } = this;
     // The token and the failure must name only the continuations that actually started.
     const editsUpTo = (n: number): Edit[] => [

@@ -9,7 +9,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import type { Trace } from "../../engine/trace/trace";
 import { compile } from "../gate/compile";
 import type { RunOutcome } from "../outcome";
-import type { MailboxWrapper } from "../playthrough";
+import type { MailboxWrapper } from "../execution";
 import { runOnce } from "../run";
 import { judgeRuns } from "../verdict";
 import { Stop } from "./breakpoint";

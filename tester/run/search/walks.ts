@@ -12,7 +12,7 @@ import { withoutTimers } from "../../engine/trace/timers";
 import { WALK_VERSION } from "../../stories/versions";
 import { languageOf } from "../../submission/languages";
 import { Auditor } from "../audit/auditor";
-import { Playthrough, type RunOptions } from "../playthrough";
+import { Execution, type RunOptions } from "../execution";
 import type { FollowUpPlan } from "../child/child-messages";
 import { confirmFailure, type Run } from "../run";
 
@@ -77,7 +77,7 @@ export async function searchByWalks(
   const run = async (edit: EditOf<"walk">): Promise<void> => {
     // Bypass `runOnce`, since a passing walk needs no outcome or trace hash.
     const edits = printEdits([edit]);
-    const walk = new Playthrough(loaded, test, seed, edits, options);
+    const walk = new Execution(loaded, test, seed, edits, options);
     await walk.fromTheStart();
     const { events } = walk.trace;
     const audits = auditor.count;

@@ -8,7 +8,7 @@ import { Randomness } from "../../../../tester/engine/sim/random";
 import { printEdits } from "../../../../tester/engine/trace/edit";
 import { continuationAuditOf } from "../../../../tester/run/audit/place";
 import { bestHost, plannedFor, type PlannedAudit } from "../../../../tester/run/audit/plan";
-import { Playthrough } from "../../../../tester/run/playthrough";
+import { Execution } from "../../../../tester/run/execution";
 import type { Story } from "../../../../tester/stories/story";
 
 export interface StoryTrial {
@@ -33,12 +33,12 @@ export async function tryStory(program: Bootable, lab: string, story: Story, dra
   const timesMs: number[] = [];
   for (const audit of auditsOf(story, lab)) {
     const test = bestHost(scenariosOf(lab), audit);
-    const plain = test && new Playthrough(program, test, 1, "", {});
+    const plain = test && new Execution(program, test, 1, "", {});
     await plain?.fromTheStart();
     for (let draw = 0; test && plain && !plain.violation && draw < draws; draw++) {
       const edits = printEdits([continuationAuditOf(plain.trace.events, test, rng, audit.chain)!]);
       const before = cpuMs();
-      const played = new Playthrough(program, test, 1, edits, {});
+      const played = new Execution(program, test, 1, edits, {});
       await played.fromTheStart();
       const law = played.violation?.law;
       if (law !== undefined) return { failure: { token: tokenIn(test, { seed: 1, edits }), law }, timesMs };

@@ -139,7 +139,7 @@ function uncheckedIn(
 }
 
 /** Each instance plays once, through either {@link fromTheStart} or {@link afterPowerCut}. */
-export class Playthrough {
+export class Execution {
   readonly trace = new Trace();
   readonly edited: Edits;
   /** The violation that ended the run. */
