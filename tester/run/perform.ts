@@ -10,7 +10,7 @@ import { followUp } from "./follow-up";
 import type { RunOptions } from "./execution";
 import { runOnce, type Run } from "./run";
 import { passesChecked } from "../score/run";
-import { situationsIn } from "./situations";
+import { abstractStatesIn } from "./abstract-states";
 import { REPLAY_TRACE_MAX, TRACE_MAX } from "./limits";
 
 /** Tracks the position of a monitored run. */
@@ -67,8 +67,8 @@ function answerTo(request: ResolvedRequest, { outcome, trace, edited }: Run): Ru
   const isWanted = wish === "always" || (wish === "unless passed" && outcome.verdict !== "pass");
   const choices = asked && choicesIn(trace, asked.within, asked.mayCrash);
   const runSize = request.runSize && runSizeOf(trace, edited);
-  const situations = request.situations && situationsIn(trace, outcome.stats.servers, edited.faultsAtUs);
-  const forSearch = { situations, faultsAtUs: situations && edited.faultsAtUs };
+  const abstractStates = request.abstractStates && abstractStatesIn(trace, outcome.stats.servers, edited.faultsAtUs);
+  const forSearch = { abstractStates, faultsAtUs: abstractStates && edited.faultsAtUs };
   return { outcome, ...(isWanted && serializeTrace(trace, request.traceMax)), choices, runSize, ...forSearch };
 }
 

@@ -88,8 +88,8 @@ interface ScenarioFacts extends ScenarioCard, TestScore, Compared {
   states?: Inspected[] | undefined;
   /** The code whose branches `states` refers to. */
   code?: Code | undefined;
-  /** The situations that each of `runs` reached, if requested. */
-  situations?: number[][] | undefined;
+  /** The abstract states that each of `runs` reached, if requested. */
+  abstractStates?: number[][] | undefined;
   /** False if the scenario was canceled before all its seeds ran. */
   isComplete: boolean;
   /** The time during which at least one of its runs was executing. Time in the queue doesn't count. */

@@ -1,29 +1,33 @@
-/** Estimates how much of a program's behavior a set of runs has covered, in terms of situations (situations.ts). */
+/**
+ * Estimates how much of a program's behavior a set of runs has covered, in terms of abstract states
+ * (abstract-states.ts).
+ */
 export interface Thoroughness {
   runs: number;
+  /** The number of distinct abstract states. JSON files store it under this name. */
   situations: number;
-  /** The number of situations that only one run reached. */
+  /** The number of abstract states that only one run reached. */
   once: number;
   /**
-   * The Good-Turing estimate (Good 1953) of the fraction of situations that would be new in one more run, from 0 to 1.
-   * It is `once` divided by the total number of occurrences, and ignores situations that runs of this kind can't
-   * reach.
+   * The Good-Turing estimate (Good 1953) of the fraction of abstract states that would be new in one more run, from 0
+   * to 1. It is `once` divided by the total number of occurrences, and ignores abstract states that runs of this kind
+   * can't reach.
    */
   unseen: number;
 }
 
-/** @param meetings for each situation, the number of runs that reached it */
+/** @param meetings for each abstract state, the number of runs that reached it */
 export function thoroughnessOf(runs: number, meetings: readonly number[]): Thoroughness {
   const once = meetings.filter((count) => count === 1).length;
   const all = meetings.reduce((sum, count) => sum + count, 0);
   return { runs, situations: meetings.length, once, unseen: all === 0 ? 1 : once / all };
 }
 
-/** Returns the thoroughness of all runs of these tests, or undefined if their situations weren't recorded. */
+/** Returns the thoroughness of all runs of these tests, or undefined if their abstract states weren't recorded. */
 export function thoroughnessOfTests(
-  tests: readonly { situations?: number[][] | undefined }[],
+  tests: readonly { abstractStates?: number[][] | undefined }[],
 ): Thoroughness | undefined {
-  const runs = tests.flatMap(({ situations = [] }) => situations);
+  const runs = tests.flatMap(({ abstractStates = [] }) => abstractStates);
   const meetings = new Map<number, number>();
   for (const run of runs) for (const id of run) meetings.set(id, (meetings.get(id) ?? 0) + 1);
   return runs.length === 0 ? undefined : thoroughnessOf(runs.length, [...meetings.values()]);

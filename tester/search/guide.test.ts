@@ -2,7 +2,7 @@
  * Tests the search in a toy model with a single path to the failure, on which each random fault must draw the right
  * number.
  */
-import type { Situation } from "../run/situations";
+import type { AbstractState } from "../run/abstract-states";
 import type { RunName } from "../course/run-name";
 import { Randomness } from "../engine/sim/random";
 import { Guide } from "./guide";
@@ -27,17 +27,17 @@ function drawsOf({ seed, edits }: RunName): number[] {
 }
 
 /** A run advances for as long as its random numbers are 0. */
-function situationsOf(run: RunName): Situation[] {
+function abstractStatesOf(run: RunName): AbstractState[] {
   const draws = drawsOf(run);
   const steps = draws.findIndex((draw) => draw !== 0);
   const reached = steps < 0 ? FAULTS : steps;
   return Array.from({ length: reached + 1 }, (_, fault) => ({ id: fault, fault }));
 }
 
-function runsToTheEnd(next: () => RunName, learn: (run: RunName, met: Situation[]) => void): number {
+function runsToTheEnd(next: () => RunName, learn: (run: RunName, met: AbstractState[]) => void): number {
   for (let runs = 1; ; runs++) {
     const run = next();
-    const met = situationsOf(run);
+    const met = abstractStatesOf(run);
     learn(run, met);
     if (met.length > FAULTS) return runs;
   }
@@ -63,7 +63,7 @@ test("guided search reaches a deep state much sooner than random seeds", () => {
   expect(median(guided) * 5).toBeLessThan(median(plain));
 });
 
-test("situations seen only once give an estimate of how much is unexplored", () => {
+test("abstract states seen only once give an estimate of how much is unexplored", () => {
   const found = search(1);
   expect(found.thoroughness).toEqual({ runs: 0, situations: 0, once: 0, unseen: 1 });
   const run = found.next();
@@ -79,7 +79,7 @@ test("resumes from saved state", () => {
   const before = search(1);
   for (let i = 0; i < 50; i++) {
     const run = before.next();
-    before.learn(run, situationsOf(run));
+    before.learn(run, abstractStatesOf(run));
   }
   const kept = JSON.parse(JSON.stringify(before.knowledge)) as typeof before.knowledge;
   expect(search(2, kept).thoroughness).toEqual(before.thoroughness);

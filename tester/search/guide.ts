@@ -1,7 +1,7 @@
 /**
- * Steers a search toward rarely seen behavior. A walk reaches cluster situations, executes branches
- * of the submission, and may break a diagnosis rule. The search replays a run up to a rare situation, branch or broken
- * rule, and then continues with new faults.
+ * Steers a search toward rarely seen behavior. A walk reaches abstract states, executes branches of the submission, and
+ * may break a diagnosis rule. The search replays a run up to a rare abstract state, branch or broken rule, and then
+ * continues with new faults.
  */
 import { isWalkable } from "../course/walks";
 import { scenariosOf, scopeIn } from "../course/registry";
@@ -9,7 +9,7 @@ import { traitsOf } from "../course/test-traits";
 import type { RunName } from "../course/run-name";
 import { drawWalk, walkEventsOf } from "../run/search/walks";
 import { thoroughnessOf, type Thoroughness } from "../run/thoroughness";
-import type { Situation } from "../run/situations";
+import type { AbstractState } from "../run/abstract-states";
 import type { Stream } from "../engine/sim/random";
 import { parseEdits, printEdits } from "../engine/trace/edit";
 
@@ -31,7 +31,7 @@ export interface Reached {
   fault: number;
 }
 
-/** A situation, branch or broken rule that the search has seen. */
+/** An abstract state, branch or broken rule that the search has seen. */
 interface Discovery {
   id: Reached["id"];
   /** The number of runs that reached it. */
@@ -46,7 +46,7 @@ interface Discovery {
 /** The state of a search, which is saved between commands. */
 export interface Knowledge {
   runs: number;
-  /** The situations that the search has reached. */
+  /** The abstract states that the search has reached. */
   met: Discovery[];
   branches: Discovery[];
   rules: Discovery[];
@@ -92,11 +92,11 @@ export class Guide {
 
   learn(
     run: RunName,
-    situations: readonly Situation[],
+    abstractStates: readonly AbstractState[],
     more: { branches?: readonly Reached[]; rules?: readonly Reached[] } = {},
   ): void {
     this.runs++;
-    const reached = { met: situations, ...more };
+    const reached = { met: abstractStates, ...more };
     for (const kind of KINDS) for (const each of reached[kind] ?? []) this.meet(kind, each, run);
   }
 

@@ -75,7 +75,7 @@ export async function searchGuided(
 function requestOf(name: RunName, position: number): RunRequest {
   const turn = position % INSPECT_EVERY;
   const more = turn === 1 ? ({ followUpPlan: QUICK_FOLLOW_UPS } as const) : ({ branches: true } as const);
-  return { ...name, trace: turn === 0 ? "always" : "unless passed", situations: true, ...more };
+  return { ...name, trace: turn === 0 ? "always" : "unless passed", abstractStates: true, ...more };
 }
 
 class Guided {
@@ -107,7 +107,7 @@ class Guided {
 
   /** Reports to the guide what a run has reached. Returns an audit for each diagnosis rule that the run broke. */
   private learn({ lab, scenario, seed, edits }: RunRequest, reply: RunReply): RunRequest[] {
-    const { outcome, trace, situations = [], branches: times = [], faultsAtUs = [] } = reply;
+    const { outcome, trace, abstractStates = [], branches: times = [], faultsAtUs = [] } = reply;
     if (outcome.verdict === "unknown") this.unknown++;
     else if (outcome.verdict !== "pass") this.failed ??= reply;
     const at = (id: Reached["id"], atUs: number): Reached => ({
@@ -117,7 +117,7 @@ class Guided {
     const events = outcome.verdict === "pass" && trace !== undefined ? traceOf(outcome, trace).events : undefined;
     const brokenRules = events === undefined ? [] : brokenRulesIn(events);
     const name = { lab, scenario, seed, edits };
-    this.guide.learn(name, situations, {
+    this.guide.learn(name, abstractStates, {
       branches: times.flatMap((atUs, branch) => (atUs === NEVER ? [] : [at(branch, atUs)])),
       rules: brokenRules.map(({ rule, atUs }) => at(rule, atUs)),
     });

@@ -71,8 +71,8 @@ function summaryOf({ runs, situations, once, unseen, unknown, failed, branches }
       ? `No violation in ${counted(runs, "run")}${unknown > 0 ? `, ${unknown} of them without a verdict` : ""}.`
       : `The search ended after ${counted(runs, "run")}.`,
     `The runs covered ${branches.ran} of the program's ${branches.all} branches and functions.`,
-    `They reached ${counted(situations, "distinct situation")}, ${once} of them only once.`,
-    `About ${unseenText(unseen)} of the situations in the next run would be new.`,
-    "A situation is a summary of the servers' roles, terms and progress.",
+    `They reached ${counted(situations, "distinct abstract state")}, ${once} of them only once.`,
+    `About ${unseenText(unseen)} of the states in the next run would be new.`,
+    "An abstract state is a summary of the servers' roles, terms and progress.",
   ].join("\n");
 }

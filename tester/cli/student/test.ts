@@ -81,7 +81,7 @@ function howToRun({ jobs, keepGoing = false, first, all, verbose, json, shrink, 
     keepGoing,
     endsAfter: endOf({ first, all: all || keepGoing, seeds: more.seeds }),
     traceAlways: verbose,
-    notesSituations: json !== undefined,
+    notesAbstractStates: json !== undefined,
     needsHash: (): boolean => json !== undefined,
     shrinks: shrink !== false,
   };

@@ -48,7 +48,7 @@ test.each<[Partial<LabPlan>, Partial<SuiteOptions>]>([
     logsLines: true,
   });
   const [[options]] = runSuite.mock.calls;
-  expect(options).toMatchObject({ ...expected, jobs: 2, notesSituations: true });
+  expect(options).toMatchObject({ ...expected, jobs: 2, notesAbstractStates: true });
   expect(options.confinement).toBe(confinement);
   expect(options.scheduleOf!(TEST)).toEqual({ seeds: [7] });
 });

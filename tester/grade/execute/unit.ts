@@ -112,7 +112,7 @@ async function runOnce(
       scheduleOf: (test) => scheduleOf(test as PlannedTest),
       keepGoing: lab.credit === "fraction",
       rules: lab,
-      notesSituations: true,
+      notesAbstractStates: true,
       traceMax: FURTHER_TRACE_MAX,
       confinement: conditions.confinement,
       signal: AbortSignal.any([conditions.signal, timeout.signal]),

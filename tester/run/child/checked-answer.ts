@@ -16,7 +16,7 @@ import type { RunSize } from "../run-size";
 import type { Notice, FromChild, RunReply, RunRequest, PositionReport } from "./child-messages";
 import type { RunOutcome } from "../outcome";
 import { outcomeSchema } from "../outcome-schema";
-import type { Situation } from "../situations";
+import type { AbstractState } from "../abstract-states";
 import type { RunName } from "../../course/run-name";
 import { tokenOf } from "../../course/token";
 import { checkEdits } from "../../stories/library";
@@ -48,7 +48,7 @@ const runSize = z.object({
   halvable: list(edit),
 }) satisfies z.ZodType<RunSize>;
 
-const situation = z.object({ id: count, fault: count }) satisfies z.ZodType<Situation>;
+const abstractState = z.object({ id: count, fault: count }) satisfies z.ZodType<AbstractState>;
 
 const inspected = z.object({
   n: count,
@@ -65,7 +65,7 @@ const reply = z.object({
   traceExceeds: count.optional(),
   choices: choices.optional(),
   runSize: runSize.optional(),
-  situations: list(situation).optional(),
+  abstractStates: list(abstractState).optional(),
   faultsAtUs: list(count).optional(),
   branches: list(z.int().min(NEVER)).optional(),
   states: list(inspected).optional(),
@@ -90,8 +90,8 @@ const location = z.object({
 const ASKED_BY = {
   choices: "choices",
   runSize: "runSize",
-  situations: "situations",
-  faultsAtUs: "situations",
+  abstractStates: "abstractStates",
+  faultsAtUs: "abstractStates",
   branches: "branches",
   states: "inspects",
 } as const;

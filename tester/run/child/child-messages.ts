@@ -4,7 +4,7 @@ import type { RunChoices } from "../choices";
 import type { RunSize } from "../run-size";
 import type { RunOutcome } from "../outcome";
 import type { Inspected } from "../../engine/trace/inspected";
-import type { Situation } from "../situations";
+import type { AbstractState } from "../abstract-states";
 import type { OwnScript } from "../../course/scenario";
 import type { RunName } from "../../course/run-name";
 
@@ -33,8 +33,8 @@ export interface RunRequest extends RunName {
   choices?: { within: number; mayCrash: boolean };
   /** Requests the run's size, for the shrinker. */
   runSize?: true;
-  /** Requests the situations (summarized cluster states) that the run reached. */
-  situations?: true | undefined;
+  /** Requests the abstract states that the run reached. */
+  abstractStates?: true | undefined;
   /** Requests audits and walks if this run passes. If one of them fails, the reply describes that run instead. */
   followUpPlan?: FollowUpPlan | undefined;
   /** Requests the branch coverage of the run and its follow-ups. */
@@ -59,8 +59,8 @@ export interface RunReply {
   traceExceeds?: number | undefined;
   choices?: RunChoices | undefined;
   runSize?: RunSize | undefined;
-  situations?: Situation[] | undefined;
-  /** The start time of each random fault. Sent along with `situations`. */
+  abstractStates?: AbstractState[] | undefined;
+  /** The start time of each random fault. Sent along with `abstractStates`. */
   faultsAtUs?: number[] | undefined;
   branches?: BranchTimes | undefined;
   states?: Inspected[] | undefined;

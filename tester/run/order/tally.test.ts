@@ -94,12 +94,12 @@ test("after a failure, a test waits for an earlier seed but starts no later one"
   expect(tally.end).toHaveBeenCalled();
 });
 
-test("only the runs that count contribute their situations", () => {
-  const tally = tallyWith({ notesSituations: true });
+test("only the runs that count contribute their abstract states", () => {
+  const tally = tallyWith({ notesAbstractStates: true });
   for (const id of [2, 1, 0])
-    tally.put(id, { ...reply(id, id === 1 ? "fail" : "pass"), situations: [{ id }] } as RunReply);
-  expect(tally.result().situations).toEqual([[0], [1]]);
-  expect(tallyWith().result().situations).toBeUndefined();
+    tally.put(id, { ...reply(id, id === 1 ? "fail" : "pass"), abstractStates: [{ id }] } as RunReply);
+  expect(tally.result().abstractStates).toEqual([[0], [1]]);
+  expect(tallyWith().result().abstractStates).toBeUndefined();
 });
 
 test("a provisional result earns nothing", () => {
@@ -125,10 +125,10 @@ test("wall time counts overlapping runs once, and leaves out the gaps", () => {
 });
 
 test("a test that made no run earns nothing", () => {
-  expect(tallyWith({ notesSituations: true }).result()).toMatchObject({
+  expect(tallyWith({ notesAbstractStates: true }).result()).toMatchObject({
     verdict: "unknown",
     earned: 0,
     runs: [],
-    situations: [],
+    abstractStates: [],
   });
 });

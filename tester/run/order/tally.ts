@@ -26,7 +26,7 @@ interface TallyOptions {
   rules: PartRules;
   /** The failed runs after which no further seed runs: none, those that cost the test its points, or any. */
   stopsAt: "nothing" | "lost points" | "any failure";
-  notesSituations?: boolean | undefined;
+  notesAbstractStates?: boolean | undefined;
   /** Whether the test waits for the rest of its lab part, and then runs the scale's spare seeds. */
   takesSpares?: boolean | undefined;
   /** Whether a later seed is shown if it fails in a simpler way. It must then have a trace, and be no secret. */
@@ -66,7 +66,7 @@ export class Tally {
   private readonly seeds: number[];
   /** Indexed by the seed's position. */
   private readonly outcomes: RunOutcome[] = [];
-  private readonly situations: number[][] = [];
+  private readonly abstractStates: number[][] = [];
   /** The position of the next seed to hand out, and the number of seeds without an outcome yet. */
   private next = 0;
   private out = 0;
@@ -191,8 +191,8 @@ export class Tally {
     return seed === this.schedule.seeds.at(-1);
   }
 
-  /** Only a lab part without failures reports its situations, so spare seeds record none. */
-  get needsSituations(): boolean {
+  /** Only a lab part without failures reports its abstract states, so spare seeds record none. */
+  get needsAbstractStates(): boolean {
     return this.spares === undefined;
   }
 
@@ -234,7 +234,7 @@ export class Tally {
 
   private add(position: number, reply: RunReply): void {
     this.outcomes[position] = reply.outcome;
-    if (reply.situations !== undefined) this.situations[position] = reply.situations.map(({ id }) => id);
+    if (reply.abstractStates !== undefined) this.abstractStates[position] = reply.abstractStates.map(({ id }) => id);
     if (this.isLast(reply.outcome)) this.last = Math.min(this.last, position);
     if (this.shown !== undefined && this.shown.position > this.last) this.shown = undefined;
     if (position <= this.last && this.isWorseThanShown(position, reply.outcome)) this.shown = { position, reply };
@@ -295,8 +295,8 @@ export class Tally {
       ...score,
       lacks: this.lacks(score, isComplete),
       seedsPlanned,
-      ...(this.options.notesSituations && {
-        situations: this.situations.filter((_, position) => position <= this.last),
+      ...(this.options.notesAbstractStates && {
+        abstractStates: this.abstractStates.filter((_, position) => position <= this.last),
       }),
       shown: this.shown?.reply.outcome,
       trace: this.shown?.reply.trace,

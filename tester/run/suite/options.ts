@@ -57,8 +57,8 @@ export interface SuiteOptions {
   traceMax?: number | undefined;
   /** Whether a passing run needs its trace's hash. By default, each does. */
   needsHash?: ((scenario: string, seed: number) => boolean) | undefined;
-  /** Whether to record the situations that each run reaches, for thoroughness.ts. */
-  notesSituations?: boolean;
+  /** Whether to record the abstract states that each run reaches, for thoroughness.ts. */
+  notesAbstractStates?: boolean;
   /** Whether to record branch coverage. */
   notesBranches?: true;
   /** A program that `gate` has already compiled and checked. All scenarios must then have its role. */

@@ -27,12 +27,12 @@ function roleJobOf(job: SuiteJob): RoleJob {
 }
 
 function tallyOf(scenario: PlannedScenario, options: RoleJob): Tally {
-  const { rules, seeds, base, scheduleOf, keepGoing, notesSituations } = options;
+  const { rules, seeds, base, scheduleOf, keepGoing, notesAbstractStates } = options;
   return new Tally(scenario, scheduleOf?.(scenario) ?? scheduleFor(seeds, base, scenario), {
     rules,
     // A user who chooses the seeds is looking for a failure, so a failed audit ends the test too.
     stopsAt: keepGoing ? "nothing" : seeds.kind === "tier" ? "lost points" : "any failure",
-    notesSituations,
+    notesAbstractStates,
     takesSpares: options.takesSpares && scenario.points > 0,
     showsSimplest: scheduleOf === undefined && !options.takesSpares,
   });

@@ -74,7 +74,7 @@ export class SeedRuns {
   }
 
   private requestOf(tally: Tally, seed: number): RunRequest {
-    const { edits, traceAlways, notesSituations, notesBranches: branches } = this.options;
+    const { edits, traceAlways, notesAbstractStates, notesBranches: branches } = this.options;
     const { lab, name: scenario } = tally.scenario;
     const run = {
       lab,
@@ -86,8 +86,8 @@ export class SeedRuns {
       skipsHash: this.skipsHash(scenario, seed),
     };
     if (this.isOnlyCounted(tally, seed)) return { ...run, trace: "never" };
-    const situations = (notesSituations && tally.needsSituations) || undefined;
+    const abstractStates = (notesAbstractStates && tally.needsAbstractStates) || undefined;
     const traceMax = this.options.traceMax ?? languageOf(this.runnable.program)?.traceMax;
-    return { ...run, situations, ...(traceAlways ? { trace: "always" } : { trace: "unless passed", traceMax }) };
+    return { ...run, abstractStates, ...(traceAlways ? { trace: "always" } : { trace: "unless passed", traceMax }) };
   }
 }

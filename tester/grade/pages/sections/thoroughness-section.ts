@@ -11,9 +11,9 @@ import { section } from "../markup";
 import { labsIn } from "../../../course/choose-tests";
 
 const EXPLANATION =
-  "<p>A situation is a summary of the cluster’s state: which servers are up, which one leads, which ones lag, and which messages are late. “New” estimates what share of the next run’s situations would be seen for the first time. The numbers are medians over the submissions with full points. They don’t give the probability of a bug. To test further, use <code>raftlab search</code>.</p>";
+  "<p>An abstract state is a summary of the cluster’s state: which servers are up, which one leads, which ones lag, and which messages are late. “New” estimates what share of the next run’s states would be seen for the first time. The numbers are medians over the submissions with full points. They don’t give the probability of a bug. To test further, use <code>raftlab search</code>.</p>";
 
-const HEADS = ["submissions", "runs", "situations", "seen once", "new (median)", "new (highest)"];
+const HEADS = ["submissions", "runs", "abstract states", "seen once", "new (median)", "new (highest)"];
 
 /**
  * Shows a row for each lab part that someone passed. Only passes matter here, because a failure has already proved a

@@ -1,30 +1,33 @@
 /**
- * Summarizes a cluster's states during a run as situations: which servers are up or leading, how their terms and
- * applied entries compare, and which kinds of messages are late. A search continues from rare situations. This module
- * knows nothing about the program.
+ * Summarizes a cluster's states during a run as abstract states: which servers are up or leading, how their terms and
+ * applied entries compare, and which kinds of messages are late. A search continues from rare abstract states. This
+ * module knows nothing about the program.
  */
 import { fnv1a } from "../base/fnv1a";
 import { serverOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import type { Trace } from "../engine/trace/trace";
 import { withoutTimers } from "../engine/trace/timers";
 
-/** A situation's hash, and the number of the random fault during which it first occurred (0 before the first fault). */
-export interface Situation {
+/**
+ * An abstract state's hash, and the number of the random fault during which it first occurred (0 before the first
+ * fault).
+ */
+export interface AbstractState {
   id: number;
   fault: number;
 }
 
 /** A message in flight for longer than this is being held, or is waiting for a server. */
 const LATE_US = 50_000;
-interface ServerSituation {
+interface AbstractServer {
   condition: "up" | "down" | "paused";
   isLeader: boolean;
   term: number;
   applied: number;
 }
 
-class Situations {
-  private readonly servers: ServerSituation[];
+class StateAbstraction {
+  private readonly servers: AbstractServer[];
   /**
    * The messages in flight, oldest first. The key is the call number for a request, and its bitwise complement for a
    * reply.
@@ -35,7 +38,7 @@ class Situations {
     this.servers = Array.from({ length: servers }, () => ({ condition: "down", isLeader: false, term: 0, applied: 0 }));
   }
 
-  /** Processes an event, and returns whether it may have changed the situation. */
+  /** Processes an event, and returns whether it may have changed the abstract state. */
   see(event: TraceEvent): boolean {
     const { kind } = event;
     if (kind === "send") this.sent.set(event.call, { name: event.method, atUs: event.atUs });
@@ -43,11 +46,11 @@ class Situations {
     else if (kind === "deliver") this.sent.delete(event.call);
     else if (kind === "return") this.sent.delete(~event.call);
     else if (kind === "lose") this.sent.delete(event.part === "request" ? event.call : ~event.call);
-    const server = this.servers[serverOf(event)] as ServerSituation | undefined;
+    const server = this.servers[serverOf(event)] as AbstractServer | undefined;
     return server !== undefined && this.change(server, event);
   }
 
-  private change(server: ServerSituation, event: TraceEvent): boolean {
+  private change(server: AbstractServer, event: TraceEvent): boolean {
     switch (event.kind) {
       case "boot":
         Object.assign(server, { condition: "up", isLeader: false, applied: 0 });
@@ -74,7 +77,7 @@ class Situations {
     }
   }
 
-  /** Encodes the current situation as a short string that doesn't depend on server ids. */
+  /** Encodes the current abstract state as a short string that doesn't depend on server ids. */
   words(nowUs: number): string {
     const highest = { term: 0, applied: 0 };
     for (const { term, applied } of this.servers) {
@@ -95,16 +98,16 @@ class Situations {
   }
 }
 
-/** Returns a run's distinct situations, given the start time of each random fault. */
-export function situationsIn({ events }: Trace, servers: NodeId, faultsAtUs: readonly number[]): Situation[] {
-  const situations = new Situations(servers);
-  const found = new Map<number, Situation>();
+/** Returns a run's distinct abstract states, given the start time of each random fault. */
+export function abstractStatesIn({ events }: Trace, servers: NodeId, faultsAtUs: readonly number[]): AbstractState[] {
+  const abstraction = new StateAbstraction(servers);
+  const found = new Map<number, AbstractState>();
   let fault = 0;
   for (const event of withoutTimers(events)) {
     while (fault < faultsAtUs.length && faultsAtUs[fault] <= event.atUs) fault++;
-    if (!situations.see(event)) continue;
-    // Collisions are rare with only about 10,000 situations.
-    const id = fnv1a(situations.words(event.atUs));
+    if (!abstraction.see(event)) continue;
+    // Collisions are rare with only about 10,000 abstract states.
+    const id = fnv1a(abstraction.words(event.atUs));
     if (!found.has(id)) found.set(id, { id, fault });
   }
   return [...found.values()];
