@@ -7,7 +7,7 @@ import { Launcher } from "./launcher";
 const data = mkdtempSync(join(tmpdir(), "launcher-"));
 afterAll(() => rmSync(data, { recursive: true }));
 
-test.each(["{", "null", '{"word":"S0/1","secret":"guessed"}'])(
+test.each(["{", "null", '{"launchId":"S0/1","secret":"guessed"}'])(
   "an unauthenticated connection that sends %s is ignored",
   async (text) => {
     const heard: unknown[] = [];

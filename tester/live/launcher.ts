@@ -46,10 +46,10 @@ export class Launcher {
   }
 
   private launch(name: string): LiveProcess {
-    const word = `${name}/${++this.count}`;
-    const started = new LiveProcess(name, word, { ...this.joinOptions, port: this.port });
-    this.running.set(word, started);
-    void started.gone.then(() => this.running.delete(word));
+    const launchId = `${name}/${++this.count}`;
+    const started = new LiveProcess(name, launchId, { ...this.joinOptions, port: this.port });
+    this.running.set(launchId, started);
+    void started.gone.then(() => this.running.delete(launchId));
     return started;
   }
 
@@ -62,7 +62,7 @@ export class Launcher {
       const hello = message as Hello | undefined;
       if (hello?.secret !== this.joinOptions.secret) return void socket.destroy();
       isKnown = true;
-      this.running.get(hello.word)?.join(socket);
+      this.running.get(hello.launchId)?.join(socket);
     });
   }
 }

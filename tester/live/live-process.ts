@@ -56,9 +56,9 @@ export class LiveProcess implements ServerProcess {
   readonly joined = this.joining.promise;
   readonly gone: Promise<string>;
 
-  constructor(name: string, word: string, { data, port, secret, originUs, disk }: JoinOptions) {
+  constructor(name: string, launchId: string, { data, port, secret, originUs, disk }: JoinOptions) {
     mkdirSync(join(data, name), { recursive: true });
-    const args = ["serve", data, name, word, String(port), String(originUs), disk];
+    const args = ["serve", data, name, launchId, String(port), String(originUs), disk];
     const launch = childLaunch(args, MEMORY_LIMIT_MB);
     // Pass the secret in the environment, because any user on this machine can read a command line.
     launch.env[SECRET] = secret;

@@ -2,9 +2,9 @@
 import type { Boot, Effect, EventIn } from "../engine/realm/mailbox";
 import type { NodeId } from "../engine/trace/event";
 
-/** A process's first message: its ID (`word`), and the secret that it was started with. */
+/** A process's first message: the ID of its launch, and the secret that it was started with. */
 export interface Hello {
-  word: string;
+  launchId: string;
   secret: string;
 }
 

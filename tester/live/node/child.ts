@@ -85,7 +85,7 @@ class NodeProcess {
   }
 }
 
-function serve([data, name, word, port, originUs, disk]: readonly string[]): void {
+function serve([data, name, launchId, port, originUs, disk]: readonly string[]): void {
   const program = JSON.parse(readFileSync(join(data, "program.json"), "utf8")) as Program;
   const socket = connect({ port: Number(port), host: "127.0.0.1", noDelay: true });
   const store = disk === "lossy" ? new LossyStore() : realStore;
@@ -96,7 +96,7 @@ function serve([data, name, word, port, originUs, disk]: readonly string[]): voi
     new WallClock(Number(originUs)),
     socket,
   );
-  const hello: Hello = { word, secret: process.env[SECRET]! };
+  const hello: Hello = { launchId, secret: process.env[SECRET]! };
   sendJson(socket, hello);
   onJson<ToNode>(socket, own.hear.bind(own), () => process.exit(1));
   // Without the switchboard, a server can't reach anything, so it exits.

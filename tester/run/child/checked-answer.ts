@@ -109,8 +109,8 @@ function checkReply(request: RunRequest, { outcome, trace, ...added }: RunReply)
   const isBroken = verdict === "fail" || verdict === "not-started";
   if (isBroken !== (violation !== undefined)) throw new InvalidMessage("verdict and violation contradict each other");
   if (trace !== undefined && request.trace === "never") throw new InvalidMessage("the reply has an unrequested trace");
-  for (const [name, word] of Object.entries(ASKED_BY) as [keyof typeof ASKED_BY, keyof RunRequest][]) {
-    if (added[name] !== undefined && request[word] === undefined)
+  for (const [name, option] of Object.entries(ASKED_BY) as [keyof typeof ASKED_BY, keyof RunRequest][]) {
+    if (added[name] !== undefined && request[option] === undefined)
       throw new InvalidMessage(`the reply has unrequested ${name}`);
   }
   if (trace !== undefined) checkTrace(trace, outcome, request);

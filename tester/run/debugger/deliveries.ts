@@ -18,7 +18,7 @@ export interface DeliveredEvent {
 }
 
 /** Maps the kind of a trace event to the kind of input that the node's mailbox receives. */
-const WORDS: Readonly<Record<Trigger["kind"], EventIn[0] | undefined>> = {
+const INPUT_KINDS: Readonly<Record<Trigger["kind"], EventIn[0] | undefined>> = {
   // `resume` isn't an input. The inputs that were queued during the pause are delivered under their own kinds.
   resume: undefined,
   boot: "boot",
@@ -31,15 +31,15 @@ const WORDS: Readonly<Record<Trigger["kind"], EventIn[0] | undefined>> = {
   ...perMethod((name) => name),
 };
 
-function wordOf(event: TraceEvent): EventIn[0] | undefined {
-  return isTrigger(event) ? WORDS[event.kind] : undefined;
+function inputKindOf(event: TraceEvent): EventIn[0] | undefined {
+  return isTrigger(event) ? INPUT_KINDS[event.kind] : undefined;
 }
 
 /** An input that the trace records but that hasn't been delivered yet. A paused node gets its messages later. */
 interface PendingInput {
   n: number;
   node: NodeId;
-  word: EventIn[0];
+  inputKind: EventIn[0];
 }
 
 /** Wraps a realm's mailbox, with callbacks before and after each event. */
@@ -82,20 +82,20 @@ export class Deliveries {
     new WatchedMailbox(
       realm,
       trace,
-      (node, [word], atUs) => this.note(node, word, atUs, trace),
+      (node, [inputKind], atUs) => this.note(node, inputKind, atUs, trace),
       () => undefined,
     );
 
-  private note(node: NodeId, word: string, atUs: number, { events }: Trace): void {
+  private note(node: NodeId, inputKind: string, atUs: number, { events }: Trace): void {
     for (; this.seen < events.length; this.seen++) this.look(events[this.seen]);
-    const found = this.waiting.findIndex((each) => each.node === node && each.word === word);
+    const found = this.waiting.findIndex((each) => each.node === node && each.inputKind === inputKind);
     const cause = found < 0 ? undefined : this.waiting.splice(found, 1)[0].n;
     this.all.push({ number: this.all.length + 1, node, atUs, cause, from: events.length });
   }
 
   private look(event: TraceEvent): void {
-    const word = wordOf(event);
-    if (word !== undefined && "server" in event) this.waiting.push({ n: event.n, node: event.server, word });
+    const inputKind = inputKindOf(event);
+    if (inputKind !== undefined && "server" in event) this.waiting.push({ n: event.n, node: event.server, inputKind });
     if (event.kind !== "crash") return;
     const others = this.waiting.filter(({ node }) => node !== event.server);
     this.waiting.splice(0, Infinity, ...others);
@@ -119,7 +119,7 @@ export function deliveryOf(
 }
 
 function isDoneIn(event: TraceEvent, deliveries: DeliveredEvent | undefined): boolean {
-  return wordOf(event) === undefined && "server" in event && event.server === deliveries?.node;
+  return inputKindOf(event) === undefined && "server" in event && event.server === deliveries?.node;
 }
 
 export interface BreakpointSwitch {

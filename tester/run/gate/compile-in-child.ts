@@ -35,10 +35,10 @@ export async function compileIn(
   if (sandbox.kind === "none" || !existsSync(dir))
     return verifiedAnswer(await withVerifiedFiles(dir, options.checksum, () => compile(dir, role, options.protocol)));
   const demanded = JSON.stringify(interfaceOf(options.protocol));
-  const commandFor = (word: string) =>
-    compileCommand(kitRoot(), [word, demanded, checksumToArg(options.checksum)], folderAt(dir));
-  const word = JSON.stringify(roleInterface(role));
-  return compiledOf(await new GateStep<Compiled>("The compilation", commandFor, word, sandbox, options).said);
+  const commandFor = (task: string) =>
+    compileCommand(kitRoot(), [task, demanded, checksumToArg(options.checksum)], folderAt(dir));
+  const task = JSON.stringify(roleInterface(role));
+  return compiledOf(await new GateStep<Compiled>("The compilation", commandFor, task, sandbox, options).said);
 }
 
 /** Returns undefined for a TypeScript submission. */

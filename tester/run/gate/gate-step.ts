@@ -50,7 +50,7 @@ export class GateStep<T extends object> {
   /** @param commandFor returns the step's command for a role or for `SELF_TEST` */
   constructor(
     private readonly what: string,
-    private readonly commandFor: (word: string) => ChildCommand,
+    private readonly commandFor: (task: string) => ChildCommand,
     role: string,
     private readonly sandbox: Sandbox,
     private readonly options: StepOptions,

@@ -68,20 +68,20 @@ export class Typecheck {
     const answer = isOwn && options.checker ? await options.checker.check({ role, protocol, folder }) : undefined;
     if (answer !== undefined) return { answer };
     if (this.isStopped) throw new KitFault("The type check was canceled.");
-    const commandFor = (word: string) => checkCommand(isOwn ? "kept" : "fresh", word, folder, options);
+    const commandFor = (task: string) => checkCommand(isOwn ? "kept" : "fresh", task, folder, options);
     this.step = new GateStep("The type check", commandFor, JSON.stringify(role), sandbox, options);
     return this.step.said;
   }
 }
 
-/** @param word the role's interface as JSON, or the word for a self-test */
+/** @param task the role's interface as JSON, or the argument that asks for a self-test */
 export function checkCommand(
   store: "kept" | "fresh",
-  word: string,
+  task: string,
   folder: string,
   options: StepOptions,
 ): ChildCommand {
-  const args = [store, word, JSON.stringify(interfaceOf(options.protocol)), checksumToArg(options.checksum)];
+  const args = [store, task, JSON.stringify(interfaceOf(options.protocol)), checksumToArg(options.checksum)];
   return typecheckCommand(kitRoot(), args, folder);
 }
 
