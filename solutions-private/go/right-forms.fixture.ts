@@ -14,11 +14,11 @@ const [RAFT, ELECTION, LOG, SNAPSHOT] = ["raft", "election", "replication", "sna
 const SERVER = "kvraft/server.go";
 const CLIENT = "kvraft/client.go";
 
-const textOf = (name: string): string => readFileSync(join(dirname(GO_REFERENCE), "stand-ins", name), "utf8");
+const readStandIn = (name: string): string => readFileSync(join(dirname(GO_REFERENCE), "stand-ins", name), "utf8");
 const newFile = (name: string, text: string): GoChange => [name, "", text];
 
 /** Adds a file from stand-ins/ under another name. */
-export const standInFile = (name: string, source: string): GoChange => newFile(name, textOf(source));
+export const standInFile = (name: string, source: string): GoChange => newFile(name, readStandIn(source));
 
 const TYPE =
   /^(Persister|(GetState|Start)(Args|Reply)|Lab\w+|ClientEnd|Raft|ApplyMsg|T(gid|shid|num)|IService|\w*(Clnt|Clerk)|(Inc|Dec|Null)(Rep)?|ShardConfig)$/;
@@ -167,7 +167,7 @@ export const HOME_MADE_SNAPSHOTS: GoChange[] = [
 
 /** The student has added a method to the persister in tester1. */
 export const OF_2025: GoChange[] = [
-  newFile("tester1/persister.go", textOf("persister.go").replace("package raft", "package tester")),
+  newFile("tester1/persister.go", readStandIn("persister.go").replace("package raft", "package tester")),
   [SNAPSHOT, ".Save(", ".SaveBoth("],
   usesOfNames("raft1", "tester1", "raftapi"),
 ];

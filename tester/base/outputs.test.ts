@@ -5,8 +5,8 @@ import { labParts, withLabScripts } from "../build/lab-scripts";
 import { EXTERNALS, OUTPUTS, outputsOf } from "./outputs";
 import { closureOf, packagesIn } from "../build/sources";
 
-const textOf = (file: string) => readFileSync(join(kitRoot(), file), "utf8");
-const manifest = JSON.parse(textOf("package.json")) as Record<string, Record<string, string>>;
+const readKitFile = (file: string) => readFileSync(join(kitRoot(), file), "utf8");
+const manifest = JSON.parse(readKitFile("package.json")) as Record<string, Record<string, string>>;
 
 test("config files and scripts refer only to built files listed in OUTPUTS", () => {
   const settings = [
@@ -21,7 +21,7 @@ test("config files and scripts refer only to built files listed in OUTPUTS", () 
     "tester/build/gradescope/run_autograder",
   ];
   const named = settings.flatMap((file) =>
-    [...textOf(file).matchAll(/\.raftlab\/([\w-]+\.(?:js|css))\b(?!on)/g)].map(([, name]) => name),
+    [...readKitFile(file).matchAll(/\.raftlab\/([\w-]+\.(?:js|css))\b(?!on)/g)].map(([, name]) => name),
   );
   expect(named).toContain("cli.js");
   expect(named.filter((name) => !(name in OUTPUTS))).toEqual([]);

@@ -72,11 +72,11 @@ function sectionsOf({ link, title, markup }: HandbookPage): FoundSection[] {
   const [, ...parts] = markup.split(/<h[1-6] id="/);
   return parts.map((part) => {
     const [, anchor, heading, rest] = /^([^"]*)"[^>]*>(.*?)<\/h\d>([^]*)$/.exec(part)!;
-    return { link: `${link}#${anchor}`, page: title, heading: textOf(heading), text: textOf(rest) };
+    return { link: `${link}#${anchor}`, page: title, heading: stripMarkup(heading), text: stripMarkup(rest) };
   });
 }
 
-function textOf(markup: string): string {
+function stripMarkup(markup: string): string {
   const text = markup.replace(/<!--[^]*?-->|<[^>]+>/g, " ");
   return markdown.utils.unescapeAll(text).replace(/\s+/g, " ").trim();
 }

@@ -9,8 +9,8 @@ import { readableFilesOf } from "./handout/contents";
 import { newCourse } from "./installed/new-course";
 import { devContainerOf, versionFiles } from "./version-files";
 
-const textOf = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
-const KITS = textOf(".go-version").trim();
+const readKitFile = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
+const KITS = readKitFile(".go-version").trim();
 
 const featuresIn = (text: string): unknown => (JSON.parse(text) as { features: unknown }).features;
 
@@ -27,7 +27,7 @@ test("a new course, a handout and both dev containers have the recorded Go", () 
   expect(files).toEqual([`${KITS}\n`, `${KITS}\n`]);
   const path = ".devcontainer/devcontainer.json";
   const features = { [go.containerFeature]: { version: KITS } };
-  expect([textOf(path), String(handout.get(path))].map(featuresIn)).toEqual([features, features]);
+  expect([readKitFile(path), String(handout.get(path))].map(featuresIn)).toEqual([features, features]);
 });
 
 test("the course's own version wins over the kit's", () =>
@@ -68,5 +68,5 @@ test.each([
   ["github-student.yml", ".go-version"],
   ["github-matrix.yml", "kit/.go-version"],
 ])("%s installs the Go in %s", (recipe, file) => {
-  expect(textOf(`docs/instructors/recipes/${recipe}`)).toContain(`go-version-file: ${file}`);
+  expect(readKitFile(`docs/instructors/recipes/${recipe}`)).toContain(`go-version-file: ${file}`);
 });

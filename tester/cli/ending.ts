@@ -21,7 +21,7 @@ export function explain(error: unknown): number {
   const sentence = machineSentence(error);
   if (error instanceof KitGap)
     sayAside(fitToWidth(faultLine(error.message, "gap"), widthOf(process.stderr, process.env)));
-  else sayAside(sentence === undefined ? faultLine(textOf(error)) : line`raftlab: ${shown(sentence)}`);
+  else sayAside(sentence === undefined ? faultLine(describeError(error)) : line`raftlab: ${shown(sentence)}`);
   return EXIT.testerError;
 }
 
@@ -29,7 +29,7 @@ export function explain(error: unknown): number {
  * Returns the stack, or only the message for a KitFault. Compares names because each bundle has its own copy of that
  * class.
  */
-function textOf(error: unknown): string {
+function describeError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   return error.name === "KitFault" ? error.message : (error.stack ?? error.message);
 }

@@ -7,7 +7,7 @@ import { kitManifest } from "../build/runtime-lock";
 import { MODULES, sourcesUnder } from "./import-rules";
 
 const { jestOptions } = createRequire(__filename)("./checks.cjs") as { jestOptions: (task: string) => string[] };
-const textOf = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
+const readKitFile = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
 
 test.each([
   ["check", ["a"]],
@@ -23,11 +23,11 @@ test.each([
 
 test.each(["check", "test"])("make and npm give %s the same task", (name) => {
   expect(kitManifest(kitRoot()).scripts[name]).toBe(`node tester/dev/checks.cjs ${name}`);
-  expect(textOf("tester/kit.mk")).toMatch(new RegExp(`^${name}:.*\\n\\t@\\$\\(CHECKS\\) \\$@$`, "m"));
+  expect(readKitFile("tester/kit.mk")).toMatch(new RegExp(`^${name}:.*\\n\\t@\\$\\(CHECKS\\) \\$@$`, "m"));
 });
 
 test("make check-judge takes the suites of every module from the score to the run", () => {
-  const [, pattern] = /^check-judge:.*\n.*? '(.*?)'/m.exec(textOf("tester/kit.mk"))!;
+  const [, pattern] = /^check-judge:.*\n.*? '(.*?)'/m.exec(readKitFile("tester/kit.mk"))!;
   const modules = Object.keys(MODULES);
   const judging = modules.slice(modules.indexOf("score/"), modules.indexOf("run/") + 1);
   expect(judging).toContain("submission/");
@@ -36,12 +36,12 @@ test("make check-judge takes the suites of every module from the score to the ru
 
 const sampled = ["tester", "solutions-private"]
   .flatMap((folder) => sourcesUnder(kitRoot(), folder))
-  .filter((path) => /(?<!\.long)\.test\.ts$/.test(path) && /\/sample\.fixture";/.test(textOf(path)));
+  .filter((path) => /(?<!\.long)\.test\.ts$/.test(path) && /\/sample\.fixture";/.test(readKitFile(path)));
 
 test("no suite takes a sample that longTest would keep its whole form from running", () => {
   const isMixed = (text: string): boolean =>
     /\blongTests?\b/.test(text) && /\b(sampleOf|shareOf|extraTest)\b/.test(text);
-  expect(sampled.filter((path) => isMixed(textOf(path)))).toEqual([]);
+  expect(sampled.filter((path) => isMixed(readKitFile(path)))).toEqual([]);
 });
 
 test("every suite that runs a sample has a whole form", () => {

@@ -10,10 +10,10 @@ import { OUTPUTS, outputsOf } from "../base/outputs";
 import { system } from "../base/platform/system";
 import { closureOf } from "../build/sources";
 
-const textOf = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
+const readKitFile = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
 
 // Without BuildKit, Docker reads only this file.
-const rules = textOf(".dockerignore")
+const rules = readKitFile(".dockerignore")
   .split(/\r?\n/)
   .filter((rule) => rule !== "" && !rule.startsWith("#"));
 
@@ -40,7 +40,7 @@ test("the build context includes everything needed to build the kit", () => {
 });
 
 test("the Classroom 50 image has the commands that its job calls", () => {
-  const installed = /apt-get install (.*)/.exec(textOf("tester/build/classroom50/Dockerfile"))![1].split(" ");
+  const installed = /apt-get install (.*)/.exec(readKitFile("tester/build/classroom50/Dockerfile"))![1].split(" ");
   expect(installed).toEqual(expect.arrayContaining(["ca-certificates", "curl", "gh", "git", "python3"]));
 });
 
@@ -48,7 +48,7 @@ test("the Classroom 50 image has the commands that its job calls", () => {
   ["docs/instructors/recipes", ".go-version"],
   ["tester/build/classroom50", "kit/.go-version"],
 ])("the image in %s downloads the Go in %s", (folder, file) => {
-  const text = textOf(`${folder}/Dockerfile`);
+  const text = readKitFile(`${folder}/Dockerfile`);
   const [, from, to] = /^COPY (\S+) (\S+go-version)$/m.exec(text)!;
   const url = /"https:.*"/.exec(text)![0].replace(to, "/dev/stdin");
   const printed = execFileSync("sh", ["-c", `dpkg() { echo arm64; }; printf 'go1.25.7\\r\\n' | echo ${url}`]);

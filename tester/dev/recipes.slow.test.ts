@@ -24,7 +24,8 @@ import { sampleOf } from "./sample.fixture";
 import { kitRoot } from "../base/kit-root";
 import { badSubmission } from "../run/bad-submissions.fixture";
 
-const textOf = (file: string): string => readFileSync(join(kitRoot(), "docs", "instructors", "recipes", file), "utf8");
+const readRecipe = (file: string): string =>
+  readFileSync(join(kitRoot(), "docs", "instructors", "recipes", file), "utf8");
 
 let folder: string;
 beforeAll(() => (folder = mkdtempSync(join(tmpdir(), "recipes-"))));
@@ -79,12 +80,12 @@ test("the recipes and the dev container use the Node version in .nvmrc", () => {
     "../../../tester/build/classroom50/Dockerfile",
     "kubernetes-job.yaml",
     "../../../.devcontainer/devcontainer.json",
-  ].map(textOf);
+  ].map(readRecipe);
   expect(texts.map((text) => /node:(\d+)-/.exec(text)![1])).toEqual(texts.map(() => major));
 });
 
 describe("github-matrix.yml", () => {
-  const text = textOf("github-matrix.yml");
+  const text = readRecipe("github-matrix.yml");
 
   test("GitHub's parser reports no errors", () => expect(errorsOf(text)).toEqual([]));
 
@@ -157,7 +158,7 @@ const jobSchema = z.strictObject({
 });
 
 describe("kubernetes-job.yaml", () => {
-  const text = textOf("kubernetes-job.yaml");
+  const text = readRecipe("kubernetes-job.yaml");
 
   test("is a valid Job", () => expect(jobSchema.safeParse(parse(text)).error?.issues).toBeUndefined());
 
@@ -181,15 +182,15 @@ describe("kubernetes-job.yaml", () => {
 
 describe.each(["slurm-array.sh", "slurm-merge.sh"])("%s", (file) => {
   test("is valid bash, with all sbatch options before the first command", () => {
-    expect(scriptErrors(textOf(file))).toBe("");
-    const head = textOf(file).split(/^[^#\n]/m)[0];
-    expect(head.match(/^#SBATCH --[a-z-]+=\S+$/gm)?.length).toBe(textOf(file).match(/#SBATCH/g)!.length);
-    const count = /^SHARDS=(\d+)$/m.exec(textOf(file))?.[1];
+    expect(scriptErrors(readRecipe(file))).toBe("");
+    const head = readRecipe(file).split(/^[^#\n]/m)[0];
+    expect(head.match(/^#SBATCH --[a-z-]+=\S+$/gm)?.length).toBe(readRecipe(file).match(/#SBATCH/g)!.length);
+    const count = /^SHARDS=(\d+)$/m.exec(readRecipe(file))?.[1];
     expect(/--array=1-(\d+)$/m.exec(head)?.[1]).toBe(count);
   });
 
   test("fails the syntax check if a brace is missing", () => {
-    expect(scriptErrors(textOf(file).replace("KIT:-kit}", "KIT:-kit"))).toContain("unexpected EOF");
+    expect(scriptErrors(readRecipe(file).replace("KIT:-kit}", "KIT:-kit"))).toContain("unexpected EOF");
   });
 });
 
@@ -198,7 +199,7 @@ const SYSTEMS: readonly [string, (shard: number) => { script: string; env: objec
   [
     "GitHub",
     (shard) => {
-      const steps = (parse(textOf("github-matrix.yml")) as { jobs: { grade: { steps: { run?: string }[] } } }).jobs
+      const steps = (parse(readRecipe("github-matrix.yml")) as { jobs: { grade: { steps: { run?: string }[] } } }).jobs
         .grade.steps;
       const { run } = steps.find((step) => step.run?.includes("--shard"))!;
       const script = run!
@@ -213,7 +214,7 @@ const SYSTEMS: readonly [string, (shard: number) => { script: string; env: objec
   [
     "Slurm",
     (shard) => ({
-      script: textOf("slurm-array.sh"),
+      script: readRecipe("slurm-array.sh"),
       env: { SLURM_ARRAY_TASK_ID: String(shard), SLURM_CPUS_PER_TASK: "1", SHARDS_DIR: "slurm" },
       out: "slurm",
     }),
@@ -221,7 +222,7 @@ const SYSTEMS: readonly [string, (shard: number) => { script: string; env: objec
   [
     "Kubernetes",
     (shard) => ({
-      script: jobSchema.parse(parse(textOf("kubernetes-job.yaml"))).spec.template.spec.containers[0].command[2],
+      script: jobSchema.parse(parse(readRecipe("kubernetes-job.yaml"))).spec.template.spec.containers[0].command[2],
       env: { JOB_COMPLETION_INDEX: String(shard - 1), SHARDS: "8" },
       out: "shards",
     }),
@@ -250,14 +251,14 @@ describe("run on a class of two", () => {
       // The last shard has no students to grade, and reports that.
       for (const shard of [1, 2, 8]) await run(shardOf(shard).script, shardOf(shard).env);
       expect(readdirSync(join(folder, out))).toHaveLength(3);
-      await run(textOf("slurm-merge.sh"), { SHARDS_DIR: out, GRADES: `merged-${out}` });
+      await run(readRecipe("slurm-merge.sh"), { SHARDS_DIR: out, GRADES: `merged-${out}` });
       const csvOf = (name: string): string => readFileSync(join(folder, name, "grades.csv"), "utf8");
       expect(csvOf(`merged-${out}`)).toBe(csvOf("whole"));
       expect(csvOf("whole").split("\n")).toHaveLength(4);
 
       // Simulate a lost runner, which leaves no output behind.
       rmSync(join(folder, out, readdirSync(join(folder, out)).sort()[1]), { recursive: true });
-      const lost = run(textOf("slurm-merge.sh"), { SHARDS_DIR: out, GRADES: `lost-${out}` });
+      const lost = run(readRecipe("slurm-merge.sh"), { SHARDS_DIR: out, GRADES: `lost-${out}` });
       await expect(lost).rejects.toMatchObject({
         code: 1,
         stderr: expect.stringContaining("There are no grades for zoe. "),
@@ -275,7 +276,7 @@ describe("on platforms that grade one submission", () => {
     promisify(execFile)(file, [...args], { cwd, env: { ...process.env, KIT: kit, ...env } });
   /** Returns a script as a course would use it, but with one test in place of a whole lab part. */
   const script = (file: string): string => {
-    const text = textOf(file);
+    const text = readRecipe(file);
     expect(text).toMatch(/"?--labs"?,? "?2a"?/);
     return text.replace(/(--labs"?,? "?)2a/, "$12a/lone-server");
   };
@@ -290,7 +291,7 @@ describe("on platforms that grade one submission", () => {
   const platform = (title: string, check: () => Promise<void>): number => platforms.push([title, check]);
 
   platform("PrairieLearn: its question names the script, which reads and writes where PrairieLearn does", async () => {
-    const { externalGradingOptions: options } = JSON.parse(textOf("prairielearn-info.json"));
+    const { externalGradingOptions: options } = JSON.parse(readRecipe("prairielearn-info.json"));
     expect(options.entrypoint).toBe(`/grade/serverFilesCourse/${options.serverFilesCourse[0]}prairielearn-run.sh`);
     const grade = place("grade");
     writeFileSync(join(place("grade", "student"), "raft.ts"), raft);
@@ -333,7 +334,7 @@ describe("on platforms that grade one submission", () => {
   test.each(sampleOf(platforms, 3))("%s", (_title, check) => check());
 
   test("the GitHub workflow for a student's repository uses only scripts that a handout has", () => {
-    const text = textOf("github-student.yml");
+    const text = readRecipe("github-student.yml");
     expect(errorsOf(text)).toEqual([]);
     const { jobs } = parse(text) as { jobs: { test: { steps: { run?: string }[] } } };
     const scripts = jobs.test.steps.flatMap(({ run }) => run ?? []);

@@ -7,7 +7,7 @@ import { perform } from "../run/perform";
 import { FAILED } from "../run/result.fixture";
 import { explain } from "./explain";
 
-function textOf(run: Parameters<typeof explain>[0]): string {
+function explanationText(run: Parameters<typeof explain>[0]): string {
   return failureText(explain(run), { impl: "starter", paint: paintFor(false), width: Infinity });
 }
 
@@ -17,7 +17,7 @@ async function textWithLimit(traceMax: number): Promise<string> {
   const program = new LoadedProgram(await programOf(files));
   const { outcome, ...traced } = await perform(program, { ...run, trace: "unless passed", traceMax });
   expect(outcome.verdict).toBe("fail");
-  return textOf({ shown: outcome, ...traced });
+  return explanationText({ shown: outcome, ...traced });
 }
 
 test("a failure whose trace was over the limit says why it has no diagnosis", async () => {
@@ -45,15 +45,15 @@ test("a clerk that retries forever is named although the trace is too large", as
   const program = new LoadedProgram(await programOf(files, "kv"));
   const run = { lab: "3a", scenario: "basic", seed: 1, edits: "", trace: "unless passed", traceMax: 100 } as const;
   const { outcome, ...traced } = await perform(program, run);
-  expect(textOf({ shown: outcome, ...traced })).toMatch(
+  expect(explanationText({ shown: outcome, ...traced })).toMatch(
     /too large[^]*C0 has waited for its \w+ .* to S1\. S1 last replied/,
   );
 });
 
 test("a replay doesn't advise a replay", () => {
-  expect(textOf({ shown: { ...FAILED }, traceExceeds: REPLAY_TRACE_MAX })).toContain("trace is too large.\n");
+  expect(explanationText({ shown: { ...FAILED }, traceExceeds: REPLAY_TRACE_MAX })).toContain("trace is too large.\n");
 });
 
 test("a trace that is missing for another reason isn't called too large", () => {
-  expect(textOf({ shown: { ...FAILED } })).not.toContain("too large");
+  expect(explanationText({ shown: { ...FAILED } })).not.toContain("too large");
 });

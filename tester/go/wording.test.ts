@@ -42,11 +42,11 @@ const GUARDED = [
   "What to build:",
 ];
 
-const textOf = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
+const readKitFile = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
 
 /** Returns the string literals of a source file that have at least three words. */
 function sentencesIn(file: string): string[] {
-  const source = ts.createSourceFile(file, textOf(file), ts.ScriptTarget.Latest);
+  const source = ts.createSourceFile(file, readKitFile(file), ts.ScriptTarget.Latest);
   const found: string[] = [];
   const visit = (node: ts.Node): void => {
     if (ts.isStringLiteralLike(node) || ts.isTemplateExpression(node)) found.push(node.getText(source).slice(1, -1));
@@ -106,14 +106,13 @@ test.each(["endless", "busy-wait"] as const)("the advice for a loop that is %s m
 });
 
 test("the page for Go students, and the pages that it links to, use nothing of TypeScript", () => {
-  const [page] = textOf("docs/students/go.md").split("## What works only for TypeScript");
+  const [page] = readKitFile("docs/students/go.md").split("## What works only for TypeScript");
   const linked = [...page.matchAll(/\]\(([\w-]+\.md)/g)].map(([, name]) => name);
   expect(linked).toContain("limits.md");
   const usesTypeScript = (text: string): boolean => /set(Interval|Timeout)|\bawait\b|\basync\b|Promise/.test(text);
-  expect([usesTypeScript(page), linked.filter((name) => usesTypeScript(textOf(`docs/students/${name}`)))]).toEqual([
-    false,
-    [],
-  ]);
+  expect([usesTypeScript(page), linked.filter((name) => usesTypeScript(readKitFile(`docs/students/${name}`)))]).toEqual(
+    [false, []],
+  );
 });
 
 test.each([

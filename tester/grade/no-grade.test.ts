@@ -12,9 +12,9 @@ test.each<[string, (grade: Grade) => string]>([
   ["the gradebook", (grade) => fillGradebook("login,grade\nada,\n", [grade]).notes.join()],
   ["the student's page", (grade) => studentPage(grade, { style: "", showHidden: false, timelineOf: () => undefined })],
   ["the heat map", (grade) => JSON.stringify(classDataOf([grade], [], []))],
-])('%s says "yet" only if grading again can help', (_, textOf) => {
-  expect(textOf(gradeOf("ada", [FAULT_LAB]))).toContain("no grade yet");
-  const unsupported = textOf(gradeOf("ada", [{ ...FAULT_LAB, isUnsupported: true }]));
+])('%s says "yet" only if grading again can help', (_, render) => {
+  expect(render(gradeOf("ada", [FAULT_LAB]))).toContain("no grade yet");
+  const unsupported = render(gradeOf("ada", [{ ...FAULT_LAB, isUnsupported: true }]));
   expect(unsupported).toContain("no grade");
   expect(unsupported).not.toMatch(/no grade yet|at fault/i);
 });

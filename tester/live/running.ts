@@ -5,7 +5,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { request, type IncomingMessage, type RequestOptions } from "node:http";
 import { join } from "node:path";
-import { text as textOf } from "node:stream/consumers";
+import { text as readStream } from "node:stream/consumers";
 import { systemCode, withFile } from "../base/machine-error";
 
 /** The HTTP port of a running cluster, and the secret that its control routes require. */
@@ -59,5 +59,5 @@ export async function send(options: RequestOptions, body = ""): Promise<{ status
       .on("error", reject)
       .end(body);
   });
-  return { status: response.statusCode!, text: await textOf(response) };
+  return { status: response.statusCode!, text: await readStream(response) };
 }

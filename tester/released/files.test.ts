@@ -55,7 +55,7 @@ beforeEach(() => {
 afterEach(() => jest.restoreAllMocks());
 
 const at = (name: string): string => join(scratch, name);
-const textOf = (name: string): string => readFileSync(at(name), "utf8");
+const readSample = (name: string): string => readFileSync(at(name), "utf8");
 /** Version 0.1 derived this seed for bob from the salt "a secret". */
 const HIDDEN_SEED = 1516325670;
 const CONTINUED = "2c/vote-outlives-crash/1+q4.7.second-reign.late-rival";
@@ -69,27 +69,27 @@ test.each([
   ["0.4/trace-continued.jsonl", { role: "raft", edits: "q4.7.second-reign.late-rival" }],
   ["0.5-early/trace-continued.jsonl", { role: "raft", edits: "q4.7.stale-deposal.silence" }],
 ])("%s", (name, run) => {
-  const { events } = Trace.parse(textOf(name));
+  const { events } = Trace.parse(readSample(name));
   expect(events[0]).toMatchObject({ format: 2, protocol: "raft", ...run });
-  expect(events).toHaveLength(textOf(name).trimEnd().split("\n").length);
+  expect(events).toHaveLength(readSample(name).trimEnd().split("\n").length);
 });
 
 test("a format 1 trace yields as many operations as it did in version 0.1", () => {
-  const { operations, problems } = readHistory(textOf("0.1/trace-3b.jsonl"));
+  const { operations, problems } = readHistory(readSample("0.1/trace-3b.jsonl"));
   expect(problems).toEqual([]);
-  expect(operations).toHaveLength(historySchema.parse(JSON.parse(textOf("0.1/history.json"))).operations);
+  expect(operations).toHaveLength(historySchema.parse(JSON.parse(readSample("0.1/history.json"))).operations);
 });
 
 test.each(["0.1", "0.2"])("shards from version %s can be merged and their costs reported", (version) => {
   const out = at(`${version}/merged`);
   expect(mergeFolders([at(`${version}/shard-1`), at(`${version}/shard-2`)], { out }, noListener)).toBe(0);
   expect(gradesFileIn(out).grades.map(({ submission }) => submission)).toEqual(["ada", "bob", "cyd", "Šárka"]);
-  expect(textOf(`${version}/merged/students/bob/index.html`)).not.toContain(String(HIDDEN_SEED));
+  expect(readSample(`${version}/merged/students/bob/index.html`)).not.toContain(String(HIDDEN_SEED));
   expect(costs(at(`${version}/shard-1`))).toBe(0);
 });
 
 test("a salt from version 0.1 still yields the same seed, with a warning", () => {
-  expect(textOf("0.1/shard-2/grades.json")).toContain(`2a/lone-server/${HIDDEN_SEED}`);
+  expect(readSample("0.1/shard-2/grades.json")).toContain(`2a/lone-server/${HIDDEN_SEED}`);
   expect(seedsOfGrade(findScenario("2a", "lone-server")!, { ...saltFrom("a secret", printer), count: 30 })).toContain(
     HIDDEN_SEED,
   );
@@ -125,7 +125,7 @@ test("a graded folder from version 0.3 keeps its options, outputs, late days and
   expect(choices).toMatchObject({ labs: ["2a/lone-server"], seeds: 2, latePenalty: 10, format: ["junit", "autolab"] });
   const stored = (text: string): object => ({ ...(JSON.parse(text) as { choices: object }).choices, roster: "" });
   // Version 0.3 had no safety cap.
-  const old = stored(textOf("0.3/graded/grading.json"));
+  const old = stored(readSample("0.3/graded/grading.json"));
   expect(stored(memoryText(memory!, out))).toEqual({ ...old, safetyCap: "none" });
   expect(written.get("grades.csv")).toEqual(expect.any(String));
 
@@ -141,7 +141,7 @@ test("a graded folder from version 0.3 keeps its options, outputs, late days and
 });
 
 test("a course from version 0.3 has valid settings, and its custom and saved tests still run", async () => {
-  const course = folderWith(JSON.parse(textOf("0.3/course.json")) as Record<string, string>);
+  const course = folderWith(JSON.parse(readSample("0.3/course.json")) as Record<string, string>);
   const whole = folderWith({ [SETTINGS_FILE]: wholeSettings(kitRoot(), course) });
   expect(objectionToShape(exportsOfSource(whole, SETTINGS_FILE))).toBeUndefined();
 
@@ -161,14 +161,14 @@ test("a course from version 0.3 has valid settings, and its custom and saved tes
 });
 
 describe("version 0.4", () => {
-  const jsonOf = (name: string) => JSON.parse(textOf(`0.4/${name}`)) as Record<string, object>;
+  const jsonOf = (name: string) => JSON.parse(readSample(`0.4/${name}`)) as Record<string, object>;
   const toy = async () => new LoadedProgram(await programOf({ "raft.ts": toyRaft("") }));
 
   test("a graded folder keeps every field, with its cap, matches and adjustments", () => {
     const out = at("0.4/graded");
     const grades = jsonOf("graded/grades.json");
     const { choices, salt } = jsonOf("graded/grading.json");
-    const units = textOf("0.4/graded/journal.jsonl")
+    const units = readSample("0.4/graded/journal.jsonl")
       .trimEnd()
       .split("\n")
       .map((line) => JSON.parse(line) as object);
@@ -204,7 +204,7 @@ describe("version 0.4", () => {
   });
 
   test("a course keeps its scope and continuations, and its test still runs", async () => {
-    const course = folderWith(JSON.parse(textOf("0.4/course.json")) as Record<string, string>);
+    const course = folderWith(JSON.parse(readSample("0.4/course.json")) as Record<string, string>);
     const settings = exportsOfSource(folderWith({ [SETTINGS_FILE]: wholeSettings(kitRoot(), course) }), SETTINGS_FILE);
     expect(objectionToShape(settings)).toBeUndefined();
     expect(settings).toMatchObject({ scope: "go-labs", continuations: true });
@@ -225,21 +225,21 @@ describe("version 0.4", () => {
   });
 
   test("a trace's faults, a live record and the latest results are still readable", () => {
-    const faults = Trace.parse(textOf("0.4/trace-2c.jsonl")).events.filter(({ kind }) => kind === "fault");
+    const faults = Trace.parse(readSample("0.4/trace-2c.jsonl")).events.filter(({ kind }) => kind === "fault");
     expect(faults).toMatchObject([{ link: [1, 0] }, { profile: "reliable" }, { verb: "heal" }]);
     expect(judgeRecord(at("0.4/live.jsonl")).breach?.law).toBe("elected-by-a-majority");
-    const project = folderWith({ [LATEST_FILE]: textOf("0.4/latest.json") });
+    const project = folderWith({ [LATEST_FILE]: readSample("0.4/latest.json") });
     expect(latestResults("/tmp/raft-class/class/ada", project)["2a/initial-election"].verdict).toBe("fail");
   });
 });
 
 describe("an early build of version 0.5", () => {
-  const jsonOf = (name: string) => JSON.parse(textOf(`0.5-early/${name}`)) as Record<string, object>;
+  const jsonOf = (name: string) => JSON.parse(readSample(`0.5-early/${name}`)) as Record<string, object>;
 
   test("a graded folder keeps every field", () => {
     const out = at("0.5-early/graded");
     const { choices, salt, firstParts } = jsonOf("graded/grading.json");
-    const units = textOf("0.5-early/graded/journal.jsonl").trimEnd().split("\n");
+    const units = readSample("0.5-early/graded/journal.jsonl").trimEnd().split("\n");
     const { memory, before } = pastOf(out, noListener);
     expect(JSON.parse(memoryText(memory!, out))).toMatchObject({
       salt,
@@ -254,7 +254,7 @@ describe("an early build of version 0.5", () => {
   });
 
   test("a course keeps its defaults", () => {
-    const course = folderWith(JSON.parse(textOf("0.5-early/course.json")) as Record<string, string>);
+    const course = folderWith(JSON.parse(readSample("0.5-early/course.json")) as Record<string, string>);
     const settings = exportsOfSource(folderWith({ [SETTINGS_FILE]: wholeSettings(kitRoot(), course) }), SETTINGS_FILE);
     expect(objectionToShape(settings)).toBeUndefined();
     expect(settings).toMatchObject({ defaults: "0.5" });
@@ -262,7 +262,7 @@ describe("an early build of version 0.5", () => {
 });
 
 test("fields of a later version are skipped", () => {
-  const withMore = (name: string): string => textOf(name).replace(/"(lab|submission|format)":/g, '"later":1,$&');
+  const withMore = (name: string): string => readSample(name).replace(/"(lab|submission|format)":/g, '"later":1,$&');
   mkdirSync(at("later"));
   for (const name of ["grades.json", "journal.jsonl"])
     writeFileSync(at(`later/${name}`), withMore(`0.2/shard-1/${name}`));

@@ -55,10 +55,10 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals }) =
   afterAll(() => rmSync(scratch, { recursive: true }));
 
   const at = (name: string): string => join(scratch, name);
-  const textOf = (name: string): string => readFileSync(join(__dirname, "files", version, name), "utf8");
-  const jsonOf = <T extends object = Record<string, object>>(name: string): T => JSON.parse(textOf(name)) as T;
+  const readSample = (name: string): string => readFileSync(join(__dirname, "files", version, name), "utf8");
+  const jsonOf = <T extends object = Record<string, object>>(name: string): T => JSON.parse(readSample(name)) as T;
   const linesOf = (name: string): object[] =>
-    textOf(name)
+    readSample(name)
       .trimEnd()
       .split("\n")
       .map((line) => JSON.parse(line) as object);
@@ -88,7 +88,7 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals }) =
     const merged = gradesFileIn(at("merged"));
     expect(merged.grades).toMatchObject(stored.sort((a, b) => (a.submission < b.submission ? -1 : 1)));
     expect(totalsOf(merged)).toEqual(shardTotals);
-    expect(readFileSync(at("merged/ledger.csv"), "utf8")).toBe(textOf("shard-1/ledger.csv"));
+    expect(readFileSync(at("merged/ledger.csv"), "utf8")).toBe(readSample("shard-1/ledger.csv"));
   });
 
   test("a course keeps its defaults, and its test still runs", async () => {
@@ -114,7 +114,7 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals }) =
     expect(outcome.token).toBe(runs[0].token);
     expect(trace.events[0]).toMatchObject({ lab, scenario });
     expect(edited.all).toMatchObject([{ kind: "continuation", n: 4, draw: 7, ...audit }]);
-    expect(Trace.parse(textOf(`trace-${name}.jsonl`)).events).toEqual(linesOf(`trace-${name}.jsonl`));
+    expect(Trace.parse(readSample(`trace-${name}.jsonl`)).events).toEqual(linesOf(`trace-${name}.jsonl`));
   });
 
   if (!["0.5", "0.6"].includes(version))
@@ -123,7 +123,7 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals }) =
       const { edited, trace } = await play(await toyOf("bob"), runs[0].token);
       expect(trace.events[0]).toMatchObject({ lab, scenario });
       expect(edited.all).toMatchObject([{ kind: "walk", version: 7 }]);
-      expect(Trace.parse(textOf("trace-walk.jsonl")).events).toMatchObject(linesOf("trace-walk.jsonl"));
+      expect(Trace.parse(readSample("trace-walk.jsonl")).events).toMatchObject(linesOf("trace-walk.jsonl"));
     });
 
   test("a saved failure keeps every field, and its program still fails in the same way", async () => {
@@ -147,7 +147,7 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals }) =
 
   test("the latest results keep every field, and their points", () => {
     const [[impl, stored]] = Object.entries(jsonOf("latest.json").results);
-    const latest = latestResults(impl, folderWith({ [LATEST_FILE]: textOf("latest.json") }));
+    const latest = latestResults(impl, folderWith({ [LATEST_FILE]: readSample("latest.json") }));
     expect(latest).toEqual(stored);
     for (const { lab, scenario, points, earned } of jsonOf<Results>("results.json").scenarios)
       expect(storedScore(latest[`${lab}/${scenario}`], points).earned).toBe(earned);
@@ -155,6 +155,6 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals }) =
 
   test("the count of hints goes on", () => {
     expect(takeHint(FAILURE, "higher-term-adopted", 2, scratch)).toBe(1);
-    expect(readFileSync(at(HINTS_FILE), "utf8")).toBe(textOf(HINTS_FILE).replace('"hints": 1', '"hints": 2'));
+    expect(readFileSync(at(HINTS_FILE), "utf8")).toBe(readSample(HINTS_FILE).replace('"hints": 1', '"hints": 2'));
   });
 });

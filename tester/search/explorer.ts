@@ -105,7 +105,7 @@ export class Explorer {
     let level = yield* this.tryAll([[]]);
     for (let depth = 1; depth <= this.bounds.deviations; depth++) {
       const isLast = depth === this.bounds.deviations;
-      const open = level.filter(({ edits }) => !isLast || !this.isDone(textOf(edits)));
+      const open = level.filter(({ edits }) => !isLast || !this.isDone(printChoices(edits)));
       this.total += sumBy(open, ({ choices }) => choices.length);
       level = [];
       for (const { edits, choices } of open) {
@@ -114,7 +114,7 @@ export class Explorer {
         const next = yield* this.tryAll(choices.map((choice) => [...edits, choice]));
         if (!isLast) level.push(...next);
         // If any run didn't pass, a resumed search must repeat the whole group.
-        else if (this.passed - before === choices.length) this.finished.push(textOf(edits));
+        else if (this.passed - before === choices.length) this.finished.push(printChoices(edits));
       }
     }
     yield* this.tryRandom();
@@ -144,7 +144,7 @@ export class Explorer {
   private requestOf(edits: readonly Choice[]): RunRequest {
     const { lab, servers, seed, within } = this.bounds;
     const choices = { within, mayCrash: labPart(lab).search?.mayCrash === true };
-    return { lab, scenario: `explored-${servers}`, seed, edits: textOf(edits), trace: "never", choices };
+    return { lab, scenario: `explored-${servers}`, seed, edits: printChoices(edits), trace: "never", choices };
   }
 
   /** Records a run's result. Returns its possible extensions, if it is worth extending. */
@@ -167,6 +167,6 @@ export class Explorer {
   }
 }
 
-function textOf(edits: readonly Choice[]): string {
+function printChoices(edits: readonly Choice[]): string {
   return printEdits(edits.map(({ edit }) => edit));
 }

@@ -92,7 +92,7 @@ function headerAt(tar: Buffer, at: number): Header {
   }
 }
 
-function textOf(field: Buffer): string {
+function decodeField(field: Buffer): string {
   return decodeText(field.includes(0) ? field.subarray(0, field.indexOf(0)) : field).text;
 }
 
@@ -110,7 +110,7 @@ interface TarRecord extends Names {
 /** Returns a name from a header. The library reads every name as UTF-8, so other names are decoded again. */
 function nameAt(tar: Buffer, at: number, asUtf8: string): string {
   const field = tar.subarray(at, at + NAME_BYTES);
-  return asUtf8.includes("\ufffd") && asUtf8 === field.toString().split("\0")[0] ? textOf(field) : asUtf8;
+  return asUtf8.includes("\ufffd") && asUtf8 === field.toString().split("\0")[0] ? decodeField(field) : asUtf8;
 }
 
 /** Yields each header with its body. */
@@ -128,13 +128,13 @@ function* recordsOf(tar: Buffer): Generator<TarRecord> {
 
 /** Returns a name in a pax record. The library skips a name that isn't UTF-8. */
 function paxNameIn(body: Buffer, key: keyof Names): string | undefined {
-  return Pax.parse(body.toString())[key] ?? new RegExp(`^\\d+ ${key}=(.*)$`, "m").exec(textOf(body))?.[1];
+  return Pax.parse(body.toString())[key] ?? new RegExp(`^\\d+ ${key}=(.*)$`, "m").exec(decodeField(body))?.[1];
 }
 
 /** Returns the long or accented names that a record gives to the next entry, or undefined if it is an entry itself. */
 function longNamesIn({ type, body }: TarRecord): Partial<Names> | undefined {
-  if (type === "NextFileHasLongPath") return { path: textOf(body) };
-  if (type === "NextFileHasLongLinkpath") return { linkpath: textOf(body) };
+  if (type === "NextFileHasLongPath") return { path: decodeField(body) };
+  if (type === "NextFileHasLongLinkpath") return { linkpath: decodeField(body) };
   if (type !== "ExtendedHeader") return type === "GlobalExtendedHeader" ? {} : undefined;
   const path = paxNameIn(body, "path");
   const linkpath = paxNameIn(body, "linkpath");

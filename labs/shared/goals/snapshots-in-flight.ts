@@ -9,7 +9,7 @@ const SNAPSHOT_TEXT = "entries 1";
 /** They end with hex digits. This many identify a last piece. */
 const END_CHARS = 5;
 
-function textOf({ sent }: Delivery): string {
+function payloadOf({ sent }: Delivery): string {
   return sent.kind === "send" ? sent.args : sent.reply;
 }
 
@@ -17,7 +17,7 @@ function textOf({ sent }: Delivery): string {
 function piecesIn(run: RunView): Delivery[] {
   const ends = new Set(run.all("snapshot").map(({ snapshot }) => `${snapshot.slice(-END_CHARS)}"`));
   const piece = new RegExp([SNAPSHOT_TEXT, ...ends].join("|"));
-  return run.deliveries.filter((each) => piece.test(textOf(each)));
+  return run.deliveries.filter((each) => piece.test(payloadOf(each)));
 }
 
 /** False if a snapshot was installed although no message shows one, because the program encodes them. */
@@ -27,7 +27,7 @@ function isReadable(run: RunView): boolean {
 
 function sendsPieces(run: RunView): boolean {
   const [first] = run.all("snapshot");
-  return first !== undefined && piecesIn(run).some((each) => textOf(each).length < first.snapshot.length);
+  return first !== undefined && piecesIn(run).some((each) => payloadOf(each).length < first.snapshot.length);
 }
 
 /** @param isMeant gets the message, and the index of its sender's snapshot */
@@ -53,7 +53,7 @@ function followsEntry(run: RunView, { from, to, arrived }: Delivery, index: numb
   const text = entry?.command.slice(1);
   return (
     text !== undefined &&
-    run.deliveries.some((each) => each.to === to && each.arrived.n < arrived.n && textOf(each).includes(text))
+    run.deliveries.some((each) => each.to === to && each.arrived.n < arrived.n && payloadOf(each).includes(text))
   );
 }
 

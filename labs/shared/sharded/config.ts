@@ -39,7 +39,7 @@ export function balanced(shards: readonly string[], groups: readonly string[]): 
 }
 
 /** Returns a canonical string for comparing configurations. It ignores any extra fields. */
-export function textOf(config: unknown): string {
+export function canonicalConfig(config: unknown): string {
   const { num, shards, groups } = (config ?? {}) as Partial<Config>;
   return JSON.stringify([num, shards, Object.entries(groups ?? {}).sort(([a], [b]) => (a < b ? -1 : 1))]);
 }

@@ -1,7 +1,7 @@
 /** The laws of controllers. They check which messages a controller sends and when its operations return. */
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { fieldsOf, lawOnMessages, show, type History, type Line, type Operation } from "../versioned/history";
-import { ALL_SHARDS, textOf, type Config } from "./config";
+import { ALL_SHARDS, canonicalConfig, type Config } from "./config";
 import { differenceOf } from "./laws-of-groups";
 import { isChange, queriesCountUp, queriesShowChanges } from "./laws-of-queries";
 import { answerTo, highestOf, movesIn, type Moves, type Publication, type Step } from "./moves";
@@ -148,7 +148,7 @@ function onPublication(
     };
   }
   const last = before?.config?.num ?? 0;
-  if (config!.num === last + 1 || textOf(config) === textOf(before?.config)) return undefined;
+  if (config!.num === last + 1 || canonicalConfig(config) === canonicalConfig(before?.config)) return undefined;
   const what = `${who} published ${config!.num === last ? "a second " : ""}configuration ${config!.num} after configuration ${last}.`;
   return { what, expected: `number ${last + 1}`, got: `number ${config!.num}`, ...evidence };
 }
@@ -165,7 +165,7 @@ export const numbersCountUp = lawOnMessages(
       const moves = movesIn(history);
       const all = moves.publications;
       const current = all.filter((_, i) => (all[i + 1]?.call.answers[0].n ?? Infinity) > began.n);
-      if (current.some(({ config }) => textOf(config) === textOf(result))) return undefined;
+      if (current.some(({ config }) => canonicalConfig(config) === canonicalConfig(result))) return undefined;
       return {
         what: `${history.run.nameOf(client)}'s query returned a configuration that wasn't current at any time during the query.`,
         expected: `configuration ${String(current.at(-1)?.config?.num)}`,

@@ -4,7 +4,7 @@
  */
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { fieldsOf, show, type History, type Line, type Operation, type Watcher } from "../versioned/history";
-import { textOf, type Config } from "./config";
+import { canonicalConfig, type Config } from "./config";
 import { highestOf, movesIn, type Step } from "./moves";
 
 /** Whether a controller's operation can publish a configuration. */
@@ -54,7 +54,9 @@ export function queriesCountUp(history: History): Watcher {
         return { what, got: show(query.result, 200), ...evidenceOf(history, query) };
       }
       const newer = earlier.find((each) => resultOf(each).num > config.num && each.ended!.n < query.began.n);
-      const rival = earlier.find((each) => resultOf(each).num === config.num && textOf(each.result) !== textOf(config));
+      const rival = earlier.find(
+        (each) => resultOf(each).num === config.num && canonicalConfig(each.result) !== canonicalConfig(config),
+      );
       earlier.push(query);
       if (rival !== undefined)
         return {

@@ -2,7 +2,7 @@
 import type { LawFinding, NodeId } from "raftlab/kit";
 import { showResult, type Answer, type Call, type History, type Line, type Operation } from "../versioned/history";
 import type { KeyLocator } from "../versioned/laws";
-import { ALL_SHARDS, CONFIG_KEY, parseConfig, shardOf, textOf, type Config } from "./config";
+import { ALL_SHARDS, CONFIG_KEY, parseConfig, shardOf, canonicalConfig, type Config } from "./config";
 
 export type Verb = "freeze" | "install" | "delete";
 
@@ -115,7 +115,7 @@ export class Moves {
   }
 
   isProposed(config: Partial<Config> | undefined): boolean {
-    return this.proposals(config?.num).some(({ args }) => textOf(args[0]) === textOf(config));
+    return this.proposals(config?.num).some(({ args }) => canonicalConfig(args[0]) === canonicalConfig(config));
   }
 
   /**

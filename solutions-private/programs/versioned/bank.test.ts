@@ -7,7 +7,7 @@ import { allMutants, allVariants, sourcesOf } from "../bank";
 import { electiveBank, electiveFakes } from "./bank";
 
 const programs = [...electiveBank.mutants, ...electiveBank.variants, ...electiveFakes];
-const textOf = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
+const readKitFile = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
 
 test.each(programs.map((program) => [program.name, program] as const))("the patches of %s apply", (_, program) => {
   expect(Object.keys(sourcesOf(program))).toContain("versioned/controller.ts");
@@ -27,7 +27,7 @@ test.each([
   ["versioned/lock-user.ts", "starter"],
   ["versioned/replicated-lock-user.ts", "starter"],
 ])("the reference's %s is identical to the copy in %s", (file, folder) => {
-  expect(textOf(`solutions-private/versioned/reference/${file}`)).toBe(textOf(`${folder}/${file}`));
+  expect(readKitFile(`solutions-private/versioned/reference/${file}`)).toBe(readKitFile(`${folder}/${file}`));
 });
 
 test("the tests and the starter put a key into the same shard", () => {

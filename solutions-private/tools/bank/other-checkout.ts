@@ -85,7 +85,7 @@ function protocolOption(protocol: string): string[] {
   return protocol === raft.name ? [] : ["--protocol", protocol];
 }
 
-function textOf(files: readonly string[]): string {
+function fileSetKey(files: readonly string[]): string {
   return JSON.stringify([...files].sort());
 }
 
@@ -103,7 +103,7 @@ export class OtherCheckout {
   async share(selection: BankSelection): Promise<Shared> {
     const texts = await this.programs(selection.protocol);
     const isThere = (program: Changed): boolean =>
-      texts.get(program.name) === textOf(Object.values(sourcesOf(program)));
+      texts.get(program.name) === fileSetKey(Object.values(sourcesOf(program)));
     return shareOf(selection, testsIn(this.ask("list")), isThere);
   }
 
@@ -126,7 +126,7 @@ export class OtherCheckout {
       this.ask("mutants", "--write", folder, ...protocolOption(protocol));
       const filesOf = (name: string): string[] =>
         readdirSync(join(folder, name)).map((file) => readFileSync(join(folder, name, file), "utf8"));
-      return new Map(readdirSync(folder).map((name) => [name, textOf(filesOf(name))]));
+      return new Map(readdirSync(folder).map((name) => [name, fileSetKey(filesOf(name))]));
     });
   }
 

@@ -22,7 +22,7 @@ function startsWith(bytes: Uint8Array, mark: readonly number[]): boolean {
 }
 
 /** Converts UTF-16 code units to a string. Unlike TextDecoder, it preserves lone surrogates. */
-function textOf(units: Uint8Array | Uint16Array): string {
+function decodeCodeUnits(units: Uint8Array | Uint16Array): string {
   let text = "";
   for (let at = 0; at < units.length; at += UNITS_IN_A_CALL)
     text += String.fromCharCode(...units.subarray(at, at + UNITS_IN_A_CALL));
@@ -50,16 +50,16 @@ function byteOrderOf(bytes: Uint8Array): keyof typeof UTF16_MARKS | undefined {
 function fromUtf16(bytes: Uint8Array, order: keyof typeof UTF16_MARKS): string {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const units = new Uint16Array(bytes.length / 2).map((_, at) => view.getUint16(2 * at, order === "utf-16le"));
-  return textOf(units);
+  return decodeCodeUnits(units);
 }
 
 /**
  * Decodes with a 256-entry table. Calling the package's `decode` on a large file would allocate a string for each byte.
  */
 function fromWindows1252(bytes: Uint8Array): string {
-  const allBytes = textOf(new Uint8Array(256).map((_, byte) => byte));
+  const allBytes = decodeCodeUnits(new Uint8Array(256).map((_, byte) => byte));
   const characters = (decode as (latin1: string) => string)(allBytes);
-  return textOf(new Uint16Array(bytes).map((byte) => characters.charCodeAt(byte)));
+  return decodeCodeUnits(new Uint16Array(bytes).map((byte) => characters.charCodeAt(byte)));
 }
 
 const PIECE_BYTES = 1 << 20;

@@ -19,7 +19,7 @@ const AUTOGRADER = "docs/instructors/recipes/classroom50-autograder.py";
 
 /** Returns the Docker build context of an image without hidden tests. */
 export async function publicImageFiles(release: Release): Promise<Map<string, string>> {
-  const textOf = (path: string): string => readUnixText(release.root, path);
+  const readReleaseFile = (path: string): string => readUnixText(release.root, path);
   // Build again, because the kit's own build includes all lab parts and the hidden tests.
   const built = await bundleInMemory(
     release.root,
@@ -30,11 +30,11 @@ export async function publicImageFiles(release: Release): Promise<Map<string, st
   const runtime = runtimeManifests(kitVersion(), packagesFor("gradescope"), kitLock(release.root));
   const kit = [
     ...built.map(({ path, text }) => [shippedPath(basename(path)), text]),
-    ...["LICENSE", ...DECLARATIONS, ...insideFiles(release.root)].map((path) => [path, textOf(path)]),
+    ...["LICENSE", ...DECLARATIONS, ...insideFiles(release.root)].map((path) => [path, readReleaseFile(path)]),
     ...Object.entries(manifestFiles(runtime)),
     ...versionFiles(projectRoot(), release.root),
   ];
-  return new Map(kit.map(([path, text]) => [`kit/${path}`, text])).set("Dockerfile", textOf(DOCKERFILE));
+  return new Map(kit.map(([path, text]) => [`kit/${path}`, text])).set("Dockerfile", readReleaseFile(DOCKERFILE));
 }
 
 /**

@@ -49,20 +49,20 @@ test("a bundle has the licenses of the kit, of each package that is built into i
     expect(() => bundleWith("1.24.0")).toThrow("The folder of --go has Go 1.24.0, but the course uses");
     const files = unzipSync(bundleWith(recordedVersion()!));
     expect(Object.keys(files)).toEqual(expect.arrayContaining(needed.map((name) => `go/${name}`)));
-    const textOf = (name: string): string => Buffer.from(files[name]).toString();
+    const readBundled = (name: string): string => Buffer.from(files[name]).toString();
     const code = Object.keys(files)
       .filter((name) => name.endsWith(".js"))
-      .map(textOf)
+      .map(readBundled)
       .join();
     const built = new Set(
       [...code.matchAll(/^ *\/\/ \S*node_modules\/((?:@[^/]+\/)?[^/]+)\//gm)].map(([, name]) => name),
     );
-    const licenses = textOf("THIRD-PARTY-LICENSES.txt");
+    const licenses = readBundled("THIRD-PARTY-LICENSES.txt");
     expect([...built]).toContain("zod");
     expect([...built].filter((name) => !licenses.includes(`\n${name} `))).toEqual([]);
     expect(licenses).toContain(readFileSync(join(kitRoot(), "node_modules/zod/LICENSE"), "utf8").trim());
     expect(licenses).toContain("Go's LICENSE");
-    expect(textOf("LICENSE")).toContain("MIT");
+    expect(readBundled("LICENSE")).toContain("MIT");
   }));
 
 test.each([

@@ -7,17 +7,17 @@ import type { Bounds } from "../../settings";
 import { QUOTED_LIMITS, withBounds } from "./quoted-limits";
 
 const FILES = Object.keys(QUOTED_LIMITS);
-const textOf = (file: string): string => readFileSync(join(kitRoot(), file), "utf8");
+const readKitFile = (file: string): string => readFileSync(join(kitRoot(), file), "utf8");
 
 test.each(FILES)("%s states the limits that the tests use", (file) => {
-  const text = withBounds(file, textOf(file), bounds);
+  const text = withBounds(file, readKitFile(file), bounds);
   if (process.env.GOLDEN === "write") writeFileSync(join(kitRoot(), file), text);
-  expect(textOf(file)).toBe(text);
+  expect(readKitFile(file)).toBe(text);
 });
 
 test("changing a limit updates only its numbers in the text", () => {
   const other: Bounds = { ...bounds, leaderWithinMs: { is: 1_500, because: "A course wants it." } };
-  const before = textOf("labs/2a/README.md");
+  const before = readKitFile("labs/2a/README.md");
   const after = withBounds("labs/2a/README.md", before, other);
   expect(after).toContain("**There is a leader within 1.5 s**");
   expect(after).toMatch(/should fit into\s+1\.5 s|should\s+fit into 1\.5 s/);
@@ -26,7 +26,7 @@ test("changing a limit updates only its numbers in the text", () => {
 
 test("each view change attempt gets the leader election time limit", () => {
   const other: Bounds = { ...bounds, leaderWithinMs: { is: 1_500, because: "A course wants it." } };
-  const page = withBounds("labs/vr-1/README.md", textOf("labs/vr-1/README.md"), other).replace(/\s+/g, " ");
+  const page = withBounds("labs/vr-1/README.md", readKitFile("labs/vr-1/README.md"), other).replace(/\s+/g, " ");
   expect(page).toContain("you have 1.5 s for each replica that can be down, plus another 1.5 s");
 });
 

@@ -34,7 +34,7 @@ import { packedFiles } from "./packed-files";
 
 const top = folderWith({});
 const PASSED = { code: 0, stderr: expect.not.stringMatching(/^(raftlab|tester): /m) as unknown };
-const textOf = (...path: string[]): string => readFileSync(join(...path), "utf8");
+const readText = (...path: string[]): string => readFileSync(join(...path), "utf8");
 
 function shell(cwd: string, command: string, more: NodeJS.ProcessEnv = {}): string {
   const env = {
@@ -57,7 +57,7 @@ function runInstalled(folder: string, args: string, cwd = folder) {
 
 /** Returns a page's first TypeScript block, whose first line names its file. */
 function exampleOf(page: string): { path: string; text: string } {
-  const [, text] = /^```ts\n([^]*?)^```/m.exec(textOf(kitRoot(), "docs/extending", page))!;
+  const [, text] = /^```ts\n([^]*?)^```/m.exec(readText(kitRoot(), "docs/extending", page))!;
   return { path: /labs\/\S+\.ts/.exec(text)![0], text };
 }
 
@@ -147,7 +147,7 @@ describe.each(SOURCES)("with the package from %s", (source, specOf) => {
     const files = readdirSync(out).flatMap((name) => filesAt(out, name));
     expect(files).toEqual(expect.arrayContaining([law.path, "labs/2a/README.md", "package-lock.json", ".gitignore"]));
     expect(files).not.toContain("labs/2b/README.md");
-    expect(files.filter((file) => `${file}\n${textOf(out, file)}`.includes(hiddenName))).toEqual([]);
+    expect(files.filter((file) => `${file}\n${readText(out, file)}`.includes(hiddenName))).toEqual([]);
   });
 
   test("three submissions get their grades, and the hidden test counts", async () => {
@@ -155,7 +155,7 @@ describe.each(SOURCES)("with the package from %s", (source, specOf) => {
     rmSync(join(course, "grades", "grades.json"), { force: true });
     const graded = await runInstalled(course, `grade ${submissions} --out grades ${little}`);
     expect(graded).toMatchObject(PASSED);
-    const { grades, provenance } = JSON.parse(textOf(course, "grades", "grades.json")) as WrittenGrades;
+    const { grades, provenance } = JSON.parse(readText(course, "grades", "grades.json")) as WrittenGrades;
     const earned = Object.fromEntries(grades.map(({ submission, labs }) => [submission, labs[0].earned]));
     expect(earned).toEqual({ broken: 0, right: 100, unfinished: 0 });
     const { tests } = grades.find(({ submission }) => submission === "right")!.labs[0];
@@ -179,7 +179,7 @@ describe("in a course", () => {
 
   test("a kit refuses to run if its settings changed since the build, as a checkout does", async () => {
     const kit = join(course, ".raftlab", "kits", kits()[0]);
-    const settings = textOf(kit, "raftlab.config.ts");
+    const settings = readText(kit, "raftlab.config.ts");
     folderWith({ "raftlab.config.ts": settings.replace('"credit": "all"', '"credit": "fraction"') }, kit);
     const { stderr } = await runNode([join(kit, ".raftlab", "cli.js"), "bundle", "gradescope", join(top, "no.zip")]);
     folderWith({ "raftlab.config.ts": settings }, kit);
@@ -202,10 +202,10 @@ describe("in a course", () => {
     const files = Object.entries(unzipSync(readFileSync(zip))).map(([name, bytes]) => [name, strFromU8(bytes)]);
     expect(files.filter(([, text]) => text.includes(hiddenName)).map(([name]) => name)).toEqual([]);
     folderWith(Object.fromEntries(files) as Record<string, string>, image);
-    const repository = folderWith({ "raft.ts": textOf(reference, "raft.ts") });
+    const repository = folderWith({ "raft.ts": readText(reference, "raft.ts") });
     const env = { KIT: join(image, "kit"), CLASSROOM: "c", ASSIGNMENT: "a", USERNAME: "ada", SUBMISSION_TAG: "s/1" };
     shell(repository, `python3 "${join(image, "autograder.py")}"`, env);
-    expect(JSON.parse(textOf(repository, "result.json"))).toMatchObject({ score: 95, "max-score": 95 });
+    expect(JSON.parse(readText(repository, "result.json"))).toMatchObject({ score: 95, "max-score": 95 });
   });
 
   test("the site builds without its packages, and has the law and licenses but not the hidden test", async () => {
@@ -215,9 +215,9 @@ describe("in a course", () => {
     const site = join(course, SITE);
     const worker = gunzipSync(readFileSync(join(site, "playground-worker.js.packed"))).toString();
     expect([basename(law.path, ".ts"), hiddenName].map((name) => worker.includes(name))).toEqual([true, false]);
-    expect(textOf(site, "labs/2a/README.html")).toContain("<h1 id=");
+    expect(readText(site, "labs/2a/README.html")).toContain("<h1 id=");
     expect(readdirSync(site)).toEqual(expect.arrayContaining(["playground.js", "esbuild.wasm.packed"]));
-    const licenses = textOf(site, "THIRD-PARTY-LICENSES.txt");
+    const licenses = readText(site, "THIRD-PARTY-LICENSES.txt");
     expect([...packages, "typescript", "quickjs-wasi"].filter((name) => !licenses.includes(`=\n${name} `))).toEqual([]);
   });
 
@@ -239,17 +239,17 @@ describe("in a course", () => {
     const out = join(top, "raft-labs");
     const { version } = manifestIn(kitRoot());
     renameSync(join(top, `${LAST_SOURCE}-handout`), out);
-    const before = textOf(out, "SHA256SUMS");
+    const before = readText(out, "SHA256SUMS");
     folderWith({ "package-lock.json": lock() }, course);
     rmSync(join(course, "node_modules", "raftlab"), { recursive: true });
     symlinkSync(kitRoot(), join(top, "raftlab"), "junction");
-    const page = textOf(kitRoot(), "docs/instructors/complaints-and-upgrades.md");
+    const page = readText(kitRoot(), "docs/instructors/complaints-and-upgrades.md");
     const [, commands] = /^## Upgrade$[^]*?^```sh\n([^]*?)\n```/m.exec(page)!;
     // The checkout is already built, and other suites are using that build.
     for (const command of commands.split("\n"))
       shell(course, command.replace("VERSION", version!), { npm_config_ignore_scripts: "true" });
     expect(manifestIn(course).dependencies).toEqual({ raftlab: `file:vendor/raftlab-${version}.tgz` });
-    expect(textOf(out, "SHA256SUMS")).toBe(before);
+    expect(readText(out, "SHA256SUMS")).toBe(before);
   });
 
   test("an error is reported with its file and line, and no grades are given", async () => {

@@ -58,7 +58,7 @@ function isUrl(spec: string): boolean {
 /** Returns the files of a new course, keyed by path. `spec` is the npm specifier for its raftlab dependency. */
 export function newCourse(kit: string, spec: string, scope: Scope = "auto"): Map<string, string> {
   const manifest = { name: "raft-course", private: true, scripts: SCRIPTS, dependencies: { raftlab: spec } };
-  const textOf = (name: string) =>
+  const readTemplate = (name: string) =>
     readText(kit, "tester/build/installed/template", name).replace('= "auto";', `= "${scope}";`);
   return new Map([
     ["package.json", jsonFile(manifest)],
@@ -66,6 +66,6 @@ export function newCourse(kit: string, spec: string, scope: Scope = "auto"): Map
     [".gitignore", `node_modules/\n${BUILT}/\n${PRIVATE}`],
     ...(isUrl(spec) ? [[".npmrc", NPMRC] as const] : []),
     ...versionFiles(kit),
-    ...Object.entries(TEMPLATES).map(([path, name]): [string, string] => [path, textOf(name)]),
+    ...Object.entries(TEMPLATES).map(([path, name]): [string, string] => [path, readTemplate(name)]),
   ]);
 }

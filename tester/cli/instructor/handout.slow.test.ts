@@ -40,7 +40,7 @@ beforeAll(async () => {
   paths = all.map((path) => path.replaceAll("\\", "/")).filter((path) => statSync(join(out, path)).isFile());
 });
 
-function textOf(path: string): string {
+function readHandoutFile(path: string): string {
   return readFileSync(join(out, path), "utf8");
 }
 
@@ -125,7 +125,7 @@ test("the handout excludes private files, the kit's own tests and instructor mat
 });
 
 test("scripts refer only to included files, and no kit-only script or make target remains", () => {
-  const { scripts } = JSON.parse(textOf("package.json")) as { scripts: Record<string, string> };
+  const { scripts } = JSON.parse(readHandoutFile("package.json")) as { scripts: Record<string, string> };
   for (const script of Object.values(scripts)) {
     for (const [source] of script.matchAll(/(tester|labs|solutions-private)\/[\w./-]+\.\w+/g))
       expect(paths).toContain(source);
@@ -133,11 +133,11 @@ test("scripts refer only to included files, and no kit-only script or make targe
       expect(Object.keys(scripts)).toContain(called);
   }
   expect(Object.keys(scripts)).not.toContain("mutants");
-  expect(textOf("Makefile")).not.toMatch(/solutions-private|kit\.mk|mutants|trust/);
+  expect(readHandoutFile("Makefile")).not.toMatch(/solutions-private|kit\.mk|mutants|trust/);
 });
 
 test("pages refer only to pages, commands and files that exist", () => {
-  const { scripts } = JSON.parse(textOf("package.json")) as { scripts: object };
+  const { scripts } = JSON.parse(readHandoutFile("package.json")) as { scripts: object };
   const pages = paths.filter((path) => path.endsWith(".md"));
   // make checks all targets in one call, and continues after a missing one.
   const unmade = (names: readonly string[]): string =>
@@ -145,7 +145,7 @@ test("pages refer only to pages, commands and files that exist", () => {
   const targets = new Set<string>();
   expect(pages.length).toBeGreaterThan(8);
   for (const page of pages) {
-    const text = textOf(page);
+    const text = readHandoutFile(page);
     const links = [...text.matchAll(/\]\((?!https?:)([^)#\s]+)/g)].map(([, link]) => posix.join(dirname(page), link));
     const named = [...text.matchAll(/\b(?:docs|labs|starter)\/[\w./-]*\w/g)].map(([path]) => path);
     const made = [...text.matchAll(/(?:^|`)make ([a-z][a-z0-9-]*)/gm)].map(([, name]) => name);
@@ -160,7 +160,7 @@ test("pages refer only to pages, commands and files that exist", () => {
 });
 
 test("the handout's lock file is complete, and has no development tools", () => {
-  const { packages } = JSON.parse(textOf("package-lock.json")) as LockFile;
+  const { packages } = JSON.parse(readHandoutFile("package-lock.json")) as LockFile;
   const names = Object.keys(packages);
   const needed = Object.values(packages).flatMap(({ dependencies }) => Object.keys(dependencies ?? {}));
   expect(needed.filter((name) => !names.some((path) => path.endsWith(`node_modules/${name}`)))).toEqual([]);
@@ -174,7 +174,7 @@ test("the handout's lock file is complete, and has no development tools", () => 
   // The lock file must include the binaries for other platforms.
   for (const machine of ["darwin-arm64", "linux-x64", "win32-x64"])
     expect(packages[`node_modules/@esbuild/${machine}`]).toBeDefined();
-  expect(textOf("package-lock.json")).not.toMatch(/"resolved": "(?!file:)/);
+  expect(readHandoutFile("package-lock.json")).not.toMatch(/"resolved": "(?!file:)/);
 });
 
 /** Installs a handout as `npm ci` would. Its packages are the kit's, at the same versions, so it links to those. */
@@ -199,7 +199,7 @@ test("the tester is one file that runs from node_modules, and writes its output 
   const packed = join(scratch, "packed");
   expect(await raftlab(["handout", packed, "--no-hints"])).toMatchObject({ code: 0 });
   expect(JSON.parse(readFileSync(join(packed, "package.json"), "utf8"))).toMatchObject({ raftlab: { hints: false } });
-  expect(textOf("package.json")).not.toContain("hints");
+  expect(readHandoutFile("package.json")).not.toContain("hints");
   const files = readdirSync(packed, { recursive: true, encoding: "utf8" });
   expect(files.filter((path) => path.endsWith(".ts") && !/^(starter|labs|my-tests)/.test(path))).toEqual([]);
   for (const path of ["docs/students/debugging.md", ".vscode/launch.json"]) {
@@ -208,7 +208,7 @@ test("the tester is one file that runs from node_modules, and writes its output 
   }
   // --no-packed only adds files, and the old scripts in package.json.
   const sums = readFileSync(join(packed, "SHA256SUMS"), "utf8").split("\n");
-  const changed = sums.filter((row) => !textOf("SHA256SUMS").includes(row));
+  const changed = sums.filter((row) => !readHandoutFile("SHA256SUMS").includes(row));
   expect(changed).toEqual([expect.stringMatching(/ package\.json$/)]);
 
   install(packed);
@@ -229,7 +229,7 @@ test("the tester is one file that runs from node_modules, and writes its output 
 
 test("with the sources, the commands in the Makefiles of released handouts still work", async () => {
   install(out);
-  const { scripts } = JSON.parse(textOf("package.json")) as { scripts: Record<string, string> };
+  const { scripts } = JSON.parse(readHandoutFile("package.json")) as { scripts: Record<string, string> };
   expect(await runNode(scripts.build.split(" ").slice(1), { cwd: out })).toMatchObject({ code: 0 });
   for (const words of [".raftlab/front.js 2a", ".raftlab/cli.js test 2a --variables"]) {
     const args = ["--require=./.raftlab/cached-start.js", ...words.split(" ")];

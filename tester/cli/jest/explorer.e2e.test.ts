@@ -11,10 +11,10 @@ import { kitRoot } from "../../base/kit-root";
 const folder = mkdtempSync(join(tmpdir(), "explorer-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const textOf = (file: string): string => readFileSync(join(kitRoot(), file), "utf8");
+const readKitFile = (file: string): string => readFileSync(join(kitRoot(), file), "utf8");
 
 test("an editor can run a single test, and gets its failure", () => {
-  const settings = JSON.parse(textOf(".vscode/settings.json")) as Record<string, string>;
+  const settings = JSON.parse(readKitFile(".vscode/settings.json")) as Record<string, string>;
   const output = join(folder, "results.json");
   const words = [
     "--testLocationInResults",

@@ -74,7 +74,7 @@ function partText({ lab, isGradable, problems, gaps }: PartAcceptance, impl: str
   ];
 }
 
-function textOf({ submission, parts, warnings }: AcceptanceReport, impl: string, paint: Paint): Shown {
+function formatReport({ submission, parts, warnings }: AcceptanceReport, impl: string, paint: Paint): Shown {
   const lineOf = (problem: Problem) => problemLine(problem, impl);
   const problems = [...new Set(parts.flatMap((part) => part.problems.map(lineOf)))];
   // A single error needs no section of its own, since it is shown below on each lab part's line.
@@ -112,7 +112,7 @@ export async function submitCheck(names: readonly string[], options: SubmitCheck
   const labs = names.length === 0 ? labsFor(protocol) : labNames().filter((lab) => named.includes(lab));
   const impl = checkSubmission(starterFor(options.impl, protocol ?? protocolOfParts(labs)));
   const acceptance = await acceptanceOf(impl, labs, protocol);
-  const text = textOf(acceptance, impl, paintOfOutput());
+  const text = formatReport(acceptance, impl, paintOfOutput());
   print(fitToWidth(text, widthOfOutput()));
   writeJson(options.json, jsonOf(acceptance));
   return acceptance.parts.every(({ isGradable }) => isGradable) ? EXIT.pass : EXIT.fail;

@@ -40,14 +40,14 @@ export function citationsIn(text: string): Citation[] {
 
 export function deadLinks(root: string, citations: readonly Citation[]): string[] {
   return citations.flatMap(({ page, anchor }) => {
-    const text = textOf(join(root, page));
+    const text = readIfExists(join(root, page));
     if (text === undefined) return [page];
     return anchor === undefined || anchorsOf(text).includes(anchor) ? [] : [`${page}#${anchor}`];
   });
 }
 
 /** Returns a file's text, `""` for a folder, or undefined if the path doesn't exist. */
-function textOf(path: string): string | undefined {
+function readIfExists(path: string): string | undefined {
   try {
     return readFileSync(path, "utf8");
   } catch (error) {

@@ -13,7 +13,7 @@ export function messagesIn(source: string): string[] {
   const found = new Set<string>();
   const visit = (node: ts.Node): void => {
     if (ts.isImportDeclaration(node) || ts.isLiteralTypeNode(node)) return;
-    const text = textOf(node);
+    const text = literalText(node);
     if (text === undefined) return ts.forEachChild(node, visit);
     const prose = text.replace(TAG, " ").replace(/\s+/g, " ").trim();
     if (isProse(prose)) found.add(prose);
@@ -27,13 +27,13 @@ export function messagesIn(source: string): string[] {
 }
 
 /** Returns the text of a string literal, or of several joined by `+`. */
-function textOf(node: ts.Node): string | undefined {
+function literalText(node: ts.Node): string | undefined {
   if (ts.isStringLiteralLike(node)) return node.text;
   if (ts.isTemplateExpression(node))
     return node.head.text + node.templateSpans.map((span) => `…${span.literal.text}`).join("");
   if (!ts.isBinaryExpression(node) || node.operatorToken.kind !== ts.SyntaxKind.PlusToken) return undefined;
-  const left = textOf(node.left);
-  const right = textOf(node.right);
+  const left = literalText(node.left);
+  const right = literalText(node.right);
   return left === undefined || right === undefined ? undefined : left + right;
 }
 

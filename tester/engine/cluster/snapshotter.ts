@@ -92,7 +92,7 @@ export class Snapshotter {
       .int(0, SNAPSHOT_WITHIN_US - 1);
     host.later(server, delayUs, async () => {
       // Skip the snapshot if one from the leader has covered this index in the meantime.
-      if (server.restored < index) await host.snapshot(server.id, index, this.textOf(index));
+      if (server.restored < index) await host.snapshot(server.id, index, this.snapshotText(index));
     });
   }
 
@@ -105,15 +105,15 @@ export class Snapshotter {
     const { id, slowUntilUs } = server;
     if (this.lateUntilUs.get(id) === slowUntilUs) return;
     this.lateUntilUs.set(id, slowUntilUs);
-    host.later(server, slowUntilUs - host.nowUs(), () => host.snapshot(id, index, this.textOf(index)));
+    host.later(server, slowUntilUs - host.nowUs(), () => host.snapshot(id, index, this.snapshotText(index)));
   }
 
   /** Gives a server's Raft a snapshot up to `index` now, outside the regular interval. */
   async giveSnapshot({ id, applied, restored }: Readonly<Server>, index = applied): Promise<void> {
-    if (index > restored && index <= applied) await this.host.snapshot(id, index, this.textOf(index));
+    if (index > restored && index <= applied) await this.host.snapshot(id, index, this.snapshotText(index));
   }
 
-  private textOf(index: number): string {
+  private snapshotText(index: number): string {
     for (let i = this.digests.length; i <= index; i++) {
       this.digests.push(digestOf(`${this.digests[i - 1]} ${this.log[i - 1]}`));
     }

@@ -9,10 +9,10 @@ import { nameOf, type Fault, type FaultEventData, type FaultVerb, type EventData
  */
 export function recordedFault(fault: Fault, number: number, servers: number): FaultEventData {
   const names = (nodes: readonly NodeId[]): string => nodes.map((node) => nameOf(node, servers)).join(", ");
-  return { kind: "fault", ...fault, fault: number, text: textOf(fault, names) };
+  return { kind: "fault", ...fault, fault: number, text: describeFault(fault, names) };
 }
 
-function textOf(fault: Fault, names: (nodes: readonly NodeId[]) => string): string {
+function describeFault(fault: Fault, names: (nodes: readonly NodeId[]) => string): string {
   switch (fault.verb) {
     case "disconnect":
     case "reconnect":

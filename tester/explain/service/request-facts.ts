@@ -32,7 +32,7 @@ function labelOf({ invoke: { op, key, value } }: ServiceOperation, { send }: Rpc
   return Object.entries(fieldsOf(send.args)).filter(([, field]) => !isOwn(field));
 }
 
-function textOf(label: readonly [string, unknown][]): string {
+function formatLabel(label: readonly [string, unknown][]): string {
   return brief(label.map(([name, field]) => `${name}: ${brief(JSON.stringify(field), 14)}`).join(", "), 60);
 }
 
@@ -44,7 +44,7 @@ function changedRetry(run: ServiceRun, write: ServiceOperation): Observation | u
   const [first, last] = [write.attempts[0], write.attempts.at(-1)!].map((attempt) => labelOf(write, attempt));
   if (isSame(first, last)) return undefined;
   return {
-    text: `${run.tell(write)} was first sent with {${textOf(first)}}, and retried with {${textOf(last)}}.`,
+    text: `${run.tell(write)} was first sent with {${formatLabel(first)}}, and retried with {${formatLabel(last)}}.`,
     nodes: [write.invoke.server],
   };
 }
@@ -57,7 +57,7 @@ function sameLabel(run: ServiceRun, write: ServiceOperation): Observation | unde
   );
   if (other === undefined || label.length === 0) return undefined;
   return {
-    text: `${run.tell(other)} and ${run.tell(write)} were both sent with {${textOf(label)}}.`,
+    text: `${run.tell(other)} and ${run.tell(write)} were both sent with {${formatLabel(label)}}.`,
     nodes: [other.invoke.server, write.invoke.server],
   };
 }
@@ -84,5 +84,5 @@ function notInSnapshot(
     snapshots.some((text) => ids.some(([, id]) => text.includes(String(id))))
   )
     return undefined;
-  return { text: `The snapshots that hold ${run.tell(write)} don't mention its ${textOf(ids)}.` };
+  return { text: `The snapshots that hold ${run.tell(write)} don't mention its ${formatLabel(ids)}.` };
 }

@@ -33,7 +33,7 @@ const HELD: Readonly<Record<number, ValueShape | undefined>> = {
 /** Returns undefined if the value can't be shown. */
 export function valueText(bytes: Buffer, at: number, shape: ValueShape): string | undefined {
   try {
-    const text = textOf(bytes, at, shape);
+    const text = formatValue(bytes, at, shape);
     return text !== undefined && text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX - 1)}…` : text;
   } catch {
     // The submission controls its memory, so a pointer may be invalid.
@@ -41,7 +41,7 @@ export function valueText(bytes: Buffer, at: number, shape: ValueShape): string 
   }
 }
 
-function textOf(bytes: Buffer, at: number, shape: ValueShape): string | undefined {
+function formatValue(bytes: Buffer, at: number, shape: ValueShape): string | undefined {
   switch (shape.kind) {
     case "bool":
       return `${bytes[at] !== 0}`;
@@ -55,7 +55,7 @@ function textOf(bytes: Buffer, at: number, shape: ValueShape): string | undefine
     case "struct":
       return listText("{}", shape.fields!.length, (i) => {
         const [name, offset, field] = shape.fields![i];
-        return `${name}: ${textOf(bytes, at + offset, field) ?? "…"}`;
+        return `${name}: ${formatValue(bytes, at + offset, field) ?? "…"}`;
       });
     default:
       return indirectText(bytes, [bytes.readUInt32LE(at), at + WORD_BYTES], shape);
@@ -72,12 +72,12 @@ function integerText(bytes: Buffer, at: number, { kind, size, names }: ValueShap
 /** Handles a value whose first word is an address. A string, a slice and an interface have a second word. */
 function indirectText(bytes: Buffer, [first, secondAt]: number[], { kind, elem }: ValueShape): string | undefined {
   if (first === 0) return kind === "string" ? '""' : "nil";
-  if (kind === "pointer") return `&${textOf(bytes, first, elem!) ?? "…"}`;
+  if (kind === "pointer") return `&${formatValue(bytes, first, elem!) ?? "…"}`;
   const second = bytes.readUInt32LE(secondAt);
   if (kind === "string") return JSON.stringify(bytes.toString("utf8", first, first + Math.min(second, 4 * TEXT_MAX)));
   if (kind === "interface") {
     const held = HELD[bytes[first + KIND_AT] & KIND_MASK];
-    return held && textOf(bytes, second, held);
+    return held && formatValue(bytes, second, held);
   }
   return sliceText(bytes, first, second, elem);
 }
@@ -86,7 +86,7 @@ function indirectText(bytes: Buffer, [first, secondAt]: number[], { kind, elem }
 function sliceText(bytes: Buffer, first: number, length: number, elem: ValueShape | undefined): string {
   if (length === 0) return "[]";
   const isBytes = elem?.kind === "uint" && elem.size === 1;
-  const items = elem && listText("[]", length, (i) => textOf(bytes, first + i * elem.size, elem) ?? "…");
+  const items = elem && listText("[]", length, (i) => formatValue(bytes, first + i * elem.size, elem) ?? "…");
   if (!isBytes && items !== undefined && items.length <= TEXT_MAX) return items;
   return `[${length} ${isBytes ? "byte" : "item"}${length === 1 ? "" : "s"}]`;
 }

@@ -26,12 +26,12 @@ export interface Ground {
   labs: readonly string[];
 }
 
-function textOf({ submission, submissionHash, groundHash, lab }: UnitKey): string {
+function serializeKey({ submission, submissionHash, groundHash, lab }: UnitKey): string {
   return JSON.stringify([submission, lab, submissionHash, groundHash]);
 }
 
 function keyOf(unit: Unit): string {
-  return textOf({ ...unit, lab: unit.result.lab });
+  return serializeKey({ ...unit, lab: unit.result.lab });
 }
 
 /** The journal of results. An invalid line stops the grading, because skipping it could bring back an older grade. */
@@ -51,7 +51,7 @@ export class GradeJournal {
   }
 
   get(key: UnitKey): Unit | undefined {
-    return this.units.get(textOf(key));
+    return this.units.get(serializeKey(key));
   }
 
   /** @returns the unit exactly as it will be read back, with its fields in the schema's order */

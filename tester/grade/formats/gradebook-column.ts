@@ -142,7 +142,7 @@ export class ColumnPoints {
       : numberIn(text);
   }
 
-  textOf(value: number): string {
+  formatPoints(value: number): string {
     return String(value).replace(".", this.hasComma ? "," : ".");
   }
 

@@ -112,7 +112,7 @@ function filledRow(entry: GradebookEntry, row: Row, target: TargetColumn): Pick<
   const sheet = sheetOf(grades[0]);
   const value = points.valueAt(row, sheet);
   const maximum = points.maximumAt(row) ?? sheet.points;
-  const texts = new Map([[column.index, points.textOf(value)]]);
+  const texts = new Map([[column.index, points.formatPoints(value)]]);
   // Moodle would still import the feedback, which would then contradict the grade.
   if (worksheet?.maximum !== undefined && value > maximum) {
     const note = `Moodle will skip ${label}, because ${value} is above the maximum of ${maximum}. Lower the total in adjustments.csv, or enter the grade by hand.`;
@@ -139,7 +139,7 @@ function changeNotes(label: string, row: Row, value: number, target: TargetColum
       `Moodle may skip ${label}, because the grade is 0. Enter it by hand${isEmpty ? "" : `, or the grade stays ${text}`}.`,
     ];
   const change = value < earlier ? "lowered to" : "replaced by";
-  return isEmpty ? [] : [`${label} had ${text}, which is ${change} ${points.textOf(value)}.`];
+  return isEmpty ? [] : [`${label} had ${text}, which is ${change} ${points.formatPoints(value)}.`];
 }
 
 /** Returns why a student's cell stays unchanged, or undefined if it gets a grade. */

@@ -70,7 +70,7 @@ export class Probes {
   /** A program with immutable state writes a field by copying the object that holds it. */
   private noteCopy({ properties: [first, ...others] }: ObjectExpression): void {
     if (first?.type !== "SpreadElement") return;
-    for (const each of others) if (each.type === "Property") this.owners.set(each.key, this.textOf(first.argument));
+    for (const each of others) if (each.type === "Property") this.owners.set(each.key, this.sourceText(first.argument));
   }
 
   private probeChange(node: AnyNode, field: string, child: AnyNode): void {
@@ -104,9 +104,9 @@ export class Probes {
   }
 
   private readShorthand(value: Node): void {
-    const numbers = this.textOf(value) === "__proto__" ? [] : [this.add("field", value), this.add("read", value)];
+    const numbers = this.sourceText(value) === "__proto__" ? [] : [this.add("field", value), this.add("read", value)];
     if (numbers[1] === undefined) return;
-    const text = `:${this.name}Probe.write(${numbers[0]},${this.name}Probe.read(${numbers[1]},${this.textOf(value)}))`;
+    const text = `:${this.name}Probe.write(${numbers[0]},${this.name}Probe.read(${numbers[1]},${this.sourceText(value)}))`;
     this.insertions.push({ from: value.end, to: value.end, text, opensAt: value.start });
   }
 
@@ -126,14 +126,14 @@ export class Probes {
   private add(kind: Probe["kind"], named: Node, node = named): number | undefined {
     const origin = this.positions.exactly(named.loc!.start.line, named.loc!.start.column + 1);
     if (origin === undefined || !this.files.has(origin.file) || this.probes.length === PROBES_MAX) return undefined;
-    const text = this.textOf(named);
+    const text = this.sourceText(named);
     const within = this.holders.get(kind === "call" ? named : node);
     const owner = kind === "field" ? this.owners.get(named) : undefined;
     const probe: Probe = { kind, ...origin, text, within, id: kind === "test" ? node.end : undefined };
     return this.probes.push(owner === undefined ? probe : { ...probe, kind: "write", text: `${owner}.${text}` }) - 1;
   }
 
-  private textOf({ start, end }: Node): string {
+  private sourceText({ start, end }: Node): string {
     return this.script.slice(Math.max(start, end - TEXT_MAX), end).replace(/\s+/g, " ");
   }
 }

@@ -68,10 +68,10 @@ test("doesn't warn about valid fire-and-forget calls", async () => {
 });
 
 test("warns about a clerk operation that returns too early, but not one that awaits", async () => {
-  const textOf = (file: string) => readFileSync(join(kitRoot(), "starter", file), "utf8");
+  const readStarterFile = (file: string) => readFileSync(join(kitRoot(), "starter", file), "utf8");
   const warningsOf = (body: string) => {
-    const client = textOf("client.ts").replace('todo("3a", "Clerk.put");', body);
-    const files = { "raft.ts": RAFT, "server.ts": textOf("server.ts"), "client.ts": client };
+    const client = readStarterFile("client.ts").replace('todo("3a", "Clerk.put");', body);
+    const files = { "raft.ts": RAFT, "server.ts": readStarterFile("server.ts"), "client.ts": client };
     return withFolder(files, (dir) =>
       findTypeErrors(dir, KEY_VALUE, DEMANDING.replica, kitRoot()).warnings.map(({ text }) => text),
     );

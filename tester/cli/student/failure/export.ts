@@ -96,7 +96,7 @@ function layoutFor(out: string | undefined, topics: ReadonlySet<Topic>): LogLayo
   return { topics, width, paint: topicPaint(isColoured(process.stdout, process.env)) };
 }
 
-function textOf(format: ExportFormat, jsonl: string, { token, violation }: RunOutcome, layout: LogLayout): string {
+function formatTrace(format: ExportFormat, jsonl: string, { token, violation }: RunOutcome, layout: LogLayout): string {
   if (format === "jsonl") return jsonl;
   const { events } = Trace.parse(jsonl);
   if (format === "perfetto") return `${JSON.stringify(perfettoOf(events, token, violation))}\n`;
@@ -116,7 +116,7 @@ export async function exportRun(token: string, options: ExportOptions): Promise<
   const text =
     format === "svg"
       ? svgText(shown, trace, states, suite.impl, between)
-      : textOf(format, trace, shown, layoutFor(options.out, topics));
+      : formatTrace(format, trace, shown, layoutFor(options.out, topics));
   // On a terminal, escape control characters the way JSON would.
   if (options.out === undefined) printData(process.stdout.isTTY && format !== "log" ? shownLines(text) : text);
   else {

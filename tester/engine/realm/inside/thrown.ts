@@ -75,7 +75,7 @@ export function show(value: unknown): string {
   }
 }
 
-function textOf(error: unknown): string {
+function describeThrown(error: unknown): string {
   return headOf(error) ?? show(error) + ", which is not an Error";
 }
 
@@ -83,11 +83,11 @@ function textOf(error: unknown): string {
 export function reportError(how: "throw" | "rejection", error: unknown): void {
   if (node.isStopped) return; // ignore errors thrown while the stopped code unwinds
   const isObject = (typeof error === "object" && error !== null) || typeof error === "function";
-  if (!isObject) return emitThrow(how, textOf(error), "");
+  if (!isObject) return emitThrow(how, describeThrown(error), "");
   if (weakHas(node.errors, error)) return;
   weakAdd(node.errors, error);
   const todo = todoOf(error);
-  emitThrow(todo === undefined ? how : "todo", textOf(error), framesOf(error), todo);
+  emitThrow(todo === undefined ? how : "todo", describeThrown(error), framesOf(error), todo);
 }
 
 /** Reports a contract violation, which has no stack because no single line causes it. */

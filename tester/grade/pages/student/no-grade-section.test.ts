@@ -6,7 +6,7 @@ import { studentPage } from "../student-page";
 import { visibleLines } from "./visible-text.fixture";
 
 const OPTIONS = { style: "", showHidden: false, timelineOf: () => undefined };
-const textOf = (grade: Grade): string => visibleLines(studentPage(withoutHiddenTests(grade), OPTIONS)).join("\n");
+const visibleText = (grade: Grade): string => visibleLines(studentPage(withoutHiddenTests(grade), OPTIONS)).join("\n");
 
 const SECRET = "x may belong to Bob Ray, in /srv/grader";
 const faulty = (changes: Partial<LabGrade>): Grade => gradeWith([{ ...FAULT_LAB, because: SECRET, ...changes }]);
@@ -39,7 +39,7 @@ test.each<[string, Grade, string]>([
   ["which files should be graded", faulty({ isOpen: true }), "settle that"],
   ["several submissions", SEVERAL, "choose one"],
 ])("the page names the cause and the next step, and nothing secret: %s", (cause, grade, next) => {
-  const text = textOf(grade);
+  const text = visibleText(grade);
   expect(text).toContain(cause);
   expect(text.match(/^What happens next: .*/gm)).toEqual([expect.stringContaining(next)]);
   expect(text).not.toMatch(/Bob|srv|What went wrong|has 2 submissions/);
@@ -51,7 +51,7 @@ test("only the instructor's copy has the grader's own reason", () => {
 });
 
 test("without a total, the page shows no sum, and lateness remains a note", () => {
-  const text = textOf({
+  const text = visibleText({
     ...SEVERAL,
     lateness: { days: 1, percent: 10 },
     notes: ["The submission was 1 day late, which costs 10% of its points."],
@@ -60,9 +60,9 @@ test("without a total, the page shows no sum, and lateness remains a note", () =
 });
 
 test("a page without any result has no table, and no hash of graded files", () => {
-  expect(textOf(faulty({ isOpen: true }))).not.toMatch(/\||hash/);
+  expect(visibleText(faulty({ isOpen: true }))).not.toMatch(/\||hash/);
 });
 
 test("a page with a grade has no such section", () => {
-  expect(textOf(FULL_GRADE)).not.toContain("What happens next");
+  expect(visibleText(FULL_GRADE)).not.toContain("What happens next");
 });

@@ -60,7 +60,7 @@ function rowsOf(sheet: SheetJSWorkSheet, size: WorkbookSize): Row[] {
   return Object.entries(values).map(([index, row]) => {
     size.add(row.length);
     const cells = Array.from(row, (value: CellValue | undefined) => ({
-      text: value ? textOf(value) : "",
+      text: value ? formatCell(value) : "",
       quoted: false,
     }));
     for (const { text } of cells) size.add(0, text.length);
@@ -79,7 +79,7 @@ function fillMerged(values: CellValue[][], merges: readonly Range[], size: Workb
   }
 }
 
-function textOf({ t: type, v: value, w: shown = "", f: formula }: CellValue): string {
+function formatCell({ t: type, v: value, w: shown = "", f: formula }: CellValue): string {
   // A formula that was never computed must not look like an empty cell.
   if (type === "z" || value === undefined) return formula === undefined ? "" : `=${formula}`;
   if (type === "e") return shown || "#VALUE!";

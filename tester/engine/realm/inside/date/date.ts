@@ -54,7 +54,7 @@ function primitiveOf(value: unknown): unknown {
 
 /** The replacement for `Date`. Like the built-in, it returns a string if it is called without `new`. */
 function VirtualDate(this: unknown, ...args: unknown[]): unknown {
-  if (new.target === undefined) return textOf(new RealDate(dateNowMs()));
+  if (new.target === undefined) return formatDateTime(new RealDate(dateNowMs()));
   const given = args.length === 0 ? [dateNowMs()] : args.length === 1 ? args : [utcOf(args)];
   const value = primitiveOf(given[0]);
   return construct(RealDate, [typeof value === "string" ? parseDate(value) : value], new.target);
@@ -100,7 +100,7 @@ function textsOf(date: Date): DateHalves | undefined {
   return { day: `${found[1]} ${found[3]} ${found[2]} ${found[4]}`, time: `${found[5]} ${ZONE}` };
 }
 
-function textOf(date: Date): string {
+function formatDateTime(date: Date): string {
   const texts = textsOf(date);
   return texts === undefined ? INVALID : texts.day + " " + texts.time;
 }
@@ -108,7 +108,7 @@ function textOf(date: Date): string {
 function installUtcTexts(prototype: Record<string, unknown>): void {
   const { toString, toDateString, toTimeString } = {
     toString(this: Date): string {
-      return textOf(this);
+      return formatDateTime(this);
     },
     toDateString(this: Date): string {
       return textsOf(this)?.day ?? INVALID;

@@ -84,7 +84,7 @@ function collectionText(kind: CollectionMethods, value: object, depth: number): 
     const entries = kind.entries(value);
     const itemAt = (): string => {
       const entry = kind.next(entries).value;
-      return (kind === MAP ? textOf(entry[0], depth + 1) + " => " : "") + textOf(entry[1], depth + 1);
+      return (kind === MAP ? formatValue(entry[0], depth + 1) + " => " : "") + formatValue(entry[1], depth + 1);
     };
     return (
       kind.name +
@@ -101,7 +101,7 @@ function collectionText(kind: CollectionMethods, value: object, depth: number): 
 
 function memberText(holder: object, name: string | number, depth: number): string {
   const member = dataOf(holder, name);
-  return member === undefined ? "…" : textOf(member.value, depth + 1);
+  return member === undefined ? "…" : formatValue(member.value, depth + 1);
 }
 
 function objectText(value: object, depth: number): string {
@@ -114,7 +114,7 @@ function objectText(value: object, depth: number): string {
   return (className && className + " ") + "{" + listText(names.length, TEXT_MAX >> depth, itemAt) + "}";
 }
 
-function textOf(value: unknown, depth: number): string {
+function formatValue(value: unknown, depth: number): string {
   if (!isReadable(value)) return typeof value === "function" ? "function" : valueText(value) || "…";
   if (isArray(value)) {
     if (depth === DEPTH_MAX) return "Array(" + value.length + ")";
@@ -128,7 +128,9 @@ function textOf(value: unknown, depth: number): string {
 /** Returns "" for a function, a listed object, an object of the kit, or an array of those. */
 function fieldText(value: unknown): string {
   const sample = isReadable(value) && isArray(value) ? dataOf(value, 0)?.value : value;
-  return typeof value === "function" || isOfKit(sample) || weakHas(listed, value as object) ? "" : textOf(value, 0);
+  return typeof value === "function" || isOfKit(sample) || weakHas(listed, value as object)
+    ? ""
+    : formatValue(value, 0);
 }
 
 /** A field as it was last reported. */
