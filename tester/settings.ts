@@ -7,7 +7,7 @@ interface Bound {
 }
 
 /**
- * The time limits in milliseconds, and the message limit, for every correct program. The handouts state the same
+ * The time limits in milliseconds, and the message limit, for every correct program. The READMEs state the same
  * numbers.
  */
 export interface Bounds {

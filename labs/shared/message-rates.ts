@@ -1,4 +1,4 @@
-/** Limits on the number of messages between servers. Each link is counted separately, as the handouts specify. */
+/** Limits on the number of messages between servers. Each link is counted separately, as the READMEs specify. */
 import { QUIET_MESSAGES_A_SECOND, type Capture, type NodeId, type ScenarioContext } from "raftlab/kit";
 
 /** A one-way link between two servers. Replies count too if the program sends them as requests. */

@@ -1,4 +1,4 @@
-/** Tests the laws of Lab 4A's handout. */
+/** Tests the laws of Lab 4A's README. */
 import { allGetResults, allReturn, oneOrder, ownResults } from "../../labs/shared/counter/laws";
 import type { Json } from "../../tester/api";
 import { C0, OK, Script } from "./script.fixture";

@@ -1,4 +1,4 @@
-/** Tests the rules that the handouts of Labs 5A to 5C give to a controller. */
+/** Tests the rules that the READMEs of Labs 5A to 5C give to a controller. */
 import {
   changesAreFinished,
   numbersCountUp,

@@ -1,4 +1,4 @@
-/** Tests the rules that Lab 5A's handout gives to a shard group. */
+/** Tests the rules that Lab 5A's README gives to a shard group. */
 import { keyIn } from "../../labs/shared/sharded/config";
 import {
   changesGoThroughTheLog,

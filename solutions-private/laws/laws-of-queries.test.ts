@@ -154,7 +154,7 @@ test("a failure shows a recovery and an empty result, but no steps", () => {
   ]);
 });
 
-test("a put without the handout's fields doesn't disturb the laws", () => {
+test("a put without the README's fields doesn't disturb the laws", () => {
   expect(
     proposed().call(C2, G1, "ShardServer.put", {}, OK).recover(C1).query(FIRST).findViolation(changesAreFinished),
   ).toBeUndefined();

@@ -1,4 +1,4 @@
-/** Tests the laws of Lab 1B's handout. */
+/** Tests the laws of Lab 1B's README. */
 import { LOCK_OPERATIONS, oneHolder, onlyGetAndPut } from "../../labs/shared/lock/laws";
 import { C0, C1, C2, OK, Script, STORE } from "./script.fixture";
 

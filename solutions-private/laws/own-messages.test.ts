@@ -1,5 +1,5 @@
 /**
- * Tests that checks that rely on our handout's messages skip a program with its own. The rest of each law still
+ * Tests that checks that rely on our README's messages skip a program with its own. The rest of each law still
  * applies.
  */
 import { onlyGetAndPut } from "../../labs/shared/lock/laws";
@@ -52,7 +52,7 @@ test.each([
   { law: oldNumbersAreStale, script: sends(G1, METHODS.freeze, MOVE, { status: "ErrStale" }) },
   { law: oneConfigPerNumber, script: sends(G1, METHODS.freeze, MOVE, FROZEN) },
   { law: stepsComeInOrder, script: sends(G1, METHODS.delete, MOVE, OK) },
-])("applies only to programs that use the handout's messages: $law.title", ({ law, script }) => {
+])("applies only to programs that use the README's messages: $law.title", ({ law, script }) => {
   expect(script.findViolation(law, "handout")?.title).toBe(law.title);
   expect(script.findViolation(law, "own")).toBeUndefined();
 });

@@ -102,7 +102,7 @@ export class Script {
     });
   }
 
-  /** Returns `what | expected | got` for a program that uses the handout's messages. Empty fields are left out. */
+  /** Returns `what | expected | got` for a program that uses the README's messages. Empty fields are left out. */
   wordsOf(law: Law): string | undefined {
     const violation = this.findViolation(law, "handout");
     return violation && [violation.what, violation.expected, violation.got].filter((text) => text !== "").join(" | ");
@@ -113,7 +113,7 @@ export class Script {
     return this.findViolation(law, messages)?.evidence?.map((line) => line.replace(/^\S+ s +/, ""));
   }
 
-  /** Returns a law's first violation, for a program that uses either its own messages or the handout's. */
+  /** Returns a law's first violation, for a program that uses either its own messages or the README's. */
   findViolation(law: Law, messages: "own" | "handout" = "own"): ReturnType<ReturnType<typeof judge>> {
     const [run, ...events] = this.view(messages).events;
     const judged = judge([OTHER_LAW, law], run as EventOf<"run">);

@@ -1,4 +1,4 @@
-/** Tests the laws on the messages between a clerk and a store, as Lab 1A's handout defines them. */
+/** Tests the laws on the messages between a clerk and a store, as Lab 1A's README defines them. */
 import { clerksReportTheReply, formsOf, messagesKeepTheirForm } from "../../labs/shared/versioned/laws";
 import { oneOkPerVersion } from "../../labs/shared/versioned/one-ok";
 import type { Json } from "../../tester/api";
@@ -12,7 +12,7 @@ describe("message formats", () => {
   const words = (method: string, args: Json, reply?: Json) =>
     new Script().call(C0, STORE, `Store.${method}`, args, reply).wordsOf(messagesKeepTheirForm(formsOf("Store")));
 
-  test("accepts the handout's messages, with extra fields, and any other method", () => {
+  test("accepts the README's messages, with extra fields, and any other method", () => {
     expect([words("get", PUT, VALUE), words("put", PUT, NO_KEY), words("other", null, null)]).toEqual([
       undefined,
       undefined,

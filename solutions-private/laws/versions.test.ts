@@ -1,4 +1,4 @@
-/** Tests linearizability with versions, as Lab 1A's handout defines it. */
+/** Tests linearizability with versions, as Lab 1A's README defines it. */
 import { versionsAreLinearizable } from "../../labs/shared/versioned/laws";
 import type { Json } from "../../tester/api";
 import { applySnapshot, boot, save, type TimedEventData } from "../../tester/laws/made-trace.fixture";

@@ -16,7 +16,7 @@ type RuleOfDialect =
   | "messages-have-their-names"
   | "server-0-breaks-ties";
 
-/** A rule of any protocol. The elective labs have only laws, which their handouts state. */
+/** A rule of any protocol. The elective labs have only laws, which their READMEs state. */
 export type RuleName = keyof typeof ALL_RULES | RuleOfVr | RuleOfPx | RuleOfDialect | "the-handout";
 
 /** A text replacement. `find` must occur exactly once. */

@@ -20,13 +20,13 @@ test.each(pages.map((page) => [page.path, page] as const))("%s has no broken lin
 });
 
 test("a standalone handout page embeds its images", () => {
-  const handout = standalone(
+  const readme = standalone(
     readings,
     pages.find(({ path }) => path === "labs/2a/README.md")!,
   );
-  expect(handout).toContain('<img src="data:image/svg+xml;base64,');
-  expect(handout).not.toMatch(/ src="(?!data:)/);
-  expect(handout).toContain('href="labs/2b/README.html"');
+  expect(readme).toContain('<img src="data:image/svg+xml;base64,');
+  expect(readme).not.toMatch(/ src="(?!data:)/);
+  expect(readme).toContain('href="labs/2b/README.html"');
 });
 
 test.each(["2a", "3b", "px-2"])("with only lab %s, no page links to another lab part", (lab) => {

@@ -71,7 +71,7 @@ export function resolveDefaults({ defaults = LAST_UNRECORDED, scope = "auto", ..
     routesAgree: has("one-grade"),
     /** Whether a test with 0 points keeps its audits. */
     auditsDroppedTests: has("dropped-tests"),
-    /** Whether the runs test the ends of the handouts' ranges. */
+    /** Whether the runs test the ends of the READMEs' ranges. */
     hasRanges: has("ranges"),
     /** Whether a submission in another language is built against its course's skeleton. */
     holdsToSkeleton: has("skeleton"),

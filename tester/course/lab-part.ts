@@ -53,7 +53,7 @@ export interface LabDefinition {
   search?: SearchAbilities;
   /**
    * Whether tests audit their passing runs. An audit continues a run from a chosen point with the worst faults that the
-   * handout allows, and the laws check that run too. Requires `search`, or a service with a `walk` or with groups.
+   * README allows, and the laws check that run too. Requires `search`, or a service with a `walk` or with groups.
    */
   isAudited?: boolean;
   /**
@@ -74,7 +74,7 @@ export interface LabDefinition {
   /** The benchmark's CPU time target for the median run of a classic test. */
   targetCpuMs?: number;
   /**
-   * Where the handout teaches each rule of the diagnosis: `"build"` for the section "What to build", or a hint's
+   * Where the README teaches each rule of the diagnosis: `"build"` for the section "What to build", or a hint's
    * number.
    */
   teaches?: Readonly<Record<string, "build" | number>>;

@@ -13,7 +13,7 @@ const LABS = join(__dirname, "..", "..", "labs");
 describe.each(labNames())("lab %s", (lab) => {
   const scenarios = scenariosOf(lab);
 
-  test("has a handout and a suite, and builds on earlier labs", () => {
+  test("has a README and a suite, and builds on earlier labs", () => {
     for (const file of ["README.md", `${lab}.test.ts`]) expect(existsSync(join(LABS, lab, file))).toBe(true);
     for (const needed of dependenciesOf(labPart(lab)))
       expect(labNames().slice(0, labNames().indexOf(lab))).toContain(needed);

@@ -109,7 +109,7 @@ export interface Abilities {
   mayCrash: boolean;
   /** How many times the lab part plays its continuations, or 0 if the course disables them. */
   continuationRounds: number;
-  /** @internal Whether the ends of the handouts' ranges are tested, and whether that includes heavy loads. */
+  /** @internal Whether the ends of the READMEs' ranges are tested, and whether that includes heavy loads. */
   hasRanges?: boolean | undefined;
   /** @internal */
   hasLoads?: boolean | undefined;

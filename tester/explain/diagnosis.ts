@@ -119,7 +119,7 @@ export interface Explanation {
 }
 
 export interface Diagnosis extends Explanation {
-  /** The handout section to read, such as `labs/2a/README.md, "Hints", 7`, or `""` for none. */
+  /** The README section to read, such as `labs/2a/README.md, "Hints", 7`, or `""` for none. */
   readAgain: string;
 }
 

@@ -69,7 +69,7 @@ function reportOnLongTrace(run: RunOutcome, limit: number): RunReport {
   return { ...report, failure: { ...report.failure!, rule, facts } };
 }
 
-/** Adds the passage of the handout to read again. */
+/** Adds the passage of the README to read again. */
 function diagnosisOf(explanation: Explanation, events: readonly TraceEvent[]): Diagnosis {
   const [first] = events;
   const rule = first.kind === "run" && first.facts.hasOwnHandout ? undefined : explanation.broken[0]?.rule;

@@ -6,7 +6,7 @@ import { RULES as RULES_OF_VR } from "./vr/rule";
 
 const names = Object.keys(RULES);
 
-/** Whether the handout has the section, and the hint with that number. */
+/** Whether the README has the section, and the hint with that number. */
 function stands(passage: string): boolean {
   const [, file, section, hint] = /^(labs\/[\w-]+\/README\.md), "(.+)"(?:, (\d+))?$/.exec(passage) ?? [];
   const text = readFileSync(join(__dirname, "..", "..", file), "utf8");
@@ -14,20 +14,20 @@ function stands(passage: string): boolean {
   return body !== undefined && (hint === undefined || body.split("\n## ")[0].includes(`\n${hint}. `));
 }
 
-test("every Raft and service rule refers to a passage that exists in the handout", () => {
+test("every Raft and service rule refers to a passage that exists in the README", () => {
   const without = names.filter((name) => readAgainFor(name) === "");
   expect(without).toEqual(["no-error"]);
   const lost = names.filter((name) => readAgainFor(name) !== "" && !stands(readAgainFor(name)));
   expect(lost).toEqual([]);
 });
 
-test("every Viewstamped Replication rule refers to a passage that exists in the handout", () => {
+test("every Viewstamped Replication rule refers to a passage that exists in the README", () => {
   const passages = Object.keys(RULES_OF_VR).map((name) => [name, readAgainFor(name, "vr")]);
   expect(passages.filter(([, passage]) => passage === "")).toEqual([["no-error", ""]]);
   expect(passages.filter(([name, passage]) => name !== "no-error" && !stands(passage))).toEqual([]);
 });
 
-test("a passage missing from the handout is detected", () => {
+test("a passage missing from the README is detected", () => {
   expect(stands('labs/2a/README.md, "Hints", 3')).toBe(true);
   expect(stands('labs/2a/README.md, "Hints", 33')).toBe(false);
   expect(stands('labs/2a/README.md, "Advice"')).toBe(false);

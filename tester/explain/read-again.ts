@@ -1,7 +1,7 @@
 import { defaultProtocol, labPart, labsAbout } from "../course/registry";
 
 /**
- * Returns the handout passage that explains a rule, such as `labs/2b/README.md, "Hints", 7`, or `""` if there is none.
+ * Returns the README passage that explains a rule, such as `labs/2b/README.md, "Hints", 7`, or `""` if there is none.
  */
 export function readAgainFor(rule: string | undefined, protocol = defaultProtocol()): string {
   for (const lab of labsAbout(protocol)) {

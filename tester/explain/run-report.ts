@@ -55,7 +55,7 @@ export interface Failure {
   logs: readonly Shown[];
   /** The `Often: …` line, which lists common causes. Empty if an event of the run already points to a rule. */
   often: Shown;
-  /** The `Read: …` line, which points to a passage of a handout. */
+  /** The `Read: …` line, which points to a passage of a README. */
   readAgain: Shown;
 }
 

@@ -17,7 +17,7 @@ const LATE_MS = 2_000;
  */
 const QUIET_MS = 400;
 const DRAINED_MS = 50;
-/** A wait that is longer than any election timeout that the handouts recommend. */
+/** A wait that is longer than any election timeout that the READMEs recommend. */
 const OVERDUE_MS = 800;
 /** How long a fault waits, at most, for the cluster to reach the state that the fault needs. */
 const TIMEOUT_MS = 1_000;

@@ -9,7 +9,7 @@ type KitFiles = Readonly<Record<string, string>>;
 export interface ListedLab extends Expected {
   lab: string;
   title: string;
-  /** The handout, as HTML that loads no other files. */
+  /** The README, as HTML that loads no other files. */
   handout: string;
   tests: readonly ListedTest[];
   /** The subfolder of `starter/` that holds the submission: `vr`, or "" for `starter/` itself. */

@@ -42,7 +42,7 @@ interface Features {
   /** Whether a story can make up commands or writes. Otherwise, its clerks only read. */
   writes: boolean;
   /**
-   * Whether the course tests the ends of the handout's ranges, and whether its scope includes the heavy loads among
+   * Whether the course tests the ends of the README's ranges, and whether its scope includes the heavy loads among
    * them.
    */
   hasRanges: boolean;

@@ -24,7 +24,7 @@ export default scenario(
     await outage(store, "G3");
     await store.restart(...store.names);
     await store.readAll(unaware);
-    // This kit's handout forbids snapshots when the state size is unlimited. Programs with their own message formats
+    // Lab 5A's README forbids snapshots when the state size is unlimited. Programs with their own message formats
     // come from other courses, which have no such rule.
     if (!context.cluster.hasOwnMessages) context.demands.noSnapshot();
   },

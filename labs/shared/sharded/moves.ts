@@ -156,7 +156,7 @@ export class Moves {
   }
 
   /**
-   * Indexes any new requests. If the program has its own message formats, only steps that have the handout's fields are
+   * Indexes any new requests. If the program has its own message formats, only steps that have the README's fields are
    * indexed.
    */
   private current(): this {

@@ -260,7 +260,7 @@ export class History {
 const histories = new WeakMap<LawContext, History>();
 
 /**
- * Defines a law that relies on the handout's message formats. A program with its own formats is checked by `otherwise`,
+ * Defines a law that relies on the README's message formats. A program with its own formats is checked by `otherwise`,
  * if given.
  */
 export function lawOnMessages(

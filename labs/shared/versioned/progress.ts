@@ -69,7 +69,7 @@ export function lawForFailedCheck({
   }));
 }
 
-/** The handouts allow 1 s. The extra 100 ms are for a 1 s timer that fires a little late. */
+/** The READMEs allow 1 s. The extra 100 ms are for a 1 s timer that fires a little late. */
 const RETURN_US = (SETTLE_MS + 100) * 1_000;
 
 /** A request that a server has received but not replied to. */
@@ -107,7 +107,7 @@ class Handlers {
 
 /**
  * Checks that the handlers of `methods` return promptly if their server isn't the leader, is deposed, or is killed.
- * Only this kit's handouts set that limit, so programs with their own message formats are exempt.
+ * Only this kit's READMEs set that limit, so programs with their own message formats are exempt.
  */
 export function nonLeadersReplyPromptly(...methods: string[]): ReturnType<typeof law> {
   return law(

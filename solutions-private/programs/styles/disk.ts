@@ -154,7 +154,7 @@ function fromDisk(text: string): string {
 export const diskStyles: readonly Style[] = [
   {
     name: "nothing-saved",
-    way: "Nothing is saved: the handouts leave that for lab 2C.",
+    way: "Nothing is saved: the READMEs leave that for lab 2C.",
     labs: ["2a", "2b"],
     changes: [{ find: `this.persister.save(state, snapshot);`, replace: `void [state, snapshot]; // lab 2C` }],
   },

@@ -139,7 +139,7 @@ export const styles: readonly Variant[] = [
     name: "own-words",
     way:
       "Renamed RPCs with arrays as arguments and replies, a log stored as two columns, saved state that isn't JSON, " +
-      "and snapshots in pieces. The handouts specify none of these.",
+      "and snapshots in pieces. The READMEs specify none of these.",
     folder: "variants/own-words",
     changes: [],
   },
@@ -377,7 +377,7 @@ export const styles: readonly Variant[] = [
   {
     name: "unhurried",
     way:
-      "As slow as the handouts allow: elections after 500 to 1,000 ms, four heartbeats a second, entries only in " +
+      "As slow as the READMEs allow: elections after 500 to 1,000 ms, four heartbeats a second, entries only in " +
       "heartbeats, and one step back per heartbeat after a rejection.",
     exempt: ["3a/speed", "3b/speed"],
     changes: [

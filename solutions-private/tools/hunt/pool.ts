@@ -68,7 +68,7 @@ export function middleHalf(caught: readonly Caught[]): readonly Caught[] {
 }
 
 /**
- * Returns the rules that Lab 2's handouts teach up to a given part. The answer to every exercise is one of these rules.
+ * Returns the rules that Lab 2's READMEs teach up to a given part. The answer to every exercise is one of these rules.
  */
 export function rulesTaught(lab: string): ReadonlySet<string> {
   const known = labsAbout("raft").filter((each) => each <= lab);

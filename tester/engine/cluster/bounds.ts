@@ -1,7 +1,7 @@
 /**
  * The time limits for a correct Raft (docs/internals/determinism.md#verdicts). Each limit starts when a scenario
  * requires progress, which it may do only while a majority is healthy. A course can override the limits that appear in
- * the handouts, in raftlab.config.ts.
+ * the READMEs, in raftlab.config.ts.
  */
 import { bounds } from "../../../raftlab.config";
 

@@ -1,6 +1,6 @@
 /**
  * Tracks which servers have the log, for protocols that keep it only in memory. A restarted server counts as recovered
- * only once it applies entries again, or once the handout's time limit has passed.
+ * only once it applies entries again, or once the README's time limit has passed.
  */
 import { reliable } from "../net/profile";
 import type { NodeId } from "../trace/event";

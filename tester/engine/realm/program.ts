@@ -78,7 +78,7 @@ export interface Program extends Code {
   files: string[];
   /** The SHA-256 of the files' names and contents, in hex. */
   hash: string;
-  /** True if the program's clients and servers may exchange messages that the lab's handout doesn't specify. */
+  /** True if the program's clients and servers may exchange messages that the lab's README doesn't specify. */
   hasOwnMessages?: true | undefined;
   /** What the program's own course accepts, although raftlab's labs don't. */
   leniencies?: readonly Leniency[] | undefined;

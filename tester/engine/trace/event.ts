@@ -47,7 +47,7 @@ interface RunFacts {
   groups?: readonly Group[] | undefined;
   /** True if a failure report should say which layer is at fault: the replica, or the service above it. */
   tellsLayers?: true | undefined;
-  /** True if the program's clients and servers may exchange messages that the lab's handout doesn't specify. */
+  /** True if the program's clients and servers may exchange messages that the lab's README doesn't specify. */
   hasOwnMessages?: true | undefined;
   /** True if the program isn't in TypeScript, so its author follows another course's handout. */
   hasOwnHandout?: true | undefined;

@@ -1,4 +1,4 @@
-/** The pane beside the code. It shows the cluster, the handout or a run's timeline. */
+/** The pane beside the code. It shows the cluster, the README or a run's timeline. */
 import { element, find, onClick } from "../../report/element";
 import { fragmentOf, type Linked } from "../link";
 import { Tabs } from "./tabs";

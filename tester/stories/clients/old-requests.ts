@@ -13,7 +13,7 @@ const ECHOED = { atStep: 3, atEnd: 48 };
 const repeated = goal(
   "a client's request reaches a leader again",
   (run) => run.deliveries.some((each) => each.from >= run.servers && each.before.isLeader && isCopy(each)),
-  // The network refuses to repeat a request that the handout says is never duplicated.
+  // The network refuses to repeat a request that the README says is never duplicated.
   (run) => !run.all("fault").some(({ verb }) => verb === "echo") || run.deliveries.some(isCopy),
 );
 

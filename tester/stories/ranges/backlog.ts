@@ -1,4 +1,4 @@
-/** Checks the longest term and the longest backlog that the handouts promise. */
+/** Checks the longest term and the longest backlog that the READMEs promise. */
 import { goal, HEARTBEAT_MS, type NodeId, type StoryContext, type Story } from "../kit";
 
 /** The number of commands or operations in one term. */

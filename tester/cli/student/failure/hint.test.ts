@@ -9,7 +9,7 @@ import { withRunReport } from "../../../explain/explain";
 import { FORGETFUL, inspectLines } from "../../../explain/replay/lines.fixture";
 import { runReportOf } from "../../../explain/run-report";
 import { FAILED } from "../../../run/result.fixture";
-import { numberedHint } from "./handout-hint";
+import { numberedHint } from "./readme-hint";
 import { fieldsReadIn } from "./hinted-fields";
 import { hintsFor } from "./hints";
 import { chooseFailure, keepLastShown, lastShown } from "./last-shown";
@@ -40,7 +40,7 @@ test("there is no hint if the report's frame already shows every change", async 
   expect(hintsFor(await inspectLines(MEMBERS))!.hints).toEqual([]);
 });
 
-test("a handout's hint is offered for a broken rule, but not for a mere observation", () => {
+test("a README's hint is offered for a broken rule, but not for a mere observation", () => {
   const trace = new Trace();
   trace.record(0, runEvent({ scenario: "re-election" }));
   const rule = { rule: "majority-elects", words: "", source: "", servers: [0], n: 0, atUs: 0, what: "S0 errs" };
@@ -53,9 +53,9 @@ test("a handout's hint is offered for a broken rule, but not for a mere observat
   expect(hintsWith([])).toEqual([]);
 });
 
-test("a handout's hint is quoted whole, on one line", () => {
-  const handout = "## Steps\n\n2. No.\n\n## Hints\n\n1. One.\n2. See\n   [the table](a.md).\n3. Three.\n";
-  expect([2, 4].map((number) => numberedHint(handout, number))).toEqual(["See the table.", undefined]);
+test("a README's hint is quoted whole, on one line", () => {
+  const readme = "## Steps\n\n2. No.\n\n## Hints\n\n1. One.\n2. See\n   [the table](a.md).\n3. Three.\n";
+  expect([2, 4].map((number) => numberedHint(readme, number))).toEqual(["See the table.", undefined]);
 });
 
 test("a marked line's fields leave out methods, assigned fields and what the tester provides", () => {

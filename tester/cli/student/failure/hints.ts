@@ -9,7 +9,7 @@ import { codeContextOf, type CodeContext } from "../../../report/code-context";
 import { failureText } from "../../../report/failure";
 import { paintFor } from "../../../report/terminal/paint";
 import { protocolIn } from "../../../protocols/protocols";
-import { handoutHint } from "./handout-hint";
+import { readmeHint } from "./readme-hint";
 import { fieldsOf, fieldsReadIn } from "./hinted-fields";
 
 type HintInputs = Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">;
@@ -57,9 +57,9 @@ function* eachHint(result: HintInputs): Generator<Shown[]> {
   const { run, diagnosis, failure } = runReport;
   const { events } = traceOf(run, trace);
   const hasOtherHandout = events[0].kind === "run" && events[0].facts.hasOwnHandout;
-  // A handout's hint points to one mistake, so it needs an event that shows that mistake. A fact has many causes.
+  // A README's hint points to one mistake, so it needs an event that shows that mistake. A fact has many causes.
   const isSupported = failure?.origin !== undefined && !hasOtherHandout;
-  const question = isSupported ? handoutHint(diagnosis.broken[0].rule, protocolIn(events).name) : undefined;
+  const question = isSupported ? readmeHint(diagnosis.broken[0].rule, protocolIn(events).name) : undefined;
   if (question !== undefined) yield [question];
   const codeContext = codeContextOf(result);
   const subject = subjectOf(result, codeContext, events);

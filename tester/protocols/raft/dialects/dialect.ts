@@ -7,7 +7,7 @@ import type { Protocol } from "../../protocol";
 import { raft } from "../raft";
 
 /**
- * One replacement in a handout. `find` must occur exactly once in the file, and a space in it matches any whitespace.
+ * One replacement in a README. `find` must occur exactly once in the file, and a space in it matches any whitespace.
  */
 interface HandoutChange {
   file: string;
@@ -22,7 +22,7 @@ export interface Dialect extends Protocol {
   changed: string;
   /** The names of the diagnosis rules for standard Raft that don't apply to this dialect. */
   without: readonly string[];
-  /** The edits that add the changed rule to the handout. */
+  /** The edits that add the changed rule to the README. */
   handout: readonly HandoutChange[];
 }
 
@@ -35,7 +35,7 @@ interface DialectChange extends Partial<Pick<Dialect, "without" | "differences" 
   laws: readonly [Law, ...Law[]];
   /** The rest of the rule's description for students. */
   explanation: string;
-  /** The handout's bullet after which the rule is inserted. */
+  /** The README's bullet after which the rule is inserted. */
   after: Pick<HandoutChange, "file" | "find">;
   handout?: readonly HandoutChange[];
 }

@@ -30,7 +30,7 @@ function violationIn({ laws, changed }: Dialect, ...events: TimedEventData[]): o
   );
 }
 
-test("every dialect has a name that starts with raft- and a handout text", () => {
+test("every dialect has a name that starts with raft- and a README text", () => {
   for (const { name, handout } of dialects) {
     expect(name).toMatch(/^raft-/);
     expect(handout.length).toBeGreaterThan(0);
@@ -156,7 +156,7 @@ describe("messages use the course's names", () => {
   });
 });
 
-test("a dialect's law says that it is the course's own, and the handout states its rule", () => {
+test("a dialect's law says that it is the course's own, and the README states its rule", () => {
   for (const { laws, changed, rule, handout } of dialects) {
     const { title, source, often } = laws.find(({ name }) => name === changed)!;
     expect([source, often]).toEqual(["specific to this course", expect.stringMatching(/^your code still/)]);
