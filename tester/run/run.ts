@@ -70,7 +70,7 @@ function needsFreshRealms(loaded: Bootable, { violation }: Execution): boolean {
   return violation.law === submissionErrors.name || !confirmedLawsOf(loaded).has(violation.law);
 }
 
-/** Repeats a run that failed in shared realms. @throws Error if it passes */
+/** Repeats a run that failed in shared realms. @throws Error unless it fails again, with the same trace */
 async function inFreshRealms(
   { first, last }: Played,
   [loaded, scenario, seed, edits, options]: Parameters<typeof runOnce>,
@@ -80,14 +80,15 @@ async function inFreshRealms(
   const run = await runOnce(loaded, scenario, seed, edits, { ...options, isShared: false });
   const { verdict, violation, traceHash, token } = run.outcome;
   if (verdict === "pass") throw new Error(`${token} fails only in shared realms`);
-  if (traceHash === sharedHash && violation !== undefined) confirmedLawsOf(loaded).add(violation.law);
+  if (traceHash !== sharedHash) throw new Error(`${token} fails in another way in shared realms`);
+  if (violation !== undefined) confirmedLawsOf(loaded).add(violation.law);
   return run;
 }
 
 /**
  * Executes one run. Except for its CPU time, the result is a pure function of submission, scenario, seed and edits.
  *
- * @throws Error if the kit or the scenario is at fault, or if the run fails only in shared realms
+ * @throws Error if the kit or the scenario is at fault, or if fresh realms don't repeat a failure in shared ones
  */
 export async function runOnce(
   loaded: Bootable,

@@ -63,6 +63,12 @@ test.each([
   expect(await gradeWith(moody("Object.isFrozen(Object)"))).toEqual(plain);
 });
 
+test("a program that fails less often in shared realms, and in another way, gains nothing", async () => {
+  const moody = (isOther: string): string =>
+    `const chance = ${isOther} ? 0.15 : 0.3;\nif (Math.random() < chance) throw new Error("a bad day: " + chance);`;
+  expect(await gradeWith(moody("Object.isFrozen(Object)"))).toEqual(await gradeWith(moody("Object.isFrozen({})")));
+});
+
 describe.each([24, 26])("on Node %i", (major) => {
   const node = join(kitRoot(), ".raftlab", "nodes", "node_modules", `node${major}`, "bin", "node");
 

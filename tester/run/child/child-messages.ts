@@ -41,7 +41,7 @@ export interface RunRequest extends RunName {
   branches?: true | undefined;
   /** Allows an empty `traceHash` if the run passes, which saves serializing its trace. */
   skipsHash?: true | undefined;
-  /** Requests shared realms. If the run or a follow-up fails there but not in fresh ones, the child reports a fault. */
+  /** Requests shared realms. If fresh ones don't repeat a failure exactly, the child reports a fault. */
   isShared?: true | undefined;
   /** A law or demand to disable. */
   without?: string | undefined;

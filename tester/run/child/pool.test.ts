@@ -3,7 +3,7 @@ import { compile } from "../gate/compile";
 import { GivenUp, KitFault } from "../../base/fault";
 import type { RunRequest } from "./child-messages";
 import { Pool } from "./pool";
-import { outcomeWith } from "../result.fixture";
+import { FAILED, outcomeWith } from "../result.fixture";
 import { ToyFolders, LONE, toyRaft } from "../toy.fixture";
 
 const folders = new ToyFolders();
@@ -73,6 +73,35 @@ test("a sibling pool waits its turn and can be closed independently", async () =
   expect((await pool.run(REQUEST)).outcome.verdict).toBe("fail");
   expect(begun).toEqual(["first"]);
   pool.close();
+});
+
+describe("shared realms", () => {
+  test.each([
+    ["stay if a run fails in the same way in fresh ones", "Object.isFrozen({})", true],
+    ["end if a run fails in another way in fresh ones", "Object.isFrozen(Object)", false],
+  ])("%s", async (_, isFrozen, isShared) => {
+    await withPool(await programOf(`throw new Error("frozen: " + ${isFrozen});`), async (pool) => {
+      const { outcome } = await pool.run(REQUEST);
+      expect(outcome.violation!.what).toContain("frozen: false");
+      expect(pool.isShared).toBe(isShared);
+    });
+  });
+
+  test.each([
+    ["stay if a run exceeds a limit in fresh ones too", { kind: "memory", cpuMs: 0 }, true],
+    [
+      "end if a run exceeds a limit, but breaks a law in fresh ones",
+      { kind: "reply", reply: { outcome: FAILED } },
+      false,
+    ],
+  ])("%s", async (_, fresh, isShared) => {
+    await withPool(await programOf(""), async (pool) => {
+      const attempt = async (request: RunRequest) => (request.isShared ? { kind: "memory", cpuMs: 0 } : fresh);
+      Object.assign(pool, { attempt, once: attempt });
+      expect((await pool.run(REQUEST)).outcome.verdict).toBe("fail");
+      expect(pool.isShared).toBe(isShared);
+    });
+  });
 });
 
 const UNCHECKED_RUN: object = { verdict: "fail", breaksSafety: true, failedFamilies: ["unchecked laws"] };

@@ -12,7 +12,7 @@ import { withUnfinishedAudit } from "../audit/stall-warnings";
 import { CONTROL_REQUEST } from "../control/scenario";
 import { GivenUp, KitFault } from "../../base/fault";
 import type { Mode, RunReply, RunRequest } from "./child-messages";
-import { crashedOutcome, runawayOutcome, unknownOutcome, unloadableOutcome } from "./runaway";
+import { crashedOutcome, isEndedFromOutside, runawayOutcome, unknownOutcome, unloadableOutcome } from "./runaway";
 import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
 import { ChildRunner, type ChildEnding } from "./child-runner";
 import type { SpareChildren } from "./spare-children";
@@ -73,7 +73,7 @@ export class Pool implements Runner {
   isClosed = false;
   /** Whether the last run exceeded a limit even in a fresh child. If so, the next one probably will too. */
   private lastWasOverLimit = false;
-  /** Whether runs use shared realms. This ends with the first run that goes wrong only there. */
+  /** Whether runs use shared realms. This ends with the first failure that fresh ones don't repeat. */
   isShared: boolean;
   private hasSharedResults = false;
 
@@ -120,27 +120,25 @@ export class Pool implements Runner {
       const first = await this.alone(withoutFollowUps(request));
       if (!request.followUpPlan || !passesChecked(first.outcome)) return first;
     }
-    const shared = this.isShared ? await this.inSharedRealms(request) : undefined;
-    if (shared !== undefined) return shared;
+    if (this.isShared) {
+      const reply = await this.inSharedRealms(request);
+      if (reply !== undefined) {
+        this.hasSharedResults = true;
+        return reply;
+      }
+      this.isShared = false;
+    }
     const ending = await this.attempt(request);
     return isOverLimit(ending) ? this.repeatAlone(request, ending) : this.replyOf(request, ending);
   }
 
-  /** Returns undefined, and gives up shared realms, if they may be the reason why the request has no verdict. */
+  /** Returns undefined if the request goes wrong in a way that shared realms may have caused. */
   private async inSharedRealms(request: RunRequest): Promise<RunReply | undefined> {
     const ending = await this.attempt({ ...request, isShared: true });
-    const isOver = isOverLimit(ending);
-    const reply = isOver
-      ? await this.repeatAlone(request, ending)
-      : isFailed(ending)
-        ? undefined
-        : await this.replyOf(request, ending);
-    if (reply === undefined || (isOver && reply.outcome.verdict === "unknown")) {
-      this.isShared = false;
-      return undefined;
-    }
-    this.hasSharedResults = true;
-    return reply;
+    if (isFailed(ending)) return undefined;
+    if (!isOverLimit(ending)) return this.replyOf(request, ending);
+    const fresh = await this.alone(runOf(request, ending), ending);
+    return isEndedFromOutside(fresh.outcome) ? this.afterKill(request, ending, fresh) : undefined;
   }
 
   /** Repeats only the run that exceeded a limit: the requested run, or the audit or walk that followed it. */
