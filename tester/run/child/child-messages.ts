@@ -109,7 +109,7 @@ export interface PositionReport {
   atUs: number;
   /** The known stack frames in the compiled script, innermost first. Set once the watcher has sampled them. */
   frames?: string[] | undefined;
-  /** Set unless the run is known to be stuck in this event. No single server or line is then to blame. */
+  /** Set unless the run is known to be stuck in this event. No server or line is then to blame for a timeout. */
   goesOn?: true | undefined;
 }
 

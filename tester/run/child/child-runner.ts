@@ -236,7 +236,8 @@ export class ChildRunner {
 
   private position(): PositionReport | undefined {
     if (this.mode === "announced") return this.findStuckPosition();
-    return this.extensions > 0 && this.location?.goesOn ? NOWHERE : this.location;
+    const showsAllocation = this.verdict !== "cpu" && this.location?.frames !== undefined;
+    return this.extensions > 0 && this.location?.goesOn && !showsAllocation ? NOWHERE : this.location;
   }
 
   /**

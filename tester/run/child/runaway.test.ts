@@ -26,12 +26,17 @@ test("without a stack sample, the message reports only what is known", () => {
   expect(early.violation!.what).toBe("S1 is stuck and never finishes handling an event.");
   const moving = runawayOutcome(REQUEST, "cpu", { server: 1, atUs: 5, goesOn: true }, positions, limitsOf(1_024));
   expect(moving.violation!.what).toBe("The run took more than 5 s of CPU time. S1 was running when it was stopped.");
-  expect([early, moving].map(({ violation }) => violation!.often.split(":")[0])).toEqual([
-    expect.stringContaining("an endless loop"),
-    "too much traffic",
-  ]);
+  expect(early.violation!.often).toMatch(/^an endless loop/);
   const blind = runawayOutcome(REQUEST, "memory", undefined, positions, limitsOf(1_024));
   expect(blind.violation).toMatchObject({ servers: [], what: "The run exceeded the memory limit." });
+});
+
+test("a timeout in an event that may yet end blames no line, and no single cause", () => {
+  const location = { server: 1, atUs: 5, frames: ["at spin (submission.js:1:1)"], goesOn: true as const };
+  const { violation } = runawayOutcome(REQUEST, "cpu", location, positions, limitsOf(1_024));
+  expect(violation!.often).toContain("can't tell");
+  expect(violation!.frames).toEqual([]);
+  expect(runawayOutcome(REQUEST, "memory", location, positions, limitsOf(1_024)).violation!.frames).toHaveLength(1);
 });
 
 test("a failure that doesn't reproduce gets the verdict unknown", () => {

@@ -31,10 +31,15 @@ const OFTEN: Readonly<Record<ExceededLimit, string>> = {
   memory: "an array that grows in an endless loop.",
 };
 
-/** The words for a run that is too slow although it isn't stuck in any one event. */
-const BUSY = {
+/**
+ * The words for a run that isn't known to be stuck in one event. A loop that starts shortly before the limit looks like
+ * any other event of a slow run.
+ */
+const OUT_OF_TIME = {
   title: "Your code must stay within the CPU limit",
-  often: "too much traffic: retries have no delay, or each message carries the whole log.",
+  often:
+    "slow code, an endless loop, or too much traffic, such as retries without a delay or the whole log in each " +
+    "message. The tester can't tell which.",
 };
 
 /** Returns the outcome of a run that never finished, which has no statistics or trace. */
@@ -90,7 +95,8 @@ export function runawayOutcome(
   language?: Language,
 ): RunOutcome {
   const cpuSeconds = cpuSecondsOf(language);
-  const frames = positions.rewriteFrames(location?.frames ?? []).map(withoutColumn);
+  const isCauseUnknown = excess === "cpu" && location?.goesOn === true;
+  const frames = isCauseUnknown ? [] : positions.rewriteFrames(location?.frames ?? []).map(withoutColumn);
   const outcome = makeUnfinishedOutcome(request, "fail");
   outcome.stats.virtualUs = location?.atUs ?? 0;
   outcome.violation = {
@@ -103,7 +109,7 @@ export function runawayOutcome(
     expected: EXPECTED[excess](limits, cpuSeconds),
     got: "more than that, repeatedly",
     often: language?.oftenRunsAway ?? OFTEN[excess],
-    ...(excess === "cpu" && location?.goesOn && BUSY),
+    ...(isCauseUnknown && OUT_OF_TIME),
     frames,
   };
   return outcome;

@@ -5,11 +5,11 @@ beforeEach(() => jest.useFakeTimers());
 afterEach(() => jest.useRealTimers());
 
 /** Starts a watcher on a run that has spent some CPU time in one event. */
-async function afterOneEvent(ms = 4_000): Promise<{ watch: Watch; reports: PositionReport[] }> {
+async function afterOneEvent(ms = 4_000, heapMb = Infinity): Promise<{ watch: Watch; reports: PositionReport[] }> {
   const watch = new Watch();
   const reports = [] as PositionReport[];
   jest.resetModules();
-  jest.doMock("node:worker_threads", () => ({ workerData: { memory: watch.memory, heapMb: Infinity } }));
+  jest.doMock("node:worker_threads", () => ({ workerData: { memory: watch.memory, heapMb } }));
   jest.doMock("node:fs", () => ({ writeSync: (_: number, line: string) => reports.push(JSON.parse(line) as never) }));
   jest.doMock("../../base/platform/cpu-clock", () => ({ cpuMs: () => jest.now() }));
   jest.doMock("./places", () => ({ commonFrames: () => ["tick (submission.js:1:1)"] }));
@@ -40,4 +40,10 @@ test("a run of many slow events is never sampled or called stuck", async () => {
   const { watch, reports } = await afterOneEvent(500);
   while (++watch.atUs < 10) await jest.advanceTimersByTimeAsync(500);
   expect(reports).toEqual(Array.from({ length: 10 }, (_, atUs) => ({ server: 0, atUs, goesOn: true })));
+});
+
+test("a run near its heap limit is sampled, but never called stuck", async () => {
+  const { reports } = await afterOneEvent(4_000, 1);
+  expect(reports.at(-1)!.frames).toHaveLength(1);
+  expect(reports.filter(({ goesOn }) => !goesOn)).toEqual([]);
 });

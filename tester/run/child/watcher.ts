@@ -50,10 +50,14 @@ function tick(): void {
     report({ ...event, goesOn: true });
   }
   const residentMb = process.memoryUsage.rss() / 1_048_576;
-  if (isSampled || (cpuMs() - eventBeganMs < SAMPLE_AT_CPU_MS && residentMb < heapMb * SAMPLE_AT_HEAP)) return;
+  const isNearHeapLimit = residentMb >= heapMb * SAMPLE_AT_HEAP;
+  const isLongEvent = cpuMs() - eventBeganMs >= SAMPLE_AT_CPU_MS;
+  if (isSampled || !(isLongEvent || isNearHeapLimit)) return;
   isSampled = true;
-  report(event);
-  void sampleStacks(event);
+  // Near the heap limit, the debugger or the garbage collector may hold up an event that would end.
+  const position: PositionReport = isNearHeapLimit ? { ...event, frames: [], goesOn: true } : event;
+  report(position);
+  void sampleStacks(position);
 }
 
 function hasLeft({ server, atUs }: PositionReport): boolean {
