@@ -28,12 +28,6 @@ export interface StudentSuite extends SuiteOptions {
   isOneScreen?: boolean;
 }
 
-/** A suite's findings so far: the failures that were shown early, and each lab part's program hash. */
-interface SuiteFindings {
-  early: ScenarioResult[];
-  compiled: Map<string, string>;
-}
-
 /** Runs the suite and saves its failures for later commands. Never rejects. */
 export async function runForStudent(
   options: StudentSuite,
@@ -41,7 +35,7 @@ export async function runForStudent(
   warm?: WarmProcesses,
 ): Promise<StudentResult> {
   const { impl, shrinks, isOneScreen = false, startsWithLastFailure = isOneScreen } = options;
-  const found: SuiteFindings = { early: [], compiled: new Map() };
+  const compiled = new Map<string, string>();
   const early = startsWithLastFailure ? lastFailures(impl) : [];
   const compare = shrinks && !isOneScreen ? comparedForFirst(() => output.firstToFix) : undefined;
   const needsOnlyScore = (): boolean => isOneScreen && output.firstToFix !== undefined;
@@ -55,13 +49,9 @@ export async function runForStudent(
     inspects: "failed",
     notesBranches: true,
   } as const;
-  const suite = await runSuite(asked, listenerFor(options, output, found), warm);
-  // After an interrupt, remember the run that was shown, because its test may have no result yet.
-  const known = suite.isInterrupted
-    ? [...found.early, ...suite.scenarios.filter(isOtherThan(found.early))]
-    : suite.scenarios;
-  keepLastFailures(impl, known, output.firstToFix);
-  return { ...suite, compiled: found.compiled };
+  const suite = await runSuite(asked, listenerFor(options, output, compiled), warm);
+  keepLastFailures(impl, suite.scenarios, output.firstToFix);
+  return { ...suite, compiled };
 }
 
 /**
@@ -75,32 +65,25 @@ function chooserFor({ impl, protocol }: StudentSuite, output: StudentOutput): Ch
   };
 }
 
-function isOtherThan(some: readonly ScenarioResult[]): (result: ScenarioResult) => boolean {
-  return (result) => !some.some(({ lab, scenario }) => lab === result.lab && scenario === result.scenario);
-}
-
+/** @param compiled receives the hash of each lab part's program */
 function listenerFor(
   { scenarios, endsAfter, signal }: SuiteOptions,
   output: StudentOutput,
-  { early, compiled }: SuiteFindings,
+  compiled: Map<string, string>,
 ): SuiteListener {
   const endsPart = (result: ScenarioResult): boolean =>
     scenarios.filter(({ lab }) => lab === result.lab).at(-1)!.name === result.scenario || endsAfter?.(result) === true;
-  const keeping =
-    (tell: (result: ScenarioResult, program: Program) => void) => (result: ScenarioResult, program: Program) => {
-      keepFailure(result, program);
-      tell(result, program);
-    };
+  const keeping = (tell: (result: ScenarioResult) => void) => (result: ScenarioResult, program: Program) => {
+    if (!compiled.has(result.lab)) compiled.set(result.lab, compiledHash(program));
+    keepFailure(result, program);
+    tell(result);
+  };
   return {
     problems: (problems) => output.problems(problems),
     warnings: (warnings) => output.warnings(warnings),
     progress: (done, total) => output.progress(done, total),
-    early: keeping((result) => {
-      early.push(result);
-      output.early(result);
-    }),
-    scenario: keeping((result, program) => {
-      if (!compiled.has(result.lab)) compiled.set(result.lab, compiledHash(program));
+    early: keeping((result) => output.early(result)),
+    scenario: keeping((result) => {
       output.scenario(result);
       if (endsPart(result) && !signal?.aborted) output.endPart();
     }),

@@ -141,7 +141,9 @@ function notRun(suite: SuiteResult, options: SummaryOptions): Shown[] {
 
 function whyLeftOut({ scenarios, problems, hasTakenLong }: SuiteResult): Shown {
   if (problems.length > 0) return line`the code doesn't compile`;
-  if (isStuck(scenarios.at(-1)!)) return line`a server got stuck or used too many resources`;
+  // An early failure may follow the test that ended the suite.
+  const last = scenarios.findLast(({ isComplete }) => isComplete);
+  if (last !== undefined && isStuck(last)) return line`a server got stuck or used too many resources`;
   return hasTakenLong ? line`the failed runs took long` : line`you asked to stop at a failure`;
 }
 
@@ -185,20 +187,11 @@ export function briefSummaryRows(first: ExplainedResult, options: SummaryOptions
   return (isStuck(first) ? NOTE_ROWS : 1) + rowsOf(failureLines(first, options), options.width ?? WIDTH);
 }
 
-/** Adds the failure on the screen if it ran early, and an earlier test of its lab part then ended the suite. */
-function withShown(suite: SuiteResult, { first }: SummaryOptions): SuiteResult {
-  const { scenarios, leftOut } = suite;
-  if (!leftOut || first === undefined || first.lab !== scenarios.at(-1)?.lab) return suite;
-  if (scenarios.some(({ lab, scenario }) => lab === first.lab && scenario === first.scenario)) return suite;
-  return { ...suite, scenarios: scenarios.toSpliced(-1, 0, first), leftOut: leftOut - 1 };
-}
-
 /**
  * Returns the summary that follows the first failure: its name, the points, and the next command. Notes and a blank
  * line get the rows that these leave of `rows`. Further lab parts have their own rows.
  */
-export function briefSummary(ended: SuiteResult, options: SummaryOptions, rows: number): Shown {
-  const suite = withShown(ended, options);
+export function briefSummary(suite: SuiteResult, options: SummaryOptions, rows: number): Shown {
   const { scenarios, leftOut = 0 } = suite;
   const { first, paint, width = WIDTH } = options;
   const scores = labScores(countedOf(suite, options), options.hiddenPoints);

@@ -155,7 +155,7 @@ test("a list of events that is too long keeps its last events, and says that it 
   );
 });
 
-test.each([0, 1])("an early failure is the only one shown in full, and counts with %i tests left out", (leftOut) => {
+test("an early failure is the only one shown in full", () => {
   const [basic, remembered] = ["basic", "remembered"].map((name) => {
     const run = { ...FAILED, token: `2a/${name}/7` };
     return {
@@ -165,9 +165,9 @@ test.each([0, 1])("an early failure is the only one shown in full, and counts wi
   });
   const screen = captureOutput((report) => {
     report.early(remembered);
-    const results = [basic, remembered].slice(0, 2 - leftOut);
+    const results = [basic, remembered];
     for (const result of results) report.result(result);
-    report.end({ ...suiteWith(results), leftOut });
+    report.end(suiteWith(results));
   });
   expect(screen.match(/^FAILED.*|^Failed: \w+|\d failed/gm)).toEqual([
     "FAILED  remembered (Lab 2A, seed 7)",

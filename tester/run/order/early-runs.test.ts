@@ -78,7 +78,7 @@ test.each([
   expect(results.map(({ scenario }) => scenario)).toEqual([...NAMES, "random-faults"]);
 });
 
-test("results don't depend on the order of the runs", async () => {
+test("results don't depend on the order of the runs, except that a failure that was shown always counts", async () => {
   const tokens = NAMES.flatMap((name) => [1, 2, 3].map((seed) => `${name}${seed}`));
   const run = fc.tuple(fc.constantFrom(...NAMES), fc.constantFrom(1, 2, 3)).map((each) => early(...each));
   const choices = fc.record({ jobs: fc.integer({ min: 1, max: 4 }), keepGoing: fc.boolean(), isFirst: fc.boolean() });
@@ -87,7 +87,10 @@ test("results don't depend on the order of the runs", async () => {
       const options: Partial<SuiteOptions> = { ...choice, endsAfter: ({ verdict }) => isFirst && verdict !== "pass" };
       const plain = await suiteOf(failing, options);
       const ordered = await suiteOf(failing, { ...options, early: runs });
-      expect([ordered.fault, ordered.results]).toEqual([undefined, plain.results]);
+      const reached = plain.results.length;
+      expect([ordered.fault, ordered.results.slice(0, reached)]).toEqual([undefined, plain.results]);
+      const unreached = ordered.reported.filter(([name]) => NAMES.indexOf(name) >= reached);
+      expect(ordered.results.slice(reached).map(({ shown }) => shown!.token)).toEqual(unreached);
     }),
   );
 });

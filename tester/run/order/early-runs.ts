@@ -1,4 +1,4 @@
-/** Runs that are executed out of order because they failed last time. This doesn't affect any result. */
+/** Runs that are executed out of order because they failed last time. This changes no finished test. */
 import type { RunReply } from "../child/child-messages";
 import type { Tally } from "./tally";
 

@@ -1,4 +1,5 @@
 import "../../load-course";
+import { GivenUp } from "../../base/fault";
 import type { Program } from "../../engine/realm/program";
 import { firstAmong } from "../../explain/first-to-fix";
 import type { RunRequest } from "../child/child-messages";
@@ -9,9 +10,11 @@ import { runSuiteWith } from "../suite/suite";
 import type { SuiteOptions } from "../suite/options";
 import type { Chooser } from "./first-failure";
 
-type FakeEnding = "pass" | "audit" | "law" | "error";
+/** A `canceled` test fails when it runs ahead, and is canceled when its turn comes. */
+type FakeEnding = "pass" | "audit" | "law" | "error" | "canceled";
 
 function outcomeOf(ending: FakeEnding, { scenario, seed, followUpPlan }: RunRequest): RunOutcome {
+  if (ending === "canceled" && followUpPlan) throw new GivenUp();
   const run = { token: `${scenario}/${seed}`, scenario, seed, stats: { ...FAILED.stats, events: 2_000 } };
   if (ending === "pass" || (ending === "audit" && !followUpPlan)) return outcomeWith({ ...run, verdict: "pass" });
   const violation = { ...VIOLATION, law: ending === "error" ? "submission" : "agreement", frames: ["at raft.ts:1:1"] };
@@ -42,7 +45,7 @@ async function suiteOf(endings: readonly FakeEnding[], more: Partial<SuiteOption
     { early: (failure) => (shown = { token: failure.shown!.token, after: made.join(" ") }) },
   );
   expect(suite.fault).toBeUndefined();
-  return { shown, results: suite.scenarios };
+  return { shown, results: suite.scenarios, leftOut: suite.leftOut };
 }
 
 test.each<[FakeEnding[], string, string]>([
@@ -73,4 +76,21 @@ test("the lines of an early failure are requested only once", async () => {
 test("a suite that stops at its first failure looks no further", async () => {
   const { shown } = await suiteOf(["law", "error"], { endsAfter: ({ verdict }) => verdict === "fail" });
   expect(shown).toEqual({ token: "0/1", after: "0+audits" });
+});
+
+test.each(["2a", "2b"])("an early failure in Lab %s counts, although an earlier test ends the suite", async (lab) => {
+  const scenarios = ["2a", "2a", lab].map((each, i) => ({ lab: each, name: String(i), title: "", points: 1 }));
+  const { results, leftOut } = await suiteOf(["law", "pass", "error"], {
+    scenarios,
+    early: [{ lab, name: "2", seed: 1 }],
+    endsAfter: ({ scenario }) => scenario === "0",
+  });
+  expect(results).toMatchObject([{ scenario: "0" }, { lab, scenario: "2", verdict: "fail", earned: 0 }]);
+  expect(leftOut).toBe(1);
+});
+
+test("an early failure counts, although its test is canceled", async () => {
+  const { shown, results } = await suiteOf(["audit", "canceled"]);
+  expect(shown?.token).toBe("1/1");
+  expect(results.map(({ verdict }) => verdict)).toEqual(["fail", "fail"]);
 });

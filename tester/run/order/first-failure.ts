@@ -1,4 +1,4 @@
-/** Finds the failure that a student reads first, long before the suite ends. This doesn't affect any result. */
+/** Finds the failure that a student reads first, long before the suite ends. This changes no finished test. */
 import { defer } from "../../base/deferred";
 import type { RunReply } from "../child/child-messages";
 import type { ScenarioResult } from "../result";

@@ -19,7 +19,7 @@ import { needsOnlyEstimate, type RoleJob, type SuiteListener } from "./options";
 const FAILED_WORK_MAX = 100_000;
 
 export class Reports {
-  readonly results: ScenarioResult[] = [];
+  private readonly reported: ScenarioResult[] = [];
   /** Whether tests were left out because the failed runs had taken long. */
   hasTakenLong = false;
   private earlyFailure: ScenarioResult | undefined;
@@ -31,6 +31,16 @@ export class Reports {
     private readonly listener: SuiteListener,
   ) {}
 
+  /** The results in scenario order. The early failure stands in for its test if the suite didn't get that far. */
+  get results(): readonly ScenarioResult[] {
+    const { reported, earlyFailure: early } = this;
+    if (early === undefined) return reported;
+    const index = reported.findIndex(({ lab, scenario }) => lab === early.lab && scenario === early.scenario);
+    if (index < 0) return [...reported, early];
+    const { isComplete, verdict } = reported[index];
+    return isComplete || verdict === "fail" ? reported : reported.with(index, early);
+  }
+
   /** @param isDue resolves once a test's result may be reported */
   async reportAll(tallies: readonly Tally[], isDue: (tally: Tally) => Promise<void>): Promise<void> {
     const { program, runner } = this.runnable;
@@ -40,7 +50,7 @@ export class Reports {
       if (gap !== undefined) throw new KitGap(gap);
       await isDue(tally);
       const result = await this.addInspection(tally.result());
-      this.results.push(result);
+      this.reported.push(result);
       this.listener.scenario?.(result, program);
       const isLast = this.stopsAt(result, i + 1 < tallies.length);
       if (isLast) runner.close();
@@ -69,7 +79,7 @@ export class Reports {
       !isFailedFollowUp(early.shown!)
     )
       return true;
-    const known = [...this.results, ...(early?.penalizedBy ? [early] : [])];
+    const known = [...this.reported, ...(early?.penalizedBy ? [early] : [])];
     const own = known.filter((each) => each.lab === lab);
     return areAuditsMoot(own, options.rules, Math.max(0, LAB_POINTS - sumBy(own, (test) => test.points)));
   }
@@ -81,7 +91,7 @@ export class Reports {
 
   /** Whether a failure is on the screen, and the failed runs have taken about as long as a lab part that passes. */
   private isOutOfWork(): boolean {
-    const failed = this.results.flatMap(({ runs }) => runs.filter(failsItself));
+    const failed = this.reported.flatMap(({ runs }) => runs.filter(failsItself));
     return needsOnlyEstimate(this.options) && sumBy(failed, workOf) > FAILED_WORK_MAX;
   }
 
@@ -99,7 +109,7 @@ export class Reports {
   /** Explains one of a lab part's failures by comparing it with other runs. */
   private async compare(lab: string): Promise<void> {
     const { compare, signal } = this.options;
-    const failed = this.results.filter((each) => each.lab === lab && each.verdict === "fail");
+    const failed = this.reported.filter((each) => each.lab === lab && each.verdict === "fail");
     if (failed.length === 0 || compare === undefined || signal?.aborted) return;
     const runner = this.runnable.runner.beside();
     const stop = (): void => runner.close();
@@ -107,7 +117,7 @@ export class Reports {
     try {
       const compared = await compare(failed, runner, this.comparingCpuMs(lab));
       if (compared === undefined) return;
-      this.results[this.results.findIndex(({ shown }) => shown?.token === compared.shown?.token)] = compared;
+      this.reported[this.reported.findIndex(({ shown }) => shown?.token === compared.shown?.token)] = compared;
       this.listener.compared?.(compared, this.runnable.program);
     } finally {
       signal?.removeEventListener("abort", stop);
@@ -122,7 +132,7 @@ export class Reports {
   private comparingCpuMs(lab: string): number {
     const share = languageOf(this.runnable.program)?.comparingShare;
     if (share === undefined) return Infinity;
-    const runs = this.results.flatMap((each) => (each.lab === lab ? each.runs : []));
+    const runs = this.reported.flatMap((each) => (each.lab === lab ? each.runs : []));
     return share * runs.reduce((sum, { cpuMs }) => sum + cpuMs, 0);
   }
 }
