@@ -57,6 +57,9 @@ export function killedAfter(ms: number, args: readonly string[]): Promise<boolea
   return new Promise((resolve) => {
     const child = spawn(process.execPath, [builtPath("cli.js"), ...args], { cwd: kitRoot(), stdio: "ignore" });
     const timer = setTimeout(() => child.kill("SIGKILL"), ms);
-    child.on("close", (_, signal) => (clearTimeout(timer), resolve(signal === null)));
+    child.on("close", (_, signal) => {
+      clearTimeout(timer);
+      resolve(signal === null);
+    });
   });
 }

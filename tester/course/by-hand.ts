@@ -120,7 +120,10 @@ class Hand {
   private atLink(move: Extract<Move, { from: number }>): void {
     const { cluster } = this.context;
     const { kind, from, to } = move;
-    if (kind === "hold") return void this.holds.push(holdMessage(cluster, move));
+    if (kind === "hold") {
+      this.holds.push(holdMessage(cluster, move));
+      return;
+    }
     if (kind === "drop") return dropMessage(cluster, move);
     const verb = kind === "mend" ? "mend" : "cut";
     cluster[verb](from, to);

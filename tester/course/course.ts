@@ -36,5 +36,6 @@ export function currentCourse(): ResolvedCourse {
     throw new Error("no course is set: the program's entry must import tester/load-course.ts first");
   if (loaded !== undefined) return loaded;
   const course = load();
-  return (loaded = { ...course, ...resolveDefaults(course) });
+  loaded = { ...course, ...resolveDefaults(course) };
+  return loaded;
 }

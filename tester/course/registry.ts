@@ -1,4 +1,5 @@
 /** Looks up the lab parts and the tests of the current course by name. */
+import { getOrInsert } from "../base/get-or-insert";
 import { familyOf } from "../protocols/family";
 import type { TestSettings } from "../settings";
 import { dependenciesOf, fieldsFromPart, type Addition, type LabPart } from "./lab-part";
@@ -48,7 +49,7 @@ export function labPart(name: string): LabPart {
   if (!isLab(name)) throw new Error(`there is no lab part "${name}"`);
   const course = currentCourse();
   const { parts } = course;
-  const own = completed.get(course) ?? completed.set(course, {}).get(course)!;
+  const own = getOrInsert(completed, course, () => ({}));
   const part = (own[name] ??= (parts[name].additions ?? []).reduce(withAddition, parts[name]));
   if (part.role === "raft" || part.service !== undefined) return part;
   // A version 0.2 lab part has a role but no `service`. Borrow the service named after that role from another lab part.
@@ -208,9 +209,9 @@ function testsIn(lab: string): Tests {
   if (!isLab(lab)) return { counted: [], beyond: [], foreign: [] };
   const course = currentCourse();
   const scope = currentScope();
-  const lists = known.get(course) ?? known.set(course, new Map()).get(course)!;
+  const lists = getOrInsert(known, course, () => new Map());
   const key = `${scope} ${lab}`;
-  return lists.get(key) ?? lists.set(key, testsOf(lab, labPart(lab), scope)).get(key)!;
+  return getOrInsert(lists, key, () => testsOf(lab, labPart(lab), scope));
 }
 
 /**

@@ -31,7 +31,10 @@ const runReports = new WeakMap<RunOutcome, RunReport>();
 /** Returns the report on a run. It has a diagnosis if the run failed and left a trace. Each run is diagnosed once. */
 export function explain(traced: TracedRun): RunReport {
   let runReport = runReports.get(traced.shown);
-  if (runReport === undefined) runReports.set(traced.shown, (runReport = reportOn(traced)));
+  if (runReport === undefined) {
+    runReport = reportOn(traced);
+    runReports.set(traced.shown, runReport);
+  }
   return runReport;
 }
 

@@ -1,4 +1,5 @@
 /** Decides which findings a diagnosis shows, and in what order. */
+import { addIfNew } from "../base/add-if-new";
 import { budgets } from "../laws/budgets";
 import { endlessEvent } from "../laws/endless-event";
 import { showsItsPoint } from "../laws/shows-its-point";
@@ -41,7 +42,7 @@ export function rankFindings<F extends Finding>(found: readonly F[], run: TraceI
   const linked = isAboutProgress(violation) ? [...found] : found.filter((each) => rank(each) !== 1);
   const ordered = linked.sort((a, b) => rank(a) - rank(b) || (rank(a) === 2 ? 0 : a.n - b.n));
   const rules = new Set<string>();
-  return ordered.filter(({ rule }) => !rules.has(rule) && rules.add(rule)).slice(0, BROKEN_MAX);
+  return ordered.filter(({ rule }) => addIfNew(rules, rule)).slice(0, BROKEN_MAX);
 }
 
 /**

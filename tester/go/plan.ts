@@ -168,7 +168,10 @@ class Planner {
   addService(table: GoService): void {
     const filesIn = (folder: string): GoFileSummary[] => this.filesIn(this.besideRaft(folder));
     const named = this.world.holdsToSkeleton ? withOwnMethods(table, filesIn) : table;
-    if (typeof named === "string") return void (this.plan.gap ??= named);
+    if (typeof named === "string") {
+      this.plan.gap ??= named;
+      return;
+    }
     const submitted = {
       declares: (folder: string, name: string) => declares(filesIn(folder), name),
       serversShareGlobals: this.hasKill,
@@ -210,7 +213,8 @@ class Planner {
     const given = own.length === 0 ? GIVEN_FILES.get(this.fromRaft(folder)) : undefined;
     if (given !== undefined) {
       const files = [this.withImports(this.course.standIn(folder, given, COURSE_PREFIX))];
-      return void this.plan.packages.push({ path: `submission/${folder}`, files });
+      this.plan.packages.push({ path: `submission/${folder}`, files });
+      return;
     }
     const name = own.length === 0 ? "tester" : own[0].package || "raft";
     const isRaft = folder === this.raft;

@@ -140,7 +140,8 @@ export function courseSettings(zone?: Zone): Settings {
   const objection = existsSync(join(kitRoot(), SETTINGS_FILE)) ? objectionToSettings(settings, zone) : undefined;
   if (objection !== undefined)
     throw new UsageError(`${SETTINGS_FILE} is invalid: ${objection.replace(/[^?]$/, "$&.")}`);
-  return (checked = settings);
+  checked = settings;
+  return settings;
 }
 
 /** Whether the settings give one of these lab parts a weight other than its own points. */

@@ -31,7 +31,11 @@ export const BEHAVIORS = {
     expected: "two servers that become leader, one after the other",
     fold: () => {
       const leaders = new Set<NodeId>();
-      return (event) => event.kind === "state" && event.isLeader && leaders.add(event.server).size > 1;
+      return (event) => {
+        if (event.kind !== "state" || !event.isLeader) return false;
+        leaders.add(event.server);
+        return leaders.size > 1;
+      };
     },
   },
   agreement: {
@@ -52,7 +56,9 @@ export const BEHAVIORS = {
       const terms = new Set<number>();
       return (event) => {
         const term = agreed.see(event);
-        return typeof term === "number" && terms.add(term).size > 1;
+        if (typeof term !== "number") return false;
+        terms.add(term);
+        return terms.size > 1;
       };
     },
   },
@@ -95,7 +101,9 @@ export const BEHAVIORS = {
       let latest = -1;
       return (event) => {
         if (event.kind === "state" && event.isLeader) latest = Math.max(latest, event.term);
-        return writes.isAnswer(event) && latest >= 0 && terms.add(latest).size > 1;
+        if (!writes.isAnswer(event) || latest < 0) return false;
+        terms.add(latest);
+        return terms.size > 1;
       };
     },
   },

@@ -204,6 +204,7 @@ export class HappenedBefore {
     const known = this.knowers[node];
     if (known !== undefined) return known;
     this.sent[node] = [];
-    return (this.knowers[node] = new NodeKnowledge(node, node < this.run.servers));
+    this.knowers[node] = new NodeKnowledge(node, node < this.run.servers);
+    return this.knowers[node];
   }
 }

@@ -32,10 +32,11 @@ export class TimerLateness {
         this.hasChanged ||= event.verb === "network";
         return;
       case "arm":
-        return void this.due.set(`timer ${event.server}.${event.timer}`, {
+        this.due.set(`timer ${event.server}.${event.timer}`, {
           server: event.server,
           atUs: atUs + event.delayUs,
         });
+        return;
       case "fire":
         return this.come(`timer ${event.server}.${event.timer}`, atUs);
       case "send":

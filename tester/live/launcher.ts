@@ -21,7 +21,8 @@ export class Launcher {
   }
 
   async open(): Promise<number> {
-    return (this.port = await listen(this.listener, 0));
+    this.port = await listen(this.listener, 0);
+    return this.port;
   }
 
   async close(): Promise<void> {
@@ -60,7 +61,10 @@ export class Launcher {
       if (isKnown) return this.hear(message as FromNode);
       // Don't trust the message yet, because any program on this machine can connect.
       const hello = message as Hello | undefined;
-      if (hello?.secret !== this.joinOptions.secret) return void socket.destroy();
+      if (hello?.secret !== this.joinOptions.secret) {
+        socket.destroy();
+        return;
+      }
       isKnown = true;
       this.running.get(hello.launchId)?.join(socket);
     });

@@ -74,8 +74,10 @@ export class RealHost implements Hosting {
     await server.ending;
     const { stateMachine } = this.options;
     const { snapshot } = server.disk;
-    if (stateMachine !== undefined && snapshot !== undefined)
-      server.restored = server.applied = stateMachine.indexOf(snapshot);
+    if (stateMachine !== undefined && snapshot !== undefined) {
+      server.applied = stateMachine.indexOf(snapshot);
+      server.restored = server.applied;
+    }
     server.incarnation++;
     await this.live.restart(id);
     server.hasBooted = this.live.servers[id].isUp;
@@ -133,8 +135,10 @@ export class RealHost implements Hosting {
 
   private hearServer(server: RealServer, effect: Effect): void {
     if (effect[0] === "state") server.setState(effect[1], effect[2]);
-    else if (effect[0] === "applySnapshot") server.applied = server.restored = effect[1];
-    else if (effect[0] === "apply") {
+    else if (effect[0] === "applySnapshot") {
+      server.restored = effect[1];
+      server.applied = server.restored;
+    } else if (effect[0] === "apply") {
       const [, index, command] = effect;
       server.applied = index;
       server.commands.set(index, command);

@@ -55,7 +55,10 @@ export async function torture(session: Session, options: TortureOptions): Promis
 
 async function operate(session: Session, rng: Stream, name: string): Promise<void> {
   const { cluster, clerks, log } = session;
-  if (!session.isKeyValue) return void (await log.append(name));
+  if (!session.isKeyValue) {
+    await log.append(name);
+    return;
+  }
   const time = Math.floor(cluster.clock.nowUs / 1_000 / KEYS_CHANGE_MS);
   const key = `${"abc"[rng.int(0, KEYS - 1)]}${time}`;
   const asked = rng.pick([

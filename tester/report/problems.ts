@@ -52,7 +52,10 @@ export function problemsText(
   // Reserve one row for a blank line and one for the count of the rest.
   const room = rows - closing.length - 2;
   let used = 0;
-  const fitting = all.filter((lines, i) => (used += rowsOf(lines, width)) <= room || i === 0);
+  const fitting = all.filter((lines, i) => {
+    used += rowsOf(lines, width);
+    return used <= room || i === 0;
+  });
   const left = all.length - fitting.length;
   const rest = left === 0 ? [] : [words`… and ${left} more. See all with ALL=1 or --all.`];
   return paragraph([...clipToRows(fitting.flat(), room, width), ...rest, words``, ...closing.map(paint.bad)]);

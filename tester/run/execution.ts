@@ -178,7 +178,8 @@ export class Execution {
     this.edited = new Edits(parseEdits(edits));
     // The prints that a heavy load drops take time too, but are no events.
     for (let i = 0; this.isHeavy && i < EXTENSIONS_MAX; i++) options.advances?.();
-    const scenario = (this.scenario = walkedTest(test, this.edited.last("walk")));
+    const scenario = walkedTest(test, this.edited.last("walk"));
+    this.scenario = scenario;
     this.servers =
       layoutOf(scenario) === undefined ? (this.edited.last("size")?.servers ?? scenario.servers) : scenario.servers;
     const first = firstEvent(scenario, { seed, edits, servers: this.servers }, loaded.program);
@@ -203,7 +204,10 @@ export class Execution {
     const takeover = edited.last("isolation", "continuation");
     this.cluster = this.newCluster(edited, undefined);
     const unknown = whyUnrepeatable(scenario.name, edited.all);
-    if (unknown !== undefined) return void (this.violation = { ...NO_VIOLATION, unknown });
+    if (unknown !== undefined) {
+      this.violation = { ...NO_VIOLATION, unknown };
+      return;
+    }
     if (powerCut !== undefined) this.triggers.push({ n: powerCut.n, act: () => this.cluster.sim.stop() });
     if (takeover === undefined) return this.play(scenario.body);
     return this.play((context) => Promise.race([scenario.body(context), this.takeOver(takeover)]));

@@ -1,4 +1,5 @@
 /** Executes one run and builds its outcome. */
+import { getOrInsert } from "../base/get-or-insert";
 import { cpuMs } from "../base/platform/cpu-clock";
 import { tokenIn, type Scenario } from "../course/scenario";
 import { STORM_PER_SECOND } from "../engine/cluster/budget";
@@ -58,7 +59,7 @@ const confirmedLaws = new WeakMap<Bootable["program"], Set<string>>();
 
 /** Returns the laws that a program has broken with the same trace in shared and in fresh realms. */
 function confirmedLawsOf({ program }: Bootable): Set<string> {
-  return confirmedLaws.get(program) ?? confirmedLaws.set(program, new Set()).get(program)!;
+  return getOrInsert(confirmedLaws, program, () => new Set());
 }
 
 /**

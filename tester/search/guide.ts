@@ -106,7 +106,11 @@ export class Guide {
     // A run can be forked only at a random fault, so prefer a run that had one. For a branch or a rule, also prefer the
     // run that gets there sooner, because it is cheaper to replay.
     const isBetter = known.fault === 0 || (kind !== "met" && fault > 0 && fault < known.fault);
-    Object.assign(known, { runs: known.runs + 1 }, isBetter && { run, fault });
+    known.runs++;
+    if (isBetter) {
+      known.run = run;
+      known.fault = fault;
+    }
   }
 
   get thoroughness(): Thoroughness {

@@ -158,7 +158,7 @@ export class ClerkWorkload implements Workload {
   /** Requires these operations to finish. The deadline resets whenever one finishes or `steps` increases. */
   private async demandEnd(open: () => EventOf<"invoke">[], limitMs: number, steps = (): number => 0): Promise<void> {
     const { cluster } = this;
-    for (let before: EventOf<"invoke">[]; (before = open()).length > 0;) {
+    for (let before = open(); before.length > 0; before = open()) {
       const taken = steps();
       const hasMoved = (): boolean =>
         before.some((each) => this.operations.hasEnded(each) || !cluster.isUp(each.server)) || steps() > taken;

@@ -23,7 +23,10 @@ export async function stretch(
   const { disk } = cluster.server(leader);
   const snapshots = new Set([disk.snapshot]);
   const count = cluster.hasService && traits.compacts ? LONG : rng.pick(counts);
-  await workload.fill(leader, count, () => snapshots.add(disk.snapshot).size > 2);
+  await workload.fill(leader, count, () => {
+    snapshots.add(disk.snapshot);
+    return snapshots.size > 2;
+  });
 }
 
 /** Commits entries until the members have new snapshots. */

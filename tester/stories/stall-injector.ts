@@ -128,7 +128,8 @@ export class StallInjector {
   private noteTried(name: string): boolean {
     if (this.tried.has(name)) return false;
     this.tried.add(name);
-    return (this.hasTriedMore = true);
+    this.hasTriedMore = true;
+    return true;
   }
 
   private replace(servers: readonly NodeId[], untils: Until[], wants: StallPolicy["wants"]): void {

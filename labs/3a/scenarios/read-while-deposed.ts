@@ -142,8 +142,10 @@ async function beforeItsFirstCommit(
   cluster.partition([old], others);
   const leader = await demands.leader();
   let shortest = Math.min(...heartbeats.seen.map(({ text }) => text.length));
-  const hasEntries = ({ text }: Message): boolean =>
-    text.length > (shortest = Math.min(shortest, text.length)) + ENTRY_CHARS;
+  const hasEntries = ({ text }: Message): boolean => {
+    shortest = Math.min(shortest, text.length);
+    return text.length > shortest + ENTRY_CHARS;
+  };
   const entries = cluster.hold({ from: leader, to: others, part: "request", where: hasEntries });
   await cluster.sleep(SAVED_MS);
   await Promise.all(readers.map((clerk) => readAt(cluster, leader, clerk, READING_MS)));

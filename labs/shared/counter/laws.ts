@@ -61,7 +61,8 @@ class Order {
     const other = there ?? elsewhere;
     if (other === undefined) {
       this.byCount.set(count, place);
-      return void this.byId.set(id, place);
+      this.byId.set(id, place);
+      return;
     }
     return {
       what: `${says}, but ${show(other.id)} was request ${other.count}.`,
@@ -84,7 +85,9 @@ export const oneOrder = lawOnHistory(
   (history) => {
     const order = new Order(history);
     return {
-      sent: ({ method, args }) => void (method === SUBMIT && order.submitted.add(args.id)),
+      sent: ({ method, args }) => {
+        if (method === SUBMIT) order.submitted.add(args.id);
+      },
       answered(call, answer) {
         for (const [id, count] of shownBy(call, answer)) {
           const finding = order.note(id, count, answer);

@@ -11,12 +11,17 @@ const isOnLock = ({ op }: Operation): boolean => Object.hasOwn(LOCK_OPERATIONS, 
 export const oneHolder = lawOnHistory("A lock has one holder", (history) => {
   const holders = new Map<unknown, Operation>();
   return {
-    began: ({ op, args }) => void (op === "release" && holders.delete(args[0])),
+    began: ({ op, args }) => {
+      if (op === "release") holders.delete(args[0]);
+    },
     ended(operation) {
       if (operation.op !== "acquire") return undefined;
       const [name] = operation.args;
       const holder = holders.get(name);
-      if (holder === undefined) return void holders.set(name, operation);
+      if (holder === undefined) {
+        holders.set(name, operation);
+        return;
+      }
       const { nameOf } = history.run;
       const puts = history.sent.filter((call) => call.method.endsWith(".put") && call.operation?.args[0] === name);
       const claims = [holder, operation].flatMap((each) => {

@@ -95,10 +95,14 @@ export function versionsAreLinearizable(locateKey = NOWHERE): ReturnType<typeof 
     return {
       ...restores.watcher,
       began(operation) {
-        if (!isOnKey(operation)) return void foreign.add(operation.args[0]);
+        if (!isOnKey(operation)) {
+          foreign.add(operation.args[0]);
+          return;
+        }
         const [key] = operation.args;
         if (!registers.has(key)) registers.set(key, new Register());
-        return void registers.get(key)!.begin(operation);
+        registers.get(key)!.begin(operation);
+        return;
       },
       ended(operation) {
         if (foreign.has(operation.args[0])) return undefined;

@@ -21,7 +21,10 @@ export function oneOkPerVersion(server: string): ReturnType<typeof lawOnHistory>
         if (typeof key !== "string" || typeof version !== "number") return undefined;
         const line = history.lineOfCall(call);
         const earlier = accepted.get(JSON.stringify([key, version]));
-        if (earlier === undefined) return void accepted.set(JSON.stringify([key, version]), line);
+        if (earlier === undefined) {
+          accepted.set(JSON.stringify([key, version]), line);
+          return;
+        }
         return {
           what: `${history.run.nameOf(answer.server)} accepted a second put of ${show(key)} with version ${show(version)}.`,
           expected: "ErrVersion",

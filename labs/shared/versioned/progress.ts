@@ -117,8 +117,9 @@ export function nonLeadersReplyPromptly(...methods: string[]): ReturnType<typeof
       if (hasOwnMessages) return {};
       const all = Array.from({ length: servers }, () => new Handlers());
       const requests = new Map<number, EventOf<"send">>();
-      const forget = ({ server }: { server: NodeId }): undefined =>
-        void (server < servers && (all[server] = new Handlers()));
+      const forget = ({ server }: { server: NodeId }): undefined => {
+        if (server < servers) all[server] = new Handlers();
+      };
       const look = (server: NodeId, atUs: number): LawFinding | undefined => {
         const { request, hopeless } = all[server]?.overdue(atUs) ?? {};
         if (request === undefined || hopeless === undefined) return undefined;
@@ -131,7 +132,9 @@ export function nonLeadersReplyPromptly(...methods: string[]): ReturnType<typeof
         };
       };
       return {
-        send: (event) => void (methods.includes(event.method) && requests.set(event.call, event)),
+        send: (event) => {
+          if (methods.includes(event.method)) requests.set(event.call, event);
+        },
         deliver({ server, call, copy, atUs }) {
           const request = copy === 0 ? requests.get(call) : undefined;
           if (request !== undefined) all[server].pending.set(call, { request });

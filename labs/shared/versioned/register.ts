@@ -77,8 +77,10 @@ export class Register {
   /** Records that `put` created `version`, as `shownBy` proves. Returns a contradiction if that is impossible. */
   private recordVersion(version: number, put: Operation, shownBy: Operation, shows: string): Contradiction | undefined {
     const known = this.writers.get(version);
-    if (known !== undefined && valueOf(known.put) === valueOf(put) && known.put.result !== "OK")
-      return void this.writers.set(version, { put, shownBy });
+    if (known !== undefined && valueOf(known.put) === valueOf(put) && known.put.result !== "OK") {
+      this.writers.set(version, { put, shownBy });
+      return;
+    }
     const proof = known?.shownBy ?? this.proofs[version - 1];
     if (known === undefined ? this.floors.get(put)! >= version : known.put !== put) {
       const what = `${shows}, but another put had created version ${version}.`;
@@ -112,7 +114,10 @@ export class Register {
     // past it.
     const reached = put.result === "ErrNoKey" ? 0 : version <= floor ? version + 1 : 1;
     const needed = version < this.proofs.length ? version + 1 : reached;
-    if (this.canReach(needed)) return void this.prove(reached, put);
+    if (this.canReach(needed)) {
+      this.prove(reached, put);
+      return;
+    }
     const what = `${returned}, but no other put could have created version ${needed}.`;
     const expected = needed === version + 1 ? "OK or ErrMaybe" : "ErrNoKey";
     return { what, expected, witnesses: this.putsAt(needed - 1) };

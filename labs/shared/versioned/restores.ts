@@ -20,7 +20,9 @@ export class Restores {
   constructor(private readonly run: LawContext) {}
 
   readonly watcher: Watcher = {
-    save: ({ server, snapshot }) => void (snapshot !== undefined && this.saved.set(server, snapshot)),
+    save: ({ server, snapshot }) => {
+      if (snapshot !== undefined) this.saved.set(server, snapshot);
+    },
     boot: ({ n, atUs, server }) => this.note({ n, atUs }, server, "boots with the snapshot", this.saved.get(server)),
     applySnapshot: ({ n, atUs, server, index, snapshot }) =>
       this.note({ n, atUs }, server, `gets a snapshot up to index ${index}:`, snapshot),

@@ -106,12 +106,9 @@ test("follow-ups can stop before one of them, and keep the earlier failures", as
   const followedUp = async (stopsBefore?: number) => {
     const begun: string[] = [];
     const request = { ...RESTART, followUpPlan: { audits: "all", walks: "quick", stopsBefore } } as const;
-    const { outcome } = await perform(
-      program,
-      request,
-      undefined,
-      (notice) => notice.kind === "follow-up" && begun.push(notice.edits),
-    );
+    const { outcome } = await perform(program, request, undefined, (notice) => {
+      if (notice.kind === "follow-up") begun.push(notice.edits);
+    });
     return { outcome, begun };
   };
   const all = await followedUp();

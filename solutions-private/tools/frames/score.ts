@@ -48,7 +48,10 @@ export function neededPatterns(mistake: Mistake, failure: ScenarioResult): strin
   const isRightWithout = (without?: string): boolean => {
     for (const { name, table, key, pattern } of all)
       table[key] = Object.assign(/$^/, {
-        test: (text: string) => !!used.add(name) && name !== without && pattern.test(text),
+        test: (text: string) => {
+          used.add(name);
+          return name !== without && pattern.test(text);
+        },
       });
     // A copy of the code makes the search run again.
     const { verdict } = scoreFrames(mistake, { ...failure, code: { ...failure.code } });

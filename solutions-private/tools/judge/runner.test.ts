@@ -45,6 +45,9 @@ test("an infinite loop is caught without a timeout", async () => {
 test("state that a mutant leaves outside the suites catches no later mutant", async () => {
   let isSpoiled = false;
   const suite: Suite = (globals, instruments) =>
-    globals.test("a global", () => expect((isSpoiled ||= instruments.activeMutant === "leaking")).toBe(false));
+    globals.test("a global", () => {
+      isSpoiled ||= instruments.activeMutant === "leaking";
+      expect(isSpoiled).toBe(false);
+    });
   expect((await statusesOf(suite, ["leaking", "harmless"], {}))[1]).toBe("survived");
 });

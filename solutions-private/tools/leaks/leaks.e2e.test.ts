@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript";
+import { getOrInsert } from "../../../tester/base/get-or-insert";
 import { OUTPUTS } from "../../../tester/base/outputs";
 import { readingsOf } from "../../../tester/build/handout/readings";
 import { kitOf } from "../../../tester/build/site";
@@ -94,7 +95,7 @@ function methodsOf(program: string): { name: string; text: string }[] {
 /** Returns the code on one line with every identifier renamed, including built-in and interface names. */
 function renamed(code: string): string {
   const names = new Map<string, string>();
-  const nameOf = (name: string): string => names.get(name) ?? names.set(name, `n${names.size}`).get(name)!;
+  const nameOf = (name: string): string => getOrInsert(names, name, () => `n${names.size}`);
   return tokensOf(code)
     .map(({ kind, text }) => (kind === ts.SyntaxKind.Identifier ? nameOf(text) : text))
     .join(" ");

@@ -103,7 +103,10 @@ export class Study {
       while (queue.length > 0 && failed < failing) {
         const mutant = queue.shift()!;
         const step = this.stepFor(mutant);
-        if (step !== undefined && performance.now() >= deadlineMs) return void queue.unshift(mutant);
+        if (step !== undefined && performance.now() >= deadlineMs) {
+          queue.unshift(mutant);
+          return;
+        }
         if (step !== undefined) this.journal.add(await this.take(step, mutant));
         if (this.journal.get(mutant.mutation.id)?.fate === "failed") failed++;
         tell(++tried, failed);

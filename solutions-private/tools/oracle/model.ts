@@ -2,6 +2,7 @@
  * Raft for three servers, as a state machine with four actions (Ongaro and Ousterhout 2014, §5.2 to §5.4). It generates
  * schedules and their expected results. An action is a complete exchange between two servers, which form a majority.
  */
+import { addIfNew } from "../../../tester/base/add-if-new";
 export const SERVERS = [0, 1, 2] as const;
 
 export interface State {
@@ -48,7 +49,8 @@ function after(before: State, { kind, by, peer }: Action): State {
   if (kind === "start") own.log = [...own.log, own.term];
   else if (kind === "crash") own.isLeader = false;
   else if (kind === "campaign") {
-    own.term = other.term = Math.max(own.term, other.term) + 1;
+    other.term = Math.max(own.term, other.term) + 1;
+    own.term = other.term;
     own.isLeader = isUpToDate(own.log, other.log);
     other.isLeader = false;
   } else if (other.term > own.term) {
@@ -86,7 +88,7 @@ export function schedulesOf(depth: number): Schedule[] {
     const known = seen.size;
     for (const action of schedule.length < depth ? actionsIn(last) : []) {
       const state = after(last, action);
-      if (seen.size < seen.add(keyOf(state)).size) open.push([...schedule, { action, state }]);
+      if (addIfNew(seen, keyOf(state))) open.push([...schedule, { action, state }]);
     }
     if (seen.size === known) ended.push(schedule);
   }

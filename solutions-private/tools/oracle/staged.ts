@@ -40,7 +40,10 @@ export function staged(schedule: Schedule, departs: () => void): Scenario {
 }
 
 async function act(cluster: ClusterEngine, { kind, by, peer }: Action): Promise<void> {
-  if (kind === "start") return void (await cluster.start(by, cluster.command("model")));
+  if (kind === "start") {
+    await cluster.start(by, cluster.command("model"));
+    return;
+  }
   if (kind === "crash") return cluster.crash(by);
   if (kind === "replicate") {
     // Hold the peer's requests: they belong to another action. If the peer leads a later term, its reply still deposes

@@ -56,7 +56,12 @@ export class Timed {
 
   /** Returns the seconds until the output matches, or until the command exits if it never does. */
   async until(pattern?: RegExp): Promise<number> {
-    const printed = new Promise<void>((resolve) => (this.heard = () => void (pattern?.test(this.text) && resolve())));
+    const printed = new Promise<void>(
+      (resolve) =>
+        (this.heard = () => {
+          if (pattern?.test(this.text)) resolve();
+        }),
+    );
     this.heard();
     await Promise.race([printed, this.ended]);
     return (performance.now() - this.sinceMs) / 1_000;

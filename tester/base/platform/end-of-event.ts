@@ -113,5 +113,6 @@ export function endEventNow(): boolean {
     });
     return false;
   }
-  return (mayDrain = true);
+  mayDrain = true;
+  return true;
 }

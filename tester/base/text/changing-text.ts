@@ -37,6 +37,7 @@ export class ChangingText {
 
   apply([start, end, between]: TextChange): string {
     const { text } = this;
-    return (this.text = text.slice(0, start) + between + text.slice(text.length - end));
+    this.text = text.slice(0, start) + between + text.slice(text.length - end);
+    return this.text;
   }
 }

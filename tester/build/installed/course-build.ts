@@ -65,7 +65,10 @@ build(process.argv.slice(2)).then(
   () => process.stdout.write("\nnull"),
   (thrown: unknown) => {
     const error = mistakeIn(thrown);
-    if (isUsageError(error)) return void process.stdout.write(`\n${JSON.stringify(error.message)}`);
+    if (isUsageError(error)) {
+      process.stdout.write(`\n${JSON.stringify(error.message)}`);
+      return;
+    }
     process.stderr.write(machineSentence(error) ?? String(error));
     process.exitCode = 1;
   },

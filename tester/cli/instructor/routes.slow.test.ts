@@ -36,7 +36,10 @@ import {
 } from "./routes.fixture";
 
 let mockArguments: readonly string[] = [];
-const mockPacked = (args: readonly string[]) => ((mockArguments = args), new Map());
+const mockPacked = (args: readonly string[]) => {
+  mockArguments = args;
+  return new Map();
+};
 
 // The commands load these modules on demand.
 jest.mock("../interrupt", () => ({ interruptSignal: () => new AbortController().signal }));
@@ -54,7 +57,10 @@ jest.mock("../../build/prairielearn/bundle", () => ({
 }));
 jest.mock("../../build/gradescope/bundle", () => ({
   zipOf: () => new Uint8Array(),
-  gradescopeBundle: (_: string, { args }: { args: string[] }) => (mockPacked(args), new Uint8Array()),
+  gradescopeBundle: (_: string, { args }: { args: string[] }) => {
+    mockPacked(args);
+    return new Uint8Array();
+  },
 }));
 
 const SALT = newSalt();
@@ -91,7 +97,8 @@ const REAL = {
 };
 
 beforeAll(() => {
-  process.stdout.write = process.stderr.write = () => true;
+  process.stderr.write = () => true;
+  process.stdout.write = process.stderr.write;
   // Deriving a salt's key is slow on purpose.
   crypto.scryptSync = (text) =>
     crypto

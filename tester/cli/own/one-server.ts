@@ -156,9 +156,11 @@ export class SteppedServer implements OneServer {
       case "applySnapshot":
         return this.applied.push({ snapshot: effect[3], snapshotIndex: effect[1], snapshotTerm: effect[2] });
       case "started":
-        return (this.lastStart = { index: effect[1], term: effect[2], isLeader: effect[3] });
+        this.lastStart = { index: effect[1], term: effect[2], isLeader: effect[3] };
+        return this.lastStart;
       case "state":
-        return (this.lastState = { term: effect[1], isLeader: effect[2] });
+        this.lastState = { term: effect[1], isLeader: effect[2] };
+        return this.lastState;
       case "log":
         return this.printed.push(effect[2]);
       case "throw":

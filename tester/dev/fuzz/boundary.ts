@@ -40,7 +40,10 @@ async function printedBy(work: () => Promise<void>): Promise<string> {
   const outputs = [process.stdout, process.stderr];
   const writes = outputs.map((output) => output.write);
   let text = "";
-  const write = (chunk: string): boolean => ((text += chunk), true);
+  const write = (chunk: string): boolean => {
+    text += chunk;
+    return true;
+  };
   for (const output of outputs) output.write = write as typeof output.write;
   try {
     await work();

@@ -54,7 +54,8 @@ export class Clerk {
     if (this.open !== undefined)
       throw new Error("this scenario starts an operation on a clerk that is still running another one");
     const request = requestOf(this.service, op, args);
-    this.open = this.last = request;
+    this.last = request;
+    this.open = request;
     const beganAtMs = this.nowMs();
     return new Promise((resolve) => {
       this.operate(this.id, request, (text) => {

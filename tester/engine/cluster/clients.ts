@@ -113,7 +113,11 @@ export class Clients {
   /** Requires that none of these clerks completes its operation within `forMs`, because they can't reach a majority. */
   async unanswered(clerks: readonly Clerk[], forMs: number): Promise<void> {
     const { cluster } = this;
-    if (this.demands.isWaived("fault", "command", "wait")) return void (await cluster.untilOver(() => false, forMs));
+    if (this.demands.isWaived("fault", "command", "wait")) {
+      // oxlint-disable-next-line raftlab/no-dropped-wait -- this only lets time pass
+      await cluster.untilOver(() => false, forMs);
+      return;
+    }
     const asked = clerks.map((clerk) => ({ clerk, words: clerk.tell(cluster) }));
     const answered = (): typeof asked => asked.filter(({ clerk }) => clerk.open === undefined);
     if (await cluster.untilOver(() => answered().length > 0, forMs)) {

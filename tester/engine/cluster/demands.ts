@@ -177,7 +177,10 @@ export class Demands {
    */
   async noLeader(among: readonly NodeId[], forMs: number): Promise<void> {
     const { cluster } = this;
-    if (this.weightedMajority().some((id) => among.includes(id))) return void (await this.leader());
+    if (this.weightedMajority().some((id) => among.includes(id))) {
+      await this.leader();
+      return;
+    }
     const leads = (id: NodeId): string => `${id} ${cluster.server(id).isLeader} ${cluster.server(id).term}`;
     const before = new Set(among.map(leads));
     const elected = (): NodeId | undefined =>
@@ -213,7 +216,10 @@ export class Demands {
       const leader = cluster.claimant(members);
       const term = leader === undefined ? undefined : cluster.server(leader).term;
       const attempt = leader === undefined ? undefined : await this.tryAgainAt(leader, command);
-      if (attempt !== undefined && attempts.push(attempt) > 1) this.retries++;
+      if (attempt !== undefined) {
+        attempts.push(attempt);
+        if (attempts.length > 1) this.retries++;
+      }
       const done = (): boolean => agreed() !== undefined || this.isLost(members, leader, term, attempt);
       await cluster.waitUpTo(leftUs() / 1_000, done);
       const found = agreed();
@@ -239,7 +245,10 @@ export class Demands {
     if (await cluster.until(() => behind().length === 0 || isExcused(), limitMs)) return;
     if (cluster.hasService && ledTerm() > before && this.hasLeaderChanged)
       return this.appliedAfterElection(index, members, isExcused);
-    if (before >= 0 && ledTerm() > before) return void (await this.agree("set post_election"));
+    if (before >= 0 && ledTerm() > before) {
+      await this.agree("set post_election");
+      return;
+    }
     const expected = `${cluster.name(...members)} apply everything up to index ${index} within ${limitMs} ms`;
     cluster.unmet("agreement", behind(), expected, this.progress(members));
   }
@@ -303,7 +312,10 @@ export class Demands {
   private async noneApplied(isForbidden: (index: number, command: JsonText) => boolean, forMs: number): Promise<void> {
     const { cluster } = this;
     const few = this.weightedMajority();
-    if (few.length > 0) return void (await this.agree(`by ${this.nameOfFew(few)}`));
+    if (few.length > 0) {
+      await this.agree(`by ${this.nameOfFew(few)}`);
+      return;
+    }
     const entriesOf = (id: NodeId): [number, JsonText][] => [...cluster.server(id).commands];
     const found = (): [number, JsonText] | undefined =>
       cluster.servers.flatMap(entriesOf).find(([index, command]) => isForbidden(index, canonical(command)));

@@ -84,7 +84,12 @@ test.each<[string, number, Injury, NodeId[] | undefined]>([
   [
     "a one-way cut of a server that is disconnected besides",
     5,
-    { links: (l) => (cut([4, 0])(l), disconnect(4)(l)) },
+    {
+      links: (l) => {
+        cut([4, 0])(l);
+        disconnect(4)(l);
+      },
+    },
     [0, 1, 2, 3],
   ],
   ["a one-way cut of a server that is down", 3, { down: [2], links: cut([2, 0]) }, [0, 1]],

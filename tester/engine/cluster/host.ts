@@ -169,7 +169,8 @@ export class Host implements Nodes {
     const { role, maxRaftState, stateMachine } = this.options;
     const { state, snapshot } = server.disk;
     if (stateMachine !== undefined && snapshot !== undefined) {
-      server.restored = server.applied = stateMachine.indexOf(snapshot);
+      server.applied = stateMachine.indexOf(snapshot);
+      server.restored = server.applied;
     }
     const group = this.options.groups?.find(({ servers }) => servers.includes(id));
     const setup = {
@@ -260,7 +261,8 @@ export class Host implements Nodes {
 
   /** Calls `start` in a separate event. Returns undefined if the server crashed during the call. */
   async start(id: NodeId, command: JsonText): Promise<Started | undefined> {
-    const starting: Process["starting"] = (this.servers[id].starting = {});
+    const starting: Process["starting"] = {};
+    this.servers[id].starting = starting;
     const { term, isLeader } = this.servers[id];
     // A wrong term would look like a lost election, which excuses a leader from committing the command.
     if (this.options.correctsTerms && isLeader) starting.term = term;
@@ -560,7 +562,8 @@ export class Host implements Nodes {
 
   private applySnapshot(server: Server, index: number, term: number, delivered: string): void {
     const snapshot = this.options.stateMachine?.unwrap(delivered) ?? delivered;
-    server.applied = server.restored = index;
+    server.restored = index;
+    server.applied = index;
     server.uncommitted = 0;
     this.options.record({ kind: "applySnapshot", server: server.id, index, term, snapshot });
   }

@@ -69,7 +69,8 @@ export class Calls implements Receiver {
 
   /** The total size of all requests and replies so far. */
   get bytes(): number {
-    return (this.countedBytes += sumBy(this.uncounted.splice(0), utf8Bytes));
+    this.countedBytes += sumBy(this.uncounted.splice(0), utf8Bytes);
+    return this.countedBytes;
   }
 
   /** Sends a request. Returns the call number that {@link Nodes.settle} will receive. */

@@ -27,9 +27,11 @@ export class Links {
       case "reconnect":
         return fault.nodes.forEach((node) => this.disconnected.delete(node));
       case "cut":
-        return void this.cuts.add(fault.link.join(">"));
+        this.cuts.add(fault.link.join(">"));
+        return;
       case "mend":
-        return void this.cuts.delete(fault.link.join(">"));
+        this.cuts.delete(fault.link.join(">"));
+        return;
       case "partition":
         this.sideOf = new Map(fault.sides.flatMap((side, i) => side.map((node) => [node, i] as const)));
         return;

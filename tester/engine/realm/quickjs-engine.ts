@@ -110,7 +110,10 @@ export class QuickJSEngine {
 
   private note(promise: JSValueHandle, reason: JSValueHandle, isHandled: boolean): void {
     const { identity } = promise;
-    if (!isHandled) return void this.rejections.set(identity, { promise: promise.dup(), reason: reason.dup() });
+    if (!isHandled) {
+      this.rejections.set(identity, { promise: promise.dup(), reason: reason.dup() });
+      return;
+    }
     const known = this.rejections.get(identity);
     known?.promise.dispose();
     known?.reason.dispose();

@@ -58,7 +58,10 @@ export class Trace {
   /** Returns {@link jsonl}, or undefined if that would have more than `most` characters. */
   jsonlWithin(most: number): string | undefined {
     let text = "";
-    for (const chunk of this.chunks()) if ((text += chunk).length > most) return undefined;
+    for (const chunk of this.chunks()) {
+      text += chunk;
+      if (text.length > most) return undefined;
+    }
     return text;
   }
 

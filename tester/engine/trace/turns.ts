@@ -156,7 +156,10 @@ export function spansOf(events: readonly TraceEvent[]): Span[] {
     const begins = !("server" in event) || isTrigger(event) || event.kind === "pause";
     const isBeside = now?.node === node && now.atUs === event.atUs && "server" in events[i - 1];
     if (now !== undefined && isBeside && !begins) now.last = i;
-    else spans.push((now = { node, atUs: event.atUs, first: i, last: i }));
+    else {
+      now = { node, atUs: event.atUs, first: i, last: i };
+      spans.push(now);
+    }
   });
   return spans;
 }

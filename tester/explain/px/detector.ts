@@ -102,7 +102,10 @@ export class PaxosWatch {
   private send(event: EventOf<"send">): void {
     if (event.to >= this.servers || !event.method.startsWith("Replica.")) return;
     const request = requestOf(event);
-    if (request === undefined) return void this.unread++;
+    if (request === undefined) {
+      this.unread++;
+      return;
+    }
     this.calls.set(event.call, { send: event, request, answers: [], arrivals: [] });
     const { candidacy, acceptor } = this.seen[event.server];
     if (request.kind === "prepare" && request.ballot > (candidacy?.ballot ?? -1)) {
@@ -174,7 +177,10 @@ export class PaxosWatch {
     if (call === undefined) return;
     const reply = replyOf(event.reply);
     const arrival = call.arrivals.shift() ?? event.n;
-    if (reply === undefined) return void (call.request.kind !== "decide" && event.reply !== "null" && this.unread++);
+    if (reply === undefined) {
+      if (call.request.kind !== "decide" && event.reply !== "null") this.unread++;
+      return;
+    }
     call.answers.push(reply);
     const { request } = call;
     const { acceptor, incarnation } = this.seen[event.server];

@@ -2,6 +2,7 @@
  * Drops the findings that are unreliable because a program's terms or indices are inconsistent, as when it hides its
  * no-ops.
  */
+import { getOrInsert } from "../../base/get-or-insert";
 import { canonical } from "../../engine/trace/canonical";
 import type { EventOf, NodeId } from "../../engine/trace/event";
 import type { RaftFinding, RuleName } from "./rule";
@@ -66,7 +67,7 @@ function reportedIndices({ events }: World): Map<string, Set<number>> {
   const asked = new Map<NodeId, Set<number>>();
   const indicesOf = (command: string): Set<number> => {
     const key = canonical(command);
-    return reported.get(key) ?? reported.set(key, new Set()).get(key)!;
+    return getOrInsert(reported, key, () => new Set());
   };
   for (const event of events) {
     if (event.kind === "start") asked.set(event.server, indicesOf(event.command));

@@ -80,7 +80,9 @@ function retries(run: ServiceRun, { invoke, attempts }: ServiceOperation): Obser
 /** Names the largest field of the largest current snapshot, if that snapshot has several fields. */
 function largestField(run: ServiceRun): Observation | undefined {
   const newest = run.ids.flatMap((id) => run.eventsOf("save", id).findLast((save) => save.snapshot) ?? []);
-  const [{ server = 0, snapshot = "" } = {}] = newest.sort((a, b) => b.snapshot!.length - a.snapshot!.length);
+  const longest = newest.sort((a, b) => b.snapshot!.length - a.snapshot!.length).at(0);
+  if (longest?.snapshot === undefined) return undefined;
+  const { server, snapshot } = longest;
   const sizes = Object.entries(fieldsOf(snapshot)).map(([name, value]) => ({
     name,
     size: JSON.stringify(value).length,

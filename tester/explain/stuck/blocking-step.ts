@@ -2,6 +2,7 @@
  * Answers the question why a step didn't run. It walks back from the step to its callers, until something stands in the
  * way.
  */
+import { addIfNew } from "../../base/add-if-new";
 import type { Probe } from "../../engine/realm/program";
 import type { NodeId } from "../../engine/trace/event";
 import type { LoggedTurn } from "../replay/logged-turns";
@@ -21,7 +22,7 @@ export function distinctTurns(turns: readonly LoggedTurn[], peer?: NodeId): Logg
   const concerns = ({ trigger }: LoggedTurn): boolean =>
     peer === undefined ||
     (trigger?.kind === "return" ? trigger.from === peer : trigger?.kind !== "noreply" || trigger.to === peer);
-  return turns.filter((each) => concerns(each) && !paths.has(each.ran) && paths.add(each.ran)).slice(0, TURNS_MAX);
+  return turns.filter((each) => concerns(each) && addIfNew(paths, each.ran)).slice(0, TURNS_MAX);
 }
 
 /**
@@ -36,7 +37,7 @@ export function callChain(activity: NodeActivity, targets: readonly Probe[], sto
     levels.push([...level]);
     const open = level.filter((probe) => activity.lastStepAt(timerSetters(structure, [probe])) === undefined);
     const functions = open.flatMap((probe) => structure.around(probe).at(-1) ?? []);
-    level = functions.filter((each) => !seen.has(each) && seen.add(each)).flatMap((each) => structure.callersOf(each));
+    level = functions.filter((each) => addIfNew(seen, each)).flatMap((each) => structure.callersOf(each));
   }
   return levels;
 }

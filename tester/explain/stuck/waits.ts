@@ -1,4 +1,5 @@
 /** Finds the wait that holds up a step, and says what it waits for. */
+import { addIfNew } from "../../base/add-if-new";
 import type { Probe } from "../../engine/realm/program";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { languageOfFile } from "../../submission/languages";
@@ -47,9 +48,7 @@ export function waitBefore(
   const latestUs = toUs - Math.max(LONG_US, (toUs - fromUs) / 2);
   // Thousands of tasks may wait at one place, so only the newest one at each is examined.
   const places = new Set<Probe>();
-  const long = waits
-    .toReversed()
-    .filter(({ turn, probe }) => turn.atUs <= latestUs && !places.has(probe) && places.add(probe));
+  const long = waits.toReversed().filter(({ turn, probe }) => turn.atUs <= latestUs && addIfNew(places, probe));
   const holdsUp = (wait: Wait, at: readonly Probe[]): boolean =>
     at.some((each) => targets.some((to) => precedes(activity, each, to, wait.object.startsWith("reply"))));
   const wait =

@@ -101,7 +101,8 @@ export async function toolchain(): Promise<Toolchain> {
   if (minor < MINOR_MIN) throw new MachineFault(`This machine's version of Go is too old: ${advice()}.`);
   // Go has no cache for a user without a home directory.
   const own = cache === "off" ? join(projectRoot(), BUILT, "go", "cache") : cache;
-  return (found = { version, minor, pin, root, tools: realpathSync(tools), cache: own });
+  found = { version, minor, pin, root, tools: realpathSync(tools), cache: own };
+  return found;
 }
 
 export function isPublicPath(path: string): boolean {

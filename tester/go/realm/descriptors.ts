@@ -76,6 +76,8 @@ export class Descriptors {
   seek(descriptor: number, offset: number, whence: number): number {
     const file = this.get(descriptor);
     const position = [0, file.position, file.node.size][whence] + offset;
-    return position >= 0 && Number.isSafeInteger(position) ? (file.position = position) : fail("invalid");
+    if (position < 0 || !Number.isSafeInteger(position)) return fail("invalid");
+    file.position = position;
+    return position;
   }
 }

@@ -58,18 +58,28 @@ export class Exit extends Error {
   }
 }
 
+// WASI's error codes.
 const OK = 0;
 const AGAIN = 6;
 const NOT_SUPPORTED = 52;
+
+// WASI's ID of the wall clock.
 const REAL_TIME = 0;
+
+// WASI's file types, and a flag of a file descriptor.
 const CHARACTER_DEVICE = 2;
 const FILE = 4;
 const NON_BLOCKING = 4;
+
+// WASI's event types.
 const CLOCK_EVENT = 0;
 const READ_EVENT = 1;
+
+// The sizes of WASI's structures.
 const SUBSCRIPTION_BYTES = 48;
 const EVENT_BYTES = 32;
 const STAT_BYTES = 24;
+
 const WORD = 2 ** 32;
 /**
  * The wall-clock time at the start of a run, 2020-01-01T00:00Z, as for TypeScript programs. It is split into two 32-bit
@@ -105,7 +115,8 @@ function clockAndRandom(caller: CallingInstance): Functions {
 function process(caller: CallingInstance): Functions {
   const sizes = (texts: readonly string[], countAt: number, sizeAt: number): number => {
     caller.bytes.writeUInt32LE(texts.length, countAt);
-    return caller.bytes.writeUInt32LE(Buffer.byteLength(texts.join("")) + texts.length, sizeAt) && OK;
+    caller.bytes.writeUInt32LE(Buffer.byteLength(texts.join("")) + texts.length, sizeAt);
+    return OK;
   };
   const list = (texts: readonly string[], listAt: number, firstAt: number): number => {
     let at = firstAt;
@@ -136,7 +147,8 @@ function idling(caller: CallingInstance, files: Functions): Functions {
   let isIdle = false;
   return {
     fd_fdstat_get(descriptor: number, at: number) {
-      caller.bytes.fill(0, at, at + STAT_BYTES)[at] = descriptor < ROOT ? CHARACTER_DEVICE : FILE;
+      caller.bytes.fill(0, at, at + STAT_BYTES);
+      caller.bytes[at] = descriptor < ROOT ? CHARACTER_DEVICE : FILE;
       if (descriptor === 0) caller.bytes[at + 2] = NON_BLOCKING;
       return OK;
     },
@@ -144,7 +156,8 @@ function idling(caller: CallingInstance, files: Functions): Functions {
       if (descriptor !== 0) return files.fd_read(...([descriptor, listAt, count, readAt] as never[]));
       if (!isIdle) return AGAIN;
       isIdle = false;
-      return caller.bytes.writeUInt32LE(1, readAt) && OK;
+      caller.bytes.writeUInt32LE(1, readAt);
+      return OK;
     },
     poll_oneoff(firstAt: number, eventAt: number, count: number, countAt: number) {
       const { bytes, words, world } = caller;

@@ -20,7 +20,8 @@ class FakeMemory {
   /** Truncates the log at `from`, appends new entries, and returns what the inspection reports. */
   replace(from: number, terms: readonly number[]): string {
     for (const [i, term] of terms.entries()) {
-      this.bytes.writeUInt32LE(term, (this.free += 8));
+      this.free += 8;
+      this.bytes.writeUInt32LE(term, this.free);
       this.bytes.writeUInt32LE(this.free, ARRAY_AT + 8 * (from + i));
     }
     this.bytes.writeUInt32LE(ARRAY_AT, 0);

@@ -129,7 +129,8 @@ export class GoInspection {
       return found === undefined ? [] : [[name, found[1]]];
     });
     const log = all.find(([name, { shape }]) => LOG.test(name) && shape.kind === "slice")?.[1];
-    return (this.known = { fields, log, pointers, all: this.replica.showsAllFields ? this.shownIn("Raft", raft) : [] });
+    this.known = { fields, log, pointers, all: this.replica.showsAllFields ? this.shownIn("Raft", raft) : [] };
+    return this.known;
   }
 
   /**

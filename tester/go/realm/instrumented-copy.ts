@@ -61,7 +61,8 @@ export class InstrumentedCopy implements BootState {
   watch(graded: BootState): BootState {
     return Object.assign(Object.create(graded) as BootState, {
       readClockNs: (isAsked: boolean) => {
-        const atNs = (this.script.lastNs = graded.readClockNs(isAsked));
+        const atNs = graded.readClockNs(isAsked);
+        this.script.lastNs = atNs;
         this.script.firstNs ??= atNs;
         if (isAsked) this.script.anchors.push({ atNs, isIdle: false });
         return atNs;
@@ -95,7 +96,8 @@ export class InstrumentedCopy implements BootState {
     } finally {
       this.nowUs = nowUs;
       this.isLost ||= this.crashesIn(call) !== hasCrashed || this.effects.join() !== this.script.effects.join();
-      this.isLost ||= (this.effectsLeft -= this.effects.length) < 0;
+      this.effectsLeft -= this.effects.length;
+      if (this.effectsLeft < 0) this.isLost = true;
     }
   }
 
@@ -108,7 +110,8 @@ export class InstrumentedCopy implements BootState {
     const anchor = this.script.anchors.at(this.next);
     if (anchor === undefined) return ++this.nowNs;
     if (isAsked && !anchor.isIdle) this.next++;
-    return (this.nowNs = isAsked || anchor.isIdle ? anchor.atNs : Math.min(this.nowNs + 1, anchor.atNs));
+    this.nowNs = isAsked || anchor.isIdle ? anchor.atNs : Math.min(this.nowNs + 1, anchor.atNs);
+    return this.nowNs;
   }
 
   idle(): void {

@@ -19,7 +19,9 @@ export class ByteReader {
   /** Reads a length-prefixed byte sequence. */
   readSized(): Buffer {
     const size = this.number();
-    return this.bytes.subarray(this.at, (this.at += size));
+    const start = this.at;
+    this.at += size;
+    return this.bytes.subarray(start, this.at);
   }
 
   /** Returns a function's body without its declarations. Each group of local variables has a count and a type. */

@@ -155,8 +155,10 @@ class GoRealm implements Mailbox, BootState {
     if (failure !== undefined) effects.push(failure);
     this.effects = [];
     this.size = 0;
-    this.line = this.report = "";
-    this.state = this.failure = undefined;
+    this.report = "";
+    this.line = "";
+    this.failure = undefined;
+    this.state = undefined;
     return effects;
   }
 
@@ -255,7 +257,10 @@ class GoRealm implements Mailbox, BootState {
   }
 
   write(descriptor: number, bytes: Buffer): void {
-    if (descriptor === 2) return void (this.report = (this.report + bytes.toString()).slice(-REPORT_MAX));
+    if (descriptor === 2) {
+      this.report = (this.report + bytes.toString()).slice(-REPORT_MAX);
+      return;
+    }
     if (this.loggedLines.repeats(bytes, "console")) return;
     const lines = this.decoder.write(bytes).split("\n");
     lines[0] = this.line + lines[0];

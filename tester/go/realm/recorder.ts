@@ -66,7 +66,10 @@ export class GoRecorder {
 
   private read(probe: number, bytes: Buffer, address: number): void {
     const shape = this.probes[probe]?.shape;
-    if (this.lines.length >= TURN_MAX) return void this.outdated.add(probe);
+    if (this.lines.length >= TURN_MAX) {
+      this.outdated.add(probe);
+      return;
+    }
     this.lines.push(`${probe} ${(shape && valueText(bytes, address, shape)) ?? ""}`);
   }
 }

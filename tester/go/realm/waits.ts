@@ -70,8 +70,10 @@ export class Waits {
     if (!this.open.get(goroutine)?.some((each) => each.probe === probe)) return;
     // An inner wait is still open only if it ended in a panic.
     let wait: GoroutineWait;
-    do this.close((wait = pop(this.open, goroutine)!));
-    while (wait.probe !== probe);
+    do {
+      wait = pop(this.open, goroutine)!;
+      this.close(wait);
+    } while (wait.probe !== probe);
     if (wait.lock === 0) return;
     const calls = this.calls.get(goroutine) ?? [];
     const call = calls.at(-1);
@@ -119,7 +121,10 @@ export class Waits {
 
   private announce(wait: GoroutineWait): void {
     const reason = this.reasonOf(wait);
-    if (reason !== wait.reason) this.report(`${wait.probe} +${wait.id} ${(wait.reason = reason)}`.trim());
+    if (reason !== wait.reason) {
+      wait.reason = reason;
+      this.report(`${wait.probe} +${wait.id} ${reason}`.trim());
+    }
   }
 
   private reasonOf(wait: GoroutineWait): string {
@@ -135,7 +140,9 @@ export class Waits {
 }
 
 function push<Item>(stacks: Map<number, Item[]>, goroutine: number, item: Item): void {
-  if (stacks.get(goroutine)?.push(item) === undefined) stacks.set(goroutine, [item]);
+  const stack = stacks.get(goroutine);
+  if (stack === undefined) stacks.set(goroutine, [item]);
+  else stack.push(item);
 }
 
 function pop<Item>(stacks: Map<number, Item[]>, goroutine: number): Item | undefined {

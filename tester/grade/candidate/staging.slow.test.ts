@@ -65,11 +65,26 @@ const MISHAPS: [what: string, happen: (impl: string) => void][] = [
   ["a file has other contents", (impl) => appendFileSync(join(impl, "raft.ts"), "process.exit(1);\n")],
   ["a file was cut short, as a full disk does", (impl) => writeFileSync(join(impl, "raft.ts"), "")],
   ["a file was added", (impl) => writeFileSync(join(impl, "server.ts"), "no program")],
-  ["a folder stands in a file's place", (impl) => (rmSync(join(impl, "raft.ts")), mkdirSync(join(impl, "raft.ts")))],
-  ["a pipe stands in a file's place", (impl) => (rmSync(join(impl, "raft.ts")), mkfifo(join(impl, "raft.ts")))],
+  [
+    "a folder stands in a file's place",
+    (impl) => {
+      rmSync(join(impl, "raft.ts"));
+      mkdirSync(join(impl, "raft.ts"));
+    },
+  ],
+  [
+    "a pipe stands in a file's place",
+    (impl) => {
+      rmSync(join(impl, "raft.ts"));
+      mkfifo(join(impl, "raft.ts"));
+    },
+  ],
   [
     "a link stands in a file's place",
-    (impl) => (rmSync(join(impl, "raft.ts")), symlinkSync("/dev/zero", join(impl, "raft.ts"))),
+    (impl) => {
+      rmSync(join(impl, "raft.ts"));
+      symlinkSync("/dev/zero", join(impl, "raft.ts"));
+    },
   ],
 ];
 
@@ -139,7 +154,10 @@ const HOSTILE: [what: string, write: (path: string) => void][] = [
   ["a link in a circle", (path) => symlinkSync("raft.ts", join(path, "raft.ts"))],
   [
     "a file that may not be read",
-    (path) => (writeFileSync(join(path, "raft.ts"), "export {}"), chmodSync(join(path, "raft.ts"), 0)),
+    (path) => {
+      writeFileSync(join(path, "raft.ts"), "export {}");
+      chmodSync(join(path, "raft.ts"), 0);
+    },
   ],
   ["a folder that may not be read", (path) => chmodSync(path, 0)],
   ["a file that is too large", (path) => writeFileSync(join(path, "raft.ts"), Buffer.alloc(400_000, "x"))],
@@ -157,7 +175,10 @@ const HOSTILE: [what: string, write: (path: string) => void][] = [
   ["a program that doesn't compile", (path) => writeFileSync(join(path, "raft.ts"), "export class Raft {")],
   [
     "an import of a pipe",
-    (path) => (writeFileSync(join(path, "raft.ts"), 'import "./more";'), mkfifo(join(path, "more.ts"))),
+    (path) => {
+      writeFileSync(join(path, "raft.ts"), 'import "./more";');
+      mkfifo(join(path, "more.ts"));
+    },
   ],
 ];
 

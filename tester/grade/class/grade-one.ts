@@ -96,7 +96,8 @@ class SingleGrading {
   async grade(options: GradeOneOptions, stop: AbortSignal): Promise<Grade> {
     const signal = AbortSignal.any([stop, this.unwritable.signal]);
     const local = new LocalExecutor(this.conditions(options, signal));
-    const draft = (this.draft = new Draft(this.candidate, this.plan));
+    const draft = new Draft(this.candidate, this.plan);
+    this.draft = draft;
     try {
       this.publish(draft.grade());
       return await this.runTests(draft, local, signal);

@@ -92,7 +92,10 @@ test("aborted work gets no grade, and finished work is kept", async () => {
   const { execute } = once;
   const stopping = {
     ...once,
-    execute: (...args: Parameters<typeof execute>) => (controller.abort(), execute(...args)),
+    execute: (...args: Parameters<typeof execute>) => {
+      controller.abort();
+      return execute(...args);
+    },
   };
   expect(await gradeAll([candidate("ada")], PLAN, stopping)).toEqual([undefined]);
   const again = context();

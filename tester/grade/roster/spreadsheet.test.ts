@@ -56,7 +56,10 @@ test.each<[string, string | Buffer]>([
 ])("%s", (_how, content) => expect(rowsIn(content)).toEqual(ROWS));
 
 test("the encoding is reported as a guess only if it was guessed", () => {
-  const isLegacy = (content: string | Buffer): boolean => (writeFileSync(file, content), spreadsheetIn(file).isLegacy);
+  const isLegacy = (content: string | Buffer): boolean => {
+    writeFileSync(file, content);
+    return spreadsheetIn(file).isLegacy;
+  };
   expect([WINDOWS, TEXT, utf16(TEXT)].map(isLegacy)).toEqual([true, false, false]);
 });
 

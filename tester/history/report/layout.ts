@@ -53,7 +53,8 @@ function positions(shown: readonly PageOperation[], { stepPx, narrowestPx }: Sca
   for (const event of events) {
     const from = begunAt.get(event);
     if (from !== undefined) at = Math.max(at, found.get(from)! + narrowestPx - stepPx);
-    found.set(event, (at += stepPx));
+    at += stepPx;
+    found.set(event, at);
   }
   return found;
 }

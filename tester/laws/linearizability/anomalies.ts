@@ -1,3 +1,4 @@
+import { addIfNew } from "../../base/add-if-new";
 import { firstMissing, type MissedWrite } from "./missing";
 import { Writers, type KeyValueOperation, type Reading } from "./reading";
 
@@ -58,7 +59,7 @@ export function anomalyOf(operations: readonly KeyValueOperation[], instantOf: I
 
 function firstRepeated(shows: readonly KeyValueOperation[]): KeyValueOperation | undefined {
   const before = new Set<KeyValueOperation>();
-  return shows.find((write) => before.size === before.add(write).size);
+  return shows.find((write) => !addIfNew(before, write));
 }
 
 const BRIEF_MAX = 100;

@@ -22,7 +22,8 @@ export class WallClock implements RunClock {
   constructor(private readonly originUs: number) {}
 
   get nowUs(): number {
-    return (this.leastUs = Math.max(this.leastUs, steadyUs() - this.originUs));
+    this.leastUs = Math.max(this.leastUs, steadyUs() - this.originUs);
+    return this.leastUs;
   }
 
   /** Advances the clock past the send time of a received message. */

@@ -18,7 +18,9 @@ export function fillClientForm(form: HTMLElement, role: string): void {
 
   const send = async (call: string, method: string, path: string, body?: string): Promise<void> => {
     const own = ++latest;
-    const say = (text: string): void => void (own === latest && output.replaceChildren(element("span", "", text)));
+    const say = (text: string): void => {
+      if (own === latest) output.replaceChildren(element("span", "", text));
+    };
     say(`${call}: waiting…`);
     try {
       const response = await fetch(path, { method, body: body ?? null });

@@ -50,7 +50,12 @@ function* eventsOf(file: string): Generator<{ atUs: number; data: EventData }> {
   let atUs = 0;
   for (const line of readRecord(file)) {
     if (line.kind === "head") yield { atUs, data: headEvent(line) };
-    else for (const data of converter.tell(line)) yield { atUs: (atUs = line.atUs), data };
+    else {
+      for (const data of converter.tell(line)) {
+        atUs = line.atUs;
+        yield { atUs, data };
+      }
+    }
   }
   yield { atUs, data: { kind: "end" } };
 }

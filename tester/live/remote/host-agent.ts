@@ -51,7 +51,8 @@ class Connection {
     let bytes = 0;
     onJson(socket, (message: ToHost | undefined) => this.take(message));
     socket.on("data", (chunk: Buffer) => {
-      if (!this.isKnown && (bytes += chunk.length) > UNAUTHENTICATED_BYTES_MAX) socket.destroy();
+      bytes += chunk.length;
+      if (!this.isKnown && bytes > UNAUTHENTICATED_BYTES_MAX) socket.destroy();
     });
     socket.on("close", () => this.process?.kill());
   }
@@ -73,7 +74,10 @@ class Connection {
   }
 
   private greet(message: ToHost | undefined): void {
-    if (message?.kind !== "hello") return void this.socket.destroy();
+    if (message?.kind !== "hello") {
+      this.socket.destroy();
+      return;
+    }
     if (message.secret !== this.options.secret) return this.refuse("that host uses a different secret.");
     if (message.kit !== kitIdentity().hash) return this.refuse("that host runs a different version of raftlab.");
     this.isKnown = true;
@@ -90,7 +94,10 @@ class Connection {
 
   /** Prepares the server's folder, and sends the part of its record that the cluster lacks. */
   private async prepare({ cluster, name, program, knownBytes }: ToHost & { kind: "about" }): Promise<void> {
-    if (!isClusterId(cluster) || !/^S\d$/.test(name)) return void this.socket.destroy();
+    if (!isClusterId(cluster) || !/^S\d$/.test(name)) {
+      this.socket.destroy();
+      return;
+    }
     this.data = join(this.options.data, cluster);
     this.name = name;
     await this.busy.get(this.folder);

@@ -130,10 +130,12 @@ export class RemoteProcess implements ServerProcess {
     switch (message?.kind) {
       case undefined:
         // The reply isn't JSON, so some other service is listening on this port.
-        return void this.socket.destroy();
+        this.socket.destroy();
+        return;
       case "refused":
         this.waiting?.(`${this.remote.address}: ${message.why}`);
-        return void this.socket.destroy();
+        this.socket.destroy();
+        return;
       case "record":
         return appendFileSync(join(this.folder, "record.jsonl"), message.text);
       case "ready":
@@ -148,7 +150,8 @@ export class RemoteProcess implements ServerProcess {
       case "gone":
         rmSync(join(this.folder, "copied-until"), { force: true });
         this.ending.resolve(message.how);
-        return void this.socket.destroy();
+        this.socket.destroy();
+        return;
     }
   }
 

@@ -35,7 +35,8 @@ export class AppliedLogs {
     const { last: before } = log;
     switch (event.kind) {
       case "start":
-        return void this.offered.set(event.server, event.command);
+        this.offered.set(event.server, event.command);
+        return;
       case "started":
         if (event.isLeader) this.terms.set(`${event.index} ${this.offered.get(event.server)}`, event.term);
         return;

@@ -228,9 +228,14 @@ function cellsOf(log: LogRow, columns: readonly number[], snapshotWord: string):
   }
   columns.forEach((index, i) => {
     if (i < covered) return;
-    if (index === 0)
-      return void shapes.push(text("index", middleOf(i), middle, log.last > (columns[i - 1] ?? 0) ? "…" : ""));
-    if (index > log.last) return void shapes.push(path("empty", `M${middleOf(i)} ${middle}h0`));
+    if (index === 0) {
+      shapes.push(text("index", middleOf(i), middle, log.last > (columns[i - 1] ?? 0) ? "…" : ""));
+      return;
+    }
+    if (index > log.last) {
+      shapes.push(path("empty", `M${middleOf(i)} ${middle}h0`));
+      return;
+    }
     const { term, command = "" } = log.knownAt(index) ?? {};
     const className = `${index <= log.committed ? "committed" : "pending"} ${toHueClass(term)}`;
     const digits = term === undefined ? "" : term > 999 ? `…${term % 100}` : String(term);

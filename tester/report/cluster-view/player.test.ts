@@ -69,7 +69,9 @@ test("the player starts at the first key event, pauses at each and stops at the 
   const rests = new Set<number>();
   player.goToStep(1);
   player.play("key events");
-  playedMs(player, () => player.isStill && rests.add(player.cursor.place));
+  playedMs(player, () => {
+    if (player.isStill) rests.add(player.cursor.place);
+  });
   expect([...rests]).toEqual(keyEvents.map(({ place }) => place));
   expect(player.step).toBe(1);
 });

@@ -118,11 +118,13 @@ export class Player {
     const isOnTheWay = this.mode === "key events" && this.holdMs === 0;
     if (isOnTheWay) this.step = undefined;
     this.mode = "paused";
-    this.holdMs = this.skippedUs = 0;
+    this.skippedUs = 0;
+    this.holdMs = 0;
   }
 
   advance(ms: number): void {
-    if ((this.noticeMs -= ms) <= 0) this.skippedUs = 0;
+    this.noticeMs -= ms;
+    if (this.noticeMs <= 0) this.skippedUs = 0;
     if (this.mode === "key events") this.advanceKeyEvents(ms);
     else if (this.mode !== "paused") this.advanceRun(ms);
   }

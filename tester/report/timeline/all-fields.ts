@@ -1,4 +1,5 @@
 /** Tracks all fields of each server over a run, as text. */
+import { getOrInsert } from "../../base/get-or-insert";
 import { fieldsOf } from "../../engine/trace/json-text";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { NodeId, TraceEvent } from "../../engine/trace/event";
@@ -17,7 +18,7 @@ export class AllFields {
   }
 
   private of(server: NodeId): Map<string, Changes<string>> {
-    return this.servers.get(server) ?? this.servers.set(server, new Map()).get(server)!;
+    return getOrInsert(this.servers, server, () => new Map());
   }
 
   private take({ server, fields }: Inspected, place: number): void {

@@ -3,6 +3,7 @@
  * to the next, so each long string is stored as a diff against the previous one of the same kind. The packed data is
  * then deflated.
  */
+import { getOrInsert } from "../../base/get-or-insert";
 import { ChangingText, type TextChange } from "../../base/text/changing-text";
 import type { TraceEvent } from "../../engine/trace/event";
 import type { TimelineData } from "./timeline-data";
@@ -32,7 +33,7 @@ class LastStrings {
   }
 
   private textIn(slot: string): ChangingText {
-    return this.texts.get(slot) ?? this.texts.set(slot, new ChangingText()).get(slot)!;
+    return getOrInsert(this.texts, slot, () => new ChangingText());
   }
 }
 

@@ -1,6 +1,7 @@
 /**
  * Chooses where to audit a run with several groups. Right after a leader replies to a client, its group loses power.
  */
+import { getOrInsert } from "../../base/get-or-insert";
 import type { Stream } from "../../engine/sim/random";
 import type { Audit } from "../../engine/trace/edit";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
@@ -22,8 +23,7 @@ export function auditsOfGroups(events: readonly TraceEvent[], count: number, rng
     else if (event.kind === "state" || event.kind === "crash") leaders.delete(event.server);
     if (event.kind === "send" && event.server >= run.servers) methods.set(event.call, event.method);
     const method = event.kind === "answer" && leaders.has(event.server) ? methods.get(event.call) : undefined;
-    if (method !== undefined)
-      (answers.get(method) ?? answers.set(method, []).get(method)!).push(event as EventOf<"answer">);
+    if (method !== undefined) getOrInsert(answers, method, () => []).push(event as EventOf<"answer">);
   }
   return Array.from({ length: answers.size === 0 ? 0 : count }, () => {
     const { n, server } = rng.pick(rng.pick([...answers.values()]));

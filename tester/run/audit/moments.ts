@@ -99,14 +99,18 @@ class MomentReader {
     if (server === undefined) return;
     switch (kind) {
       case "send":
-        return void this.requests.set(event.call, event.args);
+        this.requests.set(event.call, event.args);
+        return;
       case "deliver":
-        return void server.heard.push(this.requests.get(event.call) ?? "");
+        server.heard.push(this.requests.get(event.call) ?? "");
+        return;
       case "return":
-        return void server.heard.push(this.replies.get(event.call) ?? "");
+        server.heard.push(this.replies.get(event.call) ?? "");
+        return;
       case "start":
         if (!this.startedAt.has(event.command)) this.startedAt.set(event.command, event.n);
-        return void server.heard.push(event.command);
+        server.heard.push(event.command);
+        return;
       case "answer":
         this.replies.set(event.call, event.reply);
         return event.reply.includes("true") ? this.agrees(server, event) : undefined;

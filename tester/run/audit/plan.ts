@@ -1,4 +1,5 @@
 /** Collects the audits that a lab part plays from the stories, and deals them to the tests that count. */
+import { getOrInsert } from "../../base/get-or-insert";
 import { faultsOf, type Scenario } from "../../course/scenario";
 import { traitsOf } from "../../course/test-traits";
 import { STORIES, storyNamed } from "../../stories/library";
@@ -41,7 +42,7 @@ export function chainsOf(test: Scenario, seed: number): Chain[] {
   const [first = test] = own;
   const { subject } = traitsOf(test);
   const rounds = test.abilities?.continuationRounds ?? 0;
-  const known = deals.get(first) ?? deals.set(first, new Map()).get(first)!;
+  const known = getOrInsert(deals, first, () => new Map());
   const key = `${test.role} ${subject} ${rounds}`;
   if (!known.has(key)) {
     const hosts = hostsAmong(own);

@@ -148,7 +148,8 @@ export class ChildRunner {
 
   private resetMeter(): void {
     this.meter = new Meter();
-    this.runMs = this.extensions = 0;
+    this.extensions = 0;
+    this.runMs = 0;
     this.hangDetector = new HangDetector();
   }
 
@@ -198,7 +199,10 @@ export class ChildRunner {
     try {
       const message = messageFrom(line, this.request);
       if (message.kind === "follow-up") return this.beginFollowUp(message.edits);
-      if (message.kind === "progress") return void this.extensions++;
+      if (message.kind === "progress") {
+        this.extensions++;
+        return;
+      }
       if (message.kind === "reply") this.keptMb = message.residentMb;
       this.finish(message);
     } catch (error) {
@@ -251,7 +255,8 @@ export class ChildRunner {
 
   private finish(ending: RunEnding): void {
     const { settle } = this;
-    this.settle = this.request = undefined;
+    this.request = undefined;
+    this.settle = undefined;
     settle?.({ ...ending, ...(this.followUp && { followUp: this.followUp }) });
   }
 

@@ -189,7 +189,10 @@ export class Pool implements Runner {
   }
 
   private keepIdle(runner: ChildRunner): void {
-    if (this.spare === undefined) return void this.idle.push(runner);
+    if (this.spare === undefined) {
+      this.idle.push(runner);
+      return;
+    }
     this.all.delete(runner);
     this.spare.put(runner);
   }

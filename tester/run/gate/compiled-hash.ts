@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../base/get-or-insert";
 import { sha256 } from "../../base/platform/sha256";
 import type { Program } from "../../engine/realm/program";
 import { languageOf } from "../../submission/languages";
@@ -12,5 +13,5 @@ const hashes = new WeakMap<Program, string>();
 export function compiledHash(program: Program): string {
   const { role, protocol, replica, service, isHunt, script } = program;
   const identity = [role, protocol, replica, service, isHunt, languageOf(program)?.identityOf(program)];
-  return hashes.get(program) ?? hashes.set(program, sha256([JSON.stringify(identity), script])).get(program)!;
+  return getOrInsert(hashes, program, () => sha256([JSON.stringify(identity), script]));
 }

@@ -59,7 +59,10 @@ export class FirstFailure {
     const { choose } = this.suite;
     if (choose === undefined || this.choosing !== undefined) return;
     const lead = this.lead();
-    if (lead !== undefined) await (this.choosing = this.chooseAndReport(lead, choose));
+    if (lead !== undefined) {
+      this.choosing = this.chooseAndReport(lead, choose);
+      await this.choosing;
+    }
   }
 
   /**

@@ -31,8 +31,9 @@ export function stuckClerk(events: readonly TraceEvent[]): { text: string; nodes
     const sends = own.filter((event) => event.kind === "send").filter(({ n }) => n > invoke.n);
     return end.atUs - invoke.atUs > slowUs || sends.length > MANY_REQUESTS ? { invoke, sends } : [];
   });
-  const [{ invoke, sends = [] } = {}] = overdue.sort((a, b) => b.sends.length - a.sends.length);
-  if (invoke === undefined || sends.length === 0) return undefined;
+  const busiest = overdue.sort((a, b) => b.sends.length - a.sends.length).at(0);
+  if (busiest === undefined || busiest.sends.length === 0) return undefined;
+  const { invoke, sends } = busiest;
   const asked = [...new Set(sends.map(({ to }) => to))].sort((a, b) => a - b).map((to) => nameOf(to, servers));
   const calls = new Set(sends.map(({ call }) => call));
   const replies = events.filter((event) => event.kind === "answer");

@@ -86,7 +86,8 @@ export class Reports {
 
   private stopsAt(result: ScenarioResult, hasMore: boolean): boolean {
     if (this.options.endsAfter?.(result)) return true;
-    return (this.hasTakenLong = hasMore && this.isOutOfWork());
+    this.hasTakenLong = hasMore && this.isOutOfWork();
+    return this.hasTakenLong;
   }
 
   /** Whether a failure is on the screen, and the failed runs have taken about as long as a lab part that passes. */

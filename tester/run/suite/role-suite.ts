@@ -142,7 +142,8 @@ export class RoleSuite {
     const inspector = new Inspector(runnable, () => this.buildInstrumented(runnable));
     const reports = new Reports(runnable, inspector, this.options, this.listener);
     const runs = new SeedRuns(runnable, this.options, (lab) => reports.isCapped(lab));
-    return (this.started = { runnable, inspector, runs, reports });
+    this.started = { runnable, inspector, runs, reports };
+    return this.started;
   }
 
   private firstFailure({ runs, reports }: StartedSuite): FirstFailure {

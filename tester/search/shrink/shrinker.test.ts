@@ -54,7 +54,8 @@ function searchIn(
   let slow = 0;
   const make = async ({ edits, seed }: RunRequest): Promise<RunReply> => {
     asked.push(`${seed}+${edits}`);
-    for (let i = (slow = (slow * 7 + 3) % 11); i > 0; i--) await Promise.resolve();
+    slow = (slow * 7 + 3) % 11;
+    for (let i = slow; i > 0; i--) await Promise.resolve();
     const reply = run(edits, seed);
     return { ...reply, outcome: { ...reply.outcome, seed } };
   };

@@ -1,4 +1,5 @@
 /** Holds messages, and delivers them later or again. It compares whole texts and their lengths, but reads no field. */
+import { addIfNew } from "../../base/add-if-new";
 import type { Hold } from "../../engine/cluster/verbs";
 import { repeatSome } from "../../engine/faults/swarm";
 import type { Message, Selector } from "../../engine/net/message";
@@ -47,7 +48,7 @@ export class LateMessages {
     const where = ({ from, to, method, text, isAnswer }: Message): boolean => {
       if (spared === (isAnswer ? "answers" : "requests")) return false;
       const key = `${from} ${to} ${from < cluster.size && cluster.server(from).term} ${method} ${text.length}`;
-      return rng.chance(this.lengths.size < this.lengths.add(key).size ? novel : usual);
+      return rng.chance(addIfNew(this.lengths, key) ? novel : usual);
     };
     if (this.open.size === 0 && usual + novel > 0) this.hold({ where });
   }

@@ -33,7 +33,11 @@ async function demandReplies({ cluster, past, workload }: StoryContext, begunAt:
         ? event.call === call
         : (event.kind === "state" || event.kind === "crash") && event.server === to;
     let { n } = request;
-    const isSettled = (): boolean => past.events.slice(n, (n = past.events.length)).some(isSettling);
+    const isSettled = (): boolean => {
+      const added = past.events.slice(n);
+      n = past.events.length;
+      return added.some(isSettling);
+    };
     if (!cluster.server(to).isLeader || (await cluster.until(isSettled, HANDLER_WITHIN_MS))) continue;
     const expected = `a reply to the ${methodName(request.method)} request that ${cluster.name(clerk)} sent at ${secondsOf(request.atUs)}`;
     const got = `${cluster.name(to)} has been the leader ever since, but its handler hasn't returned`;

@@ -94,7 +94,8 @@ function testRunner(entry: Entry, child: WarmChild): RunTest {
   const programs = new Map<string, Program>();
   return async (test, salt, followsUp, taken) => {
     const { lab, name: scenario } = test;
-    const program = programs.get(lab) ?? programs.set(lab, await programOf(entry, lab)).get(lab)!;
+    if (!programs.has(lab)) programs.set(lab, await programOf(entry, lab));
+    const program = programs.get(lab)!;
     const [planned] = planLabs([test], { key: createHash("sha256").update(salt).digest() }, { credit: "all" })[0].tests;
     const tally = new Tally(
       planned,

@@ -171,7 +171,10 @@ function readSome(args: readonly string[], bytes: number): Promise<Printed> {
     let stdout = "";
     let stderr = "";
     const stop = (): unknown => stdout.length >= bytes && child.stdout.destroy();
-    child.stdout.on("data", (text: Buffer) => ((stdout += String(text)), stop()));
+    child.stdout.on("data", (text: Buffer) => {
+      stdout += String(text);
+      stop();
+    });
     child.stderr.on("data", (text: Buffer) => (stderr += String(text)));
     stop();
     child.on("close", (code) => resolve({ code, stdout, stderr }));

@@ -20,7 +20,8 @@ export function requiredClass({ file, className }: ReplicaClass): RequiredClass 
 }
 
 export function newViolation(text: string): ContractViolation {
-  return (node.violation = { text });
+  node.violation = { text };
+  return node.violation;
 }
 
 export function isViolation(error: unknown): error is ContractViolation {

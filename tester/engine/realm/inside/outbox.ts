@@ -42,7 +42,8 @@ export function emitArm(timer: number, delayUs: number): void {
 /** Returns the number of effects, and resets the count. The effects stay in the outbox until they are overwritten. */
 export function takeEffects(): number {
   const taken = count;
-  count = size = 0;
+  size = 0;
+  count = 0;
   return taken;
 }
 

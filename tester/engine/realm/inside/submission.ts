@@ -98,7 +98,8 @@ function newReplica(exports: SubmissionExports, boot: Boot): void {
   const applyCh = { send: (msg: unknown): void => onApply(msg) };
   const made = new ReplicaClass(peersOf(boot.servers), boot.me, persisterOf(boot), applyCh);
   requireMethods(made, demand);
-  node.server = node.replica = made as Replica;
+  node.replica = made as Replica;
+  node.server = node.replica;
   put(node.targets, demand.className, made);
 }
 

@@ -56,7 +56,8 @@ function kindPaths(
     for (const { send, root } of sends) {
       const value = valueAt(root, path);
       if (typeof value === "string" ? !WORD.test(value) : !(isInteger(value) && isCode(nameAt(path)))) return false;
-      if (values.add(value).size > KINDS_MAX) return false;
+      values.add(value);
+      if (values.size > KINDS_MAX) return false;
       const link = `${send.server} ${send.to}`;
       isChanged ||= byLink.has(link) && byLink.get(link) !== value;
       byLink.set(link, value);

@@ -108,7 +108,10 @@ export class Replies {
 
   private scalarsOf(reply: JsonText): Scalars {
     let scalars = this.texts.get(reply);
-    if (scalars === undefined) this.texts.set(reply, (scalars = scalarsIn(parseJson(reply))));
+    if (scalars === undefined) {
+      scalars = scalarsIn(parseJson(reply));
+      this.texts.set(reply, scalars);
+    }
     return scalars;
   }
 }

@@ -179,7 +179,8 @@ export class SavedStates {
   private ids: Ids | undefined;
 
   constructor(saves: readonly EventOf<"save">[], evidence: Evidence) {
-    const samples = (this.samples = samplesOf(saves, evidence));
+    const samples = samplesOf(saves, evidence);
+    this.samples = samples;
     const term = termPathOf(samples);
     const found = entriesIn(samples, evidence);
     const log = found && logShapeOf(samples, term, found);

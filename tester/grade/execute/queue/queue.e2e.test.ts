@@ -74,7 +74,10 @@ function startWorker(
     close: () => undefined,
   });
   const end = work(address(), { kit: { ...KIT, go }, atOnce, executorFor, signal: stopped.signal, tell, patienceMs });
-  cleanups.push(() => (stopped.abort(), end.catch(() => undefined)));
+  cleanups.push(() => {
+    stopped.abort();
+    return end.catch(() => undefined);
+  });
   return { end, stop: () => stopped.abort() };
 }
 
@@ -136,7 +139,10 @@ withRedis("a worker gets the submission's earlier results and reports which prog
   const program = { compiled: "c1", sources: "s1" };
   const own: EarlierResult = { result: doneFor("ada").result, program, isOwn: true, hasThisKitsWords: true };
   let got: unknown;
-  startWorker(async (name, _signal, earlier) => ((got = earlier), { ...doneFor(name), program }));
+  startWorker(async (name, _signal, earlier) => {
+    got = earlier;
+    return { ...doneFor(name), program };
+  });
   const grader = await startGrader();
   expect(await grader.gradeAfter([{ ...own, result: doneFor("bob").result, isOwn: false }, own])).toMatchObject({
     program,

@@ -47,9 +47,11 @@ class WorkbookSize {
   private chars = 0;
 
   add(cells: number, chars = 0): void {
-    if ((this.cells += cells) > CELLS_MAX) throw overLimit(CELLS_MAX, "cells");
+    this.cells += cells;
+    if (this.cells > CELLS_MAX) throw overLimit(CELLS_MAX, "cells");
     // A workbook stores a repeated string only once, so the total text of its cells can be much larger than the file.
-    if ((this.chars += chars) > UNPACKED_BYTES_MAX) throw tooLargeUnpacked();
+    this.chars += chars;
+    if (this.chars > UNPACKED_BYTES_MAX) throw tooLargeUnpacked();
   }
 }
 

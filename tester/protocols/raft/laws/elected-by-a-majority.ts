@@ -111,7 +111,10 @@ export const electedByAMajority: Law = {
     const unelected = new Map<number, ViolationDetails>();
     return (event) => {
       const { kind } = event;
-      if (kind === "send") return void arrivals.ask(event.server);
+      if (kind === "send") {
+        arrivals.ask(event.server);
+        return;
+      }
       if (kind === "end") return missingElection(unelected, elected, arrivals.firstTerm);
       if (kind === "boot" && event.incarnation > 1) arrivals.restart(event.server);
       if (kind === "crash" && event.cut > 0) {

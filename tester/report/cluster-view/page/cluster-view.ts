@@ -87,7 +87,8 @@ export class ClusterViewer {
   }
 
   goTo(place: number): void {
-    this.player.goTo((this.place = place));
+    this.place = place;
+    this.player.goTo(this.place);
     this.redraw();
   }
 

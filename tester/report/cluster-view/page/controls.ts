@@ -29,7 +29,8 @@ function dress(button: HTMLElement, icon: keyof typeof ICONS, name: string): voi
   if (button.title === name) return;
   const picture = svgElement(["svg", { viewBox: "0 0 16 16", "aria-hidden": "true" }]);
   picture.append(svgElement(["path", { d: ICONS[icon] }]));
-  button.title = button.ariaLabel = name;
+  button.ariaLabel = name;
+  button.title = name;
   const [verb, ...rest] = name.split(" ");
   button.replaceChildren(picture);
   if (button.classList.contains("cv-worded")) button.append(`${verb} `, element("span", "", rest.join(" ")));
@@ -72,7 +73,8 @@ export class Controls {
     this.play = iconButton("play", "Play", () => commands.toggle("run"));
     this.slider.ariaLabel = "Time";
     this.slider.addEventListener("input", () => commands.seek(Number(this.slider.value)));
-    this.speeds.ariaLabel = this.speeds.title = "Speed";
+    this.speeds.title = "Speed";
+    this.speeds.ariaLabel = "Speed";
     this.speeds.append(...SPEEDS.map((speed) => new Option(`${speed}×`, String(speed), speed === 1, speed === 1)));
     const back = iconButton("back", "Step back", () => commands.stepTurn(-1));
     const forward = iconButton("forward", "Step forward", () => commands.stepTurn(1));

@@ -33,7 +33,8 @@ export class SvgSurface {
   draw({ width, height, layers }: SpriteScene): void {
     const viewBox = `0 0 ${width} ${Math.ceil(height)}`;
     if (viewBox !== this.viewBox) {
-      this.element.setAttribute("viewBox", (this.viewBox = viewBox));
+      this.viewBox = viewBox;
+      this.element.setAttribute("viewBox", this.viewBox);
       this.element.style.minHeight = `${SCALE_MIN * height}px`;
     }
     const before = this.drawn;
@@ -66,7 +67,10 @@ export class SvgSurface {
     const { key, x, y, className, shapes, spent, label, target } = sprite;
     drawn.sprite = sprite;
     const transform = `translate(${roundToTenth(x)} ${roundToTenth(y)})`;
-    if (transform !== drawn.transform) element.setAttribute("transform", (drawn.transform = transform));
+    if (transform !== drawn.transform) {
+      drawn.transform = transform;
+      element.setAttribute("transform", transform);
+    }
     if (spent !== undefined) element.style.strokeDashoffset = spent.toFixed(3);
     const isButton = target !== undefined && this.isActive(target);
     const look = JSON.stringify([className, shapes, label, isButton]);

@@ -71,7 +71,8 @@ export class Arrows {
     if (at === undefined) return;
     const isBad = this.isBad(message);
     const usual = message.lost === undefined ? colours.faint : colours.line;
-    pen.strokeStyle = pen.fillStyle = isChosen ? colours.focus : isBad ? colours.bad : usual;
+    pen.fillStyle = isChosen ? colours.focus : isBad ? colours.bad : usual;
+    pen.strokeStyle = pen.fillStyle;
     pen.lineWidth = isChosen || isBad ? 2.5 : message.part === "request" ? 1.2 : 1;
     pen.setLineDash(message.part === "reply" ? [5, 3] : []);
     line(at.x1, at.y1, at.x2, at.y2);

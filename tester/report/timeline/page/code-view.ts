@@ -62,7 +62,8 @@ export class CodeView {
     if (file !== this.shownFile) {
       source.replaceChildren();
       for (const [i, text] of texts.entries()) source.append(row(text, i));
-      this.files.value = this.shownFile = file;
+      this.shownFile = file;
+      this.files.value = file;
     }
     for (const [i, old] of [...source.children].entries()) if (old.hasAttributes()) old.replaceWith(row(texts[i], i));
     for (const { line, note, values } of this.lines.filter((each) => each.file === file)) {

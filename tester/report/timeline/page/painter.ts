@@ -109,7 +109,8 @@ export class Painter {
     }
     const role = state.role.value ?? "follower";
     const wide = BAND_PX[role];
-    pen.fillStyle = pen.strokeStyle = colourOfTerm(state.term.value);
+    pen.strokeStyle = colourOfTerm(state.term.value);
+    pen.fillStyle = pen.strokeStyle;
     if (role === "leader") pen.fillRect(x - wide, from, 2 * wide, to - from);
     else if (role === "follower") pen.fillRect(x - wide / 2, from, wide, to - from);
     else this.drawStripes(x, wide, from, to);
@@ -131,7 +132,8 @@ export class Painter {
   private hatching(): CanvasPattern | string {
     if (this.hatchOf !== colours) {
       const tile = document.createElement("canvas");
-      tile.width = tile.height = 8;
+      tile.height = 8;
+      tile.width = 8;
       const tilePen = tile.getContext("2d")!;
       tilePen.strokeStyle = colours.faint;
       tilePen.globalAlpha = 0.5;

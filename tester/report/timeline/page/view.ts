@@ -212,7 +212,10 @@ export class View {
     if (hidden.has(message.from) || hidden.has(message.to)) return false;
     if (this.isUnfiltered) return true;
     let passes = this.passing.get(message);
-    if (passes === undefined) this.passing.set(message, (passes = this.passes(message)));
+    if (passes === undefined) {
+      passes = this.passes(message);
+      this.passing.set(message, passes);
+    }
     return passes;
   }
 

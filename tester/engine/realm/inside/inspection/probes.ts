@@ -26,7 +26,8 @@ function report(probe: number, result: string): void {
 }
 
 function recordValue(probe: number, value: unknown): void {
-  const count = (counts[probe] = (counts[probe] ?? 0) + 1);
+  const count = (counts[probe] ?? 0) + 1;
+  counts[probe] = count;
   if (count <= REPORTS_MAX) return report(probe, valueText(value));
   busy[probe] = { order: ++lastOrder, value };
 }

@@ -1,4 +1,5 @@
 /** Checks that a candidate becomes leader when a majority has voted for it in this term, and not before (Raft §5.2). */
+import { getOrInsert } from "../../../../base/get-or-insert";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { ObservedNode, ObservedCall } from "../../observed-node";
 import type { Scene, World } from "../../world";
@@ -74,7 +75,7 @@ export class VoteCount extends Detector {
 
   private votersOf({ id, incarnation }: ObservedNode, term: number): Map<NodeId, boolean> {
     const key = `${id} ${incarnation} ${term}`;
-    return this.voters.get(key) ?? this.voters.set(key, new Map([[id, true]])).get(key)!;
+    return getOrInsert(this.voters, key, () => new Map([[id, true]]));
   }
 
   private checkBecomesLeader(now: ObservedNode, atUs: number, world: World): void {
