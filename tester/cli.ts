@@ -10,7 +10,6 @@ import { kitRoot } from "./base/kit-root";
 import { shownLines } from "./base/text/shown";
 import { UsageError } from "./base/usage-error";
 import { builtForCourse } from "./build/installed/delegate";
-import { installRest } from "./build/install-rest";
 import { DEFAULT_IMPL } from "./report/run-commands";
 import { TOPIC_NAMES } from "./report/topics";
 import { kitVersion } from "./run/kit-identity";
@@ -155,7 +154,6 @@ function addInstructors(raftlab: Command): void {
   if (isThere) addInstructorsOptions(raftlab, load);
   // Don't load the instructors' bundle for a student's command, because that would take a third of the startup time.
   if (raftlab.commands.some((each) => each.name() === process.argv[2])) return;
-  if (isThere && INSTRUCTORS.includes(process.argv[2])) installRest();
   if (isThere) return load().addInstructors(raftlab);
   for (const name of INSTRUCTORS) {
     const command = raftlab

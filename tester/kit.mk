@@ -12,18 +12,10 @@ PARTS_HELP = printf '  %-20s%s\n' 'make test-2a' 'test a lab part, or with test-
 .PHONY: demo handout site site-serve check test test-all test-long check-judge golden mutate-judge types lint format-check \
   format docs messages trust mutate bench tools
 
-# In a new clone, the labs and the demo install only what they need. Every other target installs all packages.
-FIRST_INSTALLED := node_modules/.raftlab-first
-FIRST_GOALS := $(PARTS:%=test-%) test-mine watch-% demo replay fixed hint progress list submit-check help clean
-HAS_OTHERS := $(if $(wildcard $(FIRST_INSTALLED)),,$(wildcard node_modules))
-
-packages: $(if $(HAS_OTHERS)$(filter-out $(FIRST_GOALS),$(MAKECMDGOALS)),$(INSTALLED),$(FIRST_INSTALLED))
-
-$(FIRST_INSTALLED): package-lock.json
-	@node tester/build/install.cjs first
+packages: $(INSTALLED)
 
 $(INSTALLED): package-lock.json
-	@node tester/build/install.cjs rest
+	@node tester/build/install.cjs
 	@touch $@
 
 build: packages

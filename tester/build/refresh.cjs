@@ -5,37 +5,38 @@ const { isStale } = require("./build-stamp.cjs");
 
 const KIT = join(__dirname, "..", "..");
 
+/** Version 0.7 installed only some packages at first, and left this file to say so. */
+const PARTIAL_INSTALL = join(KIT, "node_modules", ".raftlab-first");
+
 /**
- * Runs Node in the kit's folder, and returns whether it succeeded. Standard output belongs to the command that follows.
+ * Whether the build's packages are installed, here or in a folder above. A grader may have left out the others.
+ *
+ * @returns {boolean}
  */
-function succeeds(...args) {
+function canBuild() {
+  const hasTsNode = require.resolve.paths("ts-node").some((folder) => existsSync(join(folder, "ts-node")));
+  return hasTsNode && !existsSync(PARTIAL_INSTALL);
+}
+
+/** @param {string[]} outputs @returns {boolean} whether the build succeeded */
+function build(outputs) {
   const { spawnSync } = require("node:child_process");
+  const args = ["--require=ts-node/register/transpile-only", "tester/build/build.ts", ...outputs];
+  // Standard output belongs to the command that follows.
   return spawnSync(process.execPath, args, { cwd: KIT, stdio: ["ignore", 2, 2] }).status === 0;
 }
 
-/** Whether the build's packages are installed, here or in a folder above. */
-function hasPackages() {
-  return require.resolve.paths("ts-node").some((folder) => existsSync(join(folder, "ts-node")));
-}
-
 /**
- * Returns the step of install.cjs that a checkout needs. The first one replaces node_modules, so it is only for a new
- * clone.
- */
-function installStep(kit) {
-  return existsSync(join(kit, "node_modules")) ? "rest" : "first";
-}
-
-/**
- * Brings the build up to date. In a new clone, it first installs the packages that the labs need.
+ * Brings the build up to date. In a new clone, it first installs the packages.
  *
  * @param {string[]} more outputs to build in any case
  * @returns {boolean} false if that failed, in which case the reason has been printed
  */
 function refresh(more = []) {
-  if (!hasPackages() && !succeeds("tester/build/install.cjs", installStep(KIT))) return false;
-  const words = [...(isStale(KIT) ? ["kit"] : []), ...more];
-  return words.length === 0 || succeeds("--require=ts-node/register/transpile-only", "tester/build/build.ts", ...words);
+  if (!canBuild() && !require("./packages.cjs").installPackages(KIT)) return false;
+  if (!isStale(KIT)) return more.length === 0 || build(more);
+  process.stderr.write("Building raftlab ...\n");
+  return build(["kit", ...more]);
 }
 
-module.exports = { installStep, refresh };
+module.exports = { refresh };

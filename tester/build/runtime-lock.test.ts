@@ -1,4 +1,4 @@
-import { lockFor } from "./lock-part.cjs";
+import { lockFor } from "./lock-part";
 import { runtimeManifests } from "./runtime-lock";
 
 const LOCK = {
@@ -20,15 +20,6 @@ test("only required packages are kept, each at the path where its dependent reso
 
 test("a package missing from the lock file is reported", () => {
   expect(() => runtimeManifests("0.1.0", ["x"], LOCK)).toThrow("package-lock.json has no package x");
-});
-
-test("an excluded package is removed from dependency lists, along with packages that only it needs", () => {
-  const { packages } = lockFor({ dependencies: { a: "1.0.0" } }, LOCK, /^b$/);
-  expect(packages).toEqual({
-    "": { dependencies: { a: "1.0.0" } },
-    "node_modules/a": { ...LOCK.packages["node_modules/a"], dependencies: {} },
-    "node_modules/c": LOCK.packages["node_modules/c"],
-  });
 });
 
 test("a peer dependency is included unless it is optional", () => {

@@ -4,7 +4,7 @@
  */
 import { jsonFile } from "../base/text/json";
 import { readJson } from "../base/read-text";
-import { lockFor, type LockFile } from "./lock-part.cjs";
+import { lockFor, type LockFile } from "./lock-part";
 
 type PackageVersions = Readonly<Record<string, string>>;
 

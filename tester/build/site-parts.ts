@@ -101,6 +101,7 @@ async function buildUnlessFresh(kit: string, esbuildWasm: string | undefined): P
   if (isFresh()) return;
   if (esbuildWasm === undefined)
     throw new UsageError(`The site's assets are missing or older than their sources. Run npm ci in ${kit} first.`);
+  process.stderr.write("Building the playground's editor and compiler ...\n");
   const parts = (await builtParts(kit, esbuildWasm)).set(BUILT_FROM, hash);
   const draft = `${folder}.${process.pid}`;
   for (const [path, contents] of parts) writeWholeFile(join(draft, path), contents);

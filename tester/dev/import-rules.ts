@@ -74,6 +74,7 @@ const SCRIPTS = [
   ...ENTRIES.filter((file) => !LIBRARIES.includes(file)),
   "tester/build/build.ts",
   "tester/build/fresh.cjs",
+  "tester/build/install.cjs",
   "tester/build/raftlab.cjs",
   "tester/build/serve-site.ts",
   "tester/build/write-lab-scripts.ts",

@@ -175,7 +175,6 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
   build: [
     "bundling",
     "earlier-bundle",
-    "install-rest",
     "site-parts",
     "classroom50/bundle",
     "course/lab-files",

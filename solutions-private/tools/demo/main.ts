@@ -1,7 +1,6 @@
 /** `make demo`: grades a class of three with `raftlab grade`, and shows one failure and where to look next. */
 import { rmSync } from "node:fs";
 import { BUILT } from "../../../tester/base/outputs";
-import { NEEDS_NO_MORE } from "../../../tester/build/install-rest";
 import { gradesFileIn } from "../../../tester/grade/folder/grades-file";
 import { timelineFile } from "../../../tester/grade/pages/timelines";
 import { pageFolder } from "../../../tester/grade/pages/markup";
@@ -31,7 +30,7 @@ function writeClass(): void {
 function gradeClass(): number {
   say("", `$ npx raftlab grade ${CLASS} \\`, `    ${OPTIONS.join(" ")}`);
   // Unset the course's salt: with hidden seeds, the student's page wouldn't show the failure.
-  const variables = { RAFTLAB_SALT: undefined, [NEEDS_NO_MORE]: "1" };
+  const variables = { RAFTLAB_SALT: undefined };
   return run(process.execPath, [builtFilePath("cli.js"), "grade", CLASS, ...OPTIONS], variables);
 }
 

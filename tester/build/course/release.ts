@@ -10,7 +10,7 @@ import type { TestSettings } from "../../settings";
 import { findLabs, type LabFiles } from "./lab-files";
 import { LAB_LIST, labList, withTexts } from "./lab-list";
 import { settingsText } from "./settings-text";
-import { only } from "../lock-part.cjs";
+import { only } from "../lock-part";
 
 export interface Release {
   root: string;

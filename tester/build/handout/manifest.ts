@@ -5,7 +5,7 @@
 import { jsonFile } from "../../base/text/json";
 import type { Release } from "../course/release";
 import { labHooks, labScripts } from "../lab-scripts";
-import { lockFor } from "../lock-part.cjs";
+import { lockFor } from "../lock-part";
 import { kitLock, kitManifest, versionsOf, type KitManifest } from "../runtime-lock";
 import type { HandoutForm } from "./earlier";
 import { DESCRIPTION, FORWARDER, INSTALLED, withInstalledPaths } from "./selection";

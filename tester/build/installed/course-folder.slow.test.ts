@@ -26,7 +26,7 @@ import type { Grade } from "../../grade/result";
 import { folderWith } from "../course/course.fixture";
 import { filesAt } from "../course/lab-files";
 import { LAUNCHER } from "../lab-scripts";
-import { lockFor } from "../lock-part.cjs";
+import { lockFor } from "../lock-part";
 import { kitLock } from "../runtime-lock";
 import { siteParts } from "../site-parts";
 import { manifestIn } from "./find-course";

@@ -5,7 +5,6 @@ afterEach(() => Object.assign(process, { argv, env }));
 function stepsOf(npmCommand: string, ...args: string[]): string[] {
   const steps: string[] = [];
   jest.resetModules();
-  jest.doMock("../install-rest", () => ({ installRest: () => steps.push("install") }));
   jest.doMock("../site-parts", () => ({ siteParts: () => Promise.resolve(steps.push("build")) }));
   Object.assign(process, { argv: ["node", "prepare-site.js", ...args], env: { ...env, npm_command: npmCommand } });
   jest.requireActual("./prepare-site");
@@ -13,8 +12,8 @@ function stepsOf(npmCommand: string, ...args: string[]): string[] {
 }
 
 test.each([
-  ["pack", ["install", "build"]],
-  ["publish", ["install", "build"]],
+  ["pack", ["build"]],
+  ["publish", ["build"]],
   ["install", ["build"]],
   ["update", ["build"]],
   ["exec", []],
@@ -22,8 +21,8 @@ test.each([
   expect(stepsOf(command, "--if-possible")).toEqual(steps);
 });
 
-test("npx raftlab init installs the missing packages and builds the assets", () => {
-  expect(stepsOf("exec")).toEqual(["install", "build"]);
+test("npx raftlab init builds the assets", () => {
+  expect(stepsOf("exec")).toEqual(["build"]);
 });
 
 export {};

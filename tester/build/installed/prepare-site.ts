@@ -1,14 +1,10 @@
 /** Builds the site's assets before a checkout is packed. npm's `prepare` and `raftlab init` run this. */
 import { kitRoot } from "../../base/kit-root";
 import { UsageError } from "../../base/usage-error";
-import { installRest } from "../install-rest";
 import { siteParts } from "../site-parts";
 
 const isForNpm = process.argv.includes("--if-possible");
 const npmCommand = isForNpm ? process.env.npm_command : undefined;
-
-// After `make demo`, a checkout lacks the packages for the assets.
-if (!isForNpm || npmCommand === "pack" || npmCommand === "publish") installRest();
 
 // npx runs a checkout's `prepare` before every command. The commands that need the assets build them themselves.
 if (npmCommand !== "exec") {

@@ -20,7 +20,7 @@ import { parseTar } from "nanotar";
 import { kitRoot } from "../../base/kit-root";
 import { INSTALLED } from "../../build/handout/selection";
 import { LAUNCHER } from "../../build/lab-scripts";
-import type { LockFile } from "../../build/lock-part.cjs";
+import type { LockFile } from "../../build/lock-part";
 import { kitLock } from "../../build/runtime-lock";
 import { raftlab, runNode } from "../command.fixture";
 import { expectOwnTests } from "../own/own-tests.fixture";

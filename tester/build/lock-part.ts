@@ -1,0 +1,58 @@
+/** Derives the lock file of a handout or a bundle from the kit's, so that they install the versions that were tested. */
+
+/** npm's lock file, version 3. */
+export interface LockFile {
+  lockfileVersion: number;
+  packages: Readonly<Record<string, LockedPackage>>;
+}
+
+type Versions = Readonly<Record<string, string>>;
+
+interface LockedPackage {
+  /** The real name of a package that is installed under an alias. */
+  name?: string;
+  version?: string;
+  dev?: boolean;
+  devOptional?: boolean;
+  dependencies?: Versions;
+  optionalDependencies?: Versions;
+  peerDependencies?: Versions;
+  peerDependenciesMeta?: Readonly<Record<string, { optional?: boolean }>>;
+}
+
+/** Returns the members of a record for which `isKept` is true. */
+export function only<T>(record: Readonly<Record<string, T>>, isKept: (name: string) => boolean): Record<string, T> {
+  return Object.fromEntries(Object.entries(record).filter(([name]) => isKept(name)));
+}
+
+/** Resolves a package as Node does: first in the node_modules of the package at `from`, then in those above it. */
+function pathOf(name: string, from: string, packages: LockFile["packages"]): string {
+  const path = `${from && `${from}/`}node_modules/${name}`;
+  if (path in packages) return path;
+  if (from === "") throw new Error(`package-lock.json has no package ${name}`);
+  return pathOf(name, from.slice(0, Math.max(0, from.lastIndexOf("/node_modules/"))), packages);
+}
+
+/** Drops a package's `dev` flags, since it is now needed at run time. */
+function forRuntime({ dev: _, devOptional: __, ...locked }: LockedPackage): LockedPackage {
+  return locked;
+}
+
+/**
+ * Returns the part of a lock file that a manifest with fewer dependencies needs, with the same versions and hashes.
+ *
+ * @param top the lock file's entry for the manifest itself
+ * @throws Error if the lock doesn't have one of the dependencies
+ */
+export function lockFor(top: LockedPackage, { lockfileVersion, packages }: LockFile): LockFile {
+  const kept = new Map([["", top]]);
+  // The map grows during the loop.
+  for (const [from, own] of kept) {
+    const peers = only(own.peerDependencies ?? {}, (name) => !own.peerDependenciesMeta?.[name]?.optional);
+    for (const name of Object.keys({ ...own.dependencies, ...own.optionalDependencies, ...peers })) {
+      const path = pathOf(name, from, packages);
+      if (!kept.has(path)) kept.set(path, forRuntime(packages[path]));
+    }
+  }
+  return { lockfileVersion, packages: Object.fromEntries([...kept].sort(([a], [b]) => (a < b ? -1 : 1))) };
+}
