@@ -7,7 +7,7 @@ export type NpmScripts = Readonly<Record<string, string>>;
 export const LAUNCHER = "tester/build/raftlab.cjs";
 
 /** Matches the names of the lab scripts: `test-2a`, `test-2`, `watch-2a`, `test-vr-1`. */
-const LAB_SCRIPT = /^(pretest|test|watch)-/;
+const LAB_SCRIPT = /^(test|watch)-/;
 
 export function labParts(root: string): string[] {
   return findLabs(root).map(({ lab }) => lab);
@@ -34,17 +34,11 @@ export function labScripts(parts: readonly string[], raftlab: string): NpmScript
   return Object.fromEntries([...tests, ...watches]) as NpmScripts;
 }
 
-/** Returns the `pretest-…` scripts, which all run `command`. They remain only because released versions have them. */
-export function labHooks(parts: readonly string[], command: string): NpmScripts {
-  return Object.fromEntries([...withWholeLabs(parts), "mine"].map((name) => [`pretest-${name}`, command]));
-}
-
 /** Returns `scripts` with its lab scripts replaced by those for these lab parts, which come last. */
 export function withLabScripts(parts: readonly string[], scripts: NpmScripts): NpmScripts {
   const others = Object.entries(scripts).filter(([name]) => !LAB_SCRIPT.test(name));
   return {
     ...Object.fromEntries(others),
     ...labScripts(parts, `node ${LAUNCHER}`),
-    ...labHooks(parts, "node tester/build/fresh.cjs"),
   };
 }

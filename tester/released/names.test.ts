@@ -55,7 +55,9 @@ describe.each(["0.1", "0.2", "0.3", "0.4", "0.5-early", "0.5", "0.6", "0.7"])("v
   test("its npm scripts, exports and tests still exist", () => {
     const { scripts } = JSON.parse(readFileSync(join(kitRoot(), "package.json"), "utf8")) as { scripts: object };
     const tests = labNames().flatMap((lab) => scenariosOf(lab).map(({ name }) => `${lab}/${name}`));
-    expect(without(names.scripts, Object.keys(scripts))).toEqual([]);
+    // npm ran these hooks by itself, and the launcher does their work.
+    const typed = names.scripts.filter((name) => !name.startsWith("pretest-"));
+    expect(without(typed, Object.keys(scripts))).toEqual([]);
     expect(without(names.exports, Object.keys(api))).toEqual([]);
     expect(without(names.kit ?? [], Object.keys(kit))).toEqual([]);
     expect(without(names.tests, tests)).toEqual([]);

@@ -4,7 +4,7 @@
  */
 import { jsonFile } from "../../base/text/json";
 import type { Release } from "../course/release";
-import { labHooks, labScripts } from "../lab-scripts";
+import { labScripts } from "../lab-scripts";
 import { lockFor } from "../lock-part";
 import { kitLock, kitManifest, versionsOf, type KitManifest } from "../runtime-lock";
 import type { HandoutForm } from "./earlier";
@@ -33,7 +33,7 @@ function scriptsOf(labs: readonly string[], kit: KitManifest): HandoutScripts {
  * Returns the scripts of released handouts that built the tester from its sources. A handout with sources keeps them
  * working.
  */
-function oldScriptsOf(labs: readonly string[], kit: KitManifest): HandoutScripts {
+function oldScriptsOf(kit: KitManifest): HandoutScripts {
   const build = `node ${FORWARDER}`;
   const builds = ["build", "build:host", "build:inside", "build:page"];
   const hooks = ["prepare", "precheck", "preexplorer", "prelab", "pretest"];
@@ -44,7 +44,6 @@ function oldScriptsOf(labs: readonly string[], kit: KitManifest): HandoutScripts
     "jest:labs": kit.scripts["jest:labs"],
     "jest:kit": "raftlab doctor",
     ...Object.fromEntries([...builds, ...hooks].map((name) => [name, build])),
-    ...labHooks(labs, build),
   };
 }
 
@@ -69,7 +68,7 @@ export function manifestsOf(
     ...title,
     private: true,
     description: DESCRIPTION,
-    scripts: { ...scriptsOf(labs, kit), ...(!form.packed && oldScriptsOf(labs, kit)) },
+    scripts: { ...scriptsOf(labs, kit), ...(!form.packed && oldScriptsOf(kit)) },
     ...needs,
     overrides: kit.overrides,
     jest: jestConfigOf(kit),
