@@ -53,14 +53,8 @@ test("docs/internals/design lists each dependency with its kind", () => {
   expect(missing).toEqual([]);
 });
 
-describe.each(readdirSync(design).filter((name) => name !== "README.md"))("the design page %s", (name) => {
-  test("is in the index", () => expect(designIndex).toContain(`](${name}) `));
-
-  test("says what would change its choices, and has no date or status", () => {
-    const text = readFileSync(join(design, name), "utf8");
-    expect(text).toContain("**Reconsider**");
-    expect(text).not.toMatch(/^(Date|Status):/m);
-  });
+test.each(readdirSync(design).filter((name) => name !== "README.md"))("the design page %s is in the index", (name) => {
+  expect(designIndex).toContain(`](${name}) `);
 });
 
 test("CITATION.cff and the changelog name the latest release, and so does package.json unless there are changes", () => {

@@ -27,5 +27,5 @@ export default {
   ignoreIssues: { "tester/cli/**/*.ts": ["exports"] },
   // knip can't see these uses: scripts name the first two, site-parts.ts bundles the third, and `loadEsm` loads the
   // rest.
-  ignoreDependencies: ["typescript-native", "jest-junit", "esbuild-wasm", "@actions/workflow-parser", "syllable"],
+  ignoreDependencies: ["typescript-native", "jest-junit", "esbuild-wasm", "@actions/workflow-parser"],
 };

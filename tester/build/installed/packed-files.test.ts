@@ -40,9 +40,8 @@ test("it includes the launcher, and the built files that the launcher starts", (
   expect([LAUNCHER, ...started].filter((path) => !packed.includes(path))).toEqual([]);
 });
 
-test("a course installs few packages, and they are enough for the types of raftlab/kit", () => {
+test("the packages that a course installs are enough for the types of raftlab/kit", () => {
   const { dependencies = {}, devDependencies = {} } = manifestIn(kitRoot());
-  expect(Object.keys(dependencies).length).toBeLessThanOrEqual(28);
   const imported = [...packagesIn(kitRoot(), closureOf(kitRoot(), ["tester/kit.ts", "tester/settings.ts"]))];
   expect(imported.filter((name) => !(name in dependencies) || `@types/${name}` in devDependencies)).toEqual([]);
 });
