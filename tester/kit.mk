@@ -2,14 +2,14 @@
 
 RAFTLAB := node tester/build/raftlab.cjs
 REFRESH := node tester/build/fresh.cjs
-CHECKS := node tester/dev/checks.cjs
+JEST := npm run --silent jest:kit -- --maxWorkers=100%
 TOOLS := $(REFRESH) tools.js && node .raftlab/tools.js
 # $(call option,--runs,$(RUNS)) is the option with its value, or nothing if the variable is empty.
 option = $(if $(2),$(1) "$(2)")
 
 PARTS_HELP = printf '  %-20s%s\n' 'make test-2a' 'test a lab part, or with test-2 a whole lab'
 
-.PHONY: demo handout site site-serve check test test-all test-long check-judge golden mutate-judge types lint format-check \
+.PHONY: demo handout site site-serve check test test-all test-long check-judge golden budgets mutate-judge types lint format-check \
   format docs messages trust mutate bench tools
 
 packages: $(INSTALLED)
@@ -37,23 +37,29 @@ site-serve: site
 
 ##@ Change the kit
 
-check: build ## check types, lint and format, and run the fast tests
-	@$(CHECKS) $@
+check: packages ## check types, lint and format, and run the fast tests
+	@npm run --silent check -- $(ARGS)
 
-test: build ## run make check, and the main tasks end to end
-	@$(CHECKS) $@
+test: packages ## run make check, and the main tasks end to end
+	@npm run --silent test -- $(ARGS)
 
-test-all: build ## run make test and the slow tests, as CI does
-	@$(CHECKS) $@
+test-all: packages ## run make test and the slow tests, as CI does
+	@npm run --silent test -- --selectProjects slow $(ARGS)
 
+# The long suites, and those that otherwise run only a sample of their cases.
 test-long: build ## run the tests that are too slow for CI
-	@$(CHECKS) long
+	@LONG_TESTS=1 $(JEST) $(ARGS) --findRelatedTests tester/dev/sample.fixture.ts \
+	  $$(find tester solutions-private -name '*.long.test.ts')
 
 check-judge: build ## run the fast tests of the code that decides a grade
-	@$(CHECKS) fast 'tester/(score|engine|laws|protocols|stories|course|submission|run|go|grade)/' 'solutions-private/(laws|tools/judge)/'
+	@$(JEST) 'tester/(score|engine|laws|protocols|stories|course|submission|run|go|grade)/' \
+	  'solutions-private/(laws|tools/judge)/' --selectProjects fast
 
 golden: build ## rewrite the trace hashes that check-judge compares
-	@GOLDEN=write $(CHECKS) fast tools/judge/golden
+	@GOLDEN=write $(JEST) tools/judge/golden
+
+budgets: build ## rewrite the budgets of turns and boots
+	@GOLDEN=write LONG_TESTS=1 $(JEST) tools/budgets/
 
 mutate-judge: packages ## list faults that the judge's tests miss: ONLY=network
 	@$(TOOLS) mutate-judge $(ONLY) $(ARGS)
@@ -68,10 +74,10 @@ format-check: packages
 	@npm run --silent format:check
 
 docs: build
-	@GOLDEN=write $(CHECKS) fast tester/dev/docs/generated tester/build/handout/quoted-limits
+	@GOLDEN=write $(JEST) tester/dev/docs/generated tester/build/handout/quoted-limits
 
 messages: build
-	@MESSAGES=.raftlab/messages.md $(CHECKS) fast tester/dev/docs/messages
+	@MESSAGES=.raftlab/messages.md $(JEST) tester/dev/docs/messages
 
 # ONLY also accepts the campaign names of versions 0.1 and 0.2, and maps each to the closest series.
 OLD_WRONG := grade% quick matrix classic% gain search vr% px%

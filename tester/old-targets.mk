@@ -31,9 +31,9 @@ old.class           = $(TOOL) class "$(OUT)"
 old.systems         = $(TOOL) systems $(ARGS)
 old.windows         = $(TOOL) windows $(call option,--node,$(NODE_MAJOR)) $(ARGS)
 old.fuzz            = $(TOOL) fuzz $(call option,--cases,$(CASES)) $(call option,--seed,$(SEED)) $(call option,--only,$(ONLY)) $(if $(FRESH),--fresh)
-old.fixed-bank      = $(CHECKS) long bank/patched
-old.fast-suites     = $(CHECKS) fast
-old.other-suites    = $(CHECKS) slow
+old.fixed-bank      = LONG_TESTS=1 $(JEST) bank/patched
+old.fast-suites     = $(JEST) --selectProjects fast
+old.other-suites    = $(JEST) --selectProjects slow
 old.everyday-suites = make test
 old.suites          = make test-all
 old.sources         = make types lint format-check

@@ -33,9 +33,7 @@ export function raftlab(...args: readonly string[]): number {
 
 /** Runs the kit's suites whose paths match `pattern`, including the long ones. */
 export function runSuites(pattern: string, variables: Variables = {}, node = process.execPath): number {
-  const jest = ["node_modules/jest/bin/jest.js", "--config", "tester/jest.config.json", "--watchman=false"];
-  const suites = ["--testPathIgnorePatterns", "/node_modules/", "--testPathPatterns", pattern];
-  return run(node, [...jest, ...suites], variables);
+  return run(node, ["node_modules/jest/bin/jest.js", pattern], { ...variables, LONG_TESTS: "1" });
 }
 
 export async function buildAndRun(name: OutputName, args: readonly string[], variables?: Variables): Promise<number> {

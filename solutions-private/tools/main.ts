@@ -292,7 +292,7 @@ function addOldNames(tools: Command): void {
     );
   replaced("pictures", 'the tool "reading"', writeReading);
   replaced("recording", 'the tool "scenes"', writeScenes);
-  replaced("bench-site", "the playground's tests", () => runSuites("build/site\\.whole"));
+  replaced("bench-site", "the playground's tests", () => runSuites("build/site\\.slow"));
   old("seeds")
     .allowUnknownOption()
     .allowExcessArguments()

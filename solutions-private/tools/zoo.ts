@@ -15,6 +15,6 @@ export function runZoo(): number {
   const steps = nodes.flatMap((node) => ["none", "process", "strict"].map((sandbox) => ({ node, sandbox })));
   return inTurn(steps, ({ node, sandbox }) => {
     say(`${node}, sandbox ${sandbox}`);
-    return runSuites("hostile/zoo\\..*long", { SANDBOX: sandbox }, node);
+    return runSuites("hostile/zoo\\.", { SANDBOX: sandbox }, node);
   });
 }

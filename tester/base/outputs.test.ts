@@ -14,7 +14,7 @@ test("config files and scripts refer only to built files listed in OUTPUTS", () 
     "Makefile",
     "tester/kit.mk",
     "tester/build/raftlab.cjs",
-    "tester/dev/checks.cjs",
+    "jest.config.cjs",
     "labs/jest.config.json",
     ".vscode/launch.json",
     "tester/build/gradescope/setup.sh",

@@ -1,10 +1,22 @@
-import "./kept-transforms.fixture";
+import type * as esbuild from "esbuild";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { builtFile, kitHashes, type KitHashes } from "../run/kit-identity";
 import { hashKit } from "./kit-hashes";
+
+// Caches esbuild's transforms, because these tests hash one kit many times.
+jest.mock("esbuild", () => {
+  const actual = jest.requireActual<typeof esbuild>("esbuild");
+  const kept = new Map<string, Promise<esbuild.TransformResult>>();
+  const transform = (text: string, options: esbuild.TransformOptions): Promise<esbuild.TransformResult> => {
+    const key = JSON.stringify(options) + text;
+    if (!kept.has(key)) kept.set(key, actual.transform(text, options));
+    return kept.get(key)!;
+  };
+  return { ...actual, transform };
+});
 
 // A temporary copy of the kit, with two of its lab parts.
 const kit = mkdtempSync(join(tmpdir(), "kit-hashes-"));

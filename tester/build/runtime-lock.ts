@@ -21,7 +21,6 @@ export interface KitManifest {
   dependencies: PackageVersions;
   devDependencies: PackageVersions;
   overrides: PackageVersions;
-  jest: { projects: string[] };
 }
 
 export function kitManifest(kit: string): KitManifest {

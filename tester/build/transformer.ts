@@ -1,7 +1,4 @@
-/**
- * The jest transformer for all code outside starter/. It only strips types, and is ten times faster than ts-jest. It
- * doesn't hoist `jest.mock` above the imports, so put that call in a module that is imported first.
- */
+/** The jest transformer for all code outside starter/. It only strips types, and is ten times faster than ts-jest. */
 import { dirname, join } from "node:path";
 import type { SyncTransformer, TransformedSource, TransformOptions as JestOptions } from "@jest/transform";
 import { transformSync, version, type TransformOptions } from "esbuild";
@@ -13,7 +10,9 @@ const OPTIONS = {
   loader: "ts",
   format: "cjs",
   target: "node20",
-  sourcemap: "external",
+  // jest reads the separate map, and a debugger the inline one.
+  sourcemap: "both",
+  sourcesContent: false,
   // Keep modules strict after their conversion to CommonJS.
   tsconfigRaw: { compilerOptions: { strict: true, target: "ES2022" } },
 } satisfies TransformOptions;
@@ -24,10 +23,23 @@ function textAt(path: string, source: string): string {
   return path === join(kit, LAB_LIST) ? labList(findLabs(kit)) : source;
 }
 
-function transformSource(source: string, path: string, { instrument }: JestOptions): TransformedSource {
+/** Matches the calls that must move above a file's imports, which esbuild can't do. */
+const HOISTED = /\bjest\s*\.(mock|unmock|deepUnmock|enableAutomock|disableAutomock)\b/;
+
+function transformWithTsJest(source: string, path: string, options: JestOptions): TransformedSource {
+  // oxlint-disable-next-line typescript/no-require-imports -- slow to load, and few files need it
+  const { TsJestTransformer } = require("ts-jest") as typeof import("ts-jest");
+  const tsconfig = { isolatedModules: true, module: "node16", moduleResolution: "node16", target: "ES2022" } as const;
+  // ts-jest keeps one set of options for each configuration, and starter/ has its own.
+  const own = { ...options, config: { ...options.config, id: "hoisting" }, transformerConfig: {} };
+  return new TsJestTransformer({ tsconfig, diagnostics: false }).process(source, path, own);
+}
+
+function transformSource(source: string, path: string, options: JestOptions): TransformedSource {
+  if (HOISTED.test(source)) return transformWithTsJest(source, path, options);
   const { code, map } = transformSync(textAt(path, source), { ...OPTIONS, sourcefile: path });
   // The coverage tools ignore a source map that is still text.
-  return { code, map: instrument ? (JSON.parse(map) as NonNullable<TransformedSource["map"]>) : map };
+  return { code, map: options.instrument ? (JSON.parse(map) as NonNullable<TransformedSource["map"]>) : map };
 }
 
 const transformer: SyncTransformer = {

@@ -5,7 +5,7 @@ export default {
   entry: [
     ...Object.values(OUTPUTS).map(({ entry }) => entry),
     "tester/build/{build,write-lab-scripts,serve-site}.ts",
-    "tester/dev/{before-suites,suite-environment}.ts",
+    "tester/dev/before-suites.ts",
     "solutions-private/tools/judge/plugin.ts",
     "tester/released/{programs/*,write-samples.fixture}.ts",
     // without-node.ts substitutes these for Node's modules.

@@ -1,23 +1,19 @@
-/**
- * Lets a suite have a short form and a whole form. The short form runs a fixed sample of similar cases. The whole form
- * is NAME.whole.long.test.ts, which only imports the suite.
- */
+/** Lets a suite run a fixed sample of its similar cases. With LONG_TESTS=1, as in `make test-long`, it runs more. */
 
-/** Whether the running file is a long suite. The runner of `make mutate-judge` sets no path. */
-export const IS_LONG = expect.getState().testPath?.endsWith(".long.test.ts") ?? false;
+export const IS_LONG = Boolean(process.env.LONG_TESTS);
 
-/** Returns every `oneIn`th item, starting with the first. A long suite gets every `longOneIn`th. */
+/** Returns every `oneIn`th item, starting with the first. A long run gets every `longOneIn`th. */
 export function sampleOf<T>(all: readonly T[], oneIn: number, longOneIn = 1): T[] {
   return all.filter((_, i) => i % (IS_LONG ? longOneIn : oneIn) === 0);
 }
 
-/** Returns the number of cases to run: `all` in a long suite, and `all / oneIn` rounded up otherwise. */
+/** Returns the number of cases to run: `all` in a long run, and `all / oneIn` rounded up otherwise. */
 export function shareOf(all: number, oneIn: number): number {
   return IS_LONG ? all : Math.ceil(all / oneIn);
 }
 
 /**
- * Declares a slow test that only the whole form runs. CI has other tests for the same command. The whole form then
+ * Declares a slow test that only a long run includes. CI has other tests for the same command. The long run then
  * skips the suite's other tests, because CI runs those.
  */
 export const longTest = IS_LONG ? test.only : test.skip;

@@ -73,7 +73,7 @@ describe.each([24, 26])("on Node %i", (major) => {
   const node = join(kitRoot(), ".raftlab", "nodes", "node_modules", `node${major}`, "bin", "node");
 
   (existsSync(node) ? test : test.skip)("a Raft that never saves finds no place to stash its state", () => {
-    const jest = ["node_modules/jest/bin/jest.js", "--config=tester/jest.config.json", "--watchman=false"];
+    const jest = ["node_modules/jest/bin/jest.js"];
     const suite = [join(__dirname, "shared-context.test.ts"), "--testNamePattern=stashes"];
     const { status, stderr } = spawnSync(node, [...jest, ...suite], { cwd: kitRoot(), encoding: "utf8" });
     expect([status, stderr]).toEqual([0, expect.stringMatching(/ 1[0-9] passed/)]);

@@ -24,7 +24,7 @@ export interface JudgeOptions {
 const REQUIRED_PERCENT = 90;
 
 /** Only suites that take milliseconds count, so long searches and comparisons with a slow twin don't. */
-const LEFT_OUT = /(\.e2e|\.slow|-twin|\/search-limits)\.test\.ts$/;
+const LEFT_OUT = /(\.e2e|\.slow|\.long|-twin|\/search-limits)\.test\.ts$/;
 
 function outputOf(program: string, ...args: readonly string[]): string {
   return execFileSync(program, args, { cwd: kitRoot(), encoding: "utf8", maxBuffer: Infinity });
@@ -32,7 +32,7 @@ function outputOf(program: string, ...args: readonly string[]): string {
 
 function suitesOf(part: JudgePart): string[] {
   const globs = judge.parts[part].suites.map((glob) => `<rootDir>/${glob}.test.ts`);
-  const jest = ["node_modules/jest/bin/jest.js", "--config=tester/jest.config.json", "--watchman=false"];
+  const jest = ["node_modules/jest/bin/jest.js", "--selectProjects=fast"];
   const paths = JSON.parse(
     outputOf(process.execPath, ...jest, "--listTests", "--json", "--testMatch", ...globs),
   ) as string[];

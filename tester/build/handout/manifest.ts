@@ -2,19 +2,29 @@
  * Generates a handout's package.json and its lock file. The packages are pinned to the versions that the kit was tested
  * with.
  */
+import { builtPath } from "../../base/outputs";
 import { jsonFile } from "../../base/text/json";
 import type { Release } from "../course/release";
 import { labScripts } from "../lab-scripts";
 import { lockFor } from "../lock-part";
 import { kitLock, kitManifest, versionsOf, type KitManifest } from "../runtime-lock";
 import type { HandoutForm } from "./earlier";
-import { DESCRIPTION, FORWARDER, INSTALLED, withInstalledPaths } from "./selection";
+import { DESCRIPTION, FORWARDER, INSTALLED } from "./selection";
 import type { TesterPackage } from "./tester-package";
 
 type HandoutScripts = Record<string, string>;
 
 /** The packages for the student's own jest tests and the editor's test view. */
 const FOR_JEST = ["@types/jest", "@types/node", "jest", "ts-jest"];
+
+const JEST_CONFIG = {
+  projects: ["<rootDir>/labs/jest.config.json", "<rootDir>/my-tests/jest.config.json"],
+  maxWorkers: 1,
+  testSequencer: `<rootDir>/${INSTALLED}/${builtPath("sequencer.js")}`,
+  testTimeout: 60_000,
+  transform: {},
+  watchman: false,
+};
 
 const TYPES = "tsc --noEmit -p starter";
 
@@ -47,12 +57,6 @@ function oldScriptsOf(kit: KitManifest): HandoutScripts {
   };
 }
 
-/** Returns the configuration of `npx jest`, without the tester's own suites. */
-function jestConfigOf({ jest }: KitManifest): unknown {
-  const projects = jest.projects.filter((path) => !path.includes("/tester/"));
-  return JSON.parse(withInstalledPaths(JSON.stringify({ ...jest, projects })));
-}
-
 /** Returns the texts of both files, keyed by path. */
 export function manifestsOf(
   { root, labs }: Release,
@@ -71,7 +75,7 @@ export function manifestsOf(
     scripts: { ...scriptsOf(labs, kit), ...(!form.packed && oldScriptsOf(kit)) },
     ...needs,
     overrides: kit.overrides,
-    jest: jestConfigOf(kit),
+    jest: JEST_CONFIG,
     ...(!form.hints && { raftlab: { hints: false } }),
   };
   const others = lockFor({ dependencies: { ...locked.dependencies, ...tools } }, whole).packages;

@@ -2,9 +2,15 @@
 import TestSequencer from "@jest/test-sequencer";
 import type { Test } from "@jest/test-result";
 
+function suitesOf(project: string, tests: readonly Test[]): Test[] {
+  const own = tests.filter(({ context }) => context.config.displayName?.name === project);
+  return own.sort((a, b) => (a.path < b.path ? -1 : 1));
+}
+
 export default class LabSequencer extends TestSequencer {
-  override sort(tests: readonly Test[]): Test[] {
-    const keyOf = ({ context, path }: Test): string => `${context.config.displayName?.name === "mine" ? 0 : 1}${path}`;
-    return [...tests].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+  override async sort(tests: Test[]): Promise<Test[]> {
+    const students = [...suitesOf("mine", tests), ...suitesOf("labs", tests)];
+    const others = await super.sort(tests.filter((test) => !students.includes(test)));
+    return [...students, ...others];
   }
 }

@@ -1,10 +1,12 @@
-import "./same-hash.fixture";
 import { check } from "./check";
 import { scramble } from "./hash";
 import { keyValue, keyValueHints } from "./key-value";
 import type { Operation } from "./operation";
 import { keyValueWorkload, registerWorkload, simulate } from "./simulated.fixture";
 import { isLinearizable } from "./twin.fixture";
+
+// Makes all hashes collide.
+jest.mock("./hash", () => ({ imul: () => 0, scramble: () => 0 }));
 
 type SearchedOperation = Operation<Parameters<typeof keyValue.step>[1], string>;
 

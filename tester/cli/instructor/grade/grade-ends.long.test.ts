@@ -2,8 +2,6 @@
  * Kills ten gradings at random times while staged files vanish and the disk fills, then ten more that use a queue
  * and workers. Each must exit promptly and leave no process behind. Every grade must either be missing or match an
  * undisturbed grading. `SEED=7` picks different kill times, and `ENDS=200` runs more rounds.
- *
- * @own-gate
  */
 import { spawn } from "node:child_process";
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";

@@ -1,8 +1,6 @@
 /**
  * No matter how or when a grading is stopped, it exits promptly and leaves no process behind. The long test tries more
  * cases.
- *
- * @own-gate
  */
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";

@@ -1,2 +1,0 @@
-/** The whole form of the suite that this file imports. */
-import "./suite.slow.test";
