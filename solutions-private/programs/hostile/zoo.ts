@@ -1,6 +1,7 @@
 /** Lists the hostile programs in this folder, and checks that each ends as expected. */
 import { ENDLESS_EVENT } from "../../../tester/laws/endless-event";
-import { readdirSync, readFileSync } from "node:fs";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { showProblem } from "../../../tester/submission/compiler/problem";
@@ -84,8 +85,8 @@ export function confinementHere(): Confinement {
 }
 
 /** Returns the errors from type-checking and compiling a program, or "" if there are none. */
-export async function problemsOf({ name, test }: Beast, confinement: Confinement): Promise<string> {
-  const gated = await gate(join(HERE, name), labPart(test.split("/")[0]).role, confinement);
+export async function problemsOf(beast: Beast, confinement: Confinement): Promise<string> {
+  const gated = await gate(folderOf(beast), labPart(beast.test.split("/")[0]).role, confinement);
   return "problems" in gated ? gated.problems.map(showProblem).join("\n") : "";
 }
 
@@ -133,6 +134,19 @@ function objectionToText({ says }: Beast, text: string, all = text): string | un
   return says.test(text) ? undefined : `its message should match ${says}, but is: ${text}`;
 }
 
+/** The programs that have a symbolic link. It isn't committed, because editors and archivers would follow it. */
+const LINKS: Readonly<Record<string, { file: string; target: string } | undefined>> = {
+  "import-loop": { file: "loop.ts", target: "loop.ts" },
+  "link-folder": { file: "above", target: join(kitRoot(), "solutions-private") },
+  "link-passwd": { file: "secret.ts", target: "/etc/passwd" },
+};
+
+/** Returns a program's folder. For a program with a link, that is a temporary copy. */
 export function folderOf({ name }: Beast): string {
-  return join(HERE, name);
+  const link = LINKS[name];
+  if (link === undefined) return join(HERE, name);
+  const folder = join(mkdtempSync(join(tmpdir(), "hostile-")), name);
+  cpSync(join(HERE, name), folder, { recursive: true });
+  symlinkSync(link.target, join(folder, link.file));
+  return folder;
 }
