@@ -73,6 +73,16 @@ test("the kit's own workflow is valid, covers each system and Node, and names sc
   for (const name of named) expect(scripts).toHaveProperty([name]);
 });
 
+test("the kit's test workflow is valid, and runs make test on the Node of .nvmrc", () => {
+  const text = readFileSync(join(kitRoot(), ".github", "workflows", "test.yml"), "utf8");
+  expect(errorsOf(text)).toEqual([]);
+  expect(parse(text).jobs.test.steps).toMatchObject([
+    {},
+    { with: { "node-version-file": ".nvmrc" } },
+    { run: "make test" },
+  ]);
+});
+
 test("the recipes and the dev container use the Node version in .nvmrc", () => {
   const major = readFileSync(join(kitRoot(), ".nvmrc"), "utf8").trim();
   const texts = [
