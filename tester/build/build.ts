@@ -20,7 +20,7 @@ function namesFor(word: string): OutputName[] {
 async function build(kit: string, words: readonly string[]): Promise<void> {
   // Taken first, so that an edit during the build leaves it stale.
   const state = sourceState(kit);
-  await buildOutputs(kit, words.flatMap(namesFor));
+  await buildOutputs(kit, words.flatMap(namesFor), { sourcemap: "linked", sourcesContent: false });
   if (!words.includes("kit")) return;
   keepUnpacked(kit);
   markBuilt(kit, state);

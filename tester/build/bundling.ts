@@ -64,7 +64,9 @@ export async function bundleInMemory(
     const own = names.filter((name) => OUTPUTS[name].runner === runner);
     const entryPoints = own.map((name) => ({ in: OUTPUTS[name].entry, out: name.replace(/\.\w+$/, "") }));
     const places = { entryPoints, absWorkingDir: kit, outdir: BUILT };
-    const options = { ...BUNDLING[runner], ...places, logLevel: "warning", ...more, plugins } as const;
+    // The other files are embedded in pages and realms, where a link to a map would lead nowhere.
+    const maps = runner !== "node" && { sourcemap: false };
+    const options = { ...BUNDLING[runner], ...places, logLevel: "warning", ...more, ...maps, plugins } as const;
     return (await build({ ...options, write: false })).outputFiles;
   });
   const hashes = names.includes("hashes.json") ? hashKit(kit, parts) : undefined;
