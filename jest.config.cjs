@@ -33,7 +33,11 @@ function tier(displayName, ...testMatch) {
     modulePathIgnorePatterns: ["<rootDir>/.raftlab/", "<rootDir>/solutions-private/programs/hostile/.*/package.json"],
     moduleNameMapper: { "^raftlab/kit$": "<rootDir>/tester/kit.ts" },
     globalSetup: "<rootDir>/tester/dev/before-suites.ts",
-    setupFiles: ["<rootDir>/tester/load-course.ts", "<rootDir>/tester/cli/library/load-library.ts"],
+    setupFiles: [
+      "<rootDir>/tester/dev/tune-v8.ts",
+      "<rootDir>/tester/load-course.ts",
+      "<rootDir>/tester/cli/library/load-library.ts",
+    ],
     transform: { "\\.ts$|quickjs-wasi.+\\.js$": "<rootDir>/.raftlab/transformer.js" },
     transformIgnorePatterns: ["/node_modules/(?!quickjs-wasi/)"],
     coveragePathIgnorePatterns: ["/node_modules/", "/\\.raftlab/", "\\.fixture\\.ts$"],
