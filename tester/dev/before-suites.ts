@@ -8,6 +8,6 @@ export default function beforeSuites(): void {
   // Some tests run make, which must not act as a sub-make of the one that started jest.
   delete process.env.MAKEFLAGS;
   delete process.env.MAKELEVEL;
-  // esbuild is a Go program, which by default collects garbage too often.
+  // By default, esbuild collects garbage too often.
   process.env.GOGC ??= "400";
 }

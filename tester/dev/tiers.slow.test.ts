@@ -5,7 +5,7 @@ import { kitRoot } from "../base/kit-root";
 import { runNode } from "../cli/command.fixture";
 import { MODULES, sourcesUnder } from "./import-rules";
 
-const textOf = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
+const readKitFile = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
 
 const suites = ["tester", "solutions-private"]
   .flatMap((folder) => sourcesUnder(kitRoot(), folder))
@@ -24,7 +24,7 @@ test.each([
 });
 
 test("make check-judge takes the suites of every module from the score to the run", () => {
-  const [, pattern] = /^check-judge:.*\n.*? '(.*?)'/m.exec(textOf("tester/kit.mk"))!;
+  const [, pattern] = /^check-judge:.*\n.*? '(.*?)'/m.exec(readKitFile("tester/kit.mk"))!;
   const modules = Object.keys(MODULES);
   const judging = modules.slice(modules.indexOf("score/"), modules.indexOf("run/") + 1);
   expect(judging).toContain("submission/");
@@ -35,6 +35,6 @@ test("no suite takes a sample that longTest would keep a long run from widening"
   const isMixed = (text: string): boolean =>
     /\blongTests?\b/.test(text) && /\b(sampleOf|shareOf|extraTest)\b/.test(text);
   expect(
-    suites.filter((path) => /\/sample\.fixture";/.test(textOf(path))).filter((path) => isMixed(textOf(path))),
+    suites.filter((path) => /\/sample\.fixture";/.test(readKitFile(path))).filter((path) => isMixed(readKitFile(path))),
   ).toEqual([]);
 });

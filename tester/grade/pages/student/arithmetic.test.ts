@@ -1,4 +1,5 @@
 /** Redoes the sum of a student's page from its visible text alone, as a student with a calculator would. */
+import assert from "node:assert";
 import { parse } from "csv-parse/sync";
 import fc from "fast-check";
 import { sumBy } from "../../../base/sum";
@@ -20,11 +21,14 @@ interface ArithmeticRow {
   amount: number;
 }
 
-function linesOf(grade: Grade): string[] {
+function renderLines(grade: Grade): string[] {
   return visibleLines(
     studentPage(withoutHiddenTests(grade), { style: "", showHidden: false, timelineOf: () => undefined }),
   );
 }
+
+const PAGES = new Map(GRADES.map((grade) => [grade, renderLines(grade)]));
+const linesOf = (grade: Grade) => PAGES.get(grade)!;
 
 /** Returns the rows of the first table after the line `from`. */
 function tableAfter(lines: readonly string[], from: number): ArithmeticRow[] {
@@ -32,7 +36,7 @@ function tableAfter(lines: readonly string[], from: number): ArithmeticRow[] {
   const end = rest.findIndex((line) => !line.includes("|"));
   return rest.slice(0, end < 0 ? undefined : end).map((line) => {
     const cells = line.split("|").map((cell) => cell.trim());
-    expect(cells.at(-2)).toMatch(/^[−+]?\d+(\.\d\d?)?$/);
+    assert.match(cells.at(-2)!, /^[−+]?\d+(\.\d\d?)?$/);
     return {
       label: cells[0],
       detail: cells.length > 3 ? cells[1] : "",
