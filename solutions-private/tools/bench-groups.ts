@@ -1,7 +1,6 @@
 /** Measures whether an event costs more in a run with more groups. */
 import { findScenario } from "../../tester/course/registry";
 import type { Scenario } from "../../tester/course/scenario";
-import { medianOf } from "../../tester/grade/pages/distribution";
 import type { Mailbox } from "../../tester/engine/realm/mailbox";
 import { LoadedProgram } from "../../tester/engine/realm/realm";
 import { EXIT } from "../../tester/run/outcome";
@@ -9,6 +8,7 @@ import { runOnce } from "../../tester/run/run";
 import { buildProgram } from "../programs/build";
 import { variants } from "../programs/versioned/variants";
 import { say } from "./commands";
+import { spreadOf, startTimer } from "./timer";
 
 const COUNTS = [3, 10, 30];
 const ROUNDS = 9;
@@ -62,10 +62,10 @@ async function costOf(program: LoadedProgram, story: Scenario, seed: number): Pr
       return effects;
     },
   });
-  const beganMs = performance.now();
+  const elapsedMs = startTimer();
   const { outcome } = await runOnce(program, story, seed, "", { around });
   if (outcome.verdict !== "pass") throw new Error(`the reference fails: ${outcome.violation?.what}`);
-  return { events: outcome.stats.events, insideMs, outsideMs: performance.now() - beganMs - insideMs };
+  return { events: outcome.stats.events, insideMs, outsideMs: elapsedMs() - insideMs };
 }
 
 /** Returns the cost of a run minus the cost of booting its servers. */
@@ -87,9 +87,9 @@ export async function benchGroups(): Promise<number> {
     for (const [i, count] of COUNTS.entries()) samples[i].push(await costAfterBoots(program, count, seed));
   // Skip each first sample, which only warms up V8.
   for (const [i, [, ...costs]] of samples.entries()) {
-    const median = (of: (cost: Cost) => number): number => medianOf(costs.map(of))!;
-    const us = (name: keyof Cost): string => median((cost) => (1_000 * cost[name]) / cost.events).toFixed(1);
-    const cells = [COUNTS[i], median(({ events }) => events), us("outsideMs"), us("insideMs")];
+    const us = (name: keyof Cost): string =>
+      spreadOf(costs, (cost) => (1_000 * cost[name]) / cost.events).median.toFixed(1);
+    const cells = [COUNTS[i], spreadOf(costs, ({ events }) => events).median, us("outsideMs"), us("insideMs")];
     say(cells.map((cell, column) => String(cell).padStart([6, 8, 27, 16][column])).join(""));
   }
   return EXIT.pass;

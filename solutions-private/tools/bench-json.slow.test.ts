@@ -6,8 +6,9 @@ import { LoadedProgram } from "../../tester/engine/realm/realm";
 import { hasChromium } from "../../tester/report/chromium";
 import { REFERENCE } from "../programs/bank";
 import { buildProgram } from "../programs/build";
-import { benchJson, type TimedRun } from "./bench-json";
+import { benchJson } from "./bench-json";
 import { drawingRatio, partsOf } from "./bench-parts";
+import type { TimedRun } from "./timer";
 
 const run = (cpuMs: number) =>
   ({ cpuMs, wallMs: 10, verdict: "pass", stats: { virtualUs: 3_000_000, rpcs: 60, events: 400 } }) as TimedRun;

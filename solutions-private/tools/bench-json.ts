@@ -2,29 +2,14 @@
 import { cpus } from "node:os";
 import { labPart } from "../../tester/course/registry";
 import type { Scenario } from "../../tester/course/scenario";
-import { medianOf } from "../../tester/grade/pages/distribution";
 import { kitVersion } from "../../tester/run/kit-identity";
-import type { RunOutcome } from "../../tester/run/outcome";
-
-export type TimedRun = RunOutcome & { wallMs: number };
+import { spreadOf, type TimedRun } from "./timer";
 
 export interface MeasuredTest {
   test: Scenario;
   runs: readonly TimedRun[];
   /** The overhead of random number generation: the total run time, divided by the run time without it. */
   drawing: number;
-}
-
-interface Spread {
-  min: number;
-  median: number;
-  max: number;
-  count: number;
-}
-
-export function spreadOf<T>(items: readonly T[], measure: (item: T) => number): Spread {
-  const values = items.map(measure);
-  return { min: Math.min(...values), median: medianOf(values)!, max: Math.max(...values), count: values.length };
 }
 
 function costOf({ test, runs }: MeasuredTest): object {

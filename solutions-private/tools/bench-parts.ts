@@ -19,7 +19,7 @@ import { pageParts } from "../../tester/report/page-parts";
 import { pageOfRun } from "../../tester/report/timeline/run-page";
 import type { RunOutcome } from "../../tester/run/outcome";
 import { runOnce } from "../../tester/run/run";
-import { spreadOf } from "./bench-json";
+import { spreadOf, startTimer, timeRuns } from "./timer";
 
 function workload(body: Scenario["body"]): Scenario {
   return { ...findScenario("2b", "basic-agreement")!, servers: 3, shows: [], body };
@@ -44,12 +44,6 @@ const WORKS = [
   { name: "commands", unit: "message", least: 10, story: commands, unitsOf: ({ stats }: RunOutcome) => stats.rpcs * 2 },
 ];
 
-async function sample(program: LoadedProgram, story: Scenario, count: number): Promise<RunOutcome[]> {
-  const runs: RunOutcome[] = [];
-  while (runs.length < count) runs.push((await runOnce(program, story, runs.length + 1, "")).outcome);
-  return runs;
-}
-
 /**
  * Runs each workload at increasing sizes. `growth` is the ratio of the cost per unit at consecutive sizes, so 1 means
  * linear.
@@ -59,7 +53,7 @@ async function linearityOf(program: LoadedProgram, bootMs: number, multiples: re
   for (const { name, unit, least, story, unitsOf } of WORKS) {
     const steps = [];
     for (const times of multiples) {
-      const runs = await sample(program, story(least * times), 5);
+      const runs = await timeRuns(program, story(least * times), 5);
       const passed = runs.filter(({ verdict }) => verdict === "pass").length;
       const perUnitUs = spreadOf(runs, (run) => (Math.max(0, run.cpuMs - bootMs) * 1_000) / unitsOf(run));
       steps.push({ times, amount: least * times, passed, cpuMs: spreadOf(runs, ({ cpuMs }) => cpuMs), perUnitUs });
@@ -81,7 +75,7 @@ export async function drawingRatio(program: LoadedProgram, test: Scenario): Prom
   session.connect();
   await session.post("Profiler.enable");
   await session.post("Profiler.start");
-  await sample(program, test, 4);
+  await timeRuns(program, test, 4);
   const { nodes } = (await session.post("Profiler.stop")).profile;
   session.disconnect();
   const byId = new Map(nodes.map((node) => [node.id, node]));
@@ -100,9 +94,9 @@ function judgingOf(history: string): object {
   const plain = plainTexts(operations as Parameters<typeof plainTexts>[0])!;
   const judge = () => check(keyValue, plain, undefined, keyValueHints).kind;
   const wallMs = spreadOf(Array.from({ length: 15 }), () => {
-    const beganAtMs = performance.now();
+    const elapsedMs = startTimer();
     judge();
-    return performance.now() - beganAtMs;
+    return elapsedMs();
   });
   return { history, operations: plain.length, verdict: judge(), targetMs: 5, wallMs };
 }
@@ -151,11 +145,8 @@ async function pageFigures(program: LoadedProgram, seconds: number): Promise<obj
  * @param pageSeconds the length of the timeline's run; 365 s produce about 50,000 events
  */
 export async function partsOf(raft: LoadedProgram, multiples = [1, 10, 100], pageSeconds = 365): Promise<object> {
-  const boots = await sample(
-    raft,
-    workload(() => Promise.resolve()),
-    50,
-  );
+  const onlyBoots = workload(() => Promise.resolve());
+  const boots = await timeRuns(raft, onlyBoots, 50);
   const bootCpuMs = spreadOf(boots, ({ cpuMs }) => cpuMs);
   const linearity = await linearityOf(raft, bootCpuMs.median, multiples);
   const judging = ["c10-ok", "c10-bad"].map(judgingOf);

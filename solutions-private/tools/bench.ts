@@ -17,11 +17,11 @@ import { LoadedProgram } from "../../tester/engine/realm/realm";
 import { medianOf } from "../../tester/grade/pages/distribution";
 import { compile } from "../../tester/run/gate/compile";
 import { EXIT, type RunOutcome } from "../../tester/run/outcome";
-import { runOnce } from "../../tester/run/run";
-import { benchJson, type MeasuredTest, type TimedRun } from "./bench-json";
+import { benchJson, type MeasuredTest } from "./bench-json";
 import { drawingRatio, partsOf } from "./bench-parts";
 import { say } from "./commands";
 import { referenceOf } from "./reference";
+import { timeRuns } from "./timer";
 
 const SEEDS = 9;
 
@@ -45,18 +45,6 @@ async function programFor(test: Scenario, impl: string): Promise<LoadedProgram> 
   const compiled = await compile(impl, role, protocol);
   if (!compiled.ok) throw new UsageError(`${impl} doesn't compile for lab part ${test.lab}.`);
   return new LoadedProgram(compiled.program);
-}
-
-/** Executes the runs in this process, without audits or search. */
-async function measure(test: Scenario, program: LoadedProgram): Promise<TimedRun[]> {
-  const runs: TimedRun[] = [];
-  while (runs.length < SEEDS) {
-    const beganAtMs = performance.now();
-    const { outcome } = await runOnce(program, test, runs.length + 1, "");
-    runs.push({ ...outcome, wallMs: performance.now() - beganAtMs });
-  }
-  sayCost(test, runs, noteOn(test, runs));
-  return runs;
 }
 
 /** Returns a warning if a run failed or the test is too slow. Only the classic tests have a speed target. */
@@ -103,7 +91,8 @@ export async function bench({ only, impl, against, json }: BenchOptions): Promis
       continue;
     }
     const program = await programFor(test, folder);
-    const runs = await measure(test, program);
+    const runs = await timeRuns(program, test, SEEDS);
+    sayCost(test, runs, noteOn(test, runs));
     if (json !== undefined) measured.push({ test, runs, drawing: await drawingRatio(program, test) });
   }
   if (json === undefined || measured.length === 0) return EXIT.pass;

@@ -40,7 +40,6 @@ export interface PatchAnswer {
   shows?: string | undefined;
   runs?: number;
   isRight: boolean;
-  wallMs: number;
 }
 
 /** One seed is enough. The reference also passes the grade tier's seeds, but they take longer. */
@@ -94,14 +93,12 @@ export async function askAboutPatches(mutant: Mutant, signal: AbortSignal): Prom
   if (run === undefined) return said;
   for (const patch of patchesIn(run)) {
     const after = await patched(mutant, patch, run);
-    const beganAtMs = performance.now();
     const found = await checkEdit(before, after, { failed: run, seeds: ONE_SEED, jobs: 2, signal });
-    const wallMs = Math.round(performance.now() - beganAtMs);
     const token = `${run.lab}/${run.scenario}/${run.seed}`;
     const answer = found.answer;
     const isRight = answer !== undefined && TRUE_WORDS[patch].includes(answer);
     const counts = found.answer && { shows: found.shows?.token, runs: found.runs };
-    said.push({ mutant: mutant.name, patch, token, answer, ...counts, isRight, wallMs });
+    said.push({ mutant: mutant.name, patch, token, answer, ...counts, isRight });
   }
   return said;
 }

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { system } from "../../../tester/base/platform/system";
 import { EXIT } from "../../../tester/run/outcome";
+import { startTimer } from "../timer";
 import { STEPS, type StepContext } from "./steps";
 
 type StepName = keyof typeof STEPS;
@@ -14,10 +15,10 @@ const NAME_WIDTH = 14;
 
 /** Runs one step, prints its result, and returns whether it succeeded. */
 async function take(name: StepName, context: StepContext): Promise<boolean> {
-  const beganAtMs = performance.now();
+  const elapsedMs = startTimer();
   try {
     const seen = await STEPS[name](context);
-    console.log(`${name.padEnd(NAME_WIDTH)}${seen} (${Math.round((performance.now() - beganAtMs) / 1_000)} s)`);
+    console.log(`${name.padEnd(NAME_WIDTH)}${seen} (${Math.round(elapsedMs() / 1_000)} s)`);
     return true;
   } catch (error) {
     console.log(`${name.padEnd(NAME_WIDTH)}FAILED: ${(error as Error).message}`);

@@ -9,9 +9,9 @@ import { GradeJournal } from "../../../tester/grade/execute/journal";
 import type { GradesFile } from "../../../tester/grade/result";
 import { REFERENCE } from "../../programs/bank";
 import type { Changed } from "../../programs/change";
+import { finished, raftlab, timeCommand } from "../timer";
 import { inBoth, type Bench, type Figure, type Skipped } from "./figure";
 import { edit, PARTS, written } from "./programs";
-import { finished, raftlab, Timed } from "./timed";
 import { sheetOf } from "../../../tester/grade/sheet";
 
 interface Grading {
@@ -29,11 +29,10 @@ async function graded(
   out = mkdtempSync(join(scratch, "grades-")),
 ): Promise<Grading> {
   const options = ["--out", out, "--labs", PARTS.join(), ...(seeds === undefined ? [] : ["--seeds", seeds])];
-  const command = new Timed(raftlab("grade", folder, ...options), kit);
-  const s = await command.until();
-  if (command.exitCode !== 0) throw new Error(`raftlab grade printed in ${kit}:\n${command.text}`);
+  const { s, cpuS, exitCode, text } = await timeCommand(raftlab("grade", folder, ...options), kit);
+  if (exitCode !== 0) throw new Error(`raftlab grade printed in ${kit}:\n${text}`);
   const { grades } = JSON.parse(readFileSync(join(out, "grades.json"), "utf8")) as GradesFile;
-  return { s, cpuS: command.cpuS(), out, points: grades.map((grade) => sheetOf(grade).earned).join(", ") };
+  return { s, cpuS, out, points: grades.map((grade) => sheetOf(grade).earned).join(", ") };
 }
 
 /**

@@ -6,11 +6,11 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { UsageError } from "../../../tester/base/usage-error";
 import { EXIT } from "../../../tester/run/outcome";
 import { say, sayReplaced } from "../commands";
+import { finished } from "../timer";
 import { type Bench, type Figure } from "./figure";
 import { gradeInGo, oneGrade, wholeClass } from "./grading";
 import { firstFailure, kitTests, labInGo, labParts } from "./rows";
 import { comparedLine, HEAD_LINE, pageTable } from "./tables";
-import { finished } from "./timed";
 import { turnsASecond } from "./turns";
 
 /** The baseline commit for the speed targets. */

@@ -2,13 +2,12 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import { basename, join } from "node:path";
-import { medianOf } from "../../../tester/grade/pages/distribution";
 import { sampleOf } from "../../../tester/grade/execute/grader";
 import { REFERENCE } from "../../programs/bank";
 import type { Mutant } from "../../programs/change";
+import { finished, raftlab, spreadOf, timeCommand, type TimedCommand } from "../timer";
 import { inBoth, type Bench, type Figure, type Pair, type Skipped } from "./figure";
 import { edit, written, WRONG } from "./programs";
-import { finished, raftlab, Timed } from "./timed";
 
 const SUMMARY = /(\d+) runs? of \d+ tests?/;
 /** Matches a failure's message. The law is printed in one piece with the diagnosis and the code. */
@@ -16,7 +15,10 @@ const FAILURE = /^FAILED {2}[^]*?Broken law/m;
 const POINTS = /^Lab \w+: (?:at least )?(\d+) of \d+ points/m;
 const ALL_POINTS = /: (\d+) of \1 points/;
 
-const median = (values: readonly number[]): number => medianOf(values)!;
+/** Returns the median of each kit's measurements. */
+function mediansOf(rounds: readonly Pair<TimedCommand>[], measure = ({ s }: TimedCommand) => s): Pair<number> {
+  return [spreadOf(rounds, ([before]) => measure(before)).median, spreadOf(rounds, ([, now]) => measure(now)).median];
+}
 
 /** Reruns the tests and returns their CPU time divided by the usable cores. A single run can use only one core. */
 async function floorOf(kit: string, scratch: string, args: readonly string[]): Promise<number> {
@@ -39,11 +41,10 @@ async function ofReference(bench: Bench, lab: string) {
     );
   };
   await inBoth(bench.kits, (kit) => once(kit, [lab === "2a" ? "TEST=initial-election" : "TEST=basic", "SEED=1"]));
-  const rounds: Pair<{ s: number; text: string }>[] = [];
+  const rounds: Pair<TimedCommand>[] = [];
   while (rounds.length < bench.rounds) rounds.push(await inBoth(bench.kits, once));
-  const [before, now] = [0, 1].map((side) => median(rounds.map((each) => each[side].s)));
   const runs = rounds[0].map(({ text }) => SUMMARY.exec(text)![1]);
-  return { impl, values: [before, now] as const, note: `runs: ${runs.join(" and ")}` };
+  return { impl, values: mediansOf(rounds), note: `runs: ${runs.join(" and ")}` };
 }
 
 export async function* labParts(bench: Bench): AsyncGenerator<Figure> {
@@ -60,12 +61,12 @@ const NPM_EXTRA_S = 1;
 
 /** Compares this kit's npm script with its make target, which took `makeS`. */
 async function throughNpm({ kits, rounds }: Bench, impl: string, makeS: number): Promise<Figure> {
-  const times: number[] = [];
+  const times: TimedCommand[] = [];
   while (times.length < rounds) {
     edit(impl);
-    times.push((await finished(["npm", "run", "test-2a", "--", "--impl", impl], kits[1], ALL_POINTS)).s);
+    times.push(await finished(["npm", "run", "test-2a", "--", "--impl", impl], kits[1], ALL_POINTS));
   }
-  const values = [makeS, median(times)] as const;
+  const values = [makeS, spreadOf(times, ({ s }) => s).median] as const;
   const target = (makeS + NPM_EXTRA_S) / makeS;
   return { what: "npm run test-2a", unit: "s", target, values, note: "against this kit's make test-2a" };
 }
@@ -74,45 +75,31 @@ async function throughNpm({ kits, rounds }: Bench, impl: string, makeS: number):
 export async function* kitTests({ kits }: Bench): AsyncGenerator<Figure> {
   const [before, now] = await inBoth(kits, async (kit) => {
     await finished(["make", "test"], kit);
-    const command = new Timed(["make", "test"], kit);
-    return { s: await command.until(), exitCode: command.exitCode };
+    return timeCommand(["make", "test"], kit);
   });
   const note = `exit codes: ${before.exitCode} and ${now.exitCode}`;
   yield { what: "make test", unit: "s", target: 1, values: [before.s, now.s], note };
 }
 
 /** Tests a mutant twice, with an edit in between that doesn't fix it, and times the second command. */
-async function testedAgain(bench: Bench, kit: string, program: Mutant): Promise<Again> {
+async function testedAgain(bench: Bench, kit: string, program: Mutant): Promise<TimedCommand> {
   const impl = written(bench.scratch, program);
   const words = ["make", `test-${program.lab}`, `IMPL=${impl}`];
   await finished([...words, "FIRST=1", "SHRINK=0"], kit);
   edit(impl);
-  const command = new Timed(words, kit);
-  const shownS = await command.until(FAILURE);
-  return { shownS, endedS: await command.until(), isCaught: FAILURE.test(command.text) };
-}
-
-interface Again {
-  shownS: number;
-  endedS: number;
-  isCaught: boolean;
+  return timeCommand(words, kit, FAILURE);
 }
 
 /** Measures the time until the failure is shown again, and until the command ends. */
 export async function* firstFailure(bench: Bench): AsyncGenerator<Figure> {
-  const all: Pair<Again>[] = [];
+  const all: Pair<TimedCommand>[] = [];
   for (const program of sampleOf(WRONG, bench.wrong))
     all.push(await inBoth(bench.kits, (kit) => testedAgain(bench, kit, program)));
-  const caught = [0, 1].map((side) => all.filter((each) => each[side].isCaught).length);
-  const figure = (what: string, field: "shownS" | "endedS", target: number): Figure => {
-    const [before, now] = [0, 1].map((side) => median(all.map((each) => each[side][field])));
-    return { what, unit: "s", target, values: [before, now] };
-  };
-  yield figure("until the failure, after an edit", "shownS", 0.7);
-  yield {
-    ...figure("until that command ends", "endedS", 0.5),
-    note: `caught: ${caught.join(" and ")} of ${all.length}`,
-  };
+  const caught = [0, 1].map((side) => all.filter((each) => each[side].matchedS !== undefined).length);
+  const note = `caught: ${caught.join(" and ")} of ${all.length}`;
+  const shown = mediansOf(all, ({ matchedS, s }) => matchedS ?? s);
+  yield { what: "until the failure, after an edit", unit: "s", target: 0.7, values: shown };
+  yield { what: "until that command ends", unit: "s", target: 0.5, values: mediansOf(all), note };
 }
 
 /** Times Lab 2 in Go, including the build. A warm-up command first compiles Go's standard library for each kit. */

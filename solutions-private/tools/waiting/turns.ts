@@ -4,10 +4,10 @@ import { dirname, join, resolve } from "node:path";
 import { sumBy } from "../../../tester/base/sum";
 import { REFERENCE } from "../../programs/bank";
 import { workOf } from "../budgets/work";
+import { finished, raftlab } from "../timer";
 import type { Bench, Figure } from "./figure";
 import { runsCpuS } from "./grading";
 import { written } from "./programs";
-import { finished, raftlab } from "./timed";
 
 const LAB_2 = ["2a", "2b", "2c", "2d"];
 const BASELINE_CPU_S = 10;
