@@ -3,9 +3,9 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { jsonFile } from "../../../tester/base/text/json";
-import { progressOn } from "../../../tester/report/terminal/progress";
 import { kitIdentity } from "../../../tester/run/kit-identity";
 import { RESULTS } from "../commands";
+import { runCampaign } from "../campaign";
 import { openMatrixJournal } from "./matrix/matrix-journal";
 
 const shortHash = (): string => kitIdentity().hash.slice(0, 12);
@@ -17,14 +17,12 @@ export async function resumed<Program extends { name: string }, Result>(
   work: (program: Program, number: number) => Promise<Result>,
 ): Promise<Result[]> {
   const journal = openMatrixJournal<Result>(join(kitRoot(), RESULTS, `${name}-${shortHash()}.jsonl`), false);
-  const progress = progressOn(process.stderr, "programs");
-  for (const [number, program] of programs.entries()) {
-    progress.update(number, programs.length);
-    if (journal.get(program.name) === undefined)
-      journal.add({ key: program.name, played: await work(program, number) });
-  }
-  progress.clear();
-  return programs.map((program) => journal.get(program.name)!.played);
+  const step = async ([number, program]: [number, Program]): Promise<Result> => {
+    const key = program.name;
+    if (journal.get(key) === undefined) journal.add({ key, played: await work(program, number) });
+    return journal.get(key)!.played;
+  };
+  return runCampaign(programs.entries(), step, { bar: { unit: "programs", total: programs.length } });
 }
 
 export function writeReport(tool: string, report: object): void {

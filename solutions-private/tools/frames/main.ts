@@ -1,13 +1,13 @@
 /** `npm run tools -- frames`: measures how often the code frames of a failure show the mistake. */
 import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import pLimit from "p-limit";
 import { groupBy } from "../../../tester/base/group-by";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { writeWholeFile } from "../../../tester/base/whole-file";
 import { EXIT } from "../../../tester/run/outcome";
 import type { ScenarioResult } from "../../../tester/run/result";
 import { RESULTS, say } from "../commands";
+import { runCampaign } from "../campaign";
 import { keepFirstFailure } from "./first-failure";
 import { mistakesIn, PROGRAMS, type Mistake } from "./mistakes";
 import { neededPatterns, scoreFrames, VERDICTS, type Scored } from "./score";
@@ -45,8 +45,7 @@ export async function measureFrames(
     if (scored !== undefined) writeWholeFile(join(screens, `${name}.txt`), scored.screen);
     return scored ?? [];
   };
-  const limit = pLimit(jobs);
-  const scored = (await Promise.all(folders.flatMap(mistakesIn).map((each) => limit(measure, each)))).flat();
+  const scored = (await runCampaign(folders.flatMap(mistakesIn), measure, { jobs })).flat();
   const losses = [...groupBy(needed, String)].map(([name, { length }]) => name.padEnd(40) + String(length).padStart(9));
   say(
     ...table("first rule, fact or law", scored, ({ lead }) => lead),

@@ -12,16 +12,16 @@ import { writeAsked, writeJson } from "../../../tester/cli/output";
 import { labNames, labPart } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
 import type { ExplainedResult } from "../../../tester/explain/explain";
-import { progressOn } from "../../../tester/report/terminal/progress";
 import { EXIT } from "../../../tester/run/outcome";
 import { bankOf, sourcesOf } from "../../programs/bank";
-import type { Mutant } from "../../programs/change";
+import type { Mutant, Variant } from "../../programs/change";
 import { inStyle, type Style } from "../../programs/styles/style";
 import { isOwed } from "../bank/matrix/matrix";
 import { partsOfLabs, partsOfMutant, partsOfVariant } from "../bank/matrix/part";
 import type { BankSelection } from "../bank/selection";
 import { say } from "../commands";
 import { shuffled } from "../trust/order";
+import { runCampaign } from "../campaign";
 import { falseFindingsOf, subjectOf, testsIn, type FalseFindings } from "./bank-programs";
 import { bankJson, isFrozen, rowOf, stylesJson, type Row } from "./diagnosis-json";
 import { studyOf, type Findings } from "./main";
@@ -100,15 +100,10 @@ async function findFalseFindings(
   runs: number,
   signal: AbortSignal,
 ): Promise<FalseFindings[]> {
-  const progress = progressOn(process.stderr, "correct programs");
   const count = Math.ceil(runs / variants.length);
-  const silences: FalseFindings[] = [];
-  for (const [i, variant] of variants.entries()) {
-    progress.update(i, variants.length);
-    silences.push(await withTrial(subjectOf(variant), signal, (trial) => falseFindingsOf(trial, variant, count)));
-  }
-  progress.clear();
-  return silences;
+  const step = (variant: Variant): Promise<FalseFindings> =>
+    withTrial(subjectOf(variant), signal, (trial) => falseFindingsOf(trial, variant, count));
+  return runCampaign(variants, step, { bar: { unit: "correct programs", total: variants.length } });
 }
 
 /** Returns the mutants to diagnose. The whole bank takes a long time, so it is only diagnosed with `--json`. */

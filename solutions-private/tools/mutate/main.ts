@@ -8,7 +8,6 @@ import { interruptSignal } from "../../../tester/cli/interrupt";
 import { chooseScenarios } from "../../../tester/course/choose-tests";
 import { labPart } from "../../../tester/course/registry";
 import type { Scenario } from "../../../tester/course/scenario";
-import { progressOn } from "../../../tester/report/terminal/progress";
 import { EXIT } from "../../../tester/run/outcome";
 import { RESULTS, say } from "../commands";
 import { shuffled } from "../trust/order";
@@ -60,17 +59,14 @@ function planOf(tests: readonly Scenario[], options: MutateOptions, signal: Abor
   };
 }
 
-async function runWithProgress(study: Study, total: number, failing: number): Promise<boolean> {
-  const isByFailures = failing < total;
-  const progress = progressOn(process.stderr, isByFailures ? "failing mutants" : "mutants");
+/** Returns a function that prints a line of progress now and then, unless a terminal shows the bar. */
+function progressLines(total: number): (tried: number, failed: number) => void {
   let printedAtMs = performance.now();
-  const tell = (tried: number, failed: number): void => {
-    progress.update(isByFailures ? failed : tried, Math.min(failing, total));
+  return (tried, failed) => {
     if (process.stderr.isTTY || performance.now() < printedAtMs + PROGRESS_MS) return;
     printedAtMs = performance.now();
     process.stderr.write(`${tried} of ${total} mutants, ${failed} failed\n`);
   };
-  return study.run(tell).finally(() => progress.clear());
 }
 
 export interface Findings {
@@ -94,7 +90,7 @@ export async function studyOf(
   const { journal = join(kitRoot(), RESULTS, `mutate-${name}-${hashOf([subject.files, labs])}.jsonl`) } = options;
   const plan = planOf(tests, options, signal);
   const study = new Study(subject, mutants, journalOf(journal, subject, fresh), plan);
-  const isDone = await runWithProgress(study, mutants.length, plan.failing);
+  const isDone = await study.run(progressLines(mutants.length));
   if (!isDone) process.stderr.write("Not finished. Run the same command to resume.\n");
   const entries = study.entries();
   const parts = [...list.map((each) => listText(entries, each)), summaryText(entries, mutants.length)];

@@ -9,6 +9,7 @@ import type { RunRequest } from "../../../tester/run/child/child-messages";
 import { SpareChildren } from "../../../tester/run/child/spare-children";
 import { kitIdentity } from "../../../tester/run/kit-identity";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
+import { runCampaign } from "../campaign";
 import type { Mutant, Mutation } from "./mutations";
 import { cover, likeliestFirst, probesOf, reaches, type Covered } from "./reach";
 import { isShown, saidOf, type ReportedFailure } from "./score";
@@ -95,31 +96,27 @@ export class Study {
 
   /** Returns whether the study finished. */
   async run(tell: (tried: number, failed: number) => void): Promise<boolean> {
-    const { jobs, failing, deadlineMs } = this.plan;
-    const queue = [...this.mutants];
+    const { jobs, failing, deadlineMs, signal } = this.plan;
+    const total = this.mutants.length;
     let tried = 0;
     let failed = 0;
-    const work = async (): Promise<void> => {
-      while (queue.length > 0 && failed < failing) {
-        const mutant = queue.shift()!;
-        const step = this.stepFor(mutant);
-        if (step !== undefined && performance.now() >= deadlineMs) {
-          queue.unshift(mutant);
-          return;
-        }
-        if (step !== undefined) this.journal.add(await this.take(step, mutant));
-        if (this.journal.get(mutant.mutation.id)?.fate === "failed") failed++;
-        tell(++tried, failed);
-      }
+    const work = async (mutant: Mutant): Promise<void> => {
+      const step = this.stepFor(mutant);
+      if (step !== undefined) this.journal.add(await this.take(step, mutant));
+      if (this.journal.get(mutant.mutation.id)?.fate === "failed") failed++;
+      tell(++tried, failed);
     };
+    const stopsAt = (mutant: Mutant): boolean =>
+      failed >= failing || (performance.now() >= deadlineMs && this.stepFor(mutant) !== undefined);
+    const bar =
+      failing < total ? { unit: "failing mutants", total: failing, done: () => failed } : { unit: "mutants", total };
     try {
-      await Promise.all(Array.from({ length: jobs }, work));
-      return queue.length === 0 || failed >= failing;
+      await runCampaign(this.mutants, work, { jobs, signal, stopsAt, bar });
+      return tried === total || failed >= failing;
     } catch (error) {
       if (error instanceof GivenUp) return false;
       throw error;
     } finally {
-      queue.length = 0;
       this.children.close();
     }
   }

@@ -56,7 +56,7 @@ test("an internal error stops the other workers, and records no sample", async (
   const { kept, sit } = campaign();
   let other: AbortSignal | undefined;
   const take: Series["take"] = (index, signal) => {
-    if (index === 0) return Promise.reject(new Error("broken"));
+    if (index === 0) return new Promise((_, reject) => setImmediate(reject, new Error("broken")));
     other = signal;
     return new Promise((resolve) => signal.addEventListener("abort", () => resolve(undefined)));
   };

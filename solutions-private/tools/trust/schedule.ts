@@ -1,4 +1,5 @@
 /** Divides a time budget among several series of samples, in proportion to their shares. */
+import { runCampaign } from "../campaign";
 import type { Findings } from "./evidence";
 import type { PointsSample } from "./points";
 import type { Journal } from "../../../tester/base/journal";
@@ -52,36 +53,45 @@ export function costOf(samples: readonly TimedSample[]): number {
   return samples.reduce((sum, { costMs }) => sum + costMs, 0);
 }
 
+interface Account {
+  series: Series;
+  /** The index of the next sample to start. */
+  next: number;
+  spentMs: number;
+}
+
+/** Yields the series that is furthest behind its share, with the index of its next sample, until all have ended. */
+function* dueSamples(accounts: readonly Account[]): Generator<[Account, number]> {
+  for (;;) {
+    const [account] = accounts
+      .filter(({ series, next }) => next < series.length)
+      .sort((a, b) => a.spentMs / a.series.share - b.spentMs / b.series.share);
+    if (account === undefined) return;
+    yield [account, account.next++];
+  }
+}
+
 /**
  * Takes samples until the budget is spent. A sample that has started is allowed to finish. Surviving mutants take the
  * longest, so a hard deadline would drop exactly the samples that matter most.
  */
-export async function spend(all: readonly Series[], ledger: Ledger, sitting: SpendOptions): Promise<void> {
-  const { budgetMs, jobs, now, tell } = sitting;
-  const failure = new AbortController();
-  const signal = AbortSignal.any([sitting.signal, failure.signal]);
+export async function spend(all: readonly Series[], ledger: Ledger, options: SpendOptions): Promise<void> {
+  const { budgetMs, jobs, signal, now, tell } = options;
   const accounts = all.map((series) => {
     const samples = samplesOf(series, ledger);
     return { series, next: samples.length, spentMs: costOf(samples) };
   });
   const spentMs = (): number => accounts.reduce((sum, account) => sum + account.spentMs, 0);
-  const work = async (): Promise<void> => {
-    while (spentMs() < budgetMs && !signal.aborted) {
-      const [account] = accounts
-        .filter(({ series, next }) => next < series.length)
-        .sort((a, b) => a.spentMs / a.series.share - b.spentMs / b.series.share);
-      if (account === undefined) return;
-      const index = account.next++;
-      const key = `${account.series.name} ${index}`;
-      if (ledger.get(key) === undefined) {
-        const beganAtMs = now();
-        const sample = await account.series.take(index, signal);
-        if (sample === undefined) return;
-        ledger.add({ ...sample, key, costMs: (now() - beganAtMs) / jobs });
-      }
-      account.spentMs += ledger.get(key)!.costMs;
-      tell(account.series, ledger.get(key)!, spentMs());
+  const step = async ([account, index]: [Account, number], stop: AbortSignal): Promise<void> => {
+    const key = `${account.series.name} ${index}`;
+    if (ledger.get(key) === undefined) {
+      const beganAtMs = now();
+      const sample = await account.series.take(index, stop);
+      if (sample === undefined) return;
+      ledger.add({ ...sample, key, costMs: (now() - beganAtMs) / jobs });
     }
+    account.spentMs += ledger.get(key)!.costMs;
+    tell(account.series, ledger.get(key)!, spentMs());
   };
-  await Promise.all(Array.from({ length: jobs }, work)).finally(() => failure.abort());
+  await runCampaign(dueSamples(accounts), step, { jobs, signal, stopsAt: () => spentMs() >= budgetMs });
 }

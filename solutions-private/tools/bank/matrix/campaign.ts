@@ -1,8 +1,8 @@
 /** Runs many programs in parallel, and resumes from a journal. */
-import pLimit from "p-limit";
 import type { Role } from "../../../../tester/submission/compiler/compile";
 import type { Program } from "../../../../tester/engine/realm/program";
 import { buildProgram } from "../../../programs/build";
+import { runCampaign } from "../../campaign";
 import { nameOfCell } from "./cell";
 import type { Changed, Mutant } from "../../../programs/change";
 import type { MatrixJournal } from "./matrix-journal";
@@ -31,49 +31,46 @@ export interface CampaignContext {
   done(row: Row, played: Played): void;
 }
 
-/** Runs one part of a row, or reads it from the journal. `settled` holds the results of the earlier parts. */
-type PlayPart = (number: number, settled: readonly Played[]) => Promise<Played | undefined>;
-
 /** Returns each row's result, or `undefined` for an interrupted row. Parts that are in the journal don't run again. */
 export async function playRows(
   rows: readonly Row[],
   settings: RunSettings,
   { journal, jobs, done }: CampaignContext,
 ): Promise<(Played | undefined)[]> {
-  const limit = pLimit(jobs);
-  return Promise.all(
-    rows.map(async (row) => {
-      const programs = await limit(() => programsOf(row));
-      const play: PlayPart = (number, settled) => {
-        const { role, runs } = row.parts[number];
-        const part = { role, runs: unsettled(runs, settled, settings) };
-        return limit(() =>
-          playPart(keyOf(row, number, programs, settings), programs.get(role)!, part, settings, journal),
-        );
-      };
-      const parts = await (row.isInOrder ? inOrder(row, play, settings) : inParallel(row, play));
-      if (parts === undefined) return undefined;
-      const played = joined(parts);
-      done(row, played);
-      return played;
-    }),
-  );
+  const results = new Map<Row, Played>();
+  const finish = (row: Row, played: Played): void => {
+    results.set(row, played);
+    done(row, played);
+  };
+  const steps = rows.flatMap((row) => stepsOf(row, settings, journal, finish));
+  const bar = { unit: "programs", total: rows.length, done: () => results.size };
+  await runCampaign(steps, (step) => step(), { jobs, signal: settings.signal, bar });
+  return rows.map((row) => results.get(row));
 }
 
-async function inParallel({ parts }: Row, play: PlayPart): Promise<Played[] | undefined> {
-  const all = await Promise.all(parts.map((_, number) => play(number, [])));
-  return all.every((played) => played !== undefined) ? all : undefined;
-}
+type Step = () => Promise<void>;
 
-async function inOrder({ parts }: Row, play: PlayPart, { until }: RunSettings): Promise<Played[] | undefined> {
-  const all: Played[] = [];
-  for (const number of parts.keys()) {
-    const played = await play(number, all);
-    if (played === undefined) return undefined;
-    all.push(played);
-    if (isOver(played, until)) break;
-  }
-  return all;
+/** Returns one step for a row whose parts must run in order, and otherwise a step for each part. */
+function stepsOf(row: Row, settings: RunSettings, journal: MatrixJournal, done: CampaignContext["done"]): Step[] {
+  const numbers = [...row.parts.keys()];
+  const groups = row.isInOrder || numbers.length === 0 ? [numbers] : numbers.map((number) => [number]);
+  const results: Played[] = [];
+  let unfinished = groups.length;
+  let building: Promise<Map<Role, Program>> | undefined;
+  return groups.map((group) => async () => {
+    building ??= programsOf(row);
+    const programs = await building;
+    for (const number of group) {
+      const { role, runs } = row.parts[number];
+      const needed = row.isInOrder ? unsettled(runs, results, settings) : runs;
+      const key = keyOf(row, number, programs, settings);
+      const played = await playPart(key, programs.get(role)!, needed, settings, journal);
+      if (played === undefined) return;
+      results[number] = played;
+      if (isOver(played, settings.until)) break;
+    }
+    if (--unfinished === 0) done(row, joined(results));
+  });
 }
 
 /** Drops the runs of cells that already have enough kills. */
@@ -105,7 +102,7 @@ function keyOf({ changed, parts }: Row, number: number, programs: Map<Role, Prog
 async function playPart(
   key: string,
   program: Program,
-  { runs }: Part,
+  runs: readonly PlannedRun[],
   settings: RunSettings,
   journal: MatrixJournal,
 ): Promise<Played | undefined> {

@@ -1,6 +1,5 @@
 /** Runs the tests on the bank's programs and records which test catches which program. */
 import { join } from "node:path";
-import { progressOn } from "../../../../tester/report/terminal/progress";
 import { kitIdentity } from "../../../../tester/run/kit-identity";
 import { showSeeds } from "../../../../tester/course/tiers";
 import { electiveLabs, labNames, labsAbout, scenariosOf } from "../../../../tester/course/registry";
@@ -96,21 +95,12 @@ export async function playAll(
     ...(without ? ["without", without] : []),
   ];
   const journal = openMatrixJournal(join(MATRIX_FOLDER, `${name.join("-")}.jsonl`), isFresh);
-  const progress = progressOn(process.stderr, "programs");
   let rowsDone = 0;
-  const played = await playRows(
-    rows,
-    { until, without, ownRunsOnly, kit, signal },
-    {
-      journal,
-      jobs,
-      done: (row, result) => {
-        progress.update(++rowsDone, rows.length);
-        if (!process.stderr.isTTY) process.stderr.write(`${rowsDone}/${rows.length} ${lineOf(row, result)}\n`);
-      },
-    },
-  );
-  progress.clear();
+  const done = (row: Row, result: Played): void => {
+    rowsDone++;
+    if (!process.stderr.isTTY) process.stderr.write(`${rowsDone}/${rows.length} ${lineOf(row, result)}\n`);
+  };
+  const played = await playRows(rows, { until, without, ownRunsOnly, kit, signal }, { journal, jobs, done });
   if (played.every((each) => each !== undefined)) return played;
   process.stderr.write(`Stopped after ${rowsDone} of ${rows.length} programs. Run the same command to resume.\n`);
   return undefined;

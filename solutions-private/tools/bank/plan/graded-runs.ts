@@ -3,14 +3,12 @@
  */
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
-import pLimit from "p-limit";
 import { UsageError } from "../../../../tester/base/usage-error";
 import { chooseScenarios } from "../../../../tester/course/choose-tests";
 import { labPart, protocolOfLab } from "../../../../tester/course/registry";
 import type { Scenario } from "../../../../tester/course/scenario";
 import type { Program } from "../../../../tester/engine/realm/program";
 import { planLabs, scheduleOf } from "../../../../tester/grade/plan";
-import { progressOn } from "../../../../tester/report/terminal/progress";
 import { compile } from "../../../../tester/run/gate/compile";
 import { Tally } from "../../../../tester/run/order/tally";
 import type { RunOutcome } from "../../../../tester/run/outcome";
@@ -21,6 +19,7 @@ import { frozenKit } from "../frozen-kit";
 import { nameOfTest } from "../matrix/cell";
 import { WarmChild } from "../warm-child";
 import { NEVER, type BranchTimes } from "../../../../tester/run/branch-log";
+import { runCampaign } from "../../campaign";
 
 export interface PlanToolOptions {
   labs?: string[];
@@ -127,25 +126,14 @@ export async function mapEntries<Result>(
   work: (entry: Entry, run: RunTest) => Promise<Result>,
 ): Promise<Result[]> {
   const kit = frozenKit();
-  const children = Array.from({ length: jobs }, () => new WarmChild(kit));
-  const idle = [...children];
-  const limit = pLimit(jobs);
-  const progress = progressOn(process.stderr, "programs");
-  let done = 0;
-  const workOn = async (entry: Entry): Promise<Result> => {
-    const child = idle.pop()!;
-    try {
-      return await work(entry, testRunner(entry, child));
-    } finally {
-      idle.push(child);
-      progress.update(++done, entries.length);
-    }
+  const idle: WarmChild[] = [];
+  const step = (entry: Entry): Promise<Result> => {
+    const child = idle.pop() ?? new WarmChild(kit);
+    return work(entry, testRunner(entry, child)).finally(() => idle.push(child));
   };
   try {
-    return await Promise.all(entries.map((entry) => limit(() => workOn(entry))));
+    return await runCampaign(entries, step, { jobs, bar: { unit: "programs", total: entries.length } });
   } finally {
-    limit.clearQueue();
-    progress.clear();
-    for (const child of children) child.stop();
+    for (const child of idle) child.stop();
   }
 }
