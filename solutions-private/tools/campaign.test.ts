@@ -25,3 +25,12 @@ test("no step starts after an error", async () => {
   await expect(runCampaign([1, 2], step, {})).rejects.toThrow("broken");
   expect(step).toHaveBeenCalledTimes(1);
 });
+
+test("a step that Ctrl-C breaks is no error, even if it fails before the signal arrives", async () => {
+  const interrupt = new AbortController();
+  const step = async (): Promise<void> => {
+    setImmediate(() => interrupt.abort());
+    throw new Error("The service was stopped");
+  };
+  expect(await runCampaign([1], step, { signal: interrupt.signal })).toEqual([]);
+});

@@ -1,6 +1,10 @@
 /** Runs the steps of a long measurement in parallel, with a progress bar. */
+import { setTimeout as sleep } from "node:timers/promises";
 import pLimit from "p-limit";
 import { progressOn } from "../../tester/report/terminal/progress";
+
+/** Ctrl-C also kills the compiler's process, so a step may fail just before this process handles the signal. */
+const SIGNAL_DELAY_MS = 50;
 
 export interface CampaignOptions<Item> {
   /** The number of steps that run at once; 1 by default. */
@@ -13,12 +17,12 @@ export interface CampaignOptions<Item> {
 }
 
 /**
- * Returns the results of the steps that started, in order. It takes the next item only when a job is free, so a
+ * Returns the results of the steps, in order. It takes the next item only when a job is free, so a
  * generator can choose it from the results so far. To be resumable, `step` keeps its result in a journal.
  *
  * After an interrupt or an error, no step starts, and the signal of the running ones aborts.
  *
- * @throws the first error of a step, once the others have ended
+ * @throws the first error of a step, once the others have ended, unless there was an interrupt
  */
 export async function runCampaign<Item, Result>(
   items: Iterable<Item>,
@@ -51,6 +55,7 @@ export async function runCampaign<Item, Result>(
   }
   await Promise.all(started);
   progress.clear();
-  failure.signal.throwIfAborted();
+  if (failure.signal.aborted) await sleep(SIGNAL_DELAY_MS);
+  if (!signal?.aborted) failure.signal.throwIfAborted();
   return results;
 }

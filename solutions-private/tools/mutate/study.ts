@@ -1,6 +1,6 @@
 /** Runs a sample of a correct program's mutants and stores each result in a journal. */
 import { readFileSync } from "node:fs";
-import { GivenUp, KitFault } from "../../../tester/base/fault";
+import { KitFault } from "../../../tester/base/fault";
 import { Journal } from "../../../tester/base/journal";
 import { labPart } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
@@ -113,9 +113,6 @@ export class Study {
     try {
       await runCampaign(this.mutants, work, { jobs, signal, stopsAt, bar });
       return tried === total || failed >= failing;
-    } catch (error) {
-      if (error instanceof GivenUp) return false;
-      throw error;
     } finally {
       this.children.close();
     }
