@@ -46,6 +46,7 @@ export async function runCampaign<Item, Result>(
     }
   }
 
+  if (bar !== undefined) progress.update(0, bar.total);
   const started: Promise<void>[] = [];
   for (const item of items) {
     if (stop.aborted || stopsAt?.(item)) break;
