@@ -3,6 +3,7 @@ import { handRulesOf } from "../course/by-hand";
 import { dependenciesOf, fieldsFromPart } from "../course/lab-part";
 import { labPart } from "../course/registry";
 import { canBeReal, faultsOf } from "../course/scenario";
+import { LoneCluster, silent } from "../engine/cluster/lone-cluster.fixture";
 import * as kit from "../kit";
 import { traitsOf } from "../course/test-traits";
 
@@ -46,4 +47,10 @@ test.each([
   expect(kit.lab({ title: "ours", ...fields })).toMatchObject(both);
   const changed = { ...labPart("px-2"), ...fields };
   expect([dependenciesOf(changed), roundsOf(changed)]).toEqual([["2a"], 3]);
+});
+
+test("cluster.dice is cluster.rng", () => {
+  const { cluster } = new LoneCluster(silent);
+  const dice: kit.ScenarioDice = cluster.dice;
+  expect(dice).toBe(cluster.rng);
 });

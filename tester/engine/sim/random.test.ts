@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { chacha8 } from "@noble/ciphers/chacha";
 import { BLOCK_WORDS, drawBlock } from "./chacha";
-import { ALL_PPM, Randomness, randomnessOf, Stream, type StreamName } from "./random";
+import { ALL_PPM, percent, Randomness, randomnessOf, Stream, type StreamName } from "./random";
 
 const draws = (stream: Stream, count = 5): number[] => Array.from({ length: count }, () => stream.int(0, 999_999));
 const fate = (seed: number, ...numbers: [number, number, number]): Stream =>
@@ -183,4 +183,8 @@ test("a seed's streams and entropy are cached, but for at most 16 seeds", () => 
   // An eviction leaves two seeds in the cache: the newest one, and seed 1.
   othersUntilEvicted();
   expect(othersUntilEvicted()).toBe(15);
+});
+
+test("a percentage becomes a whole number of parts per million", () => {
+  expect([0, 100 / 3, 50, 100].map(percent)).toEqual([0, 333_333, 500_000, ALL_PPM]);
 });
