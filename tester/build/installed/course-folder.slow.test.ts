@@ -194,6 +194,14 @@ describe("in a course", () => {
     expect(printed).toEqual({ code: 0, stdout: "pass\n", stderr: "" });
   });
 
+  test("a script that imports raftlab/testing boots a server", async () => {
+    const script = `import { bootServer } from "raftlab/testing";
+      console.log(JSON.stringify((await bootServer({ impl: process.argv[2] })).state));`;
+    folderWith({ "tools/boot.mjs": script }, course);
+    const printed = await runNode(["tools/boot.mjs", join(submissions, "right")], { cwd: course });
+    expect(printed).toEqual({ code: 0, stdout: '{"term":0,"isLeader":false}\n', stderr: "" });
+  });
+
   extraTest("the grader for Classroom 50 has no hidden test, and gives the points of the handout", async () => {
     // Unpack the Docker image's files inside the course, so that the grader finds the course's packages.
     const zip = join(top, "public.zip");

@@ -5,6 +5,7 @@ import { builtPath, OUTPUTS } from "../../base/outputs";
 import { folderWith } from "../course/course.fixture";
 import { FORWARDER, NAMING_TESTER, TAKEN } from "../handout/selection";
 import { LAUNCHER } from "../lab-scripts";
+import { kitManifest } from "../runtime-lock";
 import { closureOf, packagesIn } from "../sources";
 import { manifestIn } from "./find-course";
 import { packedFiles } from "./packed-files";
@@ -33,6 +34,12 @@ test("its only submissions are the starters", () => {
 test("it includes the files needed to build a handout", () => {
   const isPacked = (path: string) => packed.some((file) => file === path || file.startsWith(`${path}/`));
   expect([...TAKEN, ...NAMING_TESTER, FORWARDER].filter((path) => !isPacked(path))).toEqual([".gitignore", ".npmrc"]);
+});
+
+test("it includes every file that its exports name", () => {
+  const named = JSON.stringify(Object.values(kitManifest(kitRoot()).exports)).match(/(?<="\.\/)[^"]+/g)!;
+  expect(named).toContain(builtPath("testing.js"));
+  expect(named.filter((path) => !packed.includes(path))).toEqual([]);
 });
 
 test("it includes the launcher, and the built files that the launcher starts", () => {
