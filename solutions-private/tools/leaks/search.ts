@@ -43,6 +43,8 @@ const MAY_BE_CHECKSUM = /[A-Za-z0-9+/=]{24,}/g;
 /** Imports are ignored: they reveal nothing about a solution, and they all have the same shape. */
 const IMPORT = /^import [^;]*;/gm;
 
+const { EndOfFileToken, Identifier, StringLiteral } = ts.SyntaxKind;
+
 export interface Token {
   kind: ts.SyntaxKind;
   text: string;
@@ -56,7 +58,7 @@ export function tokensOf(text: string): Token[] {
   const bare = text.replace(/`|\$\{/g, " ");
   const scanner = ts.createScanner(ts.ScriptTarget.Latest, true, ts.LanguageVariant.Standard, bare);
   const tokens: Token[] = [];
-  for (let kind = scanner.scan(); kind !== ts.SyntaxKind.EndOfFileToken; kind = scanner.scan())
+  for (let kind = scanner.scan(); kind !== EndOfFileToken; kind = scanner.scan())
     tokens.push({ kind, text: scanner.getTokenText() });
   return tokens;
 }
@@ -84,10 +86,10 @@ function shapeOf(tokens: readonly Token[], from: number): string {
   let shape = "";
   for (let i = from; i < from + SAME_SHAPE; i++) {
     const { kind, text } = tokens[i];
-    if (kind === ts.SyntaxKind.Identifier) {
+    if (kind === Identifier) {
       shape += ` #${i - (seen.get(text) ?? i)}`;
       seen.set(text, i);
-    } else shape += kind === ts.SyntaxKind.StringLiteral ? " S" : ` ${text}`;
+    } else shape += kind === StringLiteral ? " S" : ` ${text}`;
   }
   return shape;
 }
@@ -126,7 +128,8 @@ export class LeakSearch {
   private readonly checksumLengths: ReadonlySet<number>;
 
   constructor({ programs, snippets, words, files, shared }: Secrets) {
-    for (const { text } of programs) this.addCode(text.replace(IMPORT, ""), (set, item) => set.add(item));
+    for (const text of new Set(programs.map(({ text }) => text)))
+      this.addCode(text.replace(IMPORT, ""), (set, item) => set.add(item));
     for (const text of [...programs.map(({ text }) => text), ...snippets]) this.addLines(text);
     for (const { text } of shared) this.addCode(text.replace(IMPORT, ""), (set, item) => set.delete(item));
     for (const { text } of shared) for (const line of text.split("\n")) this.lines.delete(squeezed(line));

@@ -12,6 +12,8 @@ import { visibleName } from "./markup";
 import { sheetOf } from "../sheet";
 
 const CLASS = sampleGrades(300);
+const EARNED = CLASS.map((grade) => sheetOf(grade).earned);
+const CLUSTERS = clustersOf(CLASS);
 const PARTS = { script: "run();", style: "p{}" };
 const implOf = (name: string) => `grades/submissions/${folderName(name)}`;
 const dataOf = (grades: readonly Grade[]) => classDataOf(grades, columnsOf(grades), clustersOf(grades));
@@ -77,20 +79,20 @@ describe("tests, laws and causes", () => {
 
   test("every failure is in one cluster, and in one law", () => {
     const failed = allTests(CLASS).filter(({ verdict }) => verdict === "fail").length;
-    expect(clustersOf(CLASS).reduce((sum, { failures }) => sum + failures, 0)).toBe(failed);
+    expect(CLUSTERS.reduce((sum, { failures }) => sum + failures, 0)).toBe(failed);
     expect(clustersOf(CLASS, ({ violation }) => violation.title).reduce((sum, { failures }) => sum + failures, 0)).toBe(
       failed,
     );
   });
 
   test("a cluster lists each affected submission once, and shows the run of the highest-scoring one", () => {
-    for (const { cause, submissions, tests } of clustersOf(CLASS)) {
+    for (const { cause, submissions, tests } of CLUSTERS) {
       expect([...new Set(tests.flatMap((each) => each.submissions))].sort((a, b) => a - b)).toEqual(
         [...submissions].sort((a, b) => a - b),
       );
       for (const { lab, scenario, submissions: own, example } of tests) {
-        const most = Math.max(...own.map((number) => sheetOf(CLASS[number]).earned));
-        expect(sheetOf(CLASS[example.submission]).earned).toBe(most);
+        const most = Math.max(...own.map((number) => EARNED[number]));
+        expect(EARNED[example.submission]).toBe(most);
         const graded = CLASS[example.submission].labs.find((each) => each.lab === lab)!;
         const { failure } = graded.tests.find((each) => each.scenario === scenario)!;
         expect(failure).toMatchObject({ cause, token: example.token });
@@ -99,7 +101,7 @@ describe("tests, laws and causes", () => {
   });
 
   test("the largest come first", () => {
-    const sizes = clustersOf(CLASS).map(({ submissions }) => submissions.length);
+    const sizes = CLUSTERS.map(({ submissions }) => submissions.length);
     expect(sizes).toEqual([...sizes].sort((a, b) => b - a));
   });
 });
@@ -164,7 +166,7 @@ describe("the page", () => {
   });
 
   test("a command to replay names the submission's folder", () => {
-    const [{ tests }] = clustersOf(CLASS);
+    const [{ tests }] = CLUSTERS;
     const { token, submission } = tests[0].example;
     const words = ["replay", token, "--impl", implOf(CLASS[submission].submission)];
     expect(page).toContain(words.map((word) => `<span>${word}</span>`).join(" "));
