@@ -123,13 +123,13 @@ const [LAST_SOURCE] = SOURCES.at(-1)!;
 describe.each(SOURCES)("with the package from %s", (source, specOf) => {
   const course = join(top, `${source}-course`);
 
-  test("raftlab init creates a course that depends on the same package source", async () => {
+  test("raftlab init creates a course with a copy of the built package", async () => {
     const tools = folderWith({ "package.json": "{}", "package-lock.json": lock() }, join(top, `${source}-tools`));
     takeOver(tools);
     rmSync(join(tools, "node_modules", "raftlab"), { recursive: true, force: true });
     shell(tools, `npm install ${specOf()}`);
     expect(await runInstalled(tools, `init ../${basename(course)}`)).toMatchObject(PASSED);
-    const spec = manifestIn(tools).dependencies!.raftlab.replace(/^file:\.\./, "file:vendor");
+    const spec = `file:vendor/raftlab-${manifestIn(kitRoot()).version}.tgz`;
     expect(manifestIn(course).dependencies).toEqual({ raftlab: spec });
     takeOver(course);
     folderWith({ [hidden.path]: hidden.text, [law.path]: law.text }, course);

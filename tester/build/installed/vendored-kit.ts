@@ -20,7 +20,7 @@ function packCheckout(checkout: string): [name: string, bytes: Buffer] {
     throw new UsageError(`${checkout} isn't built yet: run npm ci there.`);
   // `make` doesn't build the site's assets, so build them here. Older versions of raftlab have no such assets.
   const prepare = join(checkout, builtPath("prepare-site.js"));
-  if (existsSync(prepare) && spawnSync(process.execPath, [prepare]).status !== 0)
+  if (existsSync(prepare) && spawnSync(process.execPath, [prepare], { stdio: ["ignore", 2, 2] }).status !== 0)
     throw new UsageError(`${checkout} can't build the site's assets: run npm ci there.`);
   const files = [...readFiles(checkout, packedFiles(checkout))];
   return [`raftlab-${version}.tgz`, packageTarball(files)];

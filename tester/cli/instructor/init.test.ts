@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { cpSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { parseTar } from "nanotar";
@@ -10,15 +10,35 @@ import { vendoredKit } from "../../build/installed/vendored-kit";
 import { newCourse } from "../../build/installed/new-course";
 import { packedFiles } from "../../build/installed/packed-files";
 import { kitVersion } from "../../run/kit-identity";
-import { raftlab } from "../command.fixture";
+import { raftlab, runNode } from "../command.fixture";
 
 test("init from a checkout vendors a package of the kit into the course", async () => {
   const course = join(folderWith({}), "fall", "raft");
-  expect(await raftlab(["init", course])).toMatchObject({ code: 0, stderr: "" });
+  expect(await raftlab(["init", course])).toMatchObject({
+    code: 0,
+    stderr: expect.stringMatching(/^(Building .*\n)?$/),
+  });
   const tarball = `vendor/raftlab-${kitVersion()}.tgz`;
   expect(manifestIn(course).dependencies).toEqual({ raftlab: `file:${tarball}` });
   const names = parseTar(gunzipSync(readFileSync(join(course, tarball)))).map(({ name }) => name);
   expect(names).toEqual(packedFiles(kitRoot()).map((path) => `package/${path}`));
+});
+
+test("init from a git install vendors the built package, so that npm doesn't build it again", async () => {
+  const manifest = { name: "raftlab", version: "1.0.0", files: [".raftlab/course-kit.js"] };
+  const tools = folderWith({
+    "package.json": JSON.stringify({ dependencies: { raftlab: "git+https://example.org/raftlab.git" } }),
+    "node_modules/raftlab/package.json": JSON.stringify(manifest),
+  });
+  const kit = join(tools, "node_modules", "raftlab");
+  const built = ["cli", "instructors", "settings", "course-kit"].map((name) => `.raftlab/${name}.js`);
+  for (const path of [...built, ".go-version", "tester/build/installed/template"])
+    cpSync(join(kitRoot(), path), join(kit, path), { recursive: true });
+  const course = folderWith({});
+  const env = { NODE_PATH: join(kitRoot(), "node_modules") };
+  expect(await runNode([join(kit, built[0]), "init", course], { env })).toMatchObject({ code: 0, stderr: "" });
+  expect(manifestIn(course).dependencies).toEqual({ raftlab: "file:vendor/raftlab-1.0.0.tgz" });
+  expect(readdirSync(join(course, "vendor"))).toEqual(["raftlab-1.0.0.tgz"]);
 });
 
 test("nothing is written if any file conflicts", async () => {

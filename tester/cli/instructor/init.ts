@@ -19,6 +19,9 @@ interface InitOptions {
   scope?: Scope;
 }
 
+/** Matches a git source, as npm saves it in a package.json. */
+const GIT_SPEC = /^(git(\+\w+)?|github|gitlab|bitbucket):/;
+
 /** Returns the npm spec for raftlab, and the folder that a path in the spec is relative to. */
 function sourceOf({ kit }: InitOptions): [spec: string, from: string] {
   if (kit !== undefined) {
@@ -38,9 +41,11 @@ function sourceOf({ kit }: InitOptions): [spec: string, from: string] {
  */
 function filesFor(folder: string, options: InitOptions): { files: Map<string, string | Buffer>; install: string } {
   const source = sourceOf(options);
-  const vendored = vendoredKit(...source);
-  const files = new Map<string, string | Buffer>(newCourse(kitRoot(), vendored.spec, options.scope));
   const isInstalled = options.kit === undefined && "raftlab" in wantedBy(manifestIn(folder));
+  // npm has just built this package from git, and would build it again for the course and for each copy of it.
+  const isJustBuilt = options.kit === undefined && !isInstalled && GIT_SPEC.test(source[0]);
+  const vendored = isJustBuilt ? vendoredKit(".", kitRoot()) : vendoredKit(...source);
+  const files = new Map<string, string | Buffer>(newCourse(kitRoot(), vendored.spec, options.scope));
   if (isInstalled) files.delete("package.json");
   for (const kept of [".npmrc", ...loadLanguages().map(({ versionFile }) => versionFile)])
     if (existsSync(join(folder, kept))) files.delete(kept);
