@@ -1,4 +1,3 @@
-import { lockFor } from "./lock-part";
 import { runtimeManifests } from "./runtime-lock";
 
 const LOCK = {
