@@ -20,7 +20,8 @@ export interface CampaignOptions<Item> {
  * Returns the results of the steps, in order. It takes the next item only when a job is free, so a
  * generator can choose it from the results so far. To be resumable, `step` keeps its result in a journal.
  *
- * After an interrupt or an error, no step starts, and the signal of the running ones aborts.
+ * After an interrupt or an error, no step starts, and the signal of the running ones aborts. The results
+ * are then incomplete.
  *
  * @throws the first error of a step, once the others have ended, unless there was an interrupt
  */

@@ -67,14 +67,14 @@ export function kitOf(release: Release, readings: FolderContents): Kit {
   const { root } = release;
   const names = [...new Set([...defaultLabs(), ...labNames()])].filter((lab) => release.labs.includes(lab));
   const pages = handbookPages(readings);
-  const handoutOf = (lab: string): HandbookPage => pages.find(({ path }) => path === `labs/${lab}/README.md`)!;
+  const readmeOf = (lab: string): HandbookPage => pages.find(({ path }) => path === `labs/${lab}/README.md`)!;
   const labs = names.map((lab) => ({
     lab,
     title: labPart(lab).title,
     protocol: protocolOfLab(lab),
     main: interfaceOf(protocolOfLab(lab)).replica.file,
     entries: [...new Set(serviceFiles())],
-    handout: standalone(readings, handoutOf(lab)),
+    readme: standalone(readings, readmeOf(lab)),
     tests: scenariosOf(lab)
       .filter((test) => release.tests.includes(fullName(test)))
       .map(({ name, title }) => ({ name, title })),

@@ -1,6 +1,6 @@
 /** Looks up the lab parts and the tests of the current course by name. */
 import { getOrInsert } from "../base/get-or-insert";
-import { familyOf } from "../protocols/family";
+import { baseProtocolOf } from "../protocols/base-protocol";
 import type { TestSettings } from "../settings";
 import { dependenciesOf, fieldsFromPart, type Addition, type LabPart } from "./lab-part";
 import { withSharedPoints } from "./added";
@@ -61,7 +61,7 @@ export function labPart(name: string): LabPart {
 export function protocolOfLab(name: string): string {
   const chosen = defaultProtocol();
   const protocol = isLab(name) ? labPart(name).protocol : chosen;
-  return protocol === familyOf(chosen) ? chosen : protocol;
+  return protocol === baseProtocolOf(chosen) ? chosen : protocol;
 }
 
 /** Returns the protocol that students implement in these lab parts, or undefined unless there is exactly one. */
@@ -73,7 +73,7 @@ export function protocolBuiltIn(names: readonly string[]): string | undefined {
 /** Returns the lab parts that implement a protocol, and those that build a service on it. */
 export function allLabsAbout(protocol: string): readonly Lab[] {
   const isOver = ({ role, isElective }: LabPart): boolean => role !== "raft" && isElective === undefined;
-  return labNames().filter((lab) => labPart(lab).protocol === familyOf(protocol) || isOver(labPart(lab)));
+  return labNames().filter((lab) => labPart(lab).protocol === baseProtocolOf(protocol) || isOver(labPart(lab)));
 }
 
 /** Like `allLabsAbout`, but without the elective parts. */

@@ -1,5 +1,5 @@
 /** Derives from a test's settings what a story may do in it. */
-import { familyOf } from "../protocols/family";
+import { baseProtocolOf } from "../protocols/base-protocol";
 import { protocolOf } from "../protocols/protocols";
 import type { TestTraits } from "../stories/test-traits";
 import { faultsOf, type Scenario } from "./scenario";
@@ -19,7 +19,7 @@ export function traitsOf(test: Omit<Scenario, "lab" | "name" | "title" | "body">
     subject: service === undefined ? withoutService : service.hasGroups ? "groups" : "service",
     servers: groups === undefined ? test.servers : Math.max(...groups.map(({ size }) => size)),
     compacts,
-    sendsBareSnapshots: compacts && familyOf(labProtocol) === "raft",
+    sendsBareSnapshots: compacts && baseProtocolOf(labProtocol) === "raft",
     forgets: forgetsLog(labProtocol),
     restarts,
     survivesCrashes: restarts || mayCrash === true,

@@ -14,7 +14,7 @@ export function rule(source: string, words: string): Rule {
 }
 
 /** Tells apart the cases of one rule or one kind of fact, where they point to different code. */
-export type Variant =
+export type Subcase =
   | `unsaved-${"term" | "vote" | "snapshot"}`
   // A leader miscounts confirmations.
   | "unfit-reply"
@@ -50,7 +50,7 @@ export interface Broken extends Rule {
   isHint?: true | undefined;
   /** The events whose source lines the report shows, most relevant first. Defaults to event `n`. */
   ranAt?: number[] | undefined;
-  variant?: Variant | undefined;
+  subcase?: Subcase | undefined;
 }
 
 /** An observation from the trace. It names no cause, so it is true whatever the bug is. */
@@ -67,7 +67,7 @@ export interface Fact {
   at?: number[] | undefined;
   /** The log index that it is about. */
   index?: number | undefined;
-  variant?: Variant | undefined;
+  subcase?: Subcase | undefined;
 }
 
 /** A fact without its kind, or a clause of a finding. */

@@ -8,7 +8,7 @@ import { groupsIn } from "../engine/trace/groups";
 import { isTrigger } from "../engine/trace/turns";
 import type { TraceEvent } from "../engine/trace/event";
 import { dialects, protocolIn } from "../protocols/protocols";
-import { familyOf } from "../protocols/family";
+import { baseProtocolOf } from "../protocols/base-protocol";
 import type { Dialect } from "../protocols/raft/dialects/dialect";
 import * as px from "./px/diagnose";
 import * as raft from "./raft/diagnose";
@@ -64,7 +64,7 @@ function despiteStalls(explainer: Explainer, beforeStall: readonly TraceEvent[])
 
 function explainerOf(events: readonly TraceEvent[]): Explainer {
   const { name } = protocolIn(events);
-  const explainer = EXPLAINERS[familyOf(name)] ?? PLAIN;
+  const explainer = EXPLAINERS[baseProtocolOf(name)] ?? PLAIN;
   const dialect = dialects.find((each) => each.name === name);
   const own = dialect === undefined ? explainer : inDialect(explainer, dialect);
   const stall = events.find(({ kind }) => kind === "stall");

@@ -20,7 +20,7 @@ export interface Finding<Rule extends string = string> extends Omit<Broken, "wor
 
 export function brokenFrom<Rule extends string>(
   rules: Readonly<Record<Rule, RuleWords>>,
-  { rule, servers, n, atUs, what, isHint, ranAt, variant }: Finding<Rule>,
+  { rule, servers, n, atUs, what, isHint, ranAt, subcase }: Finding<Rule>,
 ): Broken {
   return {
     rule,
@@ -31,7 +31,7 @@ export function brokenFrom<Rule extends string>(
     what,
     ...(isHint && { isHint }),
     ...(ranAt && { ranAt }),
-    ...(variant && { variant }),
+    ...(subcase && { subcase }),
   };
 }
 

@@ -2,7 +2,7 @@
  * The picture of each protocol. This list is separate from protocols.ts because every timeline page bundles it, and the
  * laws and the diagnosis would make that bundle several times larger.
  */
-import { familyOf } from "../protocols/family";
+import { baseProtocolOf } from "../protocols/base-protocol";
 import type { Picture } from "./picture";
 import { picture as plain } from "./plain/picture";
 import { picture as px } from "./px/picture";
@@ -12,5 +12,5 @@ import { picture as vr } from "./vr/picture";
 const pictures: readonly Picture[] = [raft, vr, px, plain];
 
 export function pictureOf(protocol: string): Picture {
-  return pictures.find((each) => each.protocol === familyOf(protocol)) ?? plain;
+  return pictures.find((each) => each.protocol === baseProtocolOf(protocol)) ?? plain;
 }

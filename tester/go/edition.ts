@@ -74,8 +74,8 @@ function closestSkeleton(clues: SkeletonClues): Skeleton {
   return hasMore ? { ...skeleton, parts: [...skeleton.parts, "snapshots", "store-snapshots"] } : skeleton;
 }
 
-export function familyOf({ title, family = title }: Skeleton): string {
-  return family;
+export function seriesOf({ title, series = title }: Skeleton): string {
+  return series;
 }
 
 /** Returns why these tests can't run on a skeleton, if they can't. */

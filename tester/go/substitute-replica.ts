@@ -9,7 +9,7 @@ import { FILE_BYTES_MAX } from "../submission/source-text";
 import { FolderTree } from "../submission/folder-tree";
 import { MemoryTree } from "../submission/memory-tree";
 import type { SubmittedFile } from "../submission/file-selection";
-import { familyOf, raftFolderIn, skeletonOf } from "./edition";
+import { seriesOf, raftFolderIn, skeletonOf } from "./edition";
 import { FolderListings, RAFT_FILE } from "./find";
 import { headerOf } from "./header";
 import { API_FOLDER, importedBy, isCourseFile } from "./packages";
@@ -27,11 +27,11 @@ export function substituteReplicaAt(path: string): SubstituteReplica | undefined
   const tree = isPackage ? new FolderTree(path) : new MemoryTree({ [RAFT_FILE]: typedText(path, FILE_BYTES_MAX) });
   const raft = packageIn(tree, path);
   for (const file of raft) if (!isCourseFile(file)) checkImports(file, path);
-  const family = familyOf(skeletonOf(raft));
+  const series = seriesOf(skeletonOf(raft));
   return {
-    title: `Raft in Go for ${family}`,
+    title: `Raft in Go for ${series}`,
     bundled: { path: BUNDLED, files: raft.map((file) => movedTo(BUNDLED, file)) },
-    into: (files) => withRaft(files, raft, family),
+    into: (files) => withRaft(files, raft, series),
   };
 }
 
@@ -74,12 +74,12 @@ function movedTo(folder: string, { name, text }: SubmittedFile): SubmittedFile {
 function withRaft(
   files: readonly SubmittedFile[],
   raft: readonly SubmittedFile[],
-  family: string,
+  series: string,
 ): SubmittedFile[] | undefined {
   if (!files.some(({ name }) => name.endsWith(".go"))) return undefined;
   const folder = raftFolderIn(files);
   const others = files.filter(({ name }) => posix.dirname(name) !== folder);
-  if (familyOf(skeletonOf(raftFolderIn(others) === folder ? others : files)) !== family) return undefined;
+  if (seriesOf(skeletonOf(raftFolderIn(others) === folder ? others : files)) !== series) return undefined;
   // Drop the build constraints. They have already been checked, and Go rejects one after the comment that
   // `asSubstitute` adds.
   const substitute = raft.map(({ name, text }) => ({

@@ -10,7 +10,7 @@ export interface ListedLab extends Expected {
   lab: string;
   title: string;
   /** The README, as HTML that loads no other files. */
-  handout: string;
+  readme: string;
   tests: readonly ListedTest[];
   /** The subfolder of `starter/` that holds the submission: `vr`, or "" for `starter/` itself. */
   starter: string;

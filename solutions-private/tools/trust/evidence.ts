@@ -23,16 +23,16 @@ export const ERROR_NAMES = Object.keys(ERRORS) as ErrorName[];
 
 const count = z.number().int().nonnegative();
 
-const findingSchema = z.strictObject({
+const tallySchema = z.strictObject({
   trials: count,
   /** One line per error, with the program's name and, if there is one, the run's token. */
   cases: z.array(z.string()),
 });
 
 /** The number of trials for one kind of error, and the cases in which it occurred. */
-export type Finding = z.infer<typeof findingSchema>;
+export type ErrorTally = z.infer<typeof tallySchema>;
 
-export type Findings = Partial<Record<ErrorName, Finding>>;
+export type ErrorTallies = Partial<Record<ErrorName, ErrorTally>>;
 
 const checkoutSchema = z.strictObject({ commit: z.string(), hasChanges: z.boolean() });
 
@@ -58,12 +58,12 @@ const evidenceSchema = originSchema.extend({
   bank: z.strictObject({ wrong: count, indistinguishable: count, correct: count, fakes: count }),
   /** The number of correct programs that ran. */
   correctPrograms: count,
-  findings: z.record(z.enum(ERROR_NAMES), findingSchema),
+  findings: z.record(z.enum(ERROR_NAMES), tallySchema),
 });
 
 export type Evidence = z.infer<typeof evidenceSchema>;
 
-export function sumOf(samples: readonly Findings[]): Evidence["findings"] {
+export function sumOf(samples: readonly ErrorTallies[]): Evidence["findings"] {
   const entries = ERROR_NAMES.map((name) => {
     const all = samples.flatMap((findings) => findings[name] ?? []);
     return [name, { trials: sumBy(all, ({ trials }) => trials), cases: all.flatMap(({ cases }) => cases) }];

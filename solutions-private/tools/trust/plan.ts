@@ -20,7 +20,7 @@ import { keyOf } from "../bank/plan/graded-runs";
 import { storedCatchers } from "../bank/plan/margins";
 import { tracedRun } from "../bank/traced-run";
 import { compare } from "../oracle/comparison";
-import type { Evidence, Finding, Findings } from "./evidence";
+import type { Evidence, ErrorTally, ErrorTallies } from "./evidence";
 import { shuffled } from "./order";
 import { gradedTests, pairsOf, sampleFixes, sampleSalts, type CampaignContext, type PointsSample } from "./points";
 import type { Series } from "./schedule";
@@ -56,7 +56,7 @@ function caseOf(changed: Changed, { lab, scenario, seed }: Run): string {
   return `${nameOf(changed)}: ${tokenOf({ lab, scenario, seed, edits: "" })}`;
 }
 
-function once(isError: boolean, text: string): Finding {
+function once(isError: boolean, text: string): ErrorTally {
   return { trials: 1, cases: isError ? [text] : [] };
 }
 
@@ -69,12 +69,12 @@ async function traced(changed: Changed, run: Run, kit: string): Promise<RunReply
   return tracedRun(await buildProgram(changed, labPart(run.lab).role), run, kit);
 }
 
-function askOracle({ outcome, trace }: RunReply, text: string): Finding {
+function askOracle({ outcome, trace }: RunReply, text: string): ErrorTally {
   return once(compare(outcome, Trace.parse(trace!).events).difference !== undefined, text);
 }
 
 /** Tests a mutant until a run fails. If the mutant's protocol is Raft, the oracle then checks the failed run. */
-export async function sampleWrong(mutant: Mutant, { kit, signal }: CampaignContext): Promise<Findings | undefined> {
+export async function sampleWrong(mutant: Mutant, { kit, signal }: CampaignContext): Promise<ErrorTallies | undefined> {
   const likely = new Map([[mutant.name, storedCatchers()[keyOf(mutant)] ?? []]]);
   const parts = partsOfMutant(mutant, { ...gradeTierOf(mutant), likely });
   const played = await playParts(mutant, parts, { until: "first", kit, signal });
@@ -93,7 +93,7 @@ export async function sampleCorrect(
   variant: Variant,
   seed: number,
   { kit, signal }: CampaignContext,
-): Promise<Findings | undefined> {
+): Promise<ErrorTallies | undefined> {
   const all = partsOfVariant(variant, { seeds: { kind: "count", count: 1 }, base: seed, isIn: () => true });
   const runs = all.flatMap((part) => part.runs);
   const chosen = shuffled(runs, (run) => caseOf(variant, run)).slice(0, TESTS_PER_SAMPLE);
@@ -114,7 +114,7 @@ export async function sampleCorrect(
  * Grades a fake. It can be lucky with some seeds, so each share of a test that it doesn't deserve counts, before any
  * deduction.
  */
-async function sampleFake(fake: Fake, context: CampaignContext): Promise<Findings | undefined> {
+async function sampleFake(fake: Fake, context: CampaignContext): Promise<ErrorTallies | undefined> {
   let isOverpaid = false;
   for (const lab of fake.labs) {
     const tests = await gradedTests(fake, lab, 0, context);
@@ -128,7 +128,7 @@ async function sampleFake(fake: Fake, context: CampaignContext): Promise<Finding
 /** Returns a `take` function that cycles through the programs in a fixed pseudo-random order. */
 function through<Program extends Changed>(
   programs: readonly Program[],
-  sample: (program: Program, index: number, signal: AbortSignal) => Promise<(Findings & PointsSample) | undefined>,
+  sample: (program: Program, index: number, signal: AbortSignal) => Promise<(ErrorTallies & PointsSample) | undefined>,
 ): Series["take"] {
   const ordered = shuffled(programs, nameOf);
   return async (index, signal) => {

@@ -1,9 +1,9 @@
-import { samplesOf, spend, type Ledger, type TimedSample, type Series } from "./schedule";
+import { samplesOf, spend, type SampleJournal, type TimedSample, type Series } from "./schedule";
 
 /** Returns a campaign with a fake clock that advances only when a sample runs. */
 function campaign() {
   const kept = new Map<string, TimedSample>();
-  const ledger: Ledger = { get: (key) => kept.get(key), add: (sample) => void kept.set(sample.key, sample) };
+  const journal: SampleJournal = { get: (key) => kept.get(key), add: (sample) => void kept.set(sample.key, sample) };
   const taken: string[] = [];
   let nowMs = 0;
   const series = (name: string, share: number, length: number, costMs = 10): Series => ({
@@ -17,15 +17,15 @@ function campaign() {
     },
   });
   const sit = (plan: Series[], budgetMs: number, { jobs = 1, signal = new AbortController().signal } = {}) =>
-    spend(plan, ledger, { budgetMs, jobs, signal, now: () => nowMs, tell: () => undefined });
-  return { kept, ledger, taken, series, sit };
+    spend(plan, journal, { budgetMs, jobs, signal, now: () => nowMs, tell: () => undefined });
+  return { kept, journal, taken, series, sit };
 }
 
 test("each series gets its share of the time, and the rest goes to those that haven't ended", async () => {
-  const { ledger, series, sit } = campaign();
+  const { journal, series, sit } = campaign();
   const plan = [series("a", 3, Infinity), series("b", 1, Infinity), series("c", 4, 2)];
   await sit(plan, 420);
-  expect(plan.map((each) => samplesOf(each, ledger).length)).toEqual([30, 10, 2]);
+  expect(plan.map((each) => samplesOf(each, journal).length)).toEqual([30, 10, 2]);
 });
 
 test("a later invocation repeats nothing, and counts the time of the earlier ones", async () => {
@@ -36,20 +36,20 @@ test("a later invocation repeats nothing, and counts the time of the earlier one
 });
 
 test("a sample that finishes after the time budget still counts", async () => {
-  const { ledger, series, sit } = campaign();
+  const { journal, series, sit } = campaign();
   const slow = series("a", 1, 5, 1_000);
   await sit([slow], 1);
-  expect(samplesOf(slow, ledger)).toHaveLength(1);
+  expect(samplesOf(slow, journal)).toHaveLength(1);
 });
 
 test("samples after a gap count only when the gap is filled", async () => {
-  const { kept, ledger, taken, series, sit } = campaign();
+  const { kept, journal, taken, series, sit } = campaign();
   const only = series("a", 1, 3);
   await sit([only], 100);
   kept.delete("a 1");
-  expect(samplesOf(only, ledger)).toHaveLength(1);
+  expect(samplesOf(only, journal)).toHaveLength(1);
   await sit([only], 100);
-  expect([samplesOf(only, ledger).length, taken]).toEqual([3, ["a0", "a1", "a2", "a1"]]);
+  expect([samplesOf(only, journal).length, taken]).toEqual([3, ["a0", "a1", "a2", "a1"]]);
 });
 
 test("an internal error stops the other workers, and records no sample", async () => {

@@ -1,12 +1,12 @@
 /** Divides a time budget among several series of samples, in proportion to their shares. */
 import { runCampaign } from "../campaign";
-import type { Findings } from "./evidence";
+import type { ErrorTallies } from "./evidence";
 import type { PointsSample } from "./points";
 import type { Journal } from "../../../tester/base/journal";
 
 export interface Sample extends PointsSample {
   program: string;
-  findings: Findings;
+  findings: ErrorTallies;
 }
 
 /** A sample with its cost: the time that it took, divided by the number of samples that ran at once. */
@@ -27,7 +27,7 @@ export interface Series {
 }
 
 /** Stores samples on disk, so that a campaign can resume. */
-export type Ledger = Pick<Journal<TimedSample>, "get" | "add">;
+export type SampleJournal = Pick<Journal<TimedSample>, "get" | "add">;
 
 export interface SpendOptions {
   /** The total budget, including the time that earlier invocations have used. */
@@ -42,9 +42,9 @@ export interface SpendOptions {
 /**
  * Returns a series' samples up to the first missing one. Including later ones would favor programs that finish quickly.
  */
-export function samplesOf({ name }: Series, ledger: Ledger): TimedSample[] {
+export function samplesOf({ name }: Series, journal: SampleJournal): TimedSample[] {
   const samples: TimedSample[] = [];
-  for (let next = ledger.get(`${name} 0`); next !== undefined; next = ledger.get(`${name} ${samples.length}`))
+  for (let next = journal.get(`${name} 0`); next !== undefined; next = journal.get(`${name} ${samples.length}`))
     samples.push(next);
   return samples;
 }
@@ -75,23 +75,23 @@ function* dueSamples(accounts: readonly Account[]): Generator<[Account, number]>
  * Takes samples until the budget is spent. A sample that has started is allowed to finish. Surviving mutants take the
  * longest, so a hard deadline would drop exactly the samples that matter most.
  */
-export async function spend(all: readonly Series[], ledger: Ledger, options: SpendOptions): Promise<void> {
+export async function spend(all: readonly Series[], journal: SampleJournal, options: SpendOptions): Promise<void> {
   const { budgetMs, jobs, signal, now, tell } = options;
   const accounts = all.map((series) => {
-    const samples = samplesOf(series, ledger);
+    const samples = samplesOf(series, journal);
     return { series, next: samples.length, spentMs: costOf(samples) };
   });
   const spentMs = (): number => accounts.reduce((sum, account) => sum + account.spentMs, 0);
   const step = async ([account, index]: [Account, number], stop: AbortSignal): Promise<void> => {
     const key = `${account.series.name} ${index}`;
-    if (ledger.get(key) === undefined) {
+    if (journal.get(key) === undefined) {
       const beganAtMs = now();
       const sample = await account.series.take(index, stop);
       if (sample === undefined) return;
-      ledger.add({ ...sample, key, costMs: (now() - beganAtMs) / jobs });
+      journal.add({ ...sample, key, costMs: (now() - beganAtMs) / jobs });
     }
-    account.spentMs += ledger.get(key)!.costMs;
-    tell(account.series, ledger.get(key)!, spentMs());
+    account.spentMs += journal.get(key)!.costMs;
+    tell(account.series, journal.get(key)!, spentMs());
   };
   await runCampaign(dueSamples(accounts), step, { jobs, signal, stopsAt: () => spentMs() >= budgetMs });
 }

@@ -26,7 +26,7 @@ import {
 import { defectsIn, PAGE_FILE, pointsRowsOf, rowsOf, trustPage } from "./page";
 import { BANK_SIZE, planFor, PROGRAMS } from "./plan";
 import { figuresOf } from "./points";
-import { costOf, samplesOf, spend, type Ledger, type TimedSample, type Sample, type Series } from "./schedule";
+import { costOf, samplesOf, spend, type SampleJournal, type TimedSample, type Sample, type Series } from "./schedule";
 import { sha256 } from "../../../tester/base/platform/sha256";
 
 const MINUTE_MS = 60_000;
@@ -43,7 +43,7 @@ export interface TrustOptions {
  * Opens the journal of samples. Its header also hashes the diagnosis code and the bank, which the kit's hash doesn't
  * cover.
  */
-function openLedger(isFresh: boolean): Ledger {
+function openSamples(isFresh: boolean): SampleJournal {
   const sources = PROGRAMS.map((program) => JSON.stringify(sourcesOf(program)));
   const lines = {
     head: { made: sha256([kitIdentity().hash, builtFile("tools.js"), ...sources]) },
@@ -59,8 +59,8 @@ function readVersion(): Version {
   return { kit: kitIdentity().hash.slice(0, 12), checkout: readCheckout(kitRoot()) };
 }
 
-function evidenceIn(plan: readonly Series[], ledger: Ledger, version: Version): Evidence {
-  const samples = plan.flatMap((series) => samplesOf(series, ledger));
+function evidenceIn(plan: readonly Series[], journal: SampleJournal, version: Version): Evidence {
+  const samples = plan.flatMap((series) => samplesOf(series, journal));
   const correct = samples.filter(({ findings }) => findings.falseAlarm !== undefined);
   return {
     format: "raftlab/trust/1",
@@ -73,8 +73,8 @@ function evidenceIn(plan: readonly Series[], ledger: Ledger, version: Version): 
   };
 }
 
-function pointsIn(plan: readonly Series[], ledger: Ledger, { kit, checkout, day }: Evidence): PointsEvidence {
-  return { kit, checkout, day, ...figuresOf(plan.flatMap((series) => samplesOf(series, ledger))) };
+function pointsIn(plan: readonly Series[], journal: SampleJournal, { kit, checkout, day }: Evidence): PointsEvidence {
+  return { kit, checkout, day, ...figuresOf(plan.flatMap((series) => samplesOf(series, journal))) };
 }
 
 function show(evidence: Evidence, points: PointsEvidence): void {
@@ -91,10 +91,10 @@ export function writePage(): number {
 
 export function showStatus(minutes: number): number {
   const plan = planFor(frozenKit());
-  const ledger = openLedger(false);
-  const evidence = evidenceIn(plan, ledger, readVersion());
+  const journal = openSamples(false);
+  const evidence = evidenceIn(plan, journal, readVersion());
   say(`The campaign of kit ${evidence.kit} has used ${evidence.minutes} of ${minutes} minutes.`);
-  show(evidence, pointsIn(plan, ledger, evidence));
+  show(evidence, pointsIn(plan, journal, evidence));
   return EXIT.pass;
 }
 
@@ -103,20 +103,20 @@ export async function trust({ minutes, jobs, only, fresh = false }: TrustOptions
   const plan = planFor(frozenKit());
   // Read the version now, because the checkout may change while the campaign runs on its frozen copy.
   const version = readVersion();
-  const ledger = openLedger(fresh);
+  const journal = openSamples(fresh);
   const signal = interruptSignal();
   const tell = (series: Series, sample: Sample, spentMs: number): void => {
     const time = `${(spentMs / MINUTE_MS).toFixed(1)}/${minutes} min`;
     say(`${time}  ${series.name.padEnd(8)} ${sample.program}`, ...defectsIn({ findings: sumOf([sample.findings]) }));
   };
   const chosen = plan.filter(({ name }) => only === undefined || name === only);
-  await spend(chosen, ledger, { budgetMs: minutes * MINUTE_MS, jobs, signal, now: () => performance.now(), tell });
+  await spend(chosen, journal, { budgetMs: minutes * MINUTE_MS, jobs, signal, now: () => performance.now(), tell });
   if (signal.aborted) {
     say("Stopped. Run the same command to resume.");
     return EXIT.unknown;
   }
-  const evidence = evidenceIn(plan, ledger, version);
-  const points = pointsIn(plan, ledger, evidence);
+  const evidence = evidenceIn(plan, journal, version);
+  const points = pointsIn(plan, journal, evidence);
   // A campaign of a single series leaves the other file's evidence as it is.
   if (Object.values(evidence.findings).some(({ trials }) => trials > 0))
     writeFileSync(join(kitRoot(), EVIDENCE_FILE), jsonFile(evidence));

@@ -47,7 +47,7 @@ export const SWARM_FAULTS = [
 export const SWARM_CRASHES = ["crash", "crash within", "restart"] as const;
 
 /** The probability that a crashed server restarts at each step of the schedule. */
-const RESTART_PPM = 300_000;
+const RESTART_PPM = percent(30);
 
 const OLD_REQUESTS = 12;
 
@@ -103,11 +103,11 @@ function drawProfile({ rng }: ClusterEngine): NetworkProfile {
   return {
     name: "randomized",
     minUs: reliable.minUs,
-    maxUs: rng.chance(percent(50)) ? rng.int(2_000, percent(6)) : reliable.maxUs,
-    losePpm: maybe(200_000),
-    duplicatePpm: maybe(500_000),
+    maxUs: rng.chance(percent(50)) ? rng.int(2_000, 60_000) : reliable.maxUs,
+    losePpm: maybe(percent(20)),
+    duplicatePpm: maybe(percent(50)),
     duplicateWithinUs: rng.int(1_000, 1_000_000),
-    longPpm: maybe(400_000),
+    longPpm: maybe(percent(40)),
     longUs: rng.int(10_000, 1_500_000),
   };
 }

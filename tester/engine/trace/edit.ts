@@ -96,7 +96,7 @@ export type Edit =
   | { kind: "priorities"; draw: number; depth: number; within: number }
   /** Replaces random fault number `fault` and all later ones with new ones, using `draw` as the seed. */
   | { kind: "redraw"; fault: number; draw: number }
-  /** Replaces the test's fault schedule with a walk. `edition` names the generator. */
+  /** Replaces the test's fault schedule with a walk. `version` names the generator. */
   | { kind: "walk"; servers: number; draw: number; version?: number | undefined }
   /** Manual moves from the playground. Only the scenario in course/by-hand.ts performs them. */
   | { kind: "moves"; moves: readonly Move[] }

@@ -93,8 +93,8 @@ class Search {
     return [...(fact === undefined ? [] : this.follow(SERVICE_FACT_LOCATORS[fact.kind], fact)), ...broken];
   }
 
-  private whereBroken({ rule, variant, servers: nodes, n, ranAt = [n] }: Broken): AnnotatedStep[] {
-    return this.follow(BY_RULE.get(rule), { variant, nodes, at: ranAt });
+  private whereBroken({ rule, subcase, servers: nodes, n, ranAt = [n] }: Broken): AnnotatedStep[] {
+    return this.follow(BY_RULE.get(rule), { subcase, nodes, at: ranAt });
   }
 
   /** Marks where the stack ends, and what made the values there go wrong. */

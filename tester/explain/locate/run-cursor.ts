@@ -2,7 +2,7 @@
 import { REPORTS_MAX } from "../../engine/realm/wire";
 import type { Probe } from "../../engine/realm/program";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
-import type { Variant } from "../diagnosis";
+import type { Subcase } from "../diagnosis";
 import { chooserOf, conditionsOf, deciderOf, inputsOf, useOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { isDecisive } from "../replay/names";
@@ -12,7 +12,7 @@ import { changes, reads, type Action } from "./actions";
 import { Vocabulary, type Part, type StatePart } from "./vocabulary";
 
 interface Subject {
-  variant?: Variant | undefined;
+  subcase?: Subcase | undefined;
   /** The first node is the one that acted. */
   nodes: readonly NodeId[];
   /** The events, most relevant first. */
@@ -80,8 +80,8 @@ export class RunCursor {
     return this.at(turn?.n);
   }
 
-  is(...variants: Variant[]): boolean {
-    return variants.some((variant) => variant === this.subject.variant);
+  is(...subcases: Subcase[]): boolean {
+    return subcases.some((subcase) => subcase === this.subject.subcase);
   }
 
   /** Moves to an event. Without one, the cursor finds nothing. */

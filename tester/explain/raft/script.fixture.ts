@@ -12,7 +12,7 @@
  * - `fire S0`, `crash S0`, `restart S0` and `apply S0 1 2` record those events, and `event KIND` records any other.
  * - `define NAME` starts a block with `$key` parameters, and `use NAME key=value` inserts it. `repeat N` repeats a
  *   statement.
- * - `variants a | b` runs the case once for each variant, and `(x|y)` gives each variant its own text.
+ * - `subcases a | b` runs the case once for each subcase, and `(x|y)` gives each subcase its own text.
  * - `rules` prints the broken rules, and `diagnose LAW show=broken,story,facts` prints parts of the diagnosis.
  */
 import type { EventData, NodeId } from "../../engine/trace/event";
@@ -187,15 +187,15 @@ class ScriptPlayer {
   }
 }
 
-/** Plays a case once for each of its variants, and returns the output to compare with the text below its dashes. */
+/** Plays a case once for each of its subcases, and returns the output to compare with the text below its dashes. */
 export function outputOf(lines: readonly string[], definitions: Definitions): string {
-  const isHead = (line: string): boolean => line.startsWith("variants ");
-  const labels = lines.find(isHead)?.slice("variants ".length).split(" | ") ?? [""];
+  const isHead = (line: string): boolean => line.startsWith("subcases ");
+  const labels = lines.find(isHead)?.slice("subcases ".length).split(" | ") ?? [""];
   const output = labels.flatMap((label, nth) => {
     const player = new ScriptPlayer(definitions);
     const choose = (_: string, choices: string): string => {
       if (choices.split("|").length !== labels.length)
-        throw new Error(`(${choices}) needs one choice for each variant`);
+        throw new Error(`(${choices}) needs one choice for each subcase`);
       return choices.split("|")[nth];
     };
     for (const line of lines) if (!isHead(line)) player.play(line.replace(/\(([^()]*\|[^()]*)\)/g, choose));

@@ -34,7 +34,7 @@ test.each([
   ["lead S0", "needs term="],
   ["append S0->S1 term=1 pref=1/1", "has an unknown key: pref"],
   ["answer term=1", "names no call"],
-  ["lead S0 term=(1|2)", "needs one choice for each variant"],
+  ["lead S0 term=(1|2)", "needs one choice for each subcase"],
 ])("a mistake in a script is an error, not a case that passes: %s", (line, error) => {
   expect(() => outputOf([line, "rules"], new Map())).toThrow(error);
 });

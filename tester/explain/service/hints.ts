@@ -45,8 +45,8 @@ export function serviceHint<Rule extends string>(
   return hint !== undefined && hint.rule in rules ? (hint as Finding<Rule>) : undefined;
 }
 
-function hint(rule: ServiceRule, at: NodeEvent, what: string, variant?: ServiceHint["variant"]): ServiceHint {
-  return { rule, n: at.n, atUs: at.atUs, servers: [at.server], what, isHint: true, variant };
+function hint(rule: ServiceRule, at: NodeEvent, what: string, subcase?: ServiceHint["subcase"]): ServiceHint {
+  return { rule, n: at.n, atUs: at.atUs, servers: [at.server], what, isHint: true, subcase };
 }
 
 /** The trace shows that a service had a snapshot to load, but not whether it loaded it. */
@@ -128,11 +128,11 @@ class Guesses {
         )
       );
     const otherwise = run.leadsAfter(answer) ? "before any server has applied it" : "while it isn't the leader";
-    const [when, variant]: [string, ServiceHint["variant"]?] =
+    const [when, subcase]: [string, ServiceHint["subcase"]?] =
       applied === undefined
         ? [otherwise]
         : [`when it applies index ${applied.index}, which doesn't contain that value`, "on-apply"];
-    return this.misread(write) ?? hint("answered-when-applied", answer, `${replied} ${when}`, variant);
+    return this.misread(write) ?? hint("answered-when-applied", answer, `${replied} ${when}`, subcase);
   }
 
   /**

@@ -26,7 +26,7 @@ const mit2020: Skeleton = {
 const mit2021: Skeleton = {
   ...mit2020,
   title: "MIT 6.824 of 2021",
-  family: "MIT 6.824 and 6.5840 of 2021 to 2024",
+  series: "MIT 6.824 and 6.5840 of 2021 to 2024",
   fits: (clues) =>
     !/\bingestSnap\b/.test(clues.tester) && (/\bCondInstallSnapshot\b/.test(clues.raft) || !hasNewNumber(clues)),
   persister: { saves: OLDER_SAVES, copies: true },

@@ -18,9 +18,9 @@ export interface SkeletonClues {
 export interface Skeleton {
   title: string;
   /**
-   * The skeletons of one family can run their services on each other's Raft. By default a skeleton is its own family.
+   * The skeletons of one series can run their services on each other's Raft. By default a skeleton is its own series.
    */
-  family?: string;
+  series?: string;
   /** Whether the submission was written for this skeleton. The first in skeletons.ts that fits is used. */
   fits(clues: SkeletonClues): boolean;
   /**

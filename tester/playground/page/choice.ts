@@ -65,7 +65,7 @@ export class TestChoice {
     this.seeds.value = seeds;
     if (part === this.part) return true;
     this.part = part;
-    find("handout").innerHTML = part.handout;
+    find("readme").innerHTML = part.readme;
     this.changed(part);
     return true;
   }

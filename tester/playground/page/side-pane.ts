@@ -29,7 +29,7 @@ export class SidePane {
   show(name: string): void {
     this.shown = name;
     this.tabs.show(
-      ["Cluster", "Handout", ...(this.iframe === undefined || this.isTimelineHidden ? [] : ["Timeline"])],
+      ["Cluster", "README", ...(this.iframe === undefined || this.isTimelineHidden ? [] : ["Timeline"])],
       name,
     );
     if (name !== "Cluster") this.clusterHidden();
@@ -62,6 +62,6 @@ export class SidePane {
   }
 
   private leaveTimeline(): void {
-    this.show(this.shown === "Timeline" ? "Handout" : this.shown);
+    this.show(this.shown === "Timeline" ? "README" : this.shown);
   }
 }

@@ -2,7 +2,7 @@
 import { placeIn, type TraceEvent } from "../../engine/trace/event";
 import { spansOf } from "../../engine/trace/turns";
 import type { Inspected } from "../../engine/trace/inspected";
-import { familyOf } from "../../protocols/family";
+import { baseProtocolOf } from "../../protocols/base-protocol";
 import { protocolIn } from "../../protocols/protocols";
 import { savedAt, withSavedLogs } from "../../explain/raft/saved-logs";
 import type { Failure, RunReport } from "../../explain/run-report";
@@ -95,7 +95,7 @@ export function timelineReport(
   const { token, verdict, reason, stats } = runReport.run;
   const { failure } = runReport;
   const protocol = protocolIn(events).name;
-  const isRaft = familyOf(protocol) === "raft";
+  const isRaft = baseProtocolOf(protocol) === "raft";
   const own = states.map((state) => beforeCrash(state, events));
   const known = isRaft ? withSavedLogs(events, own) : own;
   const omitted = Math.max(0, events.length - eventsMax);

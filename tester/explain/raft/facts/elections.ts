@@ -145,7 +145,7 @@ function silence(end: Ending, server: ObservedNode): Fact[] {
   const timers = timersSince(end, server, since);
 
   return fact("silent-server", `${text}. ${timers.text}`, [id], {
-    variant: timers.variant,
+    subcase: timers.subcase,
     at: [end.violation.n, since.n],
   });
 }
@@ -156,7 +156,7 @@ function timersSince(end: Ending, { id }: ObservedNode, { n }: TraceEvent): Obse
   const pending = pendingTimers(end.between(id));
   if (pending.length === 0) return { text: "It has no pending timer" };
   if (cleared > fired)
-    return { text: `Since then it has cleared a pending timer ${counted(cleared, "time")}`, variant: "timer-cleared" };
+    return { text: `Since then it has cleared a pending timer ${counted(cleared, "time")}`, subcase: "timer-cleared" };
   if (fired > 0) return { text: `Since then its timers have fired ${counted(fired, "time")}` };
   return { text: `Its shortest pending timer is set for ${ms(Math.min(...pending.map(({ delayUs }) => delayUs)))}` };
 }

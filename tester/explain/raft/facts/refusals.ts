@@ -25,7 +25,7 @@ export function refusals(end: Ending, link: { follower: ObservedNode; sent: read
       "refusals",
       `${count}. The requests had term ${request.term}, and it replied with term ${reply!.term}`,
       nodes,
-      { at, variant: "other-term" },
+      { at, subcase: "other-term" },
     );
   const same = refused.filter((call) => call.request.prevLogIndex === prev).length;
   if (same < REPEATS_MIN)
@@ -36,12 +36,12 @@ export function refusals(end: Ending, link: { follower: ObservedNode; sent: read
       { at },
     );
   const where = `${same === refused.length ? "all" : `${same} of them`} with prevLogIndex ${previousWords(request)}`;
-  const { text, variant } = ownEntry(end, follower, request);
+  const { text, subcase } = ownEntry(end, follower, request);
   const hints = Object.entries(fieldsOf(answer!.reply)).filter(([name]) => !/term/i.test(name));
   const isSameHint = hints.some(([, value]) => typeof value === "number" && value > prev);
   return fact("refusals", `${count}, ${where}${text}`, nodes, {
     at,
-    variant: variant ?? (isSameHint ? "same-hint" : undefined),
+    subcase: subcase ?? (isSameHint ? "same-hint" : undefined),
   });
 }
 
@@ -53,8 +53,8 @@ function ownEntry(
   const { id, savedLog: disk, incarnation, hasSaved } = follower;
   if (prev === 0 && (disk?.base ?? 0) === 0)
     return prevLogTerm === 0
-      ? { text: ". Every log matches at that index", variant: "has-entry" }
-      : { text: ". No log has an entry at that index", variant: "impossible-entry" };
+      ? { text: ". Every log matches at that index", subcase: "has-entry" }
+      : { text: ". No log has an entry at that index", subcase: "impossible-entry" };
   if (disk === undefined) {
     const confirmed = end.rpcs.filter(
       ({ send, request, reply }) => send.to === id && request?.term === term && reply?.yes === true,
@@ -65,13 +65,13 @@ function ownEntry(
       : { text: ". It has never confirmed that index to this leader" };
   }
   const own = termOfEntry(disk, prev);
-  if (prev < disk.base) return { text: `. Its saved snapshot covers up to index ${disk.base}`, variant: "has-entry" };
+  if (prev < disk.base) return { text: `. Its saved snapshot covers up to index ${disk.base}`, subcase: "has-entry" };
   if (own === undefined) return shortLog(end, follower);
   if (own !== prevLogTerm) return { text: `. Its saved entry at that index has term ${own}` };
-  if (prev === disk.base) return { text: ". That is the last entry of its saved snapshot", variant: "has-entry" };
+  if (prev === disk.base) return { text: ". That is the last entry of its saved snapshot", subcase: "has-entry" };
   return incarnation > 1 && !hasSaved
-    ? { text: ". It saved exactly that entry before its restart", variant: "had-entry-at-boot" }
-    : { text: ". It has saved exactly that entry", variant: "has-entry" };
+    ? { text: ". It saved exactly that entry before its restart", subcase: "had-entry-at-boot" }
+    : { text: ". It has saved exactly that entry", subcase: "has-entry" };
 }
 
 /** Says where a follower's saved log ends, and mentions the last snapshot that it received if that goes further. */
@@ -82,5 +82,5 @@ function shortLog(end: Ending, { id, disk }: ObservedNode): Observation {
   const index = endOf(got.at(-1)?.request) ?? 0;
   const text = `. Its saved log ends at index ${lastIndex(disk!)}`;
   if (index <= lastIndex(disk!)) return { text };
-  return { text: `${text}, although it received a snapshot up to index ${index}`, variant: "lost-snapshot" };
+  return { text: `${text}, although it received a snapshot up to index ${index}`, subcase: "lost-snapshot" };
 }

@@ -175,7 +175,7 @@ function notApplied(end: Ending, leader: ObservedNode, links: readonly FollowerC
     "not-committed",
     `${who.join(" and ")} confirmed index ${index} to ${name}, leader of term ${leader.term}. ${name} has applied up to index ${applied}${commit}`,
     [leader.id],
-    { index, at: [lastReply.n], variant: sentCommit > applied ? "commit-announced" : undefined },
+    { index, at: [lastReply.n], subcase: sentCommit > applied ? "commit-announced" : undefined },
   );
 }
 

@@ -9,7 +9,7 @@ import { raft } from "../raft";
 /**
  * One replacement in a README. `find` must occur exactly once in the file, and a space in it matches any whitespace.
  */
-interface HandoutChange {
+interface ReadmeChange {
   file: string;
   find: string;
   replace: string;
@@ -23,7 +23,7 @@ export interface Dialect extends Protocol {
   /** The names of the diagnosis rules for standard Raft that don't apply to this dialect. */
   without: readonly string[];
   /** The edits that add the changed rule to the README. */
-  handout: readonly HandoutChange[];
+  handout: readonly ReadmeChange[];
 }
 
 /**
@@ -36,8 +36,8 @@ interface DialectChange extends Partial<Pick<Dialect, "without" | "differences" 
   /** The rest of the rule's description for students. */
   explanation: string;
   /** The README's bullet after which the rule is inserted. */
-  after: Pick<HandoutChange, "file" | "find">;
-  handout?: readonly HandoutChange[];
+  after: Pick<ReadmeChange, "file" | "find">;
+  handout?: readonly ReadmeChange[];
 }
 
 export function dialect({ laws, explanation, after, handout = [], without = [], ...own }: DialectChange): Dialect {

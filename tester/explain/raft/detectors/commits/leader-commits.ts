@@ -131,13 +131,13 @@ export class LeaderCommits extends Detector {
       led < term ? this.acknowledgements.confirmed.holders(server, led, index) : [],
     );
     const isFromEarlierTerm = world.majority.isMadeBy(new Set([server, ...holders, ...earlier]));
-    const { text: more, variant }: Observation = isFromEarlierTerm
-      ? { text: ". Others confirmed it in an earlier term", variant: "earlier-term" }
+    const { text: more, subcase }: Observation = isFromEarlierTerm
+      ? { text: ". Others confirmed it in an earlier term", subcase: "earlier-term" }
       : this.lastReply(apply, term, scene);
     const what = `${commits}, but ${who} confirmed that index in ${scene.now.term === term ? "this" : "that"} term${more}`;
     const ranAt = isFromEarlierTerm ? [n, this.electedAt.get(server) ?? n] : [n];
     const proof = isFromEarlierTerm ? {} : proofOf(world, server, index);
-    this.blame("majority-commits", apply, what, { index, term, ranAt, variant, ...proof });
+    this.blame("majority-commits", apply, what, { index, term, ranAt, subcase, ...proof });
   }
 
   /** Describes the reply that started the turn, if it doesn't confirm the index. */
@@ -146,10 +146,10 @@ export class LeaderCommits extends Detector {
     if (trigger.kind !== "return" || sent === undefined) return { text: "" };
     const reply = `. The reply it just received from ${this.name(trigger.from)}`;
     if (call!.request!.term !== term)
-      return { text: `${reply} is for a request from term ${call!.request!.term}`, variant: "unfit-reply" };
-    if (call!.reply?.yes === false) return { text: `${reply} is a rejection`, variant: "unfit-reply" };
+      return { text: `${reply} is for a request from term ${call!.request!.term}`, subcase: "unfit-reply" };
+    if (call!.reply?.yes === false) return { text: `${reply} is a rejection`, subcase: "unfit-reply" };
     return sent < index
-      ? { text: `${reply} is for entries up to index ${sent}`, variant: "unfit-reply" }
+      ? { text: `${reply} is for entries up to index ${sent}`, subcase: "unfit-reply" }
       : { text: "" };
   }
 }

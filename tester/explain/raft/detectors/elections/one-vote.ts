@@ -76,7 +76,7 @@ export class OneVote extends Detector {
   ): void {
     const { id, booted } = now;
     const more = { term, earlier: first.n, ranAt: [answer.n, first.n], peer: candidate };
-    const unsaved = { ...more, ranAt: [first.n], isMissed: true as const, variant: "unsaved-vote" as const };
+    const unsaved = { ...more, ranAt: [first.n], isMissed: true as const, subcase: "unsaved-vote" as const };
     const unread = { ...more, ranAt: [now.bootAt, answer.n] };
     const isSelf = first.candidate === id;
     const voted = `${isSelf ? "ran for election" : `voted for ${this.name(first.candidate)}`} in term ${term}`;

@@ -111,7 +111,7 @@ export class VoteCount extends Detector {
       `needs its own vote to lead term ${state.term}, but hasn't saved that vote`,
       {
         term: state.term,
-        variant: "unsaved-vote",
+        subcase: "unsaved-vote",
         ranAt: [this.stoodAt.get(id) ?? state.n],
       },
     );

@@ -22,7 +22,7 @@ export class SavedBeforeAnswered extends Detector {
         "saved-before-answered",
         answer,
         `replies to ${this.name(answer.to)} in term ${term}, but hasn't saved that term`,
-        { peer: answer.to, term, variant: "unsaved-term", ranAt: [this.enteredAt.get(`${id} ${term}`) ?? answer.n] },
+        { peer: answer.to, term, subcase: "unsaved-term", ranAt: [this.enteredAt.get(`${id} ${term}`) ?? answer.n] },
       );
     }
     if (request.kind === "vote" && yes === true && disk.term === request.term && disk.votedFor === null) {
@@ -30,7 +30,7 @@ export class SavedBeforeAnswered extends Detector {
         "saved-before-answered",
         answer,
         `grants ${this.name(answer.to)} its vote in term ${request.term}, but hasn't saved the vote`,
-        { peer: answer.to, term: request.term, variant: "unsaved-vote" },
+        { peer: answer.to, term: request.term, subcase: "unsaved-vote" },
       );
     }
     if (request.kind === "install") this.checkSnapshot(answer, call, request, now);
@@ -50,7 +50,7 @@ export class SavedBeforeAnswered extends Detector {
       "saved-before-answered",
       answer,
       `acknowledges ${this.name(answer.to)}'s snapshot up to index ${index}, but its saved snapshot ends at index ${disk.base}`,
-      { peer: answer.to, index, variant: "unsaved-snapshot" },
+      { peer: answer.to, index, subcase: "unsaved-snapshot" },
     );
   }
 }

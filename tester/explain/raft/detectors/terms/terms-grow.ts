@@ -24,7 +24,7 @@ export class TermsGrow extends Detector {
       if (had === undefined || had.term <= term || !hasSpokenSince(had, world)) return;
       const what = `was in term ${had.term} before its crash, but is in term ${term} after its restart`;
       const isSaved = now.booted === undefined ? (now.save?.n ?? 0) > 0 : now.booted.term >= had.term;
-      const more = isSaved ? { ranAt: [state.n, had.n] } : { ranAt: [had.n], variant: "unsaved-term" as const };
+      const more = isSaved ? { ranAt: [state.n, had.n] } : { ranAt: [had.n], subcase: "unsaved-term" as const };
       this.blame("terms-only-grow", state, what, { term, ...more });
     } else if (term < now.term) {
       this.blame("terms-only-grow", state, `goes back from term ${before.term} to term ${term}`, { term });
