@@ -1,4 +1,4 @@
-/** jest's projects: the students' two, and one for each tier of the kit's own suites (see CONTRIBUTING.md). */
+/** jest's projects: the students' two, and four for the kit's own suites (see CONTRIBUTING.md). */
 
 /** Reading a global is slow in a suite's context, so jest passes these to each module as arguments. */
 const HOT_GLOBALS = [
@@ -22,22 +22,20 @@ const HOT_GLOBALS = [
 
 /**
  * @param {string} displayName
- * @param {string[]} testMatch
+ * @param {string} names a glob for the suites' file names
+ * @param {string[]} testPathIgnorePatterns
  * @returns {import("jest").Config}
  */
-function tier(displayName, ...testMatch) {
+function project(displayName, names, testPathIgnorePatterns = []) {
   return {
     displayName,
-    testMatch,
-    testPathIgnorePatterns: ["<rootDir>/(?!(tester|solutions-private)/)"],
-    modulePathIgnorePatterns: ["<rootDir>/.raftlab/", "<rootDir>/solutions-private/programs/hostile/.*/package.json"],
+    testMatch: [`<rootDir>/tester/**/${names}`, `<rootDir>/solutions-private/**/${names}`],
+    testPathIgnorePatterns,
+    modulePathIgnorePatterns: ["<rootDir>/.raftlab/", "/solutions-private/programs/hostile/.*/package.json"],
     moduleNameMapper: { "^raftlab/kit$": "<rootDir>/tester/kit.ts" },
     globalSetup: "<rootDir>/tester/dev/before-suites.ts",
-    setupFiles: [
-      "<rootDir>/tester/dev/tune-v8.ts",
-      "<rootDir>/tester/load-course.ts",
-      "<rootDir>/tester/cli/library/load-library.ts",
-    ],
+    setupFiles: ["<rootDir>/tester/load-course.ts", "<rootDir>/tester/cli/library/load-library.ts"],
+    setupFilesAfterEnv: ["<rootDir>/tester/dev/before-each-suite.ts"],
     transform: { "\\.ts$|quickjs-wasi.+\\.js$": "<rootDir>/.raftlab/transformer.js" },
     transformIgnorePatterns: ["/node_modules/(?!quickjs-wasi/)"],
     coveragePathIgnorePatterns: ["/node_modules/", "/\\.raftlab/", "\\.fixture\\.ts$"],
@@ -50,17 +48,17 @@ module.exports = {
   projects: [
     "<rootDir>/labs/jest.config.json",
     "<rootDir>/my-tests/jest.config.json",
-    tier("fast", "**/*.test.ts", "!**/*.{e2e,slow,long}.test.ts"),
-    tier("e2e", "**/*.e2e.test.ts"),
-    tier("slow", "**/*.slow.test.ts"),
+    project("fast", "*.test.ts", ["\\.(e2e|slow|long)\\.test\\.ts$"]),
+    project("e2e", "*.e2e.test.ts"),
+    project("slow", "*.slow.test.ts"),
     // These take hours in all, so `npx jest FOLDER` leaves them out.
-    ...(process.env.LONG_TESTS ? [tier("long", "**/*.long.test.ts")] : []),
+    ...(process.env.LONG_TESTS === "1" ? [project("long", "*.long.test.ts")] : []),
   ],
   globalSetup: "<rootDir>/tester/dev/build-first.cjs",
   // A lab's suite uses all cores by itself. `npm test` asks for more workers.
   maxWorkers: 1,
   testSequencer: "<rootDir>/.raftlab/sequencer.js",
-  testTimeout: 600_000,
+  testTimeout: 60_000,
   transform: {},
   watchman: false,
   workerGracefulExitTimeout: 10_000,

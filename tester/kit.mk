@@ -44,7 +44,7 @@ test: packages ## run make check, and the main tasks end to end
 	@npm run --silent test -- $(ARGS)
 
 test-all: packages ## run make test and the slow tests, as CI does
-	@npm run --silent test -- --selectProjects slow $(ARGS)
+	@npm run --silent test -- $(ARGS) --selectProjects slow
 
 # The long suites, and those that otherwise run only a sample of their cases.
 test-long: build ## run the tests that are too slow for CI

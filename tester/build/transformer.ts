@@ -3,6 +3,7 @@ import { dirname, join } from "node:path";
 import type { SyncTransformer, TransformedSource, TransformOptions as JestOptions } from "@jest/transform";
 import { transformSync, version, type TransformOptions } from "esbuild";
 import { sha256 } from "../base/platform/sha256";
+import { readText } from "../base/read-text";
 import { findLabs } from "./course/lab-files";
 import { LAB_LIST, labList } from "./course/lab-list";
 
@@ -42,10 +43,12 @@ function transformSource(source: string, path: string, options: JestOptions): Tr
   return { code, map: options.instrument ? (JSON.parse(map) as NonNullable<TransformedSource["map"]>) : map };
 }
 
+const OWN_HASH = sha256([readText(__filename)]);
+
 const transformer: SyncTransformer = {
   // jest caches the code after it has added the counters for coverage.
   getCacheKey: (source, path, { instrument }) =>
-    sha256([version, JSON.stringify([OPTIONS, instrument]), path, "\0", textAt(path, source)]),
+    sha256([version, OWN_HASH, String(instrument), path, "\0", textAt(path, source)]),
   process: transformSource,
 };
 export default transformer;

@@ -8,6 +8,8 @@ export default function beforeSuites(): void {
   // Some tests run make, which must not act as a sub-make of the one that started jest.
   delete process.env.MAKEFLAGS;
   delete process.env.MAKELEVEL;
+  // An npm command that fails in a test must say why, also under `npm run --silent`.
+  delete process.env.npm_config_loglevel;
   // By default, esbuild collects garbage too often.
   process.env.GOGC ??= "400";
 }

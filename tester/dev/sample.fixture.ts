@@ -1,6 +1,6 @@
 /** Lets a suite run a fixed sample of its similar cases. With LONG_TESTS=1, as in `make test-long`, it runs more. */
 
-export const IS_LONG = Boolean(process.env.LONG_TESTS);
+export const IS_LONG = process.env.LONG_TESTS === "1";
 
 /** Returns every `oneIn`th item, starting with the first. A long run gets every `longOneIn`th. */
 export function sampleOf<T>(all: readonly T[], oneIn: number, longOneIn = 1): T[] {
