@@ -5,7 +5,7 @@ import { withBounds } from "./quoted-limits";
 
 /** Adapts a page to a dialect of Raft. @throws Error if a passage to replace doesn't appear exactly once */
 export function withRules(file: string, text: string, raft: string): string {
-  const changes = dialects.find(({ name }) => name === raft)?.handout ?? [];
+  const changes = dialects.find(({ name }) => name === raft)?.readme ?? [];
   return changes
     .filter((change) => change.file === file)
     .reduce((now, { find, replace }) => {

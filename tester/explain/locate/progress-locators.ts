@@ -17,7 +17,7 @@ function silent(cursor: RunCursor): RankedSteps {
   if (reset) return [{ ...reset, says: message && `The last time was for ${message}.` }, ...blockingSteps];
   if (blockingSteps.some(({ kind }) => kind !== "lapse" && kind !== "signal")) return [...blockingSteps, role];
   const creates = (probe: Probe): boolean =>
-    ["constructor", "Make"].includes(cursor.run.structure.hostOf(probe)?.name ?? "");
+    ["constructor", "Make"].includes(cursor.run.structure.functionAround(probe)?.name ?? "");
   return [role, ...blockingSteps, cursor.back("boot").final([creates])];
 }
 

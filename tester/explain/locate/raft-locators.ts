@@ -16,7 +16,7 @@ export function restoredBy(cursor: RunCursor, decoder: Step | undefined): Step |
     .to(decoder)
     .steps(CHANGES)
     .filter(({ position }) => position > decoder!.position);
-  const own = later.filter(({ probe }) => structure.hostOf(probe) === structure.hostOf(later[0].probe));
+  const own = later.filter(({ probe }) => structure.functionAround(probe) === structure.functionAround(later[0].probe));
   return own.at(own.length >> 1) ?? decoder;
 }
 

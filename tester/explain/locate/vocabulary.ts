@@ -145,7 +145,8 @@ export class Vocabulary {
   /** Returns the fields that `getState` reads in the turns that change its result, among the reads that fit. */
   private reported(fits: (read: Step, event: EventOf<"state">) => boolean): string[] {
     const { run } = this;
-    const isReport = ({ probe }: Step): boolean => run.structure.hostOf(probe)?.name?.toLowerCase() === "getstate";
+    const isReport = ({ probe }: Step): boolean =>
+      run.structure.functionAround(probe)?.name?.toLowerCase() === "getstate";
     const reads = this.sample("state").map(([event, steps]) =>
       steps
         .filter(isReport)

@@ -16,8 +16,10 @@ function inTurnOf({ turn }: Step, other: Step | undefined): Step | undefined {
 
 /** Returns the call of the function in which a step ran, if that call was in the same turn. */
 export function callerOf(run: Recording, step: Step | undefined): Step | undefined {
-  const host = step && run.structure.hostOf(step.probe);
-  return host?.name === undefined ? undefined : inTurnOf(step!, run.lastBefore(step!, run.structure.callersOf(host)));
+  const enclosing = step && run.structure.functionAround(step.probe);
+  return enclosing?.name === undefined
+    ? undefined
+    : inTurnOf(step!, run.lastBefore(step!, run.structure.callersOf(enclosing)));
 }
 
 /** Returns the conditions in a step's own function that let it run, the nearest first. */
@@ -43,7 +45,8 @@ export function conditionsOf(run: Recording, step: Step | undefined): Step[] {
 /** A helper that several places call doesn't decide whether it should run. Returns the call that decided. */
 export function deciderOf(run: Recording, step: Step | undefined): Step | undefined {
   const caller = callerOf(run, step);
-  const isHelper = caller !== undefined && run.structure.callersOf(run.structure.hostOf(step!.probe)!).length > 1;
+  const isHelper =
+    caller !== undefined && run.structure.callersOf(run.structure.functionAround(step!.probe)!).length > 1;
   return isHelper && guardsOf(run, step!).length <= 1 ? deciderOf(run, caller) : step;
 }
 
@@ -56,13 +59,15 @@ export function readsOf(run: Recording, step: Step): Step[] {
 export function sourceOf(run: Recording, read: Step): Step | undefined {
   const { structure } = run;
   const path = pathOf(read.probe);
-  const host = structure.hostOf(read.probe);
+  const enclosing = structure.functionAround(read.probe);
   const previous: Step | undefined = run.lines.stepsOf(read.turn)[read.position - 1];
-  const callee = previous && structure.hostOf(previous.probe);
-  if (callee !== host && callee?.name === path.at(-1)) return previous;
+  const callee = previous && structure.functionAround(previous.probe);
+  if (callee !== enclosing && callee?.name === path.at(-1)) return previous;
   const setsVariable = (probe: Probe): boolean =>
-    probe.kind !== "field" && targetOf(probe).length === 1 && [host, undefined].includes(structure.hostOf(probe));
-  const isParameter = host !== undefined && structure.textAt(host).split(/\W+/).includes(path[0]);
+    probe.kind !== "field" &&
+    targetOf(probe).length === 1 &&
+    [enclosing, undefined].includes(structure.functionAround(probe));
+  const isParameter = enclosing !== undefined && structure.textAt(enclosing).split(/\W+/).includes(path[0]);
   return (
     writerOf(run, read) ??
     run.lastBefore(read, structure.findProbes(path[0], setsVariable)) ??
@@ -126,7 +131,7 @@ export function withCauses(run: Recording, step: Step | undefined): (Step | unde
   const isElsewhere = ({ probe, turn }: Step): boolean =>
     probe.kind === "write" &&
     turn.previous !== undefined &&
-    (turn !== step.turn || structure.hostOf(probe) !== structure.hostOf(step.probe));
+    (turn !== step.turn || structure.functionAround(probe) !== structure.functionAround(step.probe));
   const causes = fieldsBehind(run, [step, ...guardsOf(run, step).slice(0, 1)])
     .flatMap((field) => run.lastBefore(step, structure.writersOf(field), isElsewhere) ?? [])
     .sort((a, b) => run.rarityOf(b) - run.rarityOf(a) || b.turn.n - a.turn.n)
@@ -152,7 +157,9 @@ export function useOf(run: Recording, read: Step): Step {
   const calls = run.lines.executionOf(read).filter(({ probe }) => probe.kind === "call");
   const names = calls.map(({ probe }) => pathOf(probe).at(-1));
   const isUse = ({ probe, result }: Step): boolean =>
-    result === read.result && pathOf(probe).length === 1 && names.includes(run.structure.hostOf(probe)?.name ?? "");
+    result === read.result &&
+    pathOf(probe).length === 1 &&
+    names.includes(run.structure.functionAround(probe)?.name ?? "");
   return (
     run.lines
       .stepsOf(read.turn)

@@ -60,9 +60,9 @@ export class ProgramStructure {
   }
 
   /** Returns the innermost function with a name, so that a callback counts as part of the function that holds it. */
-  hostOf(part: Pick<Probe, "within">): Branch | undefined {
+  functionAround(part: Pick<Probe, "within">): Branch | undefined {
     const own = this.around(part).at(-1);
-    return own === undefined || own.name !== undefined ? own : (this.hostOf(own) ?? own);
+    return own === undefined || own.name !== undefined ? own : (this.functionAround(own) ?? own);
   }
 
   /** Returns a function's own branches, without those of the functions inside it. */
@@ -72,7 +72,7 @@ export class ProgramStructure {
 
   /** Whether a probe's function is only a few lines without a loop, such as an accessor. */
   isInShortFunction(probe: Probe): boolean {
-    const own = this.byFunction.get(this.hostOf(probe)!) ?? [];
+    const own = this.byFunction.get(this.functionAround(probe)!) ?? [];
     return (
       own.length > 0 &&
       new Set(own.flatMap(({ lines }) => lines)).size <= SHORT_LINES &&

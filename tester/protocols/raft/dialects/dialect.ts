@@ -23,7 +23,7 @@ export interface Dialect extends Protocol {
   /** The names of the diagnosis rules for standard Raft that don't apply to this dialect. */
   without: readonly string[];
   /** The edits that add the changed rule to the README. */
-  handout: readonly ReadmeChange[];
+  readme: readonly ReadmeChange[];
 }
 
 /**
@@ -37,10 +37,10 @@ interface DialectChange extends Partial<Pick<Dialect, "without" | "differences" 
   explanation: string;
   /** The README's bullet after which the rule is inserted. */
   after: Pick<ReadmeChange, "file" | "find">;
-  handout?: readonly ReadmeChange[];
+  readme?: readonly ReadmeChange[];
 }
 
-export function dialect({ laws, explanation, after, handout = [], without = [], ...own }: DialectChange): Dialect {
+export function dialect({ laws, explanation, after, readme = [], without = [], ...own }: DialectChange): Dialect {
   const [{ name: changed, title }] = laws;
   const stated = `${after.find}\n- **${title}.** Your course requires this, but the paper doesn't. ${explanation}`;
   return {
@@ -48,7 +48,7 @@ export function dialect({ laws, explanation, after, handout = [], without = [], 
     ...own,
     changed,
     rule: `${title}. ${explanation}`,
-    handout: [{ ...after, replace: stated }, ...handout],
+    readme: [{ ...after, replace: stated }, ...readme],
     laws: [...raft.laws.filter(({ name }) => !laws.some((law) => law.name === name)), ...laws],
     without,
   };

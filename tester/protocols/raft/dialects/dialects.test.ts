@@ -31,9 +31,9 @@ function violationIn({ laws, changed }: Dialect, ...events: TimedEventData[]): o
 }
 
 test("every dialect has a name that starts with raft- and a README text", () => {
-  for (const { name, handout } of dialects) {
+  for (const { name, readme } of dialects) {
     expect(name).toMatch(/^raft-/);
-    expect(handout.length).toBeGreaterThan(0);
+    expect(readme.length).toBeGreaterThan(0);
   }
 });
 
@@ -157,13 +157,13 @@ describe("messages use the course's names", () => {
 });
 
 test("a dialect's law says that it is the course's own, and the README states its rule", () => {
-  for (const { laws, changed, rule, handout } of dialects) {
+  for (const { laws, changed, rule, readme } of dialects) {
     const { title, source, often } = laws.find(({ name }) => name === changed)!;
     expect([source, often]).toEqual(["specific to this course", expect.stringMatching(/^your code still/)]);
     const explanation = rule.replace(`${title}. `, "");
     expect(explanation).toMatch(/^[A-Z].*\.$/);
-    expect(handout[0].replace).toContain(explanation);
-    for (const { file, find, replace } of handout) expect(`${file}|${find}|${replace}`).toMatch(/\.md\|.+\|./);
+    expect(readme[0].replace).toContain(explanation);
+    for (const { file, find, replace } of readme) expect(`${file}|${find}|${replace}`).toMatch(/\.md\|.+\|./);
   }
 });
 

@@ -96,7 +96,7 @@ export const noOps = dialect({
     file: "labs/2b/README.md",
     find: "- **Entries are applied in order**: from index 1, with no gap and no repeat.",
   },
-  handout: [
+  readme: [
     {
       file: "labs/2b/README.md",
       find: "- **Only commands that were started are applied.** Raft adds no entries of its own, not even no-ops.",
