@@ -2,7 +2,7 @@
 
 RAFTLAB := node tester/build/raftlab.cjs
 REFRESH := node tester/build/fresh.cjs
-JEST := npm run --silent jest:kit -- --maxWorkers=100%
+JEST := npm run --silent jest:kit -- --maxWorkers=100% --workerIdleMemoryLimit=400MB
 TOOLS := $(REFRESH) tools.js && node .raftlab/tools.js
 # $(call option,--runs,$(RUNS)) is the option with its value, or nothing if the variable is empty.
 option = $(if $(2),$(1) "$(2)")
@@ -36,6 +36,9 @@ site-serve: site
 	@node node_modules/ts-node/dist/bin.js --transpile-only tester/build/serve-site.ts
 
 ##@ Change the kit
+
+# By default, the type checker and the linter collect garbage too often.
+check test test-all types lint: export GOGC ?= 400
 
 check: packages ## check types, lint and format, and run the fast tests
 	@npm run --silent check -- $(ARGS)
