@@ -14,6 +14,7 @@ import { checkMargins } from "./bank/plan/margins";
 import { measureStories } from "./bank/plan/stories";
 import { compareWith, measureWeights } from "./bank/series";
 import { TRIAL_NAMES, tryCommand, type TrialName } from "./bank/try-command";
+import { countWork } from "./budgets/work";
 import { writeClassTo } from "./classroom/classroom";
 import { buildAndRun, raftlab, RESULTS, run, runSuites, say, sayReplaced } from "./commands";
 import { demo } from "./demo/main";
@@ -217,6 +218,10 @@ function addTrials(tools: Command): void {
   tools
     .command("hashed-runs <program> <count>", { hidden: true })
     .action(async (name: string, count: string) => say(JSON.stringify(await hashedRuns(name, Number(count)))));
+  // The test of the budgets runs this command, because runs take almost twice as long inside jest.
+  tools
+    .command("count-work <labs...>", { hidden: true })
+    .action(async (labs: string[]) => say(JSON.stringify(await countWork(labs))));
   tools.command("zoo").description("run the hostile programs in every sandbox").action(exitWith(runZoo));
   tools
     .command("systems")

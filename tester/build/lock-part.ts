@@ -1,4 +1,4 @@
-/** Derives the lock file of a handout or a bundle from the kit's, so that they install the versions that were tested. */
+/** Derives the lock file of a handout or a bundle from the kit's, so that they install the tested versions. */
 
 /** npm's lock file, version 3. */
 export interface LockFile {

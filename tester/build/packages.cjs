@@ -1,4 +1,4 @@
-/** Runs `npm ci` in a checkout if it lacks packages. It is plain JavaScript, because it runs before any is installed. */
+/** Runs `npm ci` in a checkout if it lacks packages. It is plain JavaScript, because it runs first. */
 const { spawnSync } = require("node:child_process");
 const { existsSync, readFileSync } = require("node:fs");
 const { join } = require("node:path");

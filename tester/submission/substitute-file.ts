@@ -5,7 +5,7 @@
 import { foldName } from "./file-name";
 import type { SubmittedFile } from "./file-selection";
 
-/** The marker shares the file's first line, so that line numbers don't change. Stored submissions have this exact text. */
+/** The marker shares the file's first line, so that line numbers don't change. Stored files have this text. */
 const MARK = "/* raftlab: lent by the course */ ";
 
 /** Matches the list of public members after the marker. Copies from older gradings have no list. */

@@ -2,29 +2,42 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { jsonFile } from "../../../tester/base/text/json";
+import { kitRoot } from "../../../tester/base/kit-root";
+import { builtPath } from "../../../tester/base/outputs";
+import { buildOutputs } from "../../../tester/build/bundling";
+import { runNode } from "../../../tester/cli/command.fixture";
 import { defaultLabs, labNames } from "../../../tester/course/registry";
 import { sampleOf } from "../../../tester/dev/sample.fixture";
-import { referenceOf } from "../reference";
 import stored from "./budgets.json";
-import { workOf, type Work } from "./work";
+import type { Work } from "./work";
 
 const SLACK = 1.05;
 
 const isWriting = process.env.GOLDEN === "write";
 const budgets: Record<string, Work> = { ...stored };
 const others = labNames().filter((lab) => !defaultLabs().includes(lab));
+const labs = [...defaultLabs(), ...sampleOf(others, 4)];
+const counts: Record<string, Work> = {};
 
-test.each([...defaultLabs(), ...sampleOf(others, 4)])(
-  "a grade of lab part %s stays within its turns and boots (make budgets accepts a change)",
-  async (lab) => {
-    const work = await workOf(referenceOf(lab), lab);
-    if (isWriting) budgets[lab] = work;
-    expect(Object.keys(budgets)).toContain(lab);
-    expect(work.boots).toBeGreaterThan(0);
-    expect(work.turns).toBeLessThanOrEqual(budgets[lab].turns * SLACK);
-    expect(work.boots).toBeLessThanOrEqual(budgets[lab].boots * SLACK);
-  },
-);
+async function count(some: string[]) {
+  const { stdout, stderr } = await runNode([builtPath("tools.js"), "count-work", ...some]);
+  expect(stderr).toBe("");
+  Object.assign(counts, JSON.parse(stdout));
+}
+
+beforeAll(async () => {
+  await buildOutputs(kitRoot(), ["tools.js"]);
+  await Promise.all([0, 1].map((half) => count(labs.filter((_, i) => i % 2 === half))));
+});
+
+test.each(labs)("a grade of lab part %s stays within its turns and boots (make budgets accepts a change)", (lab) => {
+  const work = counts[lab];
+  if (isWriting) budgets[lab] = work;
+  expect(Object.keys(budgets)).toContain(lab);
+  expect(work.boots).toBeGreaterThan(0);
+  expect(work.turns).toBeLessThanOrEqual(budgets[lab].turns * SLACK);
+  expect(work.boots).toBeLessThanOrEqual(budgets[lab].boots * SLACK);
+});
 
 afterAll(() => {
   if (isWriting) writeFileSync(join(__dirname, "budgets.json"), jsonFile(budgets));

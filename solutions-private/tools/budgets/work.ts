@@ -6,6 +6,7 @@ import { perform } from "../../../tester/run/perform";
 import type { Runner } from "../../../tester/run/runner";
 import { runSuiteWith } from "../../../tester/run/suite/suite";
 import { loadProgram } from "../../../tester/submission/load";
+import { referenceOf } from "../reference";
 
 export interface Work {
   /** The events that servers and clerks have handled, including their boots. */
@@ -52,4 +53,11 @@ export async function workOf(impl: string, lab: string): Promise<Work> {
   if (fault !== undefined || scenarios.some(({ verdict }) => verdict !== "pass"))
     throw new Error(fault ?? `${impl} doesn't pass lab part ${lab}.`);
   return work;
+}
+
+/** Returns the work of each lab part's reference solution. */
+export async function countWork(labs: readonly string[]): Promise<Record<string, Work>> {
+  const counts: Record<string, Work> = {};
+  for (const lab of labs) counts[lab] = await workOf(referenceOf(lab), lab);
+  return counts;
 }

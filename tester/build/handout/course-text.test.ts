@@ -7,7 +7,7 @@ import { forCourse, withRules } from "./course-text";
 
 const bytesOf = (file: string): Buffer => readFileSync(join(kitRoot(), file));
 
-test.each(dialects.flatMap(({ name, handout }) => handout.map((change) => ({ name, ...change }))))(
+test.each(dialects.flatMap(({ name, readme }) => readme.map((change) => ({ name, ...change }))))(
   "$name changes what $file says",
   ({ name, file, replace }) => {
     const before = bytesOf(file);

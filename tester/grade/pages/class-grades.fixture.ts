@@ -173,6 +173,7 @@ function run(lab: string, tests: readonly SampleTest[], skill: number, rng: Clas
     status: "graded",
     points: 100,
     earned: graded.reduce((sum, { earned }) => sum + earned, 0),
+    deductions: [],
     problems: [],
     tests: graded,
   };

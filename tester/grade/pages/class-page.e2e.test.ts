@@ -187,6 +187,7 @@ function failedWholly(lab: Grade["labs"][number]): Grade["labs"][number] {
     status: "graded",
     points: 100,
     earned: 0,
+    deductions: [],
     problems: [],
     tests: tests.map(({ scenario, title, points }, i) => ({
       ...known,
