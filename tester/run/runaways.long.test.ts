@@ -1,5 +1,5 @@
 /**
- * Each runaway must produce a message that names the server, the line and the time (see bad-submissions.e2e.test.ts).
+ * Each runaway must produce a message that names the server, the line and the time (see bad-submissions.slow.test.ts).
  */
 import { transcriptOf } from "./golden.fixture";
 import { RUNAWAYS } from "./runaways.fixture";

@@ -74,7 +74,7 @@ describe.each([24, 26])("on Node %i", (major) => {
 
   (existsSync(node) ? test : test.skip)("a Raft that never saves finds no place to stash its state", () => {
     const jest = ["node_modules/jest/bin/jest.js"];
-    const suite = [join(__dirname, "shared-context.test.ts"), "--testNamePattern=stashes"];
+    const suite = [join(__dirname, "shared-realms.slow.test.ts"), "--testNamePattern=stashes"];
     const { status, stderr } = spawnSync(node, [...jest, ...suite], { cwd: kitRoot(), encoding: "utf8" });
     expect([status, stderr]).toEqual([0, expect.stringMatching(/ 1[0-9] passed/)]);
   });

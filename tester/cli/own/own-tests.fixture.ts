@@ -31,7 +31,7 @@ export function expectOwnTests(handout: string, cli: string): void {
   const node = (...words: string[]) => spawnSync(process.execPath, words, { cwd: handout, encoding: "utf8", env });
   const env = { ...process.env, NO_COLOR: "1", FORCE_COLOR: undefined };
   const recipe = recipeIn(readFileSync(join(handout, "docs/students/own-tests.md"), "utf8"));
-  // The handout has no Labs 4 and 5, so own-files.test.ts runs their examples.
+  // The handout has no Labs 4 and 5, so own-files.slow.test.ts runs their examples.
   follow(
     handout,
     recipe.filter(({ file }) => !/^my-tests\/[45]/.test(file)),

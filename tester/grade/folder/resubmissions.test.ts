@@ -1,4 +1,4 @@
-/** Tests what class/regrades.test.ts doesn't generate: several rows, open submissions, and the class report. */
+/** Tests what class/regrades.slow.test.ts doesn't generate: several rows, open submissions, and the class report. */
 import { FAULT_LAB, gradeWith, labWith, testWith } from "../grade.fixture";
 import { withHandGrades } from "../hand-graded";
 import { attentionSection } from "../pages/sections/attention-section";

@@ -3,7 +3,7 @@
  *
  * A submission may patch any built-in (`Array.prototype.push = …`), and the kit must not be affected. So once the
  * submission has run, code inside the realm uses these captured versions instead of calling built-ins directly.
- * captured.test.ts enforces this.
+ * captured.slow.test.ts enforces this.
  *
  * Methods that look up other methods can't be captured safely, such as `split` (`Symbol.split`) and `then`
  * (`Symbol.species`).
