@@ -6,6 +6,9 @@ import { siteParts } from "./site-parts";
 
 const PAGE = OUTPUTS["playground.js"].entry;
 
+beforeAll(() => jest.spyOn(process.stderr, "write").mockReturnValue(true));
+afterAll(() => jest.restoreAllMocks());
+
 function packageWith(name: string, ...files: string[]): Record<string, string> {
   const texts = [
     ["package.json", JSON.stringify({ name, version: "1.0.0" })],
