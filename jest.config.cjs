@@ -1,4 +1,10 @@
 /** jest's projects: the students' two, and four for the kit's own suites (see CONTRIBUTING.md). */
+const { existsSync } = require("node:fs");
+const { join } = require("node:path");
+
+// jest looks for its transformer before the global setup can build it.
+if (!existsSync(join(__dirname, ".raftlab", "transformer.js")))
+  throw new Error("Run make build or npm ci before jest.");
 
 /** Reading a global is slow in a suite's context, so jest passes these to each module as arguments. */
 const HOT_GLOBALS = [
