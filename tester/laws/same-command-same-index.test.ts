@@ -15,6 +15,15 @@ test("reports a different command at the same index, on another server or after 
   expect(violationIn([...STARTS, first, boot(0), apply(0, 1, '"x"')])).toMatchObject({ what, servers: [0, 0] });
 });
 
+test("any two commands that differ are a violation, however similar they are", () => {
+  const commands = ["1", "2", '"1"', '"a"', '"A"', "[1,2]", "[2,1]", '{"a":1}', '{"a":2}', '{"b":1}'];
+  for (const first of commands)
+    for (const second of commands.filter((other) => other !== first)) {
+      const events = [start(0, first), start(0, second), apply(0, 1, first), apply(1, 1, second)];
+      expect(violationIn(events)).toMatchObject({ law: "same-command-same-index", expected: first, got: second });
+    }
+});
+
 test("key order is ignored when commands are compared", () => {
   expect(
     violationIn([...STARTS, apply(0, 1, '{"a":1,"b":2}'), apply(2, 1, '{"b":2,"a":1}'), apply(2, 2, '"x"')]),
