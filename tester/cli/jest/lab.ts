@@ -4,6 +4,7 @@ import { codeContextOf } from "../../report/code-context";
 import { failureText } from "../../report/failure";
 import { notStartedText } from "../../report/terminal/not-started";
 import { paintFor } from "../../report/terminal/paint";
+import { withSourceFrames } from "../../report/terminal/source-stack";
 import { problemsText } from "../../report/problems";
 import { testNote } from "../../report/test-note";
 import type { Problem, ScenarioResult } from "../../run/result";
@@ -74,7 +75,7 @@ function expectPass(answer: TestAnswer, impl: string): void {
     Reflect.set(globalThis, Symbol.for(SKIP_REST), true);
     throw failing(`${PREFIX} the code has errors\n${problemsText(answer.problems, impl, paint)}`);
   }
-  if ("fault" in answer) throw failing(`${PREFIX} ${shown(answer.fault)}`);
+  if ("fault" in answer) throw failing(`${PREFIX} ${shown(withSourceFrames(answer.fault))}`);
   const { verdict, shown: run, lab, scenario } = answer;
   if (verdict === "pass") return;
   const violation = run?.violation;
