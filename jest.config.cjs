@@ -11,7 +11,6 @@ const HOT_GLOBALS = [
   "Array",
   "ArrayBuffer",
   "Error",
-  "JSON",
   "Map",
   "Math",
   "Number",

@@ -70,13 +70,13 @@ mutate-judge: packages ## list faults that the judge's tests miss: ONLY=network
 types lint: build
 	@npm run --silent $@
 
-format: packages
+format: packages ## format all files
 	@npm run --silent format
 
 format-check: packages
 	@npm run --silent format:check
 
-docs: build
+docs: build ## regenerate the generated pages of the manual
 	@GOLDEN=write $(JEST) tester/dev/docs/generated tester/build/handout/quoted-limits
 
 messages: build

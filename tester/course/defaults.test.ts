@@ -10,6 +10,15 @@ afterEach(() => useCourse(() => checkout));
 
 test("a checkout uses the newest defaults", () => expect(checkout.defaults).toBe(RELEASES.at(-1)));
 
+test("a new course gets the newest defaults", () => {
+  const template = readFileSync(join(kitRoot(), "tester/build/installed/template/raftlab.config.txt"), "utf8");
+  expect(/const defaults\b.*"(.*)"/.exec(template)?.[1]).toBe(RELEASES.at(-1));
+});
+
+test("every new default names a release that a course can choose", () => {
+  expect(RELEASES).toEqual(expect.arrayContaining(Object.values(NEW_DEFAULTS)));
+});
+
 test.each([
   ["0.3", undefined, 0],
   ["0.4", 80, 0],
