@@ -36,7 +36,7 @@ const VR = bankOf("vr").variants[0];
 const VERSIONED: Changed = { name: "versioned", isElective: true, changes: [] };
 
 /** Returns the name of the first test of Lab 2B whose audits play a story. */
-const hostOf = (story: string) => scenariosOf("2b").find((test) => chainsOf(test, 1).flat().includes(story))!.name;
+const testWith = (story: string) => scenariosOf("2b").find((test) => chainsOf(test, 1).flat().includes(story))!.name;
 
 const changed = (program: Changed, change: Change): Changed => ({ ...program, changes: [change] });
 const mutant = (name: string): Changed => allMutants.find((each) => each.name === name)!;
@@ -126,7 +126,7 @@ test("a test reports the goals of its audits", async () => {
   const { program } = await passing(REFERENCE, "2b/basic-agreement");
   const run = {
     lab: "2b",
-    scenario: hostOf("second-reign"),
+    scenario: testWith("second-reign"),
     seed: 1,
     edits: "",
     trace: "never",
@@ -243,7 +243,7 @@ test("a test plays continuations unless the course switches them off", async () 
   const { program } = await passing(PROOFS["large-commands"].program, "2b/basic-agreement");
   const run = {
     lab: "2b",
-    scenario: hostOf("large-commands"),
+    scenario: testWith("large-commands"),
     edits: "",
     trace: "never",
     followUpPlan: QUICK_FOLLOW_UPS,
@@ -292,7 +292,7 @@ test("a correct program that exceeds the budget for calls under a heavy load onl
   const { program } = await passing(wasteful, "2b/basic-agreement");
   const run = {
     lab: "2b",
-    scenario: hostOf("backlog"),
+    scenario: testWith("backlog"),
     seed: 1,
     edits: "",
     trace: "never",

@@ -24,7 +24,7 @@ export interface JudgeOptions {
 const REQUIRED_PERCENT = 90;
 
 /** Only suites that take milliseconds count, so long searches and comparisons with a slow twin don't. */
-const LEFT_OUT = /(\.e2e|\.slow|\.long|-twin|\/search-limits)\.test\.ts$/;
+const LEFT_OUT = /(\.e2e|\.slow|\.long|-twin)\.test\.ts$/;
 
 function outputOf(program: string, ...args: readonly string[]): string {
   return execFileSync(program, args, { cwd: kitRoot(), encoding: "utf8", maxBuffer: Infinity });
