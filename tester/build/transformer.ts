@@ -33,7 +33,8 @@ function transformWithTsJest(source: string, path: string, options: JestOptions)
   const tsconfig = { isolatedModules: true, module: "node16", moduleResolution: "node16", target: "ES2022" } as const;
   // ts-jest keeps one set of options for each configuration, and starter/ has its own.
   const own = { ...options, config: { ...options.config, id: "hoisting" }, transformerConfig: {} };
-  return new TsJestTransformer({ tsconfig, diagnostics: false }).process(source, path, own);
+  // With `diagnostics: false`, ts-jest warns that the tsconfig.json of a new handout has no inputs.
+  return new TsJestTransformer({ tsconfig, diagnostics: { warnOnly: true } }).process(source, path, own);
 }
 
 function transformSource(source: string, path: string, options: JestOptions): TransformedSource {
