@@ -238,7 +238,7 @@ const id = crypto.randomUUID();`,
   }`,
     helpers: `
   protected report(): void {
-    for (let i = 0; i < 100_000; i++) console.log("still a follower", i);
+    for (let i = 0; i < 10_000; i++) console.log("still a follower", i);
   }`,
   },
   "missing-export": {

@@ -1,10 +1,9 @@
 /** Test helper that compares a command's output with a golden transcript, which holds the command and its output. */
-import { builtPath } from "../base/outputs";
-import { execFile } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { kitRoot } from "../base/kit-root";
 import { badSubmission } from "./bad-submissions.fixture";
+import { raftlab } from "../cli/command.fixture";
 
 /** The folder with one transcript per bad submission, named `NAME.txt`. */
 export const TRANSCRIPTS = join(kitRoot(), "tester", "run", "bad-submissions");
@@ -22,14 +21,9 @@ const UNSELECTED = /\d+(?=\s+not\s+run\s+\(not\s+selected)/g;
 const isWriting = process.env.GOLDEN === "write";
 
 /** Returns a command's uncolored output and its exit code. */
-function printedBy(args: readonly string[]): Promise<string> {
-  const env = { ...process.env, NO_COLOR: "1", FORCE_COLOR: undefined };
-  const cli = join(kitRoot(), builtPath("cli.js"));
-  return new Promise((resolve) => {
-    const child = execFile(process.execPath, [cli, ...args], { cwd: kitRoot(), env }, (_, stdout, stderr) =>
-      resolve(`${stdout}${stderr}exit code ${child.exitCode}\n`.replace(WALL_TIME, "in _ s").replace(UNSELECTED, "_")),
-    );
-  });
+async function printedBy(args: readonly string[]): Promise<string> {
+  const { stdout, stderr, code } = await raftlab(args);
+  return `${stdout}${stderr}exit code ${code}\n`.replace(WALL_TIME, "in _ s").replace(UNSELECTED, "_");
 }
 
 /** Runs the command in the bad submission's transcript. */

@@ -8,6 +8,11 @@
 /** The CPU limit per run. Each audit and each walk counts as a separate run. */
 export const RUN_CPU_LIMIT_MS = 5_000;
 /**
+ * An inspected run gets at least this many times that limit. It repeats a run that has ended in time, but it also
+ * records lines and values, which is much slower.
+ */
+export const INSPECTED_CPU_FACTOR = 6;
+/**
  * A run gets that limit again each time that it handles this many events. So a run that keeps doing work ends at a
  * budget or a deadline, at the same event on every machine.
  */

@@ -111,6 +111,19 @@ test("SIGKILL after heavy memory use counts as running out of memory", async () 
   expect(await ending(kill)).toMatchObject({ kind: "killed" });
 });
 
+test("an inspected run gets more CPU time than a plain one", async () => {
+  const reply = JSON.stringify({ kind: "reply", reply: { outcome: PASSED }, residentMb: 50 });
+  const slow = `const before = process.cpuUsage();
+    for (let used = 0; used < 1_200_000; ) {
+      const { user, system } = process.cpuUsage(before);
+      used = user + system;
+    }
+    say(${reply});`;
+  const runner = new ChildRunner(PROGRAM, "plain", { kit: kitWith(slow), cpuLimitMs: 600 });
+  const { kind } = await runner.run({ ...REQUEST, inspects: true }).finally(() => runner.stop());
+  expect(kind).toBe("reply");
+});
+
 test("a reply is accepted if the child crashes once and the retry succeeds", async () => {
   const mark = join(root, "broke-down");
   const reply = JSON.stringify({ kind: "reply", reply: { outcome: PASSED }, residentMb: 50 });
@@ -121,12 +134,7 @@ test("a reply is accepted if the child crashes once and the retry succeeds", asy
 });
 
 test("closing the pool while its child is crashing cancels the run", async () => {
-  const pool = new Pool(
-    PROGRAM,
-    1,
-    CONFINEMENT,
-    kitWith("process.abort();", "setTimeout(() => process.exit(0), 2_000);"),
-  );
+  const pool = new Pool(PROGRAM, 1, CONFINEMENT, kitWith("process.abort();", "/* The self-test never ends. */"));
   const run = pool.run(REQUEST);
   setTimeout(() => pool.close(), 500);
   await expect(run).rejects.toThrow(GivenUp);

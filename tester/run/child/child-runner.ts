@@ -4,7 +4,7 @@ import { kitRoot } from "../../base/kit-root";
 import { currentScope } from "../../course/registry";
 import { ownTest } from "../../course/own-scenario";
 import { languageOf } from "../../submission/languages";
-import { EXTENSIONS_MAX, RUN_CPU_LIMIT_MS, WATCH_INTERVAL_MS } from "../limits";
+import { EXTENSIONS_MAX, INSPECTED_CPU_FACTOR, RUN_CPU_LIMIT_MS, WATCH_INTERVAL_MS } from "../limits";
 import { readLines } from "../../base/lines";
 import { MESSAGE_FD, MESSAGE_MAX_BYTES, POSITION_FD, POSITION_MAX_BYTES } from "./child-messages";
 import type { Mode, RunReply, RunRequest, PositionReport, ToChild } from "./child-messages";
@@ -123,7 +123,8 @@ export class ChildRunner {
   }
 
   private get allowedMs(): number {
-    const factor = (this.program && languageOf(this.program)?.cpuFactor) ?? 1;
+    const languageFactor = (this.program && languageOf(this.program)?.cpuFactor) ?? 1;
+    const factor = Math.max(languageFactor, this.request?.inspects ? INSPECTED_CPU_FACTOR : 1);
     return this.cpuLimitMs * factor * (1 + Math.min(this.extensions, EXTENSIONS_MAX));
   }
 
