@@ -22,8 +22,6 @@ import { runOnce } from "../run/run";
 import { ToyFolders, toyRaft } from "../run/toy.fixture";
 import { extraTest } from "../dev/sample.fixture";
 
-jest.setTimeout(300_000);
-
 /** The maximum total download of the page, including TypeScript and everything else that it loads on demand. */
 const LOAD_MAX = 6_200_000;
 
@@ -76,7 +74,7 @@ else
       served = await serveFolder(await buildSite(kitRoot(), examples), 0);
       browser = await launchChromium(UNOPTIMIZED);
       page = await (await browser.newContext({ viewport: { width: 400, height: 850 } })).newPage();
-      page.setDefaultTimeout(120_000);
+      page.context().setDefaultTimeout(120_000);
       page.on("request", (request) => requests.push(request.url()));
       await page.goto(served.address);
     });

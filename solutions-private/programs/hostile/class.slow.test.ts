@@ -6,8 +6,6 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { INTRUDERS, UNSPEAKABLE } from "./crowd";
 import { GradedClass, NEIGHBOURS, SANDBOX } from "./graded-class";
 
-jest.setTimeout(300_000);
-
 const FEW = ["--labs", "2a/lone-server", "--seeds", "2"];
 const CONFINED = [...FEW, "--sandbox", SANDBOX];
 

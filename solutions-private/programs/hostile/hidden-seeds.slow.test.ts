@@ -11,8 +11,6 @@ import { GradedClass, SANDBOX } from "./graded-class";
 import { chacha8 } from "@noble/ciphers/chacha";
 import { hexToBytes } from "@noble/hashes/utils";
 
-jest.setTimeout(300_000);
-
 const all = new GradedClass();
 afterAll(() => all.remove());
 

@@ -6,7 +6,6 @@ import pLimit from "p-limit";
 import { sampleOf } from "../../../tester/dev/sample.fixture";
 import { beasts, confinementHere, KINDS, objectionTo, type Beast } from "./zoo";
 
-jest.setTimeout(300_000);
 const confinement = confinementHere();
 
 const canary = mkdtempSync(join(tmpdir(), "canary-"));

@@ -15,8 +15,6 @@ import { LeakSearch, SAME_SHAPE, tokensOf, type Leak, type FileText } from "./se
 import { secrets } from "./secrets";
 import { longTest } from "../../../tester/dev/sample.fixture";
 
-jest.setTimeout(600_000);
-
 /** Search hits that aren't leaks, each with its reason. */
 const ALLOWED: readonly { path: string; excerpt: string; because: string }[] = [
   {

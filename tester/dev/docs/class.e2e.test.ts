@@ -15,8 +15,6 @@ import { extraTest, IS_LONG } from "../sample.fixture";
 import { isShown, type ShellBlock, shellBlocksOf } from "./shell-block";
 import { badSubmission } from "../../run/bad-submissions.fixture";
 
-jest.setTimeout(300_000);
-
 const WORDS_MOST = 2000;
 const BUG = "RangeError: three ticks are enough";
 

@@ -8,8 +8,6 @@ import { pagesOf } from "./links.fixture";
 import { IS_LONG, sampleOf } from "../sample.fixture";
 import { isShown, shellBlocksOf } from "./shell-block";
 
-jest.setTimeout(300_000);
-
 const copy = new KitCopy();
 beforeAll(() => {
   copy.takeBuild();

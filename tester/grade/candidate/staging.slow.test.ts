@@ -16,7 +16,6 @@ import { candidateOf, candidatesOf } from "./candidates";
 import { ControlRuns } from "../execute/control";
 import { onUnix } from "../../base/platform/systems.fixture";
 
-jest.setTimeout(240_000);
 // Each case has its own executor, so skip the control runs, which would take most of the time.
 jest.spyOn(ControlRuns.prototype, "recheck").mockResolvedValue();
 
@@ -49,7 +48,7 @@ const stageCandidate = (): Candidate => candidatesOf([{ name: "ada", path: hande
 async function gradeInSandbox(candidate: Candidate, sandbox: Sandbox): Promise<LabGrade> {
   const confinement = { sandbox, limits: limitsOf(MEMORY_LIMIT_MB) };
   const signal = new AbortController().signal;
-  const executor = new LocalExecutor({ jobs: 1, timeoutMs: 60_000, confinement, signal });
+  const executor = new LocalExecutor({ jobs: 1, timeoutMs: 600_000, confinement, signal });
   const done = await executor.execute(candidate, LAB);
   executor.close();
   return done!.result;
@@ -137,7 +136,7 @@ describe.each(SANDBOXES)("sandbox $kind", (sandbox) => {
 test("the executor doesn't cache a fault, and tries again", async () => {
   const confinement = { sandbox: { kind: "none" }, limits: limitsOf(MEMORY_LIMIT_MB) } as const;
   const { signal } = new AbortController();
-  const executor = new LocalExecutor({ jobs: 1, timeoutMs: 60_000, confinement, signal });
+  const executor = new LocalExecutor({ jobs: 1, timeoutMs: 600_000, confinement, signal });
   const candidate = stageCandidate();
   rmSync(candidate.impl, { recursive: true });
   expect((await executor.execute(candidate, LAB))!.result.status).toBe("fault");

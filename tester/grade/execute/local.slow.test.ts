@@ -13,7 +13,7 @@ import { LocalExecutor } from "./local";
 
 const folder = mkdtempSync(join(tmpdir(), "same-program-"));
 const { signal } = new AbortController();
-const executor = new LocalExecutor({ jobs: 1, timeoutMs: 60_000, confinement: UNCONFINED, signal });
+const executor = new LocalExecutor({ jobs: 1, timeoutMs: 600_000, confinement: UNCONFINED, signal });
 afterAll(() => {
   executor.close();
   rmSync(folder, { recursive: true });

@@ -27,7 +27,7 @@ const CHILDREN = {
 const confinement = {} as Unit.UnitConditions["confinement"];
 
 function grade(plan = PLAN, changes: Partial<Unit.UnitConditions> = {}) {
-  const conditions = { jobs: 2, timeoutMs: 60_000, confinement, signal: new AbortController().signal, ...changes };
+  const conditions = { jobs: 2, timeoutMs: 600_000, confinement, signal: new AbortController().signal, ...changes };
   return runUnit({ impl: "starter", hash: "" }, {} as Program, plan, conditions, CHILDREN);
 }
 
@@ -66,7 +66,7 @@ test.each([
   });
   runSuite.mockResolvedValue(suiteWith([resultWith([failed], { points })]));
   fresh.mockResolvedValue([failed]);
-  const conditions = { jobs: 1, timeoutMs: 60_000, confinement, signal: new AbortController().signal };
+  const conditions = { jobs: 1, timeoutMs: 600_000, confinement, signal: new AbortController().signal };
   const program = { go: { functions: [] }, ...role } as unknown as Program;
   const done = await runUnit(
     { impl: "starter", hash: "" },

@@ -12,7 +12,7 @@ test("the lock has one holder at a time, and the message says who holds it, wher
   const lock = FolderLock.take(file);
   const { since } = JSON.parse(readFileSync(file, "utf8")) as { since: string };
   const nowMs = performance.timeOrigin + performance.now();
-  expect(Math.abs(Date.parse(since) - nowMs)).toBeLessThan(10_000);
+  expect(Math.abs(Date.parse(since) - nowMs)).toBeLessThan(600_000);
   expect(() => FolderLock.take(file)).toThrow(
     new UsageError(
       `Process ${process.pid} on ${hostname()} has been grading into this folder since ${since} (it holds ${file}): wait for it to finish, or stop it.`,

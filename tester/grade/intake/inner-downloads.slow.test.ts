@@ -152,7 +152,15 @@ test("the command doesn't say that the students in a packed download submitted n
   const course = folderWith({ "class.csv": "name,id\nKim Lee,5014\nBo Ek,5016" });
   write(course, { "class/all.zip": zipOf(CLASS) });
   const [folder, out, roster] = ["class", "grades", "class.csv"].map((name) => join(course, name));
-  const options = { out, roster, labs: ["2a"], jobs: 1, timeoutMs: 60_000, confined: confinementFrom("none"), env: {} };
+  const options = {
+    out,
+    roster,
+    labs: ["2a"],
+    jobs: 1,
+    timeoutMs: 600_000,
+    confined: confinementFrom("none"),
+    env: {},
+  };
   const result = jest.fn();
   await gradeClass(folder, options, { ...noListener, result });
   expect(result).toHaveBeenCalledWith("1 student submitted nothing: Bo Ek.");

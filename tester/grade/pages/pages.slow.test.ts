@@ -60,6 +60,7 @@ if (!hasChromium) {
     "axe finds no serious accessibility violations in the %s color scheme",
     async (colorScheme) => {
       const small = await browser.newPage({ colorScheme, viewport: { width: 400, height: 850 } });
+      small.setDefaultTimeout(120_000);
       await small.goto(pathToFileURL(join(folder, "small", "report.html")).href);
       for (const summary of await small.locator(".fold > summary").all()) await summary.click();
       expect(await graveFaults(small)).toEqual([]);
@@ -102,6 +103,7 @@ if (!hasChromium) {
 
   test("printing opens the folded views, draws the heat map at once, and folds them again", async () => {
     const fresh = await browser.newPage();
+    fresh.setDefaultTimeout(120_000);
     await fresh.goto(`${pathToFileURL(join(folder, "small", "report.html")).href}#laws`);
     expect(await openFolds(fresh)).toBe(1);
     const seen = `[document.querySelectorAll("details.fold[open]").length, ${IS_DRAWN}]`;

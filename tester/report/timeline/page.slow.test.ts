@@ -155,6 +155,7 @@ if (!hasChromium) {
 
   test("on a phone, lanes that don't fit are hidden with a note, and no text is clipped or covered", async () => {
     const page = await browser.newPage({ viewport: { width: 400, height: 850 } });
+    page.setDefaultTimeout(120_000);
     await page.addInitScript(`{
       const { prototype } = CanvasRenderingContext2D, { fillText, setTransform } = prototype;
       prototype.setTransform = function (...all) {

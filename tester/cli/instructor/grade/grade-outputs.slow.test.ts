@@ -18,8 +18,6 @@ import { gradesFileSchema, type Grade } from "../../../grade/result";
 import { raftlab, type Printed } from "../../command.fixture";
 import { badSubmission } from "../../../run/bad-submissions.fixture";
 
-jest.setTimeout(240_000);
-
 const RAFT = join(badSubmission("throw-in-timer"), "raft.ts");
 const BOOK = [
   "Student,ID,SIS Login ID,Raft (4711)",

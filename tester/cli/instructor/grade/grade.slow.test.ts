@@ -8,8 +8,6 @@ import { killedAfter, raftlab, type Printed } from "../../command.fixture";
 import { extraTest } from "../../../dev/sample.fixture";
 import { badSubmission } from "../../../run/bad-submissions.fixture";
 
-jest.setTimeout(240_000);
-
 const CLASS = ["throw-in-timer", "type-error", "missing-file", "todo-in-2b"];
 const SALT = newSalt();
 /**

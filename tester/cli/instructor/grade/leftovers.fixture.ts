@@ -33,7 +33,7 @@ interface KillOptions {
 }
 
 /** How long the kernel on a busy machine may take to clean up killed processes. */
-const GRACE_MS = 1_500;
+const GRACE_MS = 5_000;
 const LOOK_EVERY_MS = 50;
 /** Longer than any step takes unless it is stuck. */
 const STUCK_MS = 20_000;

@@ -7,8 +7,6 @@ import { raftlab } from "../../command.fixture";
 import { sampleOf } from "../../../dev/sample.fixture";
 import { badSubmission } from "../../../run/bad-submissions.fixture";
 
-jest.setTimeout(240_000);
-
 /** A submission that passes the test used here. */
 const RAFT = join(badSubmission("todo-in-2b"), "raft.ts");
 
