@@ -7,10 +7,16 @@ import { noListener } from "../listener";
 import { reportFiles } from "../pages/reports";
 import { removeOtherTimelines, wantedTimelines } from "../pages/timelines";
 
-const mockRun = jest.fn(async () => ({ scenarios: [{ shown: FAILED_TEST.failure, traceExceeds: 1 }] }));
+const mockRun = jest.fn(async (..._: unknown[]) => ({ scenarios: [{ shown: FAILED_TEST.failure, traceExceeds: 1 }] }));
 
-jest.mock("../../run/gate/compile-in-child", () => ({ compileIn: async () => ({ ok: true }) }));
-jest.mock("../../run/suite-in-children", () => ({ runSuite: mockRun }));
+const mockCompile = jest.fn(async () => ({ ok: true }));
+beforeEach(() => jest.clearAllMocks());
+
+jest.mock("../../run/gate/compile-in-child", () => ({ compileIn: mockCompile }));
+jest.mock("../../run/suite-in-children", () => ({
+  ...jest.requireActual("../../run/suite-in-children"),
+  runSuite: mockRun,
+}));
 
 const GRADES = [gradeWith([labWith([FAILED_TEST])])];
 const KIT = { version: "1", hash: "k1", nodeMajor: 20 };
@@ -30,4 +36,16 @@ test("a run whose trace is too large has no timeline or link, and is repeated on
   expect(tell.mock.calls.slice(-2).join("\n")).toMatch(/^0 of 1 timeline drawn.*\n1 run is too long to draw/);
   expect(readdirSync(join(out, "students/ada/timelines"))).toEqual(["2a-re-election-7.code"]);
   expect(reportFiles(GRADES, out, { showHidden: false }).get("students/ada/index.html")).not.toContain("Timeline");
+});
+
+test("the timelines of a lab part share its program and its children, but not with another submission", async () => {
+  const { drawTimelines } = jest.requireActual<typeof import("./draw-timelines")>("./draw-timelines");
+  const [first] = wantedTimelines(GRADES, KIT, { choice: "first", showHidden: false });
+  const wanted = ["ada", "ada", "bob"].map((submission, i) => ({ ...first, submission, file: `${i}.html` }));
+  const context = { atOnce: 1, confinement: UNCONFINED, signal: new AbortController().signal };
+  await drawTimelines(wanted, { ...context, out: folderWith(), listener: noListener });
+  expect(mockCompile).toHaveBeenCalledTimes(2);
+  const [ada, adaAgain, bob] = mockRun.mock.calls.map((args) => args[2]);
+  expect(adaAgain).toBe(ada);
+  expect(bob).not.toBe(ada);
 });

@@ -11,12 +11,14 @@ import { missingTimelines, type WantedTimeline, codeFileFor, codeLine, codeTextO
 import { compileIn } from "../../run/gate/compile-in-child";
 import { EXIT } from "../../run/outcome";
 import { GRADED_TRACE_MAX } from "../../run/limits";
-import { runSuite } from "../../run/suite-in-children";
+import { runSuite, WarmProcesses } from "../../run/suite-in-children";
 import type { PlannedScenario } from "../../run/order/tally";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { pageOfRun } from "../../report/timeline/run-page";
 import { pageParts } from "../../report/page-parts";
 import { type Listener, tellLines } from "../listener";
+import type { SuiteOptions } from "../../run/suite/options";
+import type { Compiled } from "../../submission/compiler/problem";
 import pLimit from "p-limit";
 import { labPart, protocolOfLab } from "../../course/registry";
 import { parseToken } from "../../course/token";
@@ -24,21 +26,18 @@ import type { Confinement } from "../../run/sandbox/sandbox";
 import { folderName } from "../candidate/folder-name";
 import { withRunReport } from "../../explain/explain";
 import { timelineFor } from "../pages/markup";
+import { groupBy } from "../../base/group-by";
 
 /** Draws the missing timelines. Each run is repeated under the same conditions, and must fail in the same way. */
 export async function drawTimelines(wanted: readonly WantedTimeline[], context: TimelineContext): Promise<number> {
-  const { out, listener, signal } = context;
+  const { out, listener } = context;
   const missing = missingTimelines(wanted, out);
   const progress = listener.progress("timelines");
   const limit = pLimit(context.atOnce);
   let count = 0;
-  const draw = async (timeline: WantedTimeline) => {
-    if (signal.aborted) return [];
-    const made = await makeTimeline(timeline, context);
-    progress.update(++count, missing.length);
-    return made === "made" || signal.aborted ? [] : [{ wanted: timeline, ...made }];
-  };
-  const missed = (await Promise.all(missing.map((each) => limit(draw, each)))).flat();
+  const advance = (): void => progress.update(++count, missing.length);
+  const parts = [...groupBy(missing, ({ lab, submission }) => `${lab}/${submission}`).values()];
+  const missed = (await Promise.all(parts.map((part) => limit(drawLabPart, part, context, advance)))).flat();
   progress.clear();
   const made = wanted.length - missingTimelines(wanted, out).length;
   const drawn = wanted.filter(({ file }) => existsSync(join(out, file))).length;
@@ -73,8 +72,39 @@ interface TimelineContext {
   listener: Listener;
 }
 
+/** The timelines of one submission's lab part share its program and a child process. */
+interface PartContext extends TimelineContext {
+  compiled?: Compiled;
+  warm: WarmProcesses;
+}
+
+interface MissedTimeline {
+  wanted: WantedTimeline;
+  fault?: string;
+}
+
+async function drawLabPart(
+  timelines: readonly WantedTimeline[],
+  context: TimelineContext,
+  advance: () => void,
+): Promise<MissedTimeline[]> {
+  const part: PartContext = { ...context, warm: new WarmProcesses(context.confinement) };
+  const missed: MissedTimeline[] = [];
+  try {
+    for (const wanted of timelines) {
+      if (context.signal.aborted) break;
+      const made = await makeTimeline(wanted, part);
+      advance();
+      if (made !== "made" && !context.signal.aborted) missed.push({ wanted, ...made });
+    }
+    return missed;
+  } finally {
+    part.warm.close();
+  }
+}
+
 /** Returns the machine's error, if that is why the timeline is missing. Otherwise the failure didn't reproduce. */
-async function makeTimeline(wanted: WantedTimeline, context: TimelineContext): Promise<"made" | { fault?: string }> {
+async function makeTimeline(wanted: WantedTimeline, context: PartContext): Promise<"made" | { fault?: string }> {
   try {
     const page = await pageOf(wanted, context);
     if (page === undefined) return {};
@@ -89,19 +119,20 @@ async function makeTimeline(wanted: WantedTimeline, context: TimelineContext): P
 }
 
 /** Returns "" if the trace is too large, and undefined if the run doesn't fail in the same way. */
-async function pageOf(wanted: WantedTimeline, context: TimelineContext): Promise<string | undefined> {
+async function pageOf(wanted: WantedTimeline, context: PartContext): Promise<string | undefined> {
   const { out, confinement, signal } = context;
   const run = parseToken(wanted.token)!;
   const { title, points, failure } = wanted.test;
   const planned: PlannedScenario = { lab: wanted.lab, name: run.scenario, title, points };
   const impl = join(out, "submissions", folderName(wanted.submission));
-  const compiled = await compileIn(confinement.sandbox, impl, labPart(wanted.lab).role, {
+  context.compiled ??= await compileIn(confinement.sandbox, impl, labPart(wanted.lab).role, {
     protocol: run.protocol ?? protocolOfLab(wanted.lab),
     checksum: wanted.hash,
     signal,
   });
+  const { compiled, warm } = context;
   if (!compiled.ok) return undefined;
-  const { scenarios, fault } = await runSuite({
+  const options: SuiteOptions = {
     impl,
     gated: compiled.program,
     scenarios: [planned],
@@ -114,7 +145,8 @@ async function pageOf(wanted: WantedTimeline, context: TimelineContext): Promise
     traceMax: GRADED_TRACE_MAX,
     confinement,
     signal,
-  });
+  };
+  const { scenarios, fault } = await runSuite(options, {}, warm);
   if (fault !== undefined) throw new KitFault(fault);
   const [result] = scenarios;
   if (result?.shown?.violation?.what !== failure!.violation.what) return undefined;
