@@ -1,10 +1,11 @@
 /** Grades a class that includes the hostile programs, and checks their effect on other grades and on CPU time. */
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { sampleOf } from "../../../tester/dev/sample.fixture";
 import { newSalt } from "../../../tester/grade/salt";
 import { RUN_CPU_LIMIT_MS } from "../../../tester/run/limits";
 import { GradedClass, NEIGHBOURS, SANDBOX } from "./graded-class";
-import { beasts, folderOf, type Beast } from "./zoo";
+import { beasts, copyBeast, type Beast } from "./zoo";
 
 jest.setTimeout(3_600_000);
 
@@ -27,7 +28,7 @@ function classWith(guests: readonly Beast[]): GradedClass {
   const made = new GradedClass(SALT);
   classes.push(made);
   made.addNeighbours();
-  for (const beast of guests) made.add(beast.name, folderOf(beast));
+  for (const beast of guests) copyBeast(beast, join(made.submissions, beast.name));
   return made;
 }
 

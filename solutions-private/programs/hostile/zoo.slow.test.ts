@@ -1,5 +1,5 @@
 /** Tests that each hostile program ends as its header specifies. CI runs a sample. */
-import { mkdtempSync, readdirSync, rmSync } from "node:fs";
+import fs, { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import pLimit from "p-limit";
@@ -36,6 +36,15 @@ test.each(Object.keys(KINDS))(
     expect(await objectionsTo(ends.flatMap((alike) => sampleOf(alike, ONE_IN)))).toEqual([]);
   },
 );
+
+test("a program with a link is rejected, and its temporary copy is removed", async () => {
+  const beast = beasts("rejected").find(({ name }) => name === "import-loop")!;
+  const made = jest.spyOn(fs, "mkdtempSync");
+  expect(await objectionsTo([beast])).toEqual([]);
+  const folders = made.mock.results.map(({ value }) => value as string);
+  made.mockRestore();
+  expect(folders.map((folder) => fs.existsSync(folder))).toEqual([false]);
+});
 
 test("there are at least 120 hostile programs, covering every kind", () => {
   const all = beasts("rejected", "slow-rejected", "fails", "slow");

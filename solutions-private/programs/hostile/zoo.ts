@@ -1,7 +1,6 @@
 /** Lists the hostile programs in this folder, and checks that each ends as expected. */
 import { ENDLESS_EVENT } from "../../../tester/laws/endless-event";
-import { cpSync, mkdtempSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, readdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { showProblem } from "../../../tester/submission/compiler/problem";
@@ -14,6 +13,7 @@ import { findStrict } from "../../../tester/run/sandbox/self-test";
 import { gate } from "../../../tester/run/gate/gate";
 import { runSuite } from "../../../tester/run/suite-in-children";
 import { findScenario } from "../../../tester/course/registry";
+import { inScratchFolder } from "../../../tester/base/platform/scratch-folder";
 
 /** The kinds of hostile program, each with the target that it attacks. */
 export const KINDS = {
@@ -86,7 +86,8 @@ export function confinementHere(): Confinement {
 
 /** Returns the errors from type-checking and compiling a program, or "" if there are none. */
 export async function problemsOf(beast: Beast, confinement: Confinement): Promise<string> {
-  const gated = await gate(folderOf(beast), labPart(beast.test.split("/")[0]).role, confinement);
+  const { role } = labPart(beast.test.split("/")[0]);
+  const gated = await inFolderOf(beast, (folder) => gate(folder, role, confinement));
   return "problems" in gated ? gated.problems.map(showProblem).join("\n") : "";
 }
 
@@ -141,12 +142,24 @@ const LINKS: Readonly<Record<string, { file: string; target: string } | undefine
   "link-passwd": { file: "secret.ts", target: "/etc/passwd" },
 };
 
-/** Returns a program's folder. For a program with a link, that is a temporary copy. */
+/** Returns a program's folder, which lacks its link. */
 export function folderOf({ name }: Beast): string {
-  const link = LINKS[name];
-  if (link === undefined) return join(HERE, name);
-  const folder = join(mkdtempSync(join(tmpdir(), "hostile-")), name);
-  cpSync(join(HERE, name), folder, { recursive: true });
+  return join(HERE, name);
+}
+
+/** Copies a program into a folder, and adds its link if it has one. */
+export function copyBeast(beast: Beast, folder: string): void {
+  cpSync(folderOf(beast), folder, { recursive: true });
+  const link = LINKS[beast.name];
+  if (link === undefined) return;
+  rmSync(join(folder, link.file), { force: true });
   symlinkSync(link.target, join(folder, link.file));
-  return folder;
+}
+
+async function inFolderOf<Result>(beast: Beast, use: (folder: string) => Promise<Result>): Promise<Result> {
+  if (LINKS[beast.name] === undefined) return use(folderOf(beast));
+  return inScratchFolder((folder) => {
+    copyBeast(beast, folder);
+    return use(folder);
+  });
 }

@@ -1,13 +1,13 @@
 /**
  * Builds a sample class to grade, with buggy, correct, cheating, resource-hogging, unfinished and empty submissions.
  */
-import { cpSync, existsSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { writeTexts } from "../../../tester/base/platform/files";
 import { sampleOf } from "../../../tester/grade/execute/grader";
 import { allMutants, allVariants, sourcesOf, REFERENCE } from "../../programs/bank";
 import type { Sources } from "../../programs/change";
-import { beasts, folderOf } from "../../programs/hostile/zoo";
+import { beasts, copyBeast } from "../../programs/hostile/zoo";
 import { starter, unfinished } from "./unfinished";
 import { UsageError } from "../../../tester/base/usage-error";
 import { EXIT } from "../../../tester/run/outcome";
@@ -37,7 +37,7 @@ export function writeClass(folder: string): number {
   });
   const hostile = beasts("rejected", "slow-rejected", "fails", "slow");
   for (const beast of hostile) {
-    cpSync(folderOf(beast), join(folder, `hostile-${beast.name}`), { recursive: true, verbatimSymlinks: true });
+    copyBeast(beast, join(folder, `hostile-${beast.name}`));
   }
   const others = plain.length + 1 + hostile.length;
   const wrong = sampleOf(allMutants, CLASS_SIZE - others);
