@@ -34,6 +34,8 @@ const HOT_GLOBALS = [
 function project(displayName, names, testPathIgnorePatterns = []) {
   return {
     displayName,
+    // Projects with the same id share jest's cache of transformed files.
+    id: "raftlab-kit",
     testMatch: [`<rootDir>/tester/**/${names}`, `<rootDir>/solutions-private/**/${names}`],
     testPathIgnorePatterns,
     modulePathIgnorePatterns: ["<rootDir>/.raftlab/", "/solutions-private/programs/hostile/.*/package.json"],

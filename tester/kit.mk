@@ -2,7 +2,7 @@
 
 RAFTLAB := node tester/build/raftlab.cjs
 REFRESH := node tester/build/fresh.cjs
-JEST := npm run --silent jest:kit -- --maxWorkers=100% --workerIdleMemoryLimit=400MB
+JEST := npm run --silent jest:kit -- --maxWorkers=100%
 TOOLS := $(REFRESH) tools.js && node .raftlab/tools.js
 # $(call option,--runs,$(RUNS)) is the option with its value, or nothing if the variable is empty.
 option = $(if $(2),$(1) "$(2)")

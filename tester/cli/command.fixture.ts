@@ -4,6 +4,10 @@ import { spawn } from "node:child_process";
 import { join } from "node:path";
 import { cachedStart } from "../run/sandbox/launch";
 import { kitRoot } from "../base/kit-root";
+import { LATE_OPTIMIZATION } from "../base/platform/optimize-late";
+
+/** V8's background threads only cost CPU time while other suites keep all cores busy. */
+export const V8_OPTIONS = [...LATE_OPTIMIZATION, "--single-threaded-gc", "--min-semi-space-size=16"];
 
 /** The output and exit code of a command. */
 export interface Printed {
@@ -30,7 +34,11 @@ export function runNode(
 ): Promise<Printed> {
   return new Promise((resolve, reject) => {
     const bare = { ...process.env, NO_COLOR: "1", FORCE_COLOR: undefined, CI: undefined, ...env };
-    const child = spawn(process.execPath, args, { cwd, env: bare, stdio: ["ignore", "pipe", "pipe"] });
+    const child = spawn(process.execPath, [...V8_OPTIONS, ...args], {
+      cwd,
+      env: bare,
+      stdio: ["ignore", "pipe", "pipe"],
+    });
     let stdout = "";
     let stderr = "";
     child.stdout.setEncoding("utf8").on("data", (text: string) => {

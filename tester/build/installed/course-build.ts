@@ -13,6 +13,7 @@ import { exportsOf, exportsOfSource, MAPPED } from "../../grade/course-code";
 import { objectionToShape } from "../../grade/settings";
 import { buildOutputs, bundleInMemory } from "../bundling";
 import { mistakeInSettings } from "./whole-settings";
+import { optimizeLate } from "../../base/platform/optimize-late";
 
 /** Entry points that a course's kit doesn't need, because it neither runs jest nor builds another course. */
 const NOT_NEEDED = /^tester\/(dev|cli\/(jest|own)|build\/installed)\//;
@@ -61,6 +62,7 @@ async function build([draft, course, ...sources]: readonly string[]): Promise<vo
   await buildOutputs(draft, names, { logLevel: "silent" });
 }
 
+optimizeLate();
 build(process.argv.slice(2)).then(
   () => process.stdout.write("\nnull"),
   (thrown: unknown) => {

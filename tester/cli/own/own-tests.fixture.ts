@@ -4,6 +4,7 @@ import { cpSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { follow, recipeIn } from "../../dev/docs/recipe";
+import { V8_OPTIONS } from "../command.fixture";
 
 /** A scenario that throws in a promise that it never awaits. */
 const STRAY = `import { myScenario } from "raftlab/kit";
@@ -28,7 +29,8 @@ function unitTest(argument: string): string {
 
 /** @param cli the path of the handout's command, relative to the handout */
 export function expectOwnTests(handout: string, cli: string): void {
-  const node = (...words: string[]) => spawnSync(process.execPath, words, { cwd: handout, encoding: "utf8", env });
+  const node = (...words: string[]) =>
+    spawnSync(process.execPath, [...V8_OPTIONS, ...words], { cwd: handout, encoding: "utf8", env });
   const env = { ...process.env, NO_COLOR: "1", FORCE_COLOR: undefined };
   const recipe = recipeIn(readFileSync(join(handout, "docs/students/own-tests.md"), "utf8"));
   // The handout has no Labs 4 and 5, so own-files.slow.test.ts runs their examples.
