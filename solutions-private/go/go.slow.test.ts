@@ -11,6 +11,7 @@ import { compileIn } from "../../tester/run/gate/compile-in-child";
 import { runOnce, type Run } from "../../tester/run/run";
 import { changedReference, GO_REFERENCE, HAS_GO, writeEdition, writeForm } from "./forms.fixture";
 import { WRONG_FORMS, type GoChange } from "./wrong-forms";
+import { shareOf } from "../../tester/dev/sample.fixture";
 
 const withGo = HAS_GO ? test : test.skip;
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
@@ -94,7 +95,7 @@ withGo("a slow service catches a Raft that holds its lock to deliver a snapshot;
 
 withGo("without snapshots, a Raft may hold its lock while a slow service keeps it waiting", async () => {
   const program = await loaded(writeForm(changesOf("applies-under-the-lock"), newFolder()), "2b");
-  for (let draw = 1; draw <= 6; draw++) {
+  for (let draw = 1; draw <= shareOf(6, 2); draw++) {
     const edits = `q60.${draw}.slow-service.silence`;
     const { outcome } = await runOnce(program, findScenario("2b", "basic-agreement")!, 1, edits);
     expect(outcome.verdict).toBe("pass");

@@ -36,7 +36,7 @@ withGo("a Raft for odd cluster sizes gets full points in its scope, and --beyond
 withGo("by default, a class gets each language's own tests, and Go has no walks with four servers", async () => {
   const out = join(scratch, "grades");
   cpSync(join(kitRoot(), "solutions-private", "reference"), join(dirname(impl), "typed"), { recursive: true });
-  const options = ["--labs", "2a/random-faults,2a/four-servers", "--seeds", "1", "--jobs", "1"];
+  const options = ["--labs", "2a/random-faults,2a/four-servers", "--seeds", "1", "--jobs", "1", "--sandbox", "none"];
   const { stdout, stderr } = await raftlab(["grade", dirname(impl), "--out", out, ...options]);
   expect(stdout + stderr).not.toContain("set scope");
   const [odd, typed] = gradesFileIn(out).grades.map(({ labs }) => labs[0]);
@@ -72,6 +72,6 @@ withGo("a Raft may rely on the order of Snapshot calls and on SnapshotSize", asy
     [["raft/snapshot.go", head, `var last int\n${head}\n${checks}`]],
     join(scratch, "trusting"),
   );
-  const { stdout, code } = await raftlab(["test", "2d/random-faults", "--impl", trusting]);
+  const { stdout, code } = await raftlab(["test", "2d/random-faults", "--impl", trusting, "--jobs", "1"]);
   expect([/panic: \w+/.exec(stdout)?.[0], code]).toEqual([undefined, 0]);
 });

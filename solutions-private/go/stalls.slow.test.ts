@@ -8,6 +8,7 @@ import { asSubstitute } from "../../tester/submission/substitute-file";
 import { built, loaded } from "./built.fixture";
 import { changedReference, HAS_GO } from "./forms.fixture";
 import { writeRepository } from "./versioned/forms.fixture";
+import { sampleOf } from "../../tester/dev/sample.fixture";
 
 const withGo = HAS_GO ? test : test.skip;
 
@@ -69,7 +70,7 @@ withGo("a service's lost wake-up is found without a stall in the substitute Raft
   const scenario = findScenario("3a", "speed")!;
   expect((program.program as GoProgram).go.points!.filter(({ isInRaft }) => isInRaft)).toEqual([]);
   // The exhaustive audit reaches this segment in every audit.
-  for (const draw of [1, 2, 3]) {
+  for (const draw of sampleOf([1, 2, 3], 3)) {
     const { outcome } = await runOnce(program, scenario, 1, `q20.${draw}.stall-sweep`);
     expect(outcome.violation?.got).toContain("its handler hasn't returned");
   }
@@ -101,7 +102,7 @@ withGo(
     ]);
     const program = await loaded(files, "2a");
     const scenario = findScenario("2a", "initial-election")!;
-    for (const seed of [1, 2, 3]) {
+    for (const seed of sampleOf([1, 2, 3], 3)) {
       const { outcome } = await followUp(
         program,
         scenario,

@@ -12,6 +12,8 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 const impl = writeForm([], join(scratch, "class", "ada"));
 
+const ONE_RUN = "--labs 2a/initial-election --seeds 1 --jobs 1 --sandbox none".split(" ");
+
 /** Returns an environment in which the installed Go reports this version. */
 function claiming(version: string): NodeJS.ProcessEnv {
   const real = execFileSync("sh", ["-c", "command -v go"], { encoding: "utf8" }).trim();
@@ -23,7 +25,7 @@ function claiming(version: string): NodeJS.ProcessEnv {
 (HAS_GO && process.platform !== "win32" ? test : test.skip).each([
   ["replay", "2a/initial-election/1", "--impl", impl],
   ["doctor"],
-  ["grade", join(scratch, "class"), "--out", join(scratch, "out"), "--labs", "2a/initial-election", "--jobs", "1"],
+  ["grade", join(scratch, "class"), "--out", join(scratch, "out"), ...ONE_RUN],
 ])("%s works with another Go, and says that it isn't the course's", async (...words) => {
   const other = `${recordedVersion()}9`;
   const { stdout, stderr, code } = await raftlab(words, { env: claiming(other) });

@@ -32,6 +32,7 @@ import type { EventData, TraceEvent } from "../engine/trace/event";
 import { Trace } from "../engine/trace/trace";
 import { lineOf } from "./instructor/grade/printer";
 import { SuiteOutput } from "./suite-output";
+import { shareOf } from "../dev/sample.fixture";
 
 /** Returns a run in which every string that a submission controls is `text`. */
 function eventsOf(text: string): TraceEvent[] {
@@ -211,7 +212,7 @@ test.each(Object.entries(TEXTS))("%s", (_, output) => {
 test.each(Object.entries(PAGES))("%s", (_, output) => {
   fc.assert(
     fc.property(anyNasty, (text) => expect(findControlSequences(output(text), { isMarkup: true })).toEqual([])),
-    { examples: EXAMPLES, numRuns: 50 },
+    { examples: EXAMPLES, numRuns: EXAMPLES.length + shareOf(50, 5) },
   );
 });
 

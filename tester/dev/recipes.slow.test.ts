@@ -251,7 +251,7 @@ describe("run on a class of two", () => {
     symlinkSync(kitRoot(), join(folder, "kit"));
     for (const student of ["ada", "zoe"]) mkdirSync(join(folder, "class", student), { recursive: true });
     writeFileSync(join(folder, "class", "ada", "raft.ts"), "export class Raft {}\n");
-    await run(`${cli} grade class --out whole`, {});
+    await run(`${cli} grade class --out whole --sandbox none`, {});
   });
 
   test.each(sampleOf(SYSTEMS, 3))(

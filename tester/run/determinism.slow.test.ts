@@ -23,7 +23,7 @@ import {
 import { labPart } from "../course/registry";
 import { runOnce } from "./run";
 import { parseToken } from "../course/token";
-import { extraTest, sampleOf } from "../dev/sample.fixture";
+import { extraTest, sampleOf, shareOf } from "../dev/sample.fixture";
 
 const ELSEWHERE: RunEnvironment = {
   environment: { TZ: "Asia/Kolkata", LC_ALL: "tr_TR.UTF-8", LANG: "tr_TR.UTF-8", LANGUAGE: "tr" },
@@ -36,7 +36,7 @@ const ELSEWHERE: RunEnvironment = {
 const GOSSIP: RunSet = {
   impl: "tester/run/determinism/gossip",
   scenarios: ["2a/initial-election", "2a/lossy-network", "2b/basic-agreement"],
-  seeds: "1..2",
+  seeds: `1..${shareOf(2, 2)}`,
 };
 
 /**
@@ -90,7 +90,9 @@ describe.each(runSets.map((runSet) => [runSet.impl, runSet] as const))("%s", (im
   // Skipped unless `npm run nodes` has installed these versions. determinism.long.test.ts covers the other sandboxes.
   for (const major of sampleOf([26, 24, 22], runSet === GOSSIP ? 1 : 3)) {
     const node = otherNode(major);
-    (existsSync(node) ? test : test.skip)(`Node ${major}, sandboxed`, () => expectTheSame({ node, sandbox: "auto" }));
+    (existsSync(node) ? test : test.skip)(`Node ${major}, sandboxed`, () =>
+      expectTheSame({ node, sandbox: "auto", jobs: 1 }),
+    );
   }
 
   test("traces match inside and outside jest, with or without a child process", async () => {

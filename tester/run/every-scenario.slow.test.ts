@@ -5,8 +5,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
-import { sampleOf } from "../dev/sample.fixture";
-import { labNames, labPart, protocolOfLab, scenariosOf } from "../course/registry";
+import { sampleOf, IS_LONG } from "../dev/sample.fixture";
+import { labNames, labPart, protocolOfLab, scenariosOf, defaultLabs } from "../course/registry";
 import { roleInterface } from "../course/roles";
 import { typecheck } from "../submission/type-check/typecheck";
 import { Pool } from "./child/pool";
@@ -26,7 +26,10 @@ function referenceFor(lab: string): string {
 /** A sample is enough, since any nondeterminism would be in the shared engine. `make test-long` repeats all runs. */
 const ONE_IN = 12;
 
-/** CI runs the audits and walks of one in this many tests. The test of the budgets has all those of Labs 2 and 3. */
+/**
+ * CI runs the audits and walks of one in this many tests, except in Labs 2 and 3, where the test of the budgets runs
+ * them all.
+ */
 const AUDITED_ONE_IN = 3;
 
 // A short run spends most of its time warming up its child process, so all lab parts share these two sets of children.
@@ -57,7 +60,7 @@ const checked = new Set<string>();
     trace: "never" as const,
   }));
   try {
-    const audited = sampleOf(runs, AUDITED_ONE_IN);
+    const audited = !IS_LONG && defaultLabs().includes(lab) ? [] : sampleOf(runs, AUDITED_ONE_IN);
     const replies = await Promise.all(
       runs.map((run) => first.run({ ...run, followUpPlan: audited.includes(run) ? QUICK_FOLLOW_UPS : undefined })),
     );

@@ -30,7 +30,7 @@ import { PROOFS } from "../../programs/story-proofs";
 import { tryStory } from "./plan/story-trial";
 import { chainsOf } from "../../../tester/run/audit/plan";
 import { Execution } from "../../../tester/run/execution";
-import { extraTest, sampleOf } from "../../../tester/dev/sample.fixture";
+import { extraTest, sampleOf, shareOf } from "../../../tester/dev/sample.fixture";
 
 const VR = bankOf("vr").variants[0];
 const VERSIONED: Changed = { name: "versioned", isElective: true, changes: [] };
@@ -178,7 +178,8 @@ test("a controller call must return, unless the service needn't tolerate faults"
 test("a controller that Lab 5B has cut off never comes back", async () => {
   const source = shardedMutants.find(({ name }) => name === "late-controller-publishes")!;
   const { play } = await passing(source, "5b/recover");
-  for (let i = 0; i < 8; i++) expect((await play(["second-reign", "silence"])).outcome.verdict).toBe("pass");
+  for (let i = 0; i < shareOf(8, 2); i++)
+    expect((await play(["second-reign", "silence"])).outcome.verdict).toBe("pass");
 });
 
 test("after another continuation, the bare majority of a group can still elect", async () => {

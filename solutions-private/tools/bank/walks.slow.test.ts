@@ -82,7 +82,8 @@ test("a walk still demands progress if an edit omits a fault", async () => {
   const program = new LoadedProgram(await buildProgram(REFERENCE, "raft"));
   const endOf = async (edits: string) =>
     (await runOnce(program, findScenario("2b", "random-faults")!, 1, edits)).outcome.stats;
-  for (const draw of [1, 2, 3]) expect(await endOf(`g3.${draw}v7,f9999`)).toEqual(await endOf(`g3.${draw}v7`));
+  for (const draw of sampleOf([1, 2, 3], 3))
+    expect(await endOf(`g3.${draw}v7,f9999`)).toEqual(await endOf(`g3.${draw}v7`));
 });
 
 test("the token of a walk that catches a stale read replays and shrinks", async () => {

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildOutputs } from "../../../tester/build/bundling";
 import { builtPath } from "../../../tester/base/outputs";
-import { runNode } from "../../../tester/cli/command.fixture";
+import { runNode, raftlab } from "../../../tester/cli/command.fixture";
 import { gradesFileIn } from "../../../tester/grade/folder/grades-file";
 import { isShown, shellBlocksOf } from "../../../tester/dev/docs/shell-block";
 import { newSalt } from "../../../tester/grade/salt";
@@ -27,6 +27,6 @@ test("the README shows the real output of the demo and of its failure, despite l
   expect(unfinished.labs[0].tests.map(({ verdict }) => verdict)).toContain("not-started");
 
   const [, failure] = /^```text\n(FAILED[^]*?)^```/m.exec(readme)!;
-  const student = await runNode([builtPath("cli.js"), "test", "2a", "--impl", ".raftlab/demo/class/wrong"]);
+  const student = await raftlab(["test", "2a", "--no-shrink", "--impl", ".raftlab/demo/class/wrong"]);
   if (!isShown(failure, student.stdout)) expect(student.stdout).toBe(failure);
 });

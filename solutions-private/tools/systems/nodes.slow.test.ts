@@ -12,7 +12,7 @@ import type { GradesFile } from "../../../tester/grade/result";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { otherNode } from "../../../tester/run/rerun.fixture";
 import { findStrict } from "../../../tester/run/sandbox/self-test";
-import { sampleOf } from "../../../tester/dev/sample.fixture";
+import { sampleOf, shareOf } from "../../../tester/dev/sample.fixture";
 
 const folder = mkdtempSync(join(tmpdir(), "nodes-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -21,7 +21,7 @@ cpSync(join(kitRoot(), "starter", "raft.ts"), join(folder, "class", "unfinished"
 
 async function gradesWith(node: string, sandbox: string, system = ""): Promise<GradesFile["grades"]> {
   const out = mkdtempSync(join(folder, "grades-"));
-  const little = ["--labs", "2a/re-election", "--seeds", "2", "--timelines", "none"];
+  const little = ["--labs", "2a/re-election", "--seeds", `${shareOf(2, 2)}`, "--jobs", "1", "--timelines", "none"];
   const args = [builtPath("cli.js"), "grade", join(folder, "class"), "--out", out, "--sandbox", sandbox, ...little];
   await promisify(execFile)(node, args, { cwd: kitRoot(), env: { ...process.env, RAFTLAB_SYSTEM: system } });
   return (JSON.parse(readFileSync(join(out, "grades.json"), "utf8")) as GradesFile).grades;

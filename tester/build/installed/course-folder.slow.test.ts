@@ -31,6 +31,7 @@ import { kitLock } from "../runtime-lock";
 import { siteParts } from "../site-parts";
 import { manifestIn } from "./find-course";
 import { packedFiles } from "./packed-files";
+import { sumBy } from "../../base/sum";
 
 const top = folderWith({});
 const PASSED = { code: 0, stderr: expect.not.stringMatching(/^(raftlab|tester): /m) as unknown };
@@ -151,15 +152,17 @@ describe.each(SOURCES)("with the package from %s", (source, specOf) => {
   });
 
   test("three submissions get their grades, and the hidden test counts", async () => {
-    const little = "--labs 2a --seeds 1 --timelines none --jobs 1";
+    const little = `--labs 2a/initial-election,2a/${hiddenName} --seeds 1 --timelines none --jobs 1`;
     rmSync(join(course, "grades", "grades.json"), { force: true });
     const graded = await runInstalled(course, `grade ${submissions} --out grades ${little}`);
     expect(graded).toMatchObject(PASSED);
     const { grades, provenance } = JSON.parse(readText(course, "grades", "grades.json")) as WrittenGrades;
     const earned = Object.fromEntries(grades.map(({ submission, labs }) => [submission, labs[0].earned]));
-    expect(earned).toEqual({ broken: 0, right: 100, unfinished: 0 });
+    expect(earned).toEqual({ broken: 0, right: 7, unfinished: 0 });
     const { tests } = grades.find(({ submission }) => submission === "right")!.labs[0];
     expect(tests.find(({ scenario }) => scenario.endsWith(hiddenName))).toMatchObject({ hidden: true, earned: 5 });
+    const points = (await runInstalled(course, "list 2a")).stdout.match(/(?<=^2a\/\S+ +)\d+/gm)!;
+    expect(sumBy(points, Number)).toBe(100);
     expect(kitHashes.add(provenance.kit.hash).size).toBe(1);
   });
 });

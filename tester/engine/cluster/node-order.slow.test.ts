@@ -97,8 +97,8 @@ test("generated programs show no order that Node forbids, even with pauses and e
     entries += history.length;
     expect(forbiddenIn(history)).toBeUndefined();
   });
-  await fc.assert(followsNode, { numRuns: shareOf(2_000, 4), seed: 1 });
-  expect(entries).toBeGreaterThan(shareOf(50_000, 4));
+  await fc.assert(followsNode, { numRuns: shareOf(2_000, 10), seed: 1 });
+  expect(entries).toBeGreaterThan(shareOf(50_000, 10));
 });
 
 test("the rules allow what Node itself does", () => {

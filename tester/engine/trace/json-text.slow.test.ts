@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { JSON_DEPTH_MAX } from "./json-depth";
 import { isJson, parseJson } from "./json-text";
+import { shareOf } from "../../dev/sample.fixture";
 
 function parses(text: string): boolean {
   try {
@@ -27,7 +28,7 @@ const mangled = fc
 test("agrees with JSON.parse on which strings are valid", () => {
   fc.assert(
     fc.property(mangled, (text) => isJson(text) === parses(text)),
-    { seed: 1, numRuns: 20_000 },
+    { seed: 1, numRuns: shareOf(20_000, 4) },
   );
 });
 

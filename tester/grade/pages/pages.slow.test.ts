@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Browser, Page } from "playwright-core";
 import type { Grade } from "../result";
-import { hasChromium, launchChromium, NO_CHROMIUM } from "../../report/chromium";
+import { hasChromium, launchChromium, NO_CHROMIUM, UNOPTIMIZED } from "../../report/chromium";
 import { graveFaults } from "../../report/accessibility.fixture";
 import { gradeOf, labWith, MIXED_GRADE, testWith, UNJUDGED_GRADE } from "../grade.fixture";
 import { writeReports } from "./reports.fixture";
@@ -38,7 +38,7 @@ if (!hasChromium) {
     const thoroughness = { runs: 9, situations: 8, once: 7, unseen: 0.1 };
     const passing = gradeOf("grace", [labWith([testWith()], { points: 100, earned: 100, thoroughness })]);
     writeReports([passing, MIXED_GRADE, UNJUDGED_GRADE], join(folder, "small"), { showHidden: true });
-    browser = await launchChromium();
+    browser = await launchChromium(UNOPTIMIZED);
     page = await browser.newPage({ viewport: { width: 1400, height: 900 } });
     page.setDefaultTimeout(120_000);
     page.on("request", (request) => requests.push(request.url()));

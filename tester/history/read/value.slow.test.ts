@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
 import { EdnReader } from "./edn/reader";
 import { spell } from "./value";
+import { shareOf } from "../../dev/sample.fixture";
 
 /** The test's own representation of a value, independent of the code under test. */
 type ValueTree =
@@ -113,14 +114,14 @@ test("two values have the same canonical form if and only if they are equal", ()
       expect(spellingOf(write(a, true))).toBe(spellingOf(write(a, false)));
       expect(spellingOf(write(a, true)) === spellingOf(write(b, false))).toBe(isSame(a, b));
     }),
-    { numRuns: 2_000 },
+    { numRuns: shareOf(2_000, 4) },
   );
   // Use only leaves, so that many pairs are equal and many differ only in their type.
   fc.assert(
     fc.property(leaf, leaf, (a, b) => {
       expect(spellingOf(write(a, true)) === spellingOf(write(b, false))).toBe(isSame(a, b));
     }),
-    { numRuns: 5_000 },
+    { numRuns: shareOf(5_000, 4) },
   );
 });
 

@@ -7,6 +7,7 @@ import { FAILED, PASSED_RESULT, resultWith, suiteWith, VIOLATION } from "../../r
 import { FORGETFUL, inspectLines } from "../../explain/replay/lines.fixture";
 import { paintFor } from "./paint";
 import { TerminalReport, type TerminalOptions } from "./terminal";
+import { shareOf } from "../../dev/sample.fixture";
 
 const WIDTH = 80;
 /** The 36th row is reserved for make's last line. */
@@ -69,7 +70,7 @@ test("a failure takes at most 44 rows, with passed tests, warnings and long path
       expect.arrayContaining(["FAILED", "  Broken law: word", "Replay: ", "Lab 2A: 40 of 100 points so far"]),
     );
   });
-  fc.assert(property, { numRuns: 60 });
+  fc.assert(property, { numRuns: shareOf(60, 3) });
 });
 
 const SHORT_FAILURE = failureOf({ a: "a", b: "b", c: "c", d: "d", lines: [], frames: [], isHint: false });
@@ -122,7 +123,7 @@ test("passing tests fill the rows left by the note and the summary, and the rest
     expect(rowsOf(screen)).toBeLessThanOrEqual(ROWS_MAX);
     if (listed < count) expect(rowsOf(screen)).toBe(ROWS_MAX);
   });
-  fc.assert(property, { numRuns: 60 });
+  fc.assert(property, { numRuns: shareOf(60, 3) });
   expect(printedSuite(passing("2b", 60), undefined, { printsAll: true }).match(/^Passed {2}test/gm)).toHaveLength(60);
 });
 

@@ -20,7 +20,19 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const gradeOne = (path: string, ...more: string[]): Promise<Printed> =>
-  raftlab(["grade-one", join(folder, path), "--labs", "2a/lone-server", "--seeds", "2", "--sandbox", "none", ...more]);
+  raftlab([
+    "grade-one",
+    join(folder, path),
+    "--labs",
+    "2a/lone-server",
+    "--seeds",
+    "2",
+    "--sandbox",
+    "none",
+    "--jobs",
+    "1",
+    ...more,
+  ]);
 const readResult = (file: string): Record<string, unknown> =>
   JSON.parse(readFileSync(join(folder, file), "utf8")) as Record<string, unknown>;
 

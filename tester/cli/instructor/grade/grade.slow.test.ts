@@ -78,10 +78,11 @@ extraTest("a mismatch in the regraded sample is reported, and the grades are sti
 
 /** grade-ends.long.test.ts repeats this with many different kill times. */
 test("grading that is killed twice and resumed gives identical output, and repeats no finished work", async () => {
-  const killed = await raftlab(argsFor("killed"), { whenError: "throw-in-timer 2a: ", signal: "SIGKILL" });
+  const args = argsFor("killed", "--timelines", "none");
+  const killed = await raftlab(args, { whenError: "throw-in-timer 2a: ", signal: "SIGKILL" });
   expect(killed.code).toBeNull();
-  await killedAfter(1_000, argsFor("killed"));
-  expect((await raftlab(argsFor("killed"))).code).toBe(0);
+  await killedAfter(1_000, args);
+  expect((await raftlab(args)).code).toBe(0);
   expect([csvOf("killed"), jsonOf("killed")]).toEqual([csvOf("calm"), jsonOf("calm")]);
   const lines = readFileSync(join(folder, "killed", "journal.jsonl"), "utf8")
     .split("\n")
@@ -123,7 +124,7 @@ test("only a changed submission is regraded, and an unchanged total isn't report
   const later = join(folder, "later");
   cpSync(join(folder, "calm"), later, { recursive: true });
   cpSync(join(badSubmission("throw-in-timer"), "raft.ts"), join(submissions, "missing-file", "raft.ts"));
-  const { stdout, stderr } = await raftlab(argsFor("later", "--compare", join(folder, "calm")));
+  const { stdout, stderr } = await raftlab(argsFor("later", "--timelines", "none", "--compare", join(folder, "calm")));
   expect(stderr.match(/^\d+\/\d+ .*$/gm)?.every((line) => line.includes("missing-file"))).toBe(true);
   expect(stderr).toMatch(/^\d+ of 10 lab parts were already graded\. Continuing from there\.$/m);
   expect(stderr).toContain("  Changed files: missing-file.\n");

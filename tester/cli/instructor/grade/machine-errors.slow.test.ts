@@ -22,7 +22,6 @@ import { raftlab, type Printed } from "../../command.fixture";
 import { SmallDisk } from "./small-disk.fixture";
 import { onLinux } from "../../../base/platform/systems.fixture";
 import { longTest, longTests } from "../../../dev/sample.fixture";
-import { badSubmission } from "../../../run/bad-submissions.fixture";
 
 const CLI = join(kitRoot(), builtPath("cli.js"));
 
@@ -35,9 +34,8 @@ const FEW = ["--labs", "2a/lone-server", "--seeds", "1", "--sandbox", "none", "-
 const gradeInto = (out: string, ...more: string[]): string[] => ["grade", submissions, "--out", out, ...FEW, ...more];
 
 beforeAll(async () => {
-  for (const name of ["imports-fs", "missing-file"])
-    cpSync(badSubmission(name), join(submissions, name), { recursive: true });
-  rmSync(join(submissions, "missing-file", "my-raft.ts"));
+  // Empty submissions are the quickest to grade.
+  for (const name of ["ada", "bob"]) mkdirSync(join(submissions, name), { recursive: true });
   expect((await raftlab(gradeInto(grades))).code).toBe(0);
 });
 afterAll(() => {

@@ -9,8 +9,9 @@ import { gradesFileSchema, type Grade } from "../../result";
 import { studentPage } from "../student-page";
 import { anyScoredGrade } from "./scored-grades.fixture";
 import { visibleLines } from "./visible-text.fixture";
+import { shareOf } from "../../../dev/sample.fixture";
 
-const GRADES = fc.sample(anyScoredGrade, { numRuns: 1_000, seed: 76 });
+const GRADES = fc.sample(anyScoredGrade, { numRuns: shareOf(1_000, 4), seed: 76 });
 
 /** A printed product may be this far from the exact one, because the points are rounded so that they add up. */
 const CENT = 0.0101;
@@ -83,7 +84,7 @@ test("the sample is valid, and has every step of the sum", () => {
   const pages = GRADES.map((grade) => linesOf(grade).join("\n"));
   const steps = ["× 0.3", "days late, which", "added", "set the total", "less than 0.", "capped at", "rule 1:"];
   for (const step of [...steps, "hidden test", "rejected", "not run", "rounded so", "counted once", "worth 0 points"])
-    expect([step, pages.filter((page) => page.includes(step)).length >= 10]).toEqual([step, true]);
+    expect([step, pages.filter((page) => page.includes(step)).length >= shareOf(10, 4)]).toEqual([step, true]);
 });
 
 test("the numbers on a page add up to the total in its heading and in grades.csv", () => {
