@@ -4,6 +4,7 @@
  */
 import type { OperationSignature } from "../engine/realm/entries";
 import type { Move } from "../engine/trace/moves";
+import { acceptsArguments } from "../engine/cluster/clerk";
 
 const NAME = /^by-hand-([1-9]\d?)$/;
 
@@ -43,7 +44,10 @@ export function allowedMoves(moves: readonly Move[], rules: HandRules, servers: 
   const isNode = (node: number): boolean => node < servers + clerks.length;
   const isAllowed = (move: Move): boolean => {
     if (move.kind === "clerk") return Object.hasOwn(rules.clients, move.client);
-    if (move.kind === "ask") return isNode(move.node) && fits(move, rules.clients[clerks[move.node - servers]]);
+    if (move.kind === "ask")
+      return (
+        isNode(move.node) && acceptsArguments(rules.clients[clerks[move.node - servers]] ?? {}, move.op, move.args)
+      );
     if (move.kind === "disconnect" || move.kind === "reconnect") return isNode(move.node);
     if ("hold" in move) return move.hold < holds;
     if ("from" in move) return isNode(move.from) && isNode(move.to) && move.from !== move.to;
@@ -61,12 +65,4 @@ export function allowedMoves(moves: readonly Move[], rules: HandRules, servers: 
     if (move.kind === "hold") holds++;
     return true;
   });
-}
-
-function fits({ op, args }: Extract<Move, { kind: "ask" }>, operations: HandRules["clients"][string] = {}): boolean {
-  if (!Object.hasOwn(operations, op)) return false;
-  const types = Object.values(operations[op].takes);
-  const isOfType = (type: string, i: number): boolean =>
-    !["string", "number", "boolean"].includes(type) || typeof args[i] === type;
-  return types.length === args.length && types.every(isOfType);
 }

@@ -24,6 +24,7 @@ import {
 import { renamedField, withBothNames } from "./renamed-fields";
 import type { Race, Walk } from "../stories/test-traits";
 import type { ServiceInterface } from "../engine/realm/entries";
+import type { StepList } from "../engine/trace/steps";
 
 /** The settings of a scenario. Test lists and score sheets are generated from them. */
 export interface ScenarioData extends ClusterSetting {
@@ -96,6 +97,8 @@ export interface ScenarioDefinition extends ScenarioData {
   title: string;
   /** The test's steps. */
   body: (context: ScenarioContext) => Promise<void>;
+  /** @internal A counterexample, which is played instead of `body`. */
+  list?: StepList;
   /** Set if the course added this test as a file that lab.ts doesn't list. Its points aren't rescaled. */
   isAdded?: true;
   /** Set if its file is in `hidden/`. It counts for the grade, but students never get it. */

@@ -12,7 +12,7 @@ import type { AroundWalk, Scenario } from "./scenario";
 import { traitsOf } from "./test-traits";
 
 /** What a walk with clerks may do. The network itself refuses to repeat a request where the test forbids it. */
-const WITH_CLERKS = { survivesCrashes: true, outlastsFaults: true } as const;
+export const WITH_CLERKS = { survivesCrashes: true, outlastsFaults: true } as const;
 
 /** The size of the tester's snapshots in every other walk. Some programs send them in pieces. */
 const LARGE_SNAPSHOT_BYTES = 2_500;

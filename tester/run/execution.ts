@@ -29,6 +29,8 @@ import { InspectionLog } from "./inspection-log";
 import { play } from "./play";
 import { EXTENSION_EVENTS, BYTES_AN_EVENT, EXTENSIONS_MAX } from "./limits";
 import { storyNamed } from "../stories/library";
+import { listedTest } from "../course/listed";
+import { Playback, type Candidate } from "../stories/steps/playback";
 
 /** Returns the maximum time before an RPC to a crashed or disconnected server fails (docs/students/interface.md). */
 export function unreachableMaxMs(role: Role): number {
@@ -67,8 +69,8 @@ interface HandledEvent {
 export type MailboxWrapper = (realm: Mailbox, trace: Trace) => Mailbox;
 
 /**
- * The options of a run. All except `without`, `ignoresUnchecked` and `isShared` only observe the run, and don't change
- * it.
+ * The options of a run. All except `without`, `ignoresUnchecked`, `candidate` and `isShared` only observe the run, and
+ * don't change it.
  */
 export interface RunOptions {
   watch?: HandledEvent | undefined;
@@ -80,6 +82,7 @@ export interface RunOptions {
   without?: string | undefined;
   /** Whether a run passes if it breaks only laws that the program's course doesn't check. */
   ignoresUnchecked?: boolean | undefined;
+  candidate?: Candidate | undefined;
   /** The debugger's hook. */
   around?: MailboxWrapper | undefined;
   /** Collects each server's Raft fields after every event. */
@@ -142,6 +145,8 @@ function uncheckedIn(
 export class Execution {
   readonly trace = new Trace();
   readonly edited: Edits;
+  /** Set if the run plays a list of steps. */
+  readonly playback: Playback | undefined;
   /** The violation that ended the run. */
   violation: LawResult | undefined;
   /** The first violation of a law that the program's course doesn't check. The run goes on after it. */
@@ -178,7 +183,9 @@ export class Execution {
     this.edited = new Edits(parseEdits(edits));
     // The prints that a heavy load drops take time too, but are no events.
     for (let i = 0; this.isHeavy && i < EXTENSIONS_MAX; i++) options.advances?.();
-    const scenario = walkedTest(test, this.edited.last("walk"));
+    const list = this.edited.last("list")?.list ?? test.list;
+    this.playback = list && new Playback(list, options.candidate);
+    const scenario = this.playback ? listedTest(test, this.playback) : walkedTest(test, this.edited.last("walk"));
     this.scenario = scenario;
     this.servers =
       layoutOf(scenario) === undefined ? (this.edited.last("size")?.servers ?? scenario.servers) : scenario.servers;
@@ -296,8 +303,8 @@ export class Execution {
     return undefined;
   }
 
-  private get isWalk(): boolean {
-    return this.edited.last("walk") !== undefined;
+  private get isWalkOrList(): boolean {
+    return this.edited.last("walk") !== undefined || this.playback !== undefined;
   }
 
   get isHeavy(): boolean {
@@ -311,8 +318,10 @@ export class Execution {
     if (stalls!.servers.length > 0) return true;
     if (runaway.kind !== "overrun") return false;
     if (stalls!.isOn && runaway.budget === "events") return true;
+    // A list may be longer than any test, so the budgets of a whole run prove nothing.
+    if (this.playback !== undefined && ["events", "volume"].includes(runaway.budget)) return true;
     // A leader that repairs a log once for each command of a walk's burst may exceed a budget, but holds no elections.
-    if (this.isWalk) return this.cluster.accepted >= BURST_MIN && runaway.budget !== "terms";
+    if (this.isWalkOrList) return this.cluster.accepted >= BURST_MIN && runaway.budget !== "terms";
     // Under a heavy load, a wasteful program may exceed any budget. One that has stopped applying entries is stuck
     // instead.
     const isProgress = ({ kind, atUs }: TraceEvent): boolean =>
@@ -354,7 +363,7 @@ export class Execution {
       leniencies: loaded.program.leniencies,
       correctsTerms: uncheckedIn(scenario, loaded.program).includes("term-of-start"),
       hasRanges: (scenario.walkable ?? scenario).abilities?.hasRanges,
-      dropsExcessPrints: this.isHeavy || this.isWalk,
+      dropsExcessPrints: this.isHeavy || this.isWalkOrList,
       unreachableMaxMs: unreachableMaxMs(role),
       differences: protocolOf(loaded.program.protocol).differences,
       voting: protocolOf(loaded.program.protocol).voting,

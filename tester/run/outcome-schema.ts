@@ -78,6 +78,8 @@ export const outcomeSchema = z.object({
   failedFamilies: list(z.enum(FAMILIES), FAMILIES.length).optional(),
   /** Set if a server printed a source position, as in a stack trace. The trace then changes when that line moves. */
   logsLines: z.literal(true).optional(),
+  /** For a counterexample: how many of its steps didn't apply. */
+  skippedSteps: count.optional(),
   /** How many of the events are prints, if any. */
   prints: count.optional(),
   /**

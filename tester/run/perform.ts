@@ -12,6 +12,7 @@ import { runOnce, type Run } from "./run";
 import { passesChecked } from "../score/run";
 import { abstractStatesIn } from "./abstract-states";
 import { REPLAY_TRACE_MAX, TRACE_MAX } from "./limits";
+import { playCandidate } from "./candidate";
 
 /** Tracks the position of a monitored run. */
 type RunMonitor = RunOptions["watch"] & { begin(): void };
@@ -54,6 +55,8 @@ export async function perform(
   const advances = (): void => notify?.({ kind: "progress" });
   const begins = (next: string): void => notify?.({ kind: "follow-up", edits: next });
   const plain = { watch, without, advances, isShared, skipsHash };
+  if (request.candidate)
+    return playCandidate(program, scenario, seed, edits, { ...plain, candidate: request.candidate });
   const run = await runOnce(log ?? program, scenario, seed, edits, { ...plain, states });
   const goesOn = followUpPlan && (edits === "" ? passesChecked(run.outcome) : run.outcome.verdict === "pass");
   const shown = goesOn ? await followUp(log ?? program, scenario, run, { ...plain, ...followUpPlan, begins }) : run;

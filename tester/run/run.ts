@@ -5,7 +5,7 @@ import { tokenIn, type Scenario } from "../course/scenario";
 import { STORM_PER_SECOND } from "../engine/cluster/budget";
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import type { Bootable } from "../engine/realm/mailbox";
-import { printEdits } from "../engine/trace/edit";
+import { editsOf, printEdits } from "../engine/trace/edit";
 import type { Edits } from "../engine/trace/edits";
 import { roundsOf } from "../engine/trace/stalls";
 import type { Trace } from "../engine/trace/trace";
@@ -26,6 +26,7 @@ import { describeLastEvents, printedBefore, withoutKitWarnings } from "./last-ev
 import { stuckClerk } from "./order/stuck-clerk";
 import { verdictOfLawResult } from "./verdict";
 import { discard, withoutTimers } from "../engine/trace/timers";
+import { keepSteps } from "../engine/trace/steps";
 
 /** A finished run. `edited` holds its edits, and those that could be applied next. */
 export interface Run {
@@ -127,6 +128,7 @@ export async function runOnce(
     marks: cluster.marks.all,
     storm: verdictOfLawResult(last.violation) === "fail" ? stormOf(cluster, language) : undefined,
     auditedAtUs: first.auditedAtUs ?? last.auditedAtUs,
+    ...(last.playback && { skippedSteps: last.playback.skippedCount }),
     ...printsIn(last.trace),
     ...warningsOf(last),
     traceHash: options.skipsHash && violation === undefined ? "" : trace.hash(),
@@ -135,14 +137,20 @@ export async function runOnce(
   if (last.isCutShort && violation === undefined)
     return { outcome: withUnfinishedAudit(outcome, outcome.token), trace, edited: first.edited };
   if (outcome.verdict === "fail" && trace.events.some(({ kind }) => kind === "stall")) {
-    const only = roundsOf(first.cluster.stalls!.played);
-    const unstalled = first.edited.all.map((edit) => (edit.kind === "continuation" ? { ...edit, only } : edit));
     const plainly = { ...options, states: undefined, around: undefined, ignoresUnchecked: whole === undefined };
-    const control = await runOnce(loaded, scenario, seed, printEdits(unstalled), plainly);
+    const control = await runOnce(loaded, scenario, seed, withoutStalls(first), plainly);
     outcome.stalls = stallsToBlame(trace, control);
     outcome.cpuMs += control.outcome.cpuMs;
   }
   return { outcome, trace, whole, edited: first.edited };
+}
+
+/** Returns the edits of the same run without its stalls. */
+function withoutStalls({ playback, cluster, edited }: Execution): string {
+  if (playback !== undefined)
+    return editsOf({ ...playback.list, steps: keepSteps(playback.list.steps, ({ kind }) => kind !== "stall") });
+  const only = roundsOf(cluster.stalls!.played);
+  return printEdits(edited.all.map((edit) => (edit.kind === "continuation" ? { ...edit, only } : edit)));
 }
 
 /** Reports expect a failed run's trace and states to end at the violation, even if the run went on. */
@@ -257,7 +265,7 @@ function shownViolation(violation: LawResult | undefined, isHunt: true | undefin
   return isHunt ? { ...violation, often: "" } : violation;
 }
 
-function statsOf(cluster: ClusterEngine, trace: Trace): RunStats {
+export function statsOf(cluster: ClusterEngine, trace: Trace): RunStats {
   const { size, rpcs, bytes, sim } = cluster;
   const commits = Math.max(0, ...cluster.servers.map((id) => cluster.server(id).applied));
   return { virtualUs: sim.nowUs, servers: size, rpcs, bytes, commits, events: trace.events.length };

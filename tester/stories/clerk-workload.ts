@@ -71,6 +71,13 @@ export class ClerkWorkload implements Workload {
       this.takeQueued(clerk, i > 0 && this.queued > 2 ? { ...kind, readPpm: ALL_PPM } : kind);
   }
 
+  adopt(clerks: readonly Clerk[]): void {
+    const others = this.traits.walk?.others?.("", 0).map(([op]) => op) ?? [];
+    this.clerks.push(
+      ...clerks.filter(({ open }) => open === undefined || this.isPlain(open.op) || others.includes(open.op)),
+    );
+  }
+
   async demandLoad(): Promise<void> {
     for (let left = Infinity; this.queued < left;) {
       left = this.queued;

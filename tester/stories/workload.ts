@@ -7,6 +7,7 @@ import { Groups, type GroupDemands } from "../engine/cluster/groups";
 import type { EventOf, NodeId } from "../engine/trace/event";
 import { RARELY } from "./odds";
 import { HEARTBEAT_MS } from "./times";
+import type { Clerk } from "../engine/cluster/clerk";
 
 /** The kind of work in one generated run. */
 export interface Load {
@@ -30,6 +31,8 @@ export interface Workload {
    * Requires a new command or operation to succeed. By default, a clerk is owed a reply only under `outlastsFaults`.
    */
   demandProgress(isOwed?: true): Promise<void>;
+  /** Takes over these clerks, except those whose pending operation may block legitimately. */
+  adopt?(clerks: readonly Clerk[]): void;
   /** Requires the clerks to finish their load. */
   demandLoad?(): Promise<void>;
   /** Requires a reply to every pending operation. */

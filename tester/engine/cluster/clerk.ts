@@ -74,6 +74,15 @@ function isOnStrings({ takes, returns, isWrite }: OperationSignature): boolean {
   return `${Object.values(takes).join()}:${returns}` === (isWrite ? "string,string:void" : "string:string");
 }
 
+/** Whether one of these operations has this name, and takes such arguments. */
+export function acceptsArguments(operations: ClerkService["operations"], op: string, args: readonly Json[]): boolean {
+  if (!Object.hasOwn(operations, op)) return false;
+  const types = Object.values(operations[op].takes);
+  const isOfType = (type: string, i: number): boolean =>
+    !["string", "number", "boolean"].includes(type) || typeof args[i] === type;
+  return types.length === args.length && types.every(isOfType);
+}
+
 function requestOf({ name, operations }: ClerkService, op: string, args: readonly Json[]): ClerkRequest {
   if (!Object.hasOwn(operations, op))
     throw new Error(`this scenario calls ${op}, but the service "${name}" has no such operation`);

@@ -59,6 +59,8 @@ export interface ClusterSetting {
   snapshotBytes?: number | undefined;
   /** The `maxRaftState` of the key/value servers, in bytes. By default there is no limit. */
   maxRaftState?: number | undefined;
+  /** @internal Lets the scenario begin before any server has booted. */
+  startsBeforeBoot?: true | undefined;
 }
 
 /** A real clock and real server processes, which replace the simulated ones. */
@@ -201,6 +203,7 @@ export class ClusterEngine implements Cluster {
       randomness: this.randomness,
       nowUs: () => this.nowUs,
       later: ({ id, incarnation }, delayUs, action) => {
+        if (this.network.keeper !== undefined) return;
         this.sim.after(delayUs, () => {
           const server = this.server(id);
           if (server.isRunning && server.incarnation === incarnation) return action();
@@ -227,9 +230,10 @@ export class ClusterEngine implements Cluster {
     if (this.options.durable !== undefined) return this.waitUpTo(0, () => false);
     const { bootWithinMs = BOOT_WITHIN_MS } = this.options;
     const rng = this.randomness.stream("boot");
+    const start = this.options.startsBeforeBoot && this.waitUpTo(0, () => false);
     for (const { id } of this.host.servers) this.sim.at(rng.int(0, bootWithinMs * 1_000), () => this.host.boot(id));
     const isThere = ({ id, isUp }: Readonly<Server>): boolean => isUp || this.edits.isAbsent(id);
-    await this.waitUpTo(bootWithinMs + this.bootMs, () => this.host.servers.every(isThere));
+    await (start ?? this.waitUpTo(bootWithinMs + this.bootMs, () => this.host.servers.every(isThere)));
   }
 
   /** The time limit for a boot, in ms. Simulated boots are instantaneous. */
@@ -253,6 +257,16 @@ export class ClusterEngine implements Cluster {
       this.recordRelease(held, { isAbandoned: true });
       this.network.release(held, () => []);
     }
+  }
+
+  /** While there is a keeper, no message arrives and no snapshot is taken unless the scenario says so. */
+  takeOver(keeper: Network["keeper"]): void {
+    this.network.keeper = keeper;
+  }
+
+  get simulatedHost(): Host {
+    if (this.host instanceof Host) return this.host;
+    throw new Error("only the simulator can play a list of steps");
   }
 
   stop(): void {
@@ -676,6 +690,11 @@ export class ClusterEngine implements Cluster {
   async snapshot(id: NodeId, index?: number): Promise<void> {
     const server = this.server(id);
     await this.asEvent(async () => server.isRunning && this.snapshotter?.giveSnapshot(server, index));
+  }
+
+  /** Gives a server a snapshot up to an index that it has applied, even if it has installed a later one since. */
+  snapshotAt(id: NodeId, index: number): Promise<void> {
+    return this.asEvent(() => this.host.call(id, ["snapshot", index, this.snapshotter!.snapshotText(index)]));
   }
 
   cut(from: NodeId, to: NodeId): void {

@@ -80,7 +80,10 @@ interface OpenOperation {
 /**
  * The interface through which a cluster runs its servers, either as realms in this process or as separate processes.
  */
-export type Hosting = Omit<Host, "incarnation" | "request" | "settle" | "held" | "process" | "stalls" | "volume">;
+export type Hosting = Omit<
+  Host,
+  "incarnation" | "request" | "settle" | "held" | "process" | "stalls" | "volume" | "resumeInputs" | "fireOverdue"
+>;
 
 /** The start of the error message for an effect that no code can cause through the interface. */
 const FORGED_EFFECT = "this server bypassed the raftlab interface";
@@ -203,7 +206,7 @@ export class Host implements Nodes {
     const { randomness, servers, groups, realm, record, sim } = this.options;
     const incarnation = ++process.incarnation;
     process.realm = realm();
-    process.loop = new EventLoop(sim, () => this.fireDue(process));
+    process.loop = new EventLoop(sim, () => this.onAlarm(process));
     record({
       kind: "boot",
       server: process.id,
@@ -245,11 +248,21 @@ export class Host implements Nodes {
    * arrival, and then the overdue timers by due time (docs/students/interface.md#crash-restart-pause-kill).
    */
   resume(id: NodeId): void {
+    this.resumeInputs(id);
+    this.fireOverdue(id);
+  }
+
+  /** The first half of {@link resume}. More messages may arrive before the second half. */
+  resumeInputs(id: NodeId): void {
     const server = this.servers[id];
     server.paused = false;
     this.options.record({ kind: "resume", server: id });
     this.soon(server, () => this.fireDue(server, (loop) => loop.isAmidRound));
     for (const event of server.inbox.splice(0)) this.soon(server, () => this.turn(server, event));
+  }
+
+  fireOverdue(id: NodeId): void {
+    const server = this.servers[id];
     this.soon(server, () => this.fireDue(server));
   }
 
@@ -317,6 +330,12 @@ export class Host implements Nodes {
     this.options.sim.after(0, () => {
       if (server.isUp && server.incarnation === incarnation) return action();
     });
+  }
+
+  private onAlarm(process: Process): void | Promise<void> {
+    const { pausesAtTimer, isRunning, loop } = process;
+    if (!pausesAtTimer || !isRunning || loop!.isAmidRound) return this.fireDue(process);
+    if (loop!.idleUs === 0) this.pause(process.id);
   }
 
   /** Fires the timers and immediates that are due, each in its own turn. No other event comes between them. */

@@ -18,6 +18,8 @@ export class Process {
   /** The current realm, or undefined while the process is down. */
   realm: Mailbox | undefined;
   paused = false;
+  /** Whether the process is paused as soon as a timer comes due. This survives a crash. */
+  pausesAtTimer = false;
   /** Totals for the whole run: the timers set, and the visible effects (sends, saves, replies and applies). */
   timersSet = 0;
   visibleEffects = 0;

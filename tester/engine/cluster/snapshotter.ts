@@ -113,7 +113,7 @@ export class Snapshotter {
     if (index > restored && index <= applied) await this.host.snapshot(id, index, this.snapshotText(index));
   }
 
-  private snapshotText(index: number): string {
+  snapshotText(index: number): string {
     for (let i = this.digests.length; i <= index; i++) {
       this.digests.push(digestOf(`${this.digests[i - 1]} ${this.log[i - 1]}`));
     }

@@ -63,6 +63,9 @@ interface Stall {
   isDue: boolean;
 }
 
+/** Returns the number of a new stall for the thread in this segment, if it gets one. */
+type StallChooser = (server: NodeId, segment: CodeSegment) => number | undefined;
+
 interface StallsOptions {
   sim: RunClock;
   record: Recorder;
@@ -84,6 +87,7 @@ export class Stalls {
   readonly locks = new Map<number, ReachedLock>();
   private round = 0;
   private policy: StallPolicy | undefined;
+  private chooser: StallChooser | undefined;
   private readonly passes = new Map<string, number>();
   private readonly current = new Set<Stall>();
   /**
@@ -123,6 +127,21 @@ export class Stalls {
     this.passes.clear();
   }
 
+  /** Replaces the rounds and their policies. Such a stall lasts until it is released. */
+  chooseBy(chooser: StallChooser): void {
+    this.isOn = true;
+    this.chooser = chooser;
+  }
+
+  /** Returns the server whose thread a stall holds, if it still does. */
+  serverOf(number: number): NodeId | undefined {
+    return [...this.current].find((stall) => stall.number === number)?.server.id;
+  }
+
+  releaseOne(number: number): void {
+    for (const stall of this.current) if (stall.number === number) this.release(stall);
+  }
+
   /** Returns the number of a new stall for the thread that is in this segment, or 0 if the thread may continue. */
   choose(server: Process, segment: CodeSegment): number {
     const drawn = this.draw(server.id, segment);
@@ -144,6 +163,8 @@ export class Stalls {
    */
   private draw(id: NodeId, segment: CodeSegment): Pick<Stall, "number" | "until"> | undefined {
     const { policy, options } = this;
+    const chosen = this.chooser?.(id, segment);
+    if (chosen !== undefined) return { number: chosen, until: "end" };
     if (!policy?.servers.includes(id)) return undefined;
     const pass = (this.passes.get(`${id} ${segment.key}`) ?? 0) + 1;
     if (pass > PASSES_MAX) return undefined;

@@ -4,6 +4,7 @@
  */
 import type { CrashPlan, Effect } from "../cluster/process";
 import type { ScenarioRng } from "../cluster/verbs";
+import { isVisibleEffect } from "../realm/mailbox";
 
 /** Crashes in the next event that saves, just before the save. */
 export const beforeSave: CrashPlan = (effects) => {
@@ -88,6 +89,14 @@ export function afterEffects(count: number): CrashPlan {
     if (left <= effects.length) return left;
     left -= effects.length;
     return undefined;
+  };
+}
+
+/** Crashes in the next event that has visible effects, after at most `count` of them. */
+export function afterVisibleEffects(count: number): CrashPlan {
+  return (effects) => {
+    const visible = effects.flatMap((effect, i) => (isVisibleEffect(effect) ? [i] : []));
+    return visible.length === 0 ? undefined : (visible[count] ?? effects.length);
   };
 }
 

@@ -10,7 +10,7 @@ import { Network, type Receiver } from "./network";
 import type { NetworkProfile } from "./profile";
 
 /** The RPC timeout: every call settles within this time after it was sent (docs/students/interface.md#rpc). */
-const CALL_DEADLINE_MS = 7_000;
+export const CALL_DEADLINE_MS = 7_000;
 
 /** The endpoints of RPCs: the servers and the clerks. */
 export interface Nodes {
@@ -101,6 +101,22 @@ export class Calls implements Receiver {
     return this.handling.get(request)?.call.to === node;
   }
 
+  isBeingHandled(number: number): boolean {
+    return [...this.handling.values()].some(({ call }) => call.number === number);
+  }
+
+  /** Whether the call is open, and its caller hasn't crashed since. */
+  isAwaited(number: number): boolean {
+    const call = this.calls[number];
+    return call !== undefined && this.nodes.incarnation(call.from) === call.incarnation;
+  }
+
+  /** Settles a call without a reply, if it is open. */
+  fail(number: number): void {
+    const call = this.calls[number];
+    if (call !== undefined) this.expire(call);
+  }
+
   answer(request: number, reply: JsonText): void {
     const handling = this.handling.get(request)!;
     this.handling.delete(request);
@@ -115,7 +131,9 @@ export class Calls implements Receiver {
     for (const [request, { call, number }] of this.handling) {
       if (call.to !== node) continue;
       this.handling.delete(request);
-      this.settleLater(call, this.network.crashNoticeUs(call.from, call.to, number));
+      // Whoever keeps the messages also decides when the caller notices.
+      if (this.network.keeper === undefined)
+        this.settleLater(call, this.network.crashNoticeUs(call.from, call.to, number));
     }
   }
 

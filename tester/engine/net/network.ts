@@ -59,6 +59,8 @@ export class Network {
   neverTwice: readonly string[] = [];
   /** Requests from nodes with this id or higher are never duplicated. */
   neverTwiceFrom: NodeId = Infinity;
+  /** While this is set, it gets each message between two nodes, which arrives only through {@link handOver}. */
+  keeper: ((message: Message) => void) | undefined;
   /** The links, indexed by sender and then by receiver. */
   private readonly used: Link[][] = [];
   private readonly priorities: Priorities | undefined;
@@ -102,10 +104,15 @@ export class Network {
       unreachableAtUs,
     };
     for (const capture of this.captures) if (matches(capture.selector, message)) capture.seen.push(message);
+    if (this.keeper !== undefined && from !== to) return this.keeper(message);
     this.sim.after(fate.delayUs, () => (fate.lost ? this.receiver.lose(message, "lost") : this.deliver(message)));
     if (fate.copyDelayUs !== undefined && part === "request" && this.mayRepeat(message)) {
       this.sim.after(fate.copyDelayUs, () => this.deliver(this.copyOf(message)));
     }
+  }
+
+  handOver(message: Message, as: "original" | "copy"): void {
+    void this.deliver(as === "copy" ? this.copyOf(message) : message);
   }
 
   repeat(request: Message): void {
@@ -212,7 +219,7 @@ export class Network {
     return edit === "double" ? { ...fate, copyDelayUs: fate.delayUs + EDITED_DELAY_US } : fate;
   }
 
-  private mayRepeat({ from, method }: Message): boolean {
+  mayRepeat({ from, method }: Message): boolean {
     return from < this.neverTwiceFrom && !this.neverTwice.includes(method);
   }
 

@@ -19,6 +19,7 @@ const EXAMPLES: { [Kind in Edit["kind"]]: [text: string, edit: Edit & { kind: Ki
   priorities: ["p7.3.60", { kind: "priorities", draw: 7, depth: 3, within: 60 }],
   redraw: ["r5.7", { kind: "redraw", fault: 5, draw: 7 }],
   walk: ["g3.1000000000v7", { kind: "walk", servers: 3, draw: 1_000_000_000, version: 7 }],
+  list: ["y3.0.1_x2", { kind: "list", list: { servers: 3, snapshotBytes: 0, steps: [{ kind: "crash", node: 2 }] } }],
   moves: ["ux2_a", { kind: "moves", moves: [{ kind: "crash", node: 2 }, { kind: "heal" }] }],
   powerCut: ["a412.2-0-1", { kind: "powerCut", n: 412, members: [2, 0, 1] }],
   isolation: ["i412.2", { kind: "isolation", n: 412, members: [2] }],

@@ -3,6 +3,8 @@
  */
 import type { NodeId } from "./event";
 import { movesIn, textOfMoves, type Move } from "./moves";
+import { listIn, textOfList } from "./step-text";
+import type { StepList } from "./steps";
 
 const EDITS_FORM = [
   "f3, c3, w3   skip the third fault, command or wait (f3-9: a range)",
@@ -23,6 +25,7 @@ const EDITS_FORM = [
   "q412.7.loss  run version 7 of the named stories after event 412",
   "q9.7.stalls.10005  play only that stall, and its round",
   "u…           repeat the moves that the playground recorded",
+  "y…           play the steps of a counterexample instead",
   "Numbers can be at most 1000000000, depths 9, and servers 7",
 ].join("\n");
 
@@ -100,6 +103,8 @@ export type Edit =
   | { kind: "walk"; servers: number; draw: number; version?: number | undefined }
   /** Manual moves from the playground. Only the scenario in course/by-hand.ts performs them. */
   | { kind: "moves"; moves: readonly Move[] }
+  /** Replaces the test's steps with these. A token with a list has no other edit. */
+  | { kind: "list"; list: StepList }
   | Audit
   | ContinuationAudit;
 
@@ -125,6 +130,7 @@ const FORMS: Readonly<Record<Edit["kind"], string>> = {
   redraw: "r{fault}.{draw}",
   walk: "g{servers}.{draw}{version}",
   moves: "u{moves}",
+  list: "y{list}",
   powerCut: "a{n}.{members}",
   isolation: "i{n}.{members}",
   continuation: "q{n}.{draw}.{names}{only}",
@@ -160,6 +166,7 @@ const FIELDS: Readonly<Record<string, EditField | undefined>> = {
     write: (version: number | undefined) => (version === undefined ? "" : `v${version}`),
   },
   moves: { pattern: /[^]*/, read: readMoves, write: textOfMoves },
+  list: { pattern: /[^]*/, read: listIn, write: textOfList },
 };
 
 const FIELD = /\{(\w+)\}/g;
@@ -182,7 +189,17 @@ export function printEdits(edits: readonly Edit[]): string {
 export function parseEdits(text: string): Edit[] {
   const edits = text === "" ? [] : text.split(",").map(parseEdit);
   if (ofKind(edits, "moves").length > 1) throw new Error("a token can have only one list of playground moves");
+  if (edits.length > 1 && ofKind(edits, "list").length > 0) throw new Error("A counterexample can't have other edits");
   return edits;
+}
+
+/** Returns the list of steps in a token's edits, if there is one. */
+export function listOf(edits: string): StepList | undefined {
+  return ofKind(parseEdits(edits), "list").at(0)?.list;
+}
+
+export function editsOf(list: StepList): string {
+  return printEdits([{ kind: "list", list }]);
 }
 
 function parseEdit(text: string): Edit {

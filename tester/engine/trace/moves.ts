@@ -60,7 +60,7 @@ const WORD = /^[A-Za-z0-9]+$/;
 /**
  * Encodes a value. An alphanumeric string is written as is, and anything else as a hyphen followed by its JSON in hex.
  */
-function textOfValue(value: Json): string {
+export function textOfValue(value: Json): string {
   return typeof value === "string" && WORD.test(value) ? value : `-${bytesToHex(utf8ToBytes(JSON.stringify(value)))}`;
 }
 
@@ -104,7 +104,7 @@ function askIn([node, ...texts]: readonly string[]): Move | undefined {
   return { kind: "ask", node: Number(node), op, args };
 }
 
-function valueIn(text: string): Json | undefined {
+export function valueIn(text: string): Json | undefined {
   if (WORD.test(text)) return text;
   if (!text.startsWith("-")) return undefined;
   try {

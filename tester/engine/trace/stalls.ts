@@ -1,4 +1,5 @@
 /** Finds the stalls in a trace, defines their numbers, and lists the locks that they have tried. */
+import { fnv1a } from "../../base/fnv1a";
 import type { EventOf, TraceEvent } from "./event";
 
 /** The word for a thread in messages. Only one language has threads, so traces don't record the word. */
@@ -18,6 +19,11 @@ export function roundsOf(numbers: readonly number[]): number[] {
 
 export function isStall(number: number): boolean {
   return number !== roundOf(number);
+}
+
+/** Identifies a segment by what the thread does there, and in which functions, so that it outlasts moved lines. */
+export function segmentHash({ did, next }: Pick<EventOf<"stall">, "did" | "next">): number {
+  return fnv1a([...did, next].join().replace(/ at \S+:\d+/g, ""));
 }
 
 export interface StallSpan {

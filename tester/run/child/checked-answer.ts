@@ -64,6 +64,7 @@ const reply = z.object({
   trace: z.string().optional(),
   traceExceeds: count.optional(),
   choices: choices.optional(),
+  played: z.object({ applied: z.string(), isStuck: z.boolean() }).optional(),
   runSize: runSize.optional(),
   abstractStates: list(abstractState).optional(),
   faultsAtUs: list(count).optional(),
@@ -89,6 +90,7 @@ const location = z.object({
 /** Maps each optional field of a reply to the request field that asks for it. */
 const ASKED_BY = {
   choices: "choices",
+  played: "candidate",
   runSize: "runSize",
   abstractStates: "abstractStates",
   faultsAtUs: "abstractStates",
@@ -104,7 +106,7 @@ function isOf(request: RunName, run: RunName): boolean {
 
 function checkReply(request: RunRequest, { outcome, trace, ...added }: RunReply): void {
   const { verdict, violation, traceHash } = outcome;
-  const isSkipped = request.skipsHash && verdict === "pass" && traceHash === "";
+  const isSkipped = (request.candidate || (request.skipsHash && verdict === "pass")) && traceHash === "";
   if (!isSkipped && !/^[0-9a-f]{64}$/.test(traceHash)) throw new InvalidMessage("traceHash is not a hash");
   const isBroken = verdict === "fail" || verdict === "not-started";
   if (isBroken !== (violation !== undefined)) throw new InvalidMessage("verdict and violation contradict each other");

@@ -7,6 +7,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import type { AbstractState } from "../abstract-states";
 import type { OwnScript } from "../../course/scenario";
 import type { RunName } from "../../course/run-name";
+import type { Candidate } from "../../stories/steps/playback";
 
 /** When the reply should include the run's trace as JSONL. */
 type TracePolicy = "never" | "unless passed" | "always";
@@ -31,7 +32,9 @@ export interface RunRequest extends RunName {
   traceMax?: number | undefined;
   /** Requests the points in the run's first `within` events at which it could have gone differently. */
   choices?: { within: number; mayCrash: boolean };
-  /** Requests the run's size, for the shrinker. */
+  /** Set for a list of steps that the shrinker tries. The reply then has only a brief outcome, and `played`. */
+  candidate?: Candidate;
+  /** Requests the run's size. */
   runSize?: true;
   /** Requests the abstract states that the run reached. */
   abstractStates?: true | undefined;
@@ -58,6 +61,8 @@ export interface RunReply {
   /** If a requested trace is omitted: the limit that it exceeds, in characters. */
   traceExceeds?: number | undefined;
   choices?: RunChoices | undefined;
+  /** For a candidate: the text of the steps that applied, and whether its final check seems unmet. */
+  played?: { applied: string; isStuck: boolean } | undefined;
   runSize?: RunSize | undefined;
   abstractStates?: AbstractState[] | undefined;
   /** The start time of each random fault. Sent along with `abstractStates`. */

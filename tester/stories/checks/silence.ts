@@ -2,6 +2,7 @@
 import { BACKUP_PER_ENTRY_MS, UNAPPLIED_MAX } from "../../engine/cluster/bounds";
 import { demandsOn, mustProgress } from "../workload";
 import type { NodeId, StoryContext, Story } from "../kit";
+import { Demands } from "../../engine/cluster/demands";
 
 /**
  * A reconnected server may depose the leader. The deadline restarts with each new leader, for at most this many
@@ -52,4 +53,15 @@ export async function demandCatchingUp(context: StoryContext): Promise<void> {
 function mayHave({ cluster }: StoryContext, id: NodeId, index: number): boolean {
   const { applied, disk } = cluster.server(id);
   return applied >= index || !cluster.remembers(id) || (cluster.hasService && disk.snapshot !== undefined);
+}
+
+/** Requires the leader to finish the work that it has, without a new command. */
+export async function demandOldWork(context: StoryContext): Promise<void> {
+  const { cluster, traits } = context;
+  if (traits.subject === "log") {
+    const demands = new Demands(cluster);
+    const leader = await demands.leader();
+    await demands.appliedWhileLeading(leader, cluster.taken.filter(({ server }) => server === leader).at(-1));
+  }
+  if (traits.hasContinuations) await demandCatchingUp(context);
 }

@@ -1,8 +1,7 @@
 /** Makes some servers healthy, and requires progress from them. Each requirement ends as soon as it is met. */
-import { Demands } from "../../engine/cluster/demands";
 import { reliable } from "../../engine/net/profile";
 import { ALL_PPM } from "../../engine/sim/random";
-import { demandCatchingUp } from "../checks/silence";
+import { demandOldWork } from "../checks/silence";
 import {
   ELECTION_MS,
   EVENLY,
@@ -98,14 +97,4 @@ async function demandProgress({ context, mix }: Schedule): Promise<void> {
     await workload.load(1, { ...mix, readPpm });
     await workload.demandLoad();
   }
-}
-
-async function demandOldWork(context: StoryContext): Promise<void> {
-  const { cluster, traits } = context;
-  if (traits.subject === "log") {
-    const demands = new Demands(cluster);
-    const leader = await demands.leader();
-    await demands.appliedWhileLeading(leader, cluster.taken.filter(({ server }) => server === leader).at(-1));
-  }
-  if (traits.hasContinuations) await demandCatchingUp(context);
 }

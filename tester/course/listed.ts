@@ -1,0 +1,49 @@
+/** Applies the token edit `y`, which replaces a test's steps with a list. The test gives its settings and its laws. */
+import { engineOf } from "../engine/cluster/cluster";
+import { layoutOf } from "../engine/cluster/layout";
+import { reliable } from "../engine/net/profile";
+import type { Playback } from "../stories/steps/playback";
+import { Player } from "../stories/steps/player";
+import type { StepRules } from "../stories/steps/rules";
+import { faultsOf, type Scenario } from "./scenario";
+import { traitsOf } from "./test-traits";
+import { isWalkable, WITH_CLERKS } from "./walks";
+
+/** The largest cluster that any lab part promises to test. */
+const SERVERS_MAX = 7;
+
+/** A list may do what the test does, or a walk or an audit of it. */
+function rulesOf(test: Scenario): StepRules {
+  const { abilities, service, hasWalks } = { ...test, ...test.walkable };
+  const faults = faultsOf(test);
+  return {
+    ...traitsOf({ ...test, abilities }),
+    ...(service && isWalkable(test) && WITH_CLERKS),
+    mayStart: service === undefined && (abilities?.mayStart === true || !hasWalks),
+    mayPause: hasWalks === true || abilities?.isAudited === true || faults.includes("pause"),
+    mayKill: faults.includes("kill"),
+  };
+}
+
+function repeatsRequests(test: Scenario, rules: StepRules): boolean {
+  if (test.asksOnce) return false;
+  const isInWalks = isWalkable(test) && test.groups === undefined && test.service?.neverTwice === undefined;
+  return (
+    isInWalks || rules.repeatsRequests || faultsOf(test).some((fault) => fault === "echo" || fault === "duplicate")
+  );
+}
+
+export function listedTest(test: Scenario, playback: Playback): Scenario {
+  const { servers, snapshotBytes } = playback.list;
+  const rules = rulesOf(test);
+  return {
+    ...test,
+    servers: layoutOf(test) === undefined && servers <= SERVERS_MAX ? servers : test.servers,
+    snapshotBytes,
+    asksOnce: repeatsRequests(test, rules) ? undefined : true,
+    network: reliable,
+    startsBeforeBoot: true,
+    shows: [],
+    body: ({ cluster }) => new Player(engineOf(cluster), rules, playback).play(),
+  };
+}

@@ -1,0 +1,102 @@
+/**
+ * A list of steps names a run by what happens in it (docs/internals/counterexamples.md). Every other message waits or
+ * is lost, and a server whose timer comes due out of turn is paused. Steps are numbered from 1.
+ */
+import type { NodeId } from "./event";
+import type { Json } from "./json-value";
+
+/** The effects for which a step can let a node's timers run. */
+export const TIMER_EFFECTS = ["send", "answer", "apply", "save", "ok", "state", "stall", "error"] as const;
+
+/** What the healthy servers owe at the end of a list. */
+export const FINAL_DEMANDS = ["progress", "new-work", "calm", "silence"] as const;
+
+/** The text of the `step` event with which that end begins. */
+export const FINAL_CHECK = "the faults end";
+
+/** A node gets a request, a copy of one or a reply from `peer`, or learns that its call to `peer` has failed. */
+export interface MessageStep {
+  kind: "request" | "duplicate" | "reply" | "noreply";
+  node: NodeId;
+  peer: NodeId;
+  /** The method's name, without its class. */
+  method: string;
+  /** The step that sent the request. For a reply, it is the step in which the request arrived. */
+  step: number;
+  /** How many such messages were sent before this one, from that step on. */
+  nth: number;
+}
+
+/** A node's timers run until it has an effect. The step applies only if `isLeader` agrees with `getState`. */
+export interface TimerStep {
+  kind: "timer";
+  node: NodeId;
+  isLeader: boolean;
+  withinMs: number;
+  until: (typeof TIMER_EFFECTS)[number];
+  /** For `send`: the request's method, and its receiver if that matters. */
+  method?: string | undefined;
+  peer?: NodeId | undefined;
+}
+
+/** One step of a counterexample. A step that doesn't apply, or that the lab part doesn't allow, is skipped. */
+export type Step =
+  | MessageStep
+  | TimerStep
+  /** Time passes, and the timers of these servers run. */
+  | { kind: "wait"; us: number; nodes: readonly NodeId[] }
+  /** A server gets new commands, each padded to `bytes`. */
+  | { kind: "commands"; node: NodeId; count: number; bytes: number }
+  /** A server gets a command whose value may matter. */
+  | { kind: "start"; node: NodeId; command: Json }
+  /** A clerk boots, or one of the service's `otherClients`. Later steps call it `node`. */
+  | { kind: "clerk"; node: NodeId; client?: string | undefined }
+  /** A clerk begins an operation, if the operations or crashes in the steps `after` are over. */
+  | { kind: "ask"; node: NodeId; op: string; args: readonly Json[]; after: readonly number[] }
+  | { kind: "crash" | "restart"; node: NodeId }
+  /** The node will crash after this many sends, saves, replies and applies of its next turn that has any. */
+  | { kind: "crashWithin"; node: NodeId; effects: number }
+  /** A server gets a snapshot that lacks the last `behind` entries that it has applied. */
+  | { kind: "snapshot"; node: NodeId; behind: number }
+  /** The service on a server reads no entries for a while. */
+  | { kind: "slow"; node: NodeId }
+  /** After `nth` threads have passed a segment of the code, the next one will be held there. */
+  | { kind: "stall"; node: NodeId; segment: number; nth: number }
+  | { kind: "unstall"; node: NodeId; step: number }
+  /**
+   * Ends the list: the faults among `nodes` end, and they get their whole time limit. The servers in `apart` run too,
+   * but only clerks reach them.
+   */
+  | { kind: "check"; demand: (typeof FINAL_DEMANDS)[number]; nodes: readonly NodeId[]; apart: readonly NodeId[] };
+
+export type StepOf<Kind extends Step["kind"]> = Step & { kind: Kind };
+
+/** The steps of a run, and the settings in which it may differ from its test. */
+export interface StepList {
+  servers: number;
+  snapshotBytes: number;
+  steps: readonly Step[];
+}
+
+/** Whether a request or a reply arrives in this step. */
+export function isDelivery({ kind }: Step): boolean {
+  return kind === "request" || kind === "duplicate" || kind === "reply";
+}
+
+/**
+ * Returns the steps at the chosen positions, with their references renumbered. A reference to a step that is gone
+ * moves to the next one, but an operation that depends on such a step goes with it.
+ */
+export function keepSteps(steps: readonly Step[], isKept: (step: Step, at: number) => boolean): Step[] {
+  const kept: Step[] = [];
+  const numbers = [0];
+  const gone = new Set<number>();
+  const renumber = (number: number): number => numbers[number] ?? number;
+  for (const [at, step] of steps.entries()) {
+    numbers.push(kept.length + 1);
+    if (!isKept(step, at) || (step.kind === "ask" && step.after.some((number) => gone.has(number)))) gone.add(at + 1);
+    else if (step.kind === "ask") kept.push({ ...step, after: step.after.map(renumber) });
+    else kept.push("step" in step ? { ...step, step: renumber(step.step) } : step);
+  }
+  return kept;
+}

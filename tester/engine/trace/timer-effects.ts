@@ -1,0 +1,32 @@
+/** Tells which turns a node takes by itself, and what they do. The recorder and the player of steps must agree. */
+import { methodName, type TraceEvent } from "./event";
+import type { TimerStep } from "./steps";
+import type { Trigger } from "./turns";
+
+const EFFECTS: Readonly<Partial<Record<TraceEvent["kind"], TimerStep["until"]>>> = {
+  send: "send",
+  answer: "answer",
+  apply: "apply",
+  applySnapshot: "apply",
+  save: "save",
+  ok: "ok",
+  state: "state",
+  stall: "stall",
+  throw: "error",
+  overrun: "error",
+};
+
+/** The network never holds a node's messages to itself, so they count like its timers. */
+export function isSpontaneous(trigger: Trigger): boolean {
+  if (trigger.kind === "deliver" || trigger.kind === "return") return trigger.from === trigger.server;
+  return trigger.kind === "fire" || trigger.kind === "resume";
+}
+
+export function effectOf(event: TraceEvent): TimerStep["until"] | undefined {
+  return EFFECTS[event.kind];
+}
+
+export function isAwaitedBy({ until, method, peer }: TimerStep, event: TraceEvent): boolean {
+  if (effectOf(event) !== until) return false;
+  return event.kind !== "send" || (methodName(event.method) === method && event.to === (peer ?? event.to));
+}

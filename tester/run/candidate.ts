@@ -1,0 +1,38 @@
+/** Plays a candidate of the shrinker as cheaply as possible: without a hash, a description or a second look. */
+import { cpuMs } from "../base/platform/cpu-clock";
+import { tokenIn } from "../course/scenario";
+import { textOfList } from "../engine/trace/step-text";
+import type { RunReply } from "./child/child-messages";
+import { Execution } from "./execution";
+import { statsOf } from "./run";
+import { verdictOfLawResult } from "./verdict";
+
+export async function playCandidate(...run: ConstructorParameters<typeof Execution>): Promise<RunReply> {
+  const [{ program }, scenario, seed, edits] = run;
+  const before = cpuMs();
+  const execution = new Execution(...run);
+  await execution.fromTheStart();
+  const { failure, cluster, trace, playback } = execution;
+  const verdict = verdictOfLawResult(failure);
+  return {
+    outcome: {
+      token: tokenIn(scenario, { protocol: program.protocol, seed, edits }),
+      lab: scenario.lab,
+      scenario: scenario.name,
+      seed,
+      edits,
+      verdict,
+      violation: verdict === "unknown" ? undefined : failure,
+      story: [],
+      logs: [],
+      stats: statsOf(cluster, trace),
+      prints: trace.events.filter(({ kind }) => kind === "log").length,
+      traceHash: "",
+      cpuMs: cpuMs() - before,
+    },
+    played: {
+      applied: textOfList(playback!.applied),
+      isStuck: playback!.seemsStuck || trace.events.at(-1)!.kind === "unmet",
+    },
+  };
+}

@@ -1,0 +1,53 @@
+/** The clerks and the other clients of a listed run. */
+import { acceptsArguments, type Clerk } from "../../engine/cluster/clerk";
+import type { ClusterEngine } from "../../engine/cluster/cluster";
+import type { NodeId } from "../../engine/trace/event";
+import type { StepOf } from "../../engine/trace/steps";
+import type { TestTraits } from "../test-traits";
+
+export class ListedClients {
+  /** By their numbers in the list, which stay the same if another client is left out. */
+  private readonly all = new Map<NodeId, { clerk: Clerk; client: string | undefined }>();
+  /** For each step that an operation may depend on, a function that says whether it is over. */
+  private readonly ends = new Map<number, () => boolean>();
+
+  constructor(
+    private readonly cluster: ClusterEngine,
+    private readonly service: TestTraits["service"],
+  ) {}
+
+  /** Returns the run's number for a node of the list, if that node exists. */
+  idOf(node: NodeId): NodeId | undefined {
+    return node < this.cluster.size ? node : this.all.get(node)?.clerk.id;
+  }
+
+  of(kind: "clerks" | "other clients"): Clerk[] {
+    const chosen = [...this.all.values()].filter(({ client }) => (client === undefined) === (kind === "clerks"));
+    return chosen.map(({ clerk }) => clerk);
+  }
+
+  async boot({ node, client }: StepOf<"clerk">): Promise<boolean> {
+    if (this.service === undefined || this.idOf(node) !== undefined) return false;
+    if (client !== undefined && !Object.hasOwn(this.service.otherClients ?? {}, client)) return false;
+    this.all.set(node, { clerk: await this.cluster.clerk(client), client });
+    return true;
+  }
+
+  mayAsk({ node, op, args, after }: StepOf<"ask">): boolean {
+    const { clerk, client } = this.all.get(node) ?? {};
+    if (clerk === undefined || clerk.open !== undefined) return false;
+    const { operations } = client === undefined ? this.service! : this.service!.otherClients![client];
+    return acceptsArguments(operations, op, args) && after.every((step) => this.ends.get(step)?.());
+  }
+
+  ask({ node, op, args }: StepOf<"ask">, step: number): void {
+    const { clerk } = this.all.get(node)!;
+    void clerk.ask(op, ...args);
+    const { open } = clerk;
+    this.ends.set(step, () => clerk.open !== open);
+  }
+
+  noteCrash(id: NodeId, step: number): void {
+    this.ends.set(step, () => !this.cluster.isUp(id));
+  }
+}

@@ -1,0 +1,94 @@
+/** Keeps every message of a listed run until a step delivers it. It reads no message's text. */
+import { getOrInsert } from "../../base/get-or-insert";
+import type { Calls } from "../../engine/net/calls";
+import type { Message } from "../../engine/net/message";
+import { methodName, type NodeId, type RpcPart } from "../../engine/trace/event";
+import type { MessageStep } from "../../engine/trace/steps";
+
+export interface KeptMessage {
+  readonly message: Message;
+  /** See {@link MessageStep.step}. */
+  step: number;
+  /** The latest step that delivered it. */
+  arrivedIn?: number;
+  isLost?: boolean;
+}
+
+function linkKey(part: RpcPart, from: NodeId, to: NodeId, method: string): string {
+  return `${part} ${from} ${to} ${method}`;
+}
+
+function keyOf({ kind, node, peer, method }: MessageStep): string {
+  if (kind === "noreply") return linkKey("request", node, peer, method);
+  return linkKey(kind === "reply" ? "reply" : "request", peer, node, method);
+}
+
+function isWaiting({ arrivedIn, isLost }: KeptMessage): boolean {
+  return arrivedIn === undefined && !isLost;
+}
+
+export class InTransit {
+  private readonly links = new Map<string, KeptMessage[]>();
+  /** Each call's request, followed by its replies. */
+  private readonly byCall = new Map<number, KeptMessage[]>();
+
+  constructor(private readonly calls: Calls) {}
+
+  keep(message: Message, currentStep: number): void {
+    const { part, from, to, method, call } = message;
+    const ofCall = getOrInsert(this.byCall, call, () => []);
+    const kept = { message, step: part === "reply" ? ofCall[0].arrivedIn! : currentStep };
+    ofCall.push(kept);
+    getOrInsert(this.links, linkKey(part, from, to, methodName(method)), () => []).push(kept);
+  }
+
+  /** Lets a request count as sent by a later step, whose timer had already fired. */
+  credit(call: number, step: number): void {
+    const [request] = this.byCall.get(call) ?? [];
+    if (request !== undefined) request.step = step;
+  }
+
+  /** Returns the message that a step names, or else the latest one that fits, and the reference that names it. */
+  find(wanted: MessageStep): { kept: KeptMessage; step: number; nth: number } | undefined {
+    const all = this.links.get(keyOf(wanted)) ?? [];
+    const from = (first: number): KeptMessage[] =>
+      all.filter(({ step }) => (wanted.kind === "reply" ? step === first : step >= first));
+    const fits = (kept: KeptMessage): boolean => this.fits(wanted.kind, kept);
+    const named = from(wanted.step).at(wanted.nth);
+    const kept = named !== undefined && fits(named) ? named : all.filter(fits).at(-1);
+    return kept && { kept, step: kept.step, nth: from(kept.step).indexOf(kept) };
+  }
+
+  private fits(kind: MessageStep["kind"], kept: KeptMessage): boolean {
+    const { calls } = this;
+    const { message } = kept;
+    if (kind === "request") return isWaiting(kept);
+    if (kind === "duplicate") return calls.network.mayRepeat(message);
+    return calls.isAwaited(message.call) && (kind === "noreply" || isWaiting(kept));
+  }
+
+  deliver(kept: KeptMessage, step: number): void {
+    this.calls.network.handOver(kept.message, isWaiting(kept) ? "original" : "copy");
+    kept.arrivedIn = step;
+  }
+
+  /** Whether a call can fail before its deadline. It can't while its handler is at work. */
+  mayFail(call: number): boolean {
+    return this.byCall.get(call)!.some(isWaiting) || !this.calls.isBeingHandled(call);
+  }
+
+  /** Loses what is left of a call, which fails at once. */
+  fail(call: number): void {
+    for (const kept of this.byCall.get(call)!.filter(isWaiting)) {
+      kept.isLost = true;
+      this.calls.lose(kept.message, "lost");
+    }
+    this.calls.fail(call);
+  }
+
+  /** Fails the open calls whose requests match. */
+  failAll(matches: (request: Message) => boolean): void {
+    for (const [call, [{ message }]] of this.byCall)
+      if (this.calls.isAwaited(call) && matches(message) && this.mayFail(call)) this.fail(call);
+  }
+}

@@ -1,0 +1,65 @@
+/** Notes how the steps of a list applied in one run, and ends a candidate of the shrinker early. */
+import type { Cluster } from "../../engine/cluster/verbs";
+import { keepSteps, type Step, type StepList } from "../../engine/trace/steps";
+
+/** Marks a run as a guess of the shrinker. Its outcome is no verdict. */
+export interface Candidate {
+  /** How long the final check may take before the run counts as stuck. By default, it gets its whole time limit. */
+  stuckAfterMs?: number | undefined;
+}
+
+/** A candidate whose timers have run in vain for this long has left the run that it was made from. */
+const WASTED_MAX_MS = 12_000;
+
+export class Playback {
+  /** Whether a candidate ended because its final check took too long. */
+  seemsStuck = false;
+  /** For how long timers have run without the effect that their steps waited for. */
+  wastedMs = 0;
+  private readonly begun: Step[] = [];
+  private readonly skipped = new Set<number>();
+
+  constructor(
+    readonly list: StepList,
+    private readonly candidate?: Candidate,
+  ) {}
+
+  /** Returns the step's number. */
+  begin(step: Step): number {
+    return this.begun.push(step);
+  }
+
+  /** Replaces the current step by one that names the message that it found. */
+  correct(step: Step): void {
+    this.begun[this.begun.length - 1] = step;
+  }
+
+  skip(number: number): void {
+    this.skipped.add(number);
+  }
+
+  get skippedCount(): number {
+    return this.skipped.size;
+  }
+
+  /** The steps that applied before the run ended. */
+  get applied(): StepList {
+    return { ...this.list, steps: keepSteps(this.begun, (_, at) => !this.skipped.has(at + 1)) };
+  }
+
+  get isHopeless(): boolean {
+    return this.candidate !== undefined && this.wastedMs > WASTED_MAX_MS;
+  }
+
+  /** Waits for the final check, or until a candidate seems stuck. */
+  untilStuck(cluster: Cluster, check: Promise<boolean>): Promise<boolean> {
+    const ms = this.candidate?.stuckAfterMs;
+    if (ms === undefined) return check;
+    const giveUp = async (): Promise<boolean> => {
+      await cluster.sleep(ms);
+      this.seemsStuck = true;
+      return true;
+    };
+    return Promise.race([check, giveUp()]);
+  }
+}

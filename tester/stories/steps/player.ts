@@ -1,0 +1,235 @@
+/** Plays a list of steps. Whatever the list says, the run is one that the lab part allows. */
+import type { ClusterEngine } from "../../engine/cluster/cluster";
+import type { Host } from "../../engine/cluster/host";
+import { afterVisibleEffects } from "../../engine/faults/crash-plans";
+import { CALL_DEADLINE_MS } from "../../engine/net/calls";
+import { reliable } from "../../engine/net/profile";
+import type { NodeId } from "../../engine/trace/event";
+import { FINAL_CHECK, type MessageStep, type Step, type StepOf, type TimerStep } from "../../engine/trace/steps";
+import { StoryContext } from "../story-context";
+import { ListedClients } from "./clients";
+import { demandOf, reunite } from "./final-check";
+import { InTransit } from "./in-transit";
+import { ListedStalls } from "./listed-stalls";
+import type { Playback } from "./playback";
+import type { StepRules } from "./rules";
+import { Timers } from "./timers";
+import { SLOW_MS } from "../outages/slow-service";
+
+const COMMAND_LABEL = "cmd";
+
+/** No step lets time pass beyond this. */
+const LENGTH_MAX_US = 600_000_000;
+
+/** The least time between two restarts of a server. Faster ones would exceed its budget of terms. */
+const RESTARTS_APART_US = 25_000;
+
+/** A step at a node that exists. */
+type NodeStep = Exclude<Step, { kind: "wait" | "check" | "clerk" }>;
+
+export class Player {
+  private readonly host: Host;
+  private readonly inTransit: InTransit;
+  private readonly timers: Timers;
+  private readonly clients: ListedClients;
+  private readonly stalls: ListedStalls | undefined;
+  /** The servers that run a replica. The others save nothing, so no fault strikes them. */
+  private readonly replicas: readonly NodeId[];
+  private readonly pausable: readonly NodeId[];
+  private readonly restartsFromUs: number[] = [];
+  /** The number of the current step. */
+  private number = 0;
+
+  constructor(
+    private readonly cluster: ClusterEngine,
+    private readonly rules: StepRules,
+    private readonly playback: Playback,
+  ) {
+    this.host = cluster.simulatedHost;
+    this.replicas = cluster.groups?.flatMap(({ isPlain, servers }) => (isPlain ? [] : servers)) ?? cluster.servers;
+    this.pausable = rules.mayPause ? this.replicas : [];
+    this.inTransit = new InTransit(this.host.calls);
+    this.timers = new Timers(cluster, this.host, this.pausable);
+    this.clients = new ListedClients(cluster, rules.service);
+    if (playback.list.steps.some(({ kind }) => kind === "stall")) this.stalls = new ListedStalls(this.host.stalls);
+  }
+
+  async play(): Promise<void> {
+    const { cluster, playback } = this;
+    cluster.takeOver((message) => this.inTransit.keep(message, this.number));
+    for (const step of playback.list.steps) {
+      this.number = playback.begin(step);
+      if (!(await this.make(step))) playback.skip(this.number);
+      if (step.kind === "check" || playback.isHopeless) break;
+    }
+    await this.timers.finishRound();
+    for (const number of this.stalls?.awaited.keys() ?? []) playback.skip(number);
+  }
+
+  /** Returns false if the step doesn't apply. */
+  private async make(step: Step): Promise<boolean> {
+    const { cluster, timers } = this;
+    if (step.kind === "check") return this.check(step);
+    if (step.kind === "clerk") return this.clients.boot(step);
+    if (step.kind === "wait") {
+      if (cluster.nowUs + step.us > LENGTH_MAX_US) return false;
+      await timers.run(step.nodes, step.us);
+      return true;
+    }
+    const id = this.clients.idOf(step.node);
+    if (id === undefined) return false;
+    if (this.host.process(id).incarnation === 0) await this.untilBooted([id]);
+    if (cluster.isUp(id) === (step.kind === "restart") || !(await this.atNode(step, id))) return false;
+    await timers.pass(0);
+    return true;
+  }
+
+  private untilBooted(servers: readonly NodeId[]): Promise<void> {
+    return this.timers.run([], LENGTH_MAX_US, () => servers.every((id) => this.cluster.server(id).incarnation > 0));
+  }
+
+  private atNode(step: NodeStep, id: NodeId): Promise<boolean> | boolean {
+    switch (step.kind) {
+      case "request":
+      case "duplicate":
+      case "reply":
+      case "noreply":
+        return this.message(step, id);
+      case "timer":
+        return this.timer({
+          ...step,
+          node: id,
+          peer: step.peer === undefined ? undefined : this.clients.idOf(step.peer),
+        });
+      case "ask":
+        return this.clients.mayAsk(step) && this.input(id, () => this.clients.ask(step, this.number));
+      case "crash":
+      case "crashWithin":
+        return this.crash(step, id);
+      default:
+        return id < this.cluster.size && this.atServer(step);
+    }
+  }
+
+  private atServer(step: NodeStep): Promise<boolean> | boolean {
+    const { cluster, rules } = this;
+    const { stalls } = this.host;
+    const { node } = step;
+    switch (step.kind) {
+      case "commands":
+        return this.start(node, step.count, () => cluster.command(COMMAND_LABEL, step.bytes));
+      case "start":
+        return this.start(node, 1, () => step.command);
+      case "snapshot":
+        return this.snapshot(step);
+      case "slow":
+        return (
+          rules.hasContinuations &&
+          cluster.server(node).slowUntilUs === 0 &&
+          this.input(node, () => cluster.slowDown(node, SLOW_MS))
+        );
+      case "stall":
+        this.stalls!.expect(step, this.number);
+        return true;
+      case "unstall":
+        return stalls.serverOf(step.step) === node && this.input(node, () => stalls.releaseOne(step.step));
+      default:
+        return this.restart(node);
+    }
+  }
+
+  /** Gives a node an input, unless a planned crash strikes while it catches up. */
+  private async input(id: NodeId, give: () => unknown, fromUs?: number): Promise<true> {
+    await this.timers.prepare(id, fromUs);
+    if (this.cluster.isUp(id)) await give();
+    return true;
+  }
+
+  private async message(step: MessageStep, node: NodeId): Promise<boolean> {
+    const { inTransit } = this;
+    const peer = this.clients.idOf(step.peer);
+    if (peer === undefined) return false;
+    if (this.host.process(peer).incarnation === 0) await this.untilBooted([peer]);
+    if (this.timers.resumed === peer) await this.timers.finishRound();
+    const found = inTransit.find({ ...step, node, peer });
+    if (found === undefined) return false;
+    const { kept, ...reference } = found;
+    const { call, sentAtUs } = kept.message;
+    this.playback.correct({ ...step, ...reference });
+    if (step.kind !== "noreply")
+      return this.input(node, () => inTransit.deliver(kept, this.number), sentAtUs + reliable.minUs);
+    const afterUs = inTransit.mayFail(call) ? reliable.minUs : CALL_DEADLINE_MS * 1_000;
+    return this.input(node, () => inTransit.fail(call), sentAtUs + afterUs);
+  }
+
+  private async timer(step: TimerStep): Promise<boolean> {
+    const { cluster, timers } = this;
+    const { node, withinMs } = step;
+    const isLeader = node < cluster.size && cluster.server(node).isLeader;
+    if ((isLeader !== step.isLeader && !timers.hasDone(step)) || cluster.nowUs > LENGTH_MAX_US) return false;
+    await timers.run([node], withinMs * 1_000, () => timers.hasDone(step) || !cluster.isUp(node));
+    if (!timers.hasDone(step) && cluster.isUp(node)) this.playback.wastedMs += withinMs;
+    for (const event of timers.claim(step)) if (event.kind === "send") this.inTransit.credit(event.call, this.number);
+    return true;
+  }
+
+  /** It doesn't wait for a `start` that blocks, because only later steps can free it. */
+  private start(id: NodeId, count: number, command: () => unknown): Promise<boolean> | boolean {
+    const { cluster } = this;
+    const isFree = (): boolean => cluster.server(id).starting === undefined;
+    if (!this.rules.mayStart || !isFree()) return false;
+    return this.input(id, async () => {
+      for (let i = 0; i < count && isFree(); i++) {
+        void cluster.start(id, command());
+        await this.timers.pass(0);
+      }
+    });
+  }
+
+  private snapshot({ node, behind }: StepOf<"snapshot">): Promise<boolean> | boolean {
+    const { cluster, rules } = this;
+    const { commands, restored } = cluster.server(node);
+    const index = [...commands.keys()].at(rules.hasContinuations ? -1 - behind : -1);
+    if (rules.snapshotEvery === undefined || index === undefined) return false;
+    return (rules.hasContinuations || index > restored) && this.input(node, () => cluster.snapshotAt(node, index));
+  }
+
+  private crash(step: NodeStep, id: NodeId): boolean {
+    const { cluster, clients } = this;
+    if (!this.replicas.includes(id) && !clients.of("other clients").some((client) => client.id === id)) return false;
+    clients.noteCrash(id, this.number);
+    if (step.kind === "crashWithin") cluster.crashWithin(id, afterVisibleEffects(step.effects));
+    else cluster.crash(id);
+    return true;
+  }
+
+  private async restart(id: NodeId): Promise<boolean> {
+    if (!this.rules.survivesCrashes) return false;
+    await this.timers.prepare(id, this.restartsFromUs[id]);
+    this.restartsFromUs[id] = this.cluster.nowUs + RESTARTS_APART_US;
+    await this.cluster.boot(id);
+    return true;
+  }
+
+  private async check(listed: StepOf<"check">): Promise<boolean> {
+    const { cluster, rules, playback } = this;
+    const nodes = cluster.servers.filter((id) => listed.nodes.includes(id));
+    const step = { ...listed, nodes, apart: cluster.except(...nodes).filter((id) => listed.apart.includes(id)) };
+    const context = new StoryContext(cluster, cluster.servers, rules, {
+      events: cluster.events!,
+      requests: () => [],
+      label: COMMAND_LABEL,
+    });
+    await this.untilBooted(cluster.servers);
+    cluster.step(FINAL_CHECK);
+    cluster.callOffCrashes();
+    cluster.takeOver(undefined);
+    this.timers.allowOnly(cluster.servers);
+    this.inTransit.failAll(({ to }) => cluster.hasService || nodes.includes(to));
+    await reunite(context, step, this.pausable);
+    this.stalls?.end();
+    if (rules.survivesCrashes) await cluster.restart(...nodes);
+    context.workload.adopt?.(this.clients.of("clerks"));
+    return playback.untilStuck(cluster, demandOf(context, step, rules));
+  }
+}

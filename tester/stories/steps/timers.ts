@@ -1,0 +1,94 @@
+/**
+ * Decides when the servers' timers run in a listed run. A server is paused when a timer comes due out of turn. As after
+ * any pause, it then reads the messages that were waiting, and its overdue timers fire before any later one arrives.
+ */
+import { getOrInsert } from "../../base/get-or-insert";
+import type { ClusterEngine } from "../../engine/cluster/cluster";
+import type { Host } from "../../engine/cluster/host";
+import { serverOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import type { TimerStep } from "../../engine/trace/steps";
+import { effectOf, isAwaitedBy, isSpontaneous } from "../../engine/trace/timer-effects";
+import { isTrigger } from "../../engine/trace/turns";
+
+export class Timers {
+  /** The server that has resumed, and has yet to run its overdue timers. */
+  resumed: NodeId | undefined;
+  /** The effects of the turns that each node has taken by itself since its last input, if no step has claimed them. */
+  private readonly unclaimed = new Map<NodeId, TraceEvent[][]>();
+  private read = 0;
+
+  /** @param pausable the servers that the lab part may pause. The timers of all other nodes run freely. */
+  constructor(
+    private readonly cluster: ClusterEngine,
+    private readonly host: Host,
+    private readonly pausable: readonly NodeId[],
+  ) {
+    this.allowOnly([]);
+  }
+
+  allowOnly(nodes: readonly NodeId[]): void {
+    for (const id of this.pausable) this.host.servers[id].pausesAtTimer = !nodes.includes(id);
+  }
+
+  /** Lets time pass, and with it everything that is due now. */
+  pass(us: number): Promise<void> {
+    return this.cluster.waitUpTo(us / 1_000, () => false);
+  }
+
+  /** Fires the overdue timers of the server that has resumed last. */
+  async finishRound(): Promise<void> {
+    if (this.resumed === undefined) return;
+    this.host.fireOverdue(this.resumed);
+    this.resumed = undefined;
+    await this.pass(0);
+    this.allowOnly([]);
+  }
+
+  /** Waits until a node can get an input that arrives no earlier than `fromUs`. No two inputs are simultaneous. */
+  async prepare(node: NodeId, fromUs = 0): Promise<void> {
+    const { cluster, host } = this;
+    if (this.resumed !== undefined && (this.resumed !== node || fromUs > cluster.nowUs)) await this.finishRound();
+    await this.pass(Math.max(1, fromUs - cluster.nowUs));
+    if (!host.process(node).paused) return;
+    host.resumeInputs(node);
+    this.resumed = node;
+    this.allowOnly([node]);
+    await this.pass(0);
+  }
+
+  /** Lets the timers of these nodes run for `us`, or until `isOver`. */
+  async run(nodes: readonly NodeId[], us: number, isOver = (): boolean => false): Promise<void> {
+    await this.finishRound();
+    if (isOver()) return;
+    this.allowOnly(nodes);
+    for (const id of nodes) if (this.pausable.includes(id)) this.cluster.resume(id);
+    await this.cluster.waitUpTo(us / 1_000, isOver);
+    this.allowOnly([]);
+  }
+
+  /** Whether a node has already done what a step waits for. */
+  hasDone(step: TimerStep): boolean {
+    return this.turnsUpTo(step) > 0;
+  }
+
+  /** Returns a node's effects up to the turn that a step waits for. No later step can claim them. */
+  claim(step: TimerStep): TraceEvent[] {
+    const count = this.turnsUpTo(step);
+    return this.unclaimed.get(step.node)?.splice(0, count).flat() ?? [];
+  }
+
+  private turnsUpTo(step: TimerStep): number {
+    const events = this.cluster.events!;
+    for (; this.read < events.length; this.read++) this.note(events[this.read]);
+    const turns = this.unclaimed.get(step.node) ?? [];
+    return turns.findIndex((effects) => effects.some((event) => isAwaitedBy(step, event))) + 1;
+  }
+
+  private note(event: TraceEvent): void {
+    const turns = getOrInsert(this.unclaimed, serverOf(event), () => []);
+    if (effectOf(event) !== undefined) turns.at(-1)?.push(event);
+    if (!isTrigger(event)) return;
+    if (!isSpontaneous(event)) turns.length = 0;
+    else if (turns.at(-1)?.length !== 0) turns.push([]);
+  }
+}
