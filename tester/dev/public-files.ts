@@ -114,7 +114,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "raft/saved-logs",
     "replay/*",
   ],
-  search: ["*", "fixed/*", "shrink/describe-run", "shrink/shrinker"],
+  search: ["*", "fixed/*", "shrink/describe-run", "shrink/counterexample"],
   report: [
     "*",
     "branches/*",

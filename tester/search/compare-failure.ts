@@ -2,8 +2,7 @@
  * Explains a failure with two other runs: the most similar one that passes, and a smaller one that fails the same way.
  */
 import { contrastTo } from "./contrast/nearest-pass";
-import { shrinkRun } from "./shrink/shrinker";
-import { describeRunSize } from "./shrink/describe-run";
+import { shrinkRun } from "./shrink/counterexample";
 import { GivenUp } from "../base/fault";
 import { COMPARE_TRACE_MAX, CONTRAST_SHARE, SHRINK_WITHIN_S } from "../run/limits";
 import { isStuck } from "../run/order/early-stop";
@@ -15,6 +14,7 @@ import type { SearchPlan } from "../run/search/search";
 import { parseToken } from "../course/token";
 import type { RunName } from "../course/run-name";
 import { withRunReport, type ExplainedResult } from "../explain/explain";
+import { counted } from "../base/text/counted";
 
 interface CompareListener {
   begins(): void;
@@ -58,11 +58,23 @@ async function compare(name: RunName, runner: Runner, cpuMs: number): Promise<Co
   const shares = [SearchBudget.ofWallTime(withinMs * CONTRAST_SHARE), SearchBudget.ofCpuTime(cpuMs * CONTRAST_SHARE)];
   try {
     const contrast = await contrastTo(name, { run, budgets: [whole, ...shares] });
-    const shrunk = await shrinkRun(name, { run, budgets: [whole] });
-    if (shrunk?.best === undefined || shrunk.best === shrunk.first) return { contrast };
-    const size = `${describeRunSize(shrunk.best.runSize)}${shrunk.isComplete ? "" : "; shrinking ran out of time"}`;
-    return { contrast, smaller: { token: shrunk.token, size } };
+    return {
+      contrast,
+      smaller: await counterexampleOf(name, { run, budgets: [whole, SearchBudget.ofWallTime(withinMs / 2)] }),
+    };
   } finally {
     clearTimeout(timer);
+  }
+}
+
+async function counterexampleOf(name: RunName, plan: SearchPlan): Promise<Compared["smaller"]> {
+  try {
+    const { counterexample, isComplete } = await shrinkRun(name, plan);
+    if (counterexample === undefined) return undefined;
+    const size = `${counted(counterexample.messages, "message")}${isComplete ? "" : "; shrinking ran out of time"}`;
+    return { token: counterexample.reply.outcome.token, size };
+  } catch (error) {
+    if (error instanceof GivenUp) return undefined;
+    throw error;
   }
 }

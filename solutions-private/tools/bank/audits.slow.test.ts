@@ -11,7 +11,7 @@ import { perform } from "../../../tester/run/perform";
 import { Execution } from "../../../tester/run/execution";
 import { runOnce } from "../../../tester/run/run";
 import { SearchBudget } from "../../../tester/run/search/budget";
-import { shrinkRun } from "../../../tester/search/shrink/shrinker";
+import { shrinkRun } from "../../../tester/search/shrink/counterexample";
 import { parseToken } from "../../../tester/course/token";
 import { allMutants, allVariants, bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";

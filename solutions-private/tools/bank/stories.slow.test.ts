@@ -18,7 +18,7 @@ import { begunIn } from "../../../tester/run/audit/takeover";
 import { perform } from "../../../tester/run/perform";
 import { runOnce, type Run } from "../../../tester/run/run";
 import { SearchBudget } from "../../../tester/run/search/budget";
-import { shrinkRun } from "../../../tester/search/shrink/shrinker";
+import { shrinkRun } from "../../../tester/search/shrink/counterexample";
 import { allMutants, bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Change, Changed } from "../../programs/change";

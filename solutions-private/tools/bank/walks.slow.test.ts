@@ -4,7 +4,7 @@ import { findScenario, labPart, scenariosOf } from "../../../tester/course/regis
 import { NEVER } from "../../../tester/run/branch-log";
 import { runOnce } from "../../../tester/run/run";
 import { SearchBudget } from "../../../tester/run/search/budget";
-import { shrinkRun } from "../../../tester/search/shrink/shrinker";
+import { shrinkRun } from "../../../tester/search/shrink/counterexample";
 import { bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";

@@ -3,7 +3,7 @@ import { cpuMs } from "../../../base/platform/cpu-clock";
 import { fixed, line, paragraph, shown, shownLine, type Shown } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
 import { describeRunSize, remainingSteps } from "../../../search/shrink/describe-run";
-import { shrinkRun, type Shrunk } from "../../../search/shrink/shrinker";
+import { shrinkRun, type Shrunk } from "../../../search/shrink/counterexample";
 import { progressOn } from "../../../report/terminal/progress";
 import { chooseJobs } from "../../../run/jobs";
 import { EXIT } from "../../../run/outcome";

@@ -1,0 +1,149 @@
+/** Turns a failed run into a counterexample: a short list of steps that fails in the same way. */
+import { allowsServers, findScenario } from "../../course/registry";
+import type { RunName } from "../../course/run-name";
+import { walkedTest } from "../../course/walks";
+import { listOf, ofKind, parseEdits } from "../../engine/trace/edit";
+import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import { isPlayable } from "../../engine/trace/step-text";
+import { isDelivery, type StepList } from "../../engine/trace/steps";
+import { Trace } from "../../engine/trace/trace";
+import type { RunReply } from "../../run/child/child-messages";
+import { workOf } from "../../run/outcome";
+import { SearchBudget } from "../../run/search/budget";
+import { firstLists, isListable } from "./first-lists";
+import type { Pacing } from "./recorder";
+import { PUBLIC_SEEDS, Shrinker, type Failing } from "./shrinker";
+import { OutOfBudget, Trials, type ShrinkPlan } from "./trials";
+
+export interface Counterexample {
+  list: StepList;
+  /** Its failed run, with the trace and the size. The outcome has its token. */
+  reply: RunReply;
+  /** The requests and replies that its steps deliver. */
+  messages: number;
+  /** False if it fails only on the original seed, which may be secret. */
+  isPublic: boolean;
+}
+
+export interface Shrunk {
+  /** The original run, with its trace and its size if it has them. */
+  original: RunReply;
+  counterexample?: Counterexample | undefined;
+  /**
+   * Why there is none. `no trace`: the run was killed or is too long. `own demand`: it missed a bound that holds only
+   * in its test, such as one on speed. `not repeated`: no list that was tried fails in the same way.
+   */
+  whyNone?: "no failure" | "no trace" | "own demand" | "not repeated";
+  runs: number;
+  /** False if the search ended early. */
+  isComplete: boolean;
+}
+
+/** The work, in events, that a typical machine does in a second. */
+export const WORK_A_SECOND = 300_000;
+
+/** The seeds on which a list that doesn't go by the clock is tried at first, beside the original one. */
+const FIRST_SEEDS = [1, 2];
+
+/** Returns a budget that counts work, so that every machine finds the same counterexample. */
+export function shrinkBudget(work: number): SearchBudget {
+  return new SearchBudget<RunReply>(work, { costOf: ({ outcome }) => workOf(outcome) });
+}
+
+/** It plays one run at a time. @throws GivenUp if the runs are canceled */
+export async function shrinkRun(name: RunName, plan: ShrinkPlan): Promise<Shrunk> {
+  const original = await plan.run({ ...name, trace: "unless passed", runSize: true });
+  const none = { original, runs: 1, isComplete: true };
+  if (original.outcome.verdict !== "fail") return { ...none, whyNone: "no failure" };
+  if (original.trace === undefined) return { ...none, whyNone: "no trace" };
+  const { events } = Trace.parse(original.trace);
+  if (!isListable(events)) return { ...none, whyNone: "own demand" };
+
+  const trials = new Trials(name, events.at(-1)!.kind === "unmet" ? "stuck" : original.outcome.violation!, plan);
+  const search = new CounterexampleSearch(name, trials);
+  let isComplete = true;
+  try {
+    await search.from(events);
+  } catch (error) {
+    if (!(error instanceof OutOfBudget)) throw error;
+    isComplete = false;
+  }
+  const counterexample = await search.confirmed();
+  return {
+    original,
+    counterexample,
+    ...(!counterexample && { whyNone: "not repeated" }),
+    runs: 1 + trials.runs,
+    isComplete,
+  };
+}
+
+class CounterexampleSearch {
+  private shrinker: Shrinker | undefined;
+
+  constructor(
+    private readonly name: RunName,
+    private readonly trials: Trials,
+  ) {}
+
+  async from(events: readonly TraceEvent[]): Promise<void> {
+    const { seed, edits } = this.name;
+    const list = listOf(edits);
+    if (list !== undefined) this.begin({ list, seeds: [seed] }, events);
+    else if (!(await this.record(events, "effects", seed))) return this.byTheClock(events);
+    await this.shrinker!.fully();
+  }
+
+  /** Starts from an exact copy of the run. The shorter that gets, the likelier it is to fail without its times. */
+  private async byTheClock(events: readonly TraceEvent[]): Promise<void> {
+    if (!(await this.record(events, "clock", this.name.seed))) return;
+    await this.shrinker!.coarsely();
+    if (!(await this.dropTimes())) {
+      await this.shrinker!.fully();
+      await this.dropTimes();
+    }
+    await this.shrinker!.fully();
+  }
+
+  private async dropTimes(): Promise<boolean> {
+    const { reply } = (await this.confirmed()) ?? {};
+    return reply !== undefined && this.record(Trace.parse(reply.trace!).events, "effects", reply.outcome.seed);
+  }
+
+  /** Writes a run as a list, and returns whether that fails too. If so, the search goes on from there. */
+  private async record(events: readonly TraceEvent[], pacing: Pacing, ownSeed: number): Promise<boolean> {
+    const { lab, scenario, edits } = this.name;
+    const { snapshotBytes = 0 } = walkedTest(findScenario(lab, scenario)!, ofKind(parseEdits(edits), "walk").at(-1));
+    const { servers } = events[0] as EventOf<"run">;
+    for (const steps of firstLists(events, pacing)) {
+      const list = { servers, snapshotBytes, steps };
+      if (!isPlayable(list)) continue;
+      for (const seed of pacing === "clock" ? [ownSeed] : [...FIRST_SEEDS, ownSeed]) {
+        const applied = await this.trials.test(list, seed);
+        if (applied === undefined) continue;
+        this.begin({ list: (await this.trials.test(applied, seed)) ? applied : list, seeds: [seed] }, events);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private begin(failing: Failing, events: readonly TraceEvent[]): void {
+    const { groups } = (events[0] as EventOf<"run">).facts;
+    this.shrinker = new Shrinker(
+      failing,
+      this.trials,
+      (servers) => groups === undefined && allowsServers(this.name.lab, servers),
+    );
+  }
+
+  async confirmed(): Promise<Counterexample | undefined> {
+    if (this.shrinker === undefined) return undefined;
+    for (const { list, seeds } of new Set([this.shrinker.best, this.shrinker.sure])) {
+      const reply = await this.trials.confirm(list, seeds[0]);
+      if (reply !== undefined)
+        return { list, reply, messages: list.steps.filter(isDelivery).length, isPublic: seeds[0] <= PUBLIC_SEEDS };
+    }
+    return undefined;
+  }
+}

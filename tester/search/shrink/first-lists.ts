@@ -1,0 +1,89 @@
+/** Proposes lists that may fail as a run did, the most promising first. */
+import { Links } from "../../engine/net/links";
+import type { DemandName, EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import { keepSteps, type Step, type StepOf } from "../../engine/trace/steps";
+import { record, type Pacing, type Recording } from "./recorder";
+
+type Check = StepOf<"check">;
+
+/** The final checks that can stand for a test's demand. The other demands hold only in the test that makes them. */
+const CHECKS: Readonly<Partial<Record<DemandName, readonly Check["demand"][]>>> = {
+  leader: ["progress"],
+  agreement: ["progress", "new-work"],
+  operation: ["progress", "new-work"],
+  recovery: ["progress"],
+  calm: ["calm"],
+  "same-term": ["calm"],
+};
+
+/** The events with which the tester changes a run. The wait for a deadline begins at the last of them. */
+const ACTIONS: readonly TraceEvent["kind"][] = ["fault", "boot", "crash", "pause", "resume", "step", "invoke", "kill"];
+
+/** How many messages of that wait a list may include. A server often gets stuck only after the wait has begun. */
+const WAITED_MESSAGES = [30, 0, 300];
+
+/** The trace doesn't say which of the threads in a segment was stalled, so lists try this many. */
+const THREADS = 4;
+
+/** Whether any list can fail as this run did. */
+export function isListable(events: readonly TraceEvent[]): boolean {
+  const last = events.at(-1)!;
+  return last.kind !== "unmet" || CHECKS[last.demand] !== undefined;
+}
+
+export function* firstLists(events: readonly TraceEvent[], pacing: Pacing): Generator<Step[]> {
+  const demands = demandsAfter(events);
+  if (events.at(-1)!.kind !== "unmet") yield* variantsOf(record(events, pacing));
+  if (demands.length === 0) return;
+  const servers = healthyAtEnd(events);
+  for (const messages of WAITED_MESSAGES)
+    for (const steps of variantsOf(record(upToWait(events, messages), pacing)))
+      for (const demand of demands) yield [...steps, { kind: "check", demand, ...servers }];
+}
+
+function demandsAfter(events: readonly TraceEvent[]): readonly Check["demand"][] {
+  const last = events.at(-1)!;
+  if (last.kind === "unmet") return CHECKS[last.demand] ?? [];
+  if (last.kind === "overrun") return ["progress", "calm"];
+  return events.some(({ kind }) => kind === "kill") ? ["silence"] : [];
+}
+
+function* variantsOf(recording: Recording): Generator<Step[]> {
+  const threads = recording.steps.some(({ kind }) => kind === "stall") ? THREADS : 1;
+  for (const steps of [withoutIdleSteps(recording), recording.steps])
+    for (let nth = 0; nth < threads; nth++)
+      yield steps.map((step) => (step.kind === "stall" ? { ...step, nth } : step));
+}
+
+/** Keeps an idle step only if another step needs its message. */
+function withoutIdleSteps({ steps, idle }: Recording): Step[] {
+  const needed = new Set(steps.filter((step) => !idle.has(step)));
+  for (const step of needed) if ("step" in step && step.step > 0) needed.add(steps[step.step - 1]);
+  return keepSteps(steps, (step) => needed.has(step));
+}
+
+function upToWait(events: readonly TraceEvent[], messages: number): TraceEvent[] {
+  const start = events.findLastIndex(({ kind }) => ACTIONS.includes(kind));
+  const arrivals = events.slice(start).filter(({ kind }) => kind === "deliver" || kind === "return");
+  return events.slice(0, arrivals.at(messages)?.n ?? -1);
+}
+
+/** Returns the largest connected part of each group, and the other running servers that a clerk can reach. */
+function healthyAtEnd(events: readonly TraceEvent[]): Pick<Check, "nodes" | "apart"> {
+  const { servers, facts } = events[0] as EventOf<"run">;
+  const links = new Links();
+  const running = new Set<NodeId>();
+  for (const event of events) {
+    if (event.kind === "fault") links.apply(event);
+    else if (event.kind === "boot" || event.kind === "resume") running.add(event.server);
+    else if (event.kind === "crash" || event.kind === "pause") running.delete(event.server);
+  }
+  const all = Array.from({ length: servers }, (_, id) => id).filter((id) => running.has(id));
+  const groups = facts.groups?.map((group) => all.filter((id) => group.servers.includes(id))) ?? [all];
+  const nodes = groups.flatMap((group) => {
+    const parts = group.map((id) => group.filter((other) => links.isOpen(id, other) && links.isOpen(other, id)));
+    return parts.sort((a, b) => b.length - a.length).at(0) ?? [];
+  });
+  const clerks = [...running].filter((id) => id >= servers);
+  return { nodes, apart: all.filter((id) => !nodes.includes(id) && clerks.some((clerk) => links.isOpen(clerk, id))) };
+}

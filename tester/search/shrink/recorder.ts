@@ -1,0 +1,238 @@
+/** Writes the events of a run as steps. */
+import { getOrInsert } from "../../base/get-or-insert";
+import { CALL_DEADLINE_MS } from "../../engine/net/calls";
+import { methodName, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import type { Json } from "../../engine/trace/json-value";
+import { argumentsOf } from "../../engine/trace/operations";
+import { segmentHash } from "../../engine/trace/stalls";
+import type { MessageStep, Step } from "../../engine/trace/steps";
+import { isSpontaneous } from "../../engine/trace/timer-effects";
+import { isTurn, turnsOf, type Trigger, type Turn } from "../../engine/trace/turns";
+import { timerStepOf } from "./timer-step";
+
+/**
+ * By `effects`, a timer runs until it has done what it did in the run, which suits any seed and any timeouts. By the
+ * `clock`, every step keeps its time, which repeats the run more exactly, but only on its own seed.
+ */
+export type Pacing = "effects" | "clock";
+
+export interface Recording {
+  steps: Step[];
+  /** The steps that only repeated an earlier message, and changed nothing that the tester can see. */
+  idle: ReadonlySet<Step>;
+}
+
+/** A command that the tester has made up, and its padding. */
+const PLAIN_COMMAND = /^"[\w =-]+ \d+(\.*)"$/;
+
+const VISIBLE: readonly TraceEvent["kind"][] = ["send", "save", "answer", "apply", "applySnapshot"];
+const ROUTINE: readonly TraceEvent["kind"][] = ["send", "answer", "arm", "disarm", "log"];
+
+/** The time after the last event in which a list that goes by the clock catches up with its run. */
+const SLACK_US = 2_000;
+
+interface RecordedCall extends Pick<MessageStep, "method" | "step" | "nth"> {
+  send: EventOf<"send">;
+  arrivedIn?: number;
+  hasFailed?: boolean;
+  /** The step of the request whose reply is on its way, and both texts. */
+  answer?: { step: number; texts: string };
+}
+
+export function record(events: readonly TraceEvent[], pacing: Pacing): Recording {
+  const recorder = new Recorder(events, pacing);
+  for (const item of turnsOf(events)) {
+    if (isTurn(item)) recorder.turn(item);
+    else recorder.event(item);
+  }
+  recorder.waitUntil(events.at(-1)!.atUs + SLACK_US);
+  return recorder;
+}
+
+class Recorder implements Recording {
+  readonly steps: Step[] = [];
+  readonly idle = new Set<Step>();
+  private readonly run: EventOf<"run">;
+  private readonly calls = new Map<number, RecordedCall>();
+  /** The latest request on each link, and the text of the latest message that has arrived, for each method. */
+  private readonly lastCalls = new Map<string, RecordedCall>();
+  private readonly lastTexts = new Map<string, string>();
+  private readonly delaysUs = new Map<string, number>();
+  private readonly applied = new Map<NodeId, number[]>();
+  private readonly stalls = new Map<number, number>();
+  private readonly leaders = new Set<NodeId>();
+  private readonly running: Set<NodeId>;
+  /** For each of the service's `otherClients`, the step of its open operation, and its latest step that is over. */
+  private readonly others = new Map<NodeId, { open?: number; over?: number | undefined }>();
+  private nowUs = 0;
+
+  constructor(
+    private readonly events: readonly TraceEvent[],
+    private readonly pacing: Pacing,
+  ) {
+    this.run = events[0] as EventOf<"run">;
+    this.running = new Set(Array.from({ length: this.run.servers }, (_, id) => id));
+  }
+
+  waitUntil(atUs: number): void {
+    if (this.pacing !== "clock" || atUs <= this.nowUs) return;
+    const nodes = [...this.running].sort((a, b) => a - b);
+    const last = this.steps.at(-1);
+    if (last?.kind === "wait" && last.nodes.join() === nodes.join()) last.us += atUs - this.nowUs;
+    else this.steps.push({ kind: "wait", us: atUs - this.nowUs, nodes });
+    this.nowUs = atUs;
+  }
+
+  event(event: TraceEvent): void {
+    this.waitUntil(event.atUs);
+    if (event.kind === "pause") this.running.delete(event.server);
+    if (event.kind === "step" && event.slows !== undefined) this.steps.push({ kind: "slow", node: event.slows });
+    if (event.kind !== "crash") return;
+    const number = this.steps.push({ kind: "crash", node: event.server });
+    if (this.others.has(event.server)) this.others.set(event.server, { over: number });
+  }
+
+  turn(turn: Turn): void {
+    const { server, trigger, waited, effects } = turn;
+    const next = this.events.at((effects.at(-1) ?? trigger).n + 1);
+    const end = next !== undefined && "server" in next && next.server === server ? next : undefined;
+    // A stall or a crash is planned just before its turn.
+    this.waitUntil(trigger.atUs - (trigger.kind === "fire" ? SLACK_US : 0));
+    this.plan(turn, end);
+    this.waitUntil(trigger.atUs);
+    if (server < this.run.servers) this.running.add(server);
+
+    const before = this.steps.length;
+    for (const input of [trigger, ...waited]) if (!isSpontaneous(input)) this.input(input);
+    if (isSpontaneous(trigger) && waited.length === 0 && this.pacing === "effects") this.timer(turn, end);
+    const own = this.steps.slice(before);
+    if (effects.some(({ kind }) => !ROUTINE.includes(kind)) || turn.isCut)
+      for (const step of own) this.idle.delete(step);
+    for (const effect of effects) this.effect(effect, own.length > 0 ? before + 1 : before);
+  }
+
+  private plan({ server: node, effects }: Turn, end: TraceEvent | undefined): void {
+    for (const stall of effects.filter((effect) => effect.kind === "stall"))
+      this.stalls.set(stall.stall, this.steps.push({ kind: "stall", node, segment: segmentHash(stall), nth: 0 }));
+    if (end?.kind === "crash" && end.cut > 0)
+      this.steps.push({
+        kind: "crashWithin",
+        node,
+        effects: effects.filter(({ kind }) => VISIBLE.includes(kind)).length,
+      });
+  }
+
+  private timer(turn: Turn, end: TraceEvent | undefined): void {
+    const { server, trigger, effects } = turn;
+    const isError = end?.kind === "throw" || end?.kind === "overrun";
+    const step = timerStepOf(isError ? [...effects, end] : effects, {
+      node: server,
+      isLeader: this.leaders.has(server),
+      delayUs: trigger.kind === "fire" ? (this.delaysUs.get(`${server} ${trigger.timer}`) ?? 0) : 0,
+    });
+    if (step === undefined) return;
+    this.steps.push(step);
+    if (step.isLeader && step.until === "send") this.idle.add(step);
+  }
+
+  private input(input: Trigger): void {
+    const { steps } = this;
+    const node = input.server;
+    if (input.kind === "deliver" || input.kind === "return" || input.kind === "noreply") this.message(input);
+    else if (input.kind === "boot") this.boot(input);
+    else if (input.kind === "start") this.command(node, input.command);
+    else if (input.kind === "invoke") this.ask(input);
+    else if (input.kind === "unstall") steps.push({ kind: "unstall", node, step: this.stalls.get(input.stall) ?? 0 });
+    else if (input.kind === "snapshot")
+      steps.push({
+        kind: "snapshot",
+        node,
+        behind: this.applied.get(node)!.filter((index) => index > input.index).length,
+      });
+  }
+
+  private boot({ server: node, incarnation, runs: client }: EventOf<"boot">): void {
+    this.applied.set(node, []);
+    this.leaders.delete(node);
+    if (client !== undefined) this.others.set(node, {});
+    if (node >= this.run.servers) this.steps.push({ kind: "clerk", node, client });
+    else if (incarnation > 1) this.steps.push({ kind: "restart", node });
+  }
+
+  private command(node: NodeId, text: string): void {
+    const padding = PLAIN_COMMAND.exec(text)?.[1];
+    const bytes = padding === "" ? 0 : text.length - '""'.length;
+    const last = this.steps.at(-1);
+    if (padding === undefined) this.steps.push({ kind: "start", node, command: JSON.parse(text) as Json });
+    else if (last?.kind === "commands" && last.node === node && last.bytes === bytes) last.count++;
+    else this.steps.push({ kind: "commands", node, count: 1, bytes });
+  }
+
+  /** An operation may be valid only after those of the other clients, such as a lock's or a controller's. */
+  private ask(invoke: EventOf<"invoke">): void {
+    const { server: node, op } = invoke;
+    const after = [...this.others.values()].flatMap(({ over }) => over ?? []);
+    const open = this.steps.push({ kind: "ask", node, op, args: argumentsOf(invoke), after });
+    if (this.others.has(node)) this.others.get(node)!.open = open;
+  }
+
+  private message(input: EventOf<"deliver" | "return" | "noreply">): void {
+    const call = this.calls.get(input.call)!;
+    const { send, method, step, nth } = call;
+    const atCaller = { node: send.server, peer: send.to, method };
+    if (input.kind === "deliver") {
+      const kind = call.arrivedIn === undefined && !call.hasFailed ? "request" : "duplicate";
+      this.addMessage({ kind, node: send.to, peer: send.server, method, step, nth }, send.args);
+      call.arrivedIn = this.steps.length;
+    } else if (input.kind === "return") {
+      this.addMessage({ kind: "reply", ...atCaller, step: call.answer!.step, nth: 0 }, call.answer!.texts);
+    } else if (this.pacing === "effects" || input.atUs < send.atUs + CALL_DEADLINE_MS * 1_000) {
+      this.addMessage({ kind: "noreply", ...atCaller, step, nth }, "");
+      call.hasFailed = true;
+    }
+  }
+
+  private addMessage(step: MessageStep, text: string): void {
+    const { kind, node, peer, method } = step;
+    const key = `${kind} ${node} ${peer} ${method}`;
+    this.steps.push(step);
+    if (Math.max(node, peer) < this.run.servers && text === (this.lastTexts.get(key) ?? "")) this.idle.add(step);
+    this.lastTexts.set(key, text);
+  }
+
+  private effect(effect: TraceEvent, step: number): void {
+    switch (effect.kind) {
+      case "send":
+        return this.send(effect, step);
+      case "answer": {
+        const call = this.calls.get(effect.call)!;
+        call.answer ??= { step: call.arrivedIn ?? 0, texts: call.send.args + effect.reply };
+        break;
+      }
+      case "arm":
+        this.delaysUs.set(`${effect.server} ${effect.timer}`, effect.delayUs);
+        break;
+      case "apply":
+        getOrInsert(this.applied, effect.server, () => []).push(effect.index);
+        break;
+      case "state":
+        if (effect.isLeader) this.leaders.add(effect.server);
+        else this.leaders.delete(effect.server);
+        break;
+      case "ok":
+        if (this.others.has(effect.server))
+          this.others.set(effect.server, { over: this.others.get(effect.server)!.open });
+        break;
+      default:
+    }
+  }
+
+  private send(send: EventOf<"send">, step: number): void {
+    const method = methodName(send.method);
+    const key = `${send.server} ${send.to} ${method}`;
+    const last = this.lastCalls.get(key);
+    const call = { send, method, step, nth: last?.step === step ? last.nth + 1 : 0 };
+    this.lastCalls.set(key, call);
+    this.calls.set(send.call, call);
+  }
+}
