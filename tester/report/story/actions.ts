@@ -1,0 +1,61 @@
+/** Picks the turns that a story tells. It leaves out pauses, and timers and timeouts that change nothing. */
+import type { NodeId, TraceEvent } from "../../engine/trace/event";
+import { isSpontaneous } from "../../engine/trace/timer-effects";
+import { isTrigger, isTurn } from "../../engine/trace/turns";
+import type { StoryRun } from "./story-run";
+
+/** An input or a fault at one node, and what the node does then. */
+export interface Action {
+  node: NodeId;
+  cause: TraceEvent;
+  effects: TraceEvent[];
+}
+
+const TOLD_EFFECTS: readonly TraceEvent["kind"][] = ["state", "answer", "apply", "applySnapshot", "ok", "stall"];
+
+/** Returns the actions that begin between two events. */
+export function actionsIn(run: StoryRun, from: number, to: number): Action[] {
+  const actions: Action[] = [];
+  for (const action of run.items.flatMap(actionOf).filter(({ cause: { n } }) => n > from && n < to)) {
+    const last = actions.at(-1);
+    if (last !== undefined && continues(last, action)) last.effects.push(action.cause, ...action.effects);
+    else if (isTold(run, action)) actions.push(action);
+  }
+  return actions;
+}
+
+function actionOf(item: StoryRun["items"][number]): Action | [] {
+  if (isTurn(item)) return { node: item.server, cause: item.trigger, effects: [...item.effects] };
+  const node = item.kind === "step" ? item.slows : "server" in item ? item.server : undefined;
+  return node === undefined || item.kind === "pause" ? [] : { node, cause: item, effects: [] };
+}
+
+export function isUnprompted({ cause }: Action): boolean {
+  return isTrigger(cause) && isSpontaneous(cause);
+}
+
+/** Commands come in batches, and many programs finish their work on an input in a timer. */
+function continues(last: Action, next: Action): boolean {
+  if (last.node !== next.node || next.effects.some(({ kind }) => kind === "state")) return false;
+  return isUnprompted(next) || (last.cause.kind === "start" && next.cause.kind === "start");
+}
+
+/** Returns an action's requests that will arrive late. */
+export function delayedIn(run: StoryRun, { effects }: Action): (TraceEvent & { kind: "send" })[] {
+  return effects.filter((effect) => effect.kind === "send").filter((send) => run.isLate(run.ofCall("deliver", send)[0]));
+}
+
+export function toldEffects({ effects }: Action): TraceEvent[] {
+  return effects.filter(({ kind }) => TOLD_EFFECTS.includes(kind));
+}
+
+function isTold(run: StoryRun, action: Action): boolean {
+  const { cause, node } = action;
+  const effects = toldEffects(action);
+  if (delayedIn(run, action).length > 0) return true;
+  if (cause.kind === "boot")
+    return cause.incarnation > 1 || effects.some((effect) => effect.kind !== "state" || effect.isLeader);
+  if (effects.length > 0) return true;
+  if (cause.kind !== "noreply") return !isUnprompted(action);
+  return node >= run.servers || run.ofCall("lose", cause).some(({ why }) => why === "lost");
+}

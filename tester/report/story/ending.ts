@@ -1,0 +1,116 @@
+/** Tells the end of a counterexample whose faults are over: who is healthy, and what they do until time runs out. */
+import { groupBy } from "../../base/group-by";
+import { Links } from "../../engine/net/links";
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import { absentServers } from "../../explain/absent-servers";
+import { leadersAtEnd } from "../../explain/trace-index";
+import type { Action } from "./actions";
+import { callText, Narrator } from "./narrator";
+import type { StoryRun } from "./story-run";
+
+export interface StoryLine {
+  text: string;
+  /** What a diagram draws beside the text. */
+  actions: readonly Action[];
+}
+
+/** Returns the servers that run at the end, and are not cut off. */
+function healthyIn(run: StoryRun): NodeId[] {
+  const links = new Links();
+  const faults = run.events.filter((event) => event.kind === "fault");
+  for (const fault of faults) links.apply(fault);
+  const members = faults.find((fault) => fault.verb === "partition")?.sides[0] ?? run.ids;
+  return members.filter((id) => {
+    const { kind } = run.last(id, "boot", "resume", "crash", "pause") ?? {};
+    return (kind === "boot" || kind === "resume") && !links.isDisconnected(id);
+  });
+}
+
+export function reunionText(run: StoryRun): string {
+  const healthy = healthyIn(run);
+  if (healthy.length === 0) return "The network stops losing messages.";
+  const state = healthy.length === 1 ? "is up" : "are up and connected";
+  const end = run.events.find(({ kind }) => kind === "kill")?.n ?? Infinity;
+  const absent = absentServers(run.events, end - 1, healthy[0]) ?? "";
+  return `The faults end: ${run.names(healthy)} ${state}. ${absent}`.trim();
+}
+
+/** Sums up the wait that begins at `check`. */
+export function waitLines(run: StoryRun, check: TraceEvent): StoryLine[] {
+  const wait = run.events.slice(check.n);
+  const texts = [reunionText(run), [...changesIn(run, wait), ...workIn(run, wait)].join(" ")];
+  const spanUs = (wait.at(-1)!.atUs - check.atUs) / 2;
+  const recent = wait.filter(({ atUs }) => atUs >= check.atUs + spanUs);
+  const sends = recent.filter((event) => event.kind === "send");
+  const when = `In the last ${spanUs < 1e6 ? `${Math.floor(spanUs / 1e3)} ms` : `${Math.floor(spanUs / 1e5) / 10} s`}`;
+  return [
+    ...[...texts, silenceText(run, sends, when)].filter(Boolean).map((text) => ({ text, actions: [] })),
+    ...repeatedLines(run, sends),
+  ];
+}
+
+function changesIn(run: StoryRun, wait: readonly TraceEvent[]): string[] {
+  const restarted = wait.flatMap((event) => (event.kind === "boot" && event.incarnation > 1 ? event.server : []));
+  const texts = restarted.length === 0 ? [] : [`${run.names(restarted)} restart${restarted.length > 1 ? "" : "s"}.`];
+  const wins = run.states.filter(({ n, isLeader }) => n > wait[0].n && isLeader);
+  if (wins.length > 2) return [...texts, `A server becomes leader ${wins.length} times.`];
+  const healthy = healthyIn(run);
+  const isLed = wins.length > 0 || leadersAtEnd(run.events).some(({ server }) => healthy.includes(server));
+  if (!isLed && run.states.length > 0) texts.push("No server becomes leader.");
+  return [...texts, ...wins.map(({ server, term }) => `${run.name(server)} ${run.phrases.words.wins} ${term}.`)];
+}
+
+function workIn(run: StoryRun, wait: readonly TraceEvent[]): string[] {
+  const open = openOperation(run);
+  if (open !== undefined) return [`${run.name(open.server)}'s ${callText(open)} doesn't return.`];
+  const started = wait.filter((event) => event.kind === "started").find(({ isLeader }) => isLeader);
+  return started ? [`${run.name(started.server)} gets a command (${run.numbers.index} ${started.index}).`] : [];
+}
+
+function openOperation(run: StoryRun): EventOf<"invoke"> | undefined {
+  const invokes = run.events.filter((event) => event.kind === "invoke");
+  return invokes.find((invoke) => run.last(invoke.server, "invoke", "ok", "crash") === invoke);
+}
+
+function silenceText(run: StoryRun, sends: readonly EventOf<"send">[], when: string): string {
+  if (sends.length === 0) return `${when}, no request is sent.`;
+  const nodes = [...healthyIn(run), openOperation(run)?.server ?? []].flat();
+  const idle = nodes.filter((id) => !sends.some(({ server, to }) => server === id || to === id));
+  return idle.length === 0 ? "" : `${when}, no request is sent to or by ${run.names(idle)}.`;
+}
+
+/** Picks the kind of exchange that says most, among the servers and with the waiting clerk. */
+function repeatedLines(run: StoryRun, sends: readonly EventOf<"send">[]): StoryLine[] {
+  const healthy = healthyIn(run);
+  const clerk = openOperation(run)?.server;
+  const leaders = leadersAtEnd(run.events).map(({ server }) => server);
+  const answerTo = (send: EventOf<"send">): EventOf<"answer"> | undefined => run.ofCall("answer", send).at(0);
+  const isRefused = (send: EventOf<"send">): boolean => run.reply(answerTo(send)).yes === false;
+  const kinds = groupBy(sends, (send) => [send.server, send.to, send.method, isRefused(send), !answerTo(send)].join());
+  const weightOf = ([send]: EventOf<"send">[]): number =>
+    (healthy.includes(send.to) ? 2 : 0) + (isRefused(send) || leaders.includes(send.to) ? 1 : 0);
+  const ranked = [...kinds.values()]
+    .filter((all) => all.length > 1 && all[0].server !== all[0].to)
+    .sort((a, b) => weightOf(b) - weightOf(a) || b.length - a.length);
+  const ofServers = ranked.find(([send]) => healthy.includes(send.server) && (clerk === undefined || isRefused(send)));
+  const ofClerk = ranked.find(([send]) => send.server === clerk);
+  return [ofServers, ofClerk].flatMap((all) => (all === undefined ? [] : repeatedLine(run, all)));
+}
+
+function repeatedLine(run: StoryRun, sends: readonly EventOf<"send">[]): StoryLine {
+  const { text, actions } = exchangeOf(run, sends[0]);
+  const isSame = sends.every((send) => exchangeOf(run, send).text === text);
+  return { actions, text: `${isSame ? "This repeats" : "Exchanges like this one repeat"}: ${text}` };
+}
+
+function exchangeOf(run: StoryRun, send: EventOf<"send">): StoryLine {
+  const cause = run.ofCall("deliver", send).at(0);
+  const effects = run.ofCall("answer", send);
+  if (cause === undefined || effects.length === 0) {
+    const text = `${run.name(send.server)} sends its ${run.request(send).text} to ${run.name(send.to)}, and gets no reply.`;
+    return { text, actions: cause === undefined ? [] : [{ node: send.to, cause, effects }] };
+  }
+  const request = { node: send.to, cause, effects };
+  const replies = run.ofCall("return", send).map((each) => ({ node: send.server, cause: each, effects: [] }));
+  return { text: new Narrator(run, []).tell({ kind: "plain", actions: [request] }), actions: [request, ...replies] };
+}

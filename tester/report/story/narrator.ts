@@ -1,0 +1,241 @@
+/** Puts a passage of a story into words. */
+import { groupBy } from "../../base/group-by";
+import { counted } from "../../base/text/counted";
+import { listed } from "../../base/text/shown";
+import { brief, truncateToDifference } from "../../engine/trace/brief";
+import { isEndless, type EventOf, type TraceEvent } from "../../engine/trace/event";
+import { formatCall, formatResult } from "../../engine/trace/operations";
+import { THREAD } from "../../engine/trace/stalls";
+import { leadersAtEnd } from "../../explain/trace-index";
+import { delayedIn, isUnprompted, type Action } from "./actions";
+import { votersFor, winIn, type Passage } from "./passages";
+import type { Arrival, StoryRun } from "./story-run";
+
+const VALUE_MAX = 44;
+/** The most clauses about the effects of one action. */
+const CLAUSES_MAX = 4;
+
+export function callText(invoke: EventOf<"invoke">): string {
+  return formatCall(invoke, (text) => brief(text, 20));
+}
+
+/** Shortens JSON by the quotes around its keys. */
+function valueText(json: string): string {
+  return brief(json.replace(/([{,])"(\w+)":/g, "$1$2:"), VALUE_MAX);
+}
+
+export class Narrator {
+  /** The number of the line that tells each event. */
+  private readonly lines = new Map<TraceEvent | undefined, number>();
+
+  constructor(
+    private readonly run: StoryRun,
+    passages: readonly Passage[],
+  ) {
+    for (const [i, { actions }] of passages.entries())
+      for (const { cause, effects } of actions) for (const event of [cause, ...effects]) this.lines.set(event, i + 1);
+  }
+
+  tell({ kind, actions }: Passage): string {
+    if (kind === "omitted") return `(${counted(actions.length, "more event")} on the timeline.)`;
+    return [...this[kind](actions), ...this.delays(actions)].map((sentence) => `${sentence}.`).join(" ");
+  }
+
+  private plain(actions: readonly Action[]): string[] {
+    const told = actions
+      .map((action) => ({ node: action.node, clauses: [...this.causeOf(action), ...this.effectsOf(action)] }))
+      .filter(({ clauses }) => clauses.length > 0);
+    return told.map(
+      ({ node, clauses }, i) => `${told[i - 1]?.node === node ? "It" : this.run.name(node)} ${listed(clauses)}`,
+    );
+  }
+
+  private election(actions: readonly Action[]): string[] {
+    const { run } = this;
+    const { wins, vote } = run.phrases.words;
+    const last = actions.at(-1)!;
+    const win = winIn(last)!;
+    const voters = votersFor(run, win);
+    const votes = `the ${vote}${voters.length > 1 ? "s" : ""} of ${run.names(voters)}`;
+    return [
+      `${run.name(win.server)} ${wins} ${win.term} with ${votes}${this.rivalOf(win)}`,
+      ...this.applies(last).map((clause) => `It ${clause}`),
+    ];
+  }
+
+  private search(actions: readonly Action[]): string[] {
+    const { run } = this;
+    const ends = actions.map(({ cause }) => cause).filter((each) => each.kind === "return" || each.kind === "noreply");
+    const results = groupBy(ends, (end) => run.ofCall("answer", end).at(0)?.reply);
+    const tries = [...results].map(([reply, all]) => {
+      const asked = run.names(all.map((end) => run.sendOf(end).to));
+      return reply === undefined ? `${asked} (no reply)` : `${asked} (${valueText(reply)})`;
+    });
+    return [`${run.name(ends[0].server)} tries ${listed(tries.slice(0, CLAUSES_MAX))}`];
+  }
+
+  private delays(actions: readonly Action[]): string[] {
+    const { run } = this;
+    const sends = actions.flatMap((action) => delayedIn(run, action));
+    return [...groupBy(sends, ({ server }) => server)].map(([server, all]) => {
+      const to = run.names(all.map((send) => send.to));
+      const [what, verb] = all.length > 1 ? ["Requests", "are"] : ["A request", "is"];
+      return `${what} from ${run.name(server)} to ${to} ${verb} delayed`;
+    });
+  }
+
+  private causeOf(action: Action): string[] {
+    const { cause } = action;
+    if (isUnprompted(action)) return [];
+    switch (cause.kind) {
+      case "deliver":
+        return [`gets ${this.request(cause)}`];
+      case "return":
+        return [`gets ${this.reply(cause)}`];
+      case "noreply":
+        return [this.loss(cause)];
+      case "start":
+        return [this.commands(action)];
+      case "invoke":
+        return [`calls ${callText(cause)}`];
+      case "snapshot":
+        return [`is given a snapshot up to ${this.run.numbers.index} ${cause.index}`];
+      case "boot":
+        return [cause.incarnation > 1 ? "restarts" : "boots"];
+      case "crash":
+        return [cause.cut > 0 ? "crashes in the middle of an event" : "crashes"];
+      case "unstall": {
+        const stall = this.run.eventsOf("stall").find((each) => each.stall === cause.stall);
+        return [`continues the stalled ${THREAD}${this.fromLine(stall)}`];
+      }
+      case "throw":
+        return [isEndless(cause.error) ? "never finishes that event" : `fails with ${brief(cause.error.text)}`];
+      case "overrun":
+        return [`exceeds its budget of ${cause.budget}`];
+      default:
+        return [cause.kind === "step" ? "has a slow service for a while" : `gets a call of ${cause.kind}()`];
+    }
+  }
+
+  private fromLine(origin: TraceEvent | undefined): string {
+    return this.lines.has(origin) ? ` from step ${this.lines.get(origin)}` : "";
+  }
+
+  private termOf(arrival: Arrival): string {
+    const { term, election } = this.run.request(arrival);
+    const isNamed = election !== undefined && arrival.kind === "deliver";
+    return term === undefined || isNamed ? "" : ` of ${this.run.numbers.term} ${term}`;
+  }
+
+  private request(arrival: EventOf<"deliver">): string {
+    const { run } = this;
+    const whose = `${run.name(arrival.from)}'s`;
+    const { text } = run.request(arrival);
+    const [first] = run.ofCall("deliver", arrival);
+    if (first !== arrival) return `a duplicate of ${whose} ${text}${this.fromLine(first)}`;
+    if (!run.isLate(arrival)) return `${whose} ${text}`;
+    const term = this.termOf(arrival);
+    return `${whose} late ${text}${this.fromLine(run.sendOf(arrival))}${term && ` (a request${term})`}`;
+  }
+
+  private reply(arrival: EventOf<"return">): string {
+    const { run, lines } = this;
+    const answer = run.answerOf(arrival);
+    if (lines.get(answer) === lines.get(arrival)) return "the reply";
+    const { yes } = run.reply(answer);
+    const isVote = yes === true && run.request(arrival).election === "ask";
+    const noun = isVote ? run.phrases.words.vote : yes === false ? "refusal" : "reply";
+    const what = `${noun}${this.fromLine(answer)}`;
+    if (!run.isLate(arrival)) return `${run.name(arrival.from)}'s ${what}`;
+    const term = this.termOf(arrival);
+    return `${run.name(arrival.from)}'s late ${what}${term && ` (to its request${term})`}`;
+  }
+
+  private loss(noreply: EventOf<"noreply">): string {
+    const { run, lines } = this;
+    const lost = run.ofCall("lose", noreply).find(({ why }) => why === "lost");
+    const isNamed = run.ofCall("deliver", noreply).some((each) => lines.get(each) === lines.get(noreply));
+    const which = isNamed ? "" : ` from ${run.name(noreply.to)} to its ${run.request(noreply).text}`;
+    return `gets no reply${which}${lost === undefined ? "" : ` (the ${lost.part} is lost)`}`;
+  }
+
+  private commands({ cause, effects }: Action): string {
+    const starts = [cause, ...effects].filter((event) => event.kind === "start");
+    const results = effects.filter((event) => event.kind === "started");
+    const large = starts.every(({ command }) => command.length > 1_000) ? "large " : "";
+    const what = starts.length === 1 ? `a ${large}command` : `${starts.length} ${large}commands`;
+    if (results.length < starts.length) return `gets ${what}`;
+    const indices = results.filter(({ isLeader }) => isLeader).map(({ index }) => index);
+    return indices.length === 0 ? `refuses ${what}` : `gets ${what} (${this.range(indices)})`;
+  }
+
+  private range(indices: readonly number[]): string {
+    const isRange = indices.length > 1 && indices.every((index, i) => index === indices[0] + i);
+    return `${this.run.numbers.index} ${isRange ? `${indices[0]} to ${indices.at(-1)}` : brief(indices.join(", "), 30)}`;
+  }
+
+  /** A `stall` event precedes the effects that came before it, so it is told last. */
+  private effectsOf(action: Action): string[] {
+    const firstApply = action.effects.find(({ kind }) => kind === "apply");
+    const clauses = action.effects.flatMap((effect) => {
+      if (effect === firstApply) return this.applies(action);
+      if (effect.kind === "state") return this.state(effect, action);
+      if (effect.kind === "answer" && effect.to !== effect.server) return this.answer(effect, action);
+      if (effect.kind === "applySnapshot") return `applies a snapshot up to ${this.range([effect.index])}`;
+      if (effect.kind !== "ok") return [];
+      const result = formatResult(effect);
+      return result === undefined ? "returns" : `returns ${valueText(result)}`;
+    });
+    const stalls = action.effects.filter((effect) => effect.kind === "stall");
+    return [...clauses, ...stalls.map(({ place }) => `has a ${THREAD} stalled at ${place}`)].slice(-CLAUSES_MAX);
+  }
+
+  /** Names a command only where two servers disagree. */
+  private applies({ node, effects }: Action): string[] {
+    const { run } = this;
+    const own = effects.filter((effect) => effect.kind === "apply");
+    const last = own.at(-1);
+    if (last === undefined) return [];
+    const others = last === run.events.at(-1) ? run.groupOf(node).flatMap((id) => run.eventsOf("apply", id)) : [];
+    const other = others.find(({ index, command }) => index === last.index && command !== last.command);
+    if (other === undefined) return [`applies ${this.range(own.map(({ index }) => index))}`];
+    const [mine, theirs] = truncateToDifference(last.command, other.command, VALUE_MAX);
+    return [`applies ${mine} at ${this.range([last.index])}, where ${run.name(other.server)} applied ${theirs}`];
+  }
+
+  private answer(answer: EventOf<"answer">, { cause }: Action): string | [] {
+    const { run } = this;
+    const request = run.request(answer);
+    const { yes, term } = run.reply(answer);
+    const isAtOnce = cause.kind === "deliver" && cause.call === answer.call;
+    const which = isAtOnce ? "" : ` ${run.name(answer.to)}'s ${request.text}`;
+    if (yes === true) return request.election ? `grants${which || " it"}` : `accepts${which}`;
+    if (yes === false) return `refuses${which}${term === undefined || term === request.term ? "" : ` with term ${term}`}`;
+    if (answer.reply === "null" || answer.reply === "{}") return [];
+    return `replies ${valueText(answer.reply)}${isAtOnce ? "" : ` to ${run.name(answer.to)}`}`;
+  }
+
+  private state(state: EventOf<"state">, { cause }: Action): string | [] {
+    const { run } = this;
+    const term = `${run.numbers.term} ${state.term}`;
+    if (state.isLeader) return `now says that it leads ${term}${this.rivalOf(state)}`;
+    if (cause.kind === "boot") return `is in ${term}`;
+    const before = run.stateBefore(state.server, state);
+    const requests = run.turnOf(state)?.effects.flatMap((each) => (each.kind === "send" ? run.request(each) : []));
+    if (requests?.some((each) => each.election === "ask" && each.term === state.term))
+      return `${run.phrases.words.starts} ${state.term}`;
+    if (before?.isLeader) return `steps down in ${term}`;
+    return cause.kind === "deliver" && run.request(cause).term === state.term ? [] : `moves to ${term}`;
+  }
+
+  private rivalOf({ server, term, n }: EventOf<"state">): string {
+    const { run } = this;
+    const peers = run.groupOf(server).filter((id) => id !== server);
+    const rival = run.states.find(
+      (each) => each.n < n && each.isLeader && each.term === term && peers.includes(each.server),
+    );
+    if (rival === undefined) return "";
+    const verb = leadersAtEnd(run.events.slice(0, n)).includes(rival) ? "leads" : "has led";
+    return `, but ${run.name(rival.server)} ${verb} that ${run.numbers.term} too`;
+  }
+}

@@ -1,0 +1,62 @@
+/** Tells a counterexample's trace as the Raft paper tells its Figure 8. */
+import type { TraceEvent } from "../../engine/trace/event";
+import { FINAL_CHECK } from "../../engine/trace/steps";
+import { messagePhrasesIn } from "../../explain/message-phrases";
+import { actionsIn } from "./actions";
+import { reunionText, waitLines, type StoryLine } from "./ending";
+import { Narrator } from "./narrator";
+import { passagesOf, type Passage } from "./passages";
+import { StoryRun } from "./story-run";
+
+export interface Story {
+  run: StoryRun;
+  lines: StoryLine[];
+  /** Says what the lines leave out. */
+  legend: string;
+}
+
+/** The most lines for the listed steps, and for what follows them if the run isn't stuck. */
+const LINES_MAX = 24;
+const LATER_LINES_MAX = 6;
+
+/** Returns the story's lines. They refer to each other as steps, so number them from 1. The text is untrusted. */
+export function storyOf(events: readonly TraceEvent[]): string[] {
+  return storyIn(events).lines.map(({ text }) => text);
+}
+
+export function storyIn(events: readonly TraceEvent[]): Story {
+  const run = new StoryRun(messagePhrasesIn(events));
+  const check = events.find((event) => event.kind === "step" && event.text === FINAL_CHECK);
+  const listed = shortened(passagesOf(run, actionsIn(run, 0, check?.n ?? Infinity)), LINES_MAX);
+  return { run, lines: linesOf(run, listed, check), legend: legendOf(events, listed, check) };
+}
+
+function linesOf(run: StoryRun, listed: readonly Passage[], check: TraceEvent | undefined): StoryLine[] {
+  if (check === undefined) return narrate(run, listed);
+  const { kind } = run.events.at(-1)!;
+  if (kind === "unmet" || kind === "overrun") return [...narrate(run, listed), ...waitLines(run, check)];
+  const later = shortened(passagesOf(run, actionsIn(run, check.n, Infinity)), LATER_LINES_MAX);
+  const lines = narrate(run, [...listed, { kind: "plain", actions: [] }, ...later]);
+  lines[listed.length].text = reunionText(run);
+  return lines;
+}
+
+function narrate(run: StoryRun, passages: readonly Passage[]): StoryLine[] {
+  const narrator = new Narrator(run, passages);
+  return passages.map((each) => ({ text: narrator.tell(each), actions: each.kind === "omitted" ? [] : each.actions }));
+}
+
+/** Keeps the beginning and the end. */
+function shortened(passages: readonly Passage[], most: number): readonly Passage[] {
+  if (passages.length <= most) return passages;
+  const first = Math.floor(most / 3);
+  const omitted = passages.slice(first, first + 1 - most);
+  return passages.toSpliced(first, omitted.length, { kind: "omitted", actions: omitted.flatMap((each) => each.actions) });
+}
+
+function legendOf(events: readonly TraceEvent[], listed: readonly Passage[], check: TraceEvent | undefined): string {
+  if (listed.length === 0) return "";
+  const hasPauses = events.slice(0, check?.n).some(({ kind }) => kind === "pause");
+  const opening = check === undefined ? "No" : `Until step ${listed.length + 1}, no`;
+  return `${opening} other message arrives${hasPauses ? ", and idle servers are paused" : ""}.`;
+}
