@@ -283,7 +283,7 @@ function addExportCommand(raftlab: Command): void {
     .argument("<token>", "the run's token, such as 2a/initial-election/7")
     .option(
       "--to <format>",
-      "perfetto (open it on ui.perfetto.dev), jsonl (one event per line), log (a column for each server) or svg (an animation)",
+      "perfetto (open it on ui.perfetto.dev), jsonl (one event per line), log (a column for each server), svg (an animation) or test (a counterexample for my-tests/)",
     )
     .option("--impl <path>", IMPL, DEFAULT_IMPL)
     .option("--out <file>", "write to a file instead of standard output")
@@ -296,9 +296,9 @@ function addExportCommand(raftlab: Command): void {
 }
 
 function addShrinkCommand(raftlab: Command): void {
-  aboutRun(raftlab, "shrink", "find a smaller run that fails in the same way")
-    .option("--budget <seconds>", "total CPU time for all runs", "20")
-    .option(...jobsOf("runs"))
+  aboutRun(raftlab, "shrink", "turn a failure into a short counterexample")
+    .option("--budget <seconds>", "how long to search, in CPU seconds of a typical machine", "20")
+    .option(jobsOf("runs")[0], "has no effect: the search plays one run at a time")
     .option(...RESULT_FILE)
     .addHelpText("after", EXIT_CODES)
     .action(exitsWith(() => load.shrink().shrink));

@@ -11,7 +11,7 @@ export {
 export { goal, type Goal } from "./laws/goals/goal";
 export type { Delivery, RunView, TermAndRole } from "./laws/goals/run-view";
 export { hasReached } from "./laws/goals/so-far";
-export { myScenario, type MySettings } from "./course/own-scenario";
+export { myCounterexample, myScenario, type MySettings } from "./course/own-scenario";
 export { law, type LawContext, type LawData, type LawFinding, type LawHandlers } from "./course/lab-law";
 export { lab, withPoints, type LabDefinition, type LabPart } from "./course/lab-part";
 export type { LabScope } from "./course/scope";

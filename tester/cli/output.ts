@@ -78,13 +78,17 @@ export function terminalReport(
     remember: (failure) => keepLastShown({ token: failure.shown!.token, impl }),
     hasHint: (failure) => areHintsAllowed() && hasHint(failure),
     progress: progressOn(process.stderr),
-    failures: {
-      folder: failuresFolder(),
-      parts: () => pageParts("timeline-page"),
-      width,
-      refused: warnUnwritable,
-    },
+    failures: failureFiles(),
   });
+}
+
+export function failureFiles(): SuiteOutputOptions["failures"] {
+  return {
+    folder: failuresFolder(),
+    parts: () => pageParts("timeline-page"),
+    width: widthOfOutput(),
+    refused: warnUnwritable,
+  };
 }
 
 /** Prints a finished suite's results in full, without a summary. */

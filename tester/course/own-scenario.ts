@@ -1,4 +1,6 @@
 /** Defines a student's own scenario: a file `my-tests/<lab part>/<name>.ts`, which is worth no points. */
+import { listIn, textOfList } from "../engine/trace/step-text";
+import type { Step, StepList } from "../engine/trace/steps";
 import type { Law } from "../laws/law";
 import { checkFields, checkNames, checkValue, listOf, optional, TITLE } from "./definition";
 import { isLaw } from "./lab-law";
@@ -61,6 +63,28 @@ export function myScenario(title: string, settings: MySettings, body: ScenarioDe
   checkNames(`the scenario "${title}"`, "setting", settings, SETTINGS);
   checkFields(`the scenario "${title}"`, settings, FIELDS);
   return scenario(title, { shows: [], ...settings, points: 0 }, body);
+}
+
+/** Defines a test that plays a list of steps. `raftlab export TOKEN --to test` writes such a file. */
+export function myCounterexample(title: string, settings: MySettings, steps: readonly Step[]): ScenarioDefinition {
+  const test = myScenario(title, settings, () => Promise.resolve());
+  checkValue(`the scenario "${title}"`, "the third argument", steps, {
+    wanted: "a list of steps",
+    fits: Array.isArray,
+  });
+  const bad = steps.findIndex((step) => !isStep(step));
+  if (bad >= 0) throw new Error(`Step ${bad + 1} of "${title}" has an unknown kind, or a missing or invalid field.`);
+  const list: StepList = { servers: test.servers, snapshotBytes: test.snapshotBytes ?? 0, steps };
+  return { ...test, list: listIn(textOfList(list)) };
+}
+
+function isStep(step: Step): boolean {
+  try {
+    listIn(textOfList({ servers: 1, snapshotBytes: 0, steps: [step] }));
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 /**

@@ -117,7 +117,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "raft/saved-logs",
     "replay/*",
   ],
-  search: ["*", "fixed/*", "shrink/describe-run", "shrink/counterexample"],
+  search: ["*", "fixed/*", "shrink/counterexample"],
   report: [
     "*",
     "branches/*",

@@ -31,7 +31,7 @@ function textWithEnding(lines: readonly Shown[], width: number): ReportPart {
 }
 
 /** Returns the section that describes the violation. `leastRows` is its height without the details. */
-function lawPart(
+export function lawPart(
   { title, place, violation }: Failure,
   options: FailureOptions,
 ): { law: ReportPart; leastRows: number } {

@@ -4,7 +4,7 @@
  */
 import { line, shown, type Shown } from "../base/text/shown";
 import type { Failure } from "../explain/run-report";
-import { itemLine, logSection, listKeyEvents, type FailureOptions } from "./failure";
+import { itemLine, logSection, listKeyEvents, storySection, type FailureOptions } from "./failure";
 import { rowsOf, type ReportPart } from "./terminal/rows";
 import { printLine, type Print } from "./terminal/server-logs";
 import { WIDTH } from "./terminal/width";
@@ -37,7 +37,10 @@ function printsAmongEvents({ story }: Failure, { codeContext }: FailureOptions):
   return story.length === 0 ? undefined : codeContext?.printed?.slice(-PRINTS_MAX);
 }
 
-/** Returns the list of events. If all of them fit, the latest prints fill the remaining rows. */
+/**
+ * Returns a counterexample's story if it fits, or else the list of events. If all of them fit, the latest prints fill
+ * the remaining rows.
+ */
 export function keyEventsPart(failure: Failure, options: FailureOptions): ReportPart {
   const { paint, width = WIDTH } = options;
   const events = rankedEvents(failure);
@@ -45,7 +48,9 @@ export function keyEventsPart(failure: Failure, options: FailureOptions): Report
     .map(({ n, at, server, text }) => ({ n, text: shown(`${at}  ${server} prints: ${text}`) }))
     .reverse();
   const [heading] = listKeyEvents(failure);
+  const story = options.codeContext?.story && storySection(options.codeContext.story, width);
   return (rows) => {
+    if (story !== undefined && rowsOf(story, width) <= rows) return story;
     const kept: BriefLine[] = [];
     const add = (items: readonly BriefLine[]): void => {
       for (const { n, text } of items) {

@@ -7,19 +7,29 @@ import { traceOf } from "../explain/parsed-trace";
 import type { RunReport } from "../explain/run-report";
 import { withoutKitWarnings } from "../run/last-events";
 import { IMPORTABLE } from "../submission/imports";
+import { isListed } from "./story/listed-run";
+import { storyIn, type Story } from "./story/story";
 import { printsIn, type Print } from "./terminal/server-logs";
 
 export interface CodeContext extends FoundCode {
   /** What the server with the first mistake had printed by then, or else all output up to the violation. */
   printed?: Print[] | undefined;
+  /** Set for a counterexample, even if it wasn't inspected. */
+  story?: Story;
 }
 
 export function codeContextOf(result: InspectedResult): CodeContext {
   const { runReport, trace, states, code } = result;
-  if (runReport?.failure === undefined || !trace || !states || !code) return {};
+  if (runReport?.failure === undefined || !trace) return {};
+  const told = isListed(runReport.run) ? { story: storyIn(traceOf(runReport.run, trace).events) } : {};
+  if (!states || !code) return told;
   const { events } = traceOf(runReport.run, trace);
   const isTypeScript = Object.keys(code.texts ?? {}).some((file) => IMPORTABLE.test(file));
-  return { printed: printedBefore(runReport, isTypeScript ? events : withoutKitWarnings(events)), ...findCode(result) };
+  return {
+    ...told,
+    printed: printedBefore(runReport, isTypeScript ? events : withoutKitWarnings(events)),
+    ...findCode(result),
+  };
 }
 
 function printedBefore({ run, failure, diagnosis }: RunReport, all: TraceEvent[]): CodeContext["printed"] {

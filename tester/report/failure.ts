@@ -11,6 +11,8 @@ import { codeFrames } from "./code-frame";
 import { auditNote } from "./audit-note";
 import { bestSentences } from "./best-sentence";
 import { contrastLines } from "./contrast";
+import type { Story } from "./story/story";
+import { storyLines } from "./story/story-text";
 import type { Paint } from "./terminal/paint";
 import { clipToRows, rowsOf, type ReportPart } from "./terminal/rows";
 import { quotedFrom, withPaths } from "./source-lines";
@@ -141,6 +143,10 @@ export function listKeyEvents({ story, before }: Failure): [Shown, readonly Show
   return [line`What led to this`, story.map(({ atUs, text }) => line`${secondsOf(atUs)}  ${text}`)];
 }
 
+export function storySection(story: Story, width: number): Shown[] {
+  return [EMPTY, line`  The whole run:`, ...storyLines(story, width)];
+}
+
 /** Returns a blank line and the code frame, in at most `rows` rows. */
 export function codeSection(
   { codeContext = {}, impl, paint, width = WIDTH }: FailureOptions,
@@ -165,6 +171,7 @@ function failureLines(run: RunReport["run"], failure: Failure, options: FailureO
   const { paint, width = WIDTH } = options;
   const { what, frames, compared } = violationLines(failure.violation, options);
   const { evidence, waiting, hidden, advice } = sharedParts(failure, options);
+  const story = options.codeContext?.story;
   const parts: ReportPart[] = [
     textPart([what, ...frames, ...compared], width),
     textPart(stormLines(failure, options), width),
@@ -172,7 +179,7 @@ function failureLines(run: RunReport["run"], failure: Failure, options: FailureO
     textPart([...causeLines(failure), ...indentLines(factsOf(failure, options))], width),
     // This list can be long, so it comes after the first broken rule.
     evidence,
-    listPart(...listKeyEvents(failure), paint, width),
+    story ? () => storySection(story, width) : listPart(...listKeyEvents(failure), paint, width),
     waiting,
     hidden,
     () => logSection(failure.logs, paint, width),

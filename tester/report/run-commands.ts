@@ -30,6 +30,15 @@ export function tokenFile(token: string): string | undefined {
   return `${FAILURES}/${run}-${fnv1a(token).toString(16).padStart(8, "0")}${TOKEN_FILE}`;
 }
 
+/** Names a run in a sentence or a heading. A long token loses its edits. */
+export function shortToken(token: string): Shown {
+  return shownLine(token.length <= TOKEN_MAX ? token : token.replace(/\+.*/, "+…"));
+}
+
+export function ownTestCommand(token: string, impl: string): Shown {
+  return line`${runCommand("export", token, impl)} --to test`;
+}
+
 export function replayCommand(token: string, impl: string): Shown {
   return runCommand("replay", token, impl);
 }

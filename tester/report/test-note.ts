@@ -28,11 +28,13 @@ export function pathInProject(file: string, project = projectRoot()): string {
 }
 
 /**
- * The summary describes the whole script, so it is left out if a walk, an audit or a user's moves replaced some of it.
+ * The summary describes the whole script, so it is left out if a list, a walk, an audit or a user's moves replaced some
+ * of it.
  */
 export function testNote({ lab, scenario, edits, auditedAtUs }: RunOutcome): Shown | undefined {
   const kinds = parseEdits(edits).map(({ kind }) => kind);
   if (kinds.includes("moves")) return undefined;
+  if (kinds.includes("list")) return line`This run is a counterexample: a list of steps replaces the test's script.`;
   if (kinds.includes("walk"))
     return line`This run is a walk: the tester replaced the test's script with faults that it chose at random.`;
   const test = findScenario(lab, scenario);

@@ -42,7 +42,9 @@ function continues(last: Action, next: Action): boolean {
 
 /** Returns an action's requests that will arrive late. */
 export function delayedIn(run: StoryRun, { effects }: Action): (TraceEvent & { kind: "send" })[] {
-  return effects.filter((effect) => effect.kind === "send").filter((send) => run.isLate(run.ofCall("deliver", send)[0]));
+  return effects
+    .filter((effect) => effect.kind === "send")
+    .filter((send) => run.isLate(run.ofCall("deliver", send)[0]));
 }
 
 export function toldEffects({ effects }: Action): TraceEvent[] {

@@ -210,7 +210,8 @@ export class Narrator {
     const isAtOnce = cause.kind === "deliver" && cause.call === answer.call;
     const which = isAtOnce ? "" : ` ${run.name(answer.to)}'s ${request.text}`;
     if (yes === true) return request.election ? `grants${which || " it"}` : `accepts${which}`;
-    if (yes === false) return `refuses${which}${term === undefined || term === request.term ? "" : ` with term ${term}`}`;
+    if (yes === false)
+      return `refuses${which}${term === undefined || term === request.term ? "" : ` with term ${term}`}`;
     if (answer.reply === "null" || answer.reply === "{}") return [];
     return `replies ${valueText(answer.reply)}${isAtOnce ? "" : ` to ${run.name(answer.to)}`}`;
   }

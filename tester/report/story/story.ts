@@ -51,7 +51,10 @@ function shortened(passages: readonly Passage[], most: number): readonly Passage
   if (passages.length <= most) return passages;
   const first = Math.floor(most / 3);
   const omitted = passages.slice(first, first + 1 - most);
-  return passages.toSpliced(first, omitted.length, { kind: "omitted", actions: omitted.flatMap((each) => each.actions) });
+  return passages.toSpliced(first, omitted.length, {
+    kind: "omitted",
+    actions: omitted.flatMap((each) => each.actions),
+  });
 }
 
 function legendOf(events: readonly TraceEvent[], listed: readonly Passage[], check: TraceEvent | undefined): string {

@@ -10,6 +10,8 @@ import type { ExplainedResult } from "../../explain/explain";
 import { codeContextOf } from "../code-context";
 import { briefBackground, briefEnding } from "../brief-failure";
 import { comparedLines, failureText, indentLines, logSection, type FailureOptions } from "../failure";
+import { shortToken } from "../run-commands";
+import { skippedNote } from "../story/listed-run";
 import { testNote } from "../test-note";
 import { notStartedText, type ReachedGap } from "./not-started";
 import { paintFor } from "./paint";
@@ -121,7 +123,7 @@ export class TerminalReport {
   /** Prints the similar passing run and the smaller failing run that were found for a failure. */
   reportComparison(result: ExplainedResult): void {
     const lines = this.isBrief ? [] : comparedLines(result.runReport!, this.failureOptions(result));
-    const head = line`Runs that help you debug ${shownLine(result.shown!.token)}:`;
+    const head = line`Runs that help you debug ${shortToken(result.shown!.token)}:`;
     if (lines.length > 0) this.paragraph(paragraph([head, ...lines]));
   }
 
@@ -242,7 +244,8 @@ export class TerminalReport {
     this.tabled = result.lab;
     const isLogged = verbose && result.shown !== undefined && result.trace !== undefined;
     const logs = isLogged ? printedIn(traceOf(result.shown!, result.trace!)) : [];
-    this.print(paragraph([passedLine(result, paint), ...logSection(logs, paint, this.width, Infinity)]));
+    const skipped = skippedNote(result.shown).map((text) => fitToWidth(text, this.width));
+    this.print(paragraph([passedLine(result, paint), ...skipped, ...logSection(logs, paint, this.width, Infinity)]));
   }
 
   private reportFailure(result: ExplainedResult): void {

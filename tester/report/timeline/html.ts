@@ -1,7 +1,7 @@
 import { deflate } from "../../base/platform/deflate";
 import { pictureOf } from "../../explain/pictures";
 import { RAFT_NUMBERS, withNumbers, type Numbers } from "../../engine/trace/numbers";
-import { documentOf, escape, type PageParts } from "../markup";
+import { documentOf, escape, escapeLines, type PageParts } from "../markup";
 import { packTimeline } from "./packing";
 import type { TimelineReport } from "./timeline-data";
 
@@ -60,6 +60,15 @@ ${link}${test === "" ? "" : `<p id="test" class="faint">${escape(test)}</p>`}${o
 ${rest.join("\n")}
 </details>
 </header>`;
+}
+
+function opening({ counterexample }: TimelineReport): string[] {
+  if (counterexample === undefined) return [];
+  const { diagram, code } = counterexample;
+  const frame = code === "" ? "" : `<div><h2>Your code</h2><pre tabindex="0">${escapeLines(code)}</pre></div>`;
+  return [
+    `<section id="counterexample" aria-label="The counterexample"><div><h2>The whole run</h2>${diagram}</div>${frame}</section>`,
+  ];
 }
 
 function controls({ term }: Numbers): string {
@@ -129,7 +138,7 @@ function help(numbers: Numbers): string {
 /** Returns a run's timeline page, as one self-contained HTML file. */
 export function timelinePage(report: TimelineReport, parts: PageParts): string {
   const { numbers = RAFT_NUMBERS } = pictureOf(report.data.protocol);
-  const body = [header(report), main(numbers, report), help(numbers)].join("\n");
+  const body = [header(report), ...opening(report), main(numbers, report), help(numbers)].join("\n");
   const data = deflate(packTimeline(report.data));
   const title = `${report.isFailure ? "✕" : "✓"} ${report.token}`;
   const packedData = `<script type="application/octet-stream" id="data">${data}</script>`;

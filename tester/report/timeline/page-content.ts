@@ -12,7 +12,10 @@ import type { Code } from "../../engine/realm/program";
 import { auditNote } from "../audit-note";
 import { bestSentences } from "../best-sentence";
 import type { CodeContext } from "../code-context";
-import { replayCommand } from "../run-commands";
+import { codeSection } from "../failure";
+import { replayCommand, shortToken } from "../run-commands";
+import { diagramOf } from "../story/diagram";
+import { paintFor } from "../terminal/paint";
 import { testNote } from "../test-note";
 import { withParting } from "../contrast";
 import { ClientKinds } from "../cluster-view/client-kinds";
@@ -107,13 +110,19 @@ export function timelineReport(
   const keyEvents = marks.slice(-KEY_EVENTS_MAX).map(({ n }) => n);
   const ending = verdict === "pass" ? line`No law was broken` : shown(reason ?? verdict);
   return {
-    token,
+    token: shortToken(token),
     ...(failure === undefined
       ? { headline: ending, diagnosis: [], law: "", facts: [] }
       : headingOf(runReport.run, failure, codeContext, kinds)),
     test: failure === undefined ? "" : [auditNote(runReport.run), testNote(runReport.run)].filter(Boolean).join(" "),
     isFailure: verdict === "fail",
     replay: replayCommand(token, impl),
+    counterexample: codeContext.story && {
+      diagram: diagramOf(codeContext.story),
+      code: codeSection({ codeContext, impl, paint: paintFor(false) })
+        .slice(1)
+        .join("\n"),
+    },
     data: {
       protocol,
       servers: stats.servers,

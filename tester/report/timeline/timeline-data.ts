@@ -84,5 +84,7 @@ export interface TimelineReport {
   /** The other lines that the terminal prints for the failure, such as the expected result. */
   facts: string[];
   replay: string;
+  /** For a counterexample: its diagram as HTML, and the terminal's code frame as text. */
+  counterexample?: { diagram: string; code: string } | undefined;
   data: TimelineData;
 }

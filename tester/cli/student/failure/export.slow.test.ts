@@ -4,8 +4,8 @@ const TOKEN = "2a/initial-election/1";
 
 /** Invalid arguments, each with the error that is reported before anything runs. */
 const BAD: [token: string, options: Omit<ExportOptions, "impl">, sentence: RegExp][] = [
-  [TOKEN, {}, /^Name a format: --to perfetto, --to jsonl, --to log or --to svg\.$/],
-  [TOKEN, { to: "pdf" }, /^"pdf" is not a format: --to perfetto, --to jsonl, --to log or --to svg\.$/],
+  [TOKEN, {}, /^Name a format: --to perfetto, --to jsonl, --to log, --to svg or --to test\.$/],
+  [TOKEN, { to: "pdf" }, /^"pdf" is not a format: --to perfetto, --to jsonl, --to log, --to svg or --to test\.$/],
   [TOKEN, { to: "log", topics: "vote,tmer" }, /^There is no topic "tmer"\. Did you mean timer\?/],
   [TOKEN, { to: "jsonl", topics: "vote" }, /^--topics and --ignore work only with --to log\.$/],
   [

@@ -4,6 +4,7 @@ import type { SuiteResult } from "../../../run/result";
 import { isColoured, topicPaint } from "../../../report/terminal/paint";
 import { logText, type LogLayout } from "../../../report/log";
 import { perfettoOf } from "../../../report/perfetto";
+import { shortToken } from "../../../report/run-commands";
 import { svgOfRun, type Between } from "../../../report/timeline/run-svg";
 import { TOPIC_NAMES, type Topic } from "../../../report/topics";
 import type { DrawnRun } from "../../../report/timeline/page-content";
@@ -18,6 +19,7 @@ import { printRuns, writeAsked } from "../../output";
 import { isLiveRecord, suiteOfRecord } from "../../live/replay";
 import { printData, say, sayAside } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
+import { exportTest } from "./export-test";
 
 /** The raw command-line options of `raftlab export`. */
 export interface ExportOptions extends SubmissionAsked {
@@ -29,14 +31,14 @@ export interface ExportOptions extends SubmissionAsked {
   until?: string;
 }
 
-const FORMATS = ["perfetto", "jsonl", "log", "svg"] as const;
+const FORMATS = ["perfetto", "jsonl", "log", "svg", "test"] as const;
 type ExportFormat = (typeof FORMATS)[number];
 
 function chooseFormat(to: string | undefined): ExportFormat {
   const found = FORMATS.find((format) => format === to);
   if (found !== undefined) return found;
   const said = to === undefined ? "Name a format" : `"${to}" is not a format`;
-  throw new UsageError(`${said}: --to perfetto, --to jsonl, --to log or --to svg.`);
+  throw new UsageError(`${said}: --to perfetto, --to jsonl, --to log, --to svg or --to test.`);
 }
 
 function topicsIn(text: string): Topic[] {
@@ -101,7 +103,7 @@ function formatTrace(format: ExportFormat, jsonl: string, { token, violation }: 
   const { events } = Trace.parse(jsonl);
   if (format === "perfetto") return `${JSON.stringify(perfettoOf(events, token, violation))}\n`;
   const broken = violation === undefined ? [] : [violation.title, violation.what];
-  return logText(events, [token, ...broken], layout);
+  return logText(events, [shortToken(token), ...broken], layout);
 }
 
 /** Runs `raftlab export TOKEN --to …` and returns the exit code. Standard output gets only the exported data. */
@@ -109,6 +111,7 @@ export async function exportRun(token: string, options: ExportOptions): Promise<
   const format = chooseFormat(options.to);
   const topics = chooseTopics(format, options);
   const between = chooseInstants(format, options);
+  if (format === "test") return exportTest(token, options);
   const suite = isLiveRecord(token) ? suiteOfRecord(token, options.impl) : await simulatedRun(token, options);
   options.compareWithGrade?.(suite.scenarios);
   const { shown, trace, states } = suite.scenarios[0] ?? {};

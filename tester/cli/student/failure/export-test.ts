@@ -1,0 +1,56 @@
+/** Runs `raftlab export TOKEN --to test`. */
+import { mkdirSync } from "node:fs";
+import { dirname } from "node:path";
+import { unlessRefused } from "../../../base/machine-error";
+import { line, shownLine, shownLines } from "../../../base/text/shown";
+import { UsageError } from "../../../base/usage-error";
+import type { RunName } from "../../../course/run-name";
+import type { Program } from "../../../engine/realm/program";
+import { listOf } from "../../../engine/trace/edit";
+import { Trace } from "../../../engine/trace/trace";
+import { ownTestText } from "../../../report/story/own-test";
+import { storyIn } from "../../../report/story/story";
+import type { RunReply } from "../../../run/child/child-messages";
+import { withPool } from "../../../run/child/with-pool";
+import { EXIT } from "../../../run/outcome";
+import { chooseRepeatableRun } from "../../choose";
+import { compiledFor } from "../../compiled-program";
+import { interruptSignal } from "../../interrupt";
+import { writeAsked } from "../../output";
+import { printData, say } from "../../say";
+import { submissionFolder, type SubmissionAsked } from "../../submission";
+import { findCounterexample, whyNoCounterexample } from "./find-counterexample";
+
+/** The default budget of `raftlab shrink`, so that both commands find the same counterexample. */
+const BUDGET_SECONDS = 20;
+
+/** Returns the exit code. */
+export async function exportTest(token: string, options: SubmissionAsked & { out?: string }): Promise<number> {
+  const { run: name, scenario } = chooseRepeatableRun(token);
+  const program = await compiledFor(name.lab, submissionFolder(options, name.protocol), name.protocol);
+  if (program === undefined) return EXIT.fail;
+  const { outcome, trace } = await listedRun(name, program);
+  if (trace === undefined) throw new UsageError("This run takes too much time or memory to be exported.");
+  const text = ownTestText(scenario, listOf(outcome.edits)!, outcome, storyIn(Trace.parse(trace).events));
+  const { out } = options;
+  if (out === undefined) printData(shownLines(text));
+  else {
+    // The first test of a lab part has no folder yet. If this fails, writing the file says why.
+    unlessRefused(() => mkdirSync(dirname(out), { recursive: true }));
+    writeAsked(out, text);
+    say(line`Test written to ${shownLine(out)}.`);
+  }
+  return EXIT.pass;
+}
+
+/** A list is exported as it is, even if it passes by now. Any other run is shrunk first. */
+async function listedRun(name: RunName, program: Program): Promise<RunReply> {
+  const signal = interruptSignal();
+  if (listOf(name.edits) !== undefined)
+    return withPool(program, { jobs: 1, signal: new AbortController().signal }, (run) =>
+      run({ ...name, trace: "always" }),
+    );
+  const searched = await findCounterexample(name, program, BUDGET_SECONDS, signal);
+  if (searched.counterexample === undefined) throw new UsageError(whyNoCounterexample(searched));
+  return searched.counterexample.reply;
+}

@@ -1,0 +1,48 @@
+/** Searches for a counterexample on behalf of `shrink` and `export`. */
+import { cpuMs } from "../../../base/platform/cpu-clock";
+import { line, type Shown } from "../../../base/text/shown";
+import type { RunName } from "../../../course/run-name";
+import type { Program } from "../../../engine/realm/program";
+import { shortToken } from "../../../report/run-commands";
+import { progressOn } from "../../../report/terminal/progress";
+import { withPool } from "../../../run/child/with-pool";
+import { SearchBudget } from "../../../run/search/budget";
+import { shrinkBudget, shrinkRun, WORK_A_SECOND, type Shrunk } from "../../../search/shrink/counterexample";
+
+export interface Searched extends Shrunk {
+  cpuMs: number;
+  isInterrupted: boolean;
+}
+
+/** @param seconds the budget, as the CPU time of a typical machine */
+export async function findCounterexample(
+  name: RunName,
+  program: Program,
+  seconds: number,
+  signal: AbortSignal,
+): Promise<Searched> {
+  const bar = progressOn(process.stderr, "seconds of the budget");
+  const work = shrinkBudget(seconds * WORK_A_SECOND);
+  const time = SearchBudget.ofCpuTime(Infinity, cpuMs);
+  const progress = (): void => bar.update(Math.round(work.spent / WORK_A_SECOND), seconds);
+  // The pool outlasts Ctrl-C, because the smallest list so far must still be confirmed.
+  const shrunk = await withPool(program, { jobs: 1, signal: new AbortController().signal }, (run) =>
+    shrinkRun(name, { run, budgets: [work, time], progress, signal }),
+  ).finally(() => bar.clear());
+  return { ...shrunk, cpuMs: time.spent, isInterrupted: signal.aborted };
+}
+
+export function whyNoCounterexample({ original: { outcome }, whyNone, isComplete, isInterrupted }: Searched): Shown {
+  const { verdict } = outcome;
+  const token = shortToken(outcome.token);
+  if (verdict === "pass") return line`${token} passes with this submission, so there is nothing to shrink.`;
+  if (verdict === "not-started")
+    return line`${token} reaches code that isn't written yet, so there is nothing to shrink.`;
+  if (verdict === "unknown") return line`${token} has no verdict, so there is nothing to shrink.`;
+  if (whyNone === "no trace") return line`This run takes too much time or memory to be turned into a counterexample.`;
+  if (whyNone === "own demand")
+    return line`This run has no counterexample, because it misses a requirement that holds only in its test, such as a limit on speed or size.`;
+  if (isInterrupted) return line`The search was interrupted before it found a counterexample.`;
+  if (!isComplete) return line`The budget ran out before the search found a counterexample.`;
+  return line`The search found no list of steps that fails in the same way as this run.`;
+}

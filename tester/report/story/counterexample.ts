@@ -1,0 +1,48 @@
+/** Formats a counterexample's report: its story, the broken law, the cause and the code. */
+import { line, type Shown } from "../../base/text/shown";
+import type { ExplainedResult } from "../../explain/explain";
+import { findCode } from "../../explain/locate/find-code";
+import { bestSentences } from "../best-sentence";
+import { briefEnding, lawPart } from "../brief-failure";
+import { codeContextOf } from "../code-context";
+import { textPart, type FailureOptions } from "../failure";
+import { WIDTH } from "../terminal/width";
+import { storyLines } from "./story-text";
+
+const LAW_ROWS = 8;
+const CAUSE_AND_CODE_ROWS = 19;
+
+const FROM_ORIGINAL = line`  The original run shows the cause better. Its servers and times, below, differ from those of the story.`;
+
+export const BEST_EVIDENCE = 5;
+
+/** Rates a diagnosis. A proof beats an observation, which beats the bare violation. A code frame breaks a tie. */
+export function evidenceIn(result: ExplainedResult): number {
+  if (result.runReport?.failure === undefined) return 0;
+  const { run, failure } = result.runReport;
+  const found = findCode(result);
+  const { source } = bestSentences({ run, failure }, found);
+  const isProof = failure.origin?.isCertain || failure.violation.frames.length > 0 || found.isLocked;
+  const forFrame = found.site === undefined ? 0 : 1;
+  if (isProof || source === "stalls") return 4 + forFrame;
+  return (source === "law" ? 0 : 2) + forFrame;
+}
+
+/** @param original gives the cause and the code, if it is there */
+export function counterexampleLines(
+  result: ExplainedResult,
+  original: ExplainedResult | undefined,
+  options: FailureOptions,
+): Shown[] {
+  const { width = WIDTH } = options;
+  const { run, failure } = result.runReport!;
+  const own = codeContextOf(result);
+  const codeContext = original === undefined ? own : codeContextOf(original);
+  const isLawBelow = original === undefined && bestSentences({ run, failure: failure! }, own).source === "law";
+  return [
+    ...(own.story === undefined ? [] : [line``, ...storyLines(own.story, width)]),
+    ...(isLawBelow ? [] : lawPart(failure!, options).law(LAW_ROWS)),
+    ...textPart(original === undefined ? [] : [FROM_ORIGINAL], width)(Infinity),
+    ...briefEnding((original ?? result).runReport!, { ...options, codeContext }, CAUSE_AND_CODE_ROWS),
+  ];
+}

@@ -1,0 +1,58 @@
+/** Writes a counterexample as a test for my-tests/. */
+import { shownLine } from "../../base/text/shown";
+import { OWN_FOLDER, type MySettings } from "../../course/own-scenario";
+import { faultsOf, type Scenario } from "../../course/scenario";
+import type { StepList } from "../../engine/trace/steps";
+import type { RunOutcome } from "../../run/outcome";
+import type { Story } from "./story";
+import { storyLines } from "./story-text";
+
+const COMMENT_WIDTH = 110;
+
+/** Returns the settings under which a student's own test plays a list as `test` does (course/listed.ts). */
+function settingsOf(test: Scenario, list: StepList, { seed, stats }: RunOutcome): MySettings {
+  const { groups, snapshotEvery, maxRaftState, asksOnce, bootWithinMs, isPunctual } = test;
+  const faults = new Set(faultsOf(test));
+  if (test.abilities?.isAudited) faults.add("pause");
+  if (groups && test.aroundWalk) faults.add("restart");
+  return {
+    servers: stats.servers,
+    seeds: [seed],
+    faults: [...faults],
+    groups,
+    snapshotEvery,
+    snapshotBytes: list.snapshotBytes || undefined,
+    maxRaftState,
+    asksOnce,
+    bootWithinMs,
+    isPunctual,
+  };
+}
+
+function literalOf(fields: object): string {
+  const given = Object.entries(fields).filter(([, value]) => value !== undefined);
+  return `{ ${given.map(([name, value]) => `${name}: ${JSON.stringify(value)}`).join(", ")} }`;
+}
+
+export function ownTestText(test: Scenario, list: StepList, run: RunOutcome, story: Story): string {
+  const protocol = /^([\w-]+):/.exec(run.token)?.[1];
+  const comment = [
+    `Keep this file in ${OWN_FOLDER}/${test.lab}/, and run it with make test-mine${protocol ? ` PROTOCOL=${protocol}` : ""}.`,
+    ...(test.script ? [`If ${shownLine(test.script.file)} has laws of its own, add them to the settings below.`] : []),
+    "This is what happened when it was exported:",
+    "",
+    ...storyLines(story, COMMENT_WIDTH).flatMap((text) => text.split("\n")),
+  ];
+  return `${comment.map((row) => `// ${row}`.trimEnd()).join("\n")}
+import { myCounterexample } from "raftlab/kit";
+
+export default myCounterexample(
+  ${JSON.stringify(`counterexample: ${run.violation?.title ?? test.title}`)},
+  ${literalOf(settingsOf(test, list, run))},
+  [
+    // "node" gets a message from "peer". "step" is the number below at which that message was sent.
+${list.steps.map((step, i) => `    /* ${i + 1} */ ${literalOf(step)},`).join("\n")}
+  ],
+);
+`;
+}
