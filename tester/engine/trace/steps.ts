@@ -5,8 +5,8 @@
 import type { NodeId } from "./event";
 import type { Json } from "./json-value";
 
-/** The effects for which a step can let a node's timers run. */
-export const TIMER_EFFECTS = ["send", "answer", "apply", "save", "ok", "state", "stall", "error"] as const;
+/** The effects for which a step can let a node's timers run. A turn is named by the first that it has. */
+export const TIMER_EFFECTS = ["send", "answer", "state", "apply", "save", "ok", "stall", "error"] as const;
 
 /** What the healthy servers owe at the end of a list. */
 export const FINAL_DEMANDS = ["progress", "new-work", "calm", "silence"] as const;

@@ -40,7 +40,7 @@ export interface Shrunk {
 }
 
 /** The work, in events, that a typical machine does in a second. */
-export const WORK_A_SECOND = 300_000;
+export const WORK_A_SECOND = 100_000;
 
 /** The seeds on which a list that doesn't go by the clock is tried at first, beside the original one. */
 const FIRST_SEEDS = [1, 2];

@@ -99,7 +99,8 @@ class Recorder implements Recording {
     // A stall or a crash is planned just before its turn.
     this.waitUntil(trigger.atUs - (trigger.kind === "fire" ? SLACK_US : 0));
     this.plan(turn, end);
-    this.waitUntil(trigger.atUs);
+    // A wait that ended exactly at a timer might end before it.
+    this.waitUntil(trigger.atUs + (trigger.kind === "fire" ? 1 : 0));
     if (server < this.run.servers) this.running.add(server);
 
     const before = this.steps.length;

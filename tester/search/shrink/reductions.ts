@@ -33,16 +33,18 @@ function without(list: StepList, isOut: (step: Step, at: number) => boolean): St
   return { ...list, steps: keepSteps(list.steps, (step, at) => step.kind === "check" || !isOut(step, at)) };
 }
 
-function withoutNodes(list: StepList, nodes: readonly (NodeId | undefined)[]): StepList {
-  return without(
-    list,
-    (step) => ("node" in step && nodes.includes(step.node)) || ("peer" in step && nodes.includes(step.peer)),
-  );
+function nodesOf(step: Step): NodeId[] {
+  if (!("node" in step)) return [];
+  return "peer" in step && step.peer !== undefined ? [step.node, step.peer] : [step.node];
+}
+
+function withoutNodes(list: StepList, nodes: readonly NodeId[]): StepList {
+  return without(list, (step) => nodesOf(step).some((node) => nodes.includes(node)));
 }
 
 /** Leaves out all steps of one server or clerk. */
 export const idleNode: Reduction = (list) => {
-  const nodes = new Set(list.steps.flatMap((step) => ("node" in step ? step.node : [])));
+  const nodes = new Set(list.steps.flatMap(nodesOf));
   return [...nodes].map((node) => () => withoutNodes(list, [node]));
 };
 
@@ -59,15 +61,63 @@ export function smallerCluster(isAllowed: (servers: number) => boolean): Reducti
 
 function withoutServers(list: StepList, gone: readonly NodeId[]): StepList {
   const idOf = (node: NodeId): NodeId => node - gone.filter((id) => id < node).length;
+  return { ...renamed(withoutNodes(list, gone), idOf, gone), servers: list.servers - gone.length };
+}
+
+function renamed(list: StepList, idOf: (node: NodeId) => NodeId, gone: readonly NodeId[] = []): StepList {
   const idsOf = (nodes: readonly NodeId[]): NodeId[] => nodes.filter((id) => !gone.includes(id)).map(idOf);
-  const steps = withoutNodes(list, gone).steps.map((step): Step => {
+  const steps = list.steps.map((step): Step => {
     if (step.kind === "wait") return { ...step, nodes: idsOf(step.nodes) };
     if (step.kind === "check") return { ...step, nodes: idsOf(step.nodes), apart: idsOf(step.apart) };
     if ("peer" in step && step.peer !== undefined) return { ...step, node: idOf(step.node), peer: idOf(step.peer) };
     return { ...step, node: idOf(step.node) };
   });
-  return { ...list, servers: list.servers - gone.length, steps };
+  return { ...list, steps };
 }
+
+/** Shortens the clerks' search for a leader: one clerk does another's work, or the servers trade places. */
+export const renaming: Reduction = (list) => {
+  const { servers, steps } = list;
+  const clerks = steps.flatMap((step) => (step.kind === "clerk" && step.client === undefined ? step.node : []));
+  if (clerks.length === 0) return [];
+  const merges = clerks.slice(1).map((clerk, i) => (node: NodeId) => (node === clerk ? clerks[i] : node));
+  const rotations = range(servers).map((by) => (node: NodeId) => (node < servers ? (node + by) % servers : node));
+  return [...merges, ...rotations].map((idOf) => () => renamed(list, idOf));
+};
+
+/**
+ * Leaves out what happens between two steps that are alike, such as a whole operation or a round of retries. A clerk's
+ * steps are also left out alone.
+ */
+export function cycle(isStart: (step: Step) => boolean): Reduction {
+  return (list) => {
+    const keys = list.steps.map((step) =>
+      ["kind", "node", "peer", "method"].map((field) => step[field as keyof Step]).join(),
+    );
+    const candidates = list.steps.flatMap((first, from) => {
+      const to = keys.indexOf(keys[from], from + 1);
+      if (to < 0 || !isStart(first)) return [];
+      const clerks = nodesOf(first).filter((node) => node >= list.servers);
+      const all = (): StepList => without(list, (_, at) => at >= from && at < to);
+      const own = (): StepList =>
+        without(list, (step, at) => at >= from && at < to && nodesOf(step).includes(clerks[0]));
+      return clerks.length > 0 ? [own, all] : [all];
+    });
+    return candidates.reverse();
+  };
+}
+
+/** Leaves out all messages of one method between two nodes. */
+export const wholeLink: Reduction = (list) => {
+  const keyOf = (step: Step): string =>
+    "method" in step && step.kind !== "timer"
+      ? `${nodesOf(step)
+          .sort((a, b) => a - b)
+          .join()} ${step.method}`
+      : "";
+  const keys = [...new Set(list.steps.map(keyOf))].filter((key) => key !== "");
+  return keys.map((key) => () => without(list, (step) => keyOf(step) === key));
+};
 
 /** Leaves out all steps of one kind. */
 export const wholeKind: Reduction = (list) =>
@@ -91,12 +141,6 @@ export const exchange: Reduction = (list) =>
       for (const [at, step] of list.steps.entries()) if ("step" in step && gone.has(step.step - 1)) gone.add(at);
       return without(list, (_, at) => gone.has(at));
     });
-
-/** Leaves out any two steps. */
-export const pair: Reduction = (list) =>
-  range(list.steps.length).flatMap((one) =>
-    range(one).map((other) => () => without(list, (_, at) => at === one || at === other)),
-  );
 
 function withStep(list: StepList, at: number, step: Step): StepList {
   return { ...list, steps: list.steps.map((each, i) => (i === at ? step : each)) };

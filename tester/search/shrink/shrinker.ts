@@ -8,7 +8,9 @@ import {
   idleNode,
   joinedCommands,
   joinedWaits,
-  pair,
+  cycle,
+  renaming,
+  wholeLink,
   simplerStep,
   smallerCluster,
   stretch,
@@ -31,10 +33,12 @@ export const PUBLIC_SEEDS = 40;
 const SEEDS_WANTED = 3;
 const SEEDS_TRIED = 5;
 
-/** The longest lists from which every short stretch is left out in turn, and every pair of steps. */
+/** Shorter stretches are left out only once the single steps have been tried. */
+const STRETCH_MIN = 4;
+
+/** The longest lists from which every short stretch is left out in turn. */
 const SLIDING_MAX = 80;
-const PAIRS_MAX = 24;
-const SLIDING_LENGTHS = [2, 3, 4, 5, 6, 8, 11];
+const SLIDING_LENGTHS = [2, 3, 4, 6];
 
 export class Shrinker {
   /** The smallest list that seems to fail. */
@@ -52,8 +56,17 @@ export class Shrinker {
   /** Leaves out servers, clerks and stretches. @throws OutOfBudget */
   async coarsely(): Promise<void> {
     await this.apply(stretch(this.length));
-    await this.apply(smallerCluster(this.allowsServers), idleNode, wholeKind, joinedWaits);
-    for (let length = this.length >> 1; length >= 4; length = Math.min(length, this.length) >> 1)
+    await this.apply(smallerCluster(this.allowsServers), idleNode, wholeKind, wholeLink, joinedWaits);
+    await this.halving(this.length >> 1, this.length >> 3);
+    await this.apply(
+      cycle(({ kind }) => kind === "ask" || kind === "commands"),
+      joinedCommands,
+    );
+    await this.halving(this.length >> 4, STRETCH_MIN);
+  }
+
+  private async halving(from: number, to: number): Promise<void> {
+    for (let length = from; length >= Math.max(to, STRETCH_MIN); length = Math.min(length, this.length) >> 1)
       await this.apply(stretch(length));
   }
 
@@ -64,10 +77,15 @@ export class Shrinker {
       await this.addSeeds(SEEDS_TRIED);
       await this.coarsely();
       await this.addSeeds(SEEDS_TRIED);
-      await this.apply(exchange, stretch(1), joinedCommands, simplerStep);
+      await this.apply(
+        cycle(({ kind }) => kind === "request" || kind === "timer"),
+        renaming,
+        exchange,
+        stretch(1),
+        simplerStep,
+      );
       if (before === this.best.list && this.length <= SLIDING_MAX)
         await this.apply(...SLIDING_LENGTHS.map((length) => stretch(length, 1)));
-      if (before === this.best.list && this.length <= PAIRS_MAX) await this.apply(pair);
     }
     if (this.best.seeds[0] > PUBLIC_SEEDS) await this.addSeeds(PUBLIC_SEEDS);
   }
@@ -109,9 +127,9 @@ export class Shrinker {
 
   private async accepts(candidate: StepList): Promise<boolean> {
     const { seeds } = this.best;
-    if (weightOf(candidate) >= weightOf(this.best.list)) return false;
+    if (weightOf(candidate) > weightOf(this.best.list)) return false;
     const list = await this.trials.guess(candidate, seeds[0]);
-    if (list === undefined || weightOf(list) > weightOf(candidate)) return false;
+    if (list === undefined || weightOf(list) >= weightOf(this.best.list)) return false;
     for (const seed of seeds) if (!(await this.trials.guess(list, seed))) return false;
     this.best = { list, seeds };
     return true;

@@ -7,7 +7,7 @@ import type { TestTraits } from "../test-traits";
 
 export class ListedClients {
   /** By their numbers in the list, which stay the same if another client is left out. */
-  private readonly all = new Map<NodeId, { clerk: Clerk; client: string | undefined }>();
+  private readonly all = new Map<NodeId, { clerk: Clerk; client: string | undefined; askedIn?: number }>();
   /** For each step that an operation may depend on, a function that says whether it is over. */
   private readonly ends = new Map<number, () => boolean>();
 
@@ -34,14 +34,18 @@ export class ListedClients {
   }
 
   mayAsk({ node, op, args, after }: StepOf<"ask">): boolean {
-    const { clerk, client } = this.all.get(node) ?? {};
+    const { clerk, client, askedIn } = this.all.get(node) ?? {};
     if (clerk === undefined || clerk.open !== undefined) return false;
+    // Another client's operations may be valid only in their order, as with a lock.
+    if (client !== undefined && askedIn !== undefined && !after.includes(askedIn)) return false;
     const { operations } = client === undefined ? this.service! : this.service!.otherClients![client];
     return acceptsArguments(operations, op, args) && after.every((step) => this.ends.get(step)?.());
   }
 
   ask({ node, op, args }: StepOf<"ask">, step: number): void {
-    const { clerk } = this.all.get(node)!;
+    const known = this.all.get(node)!;
+    const { clerk } = known;
+    known.askedIn = step;
     void clerk.ask(op, ...args);
     const { open } = clerk;
     this.ends.set(step, () => clerk.open !== open);

@@ -66,7 +66,10 @@ export async function demandOf(context: StoryContext, { demand }: Check, rules: 
 
 /** The elections that the faults have caused get the usual time limit first. */
 async function demandCalm({ cluster }: StoryContext): Promise<true> {
-  await cluster.sleep(LEADER_WITHIN_MS);
+  const members = cluster.healthy()!.map((id) => cluster.server(id));
+  const hasSettled = (): boolean =>
+    members.some(({ isLeader }) => isLeader) && members.every(({ term }) => term === members[0].term);
+  await cluster.waitUpTo(LEADER_WITHIN_MS, hasSettled);
   await new Demands(cluster).calm(LEADER_WITHIN_MS);
   return true;
 }
