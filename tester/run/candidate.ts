@@ -25,7 +25,8 @@ export async function playCandidate(...run: ConstructorParameters<typeof Executi
       violation: verdict === "unknown" ? undefined : failure,
       story: [],
       logs: [],
-      stats: statsOf(cluster, trace),
+      // Saving a long log can be most of the work.
+      stats: { ...statsOf(cluster, trace), bytes: cluster.volume },
       prints: trace.events.filter(({ kind }) => kind === "log").length,
       traceHash: "",
       cpuMs: cpuMs() - before,

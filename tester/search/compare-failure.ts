@@ -2,7 +2,7 @@
  * Explains a failure with two other runs: the most similar one that passes, and a smaller one that fails the same way.
  */
 import { contrastTo } from "./contrast/nearest-pass";
-import { shrinkRun } from "./shrink/counterexample";
+import { shrinkBudget, shrinkRun, WORK_A_SECOND } from "./shrink/counterexample";
 import { GivenUp } from "../base/fault";
 import { COMPARE_TRACE_MAX, CONTRAST_SHARE, SHRINK_WITHIN_S } from "../run/limits";
 import { isStuck } from "../run/order/early-stop";
@@ -60,7 +60,7 @@ async function compare(name: RunName, runner: Runner, cpuMs: number): Promise<Co
     const contrast = await contrastTo(name, { run, budgets: [whole, ...shares] });
     return {
       contrast,
-      smaller: await counterexampleOf(name, { run, budgets: [whole, SearchBudget.ofWallTime(withinMs / 2)] }),
+      smaller: await counterexampleOf(name, { run, budgets: [whole, shrinkBudget(WORK_A_SECOND)] }),
     };
   } finally {
     clearTimeout(timer);

@@ -42,12 +42,17 @@ export interface Shrunk {
 /** The work, in events, that a typical machine does in a second. */
 export const WORK_A_SECOND = 100_000;
 
+/** Writing, reading and playing this much of a list costs as much as an event. */
+const CHARACTERS_AN_EVENT = 10;
+
 /** The seeds on which a list that doesn't go by the clock is tried at first, beside the original one. */
 const FIRST_SEEDS = [1, 2];
 
 /** Returns a budget that counts work, so that every machine finds the same counterexample. */
 export function shrinkBudget(work: number): SearchBudget {
-  return new SearchBudget<RunReply>(work, { costOf: ({ outcome }) => workOf(outcome) });
+  return new SearchBudget<RunReply>(work, {
+    costOf: ({ outcome }) => workOf(outcome) + outcome.edits.length / CHARACTERS_AN_EVENT,
+  });
 }
 
 /** It plays one run at a time. @throws GivenUp if the runs are canceled */

@@ -22,6 +22,8 @@ const ACTIONS: readonly TraceEvent["kind"][] = ["fault", "boot", "crash", "pause
 /** How many messages of that wait a list may include. A server often gets stuck only after the wait has begun. */
 const WAITED_MESSAGES = [30, 0, 300];
 
+const QUIET_US = 3_000;
+
 /** The trace doesn't say which of the threads in a segment was stalled, so lists try this many. */
 const THREADS = 4;
 
@@ -38,7 +40,8 @@ export function* firstLists(events: readonly TraceEvent[], pacing: Pacing): Gene
   const servers = healthyAtEnd(events);
   for (const messages of WAITED_MESSAGES)
     for (const steps of variantsOf(record(upToWait(events, messages), pacing)))
-      for (const demand of demands) yield [...steps, { kind: "check", demand, ...servers }];
+      for (const demand of messages === 0 ? demands : demands.slice(0, 1))
+        yield [...steps, { kind: "check", demand, ...servers }];
 }
 
 function demandsAfter(events: readonly TraceEvent[]): readonly Check["demand"][] {
@@ -62,10 +65,14 @@ function withoutIdleSteps({ steps, idle }: Recording): Step[] {
   return keepSteps(steps, (step) => needed.has(step));
 }
 
+/** It prefers to end while no message is in transit, because the final check loses those, which may free a server. */
 function upToWait(events: readonly TraceEvent[], messages: number): TraceEvent[] {
   const start = events.findLastIndex(({ kind }) => ACTIONS.includes(kind));
   const arrivals = events.slice(start).filter(({ kind }) => kind === "deliver" || kind === "return");
-  return events.slice(0, arrivals.at(messages)?.n ?? -1);
+  const isLastOfRound = (i: number): boolean => (arrivals[i + 1]?.atUs ?? Infinity) > arrivals[i].atUs + QUIET_US;
+  const quiet = arrivals.findIndex((_, i) => i >= messages && i < 3 * messages && isLastOfRound(i));
+  if (quiet < 0) return events.slice(0, arrivals.at(messages)?.n ?? -1);
+  return events.filter(({ atUs, kind }) => atUs <= arrivals[quiet].atUs && kind !== "unmet");
 }
 
 /** Returns the largest connected part of each group, and the other running servers that a clerk can reach. */

@@ -39,6 +39,16 @@ interface RecordedCall extends Pick<MessageStep, "method" | "step" | "nth"> {
   answer?: { step: number; texts: string };
 }
 
+interface RecordedTurn {
+  server: NodeId;
+  atUs: number;
+  /** The steps that the turn has added, and the number of the step that counts as the sender of its requests. */
+  steps: Step[];
+  number: number;
+  /** False for a timer that needs no step. */
+  isListed: boolean;
+}
+
 export function record(events: readonly TraceEvent[], pacing: Pacing): Recording {
   const recorder = new Recorder(events, pacing);
   for (const item of turnsOf(events)) {
@@ -64,6 +74,7 @@ class Recorder implements Recording {
   private readonly running: Set<NodeId>;
   /** For each of the service's `otherClients`, the step of its open operation, and its latest step that is over. */
   private readonly others = new Map<NodeId, { open?: number; over?: number | undefined }>();
+  private latest: RecordedTurn | undefined;
   private nowUs = 0;
 
   constructor(
@@ -93,23 +104,38 @@ class Recorder implements Recording {
   }
 
   turn(turn: Turn): void {
-    const { server, trigger, waited, effects } = turn;
+    const { server, trigger, effects } = turn;
     const next = this.events.at((effects.at(-1) ?? trigger).n + 1);
     const end = next !== undefined && "server" in next && next.server === server ? next : undefined;
+    if (!this.isImmediate(turn)) this.latest = { server, atUs: trigger.atUs, ...this.addSteps(turn, end) };
+    const { steps, number } = this.latest!;
+    if (effects.some(({ kind }) => !ROUTINE.includes(kind)) || turn.isCut)
+      for (const step of steps) this.idle.delete(step);
+    for (const effect of effects) this.effect(effect, number);
+  }
+
+  /** An immediate that runs right after a turn is part of that turn's step. */
+  private isImmediate({ server, trigger, isCut }: Turn): boolean {
+    if (isCut || trigger.kind !== "fire" || this.delaysUs.get(`${server} ${trigger.timer}`) !== 0) return false;
+    return this.latest?.server === server && this.latest.atUs === trigger.atUs && this.latest.isListed;
+  }
+
+  private addSteps(turn: Turn, end: TraceEvent | undefined): Omit<RecordedTurn, "server" | "atUs"> {
+    const { server, trigger, waited } = turn;
+    const isTimer = trigger.kind === "fire";
     // A stall or a crash is planned just before its turn.
-    this.waitUntil(trigger.atUs - (trigger.kind === "fire" ? SLACK_US : 0));
+    this.waitUntil(trigger.atUs - (isTimer ? SLACK_US : 0));
     this.plan(turn, end);
     // A wait that ended exactly at a timer might end before it.
-    this.waitUntil(trigger.atUs + (trigger.kind === "fire" ? 1 : 0));
+    this.waitUntil(trigger.atUs + (isTimer ? 1 : 0));
     if (server < this.run.servers) this.running.add(server);
 
     const before = this.steps.length;
-    for (const input of [trigger, ...waited]) if (!isSpontaneous(input)) this.input(input);
-    if (isSpontaneous(trigger) && waited.length === 0 && this.pacing === "effects") this.timer(turn, end);
-    const own = this.steps.slice(before);
-    if (effects.some(({ kind }) => !ROUTINE.includes(kind)) || turn.isCut)
-      for (const step of own) this.idle.delete(step);
-    for (const effect of effects) this.effect(effect, own.length > 0 ? before + 1 : before);
+    const inputs = [trigger, ...waited].filter((input) => !isSpontaneous(input));
+    for (const input of inputs) this.input(input);
+    if (inputs.length === 0 && this.pacing === "effects") this.timer(turn, end);
+    const steps = this.steps.slice(before);
+    return { steps, number: before + Math.min(1, steps.length), isListed: inputs.length + steps.length > 0 };
   }
 
   private plan({ server: node, effects }: Turn, end: TraceEvent | undefined): void {
@@ -204,7 +230,8 @@ class Recorder implements Recording {
   private effect(effect: TraceEvent, step: number): void {
     switch (effect.kind) {
       case "send":
-        return this.send(effect, step);
+        // An exact copy can count its requests from the start.
+        return this.send(effect, this.pacing === "clock" ? 0 : step);
       case "answer": {
         const call = this.calls.get(effect.call)!;
         call.answer ??= { step: call.arrivedIn ?? 0, texts: call.send.args + effect.reply };
