@@ -19,6 +19,8 @@ function rulesOf(test: Scenario): StepRules {
   return {
     ...traitsOf({ ...test, abilities }),
     ...(service && isWalkable(test) && WITH_CLERKS),
+    // A test that replaces the service's server can't answer the service's clerk.
+    ...(test.groups && !service?.hasGroups && { walk: undefined, outlastsFaults: false }),
     mayStart: service === undefined && (abilities?.mayStart === true || !hasWalks),
     mayPause: hasWalks === true || abilities?.isAudited === true || faults.includes("pause"),
     mayKill: faults.includes("kill"),

@@ -21,7 +21,7 @@ export const MODULES: Readonly<Record<string, string>> = {
   "submission/": "selects, compiles and type-checks a submission's files",
   "laws/": "the laws, one per file, and the linearizability checker",
   "protocols/": "the checks that are specific to Raft, VR and Paxos",
-  "stories/": "the generator of walks, and the stories that audits and stalls play",
+  "stories/": "the generator of walks, the stories of audits and stalls, and the player of steps",
   "course/": "the course, its lab parts and scenarios; tokens and tiers",
   "run/": "one run, a suite of runs, child processes and their sandboxes",
   "kit.ts": "`raftlab/kit`: the API for labs",

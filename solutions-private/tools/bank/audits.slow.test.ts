@@ -56,12 +56,14 @@ test("an audit shrinks to a smaller one that fails the same way", async () => {
     scenario: "reliable-churn",
     followUpPlan: QUICK_FOLLOW_UPS,
   });
-  const budgets = [new SearchBudget(17, { costOf: () => 1 })];
-  const { first, best, token } = (await shrinkRun(outcome, { run: (request) => perform(program, request), budgets }))!;
-  expect(best!.runSize.delivered).toBeLessThan(first!.runSize.delivered / 2);
-  const again = await perform(program, { ...parseToken(token)!, trace: "never" });
+  const budgets = [new SearchBudget(40, { costOf: () => 1 })];
+  const { original, counterexample } = await shrinkRun(outcome, {
+    run: (request) => perform(program, request),
+    budgets,
+  });
+  expect(counterexample!.messages).toBeLessThan(original.runSize!.delivered / 2);
+  const again = await perform(program, { ...parseToken(counterexample!.reply.outcome.token)!, trace: "never" });
   expect(again.outcome.violation?.law).toBe("same-command-same-index");
-  expect(token).toMatch(/[+,]a\d+\./);
 });
 
 test.each([

@@ -51,7 +51,7 @@ test.each(PROGRAMS.map((program, i) => ({ program, i })))(
   600_000,
 );
 
-/** The number of a scenario's faults to remove, one at a time. `raftlab fixed` tries these edits first. */
+/** The number of a scenario's faults to remove, one at a time. */
 const FAULTS = 8;
 /** Each test tries only one in this many of them, and the tests take turns. */
 const ONE_IN = 3;

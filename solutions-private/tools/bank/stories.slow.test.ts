@@ -227,9 +227,12 @@ test("a failure says what the tester did, and its token replays and shrinks", as
   const again = await perform(program, { ...parseToken(outcome.token)!, trace: "never" });
   expect(again.outcome.traceHash).toBe(outcome.traceHash);
   const budgets = [new SearchBudget(9, { costOf: () => 1 })];
-  const { first, best, token } = (await shrinkRun(outcome, { run: (request) => perform(program, request), budgets }))!;
-  expect(best!.runSize.delivered).toBeLessThanOrEqual(first!.runSize.delivered);
-  const smaller = await perform(program, { ...parseToken(token)!, trace: "never" });
+  const { original, counterexample } = await shrinkRun(outcome, {
+    run: (request) => perform(program, request),
+    budgets,
+  });
+  expect(counterexample!.messages).toBeLessThan(original.runSize!.delivered);
+  const smaller = await perform(program, { ...parseToken(counterexample!.reply.outcome.token)!, trace: "never" });
   expect(smaller.outcome.violation?.law).toBe("agreement");
 });
 

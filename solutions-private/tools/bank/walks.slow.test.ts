@@ -97,8 +97,8 @@ test("the token of a walk that catches a stale read replays and shrinks", async 
     const found = { ...name, edits: outcome.edits };
     expect((await pool.run({ ...found, trace: "never" })).outcome.traceHash).toBe(outcome.traceHash);
     const plan = { run: pool.run.bind(pool), budgets: [new SearchBudget(40, { costOf: () => 1 })] };
-    const { first, best } = (await shrinkRun(found, plan, () => true))!;
-    expect(best!.runSize.delivered).toBeLessThan(first!.runSize.delivered);
+    const { original, counterexample } = await shrinkRun(found, plan);
+    expect(counterexample!.messages).toBeLessThan(original.runSize!.delivered);
   } finally {
     pool.close();
   }

@@ -50,7 +50,7 @@ export class Clients {
 
   /**
    * Starts one of the service's `otherClients`. A requirement that defaults to all clerks skips this client, unless you
-   * pass it in. Shrinking never removes its operations, because other operations may depend on them.
+   * pass it in. Shrinking removes one of its operations only with all later ones, which may depend on it.
    */
   other(name: string): Promise<Clerk> {
     return this.cluster.clerk(name);

@@ -49,11 +49,13 @@ async function resume(context: StoryContext, members: readonly NodeId[]): Promis
 }
 
 /** Makes the check's demand. Returns false if the servers don't owe it. */
-export async function demandOf(context: StoryContext, { demand }: Check, rules: StepRules): Promise<boolean> {
+export async function demandOf(context: StoryContext, { demand, nodes }: Check, rules: StepRules): Promise<boolean> {
   const { cluster, workload } = context;
   const slowUs = Math.max(0, ...cluster.servers.map((id) => cluster.server(id).slowUntilUs - cluster.nowUs));
   await cluster.sleep(ROUND_TRIP_MS + slowUs / 1_000);
-  if (groupsOf(context).some((group) => mustProgress(cluster, group) === undefined)) return false;
+  const isHealthy = (group: readonly NodeId[]): boolean =>
+    mustProgress(cluster, group)?.every((id) => nodes.includes(id)) ?? false;
+  if (!groupsOf(context).every(isHealthy)) return false;
   if (demand === "silence") return rules.mayKill && demandSilence(context);
   if (demand === "calm") return !cluster.hasService && demandCalm(context);
   if (demand === "progress") {
