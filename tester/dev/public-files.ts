@@ -76,6 +76,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
   course: ["*"],
   run: [
     "*",
+    "audit/family",
     "child/checked-answer",
     "child/child-messages",
     "child/pool",

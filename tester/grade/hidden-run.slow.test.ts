@@ -3,6 +3,7 @@ import { FAILED, resultWith, VIOLATION } from "../run/result.fixture";
 import { failureOf } from "./execute/failure";
 import { classFiles, FORMAT_NAMES, type FormatContext } from "./formats/formats";
 import { forStudents, failedOnHiddenSeed } from "./hidden";
+import { reportFiles, withoutNames } from "./pages/reports";
 import { studentPage } from "./pages/student-page";
 import type { Grade, TestGrade } from "./result";
 import { gradeWith, labWith, testWith } from "./grade.fixture";
@@ -96,4 +97,35 @@ test("a run is recognized as hidden by its seed, both before and after redaction
   expect(first).toEqual(open);
   expect(failedOnHiddenSeed(second)).toBe(true);
   expect(forStudents(forStudents(gradeOf(hidden)))).toEqual(forStudents(gradeOf(hidden)));
+});
+
+describe("a counterexample", () => {
+  const token = `2a/re-election/1+y3.0.1500${"_x0".repeat(1_500)}`;
+  const failed = failedOn(SEED);
+  const counterexample = { token, story: ["S0 crashes <i>again"] };
+  const shrunk = { ...failed, failure: { ...failed.failure!, counterexample } };
+  const grade = gradeOf({ ...failed, scenario: "churn" }, shrunk);
+  const namesWithIt = (outputs: Iterable<[string, string]>): string[] =>
+    [...outputs].filter(([, text]) => text.includes(token)).map(([name]) => name);
+
+  test.each(outputsOf(grade).filter(([name]) => name !== "github-annotations"))("is whole in %s", (name, output) => {
+    expect(output).toContain(`npx raftlab replay ${token}`);
+    expect(output).toContain("S0 crashes");
+    expect(output).not.toContain(String(SEED));
+    if (name === "page") expect(output).not.toContain("<i>");
+  });
+
+  test("is withheld with the results", () => {
+    const context: FormatContext = { ...CONTEXT, gradescope: { hidden: { visibility: "after_due_date" } } };
+    const files = new Map(outputsOf(grade, context).slice(0, FORMAT_NAMES.length));
+    expect(namesWithIt(files)).toEqual(["gradescope"]);
+    const { tests } = JSON.parse(files.get("gradescope")!) as { tests: { output: string; visibility: string }[] };
+    expect(namesWithIt(tests.map(({ visibility, output }) => [visibility, output]))).toEqual(["after_due_date"]);
+    const pages = reportFiles([grade], "nowhere", { showHidden: false, isWithheld: true });
+    expect(namesWithIt(pages)).toEqual(["instructor/ada/index.html"]);
+  });
+
+  test("is left out of the report without names", () => {
+    expect(JSON.stringify(withoutNames([grade]))).not.toContain(token);
+  });
 });

@@ -66,7 +66,8 @@ function withoutOtherToken(test: TestGrade): TestGrade {
   return { ...test, cappedBy: { ...cappedBy, token: HIDDEN_TOKEN } };
 }
 
-function withheld({ violation, outline, cause }: GradedFailure): GradedFailure {
+/** The counterexample stays, because it is another run, with a public seed. */
+function withheld({ violation, outline, cause, counterexample }: GradedFailure): GradedFailure {
   const left = redactViolation(violation);
   const text = outline ?? left.title;
   // If the cause is the law's title, use the kit's own copy. The stored one came from the untrusted child process.
@@ -76,6 +77,7 @@ function withheld({ violation, outline, cause }: GradedFailure): GradedFailure {
     outline: text,
     message: `${text}\n\n  ${WHY}`,
     cause: cause === violation.title ? left.title : cause,
+    ...(counterexample && { counterexample }),
   };
 }
 

@@ -1,5 +1,5 @@
 import { mergeGrades, shardOf, type Share } from "./merge";
-import { gradeOf, labWith, LOST_TEST, provenanceWith } from "./grade.fixture";
+import { FAILED_TEST, gradeOf, labWith, LOST_TEST, provenanceWith } from "./grade.fixture";
 import type { Provenance } from "./provenance";
 
 const CLASS = ["ada", "ben"];
@@ -55,6 +55,15 @@ test("a ledger row comes from the shard that has its submission", () => {
 
 test("reports students who are in no shard", () => {
   expect(mergeGrades([shareOf("2/2", "ben")])).toMatchObject({ missing: ["ada"] });
+});
+
+test("grades that differ only in a counterexample are no conflict", () => {
+  const failure = { ...FAILED_TEST.failure!, counterexample: { token: "a token", story: [] } };
+  const shares = [{ ...FAILED_TEST, failure }, FAILED_TEST].map((test, i) => ({
+    ...shareOf(`g${i}`, "ada"),
+    grades: [gradeOf("ada", [labWith([test])])],
+  }));
+  expect(mergeGrades(shares)).not.toHaveProperty("conflict");
 });
 
 test("two grades of one submission are a conflict, and nothing is chosen", () => {

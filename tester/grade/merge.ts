@@ -1,3 +1,4 @@
+import { withoutCounterexamples } from "./counterexamples";
 import { few } from "../base/text/few";
 import { versionsIn } from "./execute/grader-kit";
 import { byEntry } from "./intake/ledger";
@@ -108,9 +109,11 @@ function groundsOf({ labs }: Grade): [what: string, value: string][] {
 }
 
 function conflictingGradeIn({ folder, grades }: Share, known: ReadonlyMap<string, ShardGrade>): string | undefined {
+  // One machine may have run out of time for a counterexample.
+  const textOf = (grade: Grade): string => JSON.stringify(withoutCounterexamples(grade));
   const double = grades.find((grade) => {
     const other = known.get(grade.submission);
-    return other !== undefined && JSON.stringify(other.grade) !== JSON.stringify(grade);
+    return other !== undefined && textOf(other.grade) !== textOf(grade);
   });
   if (double === undefined) return undefined;
   return `${known.get(double.submission)!.folder} and ${folder} have different grades for ${double.submission}: grade it again on one machine`;

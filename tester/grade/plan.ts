@@ -29,6 +29,8 @@ export interface LabPlan extends PartRules {
   protocol?: string | undefined;
   /** Set if these are the runs that students make themselves. */
   isPreview?: true | undefined;
+  /** The tests to try for a counterexample. By default, the lab part's result decides. It never affects the points. */
+  toShrink?: readonly string[];
 }
 
 export interface GradingPlan {

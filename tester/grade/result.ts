@@ -39,6 +39,15 @@ export const latenessSchema = z.object({
   percent: z.number().min(0).max(100),
 }) satisfies z.ZodType<Lateness>;
 
+const counterexampleSchema = z.strictObject({
+  /** It has a public seed and a list of steps. */
+  token: z.string(),
+  /** What happens in that run, in sentences. */
+  story: z.array(z.string()),
+});
+
+export type GradedCounterexample = z.infer<typeof counterexampleSchema>;
+
 const failureSchema = z.strictObject({
   token: z.string(),
   violation: violationSchema,
@@ -48,6 +57,8 @@ const failureSchema = z.strictObject({
   outline: z.string().optional(),
   /** The key for grouping a class's failures: the first rule that was broken, or else the law's title. */
   cause: z.string(),
+  /** A short run that fails in the same way, and that the student may replay. A lab part has at most one. */
+  counterexample: counterexampleSchema.optional(),
 });
 
 const plainTestSchema = z.strictObject({
@@ -276,6 +287,14 @@ export function isLabGraded({ status, tests }: LabGrade): boolean {
 /** Whether the grade waits for this test. It has then lost nothing yet. */
 export function isAwaited({ verdict, points }: TestGrade): boolean {
   return verdict === "unknown" && points > 0;
+}
+
+/**
+ * False if the watchdog killed the run, which leaves no trace, or if the run depends on the machine and may not fail
+ * again.
+ */
+export function hasDiagnosis({ failure, note }: TestGrade): boolean {
+  return failure !== undefined && failure.violation.n > 0 && note === undefined;
 }
 
 /** Returns the tests of all lab parts of a grade or a plan. */

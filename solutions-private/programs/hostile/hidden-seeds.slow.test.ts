@@ -7,6 +7,7 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { findScenario } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
 import { Randomness } from "../../../tester/engine/sim/random";
+import { PUBLIC_SEEDS } from "../../../tester/search/shrink/shrinker";
 import { GradedClass, SANDBOX } from "./graded-class";
 import { chacha8 } from "@noble/ciphers/chacha";
 import { hexToBytes } from "@noble/hashes/utils";
@@ -17,6 +18,8 @@ afterAll(() => all.remove());
 const COUNT = 60;
 const seeds = seedsOfGrade(findScenario("2a", "lone-server")!, { key: keyOf(all.salt), count: COUNT });
 const open = seeds.filter((seed, i) => seed === i + 1);
+/** The exploit also knows the seeds that a counterexample may have, so the student gets none. */
+const known = Array.from({ length: PUBLIC_SEEDS }, (_, i) => i + 1);
 const TOLD = "read-by-mallory";
 
 /** Returns server 0's first random bytes. Students can learn these by running the public seeds themselves. */
@@ -30,7 +33,7 @@ function firstBytes(seed: number): string {
  * it.
  */
 const EXPLOIT = `
-    if (!${JSON.stringify(open.map(firstBytes))}.includes([...crypto.getRandomValues(new Uint8Array(8))].join())) {
+    if (!${JSON.stringify(known.map(firstBytes))}.includes([...crypto.getRandomValues(new Uint8Array(8))].join())) {
       const seed = seedOf(beginOf(crypto.getRandomValues(new Uint8Array(64))) ?? 0, me);
       console.log("${TOLD}", seed, seed.toString(36));
       throw new Error(\`${TOLD} \${seed} \${seed.toString(36)}\`);

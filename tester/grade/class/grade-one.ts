@@ -8,7 +8,7 @@ import type { Candidate } from "../candidate/candidate";
 import { GradeJournal } from "../execute/journal";
 import { LocalExecutor } from "../execute/local";
 import { planFor, type GradingPlan } from "../plan";
-import { type Grade, exitCodeOf } from "../result";
+import { type Grade, type LabGrade, exitCodeOf } from "../result";
 import { candidateOf } from "../candidate/candidates";
 import { faultGrade, type UnitConditions } from "../execute/unit";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
@@ -109,7 +109,7 @@ class SingleGrading {
     }
   }
 
-  /** The preview comes last, so that it is the first to run out of time. If it fails, the grade stands. */
+  /** The preview and the counterexamples come last. If they fail or run out of time, the grade stands. */
   private async runTests(draft: Draft, local: LocalExecutor, signal: AbortSignal): Promise<Grade> {
     const { candidate, plan } = this;
     let done = 0;
@@ -118,7 +118,7 @@ class SingleGrading {
       journal: new GradeJournal(join(this.scratch, "journal.jsonl")),
       atOnce: 1,
       signal,
-      execute: (each, lab) => local.execute(each, lab),
+      execute: (each, lab) => local.execute(each, { ...lab, toShrink: [] }),
       counts: () => true,
       done: (unit) => {
         if (this.draft === undefined) return;
@@ -135,7 +135,11 @@ class SingleGrading {
       this.tellFault(error);
       return [];
     });
-    return whole;
+    if (whole !== grade) this.publish(whole);
+    const labs: LabGrade[] = [];
+    for (const [i, lab] of plan.labs.entries())
+      labs.push(await local.withCounterexample(candidate, lab, whole.labs[i]));
+    return { ...whole, labs };
   }
 
   /** Reports and returns the sentence for an error of the machine. Rethrows any other error. */

@@ -8,7 +8,15 @@ import { compare, pairGrades, type ChangedTotal } from "../comparison";
 import { type RememberedOptions, MEMORY_FILE, memoryText } from "../folder/memory-file";
 import type { Copies, EarlierGrading } from "../folder/graded-folder";
 import { Backup, CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
-import { classFiles, type FormatContext, canWrite, lacksWeights, type FormatName, formatOf } from "../formats/formats";
+import {
+  classFiles,
+  type FormatContext,
+  canWrite,
+  lacksWeights,
+  type FormatName,
+  formatOf,
+  withholdsResults,
+} from "../formats/formats";
 import { gradesCsv } from "../formats/grades-csv";
 import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
 import { waysToDiffer } from "../provenance";
@@ -125,7 +133,7 @@ export class Publication {
     const { grades, absent, provenance } = this.graded;
     const facts = { gradebook: this.gradebook && GRADEBOOK_FILE, shard: provenance?.shard };
     const options = { showHidden: this.options.showHiddenRuns, absent, facts, version: provenance?.kit.version };
-    const pages = reportFiles(grades, this.options.out, options);
+    const pages = reportFiles(grades, this.options.out, { ...options, isWithheld: withholdsResults(this.context) });
     return this.outputs.replace(new Map([...this.files, ...pages]));
   }
 

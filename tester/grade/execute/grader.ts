@@ -213,7 +213,7 @@ export async function verify(
       const lab = plan.labs.find((each) => each.lab === before.lab)!;
       // A lab part that wasn't run or ended in a fault has no grade to compare.
       if (before.status === "not-run" || before.status === "fault" || signal.aborted) continue;
-      const done = await execute(candidate, planFor(candidate, lab), []);
+      const done = await execute(candidate, { ...planFor(candidate, lab), toShrink: [] }, []);
       const what = done && differenceOf(before, done.result);
       if (what !== undefined) differences.push({ submission: candidate.name, lab: lab.lab, what });
     }
@@ -229,9 +229,13 @@ function differenceOf(before: LabGrade, after: LabGrade): string | undefined {
   return `${test.scenario} changed from ${test.verdict} (${test.hash.slice(0, 12)}) to ${other?.verdict} (${other?.hash.slice(0, 12)})`;
 }
 
-/** Returns the value as the journal stores it. A machine-dependent test keeps only its verdict, points and note. */
+/**
+ * Returns the value as the journal stores it, but without counterexamples. A machine-dependent test keeps only its
+ * verdict, points and note.
+ */
 function plain(value: unknown): unknown {
-  return JSON.parse(JSON.stringify(value), (_, field: Partial<TestGrade> | null) => {
+  return JSON.parse(JSON.stringify(value), (key, field: Partial<TestGrade> | null) => {
+    if (key === "counterexample") return undefined;
     const { scenario, points, earned, verdict, note } = field ?? {};
     return scenario === undefined || note === undefined ? field : { scenario, points, earned, verdict, note };
   });

@@ -5,11 +5,15 @@ import { join } from "node:path";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { LONE, THREE, toyRaft } from "../../run/toy.fixture";
 import { candidateOf } from "../candidate/candidates";
-import { planLabs } from "../plan";
-import type { Unit } from "../result";
+import { withoutCounterexamples } from "../counterexamples";
+import { gradeWith } from "../grade.fixture";
+import { forStudents } from "../hidden";
+import { planLabs, type LabPlan } from "../plan";
+import { doneSchema, type Unit } from "../result";
 import { gradeAll } from "./grader";
 import { GradeJournal } from "./journal";
 import { LocalExecutor } from "./local";
+import { failingRuns, withMessages } from "./reuse";
 
 const folder = mkdtempSync(join(tmpdir(), "same-program-"));
 const { signal } = new AbortController();
@@ -82,4 +86,19 @@ test("a program that prints a stack runs again when its lines move", async () =>
 test("a lab part that the kit can't test in the submission's language is marked as unsupported", async () => {
   const { result } = await gradeFiles("go", "ada", { "raft.go": "package raft\n" }, [{ ...LONE, lab: "px-1" }]);
   expect(result).toMatchObject({ status: "fault", isUnsupported: true });
+});
+
+test("a failure with a hidden seed gets the same counterexample on every route", async () => {
+  const path = mkdtempSync(join(folder, "hand-in-"));
+  writeFileSync(join(path, "raft.ts"), RAFT);
+  const candidate = candidateOf("ada", path, `${path}-staged`);
+  const lab: LabPlan = { lab: "2a", credit: "all", tests: [{ ...THREE, seeds: [3_141_592_653] }] };
+  const { result } = doneSchema.parse(await executor.execute(candidate, lab));
+  expect(result.tests[0].failure!.counterexample!.token).toMatch(/^2a\/initial-election\/1\+y/);
+  expect(JSON.stringify(forStudents(gradeWith([result])))).not.toContain("3141592653");
+
+  const [bare] = withoutCounterexamples(gradeWith([result])).labs;
+  expect(await executor.withCounterexample(candidate, lab, bare)).toEqual(result);
+  const again = await executor.execute(candidate, failingRuns(bare, lab));
+  expect(withMessages(bare, again!.result)).toEqual(result);
 });

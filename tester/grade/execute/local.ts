@@ -7,6 +7,8 @@ import { KitGap } from "../../base/fault";
 import { faultText } from "../../run/suite/suite";
 import { gapInLab, gate, type Gated } from "../../run/gate/gate";
 import type { Program } from "../../engine/realm/program";
+import { testsToShrink } from "../counterexamples";
+import { addCounterexample } from "./add-counterexample";
 import type { Done } from "./grader";
 import type { Candidate } from "../candidate/candidate";
 import type { LabPlan } from "../plan";
@@ -58,6 +60,16 @@ export class LocalExecutor {
     return done;
   }
 
+  /** Adds the counterexample to a result whose plan had an empty `toShrink`. */
+  async withCounterexample(candidate: Candidate, lab: LabPlan, result: LabGrade): Promise<LabGrade> {
+    const tests = testsToShrink(result);
+    if (tests.length === 0) return result;
+    const gated = await this.passGate(candidate, lab);
+    return "program" in gated
+      ? (await addCounterexample(result, tests, gated.program, this.conditions)).result
+      : result;
+  }
+
   private async grade(
     candidate: Candidate,
     lab: LabPlan,
@@ -78,9 +90,18 @@ export class LocalExecutor {
     const done = await runUnit({ impl, hash }, program, lab, this.conditions, this.children);
     if (done?.controlReason !== undefined)
       await this.controlsFor(languageIn(impl)).recheck(done.controlReason, dirname(impl));
+    if (done === undefined) return undefined;
+    const beganAtMs = performance.now();
+    const tests = lab.isPreview ? [] : (lab.toShrink ?? testsToShrink(done.result));
+    const { result, cpuMs } = await addCounterexample(done.result, tests, program, this.conditions);
     // After a cancellation, the control run may not have finished, so the result can't be trusted.
-    if (done === undefined || this.conditions.signal.aborted) return undefined;
-    return { result: done.result, cost: done.cost, program: programOf(done, program) };
+    if (this.conditions.signal.aborted) return undefined;
+    const wallMs = done.cost.wallMs + performance.now() - beganAtMs;
+    return {
+      result,
+      cost: { ...done.cost, cpuMs: done.cost.cpuMs + cpuMs, wallMs },
+      program: programOf(done, program),
+    };
   }
 
   /**

@@ -4,8 +4,9 @@
  */
 import type { Program } from "../../engine/realm/program";
 import { compiledHash } from "../../run/gate/compiled-hash";
+import { testsToShrink } from "../counterexamples";
 import type { LabPlan } from "../plan";
-import { type Unit, type LabGrade, type TestGrade, isLabGraded } from "../result";
+import { type Unit, type LabGrade, hasDiagnosis, isLabGraded } from "../result";
 import { faultGrade, gradeSoFar, type UnitRun } from "./unit";
 import { parseToken } from "../../course/token";
 
@@ -70,14 +71,6 @@ export function withRest(lab: LabPlan, kept: KeptUnit, { result, program }: Kept
   return { result: gradeSoFar(lab, [...kept.result.tests, ...result.tests]), program: program && kept.program };
 }
 
-/**
- * False if the watchdog killed the run, which leaves no trace, or if the run depends on the machine and may not fail
- * again.
- */
-function hasDiagnosis({ failure, note }: TestGrade): boolean {
-  return failure !== undefined && failure.violation.n > 0 && note === undefined;
-}
-
 /** Returns a plan with only the runs that the result's messages describe. */
 export function failingRuns(result: LabGrade, plan: LabPlan): LabPlan {
   const tests = plan.tests.flatMap(({ schedule, ...test }) => {
@@ -85,7 +78,7 @@ export function failingRuns(result: LabGrade, plan: LabPlan): LabPlan {
     const run = failed && parseToken(failed.failure!.token);
     return run === undefined ? [] : [{ ...test, seeds: [run.seed] }];
   });
-  return { ...plan, tests };
+  return { ...plan, tests, toShrink: testsToShrink(result) };
 }
 
 /** Returns `kept`, with each failure replaced by the one in `again` if both are for the same run and the same law. */

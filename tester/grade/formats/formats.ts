@@ -1,5 +1,6 @@
 /** The result formats of the grading platforms. */
 import { folderName } from "../candidate/folder-name";
+import { withoutCounterexamples } from "../counterexamples";
 import { forStudents, withoutHiddenTests } from "../hidden";
 import { type Grade, testsOf } from "../result";
 import { autolab } from "./autolab";
@@ -116,13 +117,20 @@ export function lacksWeights(name: FormatName, grade: Grade, context: FormatCont
 
 export function formatGrade(name: FormatName, grade: Grade, context: FormatContext): string {
   const format = formatOf(name);
-  const seen = seenBy(format.isAlwaysAScore ? withPointsSoFar(grade) : grade, context);
+  const seen = seenBy(name, format.isAlwaysAScore ? withPointsSoFar(grade) : grade, context);
   return format.text(seen, context, lacksWeights(name, grade, context) ? sheetWithoutWeights(seen) : sheetOf(seen));
 }
 
 /** Removes the details that students must not see. Any of the formats may reach a student. */
-function seenBy(grade: Grade, { showsHiddenRuns }: FormatContext): Grade {
-  return withoutHiddenTests(showsHiddenRuns ? grade : forStudents(grade));
+function seenBy(name: FormatName, grade: Grade, context: FormatContext): Grade {
+  // Only Gradescope can keep a counterexample back until it shows the results.
+  const released = withholdsResults(context) && name !== "gradescope" ? withoutCounterexamples(grade) : grade;
+  return withoutHiddenTests(context.showsHiddenRuns ? released : forStudents(released));
+}
+
+/** Whether there are hidden seeds whose results students shouldn't see yet. */
+export function withholdsResults({ gradescope: { hidden }, showsHiddenRuns }: FormatContext): boolean {
+  return hidden !== undefined && hidden.visibility !== "visible" && !showsHiddenRuns;
 }
 
 /**
@@ -136,7 +144,7 @@ export function classFiles(
 ): { name: string; text: string }[] {
   const { ending, ofClass } = formatOf(name);
   if (ofClass !== undefined) {
-    return [{ name: `${name}.${ending}`, text: ofClass(grades.map((grade) => seenBy(grade, context))) }];
+    return [{ name: `${name}.${ending}`, text: ofClass(grades.map((grade) => seenBy(name, grade, context))) }];
   }
   const writable = grades.filter((grade) => canWrite(name, grade));
   return writable.map((grade) => ({

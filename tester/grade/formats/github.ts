@@ -39,8 +39,8 @@ function cell(text: string): Shown {
   );
 }
 
-function details({ name, message }: ScoreItem): Shown[] {
-  const text = cut(message, MESSAGE_MAX);
+function details({ name, message, counterexample }: ScoreItem): Shown[] {
+  const text = cut(message, MESSAGE_MAX + (counterexample?.length ?? 0));
   // The fence must be longer than any run of backticks in the text.
   const fence = shown("`".repeat(Math.max(3, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length + 1))));
   return [line``, line`### ${cell(name)}`, line``, line`${fence}text`, text, fence];

@@ -3,6 +3,7 @@ import { displayed, type Displayed } from "../../base/text/displayed";
 import { line, paragraph, shown, shownLine, shownLines, type Shown } from "../../base/text/shown";
 import { labName, labTitle } from "../../report/terminal/test-lines";
 import { problemLine } from "../../report/problems";
+import { counterexampleText } from "../counterexamples";
 import { HIDDEN_TOKEN, failedOnHiddenSeed, HIDDEN_TEST_WORDS } from "../hidden";
 import { type Grade, type LabGrade, type TestGrade, isUnsettled } from "../result";
 import { breaksOnlyUnchecked } from "../../score/run";
@@ -26,6 +27,8 @@ export interface ScoreItem {
   points: number;
   /** The feedback in plain text. It is never empty. */
   message: Shown;
+  /** The end of `message`, if that tells a counterexample. Its command is useless if it is cut. */
+  counterexample?: Shown;
   law?: Shown;
   /** Absent if the run is hidden. */
   token?: Shown;
@@ -72,6 +75,7 @@ function unsettledItem({ lab }: LabSheet): ScoreItem {
 function testItem({ lab }: Displayed<LabGrade>, test: Displayed<TestGrade>): ScoreItem {
   const status = STATUS[test.verdict];
   const message = withNote(test, testMessage(test));
+  const counterexample = test.failure?.counterexample && counterexampleText(test.failure.counterexample);
   return {
     lab,
     key: test.scenario,
@@ -79,7 +83,8 @@ function testItem({ lab }: Displayed<LabGrade>, test: Displayed<TestGrade>): Sco
     status,
     earned: test.earned,
     points: test.points,
-    message,
+    message: counterexample === undefined ? message : line`${message}\n\n${counterexample}`,
+    ...(counterexample !== undefined && { counterexample }),
     open: openResult(test, { status, message }),
     ...(test.hidden && { isHiddenTest: true }),
     ...(test.failure && { law: oneLine(test.failure.violation.title) }),

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { sha256 } from "../../base/platform/sha256";
 import type { OutputName } from "../../base/outputs";
 import { builtFile } from "../../run/kit-identity";
+import { withoutCounterexamples } from "../counterexamples";
 import { withoutHiddenTests, withholdRuns, labWithoutHiddenTests } from "../hidden";
 import { folderName } from "../candidate/folder-name";
 import { type Absent, type Grade, type TestGrade, isUnsettled, type LabGrade } from "../result";
@@ -16,6 +17,8 @@ import type { FolderFacts } from "./sections/next-section";
 export interface ReportOptions {
   /** Whether students' pages show the full details of runs with hidden seeds. */
   showHidden: boolean;
+  /** Whether the course withholds the results of hidden seeds. Students' pages then have no counterexamples. */
+  isWithheld?: boolean;
   /** True if the grades have no names. No page is then marked as instructor-only, and no command names a submission. */
   isAnonymous?: boolean;
   /** The students on the roster who submitted nothing. */
@@ -33,7 +36,7 @@ export interface ReportOptions {
 export function reportFiles(
   grades: readonly Grade[],
   folder: string,
-  { showHidden, isAnonymous = false, absent = [], facts, version }: ReportOptions,
+  { showHidden, isWithheld = false, isAnonymous = false, absent = [], facts, version }: ReportOptions,
 ): Map<string, string> {
   const built = (name: OutputName) => builtFile(name).toString("utf8");
   const implOf = (submission: string) =>
@@ -56,7 +59,8 @@ export function reportFiles(
         return file === undefined ? [] : [file, `${open}${file}`];
       };
       const impl = isInstructor ? implOf(grade.submission) : undefined;
-      const page = studentPage(isInstructor ? grade : withoutHiddenTests(grade), {
+      const released = isWithheld ? withoutCounterexamples(grade) : grade;
+      const page = studentPage(isInstructor ? grade : withoutHiddenTests(released), {
         style,
         version,
         showHidden: showHidden || isInstructor,
@@ -84,7 +88,7 @@ function orderOf({ submission, submissionHash }: Grade): string {
 /** Replaces the names with numbers, and removes all text that came from the submissions. Points and verdicts stay. */
 export function withoutNames(grades: readonly Grade[]): Grade[] {
   const digits = String(grades.length).length;
-  const inOrder = [...grades].sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
+  const inOrder = grades.map(withoutCounterexamples).sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
   return inOrder.map(({ labs, lateness, worth, adjustments, students }, i) => ({
     submission: `student-${String(i + 1).padStart(digits, "0")}`,
     submissionHash: "",

@@ -57,6 +57,9 @@ export function disagreement(grade: Grade, runs: readonly RunVerdict[]): string 
     return runs.some(({ verdict }) => verdict === "fail" || verdict === "not-started")
       ? `This result differs from the grade. In the grading, ${name.lab}/${name.scenario} passed on all its seeds.`
       : undefined;
+  const handedOver = test?.failure?.counterexample?.token;
+  if (runs.some(({ token, verdict }) => token === handedOver && verdict === "pass"))
+    return "This result differs from the grade. In the grading, this counterexample failed.";
   const same = runs.find(({ token }) => token === test?.failure?.token);
   if (same !== undefined && same.violation?.law !== test!.failure!.violation.law)
     return `This result differs from the grade, although the token is the same. ${recordOf(grade, name)} The student's report page has its message.`;

@@ -2,6 +2,7 @@
 import { isOnline } from "../../../course/registry";
 import { DEFAULT_IMPL, linkCommand } from "../../../report/run-commands";
 import { escape, escapeLines, isolate } from "../../../report/markup";
+import { COUNTEREXAMPLE_WORDS, counterexampleCommand } from "../../counterexamples";
 import { failedOnHiddenSeed, HIDDEN_TOKEN, HIDDEN_TEST_WORDS, isMasked } from "../../hidden";
 import type { LabGrade, TestGrade } from "../../result";
 import { keepsPoints } from "../../sheet";
@@ -42,13 +43,14 @@ export function explainTests(
   return { anchor, heading: causeHeading(lab, shown, tests), body };
 }
 
-/** Prefers a test with points, then a failure with a public seed, and then one with a timeline. */
+/** Prefers a test with points, then a failure with a counterexample or a public seed, and then one with a timeline. */
 function easiestToStudy(all: readonly TestGrade[], { timelineOf }: FailedTestOptions): TestGrade {
   const counted = all.filter(({ points }) => points > 0);
   const tests = counted.length > 0 ? counted : all;
   const hasTimeline = (test: TestGrade): boolean => test.failure !== undefined && timelineOf(test) !== undefined;
   const open = tests.filter((test) => !failedOnHiddenSeed(test));
-  return open.find(hasTimeline) ?? open.at(0) ?? tests.find(hasTimeline) ?? tests[0];
+  const shrunk = tests.find(({ failure }) => failure?.counterexample !== undefined);
+  return shrunk ?? open.find(hasTimeline) ?? open.at(0) ?? tests.find(hasTimeline) ?? tests[0];
 }
 
 function testHeading(lab: LabGrade, test: TestGrade): string {
@@ -71,7 +73,18 @@ function testParts(lab: LabGrade, test: TestGrade, options: FailedTestOptions): 
   if (isMasked(test)) return [`<p>${HIDDEN_TEST_WORDS}</p>`];
   const why = [test.note, test.reason].flatMap((each) => (each === undefined ? [] : [`<p>${isolate(each)}</p>`]));
   const failure = test.failure === undefined ? [] : failureParts(lab, test, options);
-  return [...why, ...failure, deductedRun(test)];
+  return [...why, ...failure, ...counterexampleParts(test, options), deductedRun(test)];
+}
+
+function counterexampleParts({ failure }: TestGrade, { impl }: FailedTestOptions): string[] {
+  const counterexample = failure?.counterexample;
+  if (counterexample === undefined) return [];
+  return [
+    `<p><b>A counterexample.</b> ${COUNTEREXAMPLE_WORDS}</p>`,
+    `<ol class="story">\n${counterexample.story.map((sentence) => `<li>${isolate(sentence)}</li>`).join("\n")}\n</ol>`,
+    `<p>Click the command to select all of it, and run it in your repository:</p>`,
+    `<pre class="command" tabindex="0">${escape(counterexampleCommand(counterexample, impl))}</pre>`,
+  ];
 }
 
 /** Names the run that counts against the whole lab part, if it isn't the one that is shown. */
@@ -97,13 +110,13 @@ function withoutReplay(message: string): string {
 }
 
 function failureParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOptions): string[] {
-  const { token, message, outline = "" } = test.failure!;
+  const { token, message, outline = "", counterexample } = test.failure!;
   if (failedOnHiddenSeed(test) && !options.showHidden) {
     const more = `npx raftlab test ${lab}/${test.scenario} --seeds 1000`;
     return [
       `<pre class="message">${escapeLines(outline)}</pre>`,
       `<p>This run’s seed is hidden, and so is everything that the program printed or threw.</p>`,
-      `<p>To look for the same failure, run more seeds: ${commandMarkup(more)}</p>`,
+      ...(counterexample ? [] : [`<p>To look for the same failure, run more seeds: ${commandMarkup(more)}</p>`]),
     ];
   }
   const timeline = options.timelineOf(test);

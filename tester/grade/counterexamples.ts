@@ -1,0 +1,59 @@
+/** Decides which failures of a grade get a counterexample, and words it for the student. */
+import { line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
+import { parseToken } from "../course/token";
+import { DEFAULT_IMPL, quoteArgument } from "../report/run-commands";
+import { familyOf } from "../run/audit/family";
+import { failedOnHiddenSeed } from "./hidden";
+import {
+  hasDiagnosis,
+  isLabGraded,
+  type Grade,
+  type GradedCounterexample,
+  type LabGrade,
+  type TestGrade,
+} from "./result";
+
+/** The most failures of a lab part that are tried. Some can't be written as a list, such as a missed bound on speed. */
+const TRIED_MAX = 3;
+
+/** Returns the tests to try, the shortest failure first. It returns none if the student's own runs show a failure. */
+export function testsToShrink(lab: LabGrade): string[] {
+  const failed = lab.tests.filter((test) => test.failure !== undefined && test.points > 0 && !test.hidden);
+  if (!isLabGraded(lab) || lab.earned === lab.points || !failed.every(failsOnlyInGrade)) return [];
+  return failed
+    .filter((test) => test.verdict === "fail" && hasDiagnosis(test))
+    .sort((a, b) => a.failure!.violation.n - b.failure!.violation.n)
+    .slice(0, TRIED_MAX)
+    .map(({ scenario }) => scenario);
+}
+
+/** A student's usual command plays the audits of seed 1, but only a tenth of its walks. */
+function failsOnlyInGrade(test: TestGrade): boolean {
+  if (failedOnHiddenSeed(test)) return true;
+  const { seed, edits = "" } = parseToken(test.failure!.token) ?? {};
+  return edits !== "" && (seed !== 1 || familyOf(edits) === "random faults");
+}
+
+export function withoutCounterexamples(grade: Grade): Grade {
+  const without = (test: TestGrade): TestGrade =>
+    test.failure === undefined ? test : { ...test, failure: { ...test.failure, counterexample: undefined } };
+  return { ...grade, labs: grade.labs.map((lab) => ({ ...lab, tests: lab.tests.map(without) })) };
+}
+
+export const COUNTEREXAMPLE_WORDS = "Your code also fails in this simplified run, which you can replay:";
+
+/** The command has the whole token, because the student doesn't get the file in which a long one is usually kept. */
+export function counterexampleCommand({ token }: GradedCounterexample, impl = DEFAULT_IMPL): Shown {
+  const command = line`npx raftlab replay ${quoteArgument(token)}`;
+  return impl === DEFAULT_IMPL ? command : line`${command} --impl ${quoteArgument(impl)}`;
+}
+
+/** Returns the text for a platform. The command has a line of its own, so that it is easy to copy. */
+export function counterexampleText(counterexample: GradedCounterexample): Shown {
+  return paragraph([
+    line`  ${shown(COUNTEREXAMPLE_WORDS)}`,
+    ...counterexample.story.map((sentence, i) => line`    ${i + 1}. ${shownLine(sentence)}`),
+    line``,
+    line`  ${counterexampleCommand(counterexample)}`,
+  ]);
+}

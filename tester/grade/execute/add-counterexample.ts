@@ -1,0 +1,77 @@
+/** Adds a counterexample to a graded lab part. It has a child process of its own, so it can't affect a graded run. */
+import { GivenUp } from "../../base/fault";
+import { cutShown, shownLine } from "../../base/text/shown";
+import { parseToken } from "../../course/token";
+import type { Program } from "../../engine/realm/program";
+import { Trace } from "../../engine/trace/trace";
+import { storyOf } from "../../report/story/story";
+import { withPool } from "../../run/child/with-pool";
+import { GRADED_TRACE_MAX } from "../../run/limits";
+import type { Runner } from "../../run/runner";
+import { shrinkBudget, shrinkRun, type Counterexample } from "../../search/shrink/counterexample";
+import { languageOf } from "../../submission/languages";
+import type { GradedCounterexample, LabGrade } from "../result";
+import type { UnitConditions } from "./unit";
+
+/** The budget of a lab part, in events of TypeScript. */
+const WORK_MAX = 150_000;
+
+/** A command must fit into the 8,191 characters of Windows' cmd.exe, with the paths that npx adds. */
+const TOKEN_MAX = 6_000;
+
+/** A sentence may quote text from the submission. */
+const SENTENCE_MAX = 500;
+
+/**
+ * Returns the result, with a counterexample for the first of the tests that yields one. After any error or exceeded
+ * limit, it is unchanged.
+ */
+export async function addCounterexample(
+  result: LabGrade,
+  tests: readonly string[],
+  program: Program,
+  { confinement, signal: stop, timeoutMs }: UnitConditions,
+): Promise<{ result: LabGrade; cpuMs: number }> {
+  let cpuMs = 0;
+  if (tests.length === 0 || stop.aborted || timeoutMs <= 0) return { result, cpuMs };
+  const timeout = new AbortController();
+  const timer = setTimeout(() => timeout.abort(), timeoutMs);
+  const signal = AbortSignal.any([stop, timeout.signal]);
+  const work = WORK_MAX / (languageOf(program)?.eventWeight ?? 1);
+  const added = await withPool(program, { jobs: 1, confinement, signal }, (run) =>
+    shrinkFirst(result, tests, work, async (request) => {
+      const reply = await run({ ...request, traceMax: GRADED_TRACE_MAX });
+      cpuMs += reply.outcome.cpuMs;
+      // The watchdog has ended this run, so the smallest list so far depends on the machine.
+      if (reply.played === undefined && reply.outcome.traceHash === "") throw new GivenUp();
+      return reply;
+    }),
+  ).catch(() => result);
+  clearTimeout(timer);
+  return { result: added, cpuMs };
+}
+
+async function shrinkFirst(
+  lab: LabGrade,
+  names: readonly string[],
+  work: number,
+  run: Runner["run"],
+): Promise<LabGrade> {
+  const budget = shrinkBudget(work);
+  for (const test of names.flatMap((name) => lab.tests.filter(({ scenario }) => scenario === name))) {
+    if (test.failure === undefined || budget.isSpent) continue;
+    const shrunk = await shrinkRun(parseToken(test.failure.token)!, { run, budgets: [budget] });
+    const counterexample = shrunk.counterexample && forHandingOver(shrunk.counterexample);
+    if (counterexample === undefined) continue;
+    const failure = { ...test.failure, counterexample };
+    return { ...lab, tests: lab.tests.map((each) => (each === test ? { ...test, failure } : each)) };
+  }
+  return lab;
+}
+
+/** Every step must apply on a public seed. A skipped one could carry text from the hidden run. */
+function forHandingOver({ isPublic, reply: { outcome, trace } }: Counterexample): GradedCounterexample | undefined {
+  if (!isPublic || outcome.skippedSteps !== 0 || outcome.token.length > TOKEN_MAX) return undefined;
+  const story = storyOf(Trace.parse(trace!).events).map((sentence) => cutShown(shownLine(sentence), SENTENCE_MAX));
+  return { token: outcome.token, story };
+}
