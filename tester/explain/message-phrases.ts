@@ -14,7 +14,7 @@ export interface RequestPhrase {
   /** It follows the sender's name: `S0's entries 1 to 3`. */
   text: string;
   term?: number | undefined;
-  /** Its part in the election of that term, which `text` then names. `support` counts like a granted vote. */
+  /** Its part in the election of that term. `support` counts like a granted vote. */
   election?: "ask" | "probe" | "support" | undefined;
 }
 
@@ -65,7 +65,9 @@ function raftPhrases(events: readonly TraceEvent[]): MessagePhrases {
 
 function raftRequest(send: EventOf<"send">, world: World | undefined): RequestPhrase {
   const { request, isProbe } = world?.calls.get(send.call) ?? {};
-  if (request === undefined) return byMethod(send);
+  if (request === undefined) return { ...byMethod(send), election: /pre_?vote/i.test(send.method) ? "probe" : undefined };
+  // If a crash cuts a turn short, a real request looks like a pre-vote.
+  if (isProbe && world!.turnOf(world!.calls.get(send.call)!.send)?.isCut) return byMethod(send);
   const { term } = request;
   if (request.kind === "vote")
     return { term, text: `${isProbe ? "pre-" : ""}vote request for term ${term}`, election: isProbe ? "probe" : "ask" };

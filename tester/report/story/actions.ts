@@ -1,5 +1,5 @@
 /** Picks the turns that a story tells. It leaves out pauses, and timers and timeouts that change nothing. */
-import type { NodeId, TraceEvent } from "../../engine/trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { isSpontaneous } from "../../engine/trace/timer-effects";
 import { isTrigger, isTurn } from "../../engine/trace/turns";
 import type { StoryRun } from "./story-run";
@@ -11,7 +11,7 @@ export interface Action {
   effects: TraceEvent[];
 }
 
-const TOLD_EFFECTS: readonly TraceEvent["kind"][] = ["state", "answer", "apply", "applySnapshot", "ok", "stall"];
+const TOLD_EFFECTS: readonly TraceEvent["kind"][] = ["state", "apply", "applySnapshot", "ok", "stall"];
 
 /** Returns the actions that begin between two events. */
 export function actionsIn(run: StoryRun, from: number, to: number): Action[] {
@@ -41,20 +41,25 @@ function continues(last: Action, next: Action): boolean {
 }
 
 /** Returns an action's requests that will arrive late. */
-export function delayedIn(run: StoryRun, { effects }: Action): (TraceEvent & { kind: "send" })[] {
+export function delayedIn(run: StoryRun, { effects }: Action): EventOf<"send">[] {
   return effects
     .filter((effect) => effect.kind === "send")
     .filter((send) => run.isLate(run.ofCall("deliver", send)[0]));
 }
 
 export function toldEffects({ effects }: Action): TraceEvent[] {
-  return effects.filter(({ kind }) => TOLD_EFFECTS.includes(kind));
+  return effects.filter((each) => (each.kind === "answer" ? each.to !== each.server : TOLD_EFFECTS.includes(each.kind)));
+}
+
+/** Whether the run ends with this request, which has then broken a law. */
+export function isLastSend(run: StoryRun, event: TraceEvent): boolean {
+  return event.kind === "send" && event === run.events.at(-1);
 }
 
 function isTold(run: StoryRun, action: Action): boolean {
   const { cause, node } = action;
   const effects = toldEffects(action);
-  if (delayedIn(run, action).length > 0) return true;
+  if (delayedIn(run, action).length > 0 || action.effects.some((each) => isLastSend(run, each))) return true;
   if (cause.kind === "boot")
     return cause.incarnation > 1 || effects.some((effect) => effect.kind !== "state" || effect.isLeader);
   if (effects.length > 0) return true;

@@ -1,5 +1,6 @@
 /** Tells the end of a counterexample whose faults are over: who is healthy, and what they do until time runs out. */
 import { groupBy } from "../../base/group-by";
+import { counted } from "../../base/text/counted";
 import { Links } from "../../engine/net/links";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { absentServers } from "../../explain/absent-servers";
@@ -38,26 +39,29 @@ export function reunionText(run: StoryRun): string {
 /** Sums up the wait that begins at `check`. */
 export function waitLines(run: StoryRun, check: TraceEvent): StoryLine[] {
   const wait = run.events.slice(check.n);
-  const texts = [reunionText(run), [...changesIn(run, wait), ...workIn(run, wait)].join(" ")];
+  const texts = [restartsIn(run, wait) + reunionText(run), [...electionsIn(run, wait), ...workIn(run, wait)].join(" ")];
   const spanUs = (wait.at(-1)!.atUs - check.atUs) / 2;
   const recent = wait.filter(({ atUs }) => atUs >= check.atUs + spanUs);
   const sends = recent.filter((event) => event.kind === "send");
   const when = `In the last ${spanUs < 1e6 ? `${Math.floor(spanUs / 1e3)} ms` : `${Math.floor(spanUs / 1e5) / 10} s`}`;
-  return [
-    ...[...texts, silenceText(run, sends, when)].filter(Boolean).map((text) => ({ text, actions: [] })),
-    ...repeatedLines(run, sends),
-  ];
+  const repeated = repeatedLines(run, sends);
+  const traffic = `${when}, ${sends.length === 0 ? "no request is" : counted(sends.length, "request is", "requests are")} sent.`;
+  texts.push(repeated.length === 0 ? traffic : silenceText(run, sends, when));
+  return [...texts.filter(Boolean).map((text) => ({ text, actions: [] })), ...repeated];
 }
 
-function changesIn(run: StoryRun, wait: readonly TraceEvent[]): string[] {
-  const restarted = wait.flatMap((event) => (event.kind === "boot" && event.incarnation > 1 ? event.server : []));
-  const texts = restarted.length === 0 ? [] : [`${run.names(restarted)} restart${restarted.length > 1 ? "" : "s"}.`];
+function restartsIn(run: StoryRun, wait: readonly TraceEvent[]): string {
+  const servers = wait.flatMap((event) => (event.kind === "boot" && event.incarnation > 1 ? event.server : []));
+  return servers.length === 0 ? "" : `${run.names(servers)} restart${servers.length > 1 ? "" : "s"}. `;
+}
+
+function electionsIn(run: StoryRun, wait: readonly TraceEvent[]): string[] {
   const wins = run.states.filter(({ n, isLeader }) => n > wait[0].n && isLeader);
-  if (wins.length > 2) return [...texts, `A server becomes leader ${wins.length} times.`];
+  if (wins.length > 2) return [`Leaders are elected ${wins.length} times.`];
   const healthy = healthyIn(run);
   const isLed = wins.length > 0 || leadersAtEnd(run.events).some(({ server }) => healthy.includes(server));
-  if (!isLed && run.states.length > 0) texts.push("No server becomes leader.");
-  return [...texts, ...wins.map(({ server, term }) => `${run.name(server)} ${run.phrases.words.wins} ${term}.`)];
+  if (!isLed && run.states.length > 0) return ["No server becomes leader."];
+  return wins.map(({ server, term }) => `${run.name(server)} ${run.phrases.words.wins} ${term}.`);
 }
 
 function workIn(run: StoryRun, wait: readonly TraceEvent[]): string[] {
@@ -69,11 +73,12 @@ function workIn(run: StoryRun, wait: readonly TraceEvent[]): string[] {
 
 function openOperation(run: StoryRun): EventOf<"invoke"> | undefined {
   const invokes = run.events.filter((event) => event.kind === "invoke");
-  return invokes.find((invoke) => run.last(invoke.server, "invoke", "ok", "crash") === invoke);
+  const open = invokes.filter((invoke) => run.last(invoke.server, "invoke", "ok", "crash") === invoke);
+  const end = run.events.at(-1)!;
+  return open.find(({ server }) => end.kind === "unmet" && end.servers.includes(server)) ?? open.at(0);
 }
 
 function silenceText(run: StoryRun, sends: readonly EventOf<"send">[], when: string): string {
-  if (sends.length === 0) return `${when}, no request is sent.`;
   const nodes = [...healthyIn(run), openOperation(run)?.server ?? []].flat();
   const idle = nodes.filter((id) => !sends.some(({ server, to }) => server === id || to === id));
   return idle.length === 0 ? "" : `${when}, no request is sent to or by ${run.names(idle)}.`;

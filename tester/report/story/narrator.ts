@@ -7,11 +7,12 @@ import { isEndless, type EventOf, type TraceEvent } from "../../engine/trace/eve
 import { formatCall, formatResult } from "../../engine/trace/operations";
 import { THREAD } from "../../engine/trace/stalls";
 import { leadersAtEnd } from "../../explain/trace-index";
-import { delayedIn, isUnprompted, type Action } from "./actions";
+import { delayedIn, isLastSend, isUnprompted, type Action } from "./actions";
 import { votersFor, winIn, type Passage } from "./passages";
 import type { Arrival, StoryRun } from "./story-run";
 
 const VALUE_MAX = 44;
+const PROMPT_US = 50_000;
 /** The most clauses about the effects of one action. */
 const CLAUSES_MAX = 4;
 
@@ -37,7 +38,7 @@ export class Narrator {
   }
 
   tell({ kind, actions }: Passage): string {
-    if (kind === "omitted") return `(${counted(actions.length, "more event")} on the timeline.)`;
+    if (kind === "omitted") return `(The story leaves out ${counted(actions.length, "event")} here.)`;
     return [...this[kind](actions), ...this.delays(actions)].map((sentence) => `${sentence}.`).join(" ");
   }
 
@@ -56,9 +57,10 @@ export class Narrator {
     const last = actions.at(-1)!;
     const win = winIn(last)!;
     const voters = votersFor(run, win);
+    const hasPreVote = actions.some(({ cause }) => "call" in cause && run.request(cause).election === "probe");
     const votes = `the ${vote}${voters.length > 1 ? "s" : ""} of ${run.names(voters)}`;
     return [
-      `${run.name(win.server)} ${wins} ${win.term} with ${votes}${this.rivalOf(win)}`,
+      `${run.name(win.server)} ${wins} ${win.term} with ${votes}${hasPreVote ? " after a pre-vote" : ""}${this.rivalOf(win)}`,
       ...this.applies(last).map((clause) => `It ${clause}`),
     ];
   }
@@ -71,7 +73,26 @@ export class Narrator {
       const asked = run.names(all.map((end) => run.sendOf(end).to));
       return reply === undefined ? `${asked} (no reply)` : `${asked} (${valueText(reply)})`;
     });
-    return [`${run.name(ends[0].server)} tries ${listed(tries.slice(0, CLAUSES_MAX))}`];
+    const [{ cause }] = actions;
+    const call = cause.kind === "invoke" ? ` calls ${callText(cause)}. It` : "";
+    const more = tries.length > CLAUSES_MAX ? ["more"] : [];
+    return [`${run.name(ends[0].server)}${call} tries ${listed([...tries.slice(0, CLAUSES_MAX), ...more])}`];
+  }
+
+  private operation(actions: readonly Action[]): string[] {
+    const { run } = this;
+    const end = actions.at(-1)!;
+    const [{ cause }] = actions;
+    const { from: server } = end.cause as Arrival;
+    const own = actions.filter(({ node }) => node === server);
+    const peers = run.names(own.flatMap((each) => (each.cause.kind === "return" ? each.cause.from : [])));
+    const [applies] = this.applies({ ...own[0], effects: own.flatMap(({ effects }) => effects) });
+    const clerk = run.name(end.node);
+    const what = cause.kind === "invoke" ? `new ${callText(cause)}` : run.request(cause as Arrival).text;
+    return [
+      `${run.name(server)} gets ${clerk}'s ${what}, hears from ${peers}, ${applies} and replies`,
+      `${clerk} ${listed(this.effectsOf(end))}`,
+    ];
   }
 
   private delays(actions: readonly Action[]): string[] {
@@ -109,7 +130,7 @@ export class Narrator {
         return [`continues the stalled ${THREAD}${this.fromLine(stall)}`];
       }
       case "throw":
-        return [isEndless(cause.error) ? "never finishes that event" : `fails with ${brief(cause.error.text)}`];
+        return [isEndless(cause.error) ? "never finishes that event" : `has an error (${brief(cause.error.text, 100)})`];
       case "overrun":
         return [`exceeds its budget of ${cause.budget}`];
       default:
@@ -124,7 +145,8 @@ export class Narrator {
   private termOf(arrival: Arrival): string {
     const { term, election } = this.run.request(arrival);
     const isNamed = election !== undefined && arrival.kind === "deliver";
-    return term === undefined || isNamed ? "" : ` of ${this.run.numbers.term} ${term}`;
+    const isCurrent = term === this.run.stateBefore(arrival.server, arrival)?.term;
+    return term === undefined || isNamed || isCurrent ? "" : ` of ${this.run.numbers.term} ${term}`;
   }
 
   private request(arrival: EventOf<"deliver">): string {
@@ -182,6 +204,8 @@ export class Narrator {
       if (effect.kind === "state") return this.state(effect, action);
       if (effect.kind === "answer" && effect.to !== effect.server) return this.answer(effect, action);
       if (effect.kind === "applySnapshot") return `applies a snapshot up to ${this.range([effect.index])}`;
+      if (effect.kind === "send" && isLastSend(this.run, effect))
+        return `sends its ${this.run.request(effect).text} to ${this.run.name(effect.to)}`;
       if (effect.kind !== "ok") return [];
       const result = formatResult(effect);
       return result === undefined ? "returns" : `returns ${valueText(result)}`;
@@ -212,8 +236,11 @@ export class Narrator {
     if (yes === true) return request.election ? `grants${which || " it"}` : `accepts${which}`;
     if (yes === false)
       return `refuses${which}${term === undefined || term === request.term ? "" : ` with term ${term}`}`;
-    if (answer.reply === "null" || answer.reply === "{}") return [];
-    return `replies ${valueText(answer.reply)}${isAtOnce ? "" : ` to ${run.name(answer.to)}`}`;
+    const isEmpty = answer.reply === "null" || answer.reply === "{}";
+    const replies = isEmpty ? "replies" : `replies ${valueText(answer.reply)}`;
+    if (!isAtOnce) return `${replies} to ${run.name(answer.to)}`;
+    if (isEmpty) return [];
+    return answer.atUs - cause.atUs > PROMPT_US ? `later ${replies}` : replies;
   }
 
   private state(state: EventOf<"state">, { cause }: Action): string | [] {

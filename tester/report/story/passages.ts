@@ -1,17 +1,46 @@
-/** Groups actions into a story's numbered lines: an election, a clerk's search, or a request with its reply. */
+/** Groups actions into a story's numbered lines: an election, a clerk's search or operation, or an exchange. */
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { delayedIn, isUnprompted, toldEffects, type Action } from "./actions";
 import { isArrival, type StoryRun } from "./story-run";
 
 export interface Passage {
-  kind: "plain" | "election" | "search" | "omitted";
+  kind: "plain" | "election" | "search" | "operation" | "omitted";
   actions: Action[];
 }
 
 export function passagesOf(run: StoryRun, actions: readonly Action[]): Passage[] {
   const passages: Passage[] = [];
   for (const action of actions) passages.push(endingIn(run, action, passages));
-  return passages;
+  const joined: Passage[] = [];
+  for (const { kind, actions: own } of passages) {
+    const isAfterCall = isCallOf(run, joined.at(-1), own[0]);
+    joined.push({ kind, actions: isAfterCall ? [...joined.pop()!.actions, ...own] : own });
+  }
+  return joined;
+}
+
+/** Whether a passage only begins the operation of the clerk whose request an action is about. */
+function isCallOf(run: StoryRun, passage: Passage | undefined, { cause }: Action): boolean {
+  if (passage?.actions.length !== 1 || !("call" in cause)) return false;
+  const [call] = passage.actions;
+  return call.cause.kind === "invoke" && call.effects.includes(run.sendOf(cause));
+}
+
+/** Returns how many passages the operation that ends with `end` takes, if it goes through the log undisturbed, or 0. */
+function operationLength(run: StoryRun, end: Action, earlier: readonly Passage[]): number {
+  const { cause: reply } = end;
+  if (reply.kind !== "return" || !end.effects.some(({ kind }) => kind === "ok")) return 0;
+  const [request] = run.ofCall("deliver", reply);
+  const first = earlier.findLastIndex(({ actions }) => actions[0].cause === request);
+  const actions = first < 0 ? [] : earlier.slice(first).flatMap((passage) => passage.actions);
+  const isRoutine = ({ cause }: Action): boolean =>
+    isArrival(cause) && !run.isLate(cause) && (cause === request || run.sendOf(cause).server === reply.from) && run.ofCall("deliver", cause).length === 1;
+  const effects = actions.flatMap(toldEffects);
+  const isExpected = (effect: TraceEvent): boolean =>
+    effect.kind === "answer" ? effect.call === reply.call || (effect.to === reply.from && run.reply(effect).yes !== false) : effect.kind === "apply";
+  const isLogged = effects.some((effect) => effect.kind === "apply" && effect.server === reply.from);
+  const isHeard = actions.some(({ cause }) => cause.kind === "return");
+  return isLogged && isHeard && actions.every(isRoutine) && effects.every(isExpected) ? earlier.length - first : 0;
 }
 
 /** Returns the passage that ends with an action. It takes its other actions out of `earlier`. */
@@ -23,6 +52,8 @@ function endingIn(run: StoryRun, action: Action, earlier: Passage[]): Passage {
     const before = take(earlier, (each) => isOfElection(run, each, win) && isQuiet(each) && !winIn(each));
     return { kind: "election", actions: [...before, action] };
   }
+  const length = operationLength(run, action, earlier);
+  if (length > 0) return { kind: "operation", actions: [...earlier.splice(-length).flatMap((each) => each.actions), action] };
   const last = earlier.at(-1);
   const isPrompt = (cause.kind === "return" || cause.kind === "noreply") && !run.isLate(cause);
   const isRequest = ({ cause: other }: Action): boolean =>
@@ -40,7 +71,7 @@ function endingIn(run: StoryRun, action: Action, earlier: Passage[]): Passage {
 /** Whether an action belongs on the line of the one before it. */
 function follows(run: StoryRun, last: Action, { cause, node }: Action): boolean {
   if (cause.kind === "return") return !run.isLate(cause) && last.effects.includes(run.answerOf(cause)!);
-  if (cause.kind === "deliver") return last.cause.kind === "invoke" && last.node === cause.from;
+  if (cause.kind === "crash") return last.cause.kind === "crash";
   return last.node === node && ["boot", "throw", "overrun"].includes(cause.kind);
 }
 
@@ -75,7 +106,9 @@ function isOfElection(run: StoryRun, action: Action, win: EventOf<"state">): boo
   const { yes } = run.reply(run.ofCall("answer", cause).at(0));
   const isForWinner = yes === undefined || (yes && run.sendOf(cause).server === win.server);
   const isOver = run.ofCall("return", cause).every(({ n }) => n < win.n);
-  return election !== undefined && term === win.term && isForWinner && isOver;
+  const isPreVote = election === "probe" && term === undefined && run.sendOf(cause).server === win.server;
+  const isOfTerm = effects.every((effect) => effect.kind !== "state" || effect.term === win.term);
+  return (isPreVote ? isOfTerm : election !== undefined && term === win.term) && isForWinner && isOver;
 }
 
 /** Returns the other servers whose votes in this term had reached the winner. */
@@ -90,7 +123,7 @@ export function votersFor(run: StoryRun, win: EventOf<"state">): NodeId[] {
   return [...new Set(votes.map(({ from }) => from))].sort((a, b) => a - b);
 }
 
-/** Whether a clerk's request is lost or answered at once, and the clerk then sends the same one to another server. */
+/** Whether a clerk's request is lost or answered at once, and the clerk then calls the same method on another server. */
 function isFailedTry(run: StoryRun, actions: readonly Action[]): boolean {
   const { cause, node } = actions.at(-1)!;
   if (node < run.servers || (cause.kind !== "return" && cause.kind !== "noreply")) return false;
@@ -98,7 +131,7 @@ function isFailedTry(run: StoryRun, actions: readonly Action[]): boolean {
   const counts = [actions.length - 1, run.ofCall("deliver", cause).length, actions.flatMap(toldEffects).length];
   if (counts.some((count) => count !== expected) || actions.some((each) => delayedIn(run, each).length > 0))
     return false;
-  const { args, to } = run.sendOf(cause);
+  const { method, to } = run.sendOf(cause);
   const next = run.between(node, cause.n).find(({ kind }) => kind === "send" || kind === "ok");
-  return next?.kind === "send" && next.args === args && next.to !== to;
+  return next?.kind === "send" && next.method === method && next.to !== to;
 }

@@ -67,23 +67,34 @@ export class StoryRun extends TraceIndex {
     return this.run.facts.groups?.find(({ servers }) => servers.includes(server))?.servers ?? this.ids;
   }
 
+  /** Whether a message arrives after a newer, different one on its link, or is outdated. */
   isLate(event: TraceEvent): boolean {
     return this.late.has(event);
   }
 
-  /** A message is late if a newer one has overtaken it, or if its receiver has since moved beyond the call's term. */
   private findLate(): void {
-    const newest = new Map<string, number>();
+    const newest = new Map<string, EventOf<"send">>();
     for (const arrival of this.events.filter(isArrival)) {
-      const { kind, server, from } = arrival;
       const send = this.sendOf(arrival);
-      const link = `${kind} ${from} ${server}`;
-      const { term = this.stateBefore(send.server, send)?.term ?? Infinity } = this.request(send);
-      const state = this.groupOf(server).includes(from) ? this.stateBefore(server, arrival) : undefined;
-      const isOutdated = state !== undefined && state.term > term && !this.isUpTo(state, send);
-      if (isOutdated || send.n < (newest.get(link) ?? 0)) this.late.add(arrival);
-      newest.set(link, Math.max(send.n, newest.get(link) ?? 0));
+      const link = `${arrival.kind} ${arrival.from} ${arrival.server}`;
+      const other = newest.get(link) ?? send;
+      const isOvertaken = send.atUs < other.atUs && send.args !== other.args;
+      if (isOvertaken || this.isOutdated(arrival, send)) this.late.add(arrival);
+      if (send.n >= other.n) newest.set(link, send);
     }
+  }
+
+  /** Whether the receiver has moved beyond the call's term since it began, or has won without this reply. */
+  private isOutdated(arrival: Arrival, send: EventOf<"send">): boolean {
+    const { kind, server, from } = arrival;
+    const state = this.stateBefore(server, arrival);
+    if (state === undefined || !this.groupOf(server).includes(from) || this.isUpTo(state, send)) return false;
+    const { election, term = this.termAt(send) } = this.request(send);
+    return state.term > term || (kind === "return" && election === "ask" && state.isLeader);
+  }
+
+  private termAt(send: EventOf<"send">): number {
+    return this.states.findLast((state) => state.server === send.server && this.isUpTo(state, send))?.term ?? Infinity;
   }
 
   /** A turn's `state` event comes after its sends, even if the change came first. */

@@ -44,7 +44,7 @@ test("deterministically finds a smaller run that breaks the same law and replays
   expect(code).toBe(1);
   expect(json.smaller.law).toBe("elected-by-a-majority");
   expect(json.smaller.token).toMatch(/^2c\/random-faults\/\d+\+/);
-  expect(stdout).toContain("Searching for a smaller run, using up to 20 s of CPU time");
+  expect(stdout).toContain("boots and now says that it leads term");
   expect(stdout).toContain(`raftlab replay ${json.smaller.token}`);
   expect(json.smaller.faults + json.smaller.commands).toBeLessThanOrEqual(1);
   expect((await runShrink(TOKEN, everyoneLeads)).json.smaller).toEqual(json.smaller);
@@ -54,7 +54,8 @@ test("deterministically finds a smaller run that breaks the same law and replays
 });
 
 test("a program that never elects a leader still fails the leader demand after shrinking", async () => {
-  const { json } = await runShrink("2a/re-election/1", nobodyLeads);
+  const { json, stdout } = await runShrink("2a/re-election/1", nobodyLeads);
+  expect(stdout).toMatch(/1\. The faults end: .*2\. No server becomes leader\..*3\. This repeats: /s);
   expect(json.smaller.law).toBe("leader");
 });
 
@@ -62,8 +63,8 @@ test("Ctrl-C stops shrinking with the best result so far", async () => {
   const { stdout, code } = await raftlab(["shrink", TOKEN, "--impl", nobodyLeads, "--budget", "900"], {
     when: "Searching",
   });
-  expect(stdout).toMatch(/interrupted|Stopped before/);
-  expect([1, 2]).toContain(code);
+  expect(stdout).toMatch(/interrupted/);
+  expect(code).toBe(1);
 });
 
 test("input that can't be shrunk gets an error message", async () => {
