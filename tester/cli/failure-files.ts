@@ -6,7 +6,7 @@ import { writeTexts } from "../base/platform/files";
 import { traceOf } from "../explain/parsed-trace";
 import type { ExplainedResult } from "../explain/explain";
 import type { RunReport } from "../explain/run-report";
-import { exportCommand, tokenFile } from "../report/run-commands";
+import { exportCommand, shortToken, tokenFile } from "../report/run-commands";
 import { failureText } from "../report/failure";
 import { logText } from "../report/log";
 import { pageOfRun } from "../report/timeline/run-page";
@@ -27,8 +27,9 @@ const RECORD = /^.*?([^/\\]+)\.jsonl$/;
 /** Turns a token into a file name, without an extension. The name is also valid on Windows. */
 export function fileNameOf(token: string): string {
   const name = token.replace(RECORD, "$1").replace(/[^\w.+=-]/g, "-");
-  if (name.length <= NAME_MAX) return name;
-  return `${name.slice(0, NAME_MAX)}-${sha256([token]).slice(0, 8)}`;
+  // A counterexample's steps would say nothing in a name.
+  const start = name.replace(/\+y.*/, "+y").slice(0, NAME_MAX);
+  return start === name ? name : `${start}-${sha256([token]).slice(0, 8)}`;
 }
 
 /** Generic folder names that appear in every copy of a handout, so they don't identify a submission. */
@@ -91,7 +92,8 @@ export function writeTimeline(
 function logOf(runReport: RunReport, trace: string, impl: string, width: number | undefined): string {
   const { run } = runReport;
   const verdict = failureText(runReport, { impl, paint: paintFor(false), width }).split("\n");
-  if (trace.length <= LOGGED_MAX) return logText(traceOf(run, trace).events, [run.token, ...verdict], { width });
+  if (trace.length <= LOGGED_MAX)
+    return logText(traceOf(run, trace).events, [shortToken(run.token), ...verdict], { width });
   const command = exportCommand(run.token, impl);
   return [
     run.token,

@@ -65,7 +65,8 @@ function raftPhrases(events: readonly TraceEvent[]): MessagePhrases {
 
 function raftRequest(send: EventOf<"send">, world: World | undefined): RequestPhrase {
   const { request, isProbe } = world?.calls.get(send.call) ?? {};
-  if (request === undefined) return { ...byMethod(send), election: /pre_?vote/i.test(send.method) ? "probe" : undefined };
+  if (request === undefined)
+    return { ...byMethod(send), election: /pre_?vote/i.test(send.method) ? "probe" : undefined };
   // If a crash cuts a turn short, a real request looks like a pre-vote.
   if (isProbe && world!.turnOf(world!.calls.get(send.call)!.send)?.isCut) return byMethod(send);
   const { term } = request;

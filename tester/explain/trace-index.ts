@@ -53,6 +53,10 @@ export class TraceIndex {
     return this.byNode.get(node)?.findLast(({ kind }) => kinds.includes(kind));
   }
 
+  isPausedAtEnd(node: NodeId): boolean {
+    return this.last(node, "pause", "resume", "crash")?.kind === "pause";
+  }
+
   turnOf({ n }: Pick<TraceEvent, "n">): Turn | undefined {
     return this.turnsByEvent[n];
   }

@@ -30,9 +30,9 @@ export function tokenFile(token: string): string | undefined {
   return `${FAILURES}/${run}-${fnv1a(token).toString(16).padStart(8, "0")}${TOKEN_FILE}`;
 }
 
-/** Names a run in a sentence or a heading. A long token loses its edits. */
+/** Names a run in a sentence or a heading. A long counterexample loses its steps. */
 export function shortToken(token: string): Shown {
-  return shownLine(token.length <= TOKEN_MAX ? token : token.replace(/\+.*/, "+…"));
+  return shownLine(token.length <= TOKEN_MAX ? token : token.replace(/\+y.*/, "+y…"));
 }
 
 export function ownTestCommand(token: string, impl: string): Shown {

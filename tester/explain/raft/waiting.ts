@@ -40,6 +40,7 @@ function waitingOf(server: ObservedNode, world: World): ServerWait {
   const { id, term, isLeader, isUp } = server;
   const sinceLast = (kind: NodeEvent["kind"]): number => world.last(id, kind)?.atUs ?? 0;
   if (!isUp) return { server: id, sinceUs: sinceLast("crash"), text: "is down" };
+  if (world.isPausedAtEnd(id)) return { server: id, sinceUs: sinceLast("pause"), text: "is paused" };
   const now = `now in term ${term}, applied up to index ${appliedBy(server)}`;
   if (isLeader) {
     const background = `applied up to index ${appliedBy(server)}${listSilentPeers(server, world)}`;

@@ -48,7 +48,9 @@ export function delayedIn(run: StoryRun, { effects }: Action): EventOf<"send">[]
 }
 
 export function toldEffects({ effects }: Action): TraceEvent[] {
-  return effects.filter((each) => (each.kind === "answer" ? each.to !== each.server : TOLD_EFFECTS.includes(each.kind)));
+  return effects.filter((each) =>
+    each.kind === "answer" ? each.to !== each.server : TOLD_EFFECTS.includes(each.kind),
+  );
 }
 
 /** Whether the run ends with this request, which has then broken a law. */

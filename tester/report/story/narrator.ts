@@ -130,7 +130,9 @@ export class Narrator {
         return [`continues the stalled ${THREAD}${this.fromLine(stall)}`];
       }
       case "throw":
-        return [isEndless(cause.error) ? "never finishes that event" : `has an error (${brief(cause.error.text, 100)})`];
+        return [
+          isEndless(cause.error) ? "never finishes that event" : `has an error (${brief(cause.error.text, 100)})`,
+        ];
       case "overrun":
         return [`exceeds its budget of ${cause.budget}`];
       default:

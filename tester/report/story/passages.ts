@@ -13,8 +13,10 @@ export function passagesOf(run: StoryRun, actions: readonly Action[]): Passage[]
   for (const action of actions) passages.push(endingIn(run, action, passages));
   const joined: Passage[] = [];
   for (const { kind, actions: own } of passages) {
-    const isAfterCall = isCallOf(run, joined.at(-1), own[0]);
-    joined.push({ kind, actions: isAfterCall ? [...joined.pop()!.actions, ...own] : own });
+    const last = joined.at(-1);
+    const isSameSearch = kind === "search" && last?.kind === kind && last.actions.at(-1)!.node === own.at(-1)!.node;
+    const goesOn = isSameSearch || isCallOf(run, last, own[0]);
+    joined.push({ kind, actions: goesOn ? [...joined.pop()!.actions, ...own] : own });
   }
   return joined;
 }
@@ -34,10 +36,15 @@ function operationLength(run: StoryRun, end: Action, earlier: readonly Passage[]
   const first = earlier.findLastIndex(({ actions }) => actions[0].cause === request);
   const actions = first < 0 ? [] : earlier.slice(first).flatMap((passage) => passage.actions);
   const isRoutine = ({ cause }: Action): boolean =>
-    isArrival(cause) && !run.isLate(cause) && (cause === request || run.sendOf(cause).server === reply.from) && run.ofCall("deliver", cause).length === 1;
+    isArrival(cause) &&
+    !run.isLate(cause) &&
+    (cause === request || run.sendOf(cause).server === reply.from) &&
+    run.ofCall("deliver", cause).length === 1;
   const effects = actions.flatMap(toldEffects);
   const isExpected = (effect: TraceEvent): boolean =>
-    effect.kind === "answer" ? effect.call === reply.call || (effect.to === reply.from && run.reply(effect).yes !== false) : effect.kind === "apply";
+    effect.kind === "answer"
+      ? effect.call === reply.call || (effect.to === reply.from && run.reply(effect).yes !== false)
+      : effect.kind === "apply";
   const isLogged = effects.some((effect) => effect.kind === "apply" && effect.server === reply.from);
   const isHeard = actions.some(({ cause }) => cause.kind === "return");
   return isLogged && isHeard && actions.every(isRoutine) && effects.every(isExpected) ? earlier.length - first : 0;
@@ -53,17 +60,14 @@ function endingIn(run: StoryRun, action: Action, earlier: Passage[]): Passage {
     return { kind: "election", actions: [...before, action] };
   }
   const length = operationLength(run, action, earlier);
-  if (length > 0) return { kind: "operation", actions: [...earlier.splice(-length).flatMap((each) => each.actions), action] };
+  if (length > 0)
+    return { kind: "operation", actions: [...earlier.splice(-length).flatMap((each) => each.actions), action] };
   const last = earlier.at(-1);
   const isPrompt = (cause.kind === "return" || cause.kind === "noreply") && !run.isLate(cause);
   const isRequest = ({ cause: other }: Action): boolean =>
     isPrompt && other.kind === "deliver" && other.call === cause.call;
   const actions = [...(isPrompt ? take(earlier, isRequest) : []), action];
-  if (isFailedTry(run, actions)) {
-    const previous = earlier.at(-1);
-    const goesOn = previous?.kind === "search" && previous.actions.at(-1)!.node === node;
-    return { kind: "search", actions: [...(goesOn ? earlier.pop()!.actions : []), ...actions] };
-  }
+  if (isFailedTry(run, actions)) return { kind: "search", actions };
   const isSequel = actions.length === 1 && last?.kind === "plain" && follows(run, last.actions.at(-1)!, action);
   return { kind: "plain", actions: isSequel ? [...earlier.pop()!.actions, action] : actions };
 }

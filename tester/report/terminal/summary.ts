@@ -9,6 +9,7 @@ import type { ScenarioResult, SuiteResult } from "../../run/result";
 import { parseEdits } from "../../engine/trace/edit";
 import { auditNote } from "../audit-note";
 import { replayCommand, testCommand } from "../run-commands";
+import { isListed } from "../story/listed-run";
 import { fitToWidth } from "./wrap";
 import { notExercisedLines } from "./marks";
 import { lossesOf } from "./losses";
@@ -109,6 +110,7 @@ function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: Sum
   if (first !== undefined && (suite.scenarios.length === 1 || isBeyond(first, options))) return [];
   if (first !== undefined) {
     const { token } = first.shown!;
+    if (isListed(first.shown!)) return [line`Fix this counterexample first:`, line`  ${replayCommand(token, impl)}`];
     return [line`Fix ${shownLine(token)} first. To run only that test:`, line`  ${testCommand(token, impl)}`];
   }
   const last = scores.at(-1);

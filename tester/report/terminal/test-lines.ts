@@ -1,5 +1,6 @@
 /** Formats tests as one line each: passed tests in a table, and the others grouped by cause. */
 import { aligned, cutShown, fixed, joined, line, padded, shown, shownLine, type Shown } from "../../base/text/shown";
+import { shortToken } from "../run-commands";
 import { counted } from "../../base/text/counted";
 import { groupBy } from "../../base/group-by";
 import type { ScenarioResult } from "../../run/result";
@@ -96,7 +97,7 @@ function reasonOf(result: ExplainedResult): Shown {
 /** Formats the virtual time of the failure and the run's token: `5.089 s 2a/re-election/1`. */
 function runLine({ lab, scenario, shown: run }: ExplainedResult): Shown {
   const at = run?.violation === undefined ? line`` : secondsOf(run.violation.atUs);
-  return line`  ${aligned(at, 10)}  ${shownLine(run?.token ?? `${lab}/${scenario}`)}`;
+  return line`  ${aligned(at, 10)}  ${shortToken(run?.token ?? `${lab}/${scenario}`)}`;
 }
 
 /** Lists the tests that didn't pass, one per line, grouped by reason. */

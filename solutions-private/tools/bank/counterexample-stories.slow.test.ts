@@ -1,0 +1,80 @@
+/** Checks how lists of steps are told, replayed and exported. */
+import { compileFunction } from "node:vm";
+import { raftlab } from "../../../tester/cli/command.fixture";
+import { myCounterexample } from "../../../tester/course/own-scenario";
+import type { ScenarioDefinition } from "../../../tester/course/scenario";
+import { listIn } from "../../../tester/engine/trace/step-text";
+import type { Step } from "../../../tester/engine/trace/steps";
+import { Trace } from "../../../tester/engine/trace/trace";
+import { diagramOf } from "../../../tester/report/story/diagram";
+import { storyIn, storyOf } from "../../../tester/report/story/story";
+import { traceOf } from "../../../tester/run/rerun.fixture";
+import { ToyFolders, toyRaft } from "../../../tester/run/toy.fixture";
+
+const REFERENCE = "solutions-private/reference";
+
+const folders = new ToyFolders();
+afterAll(() => folders.remove());
+
+/** Returns the text of a list for three servers. Each part has one or more steps. */
+function listText(...parts: string[]): string {
+  const steps = parts.join("_");
+  return `3.0.${steps.split("_").length}_${steps}`;
+}
+
+function election(method: string): string {
+  return `t2.0.5000.send.${method}._q0.2.${method}.1.0_r2.0.${method}.2.0`;
+}
+
+async function eventsOf(impl: string, test: string, list: string): Promise<Trace["events"]> {
+  return Trace.parse(await traceOf(impl, `${test}/1+y${list}`)).events;
+}
+
+test("a story folds an election and commands, and names duplicated and late messages", async () => {
+  const list = listText(
+    election("requestVote"),
+    "c2.3.0_t2.1.1000.send.appendEntries._q0.2.appendEntries.5.0_r2.0.appendEntries.6.0_d0.2.appendEntries.5.0",
+    "t1.0.5000.send.requestVote._t1.0.5000.send.requestVote._q1.2.requestVote.1.0_r2.1.requestVote.11.0_x2_b2",
+  );
+  const events = await eventsOf(REFERENCE, "2c/random-faults", list);
+  expect(storyOf(events)).toMatchInlineSnapshot();
+  expect(diagramOf(storyIn(events)).match(/\w+ late(?=")/g)).toEqual(["deliver late", "deliver late", "return late"]);
+});
+
+test("a story uses the words of Paxos", async () => {
+  const events = await eventsOf(
+    "solutions-private/px",
+    "px-1/basic-agreement",
+    listText(election("prepare"), "c2.1.0"),
+  );
+  expect(storyOf(events)).toMatchInlineSnapshot();
+});
+
+test("a stuck replay names the healthy servers, the paused one, and the silence", async () => {
+  const token = `2a/re-election/1+y${listText("eprogress.0-1.")}`;
+  const { stdout } = await raftlab(["replay", token, "--impl", folders.add(toyRaft(""))]);
+  expect(stdout).toContain("This run is a counterexample");
+  expect(stdout).toContain("1. The faults end: S0 and S1 are up and connected. S2 is paused.");
+  expect(stdout).toMatch(/3\. In the last [\d.]+ s, no request is sent\./);
+  expect(stdout).toMatch(/S2 +since [\d.]+ s +is paused/);
+});
+
+test("a passing replay says that it skipped steps", async () => {
+  const { stdout } = await raftlab(["replay", `2a/re-election/1+y${listText("q0.1.x.1.0")}`, "--impl", REFERENCE]);
+  expect(stdout).toContain("The tester skipped 1 step");
+});
+
+test("an exported test has the story, the same steps and its test's settings", async () => {
+  const list = listText(election("requestVote"), "c2.3.0");
+  const { stdout } = await raftlab(["export", `2d/snapshot-basic/4+y${list}`, "--impl", REFERENCE, "--to", "test"]);
+  expect(stdout).toContain("//    1. S2 wins term 1 with the vote of S0.");
+  const define = compileFunction(stdout.replace(/^import .*\s+export default/m, "return"), ["myCounterexample"]);
+  const exported = Reflect.apply(define, undefined, [myCounterexample]) as ScenarioDefinition;
+  expect(exported).toMatchObject({ list: listIn(list), seeds: [4], snapshotEvery: expect.any(Number) as number });
+});
+
+test.each([null, { kind: "explode" }, { kind: "crash" }, { kind: "crash", node: -1 }])("%j is no step", (step) => {
+  expect(() => myCounterexample("mine", { servers: 3 }, [{ kind: "crash", node: 0 }, step as Step])).toThrow(
+    'Step 2 of "mine" has an unknown kind, or a missing or invalid field.',
+  );
+});
