@@ -10,15 +10,15 @@ export const INTERRUPTED = 130;
 
 /**
  * Returns a signal that aborts on the first SIGINT or SIGTERM, so that the command can report partial results. The
- * process exits a few seconds later in any case, or immediately on a second signal.
+ * process exits `shutdownMs` later in any case, or immediately on a second signal.
  */
-export function interruptSignal(): AbortSignal {
+export function interruptSignal(shutdownMs = SHUTDOWN_MS): AbortSignal {
   const controller = new AbortController();
   for (const signal of ["SIGINT", "SIGTERM"] as const) {
     process.on(signal, () => {
       if (controller.signal.aborted) process.exit(INTERRUPTED);
       controller.abort();
-      setTimeout(() => process.exit(EXIT.unknown), SHUTDOWN_MS).unref();
+      setTimeout(() => process.exit(EXIT.unknown), shutdownMs).unref();
     });
   }
   return controller.signal;

@@ -101,7 +101,6 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "explain",
     "explainers",
     "first-to-fix",
-    "key-events",
     "absent-servers",
     "law-words",
     "message-phrases",

@@ -37,7 +37,19 @@ test("a story folds an election and commands, and names duplicated and late mess
     "t1.0.5000.send.requestVote._t1.0.5000.send.requestVote._q1.2.requestVote.1.0_r2.1.requestVote.11.0_x2_b2",
   );
   const events = await eventsOf(REFERENCE, "2c/random-faults", list);
-  expect(storyOf(events)).toMatchInlineSnapshot();
+  expect(storyOf(events)).toMatchInlineSnapshot(`
+   [
+     "S2 wins term 1 with the vote of S0. A request from S2 to S1 is delayed.",
+     "S2 gets 3 commands (index 1 to 3).",
+     "S0 gets S2's heartbeat after index 3 and refuses. S2 gets the reply.",
+     "S0 gets a duplicate of S2's heartbeat after index 3 from step 3 and refuses.",
+     "S1 starts an election for term 1.",
+     "S1 starts an election for term 2.",
+     "S1 gets S2's late vote request for term 1 from step 1 and refuses with term 2.",
+     "S2 gets S1's late refusal from step 7 and steps down in term 2.",
+     "S2 crashes. It restarts and is in term 2.",
+   ]
+  `);
   expect(diagramOf(storyIn(events)).match(/\w+ late(?=")/g)).toEqual(["deliver late", "deliver late", "return late"]);
 });
 
@@ -47,7 +59,12 @@ test("a story uses the words of Paxos", async () => {
     "px-1/basic-agreement",
     listText(election("prepare"), "c2.1.0"),
   );
-  expect(storyOf(events)).toMatchInlineSnapshot();
+  expect(storyOf(events)).toMatchInlineSnapshot(`
+   [
+     "S2 wins ballot 2 with the promise of S0.",
+     "S2 gets a command (slot 1).",
+   ]
+  `);
 });
 
 test("a stuck replay names the healthy servers, the paused one, and the silence", async () => {

@@ -19,7 +19,7 @@ import { interruptSignal } from "../../interrupt";
 import { writeAsked } from "../../output";
 import { printData, say } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
-import { findCounterexample, whyNoCounterexample } from "./find-counterexample";
+import { findCounterexample, FINISH_MS, whyNoCounterexample } from "./find-counterexample";
 
 /** The default budget of `raftlab shrink`, so that both commands find the same counterexample. */
 const BUDGET_SECONDS = 20;
@@ -45,7 +45,7 @@ export async function exportTest(token: string, options: SubmissionAsked & { out
 
 /** A list is exported as it is, even if it passes by now. Any other run is shrunk first. */
 async function listedRun(name: RunName, program: Program): Promise<RunReply> {
-  const signal = interruptSignal();
+  const signal = interruptSignal(FINISH_MS);
   if (listOf(name.edits) !== undefined)
     return withPool(program, { jobs: 1, signal: new AbortController().signal }, (run) =>
       run({ ...name, trace: "always" }),

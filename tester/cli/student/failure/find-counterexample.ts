@@ -9,6 +9,9 @@ import { withPool } from "../../../run/child/with-pool";
 import { SearchBudget } from "../../../run/search/budget";
 import { shrinkBudget, shrinkRun, WORK_A_SECOND, type Shrunk } from "../../../search/shrink/counterexample";
 
+/** After Ctrl-C, the smallest list so far is still confirmed and explained. That may take this long. */
+export const FINISH_MS = 60_000;
+
 export interface Searched extends Shrunk {
   cpuMs: number;
   isInterrupted: boolean;

@@ -13,7 +13,7 @@ import { failuresFolder } from "../../kept-failure";
 import { writeJson } from "../../output";
 import { say, sayWrapped } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
-import { findCounterexample, whyNoCounterexample, type Searched } from "./find-counterexample";
+import { findCounterexample, FINISH_MS, whyNoCounterexample, type Searched } from "./find-counterexample";
 import { showCounterexample } from "./show-counterexample";
 
 /** The raw command-line options of `raftlab shrink`. */
@@ -39,7 +39,7 @@ export async function shrink(token: string, options: ShrinkOptions): Promise<num
   chooseJobs(options.jobs);
   const program = await compiledFor(name.lab, impl, name.protocol);
   if (program === undefined) return EXIT.fail;
-  const signal = interruptSignal();
+  const signal = interruptSignal(FINISH_MS);
   sayWrapped(line`Searching for a counterexample. Press Ctrl-C to see the smallest so far.`);
   const searched = await findCounterexample(name, program, seconds, signal);
   const { outcome } = searched.original;
