@@ -40,7 +40,8 @@ export function withoutCounterexamples(grade: Grade): Grade {
   return { ...grade, labs: grade.labs.map((lab) => ({ ...lab, tests: lab.tests.map(without) })) };
 }
 
-export const COUNTEREXAMPLE_WORDS = "Your code also fails in this simplified run, which you can replay:";
+export const COUNTEREXAMPLE_WORDS =
+  "Your code also fails in this simplified run, in which other messages are late or lost:";
 
 /** The command has the whole token, because the student doesn't get the file in which a long one is usually kept. */
 export function counterexampleCommand({ token }: GradedCounterexample, impl = DEFAULT_IMPL): Shown {
