@@ -1,6 +1,10 @@
 import { join } from "node:path";
 import { kitRoot } from "../base/kit-root";
-import { filePrefixOf } from "./failure-files";
+import { fileNameOf, filePrefixOf } from "./failure-files";
+
+test("a counterexample's file name has a hash instead of its steps", () => {
+  expect(fileNameOf("2a/x/1+y3.0.1_x0")).toMatch(/^2a-x-1\+y-[0-9a-f]{8}$/);
+});
 
 test.each([
   ["/class/ada", "ada-"],

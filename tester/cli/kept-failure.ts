@@ -1,5 +1,5 @@
 /** Saves the program behind a failed run, so that it can be compared with the code after an edit. */
-import { existsSync, readFileSync, rmSync, statSync } from "node:fs";
+import { readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { namesIn } from "../base/disk";
@@ -18,6 +18,9 @@ export interface KeptFailure {
   smaller?: string | undefined;
   program: Program;
 }
+
+/** The extension of the file that lists a submission's kept runs. */
+export const KEPT_TOKENS = ".kept";
 
 export function failuresFolder(): string {
   return join(projectRoot(), FAILURES);
@@ -39,11 +42,14 @@ function packFailure({ program, ...rest }: KeptFailure): Buffer {
   return Buffer.concat([gzipSync(`${JSON.stringify(rest).slice(0, -1)},"program":`), tail]);
 }
 
+interface FailedRun {
+  verdict: ScenarioResult["verdict"];
+  shown?: { token: string } | undefined;
+  smaller?: { token: string } | undefined;
+}
+
 /** Saves a failure under its token, and also under the token of any smaller failing run. Write errors are ignored. */
-export function keepFailure(
-  { verdict, shown, smaller }: Pick<ScenarioResult, "verdict" | "shown" | "smaller">,
-  program: Program | undefined,
-): void {
+export function keepFailure({ verdict, shown, smaller }: FailedRun, program: Program | undefined): void {
   if (verdict !== "fail" || shown === undefined || program === undefined) return;
   const written = packFailure({ format: "raftlab/failure/1", smaller: smaller?.token, program });
   unlessRefused(() => {
@@ -54,7 +60,7 @@ export function keepFailure(
 }
 
 /**
- * The maximum number of files to keep. It applies separately to programs (for `raftlab fixed`) and to pages plus logs.
+ * The maximum number of files to keep. It applies separately to programs, to pages plus logs, and to kept runs.
  */
 const KEPT_MAX = 100;
 const PAGE = /\.(html|log)$/;
@@ -73,26 +79,31 @@ function oldest(folder: string, names: readonly string[]): string[] {
 /**
  * Deletes the pages and logs of seeds that now pass, including their edited runs. The files of other failures stay,
  * even if they weren't rerun, except for the oldest ones beyond `KEPT_MAX`. Disk errors are ignored.
+ *
+ * @param failing the token of a run that still fails, even if its seed passes
  */
-export function forgetFixed({ impl, scenarios }: SuiteResult, folder: string): void {
+export function forgetFixed({ impl, scenarios }: SuiteResult, folder: string, failing = ""): void {
   const passed = scenarios
     .flatMap(({ runs, lacks }) => (lacks === "audits" ? [] : runs))
-    .filter(({ verdict }) => verdict === "pass");
+    .filter(({ verdict, token }) => verdict === "pass" && token !== failing.split("+")[0]);
   const stems = new Set(passed.map(({ token }) => `${filePrefixOf(impl)}${fileNameOf(token)}`));
   unlessRefused(() => {
     const names = namesIn(folder);
     const pages = names.filter((name) => PAGE.test(name));
     const fixed = pages.filter((name) => stems.has(name.replace(PAGE, "").split("+")[0]));
     const programs = names.filter((name) => /\.(json\.gz|token)$/.test(name));
-    for (const name of [...fixed, ...oldest(folder, pages), ...oldest(folder, programs)])
+    const kept = names.filter((name) => name.endsWith(KEPT_TOKENS));
+    for (const name of [...fixed, ...[pages, programs, kept].flatMap((group) => oldest(folder, group))])
       rmSync(join(folder, name), { force: true });
   });
 }
 
-/** Returns the saved failure, or undefined if there is none or it has another format version. */
+/** Returns the saved failure, or undefined if it is missing, is damaged or has another format version. */
 export function keptFailure(token: string): KeptFailure | undefined {
-  const file = fileOf(token);
-  if (!existsSync(file)) return undefined;
-  const kept = JSON.parse(gunzipSync(readFileSync(file)).toString()) as KeptFailure;
-  return kept.format === "raftlab/failure/1" ? kept : undefined;
+  try {
+    const kept = JSON.parse(gunzipSync(readFileSync(fileOf(token))).toString()) as KeptFailure;
+    return kept.format === "raftlab/failure/1" ? kept : undefined;
+  } catch {
+    return undefined;
+  }
 }

@@ -40,14 +40,16 @@ export interface Screen {
   footer?: Shown | undefined;
   /** The number of lab parts that run. Each part after the first needs one more row, for its points. */
   parts: number;
+  /** Whether kept runs are played. One that fails needs a row that says so. */
+  hasKept?: boolean;
   /** The protocol that runs. A `todo` in its files may be mentioned above the failure. */
   protocol: string;
 }
 
 const MAKES_LINE = line`make: *** [Makefile:56: test-2a] Error 1`;
 
-function rowsAfter({ footer = MAKES_LINE, parts }: Screen, width: number): number {
-  return rowsOf([footer], width) + parts - 1;
+function rowsAfter({ footer = MAKES_LINE, parts, hasKept }: Screen, width: number): number {
+  return rowsOf([footer], width) + parts - 1 + (hasKept ? 1 : 0);
 }
 
 /** Creates a report on standard output, with a progress line on a terminal. A failure is sized to fit `screen`. */

@@ -1,11 +1,13 @@
 /** Reruns the run that a token names. */
 import { runSuite } from "../run/suite-in-children";
 import type { ChooseDelivery } from "../run/debugger/in-process";
-import type { SuiteResult } from "../run/result";
+import type { Program } from "../engine/realm/program";
+import type { ScenarioResult, SuiteResult } from "../run/result";
 import type { SeedChoice } from "../course/tiers";
 import type { ChosenRun } from "./choose";
 import { interruptSignal } from "./interrupt";
 import { keepFailure } from "./kept-failure";
+import { keepRun } from "./order/kept-tokens";
 
 export function seedsOf({ run }: ChosenRun): SeedChoice {
   return { kind: "range", first: run.seed, last: run.seed };
@@ -33,7 +35,11 @@ export function runAgain(
     inspects,
     environment,
   };
-  return runSuite(options, environment === undefined ? { scenario: keepFailure } : {});
+  const keep = (result: ScenarioResult, program: Program): void => {
+    keepFailure(result, program);
+    if (result.verdict === "fail") keepRun(impl, result.shown!.token);
+  };
+  return runSuite(options, environment === undefined ? { scenario: keep } : {});
 }
 
 /** Executes a run in this process, for a debugger. `choose` picks the event at which to pause. */

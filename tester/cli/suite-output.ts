@@ -2,6 +2,7 @@
  * Handles a suite's results for a command: explains each result, writes the files for each failure, and prints the
  * report.
  */
+import { line } from "../base/text/shown";
 import { withRunReport } from "../explain/explain";
 import { TerminalReport, type TerminalOptions } from "../report/terminal/terminal";
 import { WIDTH } from "../report/terminal/width";
@@ -14,12 +15,17 @@ export interface SuiteOutputOptions extends TerminalOptions {
   failures: FailureFiles;
 }
 
+const KEPT_NOTE = line`This is a kept failure from an earlier command. Only the usual runs give points.`;
+
 export class SuiteOutput extends TerminalReport {
   private hasFailed = false;
+  /** A run from an earlier command that still fails. */
+  keptFailure: ScenarioResult | undefined;
 
   constructor(private readonly settings: SuiteOutputOptions) {
     super({
       ...settings,
+      after: (lab) => (this.keptFailure === undefined ? settings.after?.(lab) : undefined),
       draw: (failure) => writeTimeline(failure, settings.impl, settings.failures),
       timelineOf: (failure) => timelinePath(failure, settings.impl, settings.failures.folder),
     });
@@ -27,6 +33,18 @@ export class SuiteOutput extends TerminalReport {
 
   override early(failure: ScenarioResult): void {
     super.early(withRunReport(failure));
+  }
+
+  /** On one screen, a kept failure is shown at once. In a long report it comes last, where it won't scroll away. */
+  kept(failure: ScenarioResult): void {
+    if (this.keptFailure !== undefined || this.firstToFix !== undefined) return;
+    this.keptFailure = failure;
+    this.hasFailed = true;
+    if (!this.isLong) this.early(failure);
+  }
+
+  private get isLong(): boolean {
+    return this.settings.verbose || this.settings.printsAll === true;
   }
 
   scenario(result: ScenarioResult): void {
@@ -51,7 +69,17 @@ export class SuiteOutput extends TerminalReport {
     this.endPart();
     const unrun = keepCoverage(suite, this.settings.width ?? WIDTH);
     super.end(suite, this.hasFailed ? undefined : unrun);
-    forgetFixed(suite, this.settings.failures.folder);
+    if (this.keptFailure !== undefined) this.endKept(this.keptFailure);
+    forgetFixed(suite, this.settings.failures.folder, this.keptFailure?.shown?.token);
+  }
+
+  private endKept(failure: ScenarioResult): void {
+    if (this.isLong) {
+      if (this.hasPrinted(failure)) return;
+      this.settings.write(line`\n`);
+      new SuiteOutput(this.settings).early(failure);
+    }
+    this.settings.write(line`${KEPT_NOTE}\n`);
   }
 
   /** Ends the report and discards the buffered results. */

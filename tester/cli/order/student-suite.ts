@@ -10,6 +10,7 @@ import { comparedForFirst } from "../comparing-runs";
 import { keepFailure } from "../kept-failure";
 import type { StudentResult } from "../latest-results";
 import type { SuiteOutput } from "../suite-output";
+import { forgetRuns, keepRun } from "./kept-tokens";
 import { keepLastFailures, lastFailures } from "./last-failures";
 import { firstGapIn } from "./unwritten";
 
@@ -17,7 +18,7 @@ export type StudentOutput = Pick<
   SuiteOutput,
   "problems" | "warnings" | "progress" | "early" | "scenario" | "endPart" | "reportComparison"
 > &
-  Partial<Pick<SuiteOutput, "firstToFix">>;
+  Partial<Pick<SuiteOutput, "firstToFix" | "kept">>;
 
 export interface StudentSuite extends SuiteOptions {
   /** Look for a smaller run after a failure. */
@@ -67,7 +68,7 @@ function chooserFor({ impl, protocol }: StudentSuite, output: StudentOutput): Ch
 
 /** @param compiled receives the hash of each lab part's program */
 function listenerFor(
-  { scenarios, endsAfter, signal }: SuiteOptions,
+  { impl, scenarios, endsAfter, signal }: SuiteOptions,
   output: StudentOutput,
   compiled: Map<string, string>,
 ): SuiteListener {
@@ -76,12 +77,19 @@ function listenerFor(
   const keeping = (tell: (result: ScenarioResult) => void) => (result: ScenarioResult, program: Program) => {
     if (!compiled.has(result.lab)) compiled.set(result.lab, compiledHash(program));
     keepFailure(result, program);
+    if (result.smaller !== undefined) keepRun(impl, result.smaller.token);
     tell(result);
   };
   return {
     problems: (problems) => output.problems(problems),
     warnings: (warnings) => output.warnings(warnings),
     progress: (done, total) => output.progress(done, total),
+    kept: ({ failure, spent }, program) => {
+      forgetRuns(impl, spent);
+      if (failure === undefined) return;
+      keepFailure(failure, program);
+      output.kept?.(failure);
+    },
     early: keeping((result) => output.early(result)),
     scenario: keeping((result) => {
       output.scenario(result);

@@ -1,8 +1,6 @@
 import { counted } from "../../base/text/counted";
 import { line, listed, shownLines } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
-import { runReportOf } from "../../explain/run-report";
-import { failureText } from "../../report/failure";
 import { progressOn } from "../../report/terminal/progress";
 import { chooseJobs } from "../../run/jobs";
 import { EXIT } from "../../run/outcome";
@@ -12,9 +10,10 @@ import { chooseProtocol, chooseSeed, integerIn } from "../choose";
 import { compiledFor } from "../compiled-program";
 import { interruptSignal } from "../interrupt";
 import { writeJson } from "../output";
-import { paintOfOutput, say } from "../say";
+import { say } from "../say";
 import { submissionFolder, type SubmissionAsked } from "../submission";
 import { exploreProgram, type ExploredRuns, type SearchSpace } from "../../search/explorer";
+import { showFound } from "./failure/show-found";
 
 /** The raw command-line options of `raftlab explore`. */
 interface ExploreFlags extends SubmissionAsked {
@@ -67,8 +66,10 @@ export async function explore(lab: string, options: ExploreFlags): Promise<numbe
       say(line`Continuing an earlier search: ${counted(groups, "group")} of schedules done (--fresh starts over).`),
     progress: (runs, total) => progress.update(runs, total),
   }).finally(() => progress.clear());
-  for (const outcome of coverage.found.slice(0, 1))
-    say(line`${failureText(runReportOf(outcome), { impl, paint: paintOfOutput() })}\n`);
+  if (coverage.found.length > 0) {
+    await showFound(coverage.found[0].token, impl);
+    say(line``);
+  }
   // The summary contains only the kit's own text, so its line breaks can be printed as they are.
   say(shownLines(summaryOf(bounds, coverage, isComplete, wallMs)));
   const found = coverage.found.map(({ token, violation }) => ({ token, law: violation?.law }));

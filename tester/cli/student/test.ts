@@ -1,6 +1,6 @@
 import { chooseJobs } from "../../run/jobs";
 import { endOf } from "../../run/order/early-stop";
-import { EXIT } from "../../run/outcome";
+import { EXIT, worstExitCode } from "../../run/outcome";
 import { exitCodeOf } from "../../run/verdict";
 import { WarmProcesses } from "../../run/suite-in-children";
 import type { SuiteResult } from "../../run/result";
@@ -10,10 +10,12 @@ import { chooseSeed, chooseSeeds, protocolFor } from "../choose";
 import { beyondIn } from "../choose-scope";
 import { checkLabsSupported, editionAt } from "../course-numbers";
 import { defaultLabs } from "../../course/registry";
+import type { RunName } from "../../course/run-name";
 import { filterScenarios, labsIn, type ListedScenario } from "../../course/choose-tests";
 import { isInEdition } from "../../course/editions";
 import { chooseTests, isMine } from "../own/own-files";
 import { testMine } from "../own/test-mine";
+import { keptRuns } from "../order/kept-tokens";
 import { runForStudent } from "../order/student-suite";
 import { confinementFrom } from "../../run/sandbox/choose-confinement";
 import { interruptSignal } from "../interrupt";
@@ -87,6 +89,12 @@ function howToRun({ jobs, keepGoing = false, first, all, verbose, json, shrink, 
   };
 }
 
+/** Kept runs stay out of a grade, of stored results, and of a command that names its seeds. */
+function keptFor(options: TestOptions, tests: readonly ListedScenario[], protocol: string): RunName[] {
+  const { impl, seed, seeds = "quick", json, grades } = options;
+  return seeds === "quick" && (seed ?? json ?? grades) === undefined ? keptRuns(impl, tests, protocol) : [];
+}
+
 /** Returns the tests that the arguments and options select. @throws UsageError */
 export function testsAskedFor(what: readonly string[], { name, beyond, impl }: TestOptions): ListedScenario[] {
   const edition = editionAt(impl);
@@ -105,10 +113,11 @@ export async function test(what: readonly string[], options: TestOptions, watche
   const base = chooseSeed(options.base);
   const { confinement, notice } = confinementFrom(options.sandbox, options.memory);
   if (notice !== undefined) sayAside(shown(notice));
-  const screen = { footer: watched?.footer, parts: labsIn(scenarios).length, protocol };
+  const kept = keptFor({ ...options, impl }, scenarios, protocol);
+  const screen = { footer: watched?.footer, parts: labsIn(scenarios).length, hasKept: kept.length > 0, protocol };
   const report = terminalReport(impl, { verbose: options.verbose === true, printsAll: options.all }, screen);
   const { warm = new WarmProcesses(confinement), signal = options.signal ?? interruptSignal() } = watched ?? {};
-  const asked = { impl, protocol, scenarios, seeds, base, confinement, signal, ...howToRun(options) };
+  const asked = { impl, protocol, scenarios, seeds, base, kept, confinement, signal, ...howToRun(options) };
   const suite = options.inProcess
     ? await inProcess(impl, scenarios, options, protocol)
     : await runForStudent({ ...asked, ...(watched && { startsWithLastFailure: true }) }, report, warm);
@@ -117,18 +126,20 @@ export async function test(what: readonly string[], options: TestOptions, watche
     report.abandon();
     return EXIT.unknown;
   }
-  finishReport(report, suite, options);
+  const exitCode = finishReport(report, suite, options);
   keepLatest(suite);
   if (options.json !== undefined) writeResults(options.json, withSubmissionHash(suite), seeds, base);
   if (options.lcov !== undefined) writeAsked(options.lcov, lcovText(impl, suite.coverage ?? []));
-  return exitCodeOf(suite);
+  return exitCode;
 }
 
-function finishReport(report: SuiteOutput, suite: SuiteResult, options: TestOptions): void {
+/** Returns the exit code. */
+function finishReport(report: SuiteOutput, suite: SuiteResult, options: TestOptions): number {
   if (options.inProcess) report.all(suite);
   report.end(suite);
   if (options.marks) printMarks(suite);
   options.compareWithGrade?.(suite.scenarios);
+  return worstExitCode([exitCodeOf(suite), EXIT[report.keptFailure?.verdict ?? "pass"]]);
 }
 
 async function inProcess(

@@ -1,4 +1,5 @@
 /** What a suite is asked to do, and how it reports its progress. */
+import type { RunName } from "../../course/run-name";
 import type { SeedSchedule, SeedChoice } from "../../course/tiers";
 import type { Program } from "../../engine/realm/program";
 import type { PartRules } from "../../score/rules";
@@ -9,6 +10,7 @@ import type { PlannedScenario } from "../order/tally";
 import type { Problem, ScenarioResult } from "../result";
 import type { Runner } from "../runner";
 import type { Confinement } from "../sandbox/sandbox";
+import type { KeptResults } from "./kept-runs";
 
 /**
  * Picks one of a lab part's failures, and adds other runs that help explain it. Executes those runs with `runner`
@@ -33,6 +35,8 @@ export interface SuiteOptions {
   scheduleOf?: (scenario: PlannedScenario) => SeedSchedule;
   /** The schedule edits for every run, or `""` for none. Passing runs get follow-ups only if this is absent. */
   edits?: string;
+  /** Runs to play before the tests. Only the listener learns how they end. */
+  kept?: readonly RunName[];
   /** Runs to execute first, in this order. */
   early?: readonly EarlyRun[];
   /** Picks the failure for the listener's `early`, once an early run or a test has failed. */
@@ -90,6 +94,8 @@ export interface SuiteListener {
   problems?(problems: Problem[]): void;
   /** Called before any result, if the type check finds likely mistakes. */
   warnings?(warnings: Problem[]): void;
+  /** Called before any result, if kept runs were played. */
+  kept?(results: KeptResults, program: Program): void;
   /** Called with the failure that `chooseFirst` picks, before the result of any failed test. */
   early?(failure: ScenarioResult, program: Program): void;
   scenario?(result: ScenarioResult, program: Program): void;

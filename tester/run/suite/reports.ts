@@ -13,6 +13,8 @@ import { failsItself } from "../order/spare-seeds";
 import type { Tally } from "../order/tally";
 import { workOf } from "../outcome";
 import type { ScenarioResult } from "../result";
+import type { Runner } from "../runner";
+import { playKept, type KeptResults } from "./kept-runs";
 import { needsOnlyEstimate, type RoleJob, type SuiteListener } from "./options";
 
 /** The work of failed runs after which a student's command stops, in events. */
@@ -68,6 +70,17 @@ export class Reports {
     this.listener.early?.(failure, this.runnable.program);
   }
 
+  /** Plays the kept runs of these tests' lab parts, if there are any, and inspects one that fails. */
+  async playKept(tallies: readonly Tally[]): Promise<KeptResults | undefined> {
+    const runs = (this.options.kept ?? []).filter(
+      ({ lab }) =>
+        tallies.some(({ scenario }) => scenario.lab === lab) && gapInLab(this.runnable.program, lab) === undefined,
+    );
+    if (runs.length === 0) return undefined;
+    const { failure, spent } = await this.besideTests((runner) => playKept(runs, runner));
+    return { failure: failure && (await this.addInspection(failure)), spent };
+  }
+
   /** Whether the results so far have capped a lab part's score, or its estimate, so that no audit can change it. */
   isCapped(lab: string): boolean {
     const { earlyFailure: early, options } = this;
@@ -112,14 +125,20 @@ export class Reports {
     const { compare, signal } = this.options;
     const failed = this.reported.filter((each) => each.lab === lab && each.verdict === "fail");
     if (failed.length === 0 || compare === undefined || signal?.aborted) return;
+    const compared = await this.besideTests((runner) => compare(failed, runner, this.comparingCpuMs(lab)));
+    if (compared === undefined) return;
+    this.reported[this.reported.findIndex(({ shown }) => shown?.token === compared.shown?.token)] = compared;
+    this.listener.compared?.(compared, this.runnable.program);
+  }
+
+  /** Gives a task its own runner, so that it can't affect the tests' runs. */
+  private async besideTests<Result>(task: (runner: Runner) => Promise<Result>): Promise<Result> {
+    const { signal } = this.options;
     const runner = this.runnable.runner.beside();
     const stop = (): void => runner.close();
     signal?.addEventListener("abort", stop);
     try {
-      const compared = await compare(failed, runner, this.comparingCpuMs(lab));
-      if (compared === undefined) return;
-      this.reported[this.reported.findIndex(({ shown }) => shown?.token === compared.shown?.token)] = compared;
-      this.listener.compared?.(compared, this.runnable.program);
+      return await task(runner);
     } finally {
       signal?.removeEventListener("abort", stop);
       stop();

@@ -4,6 +4,7 @@ import { KitFault } from "../../base/fault";
 import { sumBy } from "../../base/sum";
 import { courseRules } from "../../course/registry";
 import { AUDITED_QUICK_SEEDS, scheduleFor } from "../../course/tiers";
+import type { Program } from "../../engine/realm/program";
 import type { Role } from "../../submission/compiler/compile";
 import { languageOf } from "../../submission/languages";
 import type { Coverage } from "../coverage";
@@ -16,6 +17,7 @@ import { FirstFailure } from "../order/first-failure";
 import { Tally, type PlannedScenario } from "../order/tally";
 import type { Problem, ScenarioResult } from "../result";
 import { UNCONFINED } from "../sandbox/sandbox";
+import type { KeptResults } from "./kept-runs";
 import type { RoleJob, SuiteJob, SuiteListener } from "./options";
 import { Reports } from "./reports";
 import { SeedRuns } from "./seed-runs";
@@ -121,14 +123,14 @@ export class RoleSuite {
       program,
       runner: this.options.runner ?? this.options.newRunner(program, confinement),
     });
+    const kept = await started.reports.playKept(this.tallies);
     const first = this.firstFailure(started);
     const work = this.workers(started, first).runAll(typecheck?.problems);
     // Avoid an unhandled rejection if it fails before it is awaited below.
     void Promise.allSettled([work]);
     const problems = (await typecheck?.problems) ?? [];
     if (problems.length > 0) return problems;
-    const warnings = (await typecheck?.warnings()) ?? [];
-    if (warnings.length > 0) this.listener.warnings?.(warnings);
+    await this.reportBeforeTests(typecheck, kept, program);
     this.typechecked.resolve();
     // If the workers fail, no test ends, so each wait also ends with them.
     await started.reports.reportAll(this.tallies, async (tally) => {
@@ -136,6 +138,16 @@ export class RoleSuite {
       await Promise.race([first.waitUntilSettled(), work]);
     });
     return [];
+  }
+
+  private async reportBeforeTests(
+    typecheck: Typecheck | undefined,
+    kept: KeptResults | undefined,
+    program: Program,
+  ): Promise<void> {
+    const warnings = (await typecheck?.warnings()) ?? [];
+    if (warnings.length > 0) this.listener.warnings?.(warnings);
+    if (kept !== undefined && !this.options.signal?.aborted) this.listener.kept?.(kept, program);
   }
 
   private start(runnable: Runnable): StartedSuite {

@@ -3,12 +3,13 @@ import type { RunReply } from "../../run/child/child-messages";
 import type { RunOutcome } from "../../run/outcome";
 import type { SuiteResult } from "../../run/result";
 import { outcomeWith, resultWith, suiteWith, VIOLATION } from "../../run/result.fixture";
-import { checkFix } from "./fix-check";
+import { checkFix, type Programs } from "./fix-check";
 
 const NAME: RunName = { lab: "2a", scenario: "s", seed: 7, edits: "" };
-const FAULTS = Array.from({ length: 60 }, (_, i) => ({ kind: "fault", range: [i + 1] }));
+const LIST: RunName = { ...NAME, seed: 1, edits: "y3.0.1_x0" };
+const counterexample = () => Promise.resolve(LIST);
 
-/** Returns the outcome of a run: the name of a violated law, or a verdict. */
+/** Returns the outcome of a run: the name of a violated law, a verdict, or `skip` for a pass that skips a step. */
 type FakeOutcome = (run: RunName) => string;
 
 const always: FakeOutcome = () => "a-law";
@@ -21,6 +22,7 @@ const inOtherTest =
 
 function outcomeOf(run: RunName, behaviour: FakeOutcome): RunOutcome {
   const end = behaviour(run);
+  if (end === "skip") return outcomeWith({ ...run, skippedSteps: 1 });
   const verdict = (["pass", "unknown", "not-started"] as const).find((each) => each === end);
   return outcomeWith({
     ...run,
@@ -28,28 +30,48 @@ function outcomeOf(run: RunName, behaviour: FakeOutcome): RunOutcome {
   });
 }
 
-function ask(before: FakeOutcome | undefined, after: FakeOutcome, suite: Partial<SuiteResult> = {}) {
-  const runSize = { dispensable: FAULTS, halvable: [] };
-  const reply = (run: RunName, behaviour: FakeOutcome) =>
-    Promise.resolve({ outcome: outcomeOf(run, behaviour), runSize } as unknown as RunReply);
+function ask(
+  before: FakeOutcome | undefined,
+  after: FakeOutcome,
+  suite: Partial<SuiteResult> = {},
+  more: Partial<Programs> = {},
+) {
+  const reply = (run: RunName, behaviour: FakeOutcome) => Promise.resolve({ outcome: outcomeOf(run, behaviour) });
   const test = (scenario: string) =>
     resultWith(Array.from({ length: 20 }, (_, i) => outcomeOf({ ...NAME, scenario, seed: i + 1 }, after)));
-  return checkFix(NAME, undefined, {
+  return checkFix(NAME, {
+    counterexample,
     before: before && ((run) => reply(run, before)),
     after: (run) => reply(run, after),
     labPart: () => Promise.resolve(suiteWith(["s", "other"].map(test), suite)),
+    ...more,
   });
 }
 
-test("fixed: the run, a hundred runs near it and the whole lab part pass, however rare the failure was", async () => {
-  const once: FakeOutcome = ({ seed, edits }) => (seed === 7 && edits === "" ? "a-law" : "pass");
-  expect(await ask(once, never)).toMatchObject({ answer: "fixed", runs: 1 + 100 + 40 });
+test("fixed: the run, its counterexample on a dozen seeds and the whole lab part pass", async () => {
+  expect(await ask(always, never)).toMatchObject({ answer: "fixed", runs: 1 + 12 + 40, counterexample: LIST });
 });
 
-test("fixed: fewer runs near it if they are long", async () => {
+test("inconclusive if a step no longer applies", async () => {
+  expect(await ask(always, ({ edits }) => (edits === "" ? "pass" : "skip"))).toMatchObject({ why: "steps skipped" });
+});
+
+test("inconclusive if the old code rarely fails the counterexample", async () => {
+  expect(await ask(({ seed }) => (seed === 7 ? "a-law" : "pass"), never)).toMatchObject({ why: "by luck" });
+});
+
+test.each([
+  ["own demand", { answer: "fixed", counterexample: undefined }],
+  ["not repeated", { why: "none found" }],
+] as const)("a failure without a counterexample (%s) gives %j", async (why, found) => {
+  expect(await ask(always, never, {}, { counterexample: () => Promise.resolve(why) })).toMatchObject(found);
+});
+
+test("fixed: fewer seeds if the runs are long", async () => {
   const long = (run: RunName, behaviour: FakeOutcome) =>
     Promise.resolve({ outcome: { ...outcomeOf(run, behaviour), stats: { ...outcomeWith({}).stats, events: 20_000 } } });
-  const found = await checkFix(NAME, undefined, {
+  const found = await checkFix(NAME, {
+    counterexample,
     before: (run) => long(run, always),
     after: (run) => long(run, never),
     labPart: () => Promise.resolve(suiteWith([resultWith([outcomeOf(NAME, never)])])),
@@ -59,17 +81,20 @@ test("fixed: fewer runs near it if they are long", async () => {
 
 test("masked: the run passes, and another audit of it fails", async () => {
   const fail = (edits: string) => Promise.resolve({ outcome: outcomeOf({ ...NAME, edits }, always) } as RunReply);
-  const programs = { before: () => fail("a112.1-2"), after: () => fail("a29.2-1"), labPart: jest.fn() };
-  expect(await checkFix({ ...NAME, edits: "a112.1-2" }, undefined, programs)).toMatchObject({ answer: "masked" });
+  const programs = { before: () => fail("a112.1-2"), after: () => fail("a29.2-1"), counterexample, labPart: jest.fn() };
+  expect(await checkFix({ ...NAME, edits: "a112.1-2" }, programs)).toMatchObject({ answer: "masked" });
 });
 
 test("unchanged: the run fails as before", async () => {
   expect(await ask(always, always)).toMatchObject({ answer: "unchanged", runs: 1 });
 });
 
-test("masked: a run near it still breaks the law", async () => {
-  const found = await ask(always, ({ edits }) => (edits === "f2" ? "a-law" : "pass"));
-  expect(found).toMatchObject({ answer: "masked", shows: { seed: 7, edits: "f2" } });
+test("masked: with another seed, the counterexample fails as it did with the old code", async () => {
+  const found = await ask(
+    ({ edits }) => (edits === "" ? "a-law" : "another-law"),
+    ({ edits, seed }) => (edits !== "" && seed === 9 ? "another-law" : "pass"),
+  );
+  expect(found).toMatchObject({ answer: "masked", shows: { ...LIST, seed: 9 } });
 });
 
 test("masked: another test of the lab part still breaks the law", async () => {
@@ -112,7 +137,7 @@ test("unchanged: an async function threw the error before, and a handler throws 
   const answerAfter = async (what: string) => {
     const before = throws("S0 has an unhandled rejection: Error: no entry");
     const labPart = () => Promise.resolve(suiteWith([resultWith([outcomeOf(NAME, never)])]));
-    return (await checkFix(NAME, undefined, { before, after: throws(what), labPart })).answer;
+    return (await checkFix(NAME, { counterexample, before, after: throws(what), labPart })).answer;
   };
   expect(await answerAfter("S1 threw Error: no entry")).toBe("unchanged");
   expect(await answerAfter("S1 threw Error: no snapshot")).toBe("broken elsewhere");

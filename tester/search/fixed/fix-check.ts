@@ -1,24 +1,25 @@
 /**
- * Checks whether a code change fixed a failure. It reruns the failed run, then similar runs, then the lab part as in
- * grading.
+ * Checks whether a code change fixed a failure. It plays the failed run, then its counterexample, and then the lab part
+ * on fresh seeds.
  */
-import { KitFault, MachineFault } from "../../base/fault";
+import { KitFault } from "../../base/fault";
 import { sumBy } from "../../base/sum";
 import type { RunName } from "../../course/run-name";
-import { isAudit, parseEdits } from "../../engine/trace/edit";
+import { isAudit, listOf, ofKind, parseEdits, printEdits } from "../../engine/trace/edit";
 import { explain } from "../../explain/explain";
 import type { RunReport } from "../../explain/run-report";
-import { batchesOf, search, type Strategy } from "../../run/search/search";
+import { batchesOf } from "../../run/search/search";
 import { isStuck } from "../../run/order/early-stop";
 import { workOf, type RunOutcome } from "../../run/outcome";
 import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "../../run/child/child-messages";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
+import type { Shrunk } from "../shrink/counterexample";
+import { doubtAbout, type Doubt, type PlayedTwice } from "./doubt";
 import { passesWithoutItsStalls } from "./missed-stalls";
-import { neighboursOf } from "./neighbours";
 import { likenessOf, type Likeness } from "./same-cause";
 
 /**
- * `fixed`: the old code fails, and every run of the new code passes.
+ * `fixed`: the old code fails, every run of the new code passes, and the steps of any counterexample still apply.
  * `masked`: the failed run ends differently now, but another run fails in the original way.
  * `unchanged`: the failed run fails as before. `broken elsewhere`: no run fails in the original way, but one violates
  * another law or has another cause, which may hide the first.
@@ -38,12 +39,14 @@ export interface FixFinding {
   isSameCause?: boolean;
   /** The number of runs with the new code, not counting audits and walks. */
   runs: number;
+  /** Absent if the failure has none, or if the answer didn't need it. */
+  counterexample?: RunName | undefined;
 }
 
 export interface NoAnswer {
   answer?: undefined;
-  why: "passed before" | "no failure seen" | "other stalls" | "not judged" | "stopped";
-  /** The run that passed with the old code, that was never seen to fail, or that has no verdict. */
+  why: "passed before" | "no failure seen" | "other stalls" | "not judged" | "stopped" | Doubt;
+  /** The run that passed with the old code, that was never seen to fail, that has no verdict, or that is in doubt. */
   run?: RunOutcome;
 }
 
@@ -51,7 +54,9 @@ export interface Programs {
   /** Absent if the old code wasn't saved. Any failure may then be the original one. */
   before?: ((request: RunRequest) => Promise<RunReply>) | undefined;
   after(request: RunRequest): Promise<RunReply>;
-  /** Runs the whole lab part with the new code, on the grade tier's seeds. */
+  /** Returns a counterexample that the old code fails, or why there is none. */
+  counterexample(): Promise<RunName | Shrunk["whyNone"]>;
+  /** Runs the whole lab part with the new code. */
   labPart(endsAfter: (result: ScenarioResult) => boolean): Promise<SuiteResult>;
 }
 
@@ -64,57 +69,101 @@ interface Tried {
 /** The number of concurrent runs. It is constant, so that the answer doesn't depend on the machine. */
 const CONCURRENT_RUNS = 4;
 
-/** The work after which no further similar run begins, in events. Long runs would take longer than the lab part. */
-const SIMILAR_WORK_MAX = 150_000;
+/** The other seeds on which a counterexample is played, or else the failed test. */
+const OTHER_SEEDS = Array.from({ length: 12 }, (_, i) => i + 1);
 
-/** @param smaller a shrunk version of the failed run @throws GivenUp if the runs were canceled */
-export async function checkFix(
-  name: RunName,
-  smaller: RunName | undefined,
-  programs: Programs,
-): Promise<FixFinding | NoAnswer> {
+/** The work after which no more of those begin, in events. Long runs would take longer than the lab part. */
+const SEEDS_WORK_MAX = 150_000;
+
+/** @throws GivenUp if the runs were canceled */
+export async function checkFix(name: RunName, programs: Programs): Promise<FixFinding | NoAnswer> {
   // A failure that only an audit found can reappear only with audits enabled.
   const followUpPlan = parseEdits(name.edits).some(isAudit) ? QUICK_FOLLOW_UPS : undefined;
   const request: RunRequest = { ...name, trace: "unless passed", followUpPlan };
   const { before = (asked) => programs.after({ ...asked, followUpPlan: undefined, trace: "always" }) } = programs;
-  const [old, edited] = await Promise.all([before({ ...request, runSize: true }), programs.after(request)]);
+  const [old, edited] = await Promise.all([before(request), programs.after(request)]);
   const failed = old.outcome;
   const now = edited.outcome;
   if (programs.before !== undefined && failed.verdict !== "fail") return { why: "passed before", run: failed };
   if (passesWithoutItsStalls(failed, old.trace)) return { why: "other stalls", run: failed };
   if (!isJudged(now)) return { why: "not judged", run: now };
-  const original = reportOn(old);
-  const judge = (report: RunReport): Tried => {
-    const { run } = report;
-    const isAnyFailure = programs.before === undefined && run.verdict === "fail";
-    return { run, likeness: isAnyFailure ? "unknown" : likenessOf(original, report) };
-  };
-  const runs = [judge(reportOn(edited))];
-  function* near(): Strategy {
-    for (const some of batchesOf(neighboursOf(name, old.runSize, smaller), CONCURRENT_RUNS)) {
-      const work = sumBy(runs, ({ run }) => workOf(run) * (1 + (run.followUps ?? 0)));
-      if (runs.some(ends) || work > SIMILAR_WORK_MAX) return;
-      const replies = yield some.map((each) => ({ ...request, ...each, skipsHash: true }));
-      runs.push(
-        ...replies.flatMap((reply) => (reply && reply.outcome.verdict !== "unknown" ? judge(reportOn(reply)) : [])),
-      );
-    }
+  return new FixCheck(request, reportOn(old), programs).answer(edited);
+}
+
+class FixCheck {
+  private readonly tried: Tried[] = [];
+  private counterexample: RunName | undefined;
+
+  constructor(
+    private readonly request: RunRequest,
+    private readonly original: RunReport,
+    private readonly programs: Programs,
+  ) {}
+
+  /** @param edited the failed run with the new code */
+  async answer(edited: RunReply): Promise<FixFinding | NoAnswer> {
+    const failed = this.original.run;
+    this.tried.push(this.judge(reportOn(edited)));
+    const doubt = this.isDecided ? undefined : await this.playFailure();
+    const isWhole = this.isDecided || (await this.playLabPart());
+    const found = answerFrom(failed, this.tried);
+    if (!isWhole && found.answer !== "masked") return { why: "stopped" };
+    if (found.answer === "fixed" && doubt !== undefined) return { why: doubt, run: failed };
+    return found.answer === undefined ? found : { ...found, counterexample: this.counterexample };
   }
-  const { isComplete } = await search(near(), {
-    run: programs.after,
-    ignores: (fault) => !(fault instanceof MachineFault),
-  });
-  if (!isComplete) return { why: "stopped" };
-  if (runs.some(ends)) return answerFrom(failed, runs);
-  // Only the run that a test shows has a trace.
-  const triedIn = ({ runs, shown, trace }: ScenarioResult): Tried[] =>
-    runs.map((run) => judge(explain({ shown: run, trace: run === shown ? trace : undefined })));
-  const suite = await programs.labPart((result) => triedIn(result).some(ends));
-  if (suite.fault !== undefined) throw new KitFault(suite.fault);
-  runs.push(...suite.scenarios.flatMap(triedIn));
-  const found = answerFrom(failed, runs);
-  const isWhole = suite.scenarios.length > 0 && !suite.isInterrupted;
-  return isWhole || found.answer === "masked" ? found : { why: "stopped" };
+
+  private get isDecided(): boolean {
+    return this.tried.some(ends);
+  }
+
+  /** @param old the same run with the old code. A counterexample may show its bug in another way than the original. */
+  private judge(report: RunReport, old?: RunReply): Tried {
+    const { run } = report;
+    if (run.verdict !== "fail") return { run, likeness: "different" };
+    if (this.programs.before === undefined) return { run, likeness: "unknown" };
+    const likeness = likenessOf(this.original, report);
+    return { run, likeness: likeness === "different" && old ? likenessOf(reportOn(old), report) : likeness };
+  }
+
+  /** Plays the counterexample, or else the failed test, on several seeds. */
+  private async playFailure(): Promise<Doubt | undefined> {
+    const { request, programs } = this;
+    const found = listOf(request.edits) === undefined ? await programs.counterexample() : request;
+    if (typeof found === "object") {
+      this.counterexample = found;
+      return doubtAbout(await this.playSeeds({ ...found, trace: "unless passed" }, programs.before));
+    }
+    // A walk's edit selects its faults. Other edits fit only their own seed.
+    await this.playSeeds({ ...request, edits: printEdits(ofKind(parseEdits(request.edits), "walk")) });
+    return found === "not repeated" ? "none found" : undefined;
+  }
+
+  /** @param before plays each seed with the old code too */
+  private async playSeeds(request: RunRequest, before?: Programs["before"]): Promise<PlayedTwice[]> {
+    const played: PlayedTwice[] = [];
+    const play = (seed: number) =>
+      Promise.all([this.programs.after({ ...request, seed, skipsHash: true }), before?.({ ...request, seed })]);
+    for (const seeds of batchesOf([...new Set([request.seed, ...OTHER_SEEDS])], CONCURRENT_RUNS)) {
+      for (const [now, old] of await Promise.all(seeds.map(play))) {
+        this.tried.push(this.judge(reportOn(now), old));
+        if (old !== undefined) played.push({ old: old.outcome, now: now.outcome });
+      }
+      const work = sumBy(this.tried.slice(1), ({ run }) => workOf(run) * (1 + (run.followUps ?? 0)));
+      if (this.isDecided || work > SEEDS_WORK_MAX) break;
+    }
+    return played;
+  }
+
+  /** Returns false if it was interrupted. */
+  private async playLabPart(): Promise<boolean> {
+    // Only the run that a test shows has a trace.
+    const triedIn = ({ runs, shown, trace }: ScenarioResult): Tried[] =>
+      runs.map((run) => this.judge(explain({ shown: run, trace: run === shown ? trace : undefined })));
+    const suite = await this.programs.labPart((result) => triedIn(result).some(ends));
+    if (suite.fault !== undefined) throw new KitFault(suite.fault);
+    this.tried.push(...suite.scenarios.flatMap(triedIn));
+    return suite.scenarios.length > 0 && !suite.isInterrupted;
+  }
 }
 
 function reportOn({ outcome, trace }: RunReply): RunReport {

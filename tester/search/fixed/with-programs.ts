@@ -1,23 +1,53 @@
 /** Connects the check of a fix to child processes that run the old and the new code. */
 import pLimit from "p-limit";
 import { GivenUp } from "../../base/fault";
+import { fnv1a } from "../../base/fnv1a";
 import { protocolOfLab, scenariosOf } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import type { SeedChoice } from "../../course/tiers";
+import { parseToken } from "../../course/token";
 import type { Program } from "../../engine/realm/program";
-import { ofKind, parseEdits } from "../../engine/trace/edit";
+import { listOf, ofKind, parseEdits } from "../../engine/trace/edit";
 import { Pool } from "../../run/child/pool";
 import { runSuiteWith } from "../../run/suite/suite";
-import { checkFix, type FixFinding, type NoAnswer } from "./fix-check";
+import { shrinkBudget, shrinkRun, WORK_A_SECOND } from "../shrink/counterexample";
+import { checkFix, type FixFinding, type NoAnswer, type Programs } from "./fix-check";
 
 export interface FixPlan {
   failed: RunName;
+  /** A smaller run that was saved with the failure. One from an older version is no counterexample. */
   smaller?: RunName | undefined;
   /** The seeds of the lab part's tests. */
   seeds: SeedChoice;
   jobs: number;
   signal: AbortSignal;
   progress?: (done: number, total: number) => void;
+  /** Called during a search for a counterexample, with the share of its budget that is spent. */
+  shrinking?: (share: number) => void;
+  foundCounterexample?: (token: string) => void;
+}
+
+const SHRINK_WORK = 5 * WORK_A_SECOND;
+
+/** Fresh seeds are far from those of `raftlab test`. They follow from the code, so the answer is repeatable. */
+function freshBase({ hash }: Program): number {
+  return 100_000 + (fnv1a(hash) % 900_000);
+}
+
+async function counterexampleOf(old: Pool | undefined, plan: FixPlan): ReturnType<Programs["counterexample"]> {
+  const { failed, smaller } = plan;
+  if (smaller !== undefined && listOf(smaller.edits) !== undefined) return smaller;
+  if (old === undefined) return "no failure";
+  const budget = shrinkBudget(SHRINK_WORK);
+  const { counterexample, whyNone } = await shrinkRun(failed, {
+    run: (request) => old.run(request),
+    budgets: [budget],
+    progress: () => plan.shrinking?.(Math.min(1, budget.spent / SHRINK_WORK)),
+  });
+  if (counterexample === undefined) return whyNone;
+  const { token } = counterexample.reply.outcome;
+  plan.foundCounterexample?.(token);
+  return parseToken(token);
 }
 
 export async function checkEdit(
@@ -25,7 +55,7 @@ export async function checkEdit(
   after: Program,
   plan: FixPlan,
 ): Promise<FixFinding | NoAnswer> {
-  const { failed, smaller, seeds, jobs, signal, progress = () => undefined } = plan;
+  const { failed, seeds, jobs, signal, progress = () => undefined } = plan;
   const turns = pLimit(jobs);
   const old = before && new Pool(before, turns);
   const edited = new Pool(after, turns);
@@ -34,12 +64,14 @@ export async function checkEdit(
   const scenarios = scenariosOf(lab);
   // A grade's walks take a third of its time, and are worth it only if a walk found the failure.
   const walksLess = ofKind(parseEdits(failed.edits), "walk").length === 0;
-  const suite = { impl: "", gated: after, protocol, scenarios, seeds, base: 1, keepGoing: false, walksLess };
+  const base = freshBase(after);
+  const suite = { impl: "", gated: after, protocol, scenarios, seeds, base, keepGoing: false, walksLess };
   signal.addEventListener("abort", stop);
   try {
-    return await checkFix(failed, smaller, {
+    return await checkFix(failed, {
       before: old && ((request) => old.run(request)),
       after: (request) => edited.run(request),
+      counterexample: () => counterexampleOf(old, plan),
       labPart: (endsAfter) =>
         runSuiteWith(
           { ...suite, newRunner: () => edited, needsHash: () => false, jobs, signal, endsAfter },

@@ -1,14 +1,22 @@
 import { FAILED, outcomeWith, VIOLATION } from "../../../run/result.fixture";
 import type { FixFinding } from "../../../search/fixed/fix-check";
-import { answerText } from "./fixed-answer";
+import { answerText, whyNoAnswer } from "./fixed-answer";
 
 const FOUND = { failed: FAILED, now: outcomeWith({ seed: 7 }), runs: 541 };
 const formatAnswer = (found: FixFinding): string => answerText(found, "starter", false, 80);
 
 test("a `fixed` result says what was run", () => {
-  expect(formatAnswer({ ...FOUND, answer: "fixed" })).toBe(`Fixed.
-  2a/initial-election/7 passes now. No similar run fails, and all tests of Lab
-  2A pass with as many seeds as grading uses (541 runs in total).`);
+  const counterexample = { ...FAILED, edits: "y3.0.0" };
+  expect(formatAnswer({ ...FOUND, answer: "fixed", counterexample })).toBe(`Fixed.
+  2a/initial-election/7 passes now, and so does its counterexample. Its steps
+  still apply. All tests of Lab 2A pass on fresh seeds (541 runs in total).`);
+  expect(formatAnswer({ ...FOUND, answer: "fixed" })).toMatch(/has\s+no\s+counterexample/);
+});
+
+test("a result in doubt says what passed", () => {
+  expect(whyNoAnswer({ why: "steps skipped", run: FAILED })).toMatch(
+    /can't tell.*\n.* so do its counterexample and all tests of Lab 2A .* no longer apply/,
+  );
 });
 
 test("a failure is called masked only if the other run has the same cause", () => {

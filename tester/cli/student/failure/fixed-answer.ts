@@ -1,6 +1,8 @@
 /** The messages of `raftlab fixed`, which compares the code before and after an edit. */
 import { counted } from "../../../base/text/counted";
 import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
+import { listOf } from "../../../engine/trace/edit";
+import type { Doubt } from "../../../search/fixed/doubt";
 import type { FixFinding, NoAnswer } from "../../../search/fixed/fix-check";
 import { wrapHanging } from "../../../report/terminal/wrap";
 import { labName } from "../../../report/terminal/test-lines";
@@ -8,20 +10,47 @@ import { replayCommand } from "../../../report/run-commands";
 import { isOwnError } from "../../../run/order/simplicity";
 import type { RunOutcome } from "../../../run/outcome";
 
+/** Names a run at the start of a sentence. A counterexample's token is too long for that. */
+export function subjectOf({ token, edits }: Pick<RunOutcome, "token" | "edits">): Shown {
+  return listOf(edits) === undefined ? shownLine(token) : line`The counterexample`;
+}
+
+/** Names a run that fails, after a clause about the original one. */
+function otherRun(run: RunOutcome, failed: RunOutcome): Shown {
+  if (listOf(run.edits) === undefined) return shownLine(run.token);
+  return run.edits === failed.edits ? line`with seed ${run.seed} it` : line`its counterexample`;
+}
+
+const DOUBTS: Readonly<Record<Doubt, Shown>> = {
+  "steps skipped": line`But some steps of the counterexample no longer apply, so your code may not have met the situation in which it failed. A real fix often has this effect, because the later steps needed the mistake. So does an edit that only avoids the situation.`,
+  "by luck": line`But your old code also passes the counterexample with most seeds, so a change of timing may be enough to pass it.`,
+  "none found": line`But the tester found no counterexample for this failure, and a change of timing may be enough to pass one run.`,
+};
+
+function doubtText(run: RunOutcome, doubt: Doubt): Shown {
+  const also = doubt === "none found" || listOf(run.edits) !== undefined ? "" : "its counterexample and ";
+  return paragraph([
+    line`Nothing fails, but the tester can't tell whether the bug is fixed.`,
+    line`${subjectOf(run)} passes now, and so do ${also}all tests of Lab ${labName(run.lab)} on fresh seeds. ${DOUBTS[doubt]}`,
+    line`If your edit corrects the mistake that the failure showed, you can go on.`,
+  ]);
+}
+
 export function otherStallsText(token: string): Shown {
   return line`No result: ${shownLine(token)} lists stalls that didn't happen, so this isn't the run that failed. Your code has changed, or the token is from an older tester. Run the test again.`;
 }
 
 export function whyNoAnswer({ run, why }: NoAnswer): Shown {
   if (run === undefined) return line`No result: you stopped the command.`;
-  const token = shownLine(run.token);
+  if (why === "steps skipped" || why === "by luck" || why === "none found") return doubtText(run, why);
+  const token = subjectOf(run);
   const reason = shownLine(run.reason ?? "");
   if (why === "other stalls") return otherStallsText(run.token);
   if (why === "passed before" && run.verdict === "unknown")
     return line`${token} has no verdict with the old code. ${reason}`;
   if (why === "passed before") return line`${token} also passes with the old code, so there is nothing to compare.`;
   if (why === "no failure seen")
-    return line`${token} passes, and so do similar runs and all tests of Lab ${labName(run.lab)}. But the tester has no saved code that fails this run, so it can't say that your edit fixed anything.`;
+    return line`${token} passes, and so do all tests of Lab ${labName(run.lab)}. But the tester has no saved code that fails this run, so it can't say that your edit fixed anything.`;
   if (run.verdict === "not-started") return line`No result: ${token} reaches code that isn't written yet.`;
   return line`No result: ${token} has no verdict with the new code. ${reason}`;
 }
@@ -53,15 +82,15 @@ function otherFailure(run: RunOutcome, failed: RunOutcome): Record<"how" | "diff
   return { how: line`fails for another reason`, difference: line`${titleIn(run)}. No run showed the original mistake` };
 }
 
-function sentenceFor({ answer, failed, now, shows, isSameCause, runs }: FixFinding): Shown {
-  const token = shownLine(failed.token);
+function sentenceFor({ answer, failed, now, shows, isSameCause, runs, counterexample }: FixFinding): Shown {
+  const token = subjectOf(failed);
   const isPassing = now.verdict === "pass" || now.edits !== failed.edits;
   const state = isPassing ? line`${token} passes now` : line`${token} ${otherFailure(now, failed).how} now`;
   switch (answer) {
     case "unchanged":
       return line`${token} still breaks the same law: ${titleIn(failed)}.`;
     case "masked": {
-      const other = shownLine(shows!.token);
+      const other = otherRun(shows!, failed);
       const law = titleIn(shows!);
       return isSameCause
         ? line`${state}, but ${other} has the same mistake, and breaks the same law: ${law}.`
@@ -69,11 +98,16 @@ function sentenceFor({ answer, failed, now, shows, isSameCause, runs }: FixFindi
     }
     case "broken elsewhere": {
       const { how, difference } = otherFailure(shows!, failed);
-      const other = shows === now && !isPassing ? state : line`${state}, but ${shownLine(shows!.token)} ${how}`;
+      const other = shows === now && !isPassing ? state : line`${state}, but ${otherRun(shows!, failed)} ${how}`;
       return line`${other}: ${difference}, but the new failure may hide the old one. Fix this failure next.`;
     }
-    case "fixed":
-      return line`${state}. No similar run fails, and all tests of Lab ${labName(failed.lab)} pass with as many seeds as grading uses (${counted(runs, "run")} in total).`;
+    case "fixed": {
+      const tests = line`All tests of Lab ${labName(failed.lab)} pass on fresh seeds (${counted(runs, "run")} in total).`;
+      if (counterexample === undefined)
+        return line`${state}. ${tests} This kind of failure has no counterexample, so these runs are the only evidence.`;
+      const also = counterexample.edits === failed.edits ? "" : ", and so does its counterexample";
+      return line`${state}${also}. Its steps still apply. ${tests}`;
+    }
   }
 }
 

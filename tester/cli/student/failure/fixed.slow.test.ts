@@ -48,7 +48,7 @@ test("compares the saved failing code with the current code, and reports Unchang
   expect([same.code, other.code]).toEqual([1, 1]);
 });
 
-test("reports Still failing when the failed run takes another path but similar runs still break the law", async () => {
+test("reports Still failing when the failed run takes another path but other runs still break the law", async () => {
   const impl = await failedBy(EVERYONE_LEADS);
   writeFileSync(join(impl, "raft.ts"), SOME_LEAD);
   const { stdout, code } = await raftlab(["fixed", TOKEN, "--impl", impl]);

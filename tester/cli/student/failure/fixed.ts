@@ -1,5 +1,6 @@
-import { checkEdit } from "../../../search/fixed/with-programs";
-import type { FixFinding } from "../../../search/fixed/fix-check";
+import { checkEdit, type FixPlan } from "../../../search/fixed/with-programs";
+import type { FixFinding, NoAnswer } from "../../../search/fixed/fix-check";
+import type { Program } from "../../../engine/realm/program";
 import { problemsText } from "../../../report/problems";
 import { progressOn } from "../../../report/terminal/progress";
 import { chooseJobs } from "../../../run/jobs";
@@ -11,6 +12,7 @@ import { interruptSignal } from "../../interrupt";
 import { answerText, whyNoAnswer } from "./fixed-answer";
 import { chooseFailure, keepLastShown, type FailureAsked } from "./last-shown";
 import { failuresFolder, keepFailure, keptFailure } from "../../kept-failure";
+import { keepRun } from "../../order/kept-tokens";
 import { writeJson } from "../../output";
 import { paintOfOutput, say, sayWrapped, widthOfOutput } from "../../say";
 import { submissionFolder } from "../../submission";
@@ -37,15 +39,17 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
     return EXIT.fail;
   }
   const { program } = gated;
-  const progress = progressOn(process.stderr);
-  const found = await checkEdit(kept?.program, program, {
+  const found = await checkWithProgress(kept?.program, program, {
     failed: run,
     smaller: kept?.smaller === undefined ? undefined : parseToken(kept.smaller),
     seeds: { kind: "tier", tier: "grade" },
     jobs,
     signal: interruptSignal(),
-    progress: (done, total) => progress.update(done, total),
-  }).finally(() => progress.clear());
+    foundCounterexample: (smaller) => {
+      keepFailure({ verdict: "fail", shown: { token }, smaller: { token: smaller } }, kept?.program);
+      keepRun(impl, smaller);
+    },
+  });
   if (found.answer === undefined) {
     sayWrapped(whyNoAnswer(found));
     return found.run?.verdict === "not-started" ? EXIT["not-started"] : EXIT.unknown;
@@ -55,6 +59,7 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
     // The run that still fails is the next one to fix. An unchanged failure keeps its saved code, and its smaller run.
     if (kept === undefined || found.answer !== "unchanged")
       keepFailure({ verdict: "fail", shown: found.shows }, program);
+    keepRun(impl, found.shows.token);
     keepLastShown({ token: found.shows.token, impl });
   }
   say(answerText(found, impl, kept?.program.hash === program.hash, width));
@@ -62,8 +67,30 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
   return found.answer === "fixed" ? EXIT.pass : EXIT.fail;
 }
 
+async function checkWithProgress(
+  before: Program | undefined,
+  after: Program,
+  plan: FixPlan,
+): Promise<FixFinding | NoAnswer> {
+  const search = progressOn(process.stderr, "(shrinking)");
+  const runs = progressOn(process.stderr);
+  try {
+    return await checkEdit(before, after, {
+      ...plan,
+      shrinking: (share) => search.update(Math.round(100 * share), 100),
+      progress: (done, total) => {
+        search.clear();
+        runs.update(done, total);
+      },
+    });
+  } finally {
+    search.clear();
+    runs.clear();
+  }
+}
+
 /**
- * Builds the `--json` output. `runsBefore` is always 1: the old code is only tried on the failed run. `failedBefore` is
+ * Builds the `--json` output. `runsBefore` is always 1: it counts only the failed run. `failedBefore` is
  * 0 if that run was never seen to fail.
  */
 function jsonOf({ answer, failed, shows, runs }: FixFinding): unknown {

@@ -7,10 +7,11 @@ import { problemsText } from "../../../report/problems";
 import { replayCommand } from "../../../report/run-commands";
 import { EXIT } from "../../../run/outcome";
 import { tokenOf } from "../../../course/token";
-import { line, paragraph, shownLine } from "../../../base/text/shown";
+import { line, paragraph } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
 import { runAgain } from "../../rerun";
 import { chooseRepeatableRun } from "../../choose";
+import { subjectOf } from "./fixed-answer";
 import { hintsFor, type Hints } from "./hints";
 import { chooseFailure, type FailureAsked } from "./last-shown";
 import { followingPrints } from "./moved-audits";
@@ -63,7 +64,7 @@ export async function hint(text: string | undefined, options: FailureAsked): Pro
     return EXIT[verdict];
   }
   if (verdict !== "fail" || run === undefined) {
-    sayWrapped(line`${shownLine(token)} doesn't fail now, so there is no hint.`);
+    sayWrapped(line`${subjectOf({ ...chosen.run, token })} doesn't fail now, so there is no hint.`);
     return EXIT[verdict];
   }
   const hints = hintsFor(withRunReport(scenarios[0]));

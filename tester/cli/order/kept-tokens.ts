@@ -1,0 +1,84 @@
+/** Stores a submission's counterexamples and failed replays, so that `raftlab test` can play them first. */
+import { join, resolve } from "node:path";
+import { groupBy } from "../../base/group-by";
+import { unlessRefused } from "../../base/machine-error";
+import { sha256 } from "../../base/platform/sha256";
+import { readText } from "../../base/read-text";
+import { writeWholeFile } from "../../base/whole-file";
+import { fullName, type ListedScenario } from "../../course/choose-tests";
+import { everyTestOf, findScenario, isLab, protocolOfLab, scenariosOf } from "../../course/registry";
+import type { RunName } from "../../course/run-name";
+import { parseToken, tokenOf } from "../../course/token";
+import { listOf } from "../../engine/trace/edit";
+import { checkEdits } from "../../stories/library";
+import { failuresFolder, KEPT_TOKENS } from "../kept-failure";
+
+/** Each lab part keeps this many counterexamples, and as many other runs. */
+const RUNS_MAX = 8;
+const TOKEN_LENGTH_MAX = 100_000;
+
+/** The file has a token on each line, the newest first. */
+export function keptFileOf(impl: string): string {
+  return join(failuresFolder(), `${sha256([resolve(impl)]).slice(0, 16)}${KEPT_TOKENS}`);
+}
+
+function isList({ edits }: RunName): boolean {
+  return listOf(edits) !== undefined;
+}
+
+/** Returns an empty list for a damaged token. */
+function runIn(token: string): RunName[] {
+  const run = parseToken(token);
+  if (run === undefined || !isLab(run.lab)) return [];
+  try {
+    checkEdits(run.edits);
+    return [run];
+  } catch {
+    return [];
+  }
+}
+
+function read(impl: string): RunName[] {
+  try {
+    return readText(keptFileOf(impl)).split("\n").flatMap(runIn);
+  } catch {
+    return [];
+  }
+}
+
+function write(impl: string, runs: readonly RunName[]): void {
+  const groups = groupBy(runs, (run) => `${run.lab} ${isList(run)}`);
+  const newest = [...groups.values()].flatMap((group) => group.slice(0, RUNS_MAX));
+  unlessRefused(() => writeWholeFile(keptFileOf(impl), newest.map(tokenOf).join("\n")));
+}
+
+function readWithout(impl: string, tokens: readonly string[]): RunName[] {
+  return read(impl).filter((run) => !tokens.includes(tokenOf(run)));
+}
+
+/** Remembers a failed run. Ignores write errors. */
+export function keepRun(impl: string, token: string): void {
+  if (token.length <= TOKEN_LENGTH_MAX) write(impl, [...runIn(token), ...readWithout(impl, [token])]);
+}
+
+export function forgetRuns(impl: string, runs: readonly RunName[]): void {
+  if (runs.length > 0) write(impl, readWithout(impl, runs.map(tokenOf)));
+}
+
+/** Returns the kept runs of these tests. Counterexamples come first, because they are easier to read. */
+export function keptRuns(impl: string, tests: readonly ListedScenario[], protocol: string): RunName[] {
+  // The kit's own suites set this, because their commands share submissions and must not affect each other.
+  if (process.env.RAFTLAB_SKIP_KEPT_RUNS === "1") return [];
+  const names = new Set(tests.map(fullName));
+  return read(impl)
+    .filter((run) => (run.protocol ?? protocolOfLab(run.lab)) === protocol && isSelected(run, names))
+    .sort((a, b) => Number(isList(b)) - Number(isList(a)));
+}
+
+/** A run from `explore` or the playground has no test to select, so it goes with its whole lab part. */
+function isSelected({ lab, scenario }: RunName, names: ReadonlySet<string>): boolean {
+  if (names.has(`${lab}/${scenario}`)) return true;
+  const test = findScenario(lab, scenario);
+  if (test === undefined || test.script !== undefined || everyTestOf(lab).includes(test)) return false;
+  return scenariosOf(lab).every((each) => names.has(fullName(each)));
+}

@@ -1,0 +1,23 @@
+/** Decides whether a counterexample that passes now shows that its bug is gone. */
+import type { RunOutcome } from "../../run/outcome";
+
+/**
+ * Why passing runs don't show a fix. `steps skipped`: the new code has left the counterexample's path. `by luck`: the
+ * old code passes it on most seeds too. `none found`: the search for a counterexample has failed.
+ */
+export type Doubt = "steps skipped" | "by luck" | "none found";
+
+/** The counterexample on one seed, with the old code and the new. */
+export interface PlayedTwice {
+  old: RunOutcome;
+  now: RunOutcome;
+}
+
+/** A list that fails on fewer seeds depends on the timeouts that the servers draw, so any edit may make it pass. */
+const FAILING_SEEDS_MIN = 3;
+
+export function doubtAbout(played: readonly PlayedTwice[]): Doubt | undefined {
+  const telling = played.filter(({ old }) => old.verdict === "fail");
+  if (telling.some(({ old, now }) => (now.skippedSteps ?? 0) > (old.skippedSteps ?? 0))) return "steps skipped";
+  return telling.length < FAILING_SEEDS_MIN ? "by luck" : undefined;
+}
