@@ -7,7 +7,7 @@ import { baseProtocolOf } from "../protocols/base-protocol";
 import { protocolIn } from "../protocols/protocols";
 import { messageOf } from "../protocols/vr/message";
 import { groupTracesIn } from "./groups";
-import type { RaftReply } from "./raft/message";
+import type { AppendRequest, RaftReply } from "./raft/message";
 import { World } from "./raft/world";
 
 export interface RequestPhrase {
@@ -74,9 +74,12 @@ function raftRequest(send: EventOf<"send">, world: World | undefined): RequestPh
     return { term, text: `${isProbe ? "pre-" : ""}vote request for term ${term}`, election: isProbe ? "probe" : "ask" };
   if (request.kind === "install") return { term, text: `snapshot up to index ${request.lastIncludedIndex}` };
   if (request.kind === "heartbeat") return { term, text: request.isLoaded ? byMethod(send).text : "heartbeat" };
-  const { prevLogIndex: prev, entries } = request;
-  if (entries.length === 0) return { term, text: prev === 0 ? "heartbeat" : `heartbeat after index ${prev}` };
-  return { term, text: entries.length === 1 ? `entry ${prev + 1}` : `entries ${prev + 1} to ${prev + entries.length}` };
+  return { term, text: appendText(request) };
+}
+
+function appendText({ prevLogIndex: prev, entries }: AppendRequest): string {
+  if (entries.length === 0) return prev === 0 ? "heartbeat" : `heartbeat after index ${prev}`;
+  return entries.length === 1 ? `entry ${prev + 1}` : `entries ${prev + 1} to ${prev + entries.length}`;
 }
 
 function vrRequest(send: EventOf<"send">): RequestPhrase {

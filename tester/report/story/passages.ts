@@ -1,7 +1,7 @@
 /** Groups actions into a story's numbered lines: an election, a clerk's search or operation, or an exchange. */
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { delayedIn, isUnprompted, toldEffects, type Action } from "./actions";
-import { isArrival, type StoryRun } from "./story-run";
+import { isArrival, type Arrival, type StoryRun } from "./story-run";
 
 export interface Passage {
   kind: "plain" | "election" | "search" | "operation" | "omitted";
@@ -52,7 +52,7 @@ function operationLength(run: StoryRun, end: Action, earlier: readonly Passage[]
 
 /** Returns the passage that ends with an action. It takes its other actions out of `earlier`. */
 function endingIn(run: StoryRun, action: Action, earlier: Passage[]): Passage {
-  const { cause, node } = action;
+  const { cause } = action;
   const win = winIn(action);
   if (win !== undefined && isOfElection(run, action, win) && votersFor(run, win).length > 0) {
     const isQuiet = (each: Action): boolean => !each.effects.some(({ kind }) => kind.startsWith("apply"));
@@ -106,6 +106,10 @@ function isOfElection(run: StoryRun, action: Action, win: EventOf<"state">): boo
   if (isUnprompted(action))
     return node === win.server && toldEffects(action).some((each) => each.kind === "state" && each.term === win.term);
   if (!isArrival(cause) || run.isLate(cause) || run.ofCall("deliver", cause).length > 1) return false;
+  return leadsToWin(run, cause, effects, win);
+}
+
+function leadsToWin(run: StoryRun, cause: Arrival, effects: readonly TraceEvent[], win: EventOf<"state">): boolean {
   const { election, term } = run.request(cause);
   const { yes } = run.reply(run.ofCall("answer", cause).at(0));
   const isForWinner = yes === undefined || (yes && run.sendOf(cause).server === win.server);
@@ -127,7 +131,7 @@ export function votersFor(run: StoryRun, win: EventOf<"state">): NodeId[] {
   return [...new Set(votes.map(({ from }) => from))].sort((a, b) => a - b);
 }
 
-/** Whether a clerk's request is lost or answered at once, and the clerk then calls the same method on another server. */
+/** Whether a clerk's request is lost or answered at once, and it then calls that method on another server. */
 function isFailedTry(run: StoryRun, actions: readonly Action[]): boolean {
   const { cause, node } = actions.at(-1)!;
   if (node < run.servers || (cause.kind !== "return" && cause.kind !== "noreply")) return false;
