@@ -29,7 +29,8 @@ function rulesOf(test: Scenario): StepRules {
 
 function repeatsRequests(test: Scenario, rules: StepRules): boolean {
   if (test.asksOnce) return false;
-  const isInWalks = isWalkable(test) && test.groups === undefined && test.service?.neverTwice === undefined;
+  const isInWalks =
+    (test.abilities?.walkEvents ?? 0) > 0 && test.groups === undefined && test.service?.neverTwice === undefined;
   return (
     isInWalks || rules.repeatsRequests || faultsOf(test).some((fault) => fault === "echo" || fault === "duplicate")
   );
@@ -38,9 +39,10 @@ function repeatsRequests(test: Scenario, rules: StepRules): boolean {
 export function listedTest(test: Scenario, playback: Playback): Scenario {
   const { servers, snapshotBytes } = playback.list;
   const rules = rulesOf(test);
+  const isAllowed = test.abilities?.servers?.includes(servers) ?? servers <= SERVERS_MAX;
   return {
     ...test,
-    servers: layoutOf(test) === undefined && servers <= SERVERS_MAX ? servers : test.servers,
+    servers: layoutOf(test) === undefined && isAllowed ? servers : test.servers,
     snapshotBytes,
     asksOnce: repeatsRequests(test, rules) ? undefined : true,
     network: reliable,

@@ -320,6 +320,8 @@ export class Execution {
     if (stalls!.isOn && runaway.budget === "events") return true;
     // A list may be longer than any test, so the budgets of a whole run prove nothing.
     if (this.playback !== undefined && ["events", "volume"].includes(runaway.budget)) return true;
+    // Steps can deliver the terms or the large commands of many seconds at once.
+    if (this.cluster.network.keeper !== undefined && ["terms", "bytes"].includes(runaway.budget)) return true;
     // A leader that repairs a log once for each command of a walk's burst may exceed a budget, but holds no elections.
     if (this.isWalkOrList) return this.cluster.accepted >= BURST_MIN && runaway.budget !== "terms";
     // Under a heavy load, a wasteful program may exceed any budget. One that has stopped applying entries is stuck

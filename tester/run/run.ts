@@ -128,7 +128,7 @@ export async function runOnce(
     marks: cluster.marks.all,
     storm: verdictOfLawResult(last.violation) === "fail" ? stormOf(cluster, language) : undefined,
     auditedAtUs: first.auditedAtUs ?? last.auditedAtUs,
-    ...(last.playback && { skippedSteps: last.playback.skippedCount }),
+    ...(last.playback && { skippedSteps: last.playback.skippedCount(violation !== undefined) }),
     ...printsIn(last.trace),
     ...warningsOf(last),
     traceHash: options.skipsHash && violation === undefined ? "" : trace.hash(),

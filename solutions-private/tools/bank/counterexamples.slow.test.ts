@@ -75,6 +75,8 @@ test.each([
   ["a message that was never sent", "2a/initial-election/1+y3.0.1_q1.0.requestVote.0.0"],
   ["a server that doesn't exist", "2a/initial-election/1+y3.0.1_x9"],
   ["a check of a minority", "2a/initial-election/1+y3.0.1_eprogress.0."],
+  ["a step after the check", "2a/initial-election/1+y3.0.2_eprogress.0-1-2._x0"],
+  ["a timer that doesn't fire in time", "2a/initial-election/1+y3.0.1_t0.0.30.send.requestVote."],
   ["an operation that the service lacks", "3a/basic/1+y3.0.2_n3._o3.pop.-5b5d."],
 ])("%s is skipped", async (_, token) => {
   expect((await play(REFERENCE, token)).outcome).toMatchObject({ verdict: "pass", skippedSteps: 1 });

@@ -105,6 +105,10 @@ export class Calls implements Receiver {
     return [...this.handling.values()].some(({ call }) => call.number === number);
   }
 
+  isOpen(number: number): boolean {
+    return this.calls[number] !== undefined;
+  }
+
   /** Whether the call is open, and its caller hasn't crashed since. */
   isAwaited(number: number): boolean {
     const call = this.calls[number];

@@ -8,7 +8,14 @@ import { textOfValue, valueIn } from "./moves";
 import { FINAL_DEMANDS, TIMER_EFFECTS, type Step, type StepList } from "./steps";
 
 /** The limits of a list. `bytes` counts the padding of all its commands. */
-const MOST = { steps: 30_000, characters: 4_000_000, commands: 5_000, bytes: 10_000_000, clerks: 500 };
+const MOST = {
+  steps: 30_000,
+  characters: 4_000_000,
+  commands: 5_000,
+  bytes: 10_000_000,
+  clerks: 150,
+  commandBytes: 102_400,
+};
 
 const DAMAGED = "This counterexample is damaged or incomplete, so copy its whole token again";
 const TOO_LARGE = "This counterexample is too large to play";
@@ -66,7 +73,7 @@ const NUMBERS: Field = {
 
 type Fields = Readonly<Record<string, Field>>;
 
-const HEAD: Fields = { servers: numberUpTo(99), snapshotBytes: numberUpTo(1_000_000), length: NUMBER };
+const HEAD: Fields = { servers: numberUpTo(99), snapshotBytes: numberUpTo(256_000), length: NUMBER };
 const MESSAGE: Fields = { node: NUMBER, peer: NUMBER, method: NAME, step: NUMBER, nth: NUMBER };
 const TIMER: Fields = {
   node: NUMBER,
@@ -140,6 +147,7 @@ function hasTooMuch(steps: readonly Step[]): boolean {
   const commands = steps.filter((step) => step.kind === "commands");
   return (
     steps.length > MOST.steps ||
+    commands.some(({ bytes }) => bytes > MOST.commandBytes) ||
     sumBy(commands, ({ count }) => count) > MOST.commands ||
     sumBy(commands, ({ count, bytes }) => count * bytes) > MOST.bytes ||
     steps.filter(({ kind }) => kind === "clerk").length > MOST.clerks

@@ -4,7 +4,6 @@ import type { RunName } from "../../course/run-name";
 import { walkedTest } from "../../course/walks";
 import { listOf, ofKind, parseEdits } from "../../engine/trace/edit";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
-import { isPlayable } from "../../engine/trace/step-text";
 import { isDelivery, type StepList } from "../../engine/trace/steps";
 import { Trace } from "../../engine/trace/trace";
 import type { RunReply } from "../../run/child/child-messages";
@@ -14,6 +13,7 @@ import { firstLists, isListable } from "./first-lists";
 import type { Pacing } from "./recorder";
 import { PUBLIC_SEEDS, Shrinker, type Failing } from "./shrinker";
 import { OutOfBudget, Trials, type ShrinkPlan } from "./trials";
+import { hasExactTime } from "./reductions";
 
 export interface Counterexample {
   list: StepList;
@@ -21,7 +21,7 @@ export interface Counterexample {
   reply: RunReply;
   /** The requests and replies that its steps deliver. */
   messages: number;
-  /** False if it fails only on the original seed, which may be secret. */
+  /** False if it needs the original seed, which may be secret, or exact times that come from it. */
   isPublic: boolean;
 }
 
@@ -122,7 +122,6 @@ class CounterexampleSearch {
     const { servers } = events[0] as EventOf<"run">;
     for (const steps of firstLists(events, pacing)) {
       const list = { servers, snapshotBytes, steps };
-      if (!isPlayable(list)) continue;
       for (const seed of pacing === "clock" ? [ownSeed] : [...FIRST_SEEDS, ownSeed]) {
         const applied = await this.trials.test(list, seed);
         if (applied === undefined) continue;
@@ -147,7 +146,12 @@ class CounterexampleSearch {
     for (const { list, seeds } of new Set([this.shrinker.best, this.shrinker.sure])) {
       const reply = await this.trials.confirm(list, seeds[0]);
       if (reply !== undefined)
-        return { list, reply, messages: list.steps.filter(isDelivery).length, isPublic: seeds[0] <= PUBLIC_SEEDS };
+        return {
+          list,
+          reply,
+          messages: list.steps.filter(isDelivery).length,
+          isPublic: seeds[0] <= PUBLIC_SEEDS && !list.steps.some(hasExactTime),
+        };
     }
     return undefined;
   }

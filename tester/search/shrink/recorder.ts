@@ -98,9 +98,17 @@ class Recorder implements Recording {
     this.waitUntil(event.atUs);
     if (event.kind === "pause") this.running.delete(event.server);
     if (event.kind === "step" && event.slows !== undefined) this.steps.push({ kind: "slow", node: event.slows });
-    if (event.kind !== "crash") return;
-    const number = this.steps.push({ kind: "crash", node: event.server });
-    if (this.others.has(event.server)) this.others.set(event.server, { over: number });
+    if (event.kind === "crash") this.crash(event.server);
+    if (event.kind !== "fault" || event.verb !== "disconnect") return;
+    // A lab may promise that a controller which is cut off never comes back.
+    const returns = (node: NodeId): boolean =>
+      this.events.some((each) => each.n > event.n && each.kind === "return" && each.server === node);
+    for (const node of event.nodes) if (this.others.has(node) && !returns(node)) this.crash(node);
+  }
+
+  private crash(node: NodeId): void {
+    const number = this.steps.push({ kind: "crash", node });
+    if (this.others.has(node)) this.others.set(node, { over: number });
   }
 
   turn(turn: Turn): void {

@@ -20,8 +20,17 @@ export function weightOf({ servers, snapshotBytes, steps }: StepList): number {
 function sizeOf(step: Step): number {
   if (step.kind === "commands") return step.count + step.bytes;
   if (step.kind === "ask") return JSON.stringify(step.args).length;
-  if (step.kind === "wait") return step.us / 1_000;
+  if (step.kind === "wait") return Number(hasExactTime(step));
   return step.kind === "check" ? step.apart.length + 1 / (1 + step.nodes.length) : 0;
+}
+
+function rounded(us: number, digits: number): number {
+  return Number(us.toPrecision(digits));
+}
+
+/** An exact time comes from the original seed, and might identify it. */
+export function hasExactTime(step: Step): boolean {
+  return step.kind === "wait" && step.us !== rounded(step.us, 2);
 }
 
 function range(length: number): number[] {
@@ -152,7 +161,7 @@ export const joinedCommands: Reduction = (list) =>
     if (step.kind !== "commands") return [];
     const first = list.steps.findLastIndex((each, i) => i < at && each.kind === "commands" && each.node === step.node);
     const earlier = list.steps[first];
-    if (earlier?.kind !== "commands") return [];
+    if (earlier?.kind !== "commands" || earlier.bytes !== step.bytes) return [];
     return () => {
       const joined = withStep(list, first, { ...earlier, count: earlier.count + step.count });
       const steps = joined.steps.map((each) =>
@@ -177,6 +186,11 @@ function simplerThan(step: Step, { servers }: StepList): Step[] {
       ];
     case "start":
       return [{ kind: "commands", node: step.node, count: 1, bytes: 0 }];
+    case "wait":
+      return [rounded(step.us, 1), rounded(step.us, 2), rounded(1.1 * step.us, 2)].map((us) => ({
+        ...step,
+        us: Math.round(us),
+      }));
     case "duplicate":
       return [{ ...step, kind: "request" }];
     case "ask":

@@ -1,17 +1,19 @@
 /** Plays lists in place of a failed run, within a budget, and tells whether they fail in the same way. */
 import type { RunName } from "../../course/run-name";
 import { editsOf } from "../../engine/trace/edit";
-import { listIn } from "../../engine/trace/step-text";
+import { isPlayable, listIn } from "../../engine/trace/step-text";
 import type { StepList } from "../../engine/trace/steps";
 import type { Violation } from "../../laws/violation";
 import type { RunReply, RunRequest } from "../../run/child/child-messages";
 import type { SearchPlan } from "../../run/search/search";
+import { Trace } from "../../engine/trace/trace";
 
 export interface ShrinkPlan extends Pick<SearchPlan, "run" | "budgets" | "progress"> {
   /** Ends the search like a spent budget. The smallest list so far is still confirmed. */
   signal?: AbortSignal;
 }
 
+/** Ends the search: the budget is spent, the user has stopped it, or a candidate has run away. */
 export class OutOfBudget extends Error {}
 
 /** How long a candidate's final check may take. If that has misled the search, the next limit applies, and then none. */
@@ -49,19 +51,21 @@ export class Trials {
   /** Plays a list in full and in fresh realms, whatever is left of the budget. Returns the run if it fails. */
   async confirm(list: StepList, seed: number): Promise<RunReply | undefined> {
     const reply = await this.run({ ...this.name, seed, edits: editsOf(list), trace: "always", runSize: true });
-    return reply.outcome.verdict === "fail" && reply.trace !== undefined ? reply : undefined;
+    if (reply.outcome.verdict !== "fail" || reply.trace === undefined) return undefined;
+    return this.failsAlike(reply, Trace.parse(reply.trace).events.at(-1)!.kind === "unmet") ? reply : undefined;
   }
 
   private async play(list: StepList, seed: number, stuckAfterMs: number | undefined): Promise<StepList | undefined> {
     const edits = editsOf(list);
     const key = `${seed} ${stuckAfterMs} ${edits}`;
     if (this.known.has(key)) return this.known.get(key);
+    if (!isPlayable(list)) return undefined;
     const { budgets = [], signal } = this.plan;
     if (signal?.aborted || budgets.some(({ isSpent }) => isSpent)) throw new OutOfBudget();
     const reply = await this.run({ ...this.name, seed, edits, trace: "never", candidate: { stuckAfterMs } });
     // A run that the watchdog has ended took seconds, and others like it would follow.
     if (reply.played === undefined) throw new OutOfBudget();
-    const applied = this.failsAlike(reply) ? listIn(reply.played.applied) : undefined;
+    const applied = this.failsAlike(reply, reply.played.isStuck) ? listIn(reply.played.applied) : undefined;
     this.known.set(key, applied);
     return applied;
   }
@@ -75,9 +79,9 @@ export class Trials {
   }
 
   /** The law must be the same, and an exception must come from the same place. */
-  private failsAlike({ outcome: { verdict, violation }, played }: RunReply): boolean {
+  private failsAlike({ outcome: { verdict, violation } }: RunReply, isStuck: boolean): boolean {
     const { failure } = this;
-    if (failure === "stuck") return played!.isStuck;
+    if (failure === "stuck") return isStuck;
     if (verdict !== "fail" || violation?.law !== failure.law) return false;
     return violation.frames.length === 0 || violation.frames[0] === failure.frames[0];
   }

@@ -4,6 +4,8 @@ import type { ClusterEngine } from "../../engine/cluster/cluster";
 import type { NodeId } from "../../engine/trace/event";
 import type { StepOf } from "../../engine/trace/steps";
 import type { TestTraits } from "../test-traits";
+import type { Json } from "../../engine/trace/json-value";
+import { argumentsOf } from "../../engine/trace/operations";
 
 export class ListedClients {
   /** By their numbers in the list, which stay the same if another client is left out. */
@@ -38,8 +40,18 @@ export class ListedClients {
     if (clerk === undefined || clerk.open !== undefined) return false;
     // Another client's operations may be valid only in their order, as with a lock.
     if (client !== undefined && askedIn !== undefined && !after.includes(askedIn)) return false;
+    if (this.service!.hasGroups && !this.fitsControllers(client, args, after)) return false;
     const { operations } = client === undefined ? this.service! : this.service!.otherClients![client];
     return acceptsArguments(operations, op, args) && after.every((step) => this.ends.get(step)?.());
+  }
+
+  /**
+   * A clerk needs a controller to have set up the groups. A controller's arguments may build on an earlier change, so
+   * they are valid only if that change has returned.
+   */
+  private fitsControllers(client: string | undefined, args: readonly Json[], after: readonly number[]): boolean {
+    if (client === undefined) return after.length > 0 || this.service!.otherClients === undefined;
+    return args.length === 0 || this.of("other clients").every(({ open }) => !open || argumentsOf(open).length === 0);
   }
 
   ask({ node, op, args }: StepOf<"ask">, step: number): void {

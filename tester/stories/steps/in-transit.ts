@@ -62,7 +62,8 @@ export class InTransit {
   private fits(kind: MessageStep["kind"], kept: KeptMessage): boolean {
     const { calls } = this;
     const { message } = kept;
-    if (kind === "request") return isWaiting(kept);
+    // A request that outlives its call may follow the retry, like a duplicate.
+    if (kind === "request") return isWaiting(kept) && (calls.isOpen(message.call) || calls.network.mayRepeat(message));
     if (kind === "duplicate") return calls.network.mayRepeat(message);
     return calls.isAwaited(message.call) && (kind === "noreply" || isWaiting(kept));
   }

@@ -1,6 +1,7 @@
 /** Notes how the steps of a list applied in one run, and ends a candidate of the shrinker early. */
 import type { Cluster } from "../../engine/cluster/verbs";
-import { keepSteps, type Step, type StepList } from "../../engine/trace/steps";
+import { keepSteps, type Step, type StepList, type TimerStep } from "../../engine/trace/steps";
+import { sumBy } from "../../base/sum";
 
 /** Marks a run as a guess of the shrinker. Its outcome is no verdict. */
 export interface Candidate {
@@ -14,8 +15,8 @@ const WASTED_MAX_MS = 12_000;
 export class Playback {
   /** Whether a candidate ended because its final check took too long. */
   seemsStuck = false;
-  /** For how long timers have run without the effect that their steps waited for. */
-  wastedMs = 0;
+  /** The timer steps that have run without the effect that they waited for. */
+  readonly fruitless: TimerStep[] = [];
   private readonly begun: Step[] = [];
   private readonly skipped = new Set<number>();
 
@@ -38,8 +39,10 @@ export class Playback {
     this.skipped.add(number);
   }
 
-  get skippedCount(): number {
-    return this.skipped.size;
+  /** A fix may rightly keep a timer from applying, saving or throwing. Any other effect may only have moved. */
+  skippedCount(hasFailed: boolean): number {
+    const missed = this.fruitless.filter(({ until }) => !["apply", "save", "error"].includes(until));
+    return this.skipped.size + (hasFailed ? 0 : missed.length + this.list.steps.length - this.begun.length);
   }
 
   /** The steps that applied before the run ended. */
@@ -48,7 +51,7 @@ export class Playback {
   }
 
   get isHopeless(): boolean {
-    return this.candidate !== undefined && this.wastedMs > WASTED_MAX_MS;
+    return this.candidate !== undefined && sumBy(this.fruitless, ({ withinMs }) => withinMs) > WASTED_MAX_MS;
   }
 
   /** Waits for the final check, or until a candidate seems stuck. */

@@ -18,7 +18,7 @@ import { SLOW_MS } from "../outages/slow-service";
 
 const COMMAND_LABEL = "cmd";
 
-/** No step lets time pass beyond this. */
+/** After this time, only the final check is played. */
 const LENGTH_MAX_US = 600_000_000;
 
 /** The least time between two restarts of a server. Faster ones would exceed its budget of terms. */
@@ -70,9 +70,9 @@ export class Player {
   private async make(step: Step): Promise<boolean> {
     const { cluster, timers } = this;
     if (step.kind === "check") return this.check(step);
+    if (cluster.nowUs + (step.kind === "wait" ? step.us : 0) > LENGTH_MAX_US) return false;
     if (step.kind === "clerk") return this.clients.boot(step);
     if (step.kind === "wait") {
-      if (cluster.nowUs + step.us > LENGTH_MAX_US) return false;
       await timers.run(step.nodes, step.us);
       return true;
     }
@@ -123,6 +123,7 @@ export class Player {
       case "snapshot":
         return this.snapshot(step);
       case "slow":
+        // Once for each boot, because a longer lag could look like a deadlock.
         return (
           rules.hasContinuations &&
           cluster.server(node).slowUntilUs === 0 &&
@@ -166,9 +167,9 @@ export class Player {
     const { cluster, timers } = this;
     const { node, withinMs } = step;
     const isLeader = node < cluster.size && cluster.server(node).isLeader;
-    if ((isLeader !== step.isLeader && !timers.hasDone(step)) || cluster.nowUs > LENGTH_MAX_US) return false;
+    if (isLeader !== step.isLeader && !timers.hasDone(step)) return false;
     await timers.run([node], withinMs * 1_000, () => timers.hasDone(step) || !cluster.isUp(node));
-    if (!timers.hasDone(step) && cluster.isUp(node)) this.playback.wastedMs += withinMs;
+    if (!timers.hasDone(step) && cluster.isUp(node)) this.playback.fruitless.push(step);
     for (const event of timers.claim(step)) if (event.kind === "send") this.inTransit.credit(event.call, this.number);
     return true;
   }
