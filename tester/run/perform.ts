@@ -13,6 +13,7 @@ import { passesChecked } from "../score/run";
 import { abstractStatesIn } from "./abstract-states";
 import { REPLAY_TRACE_MAX, TRACE_MAX } from "./limits";
 import { playCandidate } from "./candidate";
+import type { Scenario } from "../course/scenario";
 
 /** Tracks the position of a monitored run. */
 type RunMonitor = RunOptions["watch"] & { begin(): void };
@@ -47,8 +48,7 @@ export async function perform(
 ): Promise<RunReply> {
   const request = resolveRequest(asked, program);
   const { lab, scenario: name, seed, edits, without, inspects, isShared, skipsHash, followUpPlan } = request;
-  const scenario = lab === CONTROL.lab ? CONTROL : findScenario(lab, name);
-  if (scenario === undefined) throw new Error(`the requested test ${lab}/${name} doesn't exist`);
+  const scenario = requestedTest(lab, name);
   watch?.begin();
   const states: Inspected[] | undefined = inspects && [];
   const log = request.branches && new BranchLog(program);
@@ -63,6 +63,12 @@ export async function perform(
   const answer = answerTo(request, shown);
   const isDrawn = !goesOn && (answer.trace !== undefined || request.trace === "never");
   return { ...answer, branches: log?.times(), states: isDrawn ? states : undefined };
+}
+
+function requestedTest(lab: string, name: string): Scenario {
+  const scenario = lab === CONTROL.lab ? CONTROL : findScenario(lab, name);
+  if (scenario === undefined) throw new Error(`the requested test ${lab}/${name} doesn't exist`);
+  return scenario;
 }
 
 function answerTo(request: ResolvedRequest, { outcome, trace, edited }: Run): RunReply {

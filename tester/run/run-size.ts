@@ -17,15 +17,13 @@ export interface RunSize {
   lengthUs: number;
   /** Edits that each remove one element of the run, in order. */
   dispensable: readonly Edit[];
-  /** Edits that each halve one wait, in order. */
-  halvable: readonly Edit[];
 }
 
 export function runSizeOf({ events }: Trace, edits: Edits): RunSize {
-  const { dispensable, halvable } = edits;
+  const { dispensable } = edits;
   const faults = ofKind(dispensable, "exempt").length;
   const lengthUs = events.at(-1)?.atUs ?? 0;
-  const size = { servers: 0, faults, commands: 0, delivered: 0, lengthUs, dispensable, halvable };
+  const size = { servers: 0, faults, commands: 0, delivered: 0, lengthUs, dispensable };
   for (const event of events) {
     switch (event.kind) {
       case "run":

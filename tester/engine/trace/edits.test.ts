@@ -30,7 +30,6 @@ describe("edits of a run", () => {
     const edits = new Edits(parseEdits("w1.30,w2.900,w3"));
     expect([edits.nextWaitMs(100), edits.hasOmitted("wait")]).toEqual([30, true]);
     expect([100, 100, 19].map((ms) => edits.nextWaitMs(ms))).toEqual([100, 0, 19]);
-    expect(printEdits(edits.halvable)).toBe("w1.15,w2.50");
     expect(printEdits(edits.dispensable)).toBe("w1,w2,w4");
     expect(edits.changesScenario).toBe(true);
     const unmoved = new Edits(parseEdits("w1.900"));

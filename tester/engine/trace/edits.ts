@@ -1,8 +1,6 @@
-/** Applies a list of edits to one run, and collects further edits that could shrink the run. */
+/** Applies a list of edits to one run, and collects further edits that would each omit a part of it. */
 import { ofKind, type Edit, type EditOf, type Range, type ScenarioPart } from "./edit";
 import type { NodeId } from "./event";
-
-const HALVABLE_MS = 20;
 
 type MessageEdit = EditOf<"exempt" | "lose" | "delay" | "double">;
 
@@ -12,8 +10,6 @@ export class Edits {
   readonly faultsAtUs: number[] = [];
   /** Candidate edits that would each remove one part of the run so far, in order. */
   readonly dispensable: Edit[] = [];
-  /** Candidate edits that would each halve one wait of the run so far, in order. */
-  readonly halvable: Edit[] = [];
   private readonly counts = { fault: 0, command: 0, wait: 0, step: 0 };
   private readonly taken = new Set<ScenarioPart>();
   private readonly ofMessages: readonly MessageEdit[];
@@ -59,7 +55,6 @@ export class Edits {
     const shortened = ofKind(this.all, "shorten").filter((edit) => edit.wait === wait);
     const left = Math.min(ms, shortened.at(-1)?.ms ?? ms);
     if (left < ms) this.taken.add("wait");
-    if (left >= HALVABLE_MS) this.halvable.push({ kind: "shorten", wait, ms: Math.floor(left / 2) });
     return left;
   }
 

@@ -45,7 +45,6 @@ const runSize = z.object({
   delivered: count,
   lengthUs: count,
   dispensable: list(edit),
-  halvable: list(edit),
 }) satisfies z.ZodType<RunSize>;
 
 const abstractState = z.object({ id: count, fault: count }) satisfies z.ZodType<AbstractState>;

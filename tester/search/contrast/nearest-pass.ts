@@ -6,11 +6,10 @@ import { batchesOf, search, type SearchPlan, type Strategy } from "../../run/sea
 import type { Contrast } from "../../run/result";
 import type { RunReply } from "../../run/child/child-messages";
 import type { RunSize } from "../../run/run-size";
-import { isAudit, ofKind, parseEdits } from "../../engine/trace/edit";
+import { isAudit, ofKind, parseEdits, printEdits } from "../../engine/trace/edit";
 import { nameOf, type TraceEvent } from "../../engine/trace/event";
 import { Trace } from "../../engine/trace/trace";
 import type { RunName } from "../../course/run-name";
-import { shortText } from "../shrink/edit-list";
 import { divergenceOf } from "./first-divergence";
 
 /**
@@ -56,7 +55,7 @@ export async function contrastTo(name: RunName, plan: SearchPlan): Promise<Contr
 function withOneFaultLess(name: RunName, { dispensable }: RunSize, events: readonly TraceEvent[]): RunName[] {
   const kinds = events.at(-1)?.kind === "unmet" ? (["exempt"] as const) : (["fault", "exempt"] as const);
   const faults = ofKind(dispensable, ...kinds).slice(-FAULTS_MAX);
-  return faults.reverse().map((edit) => ({ ...name, edits: shortText([...parseEdits(name.edits), edit]) }));
+  return faults.reverse().map((edit) => ({ ...name, edits: printEdits([...parseEdits(name.edits), edit]) }));
 }
 
 function otherSeeds({ seed, ...name }: RunName): RunName[] {

@@ -16,7 +16,7 @@ export interface ShrinkPlan extends Pick<SearchPlan, "run" | "budgets" | "progre
 /** Ends the search: the budget is spent, the user has stopped it, or a candidate has run away. */
 export class OutOfBudget extends Error {}
 
-/** How long a candidate's final check may take. If that has misled the search, the next limit applies, and then none. */
+/** How long a candidate's final check may take. If that has misled the search, the next limit applies. */
 const STUCK_AFTER_MS = [2_500, 9_000];
 
 export class Trials {
