@@ -47,6 +47,7 @@ const CHARACTERS_AN_EVENT = 10;
 
 /** The seeds on which a list that doesn't go by the clock is tried at first, beside the original one. */
 const FIRST_SEEDS = [1, 2];
+const ALL_SEEDS = Array.from({ length: PUBLIC_SEEDS }, (_, i) => i + 1);
 
 /** Returns a budget that counts work, so that every machine finds the same counterexample. */
 export function shrinkBudget(work: number): SearchBudget {
@@ -95,34 +96,38 @@ class CounterexampleSearch {
     const { seed, edits } = this.name;
     const list = listOf(edits);
     if (list !== undefined) this.begin({ list, seeds: [seed] }, events);
-    else if (!(await this.record(events, "effects", seed))) return this.byTheClock(events);
-    await this.shrinker!.fully();
+    else if (!(await this.record(events, "effects", [...FIRST_SEEDS, seed]))) await this.byTheClock(events);
+    // A failure such as endless split votes also needs unlucky random numbers.
+    if (this.shrinker === undefined) await this.record(events, "effects", ALL_SEEDS);
+    await this.shrinker?.fully();
   }
 
   /** Starts from an exact copy of the run. The shorter that gets, the likelier it is to fail without its times. */
   private async byTheClock(events: readonly TraceEvent[]): Promise<void> {
-    if (!(await this.record(events, "clock", this.name.seed))) return;
+    if (!(await this.record(events, "clock", [this.name.seed]))) return;
     await this.shrinker!.coarsely();
     if (!(await this.dropTimes())) {
       await this.shrinker!.fully();
       await this.dropTimes();
     }
-    await this.shrinker!.fully();
   }
 
   private async dropTimes(): Promise<boolean> {
     const { reply } = (await this.confirmed()) ?? {};
-    return reply !== undefined && this.record(Trace.parse(reply.trace!).events, "effects", reply.outcome.seed);
+    return (
+      reply !== undefined &&
+      this.record(Trace.parse(reply.trace!).events, "effects", [...FIRST_SEEDS, reply.outcome.seed])
+    );
   }
 
   /** Writes a run as a list, and returns whether that fails too. If so, the search goes on from there. */
-  private async record(events: readonly TraceEvent[], pacing: Pacing, ownSeed: number): Promise<boolean> {
+  private async record(events: readonly TraceEvent[], pacing: Pacing, seeds: readonly number[]): Promise<boolean> {
     const { lab, scenario, edits } = this.name;
     const { snapshotBytes = 0 } = walkedTest(findScenario(lab, scenario)!, ofKind(parseEdits(edits), "walk").at(-1));
     const { servers } = events[0] as EventOf<"run">;
     for (const steps of firstLists(events, pacing)) {
       const list = { servers, snapshotBytes, steps };
-      for (const seed of pacing === "clock" ? [ownSeed] : [...FIRST_SEEDS, ownSeed]) {
+      for (const seed of seeds) {
         const applied = await this.trials.test(list, seed);
         if (applied === undefined) continue;
         this.begin({ list: (await this.trials.test(applied, seed)) ? applied : list, seeds: [seed] }, events);

@@ -46,12 +46,15 @@ export class ListedClients {
   }
 
   /**
-   * A clerk needs a controller to have set up the groups. A controller's arguments may build on an earlier change, so
-   * they are valid only if that change has returned.
+   * A clerk needs a controller to have set up the groups. A controller's arguments may build on any change that
+   * began before the steps `after`, so they are valid only if those changes have returned.
    */
   private fitsControllers(client: string | undefined, args: readonly Json[], after: readonly number[]): boolean {
     if (client === undefined) return after.length > 0 || this.service!.otherClients === undefined;
-    return args.length === 0 || this.of("other clients").every(({ open }) => !open || argumentsOf(open).length === 0);
+    const changes = [...this.all.values()].filter(
+      (each) => each.client !== undefined && each.clerk.open !== undefined && argumentsOf(each.clerk.open).length > 0,
+    );
+    return args.length === 0 || changes.every(({ askedIn }) => after.every((step) => step < askedIn!));
   }
 
   ask({ node, op, args }: StepOf<"ask">, step: number): void {
