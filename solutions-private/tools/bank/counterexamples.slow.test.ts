@@ -76,7 +76,7 @@ test.each([
   ["a server that doesn't exist", "2a/initial-election/1+y3.0.1_x9"],
   ["a check of a minority", "2a/initial-election/1+y3.0.1_eprogress.0."],
   ["a step after the check", "2a/initial-election/1+y3.0.2_eprogress.0-1-2._x0"],
-  ["a timer that doesn't fire in time", "2a/initial-election/1+y3.0.1_t0.0.30.send.requestVote."],
+  ["a timer that doesn't fire in time", "2a/initial-election/1+y3.0.2_t0.0.30.send.requestVote._x1"],
   ["an operation that the service lacks", "3a/basic/1+y3.0.2_n3._o3.pop.-5b5d."],
 ])("%s is skipped", async (_, token) => {
   expect((await play(REFERENCE, token)).outcome).toMatchObject({ verdict: "pass", skippedSteps: 1 });
@@ -94,8 +94,9 @@ test.each([REFERENCE, named("ready-loop")])("a list that goes by the clock repea
           ? `S${event.server} at ${event.index}`
           : [],
     );
+  const byServer = (a: string, b: string) => Number(a[1]) - Number(b[1]);
   // Servers that act at the same instant may trade places.
-  expect(changesIn(copy.trace).sort()).toEqual(changesIn(trace).sort());
+  expect(changesIn(copy.trace).sort(byServer)).toEqual(changesIn(trace).sort(byServer));
 });
 
 /** Returns the messages that overtook a timer, although it was overdue at an input that came before they were sent. */

@@ -11,5 +11,4 @@ test.each(sampleOf(["heartbeat-not-checked", "two-votes-a-term"], 2))(
     expect(said).toHaveLength(PATCHES.length);
     expect(wordsSummary(said)).toMatch(/^3 of 3 answers are right/);
   },
-  300_000,
 );

@@ -3,7 +3,7 @@ import type { RunOutcome } from "../../run/outcome";
 
 /**
  * Why passing runs don't show a fix. `steps skipped`: the new code has left the counterexample's path. `by luck`: the
- * old code passes it on most seeds too. `none found`: the search for a counterexample has failed.
+ * old code passes it on most seeds too. `none found`: no list repeats the failure, or it is rare and can have none.
  */
 export type Doubt = "steps skipped" | "by luck" | "none found";
 

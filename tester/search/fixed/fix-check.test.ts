@@ -67,6 +67,12 @@ test.each([
   expect(await ask(always, never, {}, { counterexample: () => Promise.resolve(why) })).toMatchObject(found);
 });
 
+test("inconclusive if a rare failure can have no counterexample", async () => {
+  const rarely: FakeOutcome = ({ seed }) => (seed === 7 ? "a-law" : "pass");
+  const found = await ask(rarely, never, {}, { counterexample: () => Promise.resolve("own demand") });
+  expect(found).toMatchObject({ why: "none found" });
+});
+
 test("fixed: fewer seeds if the runs are long", async () => {
   const long = (run: RunName, behaviour: FakeOutcome) =>
     Promise.resolve({ outcome: { ...outcomeOf(run, behaviour), stats: { ...outcomeWith({}).stats, events: 20_000 } } });

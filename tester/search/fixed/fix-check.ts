@@ -134,8 +134,9 @@ class FixCheck {
       return doubtAbout(await this.playSeeds({ ...found, trace: "unless passed" }, programs.before));
     }
     // A walk's edit selects its faults. Other edits fit only their own seed.
-    await this.playSeeds({ ...request, edits: printEdits(ofKind(parseEdits(request.edits), "walk")) });
-    return found === "not repeated" ? "none found" : undefined;
+    const edits = printEdits(ofKind(parseEdits(request.edits), "walk"));
+    const isRare = doubtAbout(await this.playSeeds({ ...request, edits }, programs.before)) !== undefined;
+    return isRare || found === "not repeated" ? "none found" : undefined;
   }
 
   /** @param before plays each seed with the old code too */

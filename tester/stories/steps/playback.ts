@@ -39,10 +39,9 @@ export class Playback {
     this.skipped.add(number);
   }
 
-  /** A fix may rightly keep a timer from applying, saving or throwing. Any other effect may only have moved. */
+  /** In a passing run, this includes the timers that ran in vain, and the steps that never began. */
   skippedCount(hasFailed: boolean): number {
-    const missed = this.fruitless.filter(({ until }) => !["apply", "save", "error"].includes(until));
-    return this.skipped.size + (hasFailed ? 0 : missed.length + this.list.steps.length - this.begun.length);
+    return this.skipped.size + (hasFailed ? 0 : this.fruitless.length + this.list.steps.length - this.begun.length);
   }
 
   /** The steps that applied before the run ended. */

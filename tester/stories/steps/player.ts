@@ -24,6 +24,8 @@ const LENGTH_MAX_US = 600_000_000;
 /** The least time between two restarts of a server. Faster ones would exceed its budget of terms. */
 const RESTARTS_APART_US = 25_000;
 
+const LAST_TIMER_MS = 3_000;
+
 /** A step at a node that exists. */
 type NodeStep = Exclude<Step, { kind: "wait" | "check" | "clerk" }>;
 
@@ -165,11 +167,14 @@ export class Player {
 
   private async timer(step: TimerStep): Promise<boolean> {
     const { cluster, timers } = this;
-    const { node, withinMs } = step;
+    const { node } = step;
+    // The last step's effect is the mistake itself. A fix may remove it, but a longer timer mustn't hide it.
+    const isLast = this.number === this.playback.list.steps.length;
+    const withinMs = Math.max(step.withinMs, isLast ? LAST_TIMER_MS : 0);
     const isLeader = node < cluster.size && cluster.server(node).isLeader;
     if (isLeader !== step.isLeader && !timers.hasDone(step)) return false;
     await timers.run([node], withinMs * 1_000, () => timers.hasDone(step) || !cluster.isUp(node));
-    if (!timers.hasDone(step) && cluster.isUp(node)) this.playback.fruitless.push(step);
+    if (!timers.hasDone(step) && cluster.isUp(node) && !isLast) this.playback.fruitless.push(step);
     for (const event of timers.claim(step)) if (event.kind === "send") this.inTransit.credit(event.call, this.number);
     return true;
   }
