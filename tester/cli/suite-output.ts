@@ -77,7 +77,8 @@ export class SuiteOutput extends TerminalReport {
     if (this.isLong) {
       if (this.hasPrinted(failure)) return;
       this.settings.write(line`\n`);
-      new SuiteOutput(this.settings).early(failure);
+      // `fixed` and `hint` stay with the failure that the summary says to fix first.
+      new SuiteOutput({ ...this.settings, ...(this.firstToFix && { remember: () => undefined }) }).early(failure);
     }
     this.settings.write(line`${KEPT_NOTE}\n`);
   }

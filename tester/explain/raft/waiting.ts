@@ -41,11 +41,17 @@ function waitingOf(server: ObservedNode, world: World): ServerWait {
   const sinceLast = (kind: NodeEvent["kind"]): number => world.last(id, kind)?.atUs ?? 0;
   if (!isUp) return { server: id, sinceUs: sinceLast("crash"), text: "is down" };
   if (world.isPausedAtEnd(id)) return { server: id, sinceUs: sinceLast("pause"), text: "is paused" };
-  const now = `now in term ${term}, applied up to index ${appliedBy(server)}`;
   if (isLeader) {
     const background = `applied up to index ${appliedBy(server)}${listSilentPeers(server, world)}`;
     return { server: id, sinceUs: sinceLast("state"), text: `leads term ${term}`, background };
   }
+  return waitOfNonLeader(server, world);
+}
+
+function waitOfNonLeader(server: ObservedNode, world: World): ServerWait {
+  const { id, term } = server;
+  const now = `now in term ${term}, applied up to index ${appliedBy(server)}`;
+  const bootUs = world.last(id, "boot")?.atUs ?? 0;
   const heard = lastAppend(world, id);
   const asked = lastVote(world, server);
   const led = world.eventsOf("state", id).findLast((state) => state.isLeader);
@@ -58,8 +64,7 @@ function waitingOf(server: ObservedNode, world: World): ServerWait {
     const stood = { text: `ran for election in term ${asked.term}`, background: `has no leader; now in term ${term}` };
     return { server: id, sinceUs: asked.atUs, ...(asked.term === term ? stands : stood) };
   }
-  if (heard === undefined)
-    return { server: id, sinceUs: sinceLast("boot"), text: "has not heard from a leader", background: now };
+  if (heard === undefined) return { server: id, sinceUs: bootUs, text: "has not heard from a leader", background: now };
   const leader = world.name(heard.from);
   return { server: id, sinceUs: heard.atUs, text: `waits for the next message from ${leader}`, background: now };
 }

@@ -12,6 +12,7 @@ import { shrinkBudget, shrinkRun, type Counterexample } from "../../search/shrin
 import { languageOf } from "../../submission/languages";
 import type { GradedCounterexample, LabGrade } from "../result";
 import type { UnitConditions } from "./unit";
+import { methodName } from "../../engine/trace/event";
 
 /** The budget of a lab part, in events of TypeScript. */
 const WORK_MAX = 150_000;
@@ -70,8 +71,15 @@ async function shrinkFirst(
 }
 
 /** Every step must apply on a public seed. A skipped one could carry text from the hidden run. */
-function forHandingOver({ isPublic, reply: { outcome, trace } }: Counterexample): GradedCounterexample | undefined {
+function forHandingOver({
+  isPublic,
+  list,
+  reply: { outcome, trace },
+}: Counterexample): GradedCounterexample | undefined {
   if (!isPublic || outcome.skippedSteps !== 0 || outcome.token.length > TOKEN_MAX) return undefined;
-  const story = storyOf(Trace.parse(trace!).events).map((sentence) => cutShown(shownLine(sentence), SENTENCE_MAX));
+  const { events } = Trace.parse(trace!);
+  const methods = new Set(events.flatMap((event) => (event.kind === "send" ? methodName(event.method) : [])));
+  if (list.steps.some((step) => step.kind === "timer" && step.method && !methods.has(step.method))) return undefined;
+  const story = storyOf(events).map((sentence) => cutShown(shownLine(sentence), SENTENCE_MAX));
   return { token: outcome.token, story };
 }

@@ -57,11 +57,14 @@ function restartsIn(run: StoryRun, wait: readonly TraceEvent[]): string {
 
 function electionsIn(run: StoryRun, wait: readonly TraceEvent[]): string[] {
   const wins = run.states.filter(({ n, isLeader }) => n > wait[0].n && isLeader);
-  if (wins.length > 2) return [`Leaders are elected ${wins.length} times.`];
+  if (wins.length > 2) return [`Servers claim to lead ${wins.length} times.`];
   const healthy = healthyIn(run);
   const isLed = wins.length > 0 || leadersAtEnd(run.events).some(({ server }) => healthy.includes(server));
   if (!isLed && run.states.length > 0) return ["No server becomes leader."];
-  return wins.map(({ server, term }) => `${run.name(server)} ${run.phrases.words.wins} ${term}.`);
+  return wins.flatMap(({ n, server, term }) => {
+    const hasLed = run.states.findLast((state) => state.n < n && state.server === server)?.isLeader;
+    return hasLed ? [] : `${run.name(server)} ${run.phrases.words.wins} ${term}.`;
+  });
 }
 
 function workIn(run: StoryRun, wait: readonly TraceEvent[]): string[] {

@@ -45,8 +45,11 @@ function operationLength(run: StoryRun, end: Action, earlier: readonly Passage[]
     effect.kind === "answer"
       ? effect.call === reply.call || (effect.to === reply.from && run.reply(effect).yes !== false)
       : effect.kind === "apply";
-  const isLogged = effects.some((effect) => effect.kind === "apply" && effect.server === reply.from);
-  const isHeard = actions.some(({ cause }) => cause.kind === "return");
+  const answeredAt = run.ofCall("answer", reply)[0].n;
+  const isLogged = effects.some(
+    (effect) => effect.n < answeredAt && effect.kind === "apply" && effect.server === reply.from,
+  );
+  const isHeard = actions.some(({ cause }) => cause.kind === "return" && cause.n < answeredAt);
   return isLogged && isHeard && actions.every(isRoutine) && effects.every(isExpected) ? earlier.length - first : 0;
 }
 

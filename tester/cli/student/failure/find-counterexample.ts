@@ -8,6 +8,7 @@ import { progressOn } from "../../../report/terminal/progress";
 import { withPool } from "../../../run/child/with-pool";
 import { SearchBudget } from "../../../run/search/budget";
 import { shrinkBudget, shrinkRun, WORK_A_SECOND, type Shrunk } from "../../../search/shrink/counterexample";
+import { sayAside } from "../../say";
 
 /** After Ctrl-C, the smallest list so far is still confirmed and explained. That may take this long. */
 export const FINISH_MS = 60_000;
@@ -32,6 +33,8 @@ export async function findCounterexample(
   const shrunk = await withPool(program, { jobs: 1, signal: new AbortController().signal }, (run) =>
     shrinkRun(name, { run, budgets: [work, time], progress, signal }),
   ).finally(() => bar.clear());
+  if (shrunk.counterexample?.isPublic === false)
+    sayAside(line`This counterexample reveals its seed. Don't share it if that seed is secret.`);
   return { ...shrunk, cpuMs: time.spent, isInterrupted: signal.aborted };
 }
 

@@ -9,7 +9,6 @@ import { EXIT } from "../../../run/outcome";
 import { exitCodeOf } from "../../../run/verdict";
 import { kitIdentity, labHashes } from "../../../run/kit-identity";
 import type { SuiteResult } from "../../../run/result";
-import { counted } from "../../../base/text/counted";
 import { line, paragraph, shown, shownLine } from "../../../base/text/shown";
 import { runAgain, runHere, seedsOf } from "../../rerun";
 import { chooseRun, type ChosenRun } from "../../choose";
@@ -76,8 +75,6 @@ function printResult(suite: SuiteResult, { verbose }: ReplayOptions): number {
   }
   printRuns(suite, verbose);
   if (run?.verdict === "pass" && ofKind(parseEdits(run.edits), "continuation").length > 0) sayWrapped(OLD_AUDITS);
-  if (run?.verdict === "pass" && run.skippedSteps)
-    sayWrapped(line`${counted(run.skippedSteps, "step")} of this counterexample didn't apply to your code.`);
   return exitCodeOf(suite);
 }
 
