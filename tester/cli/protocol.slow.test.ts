@@ -40,10 +40,11 @@ describe("a program with a class and methods of its own, under `plain`", () => {
   });
 
   test("is compared with runs under the same protocol", async () => {
-    const scenarios = chooseScenarios(["2a/two-servers"]);
+    const scenarios = chooseScenarios(["2a/re-election"]);
     const seeds = { kind: "range", first: 1, last: 1 } as const;
     const options = { impl, protocol: "plain", scenarios, seeds, base: 1, jobs: 1, keepGoing: false };
-    const compared = await runSuite({ ...options, compare: comparedForFirst(() => suite.scenarios[2]) });
+    const [failed] = (await runSuite(options)).scenarios;
+    const compared = await runSuite({ ...options, compare: comparedForFirst(() => failed) });
     const { smaller, contrast } = compared.scenarios[0];
     const tokens = [smaller, contrast].flatMap((run) => run?.token ?? []);
     expect(tokens.length).toBeGreaterThan(0);

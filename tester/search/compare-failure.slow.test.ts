@@ -50,6 +50,7 @@ test("comparing stops when its CPU time is spent, and doesn't begin without time
   // On a busy machine, the wall-clock limit could end the comparison first.
   jest.useFakeTimers({ doNotFake: ["nextTick", "queueMicrotask", "setImmediate", "performance"] });
   expect(await runsWithin(RUN_MS / 2)).toBe(0);
-  expect(await runsWithin(3 * RUN_MS)).toBeLessThanOrEqual(3);
-  expect(await runsWithin(Infinity)).toBeGreaterThan(3);
+  // The shrinker also records the failure, and confirms its result.
+  expect(await runsWithin(3 * RUN_MS)).toBeLessThanOrEqual(3 + 2);
+  expect(await runsWithin(Infinity)).toBeGreaterThan(3 + 2);
 });

@@ -15,6 +15,10 @@ import { parseToken } from "../course/token";
 import type { RunName } from "../course/run-name";
 import { withRunReport, type ExplainedResult } from "../explain/explain";
 import { counted } from "../base/text/counted";
+import type { ShrinkPlan } from "./shrink/trials";
+
+/** Once the time is up, the smallest list so far gets this share of it to be confirmed. */
+const CONFIRMING_SHARE = 0.2;
 
 interface CompareListener {
   begins(): void;
@@ -23,7 +27,7 @@ interface CompareListener {
 
 /**
  * Returns a comparer that handles only one failure: the one that `choose` picks in the first failing lab part. The
- * comparison takes at most {@link SHRINK_WITHIN_S}.
+ * searches end after {@link SHRINK_WITHIN_S}.
  */
 export function firstFailureComparer(
   choose: (failed: readonly ExplainedResult[]) => ExplainedResult | undefined,
@@ -51,7 +55,13 @@ export function firstFailureComparer(
 async function compare(name: RunName, runner: Runner, cpuMs: number): Promise<Compared> {
   const withinMs = Math.min(SHRINK_WITHIN_S * 1_000, cpuMs);
   let timer: NodeJS.Timeout | undefined;
-  const timeUp = new Promise<never>((_, reject) => (timer = setTimeout(() => reject(new GivenUp()), withinMs)));
+  const stop = new AbortController();
+  const timeUp = new Promise<never>((_, reject) => {
+    timer = setTimeout(() => {
+      stop.abort();
+      timer = setTimeout(() => reject(new GivenUp()), withinMs * CONFIRMING_SHARE);
+    }, withinMs);
+  });
   // Race against the timeout, because a queued run may not even have started by then.
   const run: SearchPlan["run"] = (request) => Promise.race([runner.run(request), timeUp]);
   const whole = SearchBudget.ofCpuTime(cpuMs);
@@ -60,14 +70,18 @@ async function compare(name: RunName, runner: Runner, cpuMs: number): Promise<Co
     const contrast = await contrastTo(name, { run, budgets: [whole, ...shares] });
     return {
       contrast,
-      smaller: await counterexampleOf(name, { run, budgets: [whole, shrinkBudget(WORK_A_SECOND)] }),
+      smaller: await counterexampleOf(name, {
+        run,
+        budgets: [whole, shrinkBudget(WORK_A_SECOND)],
+        signal: stop.signal,
+      }),
     };
   } finally {
     clearTimeout(timer);
   }
 }
 
-async function counterexampleOf(name: RunName, plan: SearchPlan): Promise<Compared["smaller"]> {
+async function counterexampleOf(name: RunName, plan: ShrinkPlan): Promise<Compared["smaller"]> {
   try {
     const { counterexample, isComplete } = await shrinkRun(name, plan);
     if (counterexample === undefined) return undefined;

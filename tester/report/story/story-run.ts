@@ -89,11 +89,11 @@ export class StoryRun extends TraceIndex {
     const { kind, server, from } = arrival;
     const state = this.stateBefore(server, arrival);
     if (state === undefined || !this.groupOf(server).includes(from) || this.isUpTo(state, send)) return false;
-    const { election, term = this.termAt(send) } = this.request(send);
+    const { election, term = this.termAsOf(send) } = this.request(send);
     return state.term > term || (kind === "return" && election === "ask" && state.isLeader);
   }
 
-  private termAt(send: EventOf<"send">): number {
+  private termAsOf(send: EventOf<"send">): number {
     return this.states.findLast((state) => state.server === send.server && this.isUpTo(state, send))?.term ?? Infinity;
   }
 
