@@ -1,8 +1,14 @@
 /** Tunes V8 for a process that runs much code only briefly, such as the TypeScript compiler or a suite of tests. */
 import { setFlagsFromString } from "node:v8";
 
-/** Node 20 spends up to a third of such a process's CPU time on optimizing. Later versions lack this option. */
-export const LATE_OPTIMIZATION = process.versions.node.startsWith("20.") ? ["--interrupt-budget=1000000"] : [];
+/** V8's options change between versions, so these are only for the versions of Node on which they are tested. */
+const OPTIONS_BY_NODE: Readonly<Record<number, string[] | undefined>> = {
+  20: ["--interrupt-budget=1000000"],
+  24: ["--invocation-count-for-maglev=2000", "--invocation-count-for-turbofan=40000"],
+};
+
+/** Without these, V8 spends up to a third of such a process's CPU time on optimizing. */
+export const LATE_OPTIMIZATION = OPTIONS_BY_NODE[parseInt(process.versions.node)] ?? [];
 
 /** Don't call this in a process that has a code cache, because V8 rejects code that was compiled with other options. */
 export function optimizeLate(): void {
