@@ -30,10 +30,12 @@ const EXAMPLES: { [Kind in Edit["kind"]]: [text: string, edit: Edit & { kind: Ki
 };
 
 test("each kind of edit round-trips through parsing and printing", () => {
-  const text = Object.values(EXAMPLES)
+  const { list, ...combinable } = EXAMPLES;
+  expect(parseEdits(list[0])).toEqual([list[1]]);
+  const text = Object.values(combinable)
     .map(([each]) => each)
     .join(",");
-  const edits = Object.values(EXAMPLES).map(([, edit]) => edit);
+  const edits = Object.values(combinable).map(([, edit]) => edit);
   expect(parseEdits(text)).toEqual(edits);
   expect(printEdits(edits)).toBe(text);
   expect([parseEdits(""), printEdits([])]).toEqual([[], ""]);

@@ -22,8 +22,8 @@ const LAB = labWith([FAILED_TEST]);
 const CONDITIONS = { timeoutMs: 600_000, confinement: {}, signal: new AbortController().signal } as UnitConditions;
 const add = () => addCounterexample(LAB, [FAILED_TEST.scenario], {} as Program, CONDITIONS);
 
-function find({ isPublic = true, skippedSteps = 0, token = "a token" }): void {
-  found.mockReturnValue({ counterexample: { isPublic, reply: { outcome: { token, skippedSteps } } } });
+function find({ isPublic = true, skippedSteps = 0, token = "a token", steps = [] as object[] }): void {
+  found.mockReturnValue({ counterexample: { isPublic, list: { steps }, reply: { outcome: { token, skippedSteps } } } });
 }
 
 beforeEach(() => {
@@ -41,6 +41,7 @@ test("the search runs in the grade's sandbox, and its time counts", async () => 
 test.each<[string, () => unknown]>([
   ["the list fails only on the hidden seed", () => find({ isPublic: false })],
   ["a step doesn't apply", () => find({ skippedSteps: 1 })],
+  ["a step names a method that only the hidden run called", () => find({ steps: [{ kind: "timer", method: "m7" }] })],
   ["the token is too long for a shell", () => find({ token: "x".repeat(8_000) })],
   ["a run is killed", () => run.mockResolvedValue({ outcome: { ...FAILED, traceHash: "" } })],
   ["the machine fails", () => run.mockRejectedValue(new Error("no more processes"))],
