@@ -13,18 +13,18 @@ import { parseToken, TOKEN_FORM } from "../course/token";
 import type { ListedScenario } from "../course/choose-tests";
 import type { RunName } from "../course/run-name";
 import { testNamed } from "./own/own-files";
-import { parseEdits } from "../engine/trace/edit";
+import { listOf, parseEdits, SERVERS_MAX } from "../engine/trace/edit";
 import { checkEdits } from "../stories/library";
 import { whyUnrepeatable } from "../stories/versions";
 
 const TOKEN_BYTES_MOST = 16 * 1024 * 1024;
 
-/** Returns `text`, or the token in the file that it names. Long tokens are stored in files. */
+/** Returns `text`, or the token in the file that it names. Long tokens are stored in files, and may be wrapped. */
 function tokenIn(text: string): string {
   if (!text.endsWith(TOKEN_FILE)) return text;
   const file = [text, join(projectRoot(), text)].find((each) => existsSync(each));
   if (file === undefined) throw new UsageError(`There is no file ${text}.`);
-  return typedText(file, TOKEN_BYTES_MOST).trim();
+  return typedText(file, TOKEN_BYTES_MOST).replace(/\s/g, "");
 }
 
 export interface ChosenRun {
@@ -41,6 +41,8 @@ export function chooseRun(text: string): ChosenRun {
   if (run === undefined) throw new UsageError(`"${token}" is not a replay token. A token has the form ${TOKEN_FORM}.`);
   checkTypedEdits(run.edits);
   const scenario = testNamed(run.lab, run.scenario);
+  if ((listOf(run.edits)?.servers ?? 0) > Math.max(SERVERS_MAX, scenario.servers))
+    throw new UsageError("This counterexample has more servers than its test allows.");
   return { run: { ...run, protocol: chooseProtocol(run.protocol) ?? protocolOfLab(run.lab) }, scenario };
 }
 

@@ -8,9 +8,7 @@ import type { StepRules } from "../stories/steps/rules";
 import { faultsOf, type Scenario } from "./scenario";
 import { traitsOf } from "./test-traits";
 import { isWalkable, WITH_CLERKS } from "./walks";
-
-/** The largest cluster that any lab part promises to test. */
-const SERVERS_MAX = 7;
+import { SERVERS_MAX } from "../engine/trace/edit";
 
 /** A list may do what the test does, or a walk or an audit of it. */
 function rulesOf(test: Scenario): StepRules {
@@ -19,6 +17,8 @@ function rulesOf(test: Scenario): StepRules {
   return {
     ...traitsOf({ ...test, abilities }),
     ...(service && isWalkable(test) && WITH_CLERKS),
+    // A student may keep an exported test in an earlier lab part, which saves nothing.
+    ...(test.script && !service && hasWalks && { survivesCrashes: abilities!.mayCrash }),
     // A test that replaces the service's server can't answer the service's clerk.
     ...(test.groups && !service?.hasGroups && { walk: undefined, outlastsFaults: false }),
     mayStart: service === undefined && (abilities?.mayStart === true || !hasWalks),

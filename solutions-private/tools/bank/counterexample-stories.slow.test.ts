@@ -1,4 +1,5 @@
 /** Checks how lists of steps are told, replayed and exported. */
+import { join } from "node:path";
 import { compileFunction } from "node:vm";
 import { raftlab } from "../../../tester/cli/command.fixture";
 import { myCounterexample } from "../../../tester/course/own-scenario";
@@ -65,6 +66,20 @@ test("a story uses the words of Paxos", async () => {
      "S2 gets a command (slot 1).",
    ]
   `);
+});
+
+test("a story says that a leader steps down after the faults end", async () => {
+  const list = listText(election("requestVote"), "t1.0.5000.send.requestVote._t1.0.5000.send.requestVote._ecalm.0-1-2");
+  const events = await eventsOf(REFERENCE, "2a/re-election", list);
+  const { n, atUs } = events.pop()!;
+  events.push({ n, atUs, kind: "unmet", demand: "calm", servers: [0], expected: "", got: "" });
+  expect(storyOf(events).join(" ")).toContain("S2 steps down.");
+});
+
+test("export replaces no file, and takes no list with too many servers", async () => {
+  const options = ["--impl", REFERENCE, "--to", "test", "--out", join(folders.add(toyRaft("")), "raft.ts")];
+  expect((await raftlab(["export", "2a/re-election/1+y3.0.0", ...options])).stderr).toContain("already exists");
+  expect((await raftlab(["export", "2a/re-election/1+y9.0.0", ...options])).stderr).toContain("more servers than");
 });
 
 test("a stuck replay names the healthy servers, the paused one, and the silence", async () => {

@@ -38,6 +38,9 @@ const NUMBER_MAX = 1_000_000_000;
 /** The maximum depth of a priority-based schedule (net/priorities.ts). Deeper ones find nothing in reasonable time. */
 const DEPTH_MAX = 9;
 
+/** The largest cluster that any lab part promises to test. */
+export const SERVERS_MAX = 7;
+
 /** A single number, or an inclusive range. */
 export type Range = readonly [first: number, last?: number];
 
@@ -227,7 +230,7 @@ function isWithinBounds(edit: Edit): boolean {
   )
     return false;
   if (edit.kind === "priorities") return edit.depth >= 1 && edit.depth <= DEPTH_MAX && edit.within >= 1;
-  return !("servers" in edit) || (edit.servers >= 1 && edit.servers <= 7);
+  return !("servers" in edit) || (edit.servers >= 1 && edit.servers <= SERVERS_MAX);
 }
 
 export function ofKind<Kind extends Edit["kind"]>(edits: readonly Edit[], ...kinds: readonly Kind[]): EditOf<Kind>[] {

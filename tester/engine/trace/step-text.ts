@@ -116,14 +116,15 @@ function writeFields(fields: Fields, values: object): string {
 function readFields(fields: Fields, text: string, into: Record<string, unknown>): unknown {
   const names = Object.keys(fields);
   const texts = text.split(".");
-  check(texts.length === names.length);
-  for (const [i, name] of names.entries()) into[name] = fields[name].read(texts[i]);
+  check(texts.length <= names.length);
+  for (const [i, name] of names.entries()) into[name] = fields[name].read(texts[i] ?? "");
   return into;
 }
 
 export function textOfList({ steps, ...settings }: StepList): string {
   const texts = steps.map((step) => FORMS[step.kind].letter + writeFields(FORMS[step.kind].fields, step));
-  return [writeFields(HEAD, { ...settings, length: steps.length }), ...texts].join("_");
+  // Empty fields at the very end are left out, because a last period would look like punctuation.
+  return [writeFields(HEAD, { ...settings, length: steps.length }), ...texts].join("_").replace(/\.+$/, "");
 }
 
 /** Parses the output of {@link textOfList}. @throws Error with one sentence, if the list is damaged or too large */

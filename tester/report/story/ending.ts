@@ -39,7 +39,10 @@ export function reunionText(run: StoryRun): string {
 /** Sums up the wait that begins at `check`. */
 export function waitLines(run: StoryRun, check: TraceEvent): StoryLine[] {
   const wait = run.events.slice(check.n);
-  const texts = [restartsIn(run, wait) + reunionText(run), [...electionsIn(run, wait), ...workIn(run, wait)].join(" ")];
+  const texts = [
+    restartsIn(run, wait) + reunionText(run),
+    [...resignationsIn(run, check), ...electionsIn(run, wait), ...workIn(run, wait)].join(" "),
+  ];
   const spanUs = (wait.at(-1)!.atUs - check.atUs) / 2;
   const recent = wait.filter(({ atUs }) => atUs >= check.atUs + spanUs);
   const sends = recent.filter((event) => event.kind === "send");
@@ -53,6 +56,14 @@ export function waitLines(run: StoryRun, check: TraceEvent): StoryLine[] {
 function restartsIn(run: StoryRun, wait: readonly TraceEvent[]): string {
   const servers = wait.flatMap((event) => (event.kind === "boot" && event.incarnation > 1 ? event.server : []));
   return servers.length === 0 ? "" : `${run.names(servers)} restart${servers.length > 1 ? "" : "s"}. `;
+}
+
+/** Tells which of the leaders at the start of the wait step down. */
+function resignationsIn(run: StoryRun, check: TraceEvent): string[] {
+  return leadersAtEnd(run.events.slice(0, check.n)).flatMap(({ server }) => {
+    const next = run.states.find((state) => state.n > check.n && state.server === server);
+    return next === undefined || next.isLeader ? [] : `${run.name(server)} steps down.`;
+  });
 }
 
 function electionsIn(run: StoryRun, wait: readonly TraceEvent[]): string[] {

@@ -12,5 +12,5 @@ export function isListed({ skippedSteps }: RunOutcome): boolean {
 export function skippedNote(run: RunOutcome | undefined): Shown[] {
   if (!run?.skippedSteps) return [];
   const steps = counted(run.skippedSteps, "step");
-  return [line`  The tester skipped ${steps} of this counterexample that didn't apply, so this pass may prove little.`];
+  return [line`  The tester skipped ${steps} that didn't apply, so this proves little.`];
 }

@@ -9,6 +9,7 @@ import { fitToWidth } from "./wrap";
 import type { Paint } from "./paint";
 import { WIDTH } from "./width";
 import type { ExplainedResult } from "../../explain/explain";
+import { skippedNote } from "../story/listed-run";
 
 /** Test titles in the table are truncated to this width, so that a line fits in 80 columns. */
 const TITLE_WIDTH = 41;
@@ -59,7 +60,7 @@ export function passedTable(
   const listed = results.length < rows ? results : results.slice(0, Math.max(0, rows - 2));
   const left = results.length - listed.length;
   const more = line`${paint.good(line`Passed`)}  ${counted(left, "more test")}. See all with ALL=1 or --all.`;
-  const lines = listed.map((result) => passedLine(result, paint));
+  const lines = listed.flatMap((result) => [passedLine(result, paint), ...skippedNote(result.shown)]);
   return [paint.faint(tableHead(results[0].lab, numbers)), ...lines, ...(left === 0 ? [] : [more])];
 }
 

@@ -1,5 +1,5 @@
 /** Runs `raftlab export TOKEN --to test`. */
-import { mkdirSync } from "node:fs";
+import { existsSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import { unlessRefused } from "../../../base/machine-error";
 import { line, shownLine, shownLines } from "../../../base/text/shown";
@@ -27,6 +27,8 @@ const BUDGET_SECONDS = 20;
 /** Returns the exit code. */
 export async function exportTest(token: string, options: SubmissionAsked & { out?: string }): Promise<number> {
   const { run: name, scenario } = chooseRepeatableRun(token);
+  if (options.out !== undefined && existsSync(options.out))
+    throw new UsageError(`${options.out} already exists. Choose another name, or delete it first.`);
   const program = await compiledFor(name.lab, submissionFolder(options, name.protocol), name.protocol);
   if (program === undefined) return EXIT.fail;
   const { outcome, trace } = await listedRun(name, program);
