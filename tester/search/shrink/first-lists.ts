@@ -34,8 +34,13 @@ export function isListable(events: readonly TraceEvent[]): boolean {
 }
 
 export function* firstLists(events: readonly TraceEvent[], pacing: Pacing): Generator<Step[]> {
-  const demands = demandsAfter(events);
+  // A run that exceeds a budget is huge, so its shorter lists come first.
+  yield* listsWithCheck(events, pacing);
   if (events.at(-1)!.kind !== "unmet") yield* variantsOf(record(events, pacing));
+}
+
+function* listsWithCheck(events: readonly TraceEvent[], pacing: Pacing): Generator<Step[]> {
+  const demands = demandsAfter(events);
   if (demands.length === 0) return;
   const servers = healthyAtEnd(events);
   for (const messages of WAITED_MESSAGES)
