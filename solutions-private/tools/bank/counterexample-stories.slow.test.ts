@@ -69,7 +69,10 @@ test("a story uses the words of Paxos", async () => {
 });
 
 test("a story says that a leader steps down after the faults end", async () => {
-  const list = listText(election("requestVote"), "t1.0.5000.send.requestVote._t1.0.5000.send.requestVote._ecalm.0-1-2");
+  const list = listText(
+    election("requestVote"),
+    "t1.0.5000.send.requestVote._t1.0.5000.send.requestVote._ecalm.0-1-2.",
+  );
   const events = await eventsOf(REFERENCE, "2a/re-election", list);
   const { n, atUs } = events.pop()!;
   events.push({ n, atUs, kind: "unmet", demand: "calm", servers: [0], expected: "", got: "" });

@@ -9,7 +9,7 @@ import { keepRun, keptFileOf } from "../../../tester/cli/order/kept-tokens";
 import { REFERENCE, sourcesOf } from "../../programs/bank";
 
 /** The test has one server, but this list has three. */
-const LIST = "2a/lone-server/1+y3.0.1_t2.0.5000.send.requestVote";
+const LIST = "2a/lone-server/1+y3.0.1_t2.0.5000.send.requestVote.-";
 const RIGHT = sourcesOf(REFERENCE)["raft.ts"];
 const WRONG = `import { Raft as Right } from "./right";
 export class Raft extends Right {

@@ -10,7 +10,7 @@ const STORED: [string, Step][] = [
   ["d1.0.vote.2.3", { kind: "duplicate", ...MESSAGE }],
   ["r1.0.vote.2.3", { kind: "reply", ...MESSAGE }],
   ["l1.0.-22615f6222.2.3", { kind: "noreply", ...MESSAGE, method: "a_b" }],
-  ["t2.1.30.apply", { kind: "timer", node: 2, isLeader: true, withinMs: 30, until: "apply" }],
+  ["t2.1.30.apply..-", { kind: "timer", node: 2, isLeader: true, withinMs: 30, until: "apply" }],
   ["t2.0.5.send.a.1", { kind: "timer", node: 2, isLeader: false, withinMs: 5, until: "send", method: "a", peer: 1 }],
   ["w1500.0-2", { kind: "wait", us: 1_500, nodes: [0, 2] }],
   ["c0.63.100", { kind: "commands", node: 0, count: 63, bytes: 100 }],
@@ -33,10 +33,18 @@ test.each(STORED)("%s keeps its meaning", (text, step) => {
   expect(editsOf(list)).toBe(`y3.40.1_${text}`);
 });
 
-test.each(["y", "y0.0.0", "y3.0.2_x1", "y3.0.1_", "y3.0.1_j1", "y3.0.1_q1.0.vote", "y3.0.1_x-1", "y3.0.1_o3.get.x."])(
-  "%s is damaged",
-  (text) =>
-    expect(() => listOf(text)).toThrow(/^This counterexample is damaged or incomplete, so copy its whole token again$/),
+test.each([
+  "y",
+  "y0.0.0",
+  "y3.0.1_eprogress.0-1",
+  "y3.0.2_x1",
+  "y3.0.1_",
+  "y3.0.1_j1",
+  "y3.0.1_q1.0.vote",
+  "y3.0.1_x-1",
+  "y3.0.1_o3.get.x.",
+])("%s is damaged", (text) =>
+  expect(() => listOf(text)).toThrow(/^This counterexample is damaged or incomplete, so copy its whole token again$/),
 );
 
 test.each([

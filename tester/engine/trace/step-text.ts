@@ -116,21 +116,21 @@ function writeFields(fields: Fields, values: object): string {
 function readFields(fields: Fields, text: string, into: Record<string, unknown>): unknown {
   const names = Object.keys(fields);
   const texts = text.split(".");
-  check(texts.length <= names.length);
-  for (const [i, name] of names.entries()) into[name] = fields[name].read(texts[i] ?? "");
+  check(texts.length === names.length);
+  for (const [i, name] of names.entries()) into[name] = fields[name].read(texts[i]);
   return into;
 }
 
 export function textOfList({ steps, ...settings }: StepList): string {
   const texts = steps.map((step) => FORMS[step.kind].letter + writeFields(FORMS[step.kind].fields, step));
-  // Empty fields at the very end are left out, because a last period would look like punctuation.
-  return [writeFields(HEAD, { ...settings, length: steps.length }), ...texts].join("_").replace(/\.+$/, "");
+  // An empty field at the very end is written as a hyphen, because a last period would look like punctuation.
+  return [writeFields(HEAD, { ...settings, length: steps.length }), ...texts].join("_").replace(/\.$/, ".-");
 }
 
 /** Parses the output of {@link textOfList}. @throws Error with one sentence, if the list is damaged or too large */
 export function listIn(text: string): StepList {
   if (text.length > MOST.characters) throw new Error(TOO_LARGE);
-  const [head, ...texts] = text.split("_");
+  const [head, ...texts] = text.replace(/\.-$/, ".").split("_");
   const { length, ...settings } = readFields(HEAD, head, {}) as Omit<StepList, "steps"> & { length: number };
   check(length === texts.length && settings.servers > 0);
   const steps = texts.map(stepIn);

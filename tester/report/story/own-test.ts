@@ -14,6 +14,7 @@ function settingsOf(test: Scenario, list: StepList, { seed, stats }: RunOutcome)
   const { groups, snapshotEvery, maxRaftState, asksOnce, bootWithinMs, isPunctual } = test;
   const faults = new Set(faultsOf(test));
   if (test.abilities?.isAudited) faults.add("pause");
+  if (test.abilities?.walkEvents && list.steps.some(({ kind }) => kind === "duplicate")) faults.add("duplicate");
   if (groups && test.aroundWalk) faults.add("restart");
   return {
     servers: stats.servers,

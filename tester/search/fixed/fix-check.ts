@@ -142,8 +142,13 @@ class FixCheck {
   /** @param before plays each seed with the old code too */
   private async playSeeds(request: RunRequest, before?: Programs["before"]): Promise<PlayedTwice[]> {
     const played: PlayedTwice[] = [];
+    // Only a list has steps to compare. The old code may take seconds for any other run, as in an endless loop.
+    const needsOld = (): boolean => this.counterexample !== undefined || doubtAbout(played) !== undefined;
     const play = (seed: number) =>
-      Promise.all([this.programs.after({ ...request, seed, skipsHash: true }), before?.({ ...request, seed })]);
+      Promise.all([
+        this.programs.after({ ...request, seed, skipsHash: true }),
+        needsOld() ? before?.({ ...request, seed }) : undefined,
+      ]);
     for (const seeds of batchesOf([...new Set([request.seed, ...OTHER_SEEDS])], CONCURRENT_RUNS)) {
       for (const [now, old] of await Promise.all(seeds.map(play))) {
         this.tried.push(this.judge(reportOn(now), old));
