@@ -7,6 +7,7 @@ import { isMainThread } from "node:worker_threads";
 import { projectRoot } from "../kit-root";
 import { BUILT } from "../outputs";
 import { CodeCache, requireThrough } from "./code-cache";
+import { optimizeLate } from "./optimize-late";
 
 const [, path = "", command = ""] = process.argv;
 const program = basename(path, ".js");
@@ -18,6 +19,9 @@ const program = basename(path, ".js");
 const use = /^(cli|raftlab(\.cjs)?)$/.test(program) && /^[a-z-]{1,20}$/.test(command) ? command : program;
 const engine = `${process.version}-${process.arch}-${process.execArgv.length}`;
 const cache = new CodeCache(join(projectRoot(), BUILT, "cache", `${use}-${engine}.code`));
+
+// This command runs most of its own code only briefly, while its child does the search.
+if (use === "shrink") optimizeLate();
 
 /** The packages to cache. Others are left out, because they may use `import()`, which fails in cached code. */
 const PACKAGES = /[\\/]node_modules[\\/](esbuild|typescript)[\\/]lib[\\/]/;

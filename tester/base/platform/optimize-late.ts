@@ -10,7 +10,7 @@ const OPTIONS_BY_NODE: Readonly<Record<number, string[] | undefined>> = {
 /** Without these, V8 spends up to a third of such a process's CPU time on optimizing. */
 export const LATE_OPTIMIZATION = OPTIONS_BY_NODE[parseInt(process.versions.node)] ?? [];
 
-/** Don't call this in a process that has a code cache, because V8 rejects code that was compiled with other options. */
+/** Call this before a code cache is used, or never, because V8 rejects code that was compiled with other options. */
 export function optimizeLate(): void {
   for (const option of LATE_OPTIMIZATION) setFlagsFromString(option);
 }

@@ -155,7 +155,7 @@ function hasTooMuch(steps: readonly Step[]): boolean {
   );
 }
 
-/** Whether a token can hold this list. */
-export function isPlayable(list: StepList): boolean {
-  return !hasTooMuch(list.steps) && textOfList(list).length <= MOST.characters;
+/** Whether a token can hold this list, which is written as `text`. */
+export function isPlayable(list: StepList, text: string): boolean {
+  return !hasTooMuch(list.steps) && text.length <= MOST.characters;
 }

@@ -23,7 +23,7 @@ export async function playKept(runs: readonly RunName[], runner: Runner): Promis
   for (const run of runs) {
     try {
       const reply = await runner.run({ ...run, trace: "unless passed", skipsHash: true });
-      if (reply.outcome.verdict === "fail") return { failure: resultOf(reply), spent };
+      if (reply.outcome.verdict === "fail") return { failure: resultOfFailure(reply), spent };
       if (isSpent(reply.outcome)) spent.push(run);
     } catch (error) {
       if (error instanceof GivenUp || error instanceof MachineFault) break;
@@ -41,7 +41,8 @@ function isSpent(run: RunOutcome): boolean {
   return run.verdict === "unknown" || listOf(run.edits) === undefined || workOf(run) > PASSING_WORK_MAX;
 }
 
-function resultOf({ outcome, trace, traceExceeds }: RunReply): ScenarioResult {
+/** Returns a single failed run as the result of a test without points. */
+export function resultOfFailure({ outcome, trace, traceExceeds }: RunReply): ScenarioResult {
   const { lab, scenario } = outcome;
   return {
     lab,

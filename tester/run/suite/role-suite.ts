@@ -12,6 +12,7 @@ import { compileIn } from "../gate/compile-in-child";
 import { preferTscErrors } from "../gate/gate";
 import { Typecheck } from "../gate/typecheck";
 import { Inspector, type Runnable } from "./inspector";
+import { buildInstrumented } from "./instrumented";
 import { earlySteps, type EarlyStep } from "../order/early-runs";
 import { FirstFailure } from "../order/first-failure";
 import { Tally, type PlannedScenario } from "../order/tally";
@@ -151,7 +152,7 @@ export class RoleSuite {
   }
 
   private start(runnable: Runnable): StartedSuite {
-    const inspector = new Inspector(runnable, () => this.buildInstrumented(runnable));
+    const inspector = new Inspector(runnable, () => buildInstrumented(runnable.program, this.role, this.options));
     const reports = new Reports(runnable, inspector, this.options, this.listener);
     const runs = new SeedRuns(runnable, this.options, (lab) => reports.isCapped(lab));
     this.started = { runnable, inspector, runs, reports };
@@ -184,19 +185,6 @@ export class RoleSuite {
       },
     };
     return new Workers(work, this.options);
-  }
-
-  /**
-   * Builds a program in another language again, to report what it does. Returns undefined if that fails, or its files
-   * have changed.
-   */
-  private async buildInstrumented({ program }: Runnable): Promise<Runnable | undefined> {
-    const { impl, protocol, signal, environment, confinement = UNCONFINED, newRunner } = this.options;
-    if (languageOf(program) === undefined) return undefined;
-    const options = { protocol, signal, environment, isInstrumented: true };
-    const compiled = await compileIn(confinement.sandbox, impl, this.role, options);
-    if (!compiled.ok || compiled.program.hash !== program.hash) return undefined;
-    return { program: compiled.program, runner: newRunner(compiled.program, confinement) };
   }
 
   private get total(): number {

@@ -59,7 +59,7 @@ export class Trials {
     const edits = editsOf(list);
     const key = `${seed} ${stuckAfterMs} ${edits}`;
     if (this.known.has(key)) return this.known.get(key);
-    if (!isPlayable(list)) return undefined;
+    if (!isPlayable(list, edits)) return undefined;
     const { budgets = [], signal } = this.plan;
     if (signal?.aborted || budgets.some(({ isSpent }) => isSpent)) throw new OutOfBudget();
     const reply = await this.run({ ...this.name, seed, edits, trace: "never", candidate: { stuckAfterMs } });

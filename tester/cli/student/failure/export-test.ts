@@ -5,7 +5,6 @@ import { unlessRefused } from "../../../base/machine-error";
 import { line, shownLine, shownLines } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
 import type { RunName } from "../../../course/run-name";
-import type { Program } from "../../../engine/realm/program";
 import { listOf } from "../../../engine/trace/edit";
 import { Trace } from "../../../engine/trace/trace";
 import { ownTestText } from "../../../report/story/own-test";
@@ -13,6 +12,7 @@ import { storyIn } from "../../../report/story/story";
 import type { RunReply } from "../../../run/child/child-messages";
 import { withPool } from "../../../run/child/with-pool";
 import { EXIT } from "../../../run/outcome";
+import type { Runner } from "../../../run/runner";
 import { chooseRepeatableRun } from "../../choose";
 import { compiledFor } from "../../compiled-program";
 import { interruptSignal } from "../../interrupt";
@@ -31,7 +31,8 @@ export async function exportTest(token: string, options: SubmissionAsked & { out
     throw new UsageError(`${options.out} already exists. Choose another name, or delete it first.`);
   const program = await compiledFor(name.lab, submissionFolder(options, name.protocol), name.protocol);
   if (program === undefined) return EXIT.fail;
-  const { outcome, trace } = await listedRun(name, program);
+  const uninterrupted = { jobs: 1, signal: new AbortController().signal };
+  const { outcome, trace } = await withPool(program, uninterrupted, (run) => listedRun(name, run));
   if (trace === undefined) throw new UsageError("This run takes too much time or memory to be exported.");
   const text = ownTestText(scenario, listOf(outcome.edits)!, outcome, storyIn(Trace.parse(trace).events));
   const { out } = options;
@@ -46,13 +47,10 @@ export async function exportTest(token: string, options: SubmissionAsked & { out
 }
 
 /** A list is exported as it is, even if it passes by now. Any other run is shrunk first. */
-async function listedRun(name: RunName, program: Program): Promise<RunReply> {
+async function listedRun(name: RunName, run: Runner["run"]): Promise<RunReply> {
   const signal = interruptSignal(FINISH_MS);
-  if (listOf(name.edits) !== undefined)
-    return withPool(program, { jobs: 1, signal: new AbortController().signal }, (run) =>
-      run({ ...name, trace: "always" }),
-    );
-  const searched = await findCounterexample(name, program, BUDGET_SECONDS, signal);
+  if (listOf(name.edits) !== undefined) return run({ ...name, trace: "always" });
+  const searched = await findCounterexample(name, run, BUDGET_SECONDS, signal);
   if (searched.counterexample === undefined) throw new UsageError(whyNoCounterexample(searched));
   return searched.counterexample.reply;
 }

@@ -2,10 +2,9 @@
 import { cpuMs } from "../../../base/platform/cpu-clock";
 import { line, type Shown } from "../../../base/text/shown";
 import type { RunName } from "../../../course/run-name";
-import type { Program } from "../../../engine/realm/program";
 import { shortToken } from "../../../report/run-commands";
 import { progressOn } from "../../../report/terminal/progress";
-import { withPool } from "../../../run/child/with-pool";
+import type { Runner } from "../../../run/runner";
 import { SearchBudget } from "../../../run/search/budget";
 import { shrinkBudget, shrinkRun, WORK_A_SECOND, type Shrunk } from "../../../search/shrink/counterexample";
 import { sayAside } from "../../say";
@@ -18,10 +17,13 @@ export interface Searched extends Shrunk {
   isInterrupted: boolean;
 }
 
-/** @param seconds the budget, as the CPU time of a typical machine */
+/**
+ * @param run must outlast Ctrl-C, because the smallest list so far must still be confirmed
+ * @param seconds the budget, as the CPU time of a typical machine
+ */
 export async function findCounterexample(
   name: RunName,
-  program: Program,
+  run: Runner["run"],
   seconds: number,
   signal: AbortSignal,
 ): Promise<Searched> {
@@ -29,10 +31,7 @@ export async function findCounterexample(
   const work = shrinkBudget(seconds * WORK_A_SECOND);
   const time = SearchBudget.ofCpuTime(Infinity, cpuMs);
   const progress = (): void => bar.update(Math.round(work.spent / WORK_A_SECOND), seconds);
-  // The pool outlasts Ctrl-C, because the smallest list so far must still be confirmed.
-  const shrunk = await withPool(program, { jobs: 1, signal: new AbortController().signal }, (run) =>
-    shrinkRun(name, { run, budgets: [work, time], progress, signal }),
-  ).finally(() => bar.clear());
+  const shrunk = await shrinkRun(name, { run, budgets: [work, time], progress, signal }).finally(() => bar.clear());
   if (shrunk.counterexample?.isPublic === false)
     sayAside(line`This counterexample reveals its seed. Don't share it if that seed is secret.`);
   return { ...shrunk, cpuMs: time.spent, isInterrupted: signal.aborted };

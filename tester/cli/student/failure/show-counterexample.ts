@@ -6,25 +6,30 @@ import { withRunReport, type ExplainedResult } from "../../../explain/explain";
 import { replayLine } from "../../../report/failure";
 import { ownTestCommand } from "../../../report/run-commands";
 import { BEST_EVIDENCE, counterexampleLines, evidenceIn } from "../../../report/story/counterexample";
-import { chooseRun } from "../../choose";
+import type { RunReply } from "../../../run/child/child-messages";
+import type { Inspector } from "../../../run/suite/inspector";
+import { resultOfFailure } from "../../../run/suite/kept-runs";
 import { writeTimeline } from "../../failure-files";
 import { keepFailure } from "../../kept-failure";
-import { failureFiles, printRuns } from "../../output";
-import { runAgain } from "../../rerun";
+import { keepRun } from "../../order/kept-tokens";
+import { failureFiles } from "../../output";
 import { paintOfOutput, say, sayWrapped, widthOfOutput } from "../../say";
 import type { Searched } from "./find-counterexample";
 import { keepLastShown } from "./last-shown";
 
-export async function showCounterexample(searched: Searched, impl: string, program: Program): Promise<void> {
+export async function showCounterexample(
+  searched: Searched,
+  impl: string,
+  program: Program,
+  inspector: Inspector,
+): Promise<void> {
   const { reply, messages } = searched.counterexample!;
   const { token } = reply.outcome;
-  const suite = await runAgain(chooseRun(token), impl, "failed");
-  // The code may have been edited during the search.
-  if (suite.scenarios[0]?.verdict !== "fail") return printRuns(suite);
-  const result = withRunReport(suite.scenarios[0]);
-  const original = await originalIfBetter(searched, result, impl);
+  const result = await diagnose(reply, inspector);
+  const original = await originalIfBetter(searched, result, inspector);
   const smaller = { token, size: counted(messages, "message") };
   keepFailure({ verdict: "fail", shown: searched.original.outcome, smaller }, program);
+  keepRun(impl, token);
   keepLastShown({ token, impl });
   const page = writeTimeline(result, impl, failureFiles());
   sayWrapped(line`\n${headingOf(searched)}`);
@@ -40,15 +45,19 @@ export async function showCounterexample(searched: Searched, impl: string, progr
   );
 }
 
+async function diagnose(reply: RunReply, inspector: Inspector): Promise<ExplainedResult> {
+  return withRunReport({ ...resultOfFailure(reply), ...(await inspector.of(reply.outcome)) });
+}
+
 /** Returns the original run if its diagnosis says more. A short run may be too short to prove a mistake. */
 async function originalIfBetter(
   { original, isInterrupted }: Searched,
   short: ExplainedResult,
-  impl: string,
+  inspector: Inspector,
 ): Promise<ExplainedResult | undefined> {
   if (isInterrupted || evidenceIn(short) === BEST_EVIDENCE) return undefined;
-  const { scenarios } = await runAgain(chooseRun(original.outcome.token), impl, "failed");
-  return scenarios.map(withRunReport).find((result) => evidenceIn(result) > evidenceIn(short));
+  const result = await diagnose(original, inspector);
+  return evidenceIn(result) > evidenceIn(short) ? result : undefined;
 }
 
 function headingOf({ counterexample, isComplete, isInterrupted }: Searched): Shown {

@@ -1,10 +1,16 @@
 import { unlessRefused } from "../../../base/machine-error";
 import { line } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
+import { labPart } from "../../../course/registry";
+import type { RunName } from "../../../course/run-name";
+import type { Program } from "../../../engine/realm/program";
 import { replayLine } from "../../../report/failure";
 import type { RunReply } from "../../../run/child/child-messages";
+import { Pool } from "../../../run/child/pool";
 import { chooseJobs } from "../../../run/jobs";
 import { EXIT } from "../../../run/outcome";
+import { Inspector } from "../../../run/suite/inspector";
+import { buildInstrumented } from "../../../run/suite/instrumented";
 import { chooseRepeatableRun } from "../../choose";
 import { compiledFor } from "../../compiled-program";
 import { keepToken } from "../../failure-files";
@@ -39,15 +45,31 @@ export async function shrink(token: string, options: ShrinkOptions): Promise<num
   chooseJobs(options.jobs);
   const program = await compiledFor(name.lab, impl, name.protocol);
   if (program === undefined) return EXIT.fail;
-  const signal = interruptSignal(FINISH_MS);
-  sayWrapped(line`Searching for a counterexample. Press Ctrl-C to see the smallest so far.`);
-  const searched = await findCounterexample(name, program, seconds, signal);
+  const searched = await searchAndShow(name, impl, program, seconds);
   const { outcome } = searched.original;
-  if (searched.counterexample === undefined) showNone(searched, impl);
-  else await showCounterexample(searched, impl, program);
   if (outcome.verdict === "fail" && searched.original.runSize !== undefined) writeJson(options.json, jsonOf(searched));
   options.compareWithGrade?.([{ runs: [outcome] }]);
   return EXIT[outcome.verdict];
+}
+
+/** The search and the diagnosis share one build and one warm child. */
+async function searchAndShow(name: RunName, impl: string, program: Program, seconds: number): Promise<Searched> {
+  const signal = interruptSignal(FINISH_MS);
+  const newRunner = (built: Program): Pool => new Pool(built, 1);
+  const runner = newRunner(program);
+  const inspector = new Inspector({ program, runner }, () =>
+    buildInstrumented(program, labPart(name.lab).role, { impl, protocol: program.protocol, newRunner }),
+  );
+  try {
+    sayWrapped(line`Searching for a counterexample. Press Ctrl-C to see the smallest so far.`);
+    const searched = await findCounterexample(name, (request) => runner.run(request), seconds, signal);
+    if (searched.counterexample === undefined) showNone(searched, impl);
+    else await showCounterexample(searched, impl, program, inspector);
+    return searched;
+  } finally {
+    inspector.close();
+    runner.close();
+  }
 }
 
 function showNone(searched: Searched, impl: string): void {

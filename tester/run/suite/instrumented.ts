@@ -1,0 +1,28 @@
+import type { Program } from "../../engine/realm/program";
+import type { Role } from "../../submission/compiler/compile";
+import { languageOf } from "../../submission/languages";
+import { compileIn } from "../gate/compile-in-child";
+import { UNCONFINED } from "../sandbox/sandbox";
+import type { Runnable } from "./inspector";
+import type { SuiteJob } from "./options";
+
+/**
+ * Builds a program in another language again, to report what it does. Returns undefined if that fails, or its files
+ * have changed.
+ */
+export async function buildInstrumented(
+  program: Program,
+  role: Role,
+  job: Pick<SuiteJob, "impl" | "protocol" | "signal" | "environment" | "confinement" | "newRunner">,
+): Promise<Runnable | undefined> {
+  const { impl, protocol, signal, environment, confinement = UNCONFINED, newRunner } = job;
+  if (languageOf(program) === undefined) return undefined;
+  const compiled = await compileIn(confinement.sandbox, impl, role, {
+    protocol,
+    signal,
+    environment,
+    isInstrumented: true,
+  });
+  if (!compiled.ok || compiled.program.hash !== program.hash) return undefined;
+  return { program: compiled.program, runner: newRunner(compiled.program, confinement) };
+}
