@@ -15,7 +15,7 @@ export interface RunSize {
   /** The number of requests and replies that arrived. */
   delivered: number;
   lengthUs: number;
-  /** Edits that each remove one element of the run, in order. */
+  /** Edits that each remove one fault of the run, in order. */
   dispensable: readonly Edit[];
 }
 

@@ -197,7 +197,7 @@ export class Host implements Nodes {
   async bootClerk(runs?: string): Promise<NodeId> {
     const clerk = this.addClerk();
     const setup = { role: "clerk", me: -1, client: this.clerks.length - 1, maxRaftState: -1, runs };
-    if (runs !== undefined || this.options.edits.bootsClerk(clerk.id))
+    if (runs !== undefined || !this.options.edits.isAbsent(clerk.id))
       await this.bootProcess(clerk, setup, this.options.groups?.[0]);
     return clerk.id;
   }

@@ -1,4 +1,4 @@
-/** Applies a list of edits to one run, and collects further edits that would each omit a part of it. */
+/** Applies a list of edits to one run, and collects further edits that would each omit one of its faults. */
 import { ofKind, type Edit, type EditOf, type Range, type ScenarioPart } from "./edit";
 import type { NodeId } from "./event";
 
@@ -8,7 +8,7 @@ type MessageEdit = EditOf<"exempt" | "lose" | "delay" | "double">;
 export class Edits {
   /** The start time of each random fault. A search can branch off at these times. */
   readonly faultsAtUs: number[] = [];
-  /** Candidate edits that would each remove one part of the run so far, in order. */
+  /** Edits that would each remove one fault of the run so far, in order. */
   readonly dispensable: Edit[] = [];
   private readonly counts = { fault: 0, command: 0, wait: 0, step: 0 };
   private readonly taken = new Set<ScenarioPart>();
@@ -40,7 +40,7 @@ export class Edits {
       this.taken.add(part);
       return undefined;
     }
-    this.dispensable.push({ kind: part, range: [number] });
+    if (part === "fault") this.dispensable.push({ kind: part, range: [number] });
     return number;
   }
 
@@ -68,13 +68,6 @@ export class Edits {
     return this.leavesOut("node", node);
   }
 
-  /** Registers a new clerk, and returns whether it should boot. */
-  bootsClerk(clerk: NodeId): boolean {
-    if (this.isAbsent(clerk)) return false;
-    this.dispensable.push({ kind: "node", range: [clerk] });
-    return true;
-  }
-
   /** Whether the servers or the clerks differ from those that the scenario was written for. */
   get changesNodes(): boolean {
     return this.last("size", "node") !== undefined;
@@ -85,7 +78,7 @@ export class Edits {
     return this.changesNodes || this.last("fault", "command", "wait", "shorten") !== undefined;
   }
 
-  /** Records that a message was lost, delayed or duplicated, so that shrinking can try to undo the fault. */
+  /** Records that a message was lost, delayed or duplicated, so that a comparison can try to undo the fault. */
   noteMessageFault(from: NodeId, to: NodeId, number: number): void {
     this.dispensable.push({ kind: "exempt", from, to, range: [number] });
   }

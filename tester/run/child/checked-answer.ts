@@ -24,10 +24,9 @@ import { checkEdits } from "../../stories/library";
 /** Thrown for a message that an intact child process would never send. */
 export class InvalidMessage extends Error {}
 
-/** An edit that a search or the shrinker could apply to a run. */
+/** An edit that a search could apply to a run. */
 const edit = z.discriminatedUnion("kind", [
-  z.object({ kind: z.enum(["fault", "command", "wait", "step", "node"]), range: z.tuple([count]) }),
-  z.object({ kind: z.literal("shorten"), wait: count, ms: count }),
+  z.object({ kind: z.literal("fault"), range: z.tuple([count]) }),
   z.object({ kind: z.literal("exempt"), from: count, to: count, range: z.tuple([count]) }),
   z.object({ kind: z.enum(["lose", "delay", "double"]), from: count, to: count, number: count }),
   z.object({ kind: z.enum(["crash", "expire"]), server: count, number: count }),
