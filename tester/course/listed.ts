@@ -1,4 +1,5 @@
 /** Applies the token edit `y`, which replaces a test's steps with a list. The test gives its settings and its laws. */
+import { counted } from "../base/text/counted";
 import { engineOf } from "../engine/cluster/cluster";
 import { layoutOf } from "../engine/cluster/layout";
 import { reliable } from "../engine/net/profile";
@@ -42,6 +43,7 @@ export function listedTest(test: Scenario, playback: Playback): Scenario {
   const isAllowed = test.abilities?.servers?.includes(servers) ?? servers <= SERVERS_MAX;
   return {
     ...test,
+    list: playback.list,
     servers: layoutOf(test) === undefined && isAllowed ? servers : test.servers,
     snapshotBytes,
     asksOnce: repeatsRequests(test, rules) ? undefined : true,
@@ -50,4 +52,10 @@ export function listedTest(test: Scenario, playback: Playback): Scenario {
     shows: [],
     body: ({ cluster }) => new Player(engineOf(cluster), rules, playback).play(),
   };
+}
+
+/** Returns a sentence if {@link listedTest} has refused the list's size. With another size, its steps prove nothing. */
+export function whyUnplayable({ list, servers }: Scenario): string | undefined {
+  if (list === undefined || list.servers === servers) return undefined;
+  return `This counterexample has ${counted(list.servers, "server")}, which this course doesn't allow in this test.`;
 }

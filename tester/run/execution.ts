@@ -1,6 +1,7 @@
 /** One execution of a scenario or an audit on a cluster, with its trace and the laws that check it. */
 import { endOfEvent } from "../base/platform/end-of-event";
 import type { Scenario, ScenarioContext } from "../course/scenario";
+import { RUN_BUDGETS } from "../engine/cluster/budget";
 import { ClusterEngine } from "../engine/cluster/cluster";
 import { layoutOf } from "../engine/cluster/layout";
 import { crashesAfter, durableStateOf, type DurableState } from "../engine/cluster/durable-state";
@@ -29,7 +30,7 @@ import { InspectionLog } from "./inspection-log";
 import { play } from "./play";
 import { EXTENSION_EVENTS, BYTES_AN_EVENT, EXTENSIONS_MAX } from "./limits";
 import { storyNamed } from "../stories/library";
-import { listedTest } from "../course/listed";
+import { listedTest, whyUnplayable } from "../course/listed";
 import { Playback, type Candidate } from "../stories/steps/playback";
 
 /** Returns the maximum time before an RPC to a crashed or disconnected server fails (docs/students/interface.md). */
@@ -210,7 +211,7 @@ export class Execution {
     // These audits replace the rest of the scenario while the servers keep running. A power cut may follow them.
     const takeover = edited.last("isolation", "continuation");
     this.cluster = this.newCluster(edited, undefined);
-    const unknown = whyUnrepeatable(scenario.name, edited.all);
+    const unknown = whyUnrepeatable(scenario.name, edited.all) ?? whyUnplayable(scenario);
     if (unknown !== undefined) {
       this.violation = { ...NO_VIOLATION, unknown };
       return;
@@ -282,6 +283,7 @@ export class Execution {
     const { kind } = data;
     if ((kind === "overrun" || (kind === "throw" && isEndless(data.error))) && this.isExcused(data)) {
       this.isCutShort = true;
+      this.playback?.cutShort();
       this.record({ kind: "end" });
       return this.cluster.stop();
     }
@@ -319,7 +321,7 @@ export class Execution {
     if (runaway.kind !== "overrun") return false;
     if (stalls!.isOn && runaway.budget === "events") return true;
     // A list may be longer than any test, so the budgets of a whole run prove nothing.
-    if (this.playback !== undefined && ["events", "volume"].includes(runaway.budget)) return true;
+    if (this.playback !== undefined && RUN_BUDGETS.includes(runaway.budget)) return true;
     // Steps can deliver the terms or the large commands of many seconds at once.
     if (this.cluster.network.keeper !== undefined && ["terms", "bytes"].includes(runaway.budget)) return true;
     // A leader that repairs a log once for each command of a walk's burst may exceed a budget, but holds no elections.

@@ -34,7 +34,7 @@ export async function play(
     cluster.stop();
   };
   const onScenarioError = (error: unknown): void => {
-    if (blameProgram(cluster, error)) return end();
+    if (blameProgram(cluster, scenario, error)) return end();
     failure = error;
     cluster.stop();
   };

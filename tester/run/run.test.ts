@@ -1,4 +1,6 @@
+import { BUDGETS } from "../engine/cluster/budget";
 import { ClusterEngine } from "../engine/cluster/cluster";
+import { listOf } from "../engine/trace/edit";
 import { Edits } from "../engine/trace/edits";
 import { reliable } from "../engine/net/profile";
 import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
@@ -216,5 +218,33 @@ describe("the verdict", () => {
     expect(outcome.violation?.what).toMatch(/^S\d threw TypeError: oh$/);
     expect(outcome.logs).toHaveLength(3);
     expect(outcome.logs[0]).toMatch(/^0\.\d\d\d s {2}S\d: hello from \d$/);
+  });
+});
+
+describe("a list of steps", () => {
+  const election = findScenario("2a", "initial-election")!;
+  const CHECK = "y3.0.1_eprogress.0-1-2.";
+  afterEach(() => jest.restoreAllMocks());
+
+  test("doesn't apply in full if a budget cuts its last step short", async () => {
+    jest.replaceProperty<{ limit: number }, "limit">(BUDGETS.events, "limit", 100);
+    const { outcome } = await runOnce(await loadRaft(TALKATIVE), election, 1, CHECK);
+    expect(outcome).toMatchObject({ verdict: "pass", skippedSteps: 1 });
+  });
+
+  test("has no verdict if the scope forbids its size", async () => {
+    const scoped = { ...election, abilities: { ...election.abilities!, servers: [3, 5] } };
+    const { outcome } = await runOnce(await loadRaft(""), scoped, 1, "y4.0.0");
+    expect(outcome).toMatchObject({ verdict: "unknown", reason: expect.stringContaining("4 servers") });
+  });
+
+  test("never blames the program for its player's error, even in an exported test", async () => {
+    jest.spyOn(ClusterEngine.prototype, "takeOver").mockImplementation(function (this: ClusterEngine) {
+      this.mark("a leader", false);
+      throw new Error("a bug");
+    });
+    const program = await loadRaft("");
+    await expect(runOnce(program, election, 1, CHECK)).rejects.toThrow("a bug");
+    await expect(runOnce(program, { ...election, list: listOf(CHECK)! }, 1, "")).rejects.toThrow("a bug");
   });
 });

@@ -1,4 +1,5 @@
 /** Decides whether a scenario threw because of the program's behavior, or because of its own bug. */
+import type { Scenario } from "../course/scenario";
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import { PreconditionError } from "../engine/cluster/demands";
 
@@ -14,9 +15,9 @@ const MESSAGE_CHARS_MAX = 200;
  *
  * @returns false if there is no sign that the program caused the error, in which case the scenario has a bug
  */
-export function blameProgram(cluster: ClusterEngine, error: unknown): boolean {
+export function blameProgram(cluster: ClusterEngine, { list }: Scenario, error: unknown): boolean {
   // The player of a list must cope with any program.
-  if (cluster.edits.last("list") !== undefined && !(error instanceof PreconditionError)) return false;
+  if (list !== undefined && !(error instanceof PreconditionError)) return false;
   const missed = cluster.marks.all.filter((mark) => mark.missed > 0).at(-1);
   if (missed === undefined && !cluster.hasJustMissed && !(error instanceof PreconditionError)) return false;
   const message = (error instanceof Error ? error.message : String(error)).slice(0, MESSAGE_CHARS_MAX);

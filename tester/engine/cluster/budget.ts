@@ -57,6 +57,9 @@ export const BUDGETS = {
   },
 } as const satisfies { [name: string]: Allowance };
 
+/** The budgets that count a whole run. */
+export const RUN_BUDGETS: readonly string[] = ["events", "volume"];
+
 /**
  * The number of timers plus RPCs per second at which a server with no commands counts as busy. Heartbeats and elections
  * need about 140. A busy program can still pass, though slowly. If it fails a test, the report says that it was busy,

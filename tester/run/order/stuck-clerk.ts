@@ -1,6 +1,7 @@
 /** Finds a clerk that has kept a run going. The run does this itself, because its trace may be too large to keep. */
 import { counted } from "../../base/text/counted";
 import { groupBy } from "../../base/group-by";
+import { RUN_BUDGETS } from "../../engine/cluster/budget";
 import { brief } from "../../engine/trace/brief";
 import { nameOf, secondsOf, type EventOf, type TraceEvent } from "../../engine/trace/event";
 import { isTrigger } from "../../engine/trace/turns";
@@ -9,8 +10,6 @@ import { isTrigger } from "../../engine/trace/turns";
 export const SLOW_US = 3_000_000;
 /** A clerk that pauses between its rounds sends fewer requests in that time. */
 const MANY_REQUESTS = 200;
-/** These budgets count a whole run, so a clerk can use them up just by waiting. */
-const RUN_BUDGETS = ["events", "volume"];
 
 /** Whether a single turn used most of the exceeded budget. A clerk's retries can't cause that. */
 function isOfOneTurn(events: readonly TraceEvent[], { n, limit }: EventOf<"overrun">): boolean {
@@ -22,6 +21,7 @@ export function stuckClerk(events: readonly TraceEvent[]): { text: string; nodes
   const end = events.findLast(({ kind }) => kind === "overrun" || kind === "unmet");
   if (end === undefined || (end.kind === "unmet" && end.demand !== "operation")) return undefined;
   if (end.kind === "overrun" && isOfOneTurn(events, end)) return undefined;
+  // A clerk can use up the budgets of a whole run just by waiting.
   const slowUs = end.kind === "overrun" && !RUN_BUDGETS.includes(end.budget) ? Infinity : SLOW_US;
   const { servers } = events[0] as EventOf<"run">;
   const ofClerks = events.filter((event) => "server" in event).filter(({ server }) => server >= servers);

@@ -39,6 +39,11 @@ export class Playback {
     this.skipped.add(number);
   }
 
+  /** Counts the current step as skipped, because the run ends before it does. */
+  cutShort(): void {
+    if (this.begun.length > 0) this.skip(this.begun.length);
+  }
+
   /** In a passing run, this includes the timers that ran in vain, and the steps that never began. */
   skippedCount(hasFailed: boolean): number {
     return this.skipped.size + (hasFailed ? 0 : this.fruitless.length + this.list.steps.length - this.begun.length);
