@@ -38,6 +38,7 @@ help:
 	@echo 'Work on the labs:'
 	@$(PARTS_HELP)
 	@echo '  make watch-PART     run test-PART again after each change'
+	@echo '  make rehearse-PART  try the runs of a grade ten times, on new seeds'
 	@awk -F ':.*## ' '/^##@ / { print "\n" substr($$0, 5) ":" } /^[a-z0-9-]*:.*## / { printf "  make %-15s%s\n", $$1, $$2 }' \
 	  $(MAKEFILE_LIST)
 	@echo
@@ -45,8 +46,13 @@ help:
 	@sed -n 's/^#   \([A-Z]*=.*\)/  \1/p' Makefile
 
 # Another course may number these labs differently. In that case, raftlab prints the right target.
-$(addprefix test-,$(sort $(PARTS) 3 3a 3b 3c 3d 4 4a 4b)): test-%: packages
+ANY_PARTS := $(sort $(PARTS) 3 3a 3b 3c 3d 4 4a 4b)
+
+$(ANY_PARTS:%=test-%): test-%: packages
 	@$(RAFTLAB) test $* --variables
+
+$(ANY_PARTS:%=rehearse-%): rehearse-%: packages
+	@$(RAFTLAB) rehearse $* $(IMPL_OPTION) $(PROTOCOL_OPTION)
 
 test-mine: packages ## run your own tests in my-tests/
 	@$(RAFTLAB) test mine --variables

@@ -13,7 +13,7 @@ import { builtForCourse } from "./build/installed/delegate";
 import { DEFAULT_IMPL } from "./report/run-commands";
 import { TOPIC_NAMES } from "./report/topics";
 import { kitVersion } from "./run/kit-identity";
-import { SHRINK_WITHIN_S } from "./run/limits";
+import { SHRINK_BUDGET_S, SHRINK_WITHIN_S } from "./run/limits";
 import { BUDGET } from "./laws/linearizability/budget";
 import type { SubmissionAsked } from "./cli/submission";
 import type { SearchOptions } from "./cli/student/search";
@@ -31,6 +31,7 @@ const load = {
   test: () => require("./cli/student/test") as typeof import("./cli/student/test"),
   partByPart: () => require("./cli/student/part-by-part") as typeof import("./cli/student/part-by-part"),
   watch: () => require("./cli/student/watch") as typeof import("./cli/student/watch"),
+  rehearse: () => require("./cli/student/rehearse") as typeof import("./cli/student/rehearse"),
   progress: () => require("./cli/student/progress") as typeof import("./cli/student/progress"),
   replay: () => require("./cli/student/failure/replay") as typeof import("./cli/student/failure/replay"),
   export: () => require("./cli/student/failure/export") as typeof import("./cli/student/failure/export"),
@@ -63,6 +64,10 @@ const LANGUAGE_NAMES = LANGUAGES.map(({ name }) => name).join(" or ");
 const EXIT_CODES = `
 Exit codes: 0 passed; 1 failed, not started or bad usage; 2 unknown or
 interrupted; 3 an error in raftlab or the machine.`;
+
+const REHEARSE_NOTES = `
+It stops at the first failure. After Ctrl-C, the same command resumes, unless
+your code has changed.${EXIT_CODES}`;
 
 const FIXED_NOTES = `
 Without a token, it checks the last failure that you were shown.
@@ -226,6 +231,18 @@ function addTestCommand(raftlab: Command): void {
   addRenamed(command, "-t, --testNamePattern <text>", "--name");
 }
 
+function addRehearseCommand(raftlab: Command): void {
+  raftlab
+    .command("rehearse")
+    .description("play the grader's runs ten times, each time on new seeds")
+    .argument("<labs...>", "lab parts (2a) or whole labs (2)")
+    .option("--impl <path>", IMPL, DEFAULT_IMPL)
+    .option("--protocol <name>", "the submission's protocol, if it differs from the lab's")
+    .option(...jobsOf("runs"))
+    .addHelpText("after", REHEARSE_NOTES)
+    .action(exitsWith(() => load.rehearse().rehearse));
+}
+
 function addProgressCommand(raftlab: Command): void {
   raftlab
     .command("progress")
@@ -297,7 +314,7 @@ function addExportCommand(raftlab: Command): void {
 
 function addShrinkCommand(raftlab: Command): void {
   aboutRun(raftlab, "shrink", "turn a failure into a short counterexample")
-    .option("--budget <seconds>", "how long to search, in CPU seconds of a typical machine", "20")
+    .option("--budget <seconds>", "how long to search, in CPU seconds of a typical machine", String(SHRINK_BUDGET_S))
     .option(jobsOf("runs")[0], "has no effect: the search plays one run at a time")
     .option(...RESULT_FILE)
     .addHelpText("after", EXIT_CODES)
@@ -529,6 +546,7 @@ function addDoctorCommand(raftlab: Command): void {
 function addStudents(raftlab: Command): void {
   raftlab.commandsGroup("Test your code:");
   addTestCommand(raftlab);
+  addRehearseCommand(raftlab);
   addProgressCommand(raftlab);
   addListCommand(raftlab);
   addSubmitCheckCommand(raftlab);

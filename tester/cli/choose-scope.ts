@@ -13,9 +13,17 @@ import type { SubmissionAsked } from "./submission";
  * Sets the scope. Call it before choosing tests. A submission from `--grades` keeps the scope that it was graded with.
  */
 export function chooseScope({ impl, grades }: SubmissionAsked): void {
-  const { scope, gradedScope } = currentCourse();
-  const isByLanguage = (grades === undefined ? scope : gradedScope) === "auto";
-  useScope(isByLanguage ? languageOfFiles(filesAt(impl))?.course.scope : undefined);
+  if (grades === undefined) useScopeOf(impl, currentCourse().scope);
+  else chooseGradedScope(impl);
+}
+
+/** Sets the scope that the grader uses for this submission. */
+export function chooseGradedScope(impl: string): void {
+  useScopeOf(impl, currentCourse().gradedScope);
+}
+
+function useScopeOf(impl: string, setting: string): void {
+  useScope(setting === "auto" ? languageOfFiles(filesAt(impl))?.course.scope : undefined);
 }
 
 /**

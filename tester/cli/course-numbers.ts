@@ -43,7 +43,12 @@ function partsCalled(word: string, nameOf: (lab: string) => string | undefined):
  * @throws UsageError suggesting the right command, if the student's course uses that number for a different lab
  * @throws KitGap otherwise
  */
-export function checkLabsSupported(what: readonly string[], impl: string, edition: CourseEdition): void {
+export function checkLabsSupported(
+  what: readonly string[],
+  impl: string,
+  edition: CourseEdition,
+  target: "test" | "rehearse" = "test",
+): void {
   for (const word of what.flatMap((text) => text.toLowerCase().split(",")).map((name) => name.split("/")[0].trim())) {
     const gaps = partsCalled(word, (lab) => lab).map((lab) => gapOfEdition(edition, lab));
     if (gaps.includes(undefined)) continue;
@@ -51,7 +56,7 @@ export function checkLabsSupported(what: readonly string[], impl: string, editio
     const here = meant.length > 1 ? meant[0].slice(0, -1) : meant.at(0);
     if (here !== undefined)
       throw new UsageError(
-        `Your course's Lab ${word.toUpperCase()} is Lab ${here.toUpperCase()} here. Run: make test-${here} IMPL=${quoteArgument(impl)}`,
+        `Your course's Lab ${word.toUpperCase()} is Lab ${here.toUpperCase()} here. Run: make ${target}-${here} IMPL=${quoteArgument(impl)}`,
       );
     if (gaps[0] !== undefined) throw new KitGap(gaps[0]);
   }

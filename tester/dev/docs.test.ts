@@ -15,6 +15,7 @@ const makefiles = ["Makefile", "tester/kit.mk"].map((file) => readFileSync(join(
 const parts = readdirSync(join(root, "labs")).filter((name) => !name.includes("."));
 const ofParts = [...parts, ...parts.map((part) => part.replace(/-?.$/, ""))].flatMap((part) => [
   `test-${part}`,
+  `rehearse-${part}`,
   `watch-${part}`,
 ]);
 const targets = [...makefiles.matchAll(/^([a-z0-9 -]+):/gm)].flatMap(([, names]) => names.split(" ")).concat(ofParts);

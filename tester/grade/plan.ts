@@ -4,6 +4,7 @@ import { ATTEMPTS, endsAtGoals, scheduleFor, seedCountOf, SEEDS_MAX, type SeedSc
 import { currentScope, defaultProtocol, inScope, labPart, protocolOfLab } from "../course/registry";
 import { dependenciesOf } from "../course/lab-part";
 import type { PlannedScenario } from "../run/order/tally";
+import type { SuiteOptions } from "../run/suite/options";
 import { roundPoints } from "../score/round-points";
 import type { PartRules } from "../score/rules";
 import { groupBy } from "../base/group-by";
@@ -136,6 +137,20 @@ function seedsUntilGoals(scenario: PlannedScenario, plan: SeedPlan): Required<Pl
 
 export function scheduleOf({ seeds, schedule }: PlannedTest): SeedSchedule {
   return schedule ?? { seeds };
+}
+
+type PlannedRuns = Pick<SuiteOptions, "scenarios" | "seeds" | "base" | "scheduleOf" | "keepGoing" | "rules">;
+
+/** Returns the options that decide which runs a suite plays for a plan. A grade and a rehearsal share them. */
+export function suiteOptionsOf(lab: LabPlan): PlannedRuns {
+  return {
+    scenarios: lab.tests,
+    seeds: { kind: "tier", tier: lab.isPreview ? "quick" : "grade" },
+    base: 1,
+    scheduleOf: (test) => scheduleOf(test as PlannedTest),
+    keepGoing: lab.credit === "fraction",
+    rules: lab,
+  };
 }
 
 /** Returns whether a seed was derived from the salt. Public seeds are 1, 2, 3, and so on. */

@@ -59,3 +59,6 @@ export function limitsOf(memoryMb: number): Limits {
   const half = Math.floor(memoryMb / 2);
   return { memoryMb, heapMb: half, retireMb: half };
 }
+
+/** The default budget of a search for a counterexample, in CPU seconds of a typical machine. */
+export const SHRINK_BUDGET_S = 20;

@@ -63,7 +63,7 @@ export function readmeOf(release: Release): string {
     return `| ${lab.toUpperCase()} | ${link}${lab === first ? ": start here" : ""} |`;
   });
   return readText(release.root, README)
-    .replaceAll("test-2a", `test-${first}`)
+    .replace(/(?<=test-|rehearse[- ])2a/g, first)
     .replaceAll("Lab 2A", `Lab ${first.toUpperCase()}`)
     .replace(/^\| 2A .*$/m, () => rows.join("\n"));
 }

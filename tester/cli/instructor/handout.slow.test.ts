@@ -117,9 +117,10 @@ test("the handout excludes private files, the kit's own tests and instructor mat
   expect(paths.filter((path) => path.startsWith("docs/") && !path.startsWith("docs/students/"))).toEqual([]);
   const tests = paths.filter((path) => path.endsWith(".test.ts"));
   expect(tests.filter((path) => !path.startsWith("labs/"))).toEqual(["my-tests/scenarios.test.ts"]);
-  // submit-check and doctor need these files.
+  // submit-check, doctor and rehearse need these files.
   expect(paths.filter((path) => /^tester\/grade\/(?!candidate\/)/.test(path)).sort()).toEqual([
     "tester/grade/execute/control.ts",
+    "tester/grade/plan.ts",
   ]);
   expect(paths.filter((path) => path.startsWith("tester/cli/instructor/"))).toEqual([]);
 });

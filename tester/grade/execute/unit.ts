@@ -12,7 +12,7 @@ import type { Confinement } from "../../run/sandbox/sandbox";
 import type { Program } from "../../engine/realm/program";
 import { languageOf } from "../../submission/languages";
 import { failureOf, failureInThread, withFirstTraces } from "./failure";
-import { scheduleOf, type LabPlan, type PlannedTest } from "../plan";
+import { suiteOptionsOf, type LabPlan } from "../plan";
 import { afterRepetition, plannedSample, repeatSome, type Repetition } from "./repetition";
 import { type LabGrade, type TestGrade, type Unit, isAwaited } from "../result";
 import { outOfTime, testGrade } from "./test-grade";
@@ -105,13 +105,8 @@ async function runOnce(
   try {
     const options: SuiteOptions = {
       ...submission,
-      scenarios: lab.tests,
+      ...suiteOptionsOf(lab),
       jobs: conditions.jobs,
-      seeds: { kind: "tier", tier: lab.isPreview ? "quick" : "grade" },
-      base: 1,
-      scheduleOf: (test) => scheduleOf(test as PlannedTest),
-      keepGoing: lab.credit === "fraction",
-      rules: lab,
       notesAbstractStates: true,
       traceMax: FURTHER_TRACE_MAX,
       confinement: conditions.confinement,

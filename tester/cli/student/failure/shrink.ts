@@ -45,16 +45,23 @@ export async function shrink(token: string, options: ShrinkOptions): Promise<num
   chooseJobs(options.jobs);
   const program = await compiledFor(name.lab, impl, name.protocol);
   if (program === undefined) return EXIT.fail;
-  const searched = await searchAndShow(name, impl, program, seconds);
+  const searched = await searchAndShow(name, { impl, program, seconds, signal: interruptSignal(FINISH_MS) });
+  if (searched.counterexample === undefined) showNone(searched, impl);
   const { outcome } = searched.original;
   if (outcome.verdict === "fail" && searched.original.runSize !== undefined) writeJson(options.json, jsonOf(searched));
   options.compareWithGrade?.([{ runs: [outcome] }]);
   return EXIT[outcome.verdict];
 }
 
-/** The search and the diagnosis share one build and one warm child. */
-async function searchAndShow(name: RunName, impl: string, program: Program, seconds: number): Promise<Searched> {
-  const signal = interruptSignal(FINISH_MS);
+interface SearchSetup {
+  impl: string;
+  program: Program;
+  seconds: number;
+  signal: AbortSignal;
+}
+
+/** Shows a counterexample, if it finds one. The search and the diagnosis share one build and one warm child. */
+export async function searchAndShow(name: RunName, { impl, program, seconds, signal }: SearchSetup): Promise<Searched> {
   const newRunner = (built: Program): Pool => new Pool(built, 1);
   const runner = newRunner(program);
   const inspector = new Inspector({ program, runner }, () =>
@@ -63,8 +70,7 @@ async function searchAndShow(name: RunName, impl: string, program: Program, seco
   try {
     sayWrapped(line`Searching for a counterexample. Press Ctrl-C to see the smallest so far.`);
     const searched = await findCounterexample(name, (request) => runner.run(request), seconds, signal);
-    if (searched.counterexample === undefined) showNone(searched, impl);
-    else await showCounterexample(searched, impl, program, inspector);
+    if (searched.counterexample !== undefined) await showCounterexample(searched, impl, program, inspector);
     return searched;
   } finally {
     inspector.close();

@@ -1,0 +1,58 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { readText } from "../../base/read-text";
+import type { Program } from "../../engine/realm/program";
+import { planFrom } from "../../grade/class/plan-options";
+import type { Listener } from "../../grade/listener";
+import { withSettings } from "../../grade/rules";
+import { keyOf, newSalt } from "../../grade/salt";
+import { PASSED_RESULT, suiteWith } from "../../run/result.fixture";
+import { ToyFolders, toyRaft } from "../../run/toy.fixture";
+import { raftlab } from "../command.fixture";
+import { keptFileOf } from "../order/kept-tokens";
+import { rehearsePart } from "./rehearse";
+import { loadRehearsal } from "./rehearse/saved-rehearsal";
+import { planTrial, playTrial, type TrialSetup } from "./rehearse/trial";
+
+jest.mock("./rehearse/trial", () => ({ ...jest.requireActual<object>("./rehearse/trial"), playTrial: jest.fn() }));
+
+const folders = new ToyFolders();
+afterAll(() => folders.remove());
+afterEach(() => jest.restoreAllMocks());
+
+test("a trial has the grader's plan", () => {
+  const salt = newSalt();
+  const listener: Partial<Listener> = { note: () => undefined };
+  const [graded] = planFrom(withSettings({ labs: ["2a"], salt }), listener as Listener).labs;
+  expect(planTrial("2a", keyOf(salt))).toEqual({ ...graded, testsIn: undefined });
+});
+
+test("a rehearsal resumes with the trial that didn't pass, and starts over on new seeds after an edit", async () => {
+  jest.spyOn(process.stdout, "write").mockReturnValue(true);
+  const impl = folders.add();
+  const rehearse = (script: string) => rehearsePart("2a", { impl, program: { script } as Program } as TrialSetup);
+  const passed = suiteWith([PASSED_RESULT]);
+  const play = jest.mocked(playTrial).mockResolvedValue(passed);
+  const plans = (): string[] => play.mock.calls.map(([plan]) => JSON.stringify(plan));
+  play.mockResolvedValueOnce(passed).mockResolvedValueOnce({ ...passed, isInterrupted: true });
+
+  expect([await rehearse("old"), await rehearse("old"), await rehearse("old")]).toEqual([2, 0, 0]);
+  expect(plans()).toHaveLength(11);
+  expect(plans()[2]).toBe(plans()[1]);
+  await rehearse("new");
+  expect(new Set(plans()).size).toBe(20);
+});
+
+test.each(["", "null", '{"subject":"s","salt":"x","passed":11}'])("the damaged file %j counts no trial", (text) => {
+  const file = join(folders.add(), "rehearsal.json");
+  writeFileSync(file, text);
+  expect(loadRehearsal(file, "s").passed).toBe(0);
+});
+
+test("the first failure ends the command with a counterexample, which is kept", async () => {
+  const impl = folders.add(toyRaft('throw new Error("on every seed");'));
+  const { stdout, code } = await raftlab(["rehearse", "2a", "--impl", impl, "--jobs", "1"]);
+  expect(stdout).toMatch(/^Trial 1 of 10 FAILED: 2a\/[^]*This counterexample[^]*on every seed/m);
+  expect(code).toBe(1);
+  expect(readText(keptFileOf(impl))).toContain("+y");
+});

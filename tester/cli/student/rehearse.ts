@@ -1,0 +1,119 @@
+/** `raftlab rehearse`: plays the grader's runs under fresh salts, until one of them fails. */
+import { sha256 } from "../../base/platform/sha256";
+import { line, type Shown } from "../../base/text/shown";
+import { partsNamed } from "../../course/choose-tests";
+import { isInEdition } from "../../course/editions";
+import { labPart, pointsElsewhere } from "../../course/registry";
+import type { Program } from "../../engine/realm/program";
+import { planHash } from "../../grade/plan";
+import { progressOn } from "../../report/terminal/progress";
+import { labName } from "../../report/terminal/test-lines";
+import { SpareChildren } from "../../run/child/spare-children";
+import { compiledHash } from "../../run/gate/compiled-hash";
+import { gate } from "../../run/gate/gate";
+import { chooseJobs } from "../../run/jobs";
+import { kitHashes } from "../../run/kit-identity";
+import { EXIT } from "../../run/outcome";
+import { UNCONFINED } from "../../run/sandbox/sandbox";
+import { exitCodeOf } from "../../run/verdict";
+import { chooseProtocol, protocolOfParts } from "../choose";
+import { chooseGradedScope } from "../choose-scope";
+import { checkLabsSupported, editionAt } from "../course-numbers";
+import { interruptSignal } from "../interrupt";
+import { terminalReport } from "../output";
+import { paintOfOutput, say, sayWrapped } from "../say";
+import { checkImpl } from "../submission";
+import { FINISH_MS } from "./failure/find-counterexample";
+import { loadRehearsal, nextKey, rehearsalFile, saveRehearsal, TRIALS } from "./rehearse/saved-rehearsal";
+import { showStop } from "./rehearse/show-stop";
+import { planTrial, playTrial, type TrialSetup } from "./rehearse/trial";
+
+/** The raw command-line options of `raftlab rehearse`. */
+interface RehearseOptions {
+  impl: string;
+  protocol?: string;
+  jobs?: string;
+}
+
+/** Returns the exit code. */
+export async function rehearse(names: readonly string[], options: RehearseOptions): Promise<number> {
+  chooseGradedScope(options.impl);
+  const labs = chooseParts(names, options.impl);
+  const protocol = chooseProtocol(options.protocol) ?? protocolOfParts(labs);
+  const impl = checkImpl(options.impl, protocol);
+  const jobs = chooseJobs(options.jobs);
+  const programs = await compileParts(labs, impl, protocol);
+  if (programs === undefined) return EXIT.fail;
+  const children = new SpareChildren(UNCONFINED);
+  const shared = { impl, jobs, children, progress: progressOn(process.stderr), signal: interruptSignal(FINISH_MS) };
+  try {
+    for (const [lab, program] of programs) {
+      const code = await rehearsePart(lab, { ...shared, program });
+      if (code !== EXIT.pass) return code;
+    }
+    return EXIT.pass;
+  } finally {
+    children.close();
+  }
+}
+
+function chooseParts(names: readonly string[], impl: string): string[] {
+  const edition = editionAt(impl);
+  if (edition !== undefined) checkLabsSupported(names, impl, edition, "rehearse");
+  return names.flatMap((name) => partsNamed(name.toLowerCase())).filter((lab) => isInEdition(edition, lab));
+}
+
+/** Returns each lab part's program. If the code has errors, prints them and returns undefined. */
+async function compileParts(labs: string[], impl: string, protocol: string): Promise<Map<string, Program> | undefined> {
+  const programs = new Map<string, Program>();
+  for (const lab of labs) {
+    const gated = await gate(impl, labPart(lab).role, UNCONFINED, { protocol });
+    if ("problems" in gated) {
+      terminalReport(impl).problems(gated.problems);
+      return undefined;
+    }
+    programs.set(lab, gated.program);
+  }
+  return programs;
+}
+
+/** Plays the trials that haven't passed yet. Returns the exit code. */
+export async function rehearsePart(lab: string, setup: TrialSetup): Promise<number> {
+  const file = rehearsalFile(setup.impl, lab);
+  const rehearsal = loadRehearsal(file, subjectOf(lab, setup.program));
+  saveRehearsal(file, rehearsal);
+  sayWrapped(openingLine(lab, rehearsal.passed));
+  while (rehearsal.passed < TRIALS) {
+    const trial = line`Trial ${rehearsal.passed + 1} of ${TRIALS}`;
+    const suite = await playTrial(planTrial(lab, nextKey(rehearsal)), setup);
+    const code = exitCodeOf(suite);
+    if (code !== EXIT.pass) {
+      await showStop(trial, suite, setup);
+      return code;
+    }
+    rehearsal.passed++;
+    saveRehearsal(file, rehearsal);
+    say(line`${trial} passed.`);
+  }
+  showPass(lab);
+  return EXIT.pass;
+}
+
+/** The plan under a fixed key stands for the course's tests, seed counts and rules. */
+function subjectOf(lab: string, program: Program): string {
+  const { kit, labs } = kitHashes();
+  return sha256([compiledHash(program), kit, labs[lab].graded, planHash(planTrial(lab, Buffer.from(lab)))]);
+}
+
+function openingLine(lab: string, passed: number): Shown {
+  const start = line`Rehearsing Lab ${labName(lab)}`;
+  if (passed > 0) return line`${start}. This code has already passed ${passed} of ${TRIALS} trials.`;
+  return line`${start}. Each of ${TRIALS} trials plays the grader's runs on new seeds.`;
+}
+
+function showPass(lab: string): void {
+  const passed = line`Lab ${labName(lab)} passed all ${TRIALS} trials.`;
+  sayWrapped(line`${paintOfOutput().good(passed)} These tests are unlikely to fail in your grade.`);
+  const hidden = pointsElsewhere(lab);
+  if (hidden > 0) sayWrapped(line`A rehearsal can't cover the hidden tests, which are worth ${hidden} of its points.`);
+}

@@ -1,0 +1,48 @@
+/** One trial of a rehearsal: the runs that the grader plays for a lab part under one salt. */
+import { chooseScenarios } from "../../../course/choose-tests";
+import { courseRules } from "../../../course/registry";
+import type { Program } from "../../../engine/realm/program";
+import { planLabs, suiteOptionsOf, type LabPlan } from "../../../grade/plan";
+import type { Progress } from "../../../report/terminal/progress";
+import { Pool } from "../../../run/child/pool";
+import type { SpareChildren } from "../../../run/child/spare-children";
+import { FURTHER_TRACE_MAX } from "../../../run/limits";
+import type { SuiteResult } from "../../../run/result";
+import { UNCONFINED } from "../../../run/sandbox/sandbox";
+import { runSuite } from "../../../run/suite-in-children";
+import type { SuiteOptions } from "../../../run/suite/options";
+
+/** What the trials of a lab part share. */
+export interface TrialSetup {
+  impl: string;
+  program: Program;
+  jobs: number;
+  children: SpareChildren;
+  progress: Progress;
+  signal: AbortSignal;
+}
+
+export function planTrial(lab: string, key: Buffer): LabPlan {
+  return planLabs(chooseScenarios([lab]), { key }, courseRules())[0];
+}
+
+/** Plays the plan until a test doesn't pass. Like a grade, it starts over if the program needs fresh realms. */
+export async function playTrial(plan: LabPlan, setup: TrialSetup, mayShare = true): Promise<SuiteResult> {
+  const { impl, program, jobs, children, progress, signal } = setup;
+  const runner = new Pool(program, jobs, UNCONFINED, undefined, children);
+  runner.isShared &&= mayShare;
+  const options: SuiteOptions = {
+    ...suiteOptionsOf(plan),
+    impl,
+    gated: program,
+    runner,
+    jobs,
+    signal,
+    traceMax: FURTHER_TRACE_MAX,
+    needsHash: () => false,
+    endsAfter: ({ verdict }) => verdict !== "pass" || runner.isMixed,
+  };
+  const suite = await runSuite(options, { progress: (done, total) => progress.update(done, total) });
+  progress.clear();
+  return runner.isMixed ? playTrial(plan, setup, false) : suite;
+}
