@@ -143,8 +143,6 @@ test("when interrupted, it prints the results so far and exits", async () => {
   ];
   const { code, stdout } = await raftlab(args, { when: "FAILED" });
   expect(stdout).toMatch(/\n(Stopped early|Not run)\n +2a\/lone-server/);
-  expect(stdout).toMatch(
-    /\nLab 2A: 0 of \d+ points so far \([^]*\)\n\d+ runs? of 2 tests in \d+\.\d s, stopped early\n/,
-  );
+  expect(stdout).toMatch(/\nLab 2A: 0 tests passed, 1 failed, .*\n\d+ runs? of 2 tests in \d+\.\d s, stopped early\n/);
   expect(code).toBe(1);
 });

@@ -30,6 +30,7 @@ import { editionAt } from "./course-numbers";
 import { SuiteOutput, type SuiteOutputOptions } from "./suite-output";
 import { withRunReports } from "../explain/explain";
 import { failuresFolder } from "./kept-failure";
+import { rehearsalOffer } from "./rehearsal-offer";
 import { hasHint } from "./student/failure/hints";
 import { keepLastShown } from "./student/failure/last-shown";
 import { areHintsAllowed } from "./student/failure/taken-hints";
@@ -69,6 +70,7 @@ export function terminalReport(
     ...(screen && {
       rowsTaken: () => rowsOf(takeAsides(), width) + rowsAfter(screen, width),
       rowsAfter: rowsAfter(screen, width),
+      rehearsal: (labs) => [rehearsalOffer(labs, impl, screen.protocol)],
       gapIn: (lab) => firstGapIn(impl, lab, screen.protocol),
     }),
     testCount: (lab) => scenariosOf(lab).length,

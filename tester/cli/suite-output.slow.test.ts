@@ -6,6 +6,7 @@ import type { Problem, ScenarioResult, SuiteResult } from "../run/result";
 import { Trace } from "../engine/trace/trace";
 import { paintFor } from "../report/terminal/paint";
 import { FAILED_RESULT, outcomeWith, PASSED_RESULT, resultWith, suiteWith, VIOLATION } from "../run/result.fixture";
+import { rehearsalOffer } from "./rehearsal-offer";
 import { SuiteOutput } from "./suite-output";
 import { resultsOf } from "../report/results";
 import { withRunReports } from "../explain/explain";
@@ -29,6 +30,7 @@ function printSuite(
     failures,
     testCount: () => testCount,
     rowsTaken: isBrief ? () => 1 : undefined,
+    rehearsal: (labs) => [rehearsalOffer(labs, suite.impl)],
     after: (lab) => (lab === "2a" ? "2b" : undefined),
   });
   if (suite.problems.length > 0) report.problems(suite.problems);
@@ -55,7 +57,7 @@ test("for an untouched starter, the first step is printed once", () => {
   expect(printSuite(suiteWith([gap("initial election"), gap("re-election")]))).toBe(
     `${GAP}
 See all with ALL=1 or --all.
-Lab 2A: 0 of 100 points so far (2 not started: -40, not run: -60)
+Lab 2A: 0 tests passed, 2 not started, others not run
 `,
   );
 });
@@ -97,7 +99,7 @@ test("the most basic failure is shown, and the report ends with its name, the su
     got       S0 and S2
 
 Failed: long. See all with ALL=1 or --all.
-Lab 2A: 40 of 100 points so far (2 failed: -40, not run: -20)
+Lab 2A: 2 tests passed, 2 failed, others not run
 Replay: npx raftlab replay 2a/long/7
 `);
 });
@@ -108,7 +110,7 @@ test("with no row limit, each passing test gets a line, and the other failures a
   });
   expect(text).toMatch(/^Lab 2A +time.*\nPassed {2}initial election.*\n\nFAILED {2}long/);
   expect(text).toContain(
-    "\n\nFAILED in Lab 2A: At most one leader per term\n     1.204 s  2a/short/7\n\nLab 2A: 20 of 100 points so far",
+    "\n\nFAILED in Lab 2A: At most one leader per term\n     1.204 s  2a/short/7\n\nLab 2A: 1 test passed, 2 failed",
   );
   expect(text).toMatch(/\nFix 2a\/long\/7 first\. .*\n {2}npx raftlab test 2a\/long --seed 7\n$/);
 });
@@ -118,10 +120,10 @@ test.each([
   [{ leftOut: 2 }, "2 not run (you asked to stop at a failure), 19 not run (not selected)"],
   [{ leftOut: 21, problems: [{ text: "a type error" }] }, "21 not run (the code doesn't compile)"],
   [{ isInterrupted: true }, "21 not run (the tests were stopped)"],
-])("skipped tests are reported with a reason, and still count toward the maximum points: %j", (changes, reason) => {
+])("skipped tests are reported with a reason: %j", (changes, reason) => {
   const text = printSuite(suiteWith([FAILED_RESULT], changes), { testCount: 22 }).replace(/\n {8}/g, " ");
   expect(text).toContain(`Other tests: ${reason}.`);
-  expect(text).toContain("\nLab 2A: 0 of 100 points so far (1 failed: -20, not run: -80)\n");
+  expect(text).toContain("\nLab 2A: 0 tests passed, 1 failed, others not run\n");
 });
 
 test("warnings are printed next to the diagnosis, and only if a test fails", () => {
@@ -141,14 +143,16 @@ test("with printsAll, each failure is reported in full", () => {
 
 test("after a full score it suggests the next step", () => {
   const text = printSuite(suiteWith([{ ...PASSED_RESULT, points: 100, earned: 100 }]));
-  expect(text).toMatch(/Lab 2A: 100 of 100 points\n.*\nNext: Lab 2B\. Read labs\/2b\/README\.md\.\n$/);
+  expect(text).toMatch(
+    /Lab 2A: 100 of 100 points\n.*\n.*other seeds.*raftlab rehearse 2a\nNext: Lab 2B\. Read labs\/2b\/README\.md\.\n$/,
+  );
   expect(printSuite(suiteWith([PASSED_RESULT]))).not.toContain("Next:");
 });
 
-test("points are totaled per lab, and runs and time across all labs", () => {
+test("tests are counted per lab, and runs and time across all labs", () => {
   const text = printSuite(suiteWith([PASSED_RESULT, PASSED_RESULT, { ...PASSED_RESULT, lab: "2b" }]));
   expect(text).toMatch(
-    /\n\nLab 2A: 40 of 100 points so far\nLab 2B: 20 of 100 points so far\n24 runs of 3 tests in 1\.9 s\n/,
+    /\n\nLab 2A: 2 tests passed, others not run\nLab 2B: 1 test passed, others not run\n24 runs of 3 tests in 1\.9 s\n/,
   );
 });
 
@@ -224,23 +228,19 @@ test("a failed run's trace is read once for terminal, page, log and JSON", () =>
   expect(parse).toHaveBeenCalledTimes(1);
 });
 
-test("an estimate says so if it leaves out the audits", () => {
-  const quick = [{ ...PASSED_RESULT, points: 80, earned: 80 }, FAILED_RESULT];
-  const text = printSuite(suiteWith(quick.map((each) => ({ ...each, lacks: "spare seeds" as const }))));
-  expect(text).toContain(
-    "exact with SEEDS=grade or --seeds grade.\nLab 2A: about 80 of 100 before audits (1 failed: -20)",
-  );
+test("a failed audit isn't counted as a failed test", () => {
+  const audit = { ...FAILED_RESULT.shown!, edits: "a20.0-1", followUps: 1 };
+  const text = printSuite(suiteWith([{ ...FAILED_RESULT, runs: [audit], shown: audit }]));
+  expect(text).toContain("Lab 2A: 1 test passed, an extra run failed");
 });
 
-test("a failing lab part's points are an estimate until it has run its spare seeds", () => {
+test("a failing lab part's points aren't shown until it has run its spare seeds", () => {
   const passed = { ...PASSED_RESULT, points: 80, earned: 80 };
   const failed = { ...FAILED_RESULT, earned: 5, penalizedBy: { token: "t", because: "safety" } } as const;
   const quick = [passed, failed].map((each) => ({ ...each, lacks: "spare seeds" as const }));
-  expect(printSuite(suiteWith(quick))).toContain("\nLab 2A: about 76 of 100 points (1 failed: -15, safety law: -9)\n");
-  expect(printSuite(suiteWith(quick), { isBrief: false })).toMatch(
-    /-9\)\n  A run broke a safety law [^]* earned\.\nThe points become exact .*\n10 runs/,
-  );
+  expect(printSuite(suiteWith(quick))).toContain("\nLab 2A: 1 test passed, 1 failed\n");
+  expect(printSuite(suiteWith(quick), { isBrief: false })).toMatch(/1 failed\nFor points, use SEEDS=grade .*\n10 runs/);
   expect(printSuite(suiteWith([passed, failed]), { isBrief: false })).toContain(
-    'Lab 2A: 76 of 100 points (1 failed: -15, safety law: -9)\n  A run broke a safety law in "re-election"',
+    'Lab 2A: 76 of 100 points (1 failed: -15, deductions: -9)\n  A run broke a safety law in "re-election"',
   );
 });

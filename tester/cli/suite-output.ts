@@ -26,6 +26,7 @@ export class SuiteOutput extends TerminalReport {
     super({
       ...settings,
       after: (lab) => (this.keptFailure === undefined ? settings.after?.(lab) : undefined),
+      rehearsal: (labs) => (this.keptFailure === undefined ? (settings.rehearsal?.(labs) ?? []) : []),
       draw: (failure) => writeTimeline(failure, settings.impl, settings.failures),
       timelineOf: (failure) => timelinePath(failure, settings.impl, settings.failures.folder),
     });

@@ -2,9 +2,8 @@
 import { groupBy } from "../base/group-by";
 import { sumBy } from "../base/sum";
 import { courseRules, pointsElsewhere } from "../course/registry";
-import { areAuditsMoot, scorePart, type NamedTestScore, type PartScore } from "../score/part-score";
+import { scorePart, type NamedTestScore, type PartScore } from "../score/part-score";
 import { LAB_POINTS } from "../score/rules";
-import { SAFETY } from "../score/scale";
 
 /** `points` leaves out the hidden tests, which a handout doesn't include. */
 export interface LabScore extends PartScore {
@@ -15,8 +14,11 @@ export interface LabScore extends PartScore {
    * Set under the scale if runs are missing. Spare seeds can move `earned` either way, so `atLeast` is far below it.
    */
   isEstimate?: true;
-  /** Set if the estimate leaves out the audits, which might still find a broken safety law. */
-  isBeforeAudits?: true;
+}
+
+/** Whether all the runs that decide the points were played. Only then does a command print points. */
+export function isMeasured({ atLeast }: LabScore): boolean {
+  return atLeast === undefined;
 }
 
 /** Scores a whole lab part from the results of some or all of its tests. */
@@ -34,9 +36,7 @@ export function labScore(
   );
   const score = scorePart([...tests, rest], rules, hiddenPoints);
   const isEstimate = rules.safetyCap === "scale" && score.atLeast !== undefined;
-  const isBeforeAudits =
-    isEstimate && areAuditsMoot(tests, rules) && score.deductions.every(({ name }) => name !== SAFETY);
-  return { lab, pointsRun, ...score, ...(isEstimate && { isEstimate }), ...(isBeforeAudits && { isBeforeAudits }) };
+  return { lab, pointsRun, ...score, ...(isEstimate && { isEstimate }) };
 }
 
 /** Returns each lab part's score, in the order in which the parts were run. */

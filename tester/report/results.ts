@@ -63,7 +63,7 @@ export function resultsOf(suite: ExplainedSuite, { kit, seeds, verdict, exitCode
     isInterrupted,
     fault,
     problems,
-    labs: labScores(scenarios).map(({ points: _, isBeforeAudits: __, pointsRun, ...score }) => ({
+    labs: labScores(scenarios).map(({ points: _, pointsRun, ...score }) => ({
       ...score,
       points: pointsRun,
       thoroughness: thoroughnessOfTests(scenarios.filter(({ lab }) => lab === score.lab)),

@@ -61,7 +61,14 @@ export function testCommand(token: string, impl: string): Shown {
   return protocol === undefined ? command : line`${command} --protocol ${shownLine(protocol)}`;
 }
 
+export function rehearseCommand(labs: readonly string[], impl: string): Shown {
+  return withImpl(line`npx raftlab rehearse ${shownLine(labs.join(" "))}`, impl);
+}
+
 function runCommand(name: "replay" | "link" | "export" | "test", what: string, impl: string): Shown {
-  const command = line`npx raftlab ${name} ${quoteArgument(tokenFile(what) ?? what)}`;
+  return withImpl(line`npx raftlab ${name} ${quoteArgument(tokenFile(what) ?? what)}`, impl);
+}
+
+function withImpl(command: Shown, impl: string): Shown {
   return isStarter(impl) ? command : line`${command} --impl ${quoteArgument(impl)}`;
 }

@@ -39,7 +39,7 @@ test.each(sampleOf(MUTANTS, MUTANTS.length))(
     expect(printed.match(/^FAILED/gm)).toHaveLength(1);
     expect(printed.match(/npx raftlab replay/g)).toHaveLength(1);
     expect(lines.at(-1)).toMatch(/^Replay: /);
-    expect(lines.at(-2)).toMatch(/^Lab \S+: (about )?\d+ (of 100|to \d+) (points|before audits)/);
+    expect(lines.at(-2)).toMatch(/^Lab \S+: \d+ (of 100 points|tests? passed)/);
     expect(rows).toBeLessThanOrEqual(ROWS_MAX);
   },
   300_000,

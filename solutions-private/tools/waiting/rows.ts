@@ -13,6 +13,8 @@ const SUMMARY = /(\d+) runs? of \d+ tests?/;
 /** Matches a failure's message. The law is printed in one piece with the diagnosis and the code. */
 const FAILURE = /^FAILED {2}[^]*?Broken law/m;
 const POINTS = /^Lab \w+: (?:at least )?(\d+) of \d+ points/m;
+/** Matches a lab part's points, or its count of tests. */
+const RESULT = /^Lab \w+: /m;
 const ALL_POINTS = /: (\d+) of \1 points/;
 
 /** Returns the median of each kit's measurements. */
@@ -23,7 +25,7 @@ function mediansOf(rounds: readonly Pair<TimedCommand>[], measure = ({ s }: Time
 /** Reruns the tests and returns their CPU time divided by the usable cores. A single run can use only one core. */
 async function floorOf(kit: string, scratch: string, args: readonly string[]): Promise<number> {
   const file = join(scratch, "results.json");
-  await finished(raftlab("test", ...args, "--no-shrink", "--json", file), kit, POINTS);
+  await finished(raftlab("test", ...args, "--no-shrink", "--json", file), kit, RESULT);
   const { scenarios } = JSON.parse(readFileSync(file, "utf8")) as { scenarios: { runs: { cpuMs: number }[] }[] };
   const runs = scenarios.flatMap((each) => each.runs);
   return runs.reduce((sum, { cpuMs }) => sum + cpuMs, 0) / 1_000 / Math.min(availableParallelism(), runs.length);
@@ -110,9 +112,9 @@ export async function* labInGo({ kits, scratch, go }: Bench): AsyncGenerator<Fig
   const file = readdirSync(impl, { recursive: true, encoding: "utf8" }).find((path) => basename(path) === "raft.go");
   if (file === undefined) return yield { what, because: `${go} has no raft.go` };
   const [before, now] = await inBoth(kits, async (kit) => {
-    await finished(["make", "test-2a", `IMPL=${impl}`, "TEST=initial-election", "SEED=1"], kit, POINTS);
+    await finished(["make", "test-2a", `IMPL=${impl}`, "TEST=initial-election", "SEED=1"], kit, RESULT);
     edit(impl, file);
-    return finished(["make", "test-2", `IMPL=${impl}`], kit, POINTS);
+    return finished(["make", "test-2", `IMPL=${impl}`], kit, RESULT);
   });
   const runs = [before, now].map(({ text }) => sumOf(text, SUMMARY)).join(" and ");
   const points = [before, now].map(({ text }) => sumOf(text, POINTS)).join(" and ");

@@ -26,7 +26,7 @@ test("prints the usual student report, with no output from jest", async () => {
   const { stdout, stderr, code } = await testLab({ IMPL: folders.add(LEADER), TEST: "cluster of one" });
   expect(stderr).toBe("");
   expect(stdout).toMatch(
-    /^Lab 2A +time +RPCs +bytes +commits\nPassed {2}a cluster of one +\d+\.\d s +0 +0 +0\n\nLab 2A: \d+ of 100 points so far\n1 run of 1 test in _ s\nOther tests: \d+ not run \(not selected\)\n$/,
+    /^Lab 2A +time +RPCs +bytes +commits\nPassed {2}a cluster of one +\d+\.\d s +0 +0 +0\n\nLab 2A: 1 test passed, others not run\n1 run of 1 test in _ s\nOther tests: \d+ not run \(not selected\)\n$/,
   );
   expect(code).toBe(0);
 });

@@ -15,16 +15,17 @@ import {
   scenariosOf,
 } from "../../course/registry";
 import { gapOfEdition, isInEdition, numbersIn } from "../../course/editions";
-import { hiddenLines, HOW_TO_BE_EXACT } from "../../report/terminal/summary";
+import { hiddenLines, HOW_TO_MEASURE } from "../../report/terminal/summary";
 import { labName, labTitle, type LabNumbers } from "../../report/terminal/test-lines";
-import { labScore, type LabScore } from "../../report/lab-scores";
+import { isMeasured, labScore, type LabScore } from "../../report/lab-scores";
 import type { Paint } from "../../report/terminal/paint";
 import { chooseProtocol, labsFor } from "../choose";
 import { editionAt } from "../course-numbers";
 import { checkImpl, starterFor } from "../submission";
 import { latestResults, storedScore } from "../latest-results";
 import { CurrentPrograms } from "../order/current-programs";
-import { paintOfOutput, sayWrapped } from "../say";
+import { rehearsalOffer } from "../rehearsal-offer";
+import { paintOfOutput, say, sayWrapped } from "../say";
 import { isRounding } from "../../score/scale";
 
 /** The width of a progress bar, in columns. */
@@ -41,8 +42,8 @@ interface ProgressRow {
   /** Says that the lab part loses more than the points of its failed tests. */
   deducted: Shown[];
   isRun: boolean;
-  /** Set if runs without a result could still change its points. */
-  doubt: "at least" | "about" | undefined;
+  /** Set if runs without a result could still change the points. The row then counts the tests. */
+  tests: { passed: number; all: number } | undefined;
   /** Whether any of the lab part's results come from an older version of the code. */
   isOld: boolean;
 }
@@ -58,6 +59,7 @@ async function rowOf(lab: string, folder: string, protocol: string, programs: Cu
   const results = scenariosOf(lab).map(({ name, points }) => ({ points, latest: latest[`${lab}/${name}`] }));
   const run = results.filter((each) => each.latest !== undefined);
   const notStarted = run.filter((each) => each.latest.verdict === "not-started").length;
+  const passed = run.filter((each) => each.latest.verdict === "pass" || each.latest.keepsPoints).length;
   const score = labScore(
     lab,
     run.map((each) => storedScore(each.latest, each.points)),
@@ -65,8 +67,8 @@ async function rowOf(lab: string, folder: string, protocol: string, programs: Cu
   return {
     lab,
     points: score.points,
-    earned: score.isEstimate ? score.earned : (score.atLeast ?? score.earned),
-    doubt: run.length === 0 || score.atLeast === undefined ? undefined : score.isEstimate ? "about" : "at least",
+    earned: score.earned,
+    tests: isMeasured(score) || run.length === 0 ? undefined : { passed, all: results.length },
     failed: run.filter((each) => each.latest.verdict === "fail" && !each.latest.keepsPoints).length,
     deducted: deductedIn(score),
     notStarted,
@@ -81,16 +83,16 @@ async function rowOf(lab: string, folder: string, protocol: string, programs: Cu
 }
 
 function rowLine(
-  { lab, earned, points, failed, notStarted, deducted, isRun, doubt, isOld }: ProgressRow,
+  { lab, earned, points, failed, notStarted, deducted, isRun, tests, isOld }: ProgressRow,
   digits: number,
   paint: Paint,
 ): Shown {
   const { title } = labPart(lab);
-  const done = points === 0 ? 0 : Math.floor((earned * BAR) / points);
+  const done = Math.floor(tests === undefined ? (earned * BAR) / (points || 1) : (tests.passed * BAR) / tests.all);
   const bar = shown(`[${"=".repeat(done)}${" ".repeat(BAR - done)}]`);
   const states = [
     ...(isRun ? [] : [line`not run`]),
-    ...(doubt === undefined ? [] : [line`${shown(doubt)} ${earned}`]),
+    ...(tests === undefined ? [] : [line`${tests.passed} of ${tests.all} passed`]),
     ...(failed > 0 ? [line`${counted(failed, "test")} failed`] : []),
     ...deducted,
     ...(notStarted > 0 ? [line`${counted(notStarted, "test")} not started`] : []),
@@ -98,12 +100,16 @@ function rowLine(
   ];
   const state = states.length === 0 ? "" : line`: ${joined(states, ", ")}`;
   const painter = earned === points ? paint.good : paint.doubt;
-  return line`${padded(labName(lab), 5)}${painter(bar)} ${aligned(earned, digits)}  ${shownLine(title)}${state}`;
+  return line`${padded(labName(lab), 5)}${painter(bar)} ${aligned(tests === undefined ? earned : line`-`, digits)}  ${shownLine(title)}${state}`;
+}
+
+function isDone({ earned, points, tests }: ProgressRow): boolean {
+  return earned === points && tests === undefined;
 }
 
 function nextLine(rows: readonly ProgressRow[], protocol: string | undefined, numbers: LabNumbers | undefined): Shown {
-  const next = rows.find(({ earned, points, doubt }) => earned < points || doubt !== undefined);
-  if (next === undefined) return line`All labs are done.`;
+  const next = rows.find((row) => !isDone(row));
+  if (next === undefined) return line`All labs pass on the seeds that you have run.`;
   const name = shownLine(next.lab);
   const isOther = protocol !== undefined && protocol !== protocolOfLab(next.lab);
   const variable = isOther ? line` PROTOCOL=${shownLine(protocol)}` : "";
@@ -145,7 +151,10 @@ export async function progress({ impl, protocol: named }: { impl: string; protoc
     return protocols.length === 1 ? own : [paint.strong(shownLine(protocolOf(protocol).title ?? protocol)), ...own];
   });
   const hidden = rows.flatMap(({ lab }) => hiddenLines(lab, pointsElsewhere(lab)));
-  const estimates = rows.some(({ doubt }) => doubt === "about") ? [HOW_TO_BE_EXACT] : [];
-  sayWrapped(paragraph([...lines, line``, ...hidden, ...estimates, nextLine(rows, asked, numbersIn(edition))]));
+  const advice = rows.some(({ tests }) => tests !== undefined) ? [HOW_TO_MEASURE] : [];
+  sayWrapped(paragraph([...lines, line``, ...hidden, ...advice]));
+  const lastDone = rows.findLast(isDone);
+  if (lastDone !== undefined) say(rehearsalOffer([lastDone.lab], impl, asked));
+  sayWrapped(nextLine(rows, asked, numbersIn(edition)));
   return EXIT.pass;
 }

@@ -48,7 +48,7 @@ test("in a copy of the handout, only starter/ is checked, and only for the submi
   const json = join(scratch, "answer.json");
   const { stdout, code } = await raftlab(["submit-check", "2a", "--impl", clone, "--json", json]);
   expect(stdout).toContain("The grader uses only the files in starter/, and runs its own tester");
-  expect(stdout).toMatch(/\nLab 2A {2}can be graded\n$/);
+  expect(stdout).toMatch(/\nLab 2A {2}can be graded\n\nThis check runs no tests[^]* rehearse 2a --impl \S+\n$/);
   expect(code).toBe(0);
   expect(JSON.parse(readFileSync(json, "utf8"))).toMatchObject({
     format: "raftlab/submit-check/1",
@@ -83,7 +83,7 @@ longTest("a zip is checked like a folder, and any other file gives an error mess
   writeFileSync(zip, zipSync({ "raftlab-main": { starter: { "raft.ts": Buffer.from(toyRaft("")) } } }));
   const { stdout, code } = await raftlab(["submit-check", "2a", "--impl", zip]);
   expect(stdout).toContain("The submitted files are in the folder raftlab-main.");
-  expect(stdout).toMatch(/\nLab 2A {2}can be graded\n$/);
+  expect(stdout).toMatch(/\nLab 2A {2}can be graded\n/);
   expect(code).toBe(0);
 
   writeFileSync(zip, "Rar!");

@@ -15,7 +15,8 @@ import { checkSubmission, chooseProtocol, labsFor, protocolOfParts } from "../ch
 import { studentsFiles } from "../../submission/languages";
 import { starterFor } from "../submission";
 import { writeJson } from "../output";
-import { paintOfOutput, print, widthOfOutput } from "../say";
+import { rehearsalOffer } from "../rehearsal-offer";
+import { paintOfOutput, print, say, widthOfOutput } from "../say";
 import { acceptanceOf, type AcceptanceReport, type PartAcceptance } from "./submit-check/acceptance";
 import { hashOf, shortHash, type Submission } from "../../grade/candidate/submission";
 
@@ -114,6 +115,10 @@ export async function submitCheck(names: readonly string[], options: SubmitCheck
   const acceptance = await acceptanceOf(impl, labs, protocol);
   const text = formatReport(acceptance, impl, paintOfOutput());
   print(fitToWidth(text, widthOfOutput()));
+  const written = acceptance.parts
+    .filter(({ isGradable, gaps }) => isGradable && gaps.length === 0)
+    .map(({ lab }) => lab);
+  if (written.length > 0) say(line`\nThis check runs no tests.\n${rehearsalOffer(written, impl, protocol)}`);
   writeJson(options.json, jsonOf(acceptance));
   return acceptance.parts.every(({ isGradable }) => isGradable) ? EXIT.pass : EXIT.fail;
 }

@@ -6,12 +6,12 @@ import { lossesOf } from "./losses";
 
 const penalizedBy = { token: "t", because: "safety" } as const;
 
-test("a broken safety law has its own term, and a failed audit doesn't count as a lost test", () => {
+test("a term with rounding in it isn't named after a law, and a failed audit doesn't count as a lost test", () => {
   const tests = [
     { ...FAILED_RESULT, points: 5, earned: 0, penalizedBy },
     { ...FAILED_RESULT, points: 95, earned: 95 },
   ];
-  expect(lossesOf(labScore("2a", tests), tests)).toEqual(["1 failed: -5", "safety law: -10"]);
+  expect(lossesOf(labScore("2a", tests), tests)).toEqual(["1 failed: -5", "deductions: -10"]);
 });
 
 test("the losses and the score add up to the maximum", () => {
@@ -20,7 +20,7 @@ test("the losses and the score add up to the maximum", () => {
     earned: fc.constantFrom(0, 3.75, 10),
     penalizedBy: fc.constantFrom(undefined, penalizedBy),
   });
-  const property = fc.property(fc.array(result, { maxLength: 10 }), (results) => {
+  const property = fc.property(fc.array(result, { minLength: 10, maxLength: 10 }), (results) => {
     const tests = results.map((each) => ({ ...FAILED_RESULT, points: 10, ...each }));
     const score = labScore("2a", tests);
     expect(score.earned + sumBy(lossesOf(score, tests), (term) => Number(term.split(": -")[1]))).toBeCloseTo(100);

@@ -13,13 +13,13 @@ import { isListed } from "../story/listed-run";
 import { fitToWidth } from "./wrap";
 import { notExercisedLines } from "./marks";
 import { lossesOf } from "./losses";
+import { testCounts } from "./test-counts";
 import { clipToRows, isCopyable, rowsOf } from "./rows";
 import { WIDTH } from "./width";
 import { labName, labTitle, type LabNumbers } from "./test-lines";
 import type { Paint } from "./paint";
-import { isRounding } from "../../score/scale";
 import { LAB_POINTS } from "../../score/rules";
-import { labScores, type LabScore } from "../lab-scores";
+import { isMeasured, labScores, type LabScore } from "../lab-scores";
 
 export interface SummaryOptions {
   paint: Paint;
@@ -30,6 +30,8 @@ export interface SummaryOptions {
   /** The failed or not-started test that the student should look at first. */
   first?: ExplainedResult | undefined;
   after?: ((lab: string) => string | undefined) | undefined;
+  /** Returns the lines that say how to rehearse the grade of these lab parts, which have passed. */
+  rehearsal?: ((labs: readonly string[]) => Shown[]) | undefined;
   /** The lab numbers of the student's course, if it uses a different handout. */
   numbers?: LabNumbers | undefined;
   /** Returns the points of a lab part's hidden tests, which the handout doesn't include. */
@@ -38,40 +40,36 @@ export interface SummaryOptions {
   beyond?: ((lab: string) => readonly string[]) | undefined;
 }
 
-export const HOW_TO_BE_EXACT = line`The points become exact with SEEDS=grade or --seeds grade.`;
+export const HOW_TO_MEASURE = line`For points, use SEEDS=grade or --seeds grade.`;
 
-/** Formats `Lab 2A: 70 of 100 points (6 failed: -30)`. If missing runs could change the score, it says so. */
-function pointsLine(score: LabScore, suite: SuiteResult, options: SummaryOptions): Shown {
+/** Formats `Lab 2A: 70 of 100 points (6 failed: -30)`. If missing runs could change the points, it counts the tests. */
+function resultLine(score: LabScore, suite: SuiteResult, options: SummaryOptions): Shown {
   const { paint, width = WIDTH } = options;
   const { lab, pointsRun, earned } = score;
   const own = countedOf(suite, options).filter((each) => each.lab === lab);
   const painter = earned === pointsRun && own.every((each) => !each.penalizedBy) ? paint.good : paint.bad;
-  const losses = earned === pointsRun ? "" : line` (${joined(lossesOf(score, own), ", ")})`;
-  return painter(fitToWidth(line`Lab ${labName(lab)}: ${amountOf(score, suite)}${losses}`, width));
+  const result = isMeasured(score) ? pointsText(score, own) : countsText(score, own);
+  return painter(fitToWidth(line`Lab ${labName(lab)}: ${result}`, width));
 }
 
-function amountOf(score: LabScore, suite: SuiteResult): Shown {
-  const { earned, points, pointsRun, atLeast } = score;
-  if (!score.isEstimate) return line`${atLeast === undefined ? earned : line`at least ${atLeast}`} of ${points} points`;
-  if (!isAbout(score, suite)) return line`${earned} of ${points} points so far`;
-  const amount = isWhole(score) ? line`${earned} of ${points}` : line`${earned} to ${earned + points - pointsRun}`;
-  return line`about ${amount} ${score.isBeforeAudits ? "before audits" : "points"}`;
+function pointsText(score: LabScore, tests: readonly ScenarioResult[]): Shown {
+  const losses = lossesOf(score, tests);
+  return line`${score.earned} of ${score.points} points${losses.length === 0 ? "" : line` (${joined(losses, ", ")})`}`;
 }
 
-/** Whether a score estimates the grade. It doesn't if tests are undecided, or if the user left some out. */
-function isAbout(score: LabScore, { scenarios, hasTakenLong }: SuiteResult): boolean {
-  const isDecided = scenarios.every(({ lab, verdict }) => lab !== score.lab || verdict !== "unknown");
-  return score.isEstimate === true && (isWhole(score) ? isDecided : hasTakenLong === true);
+function countsText(score: LabScore, tests: readonly ScenarioResult[]): Shown {
+  return joined([...testCounts(tests), ...(isWhole(score) ? [] : [line`others not run`])], ", ");
 }
 
-function exactLines(scores: readonly LabScore[], suite: SuiteResult): Shown[] {
-  return scores.some((score) => isAbout(score, suite)) ? [HOW_TO_BE_EXACT] : [];
+/** Says how to get the points, unless tests are undecided or the user left some out. */
+function measureLines(scores: readonly LabScore[], { scenarios, hasTakenLong }: SuiteResult): Shown[] {
+  const isDecided = scenarios.every(({ verdict }) => verdict !== "unknown");
+  const lacksSeeds = scores.some((score) => score.isEstimate && (isWhole(score) || hasTakenLong));
+  return isDecided && lacksSeeds ? [HOW_TO_MEASURE] : [];
 }
 
-/** Gives the reasons for the deductions. An estimate leaves out the rounding. */
-function deductionLines({ deductions, isEstimate }: LabScore, width: number): Shown[] {
-  const listed = deductions.filter((each) => !(isEstimate && isRounding(each)));
-  return listed.map(({ reason }) => fitToWidth(line`  ${shownLine(reason)}`, width));
+function deductionLines(score: LabScore, width: number): Shown[] {
+  return isMeasured(score) ? score.deductions.map(({ reason }) => fitToWidth(line`  ${shownLine(reason)}`, width)) : [];
 }
 
 export function hiddenLines(lab: string, points = 0): Shown[] {
@@ -103,9 +101,9 @@ function isWhole({ points, pointsRun }: LabScore): boolean {
   return pointsRun === points;
 }
 
-/** Suggests the next step: rerun the first failing test, or start the next lab part. */
+/** Suggests the next step: rerun the first failing test, or rehearse and start the next lab part. */
 function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: SummaryOptions): Shown[] {
-  const { first, impl, after, numbers } = options;
+  const { first, impl, after, numbers, rehearsal } = options;
   if (first?.verdict === "not-started") return [];
   if (first !== undefined && (suite.scenarios.length === 1 || isBeyond(first, options))) return [];
   if (first !== undefined) {
@@ -115,10 +113,12 @@ function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: Sum
   }
   const last = scores.at(-1);
   const isDone = last !== undefined && isWhole(last) && scores.every(({ earned, pointsRun }) => earned === pointsRun);
-  const next = isDone ? after?.(last.lab) : undefined;
-  if (next === undefined) return [];
+  if (!isDone) return [];
+  const offer = rehearsal?.(scores.map(({ lab }) => lab)) ?? [];
+  const next = after?.(last.lab);
+  if (next === undefined) return offer;
   const handout = numbers === undefined ? line`labs/${shownLine(next)}/README.md` : line`your course's handout`;
-  return [line`Next: ${labTitle(next, numbers)}. Read ${handout}.`];
+  return [...offer, line`Next: ${labTitle(next, numbers)}. Read ${handout}.`];
 }
 
 function countedOf({ scenarios }: SuiteResult, options: SummaryOptions): ScenarioResult[] {
@@ -158,9 +158,9 @@ export function summaryText(suite: SuiteResult, options: SummaryOptions): Shown 
   const { paint, width = WIDTH } = options;
   const counting = countedOf(suite, options);
   const scores = labScores(counting, options.hiddenPoints);
-  const lines = scores.flatMap((score) => [pointsLine(score, suite, options), ...deductionLines(score, width)]);
+  const lines = scores.flatMap((score) => [resultLine(score, suite, options), ...deductionLines(score, width)]);
   lines.push(
-    ...exactLines(scores, suite),
+    ...measureLines(scores, suite),
     ...scores.flatMap(({ lab }) => hiddenLines(lab, options.hiddenPoints?.(lab))),
   );
   lines.push(...beyondLines(suite, scores, options), ...notExercisedLines(scenarios, width));
@@ -198,7 +198,7 @@ export function briefSummary(suite: SuiteResult, options: SummaryOptions, rows: 
   const { first, paint, width = WIDTH } = options;
   const scores = labScores(countedOf(suite, options), options.hiddenPoints);
   const what = scenarios.some(isOwnResult) ? line`Your scenarios` : line`Beyond your course`;
-  const points = scores.map((score) => pointsLine(score, suite, options));
+  const points = scores.map((score) => resultLine(score, suite, options));
   const [name, ...replay] = first?.verdict === "fail" ? failureLines(first, options) : [];
   const below = [...(points.length > 0 ? points : countLines(what, scenarios, paint)), ...replay];
   const room = rows - rowsOf(below, width) + Math.max(0, points.length - 1);
@@ -207,7 +207,7 @@ export function briefSummary(suite: SuiteResult, options: SummaryOptions, rows: 
   const notes = [
     ...(left.length === 0 ? [] : [line`Other tests: ${joined(left, ", ")}.`]),
     ...(hasMore ? [line`See all with ALL=1 or --all.`] : []),
-    ...exactLines(scores, suite),
+    ...measureLines(scores, suite),
   ];
   const linesOf = (texts: Shown[]): Shown[] =>
     texts.length === 0 ? [] : clipToRows([joined(texts, " ")], Infinity, width);

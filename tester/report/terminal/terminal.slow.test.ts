@@ -66,8 +66,8 @@ test("a failure takes at most 44 rows, with passed tests, warnings and long path
       testCount: () => 99,
     });
     expect(rowsOf(screen)).toBeLessThanOrEqual(FAILURE_ROWS_MAX);
-    expect(screen.match(/^FAILED|^ {2}Broken law: word|^Replay: |^Lab 2A: 40 of 100 points so far/gm)).toEqual(
-      expect.arrayContaining(["FAILED", "  Broken law: word", "Replay: ", "Lab 2A: 40 of 100 points so far"]),
+    expect(screen.match(/^FAILED|^ {2}Broken law: word|^Replay: |^Lab 2A(?=: \d+ tests passed)/gm)).toEqual(
+      expect.arrayContaining(["FAILED", "  Broken law: word", "Replay: ", "Lab 2A"]),
     );
   });
   fc.assert(property, { numRuns: shareOf(60, 3) });

@@ -20,7 +20,7 @@ export function isStuck({ shown }: Pick<ScenarioResult, "shown">): boolean {
 
 /**
  * Returns a suite's `endsAfter`: `--first` stops at any failure, and the default stops at a runaway. `--all` never
- * stops, nor does the grade tier, which promises the exact score.
+ * stops, nor does the grade tier, which measures the points.
  */
 export function endOf(asked: {
   first?: boolean | undefined;

@@ -49,7 +49,7 @@ export interface SuiteOptions {
   /** Called with each result. Returning true stops the suite and skips the remaining scenarios. */
   endsAfter?: ((result: ScenarioResult) => boolean) | undefined;
   /**
-   * Once this returns true, only an estimate of the score matters. Failures have no trace, audits may be skipped, and
+   * Once this returns true, only the verdicts of the tests matter. Failures have no trace, audits may be skipped, and
    * the suite stops if its failed runs take long.
    */
   needsOnlyScore?: (() => boolean) | undefined;
@@ -112,7 +112,7 @@ export interface RoleJob extends SuiteJob {
   takesSpares: boolean;
 }
 
-/** Whether a quick command has shown its failure, so that the remaining runs only serve its estimate of the score. */
-export function needsOnlyEstimate({ seeds, takesSpares, needsOnlyScore }: RoleJob): boolean {
+/** Whether a quick command has shown its failure, so that the remaining runs only serve its count of the tests. */
+export function needsOnlyCounts({ seeds, takesSpares, needsOnlyScore }: RoleJob): boolean {
   return seeds.kind === "tier" && !takesSpares && needsOnlyScore?.() === true;
 }

@@ -15,7 +15,7 @@ import { workOf } from "../outcome";
 import type { ScenarioResult } from "../result";
 import type { Runner } from "../runner";
 import { playKept, type KeptResults } from "./kept-runs";
-import { needsOnlyEstimate, type RoleJob, type SuiteListener } from "./options";
+import { needsOnlyCounts, type RoleJob, type SuiteListener } from "./options";
 
 /** The work of failed runs after which a student's command stops, in events. */
 const FAILED_WORK_MAX = 100_000;
@@ -106,7 +106,7 @@ export class Reports {
   /** Whether a failure is on the screen, and the failed runs have taken about as long as a lab part that passes. */
   private isOutOfWork(): boolean {
     const failed = this.reported.flatMap(({ runs }) => runs.filter(failsItself));
-    return needsOnlyEstimate(this.options) && sumBy(failed, workOf) > FAILED_WORK_MAX;
+    return needsOnlyCounts(this.options) && sumBy(failed, workOf) > FAILED_WORK_MAX;
   }
 
   /** Adds the servers' states and the code for the shown run, by repeating it. */

@@ -5,7 +5,7 @@ import type { FollowUpPlan, RunReply, RunRequest } from "../child/child-messages
 import { addRun, noCoverage, type Coverage } from "../coverage";
 import type { Runnable } from "./inspector";
 import type { Tally } from "../order/tally";
-import { needsOnlyEstimate, type RoleJob } from "./options";
+import { needsOnlyCounts, type RoleJob } from "./options";
 
 export class SeedRuns {
   coverage: Coverage | undefined;
@@ -51,7 +51,7 @@ export class SeedRuns {
   }
 
   private skipsFollowUps(lab: string): boolean {
-    return needsOnlyEstimate(this.options) && this.isCapped(lab);
+    return needsOnlyCounts(this.options) && this.isCapped(lab);
   }
 
   private skipsHash(scenario: string, seed: number): true | undefined {
