@@ -5,7 +5,7 @@
 import * as ts from "typescript";
 import type { RoleInterface } from "../../engine/realm/entries";
 
-export interface PromiseWarning {
+export interface CodeWarning {
   at: ts.Node;
   text: string;
 }
@@ -19,7 +19,7 @@ const DONE_EARLY = "returns before this call finishes: await it";
 const TESTING = new Set(["filter", "some", "every", "find", "findIndex", "findLast", "findLastIndex"]);
 
 class PromiseFinder {
-  readonly found: PromiseWarning[] = [];
+  readonly found: CodeWarning[] = [];
 
   constructor(
     private readonly checker: ts.TypeChecker,
@@ -113,7 +113,7 @@ function isPause(node: ts.Node): boolean {
 }
 
 /** Returns the warnings for one file. The program must have no type errors. */
-export function promiseWarnings(program: ts.Program, source: ts.SourceFile, role: RoleInterface): PromiseWarning[] {
+export function promiseWarnings(program: ts.Program, source: ts.SourceFile, role: RoleInterface): CodeWarning[] {
   const search = new PromiseFinder(program.getTypeChecker(), role);
   search.visit(source);
   return search.found;

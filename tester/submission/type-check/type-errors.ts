@@ -6,6 +6,7 @@ import { join } from "node:path";
 import * as ts from "typescript";
 import { Sources } from "../sources";
 import { entriesOf, presentPart, type ReplicaClass, type RoleInterface } from "../../engine/realm/entries";
+import { callWarnings } from "./call-warnings";
 import { demandsOf, interfacesSource, type DemandedClass, type RequiredExport } from "./demands";
 import { mayNeedExactJson, useExactJson } from "./exact-json";
 import { LIB_FILES } from "./lib";
@@ -227,7 +228,7 @@ function libraryReferences(source: ts.SourceFile): Problem[] {
 }
 
 function warningsIn(program: ts.Program, source: ts.SourceFile, role: RoleInterface): Problem[] {
-  const found = promiseWarnings(program, source, role);
+  const found = [...promiseWarnings(program, source, role), ...callWarnings(program.getTypeChecker(), source)];
   return found.map(({ at, text }) => ({ ...placeOf(source, at.getStart(source)), text: `warning: ${text}` }));
 }
 

@@ -11,7 +11,7 @@ const NAME_ADVICE = /^(?:Cannot find name )?'([\w:/$]+)'[^.]*\. Do you need to /
 /** Matches an unknown name without a suggestion: either a typo or a Node global. */
 const NAME = /^Cannot find name '(\w+)'\.$/;
 /** Matches a `call` of a method that the class doesn't have. */
-const METHOD = /^Argument of type '"(\w+)\.(\w+)"' is not assignable to parameter of type '(.*)'\.$/;
+const METHOD = /^Argument of type '"([^"]*)"' is not assignable to parameter of type '(.*)'\.$/;
 /** Matches a member that only a later ECMAScript version has. */
 const NEWER = /^Property '(\w+)' does not exist on type .* Do you need to change your target library\?/;
 /** Matches an array method called on an iterator: `map.values().filter(…)`. */
@@ -70,11 +70,19 @@ function aboutName(words: string): string | undefined {
   return name !== undefined && (NAME_ADVICE.test(words) || name in globalThis) ? lacks(name) : undefined;
 }
 
+/** @param known the RPC names that exist, such as `Raft.requestVote` */
+export function noSuchMethod(name: string, known: readonly string[]): string {
+  const [owner, method] = name.split(".");
+  const methods = known.filter((each) => each.startsWith(`${owner}.`)).map((each) => each.slice(owner.length + 1));
+  if (method === undefined || methods.length === 0)
+    return `calls "${name}", but an RPC name must be a class in Callable, a dot and a public method`;
+  return `calls "${name}", but class ${owner} has no public method ${method}${didYouMean(method, methods)}`;
+}
+
 function aboutCall(words: string): string | undefined {
-  const [, owner, method, types] = METHOD.exec(words) ?? [];
-  if (owner === undefined || !types.includes(`"${owner}.`)) return undefined;
-  const names = [...types.matchAll(/"(\w+)\.(\w+)"/g)].filter(([, each]) => each === owner).map(([, , each]) => each);
-  return `calls "${owner}.${method}", but class ${owner} has no public method ${method}${didYouMean(method, names)}`;
+  const [, name, types = ""] = METHOD.exec(words) ?? [];
+  const known = types.match(/(?<=")[A-Z]\w*\.\w+(?=")/g);
+  return known === null ? undefined : noSuchMethod(name, known);
 }
 
 function aboutLanguage(words: string): string | undefined {
