@@ -28,7 +28,10 @@ test("a failed replay fails the command until it is fixed, but changes no points
   await run("replay", LIST);
 
   const kept = await run("test", "2a/lone-server");
-  expect(kept).toMatchObject({ code: 1, stdout: expect.stringMatching(/a third server[^]*This is a kept failure/) });
+  expect(kept).toMatchObject({
+    code: 1,
+    stdout: expect.stringMatching(/^FAILED {2}a counterexample [^]*a third server[^]*This is a kept failure/),
+  });
   expect(existsSync(join(kitRoot(), /Timeline: +(\S+)/.exec(kept.stdout)![1]))).toBe(true);
   const graded = await run("test", "2a/lone-server", "--seeds", "grade");
   expect([graded.code, pointsIn(graded.stdout)]).toEqual([0, pointsIn(kept.stdout)]);

@@ -6,12 +6,11 @@ import { isOwnResult } from "../../course/own-scenario";
 import type { ExplainedResult } from "../../explain/explain";
 import { isStuck } from "../../run/order/early-stop";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
-import { parseEdits } from "../../engine/trace/edit";
-import { auditNote } from "../audit-note";
 import { replayCommand, testCommand } from "../run-commands";
 import { isListed } from "../story/listed-run";
 import { fitToWidth } from "./wrap";
 import { notExercisedLines } from "./marks";
+import { failureName } from "./failure-name";
 import { lossesOf } from "./losses";
 import { testCounts } from "./test-counts";
 import { clipToRows, isCopyable, rowsOf } from "./rows";
@@ -179,8 +178,7 @@ const NOTE_ROWS = 2;
 /** Returns the lines that go around the points after a failure: the test's name, and the command that repeats it. */
 function failureLines({ title, shown: run }: ExplainedResult, { impl, width = WIDTH }: SummaryOptions): Shown[] {
   const [replay, short] = [impl, "FOLDER"].map((folder) => line`Replay: ${replayCommand(run!.token, folder)}`);
-  const isExtra = auditNote(run!) !== undefined || parseEdits(run!.edits).some(({ kind }) => kind === "walk");
-  const name = isExtra ? line`an extra run after "${shownLine(title)}"` : shownLine(title);
+  const name = failureName(title, run!);
   return [...clipToRows([line`Failed: ${name}.`], 1, width), isCopyable(replay, width) ? replay : short];
 }
 

@@ -186,10 +186,10 @@ test("a full report says what its test does", () => {
 });
 
 test.each([
-  ["a walk", { edits: "g3.1" }],
-  ["an audit", { edits: "a20.0-1", auditedAtUs: 1_000 }],
-])("the last rows say that %s isn't the test's own run", (_, extra) => {
+  ["an extra run with random steps", { edits: "g3.1" }],
+  ['an extra run after "speed"', { edits: "a20.0-1", auditedAtUs: 1_000 }],
+])("the heading and the last rows call the failure %s", (name, extra) => {
   const run = { ...FAILED, ...extra };
   const result = { ...resultWith([run], { title: "speed", verdict: "fail" }), runReport: runReportOf(run) };
-  expect(printedSuite([result])).toMatch(/^Failed: an extra run after "speed"\./m);
+  expect(printedSuite([result])).toMatch(new RegExp(`^FAILED  ${name} [^]*\nFailed: ${name}`));
 });

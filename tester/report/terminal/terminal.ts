@@ -1,6 +1,7 @@
 /** Prints a suite's results. The caller supplies the explanations, and this module writes no files. */
 import type { Problem, ScenarioResult, SuiteResult } from "../../run/result";
 import { isOwnResult } from "../../course/own-scenario";
+import { failureName } from "./failure-name";
 import { faultLine } from "./fault-text";
 import { fitToWidth } from "./wrap";
 import { line, paragraph, shownLine, type Shown } from "../../base/text/shown";
@@ -286,7 +287,7 @@ export class TerminalReport {
   private head({ title, lab, shown: run }: ExplainedResult): number {
     const number = this.options.numbers?.[lab];
     const part = line`Lab ${labName(lab)}${number === undefined ? "" : line`, your Lab ${shownLine(number)}`}`;
-    const head = clipToRows([line`FAILED  ${shownLine(title)} (${part}, seed ${run!.seed})`], 3, this.width);
+    const head = clipToRows([line`FAILED  ${failureName(title, run!)} (${part}, seed ${run!.seed})`], 3, this.width);
     this.printedTokens.add(run!.token);
     this.tabled = undefined;
     this.paragraph(paragraph(head.map(this.options.paint.bad)));
