@@ -1,4 +1,5 @@
 /** Names the servers that the tester had taken out of the cluster when a run got stuck. */
+import { groupBy } from "../base/group-by";
 import { listed } from "../base/text/shown";
 import { Links } from "../engine/net/links";
 import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
@@ -11,11 +12,8 @@ const STATES: Partial<Record<TraceEvent["kind"], string>> = {
   kill: "killed",
 };
 
-/**
- * Returns a sentence such as `S1 is cut off, and S2 is paused.`, or undefined if all servers are up and can reach
- * `from`.
- */
-export function absentServers(events: readonly TraceEvent[], n: number, from: NodeId): string | undefined {
+/** Returns a state such as `paused` for each server that can't talk to `from` at event `n`, in the servers' order. */
+export function absencesAt(events: readonly TraceEvent[], n: number, from: NodeId): Map<NodeId, string> {
   const { servers } = events[0] as EventOf<"run">;
   const links = new Links();
   const states = new Map<NodeId, string>();
@@ -29,11 +27,18 @@ export function absentServers(events: readonly TraceEvent[], n: number, from: No
     if (links.isDisconnected(id)) return "cut off";
     return isAlone || (links.isOpen(from, id) && links.isOpen(id, from)) ? "" : `cut off from ${nameOf(from, servers)}`;
   };
-  const absent = new Map<string, NodeId[]>();
-  for (const [id, state] of [...states].sort(([a], [b]) => a - b)) {
-    const how = state || linkOf(id);
-    if (how !== "") absent.set(how, [...(absent.get(how) ?? []), id]);
-  }
+  const all = [...states].sort(([a], [b]) => a - b).map(([id, state]) => [id, state || linkOf(id)] as const);
+  return new Map(all.filter(([, how]) => how !== ""));
+}
+
+/**
+ * Returns a sentence such as `S1 is cut off, and S2 is paused.`, or undefined if all servers are up and can reach
+ * `from`.
+ */
+export function absentServers(events: readonly TraceEvent[], n: number, from: NodeId): string | undefined {
+  const { servers } = events[0] as EventOf<"run">;
+  const absences = absencesAt(events, n, from);
+  const absent = groupBy([...absences.keys()], (id) => absences.get(id)!);
   const clauses = [...absent].map(
     ([how, ids]) => `${listed(ids.map((id) => nameOf(id, servers)))} ${ids.length === 1 ? "is" : "are"} ${how}`,
   );

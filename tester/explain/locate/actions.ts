@@ -41,13 +41,18 @@ export function calls(method: keyof typeof METHODS): Action {
   return [(probe) => isCall(probe) && (method === "rearm" || pathOf(probe).length > 1)];
 }
 
+/** Sending one kind of request. It identifies a message that is built without the names of its fields. */
+function sends(method: RegExp): Action {
+  return [(probe, names) => calls("send")[0](probe, names) && method.test(names.rpcAt(probe))];
+}
+
 /** Setting, clearing or resetting a timer. */
 export const TIMERS: Action = [(probe, names) => setsTimer(probe) || calls("rearm")[0](probe, names)];
 export const TESTS: Action = [(probe) => probe.kind === "test"];
 export const CHANGES: Action = [(probe) => changedField(probe) !== undefined];
 /** A call alone, such as that of a lock, shows nothing. */
 export const ANYTHING: Action = [(probe) => probe.kind !== "wait" && probe.kind !== "call"];
-export const ASKS_FOR_VOTES = [...builds("lastLog"), ...calls("send")];
-export const APPENDS = [...builds("previous"), ...calls("send")];
+export const ASKS_FOR_VOTES = [...builds("lastLog"), ...sends(/vote/i), ...calls("send")];
+export const APPENDS = [...builds("previous"), ...sends(/append/i), ...calls("send")];
 /** Handing an entry to the service. */
 export const APPLIES: Action = [(probe, names) => names.isApply(probe)];

@@ -142,9 +142,11 @@ class Search {
     const { diagnosis, failure } = this.report;
     const waiting = diagnosis?.waiting.find(({ server }) => this.violation.servers.includes(server));
     if (waiting === undefined || failure!.origin !== undefined || diagnosis!.facts?.length) return undefined;
+    const absent = absentServers(this.run.events, this.violation.n, waiting.server);
     return [
       this.violation.what,
       `${this.run.nameOf(waiting.server)} ${waiting.text} (since ${secondsOf(waiting.sinceUs)}).`,
+      ...(absent === undefined ? [] : [absent]),
     ];
   }
 }

@@ -133,6 +133,11 @@ export class Vocabulary {
     return name !== undefined && this.namesOf(part).has(name);
   }
 
+  /** Returns the name of the RPC that a probe's line has in quotes, such as `Raft.RequestVote`, or "". */
+  rpcAt(probe: Probe): string {
+    return /["'`](\w+\.\w+)["'`]/.exec(this.run.structure.textAt(probe))?.[1] ?? "";
+  }
+
   /** Whether a probe sets the command of a message for the service. A log entry has a command too, but also a term. */
   readonly isApply = (probe: Probe): boolean => {
     const isTerm = (each: Probe): boolean =>

@@ -1,6 +1,6 @@
 /** Describes Raft's messages for the list of events that led to a failure. */
 import type { MessageWords } from "../../engine/trace/event-describer";
-import { positionWords, previousWords, type AppendRequest } from "./message";
+import { endOfAppend, positionWords, previousWords, type AppendRequest } from "./message";
 import type { World } from "./world";
 
 /** A refusal's term is the voter's, unless the voter replied with one that it had already left. */
@@ -40,7 +40,7 @@ export const messageWordsIn = (world: World): MessageWords => ({
         : `${who} refuses to vote for ${whom}${refusalTerms(request.term, term)}`;
     }
     if (request?.kind !== "append") return undefined;
-    const end = request.prevLogIndex + request.entries.length;
+    const end = endOfAppend(request);
     return yes
       ? `${who} accepts ${whom}'s entries up to index ${end}${inTerm}`
       : `${who} rejects ${whom}'s AppendEntries after index ${world.numberWords(request.prevLogIndex, "index")}${inTerm}`;

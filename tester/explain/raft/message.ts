@@ -68,8 +68,13 @@ export function mayCarryMore(request: RaftRequest | undefined): boolean {
   return request === undefined || (request.kind === "heartbeat" && request.isLoaded);
 }
 
+/** Some programs use a large negative index for "no previous entry". Their entries then start at index 1. */
+export function endOfAppend({ prevLogIndex, entries }: AppendRequest): number {
+  return Math.max(0, prevLogIndex) + entries.length;
+}
+
 /** Returns the last index that an AppendEntries or InstallSnapshot covers, or undefined for other messages. */
 export function endOf(request: RaftRequest | undefined): number | undefined {
   if (request?.kind === "install") return request.lastIncludedIndex;
-  return request?.kind === "append" ? request.prevLogIndex + request.entries.length : undefined;
+  return request?.kind === "append" ? endOfAppend(request) : undefined;
 }

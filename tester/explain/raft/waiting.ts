@@ -2,6 +2,7 @@ import { counted } from "../../base/text/counted";
 import type { Violation } from "../../laws/violation";
 import { brief } from "../../engine/trace/brief";
 import type { EventOf, NodeId } from "../../engine/trace/event";
+import { absencesAt } from "../absent-servers";
 import type { ServerWait } from "../diagnosis";
 import { isAboutProgress } from "../ranking";
 import { appliedBy, type ObservedNode } from "./observed-node";
@@ -65,8 +66,14 @@ function waitOfNonLeader(server: ObservedNode, world: World): ServerWait {
     return { server: id, sinceUs: asked.atUs, ...(asked.term === term ? stands : stood) };
   }
   if (heard === undefined) return { server: id, sinceUs: bootUs, text: "has not heard from a leader", background: now };
-  const leader = world.name(heard.from);
-  return { server: id, sinceUs: heard.atUs, text: `waits for the next message from ${leader}`, background: now };
+  const leader = nameWithAbsence(world, heard.from, id);
+  return { server: id, sinceUs: heard.atUs, text: `has heard from no leader after ${leader}`, background: now };
+}
+
+/** Returns `S1`, or `S1 (paused)` if it can't talk to `from` at the end of the run. */
+function nameWithAbsence(world: World, id: NodeId, from: NodeId): string {
+  const absence = absencesAt(world.events, world.events.length, from).get(id);
+  return absence === undefined ? world.name(id) : `${world.name(id)} (${absence})`;
 }
 
 function lastAppend(world: World, id: NodeId): EventOf<"deliver"> | undefined {
@@ -92,6 +99,6 @@ function listSilentPeers({ id, incarnation }: ObservedNode, world: World): strin
   for (const { send, isSettled, incarnation: life } of world.calls.values()) {
     if (send.server === id && life === incarnation && send.to !== id) open.set(send.to, isSettled !== true);
   }
-  const names = [...open].flatMap(([peer, isOpen]) => (isOpen ? world.name(peer) : []));
+  const names = [...open].flatMap(([peer, isOpen]) => (isOpen ? nameWithAbsence(world, peer, id) : []));
   return names.length === 0 ? "" : `; no reply from ${names.sort().join(", ")} to its last request`;
 }

@@ -30,7 +30,10 @@ export function targetOf(probe: Probe): string[] {
   // A destructuring sets variables, each of which stands for the field of its name.
   const path = probe.text.startsWith("{") ? [] : pathOf(probe);
   if (probe.kind === "write" || probe.kind === "field") return path;
-  return probe.kind === "call" && MUTATOR.test(path.at(-1) ?? "") ? path.slice(0, -1) : [];
+  if (probe.kind !== "call" || !MUTATOR.test(path.at(-1) ?? "")) return [];
+  // In `time.Now().Add(d)`, the name before the method is a function's, and no field.
+  const isOnResult = probe.text.replace(/[\s!?]/g, "").includes(`).${path.at(-1)}`);
+  return path.slice(0, isOnResult ? -2 : -1);
 }
 
 /** Returns the name of the field of a server's state that a probe changes. Local variables and messages don't count. */

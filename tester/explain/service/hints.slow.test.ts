@@ -209,6 +209,15 @@ test("reports a leader that applies an entry with a get's key but doesn't reply"
   ]);
 });
 
+test("a clerk that got its answer too late isn't said to wait", () => {
+  const clients = new ClientTrace();
+  clients.lead(0, true);
+  clients.write("put", "a", () => {
+    for (let i = 0; i < 8; i++) clients.serveRequest({}, () => undefined, true);
+  });
+  expect(clients.facts("longest-wait")).toContainEqual(expect.stringMatching(/^C0's put took /));
+});
+
 test("reports a leader that repeatedly rejects a get", () => {
   const clients = new ClientTrace();
   clients.lead(0, true);

@@ -77,11 +77,14 @@ function longestWait(run: ServiceRun, { invoke, attempts }: ServiceOperation, en
 }
 
 /** Reports which servers received an operation's last requests, and what a leader did with them. */
-function serversAsked(run: ServiceRun, { invoke, attempts }: ServiceOperation): Record<string, Observation> {
+function serversAsked(run: ServiceRun, { invoke, ok, attempts }: ServiceOperation): Record<string, Observation> {
   const recent = attempts.slice(Math.floor(attempts.length / 2));
   if (recent.filter(({ send }) => run.hasLog(send.to)).length < 3) return {};
   const clerk = invoke.server;
-  const waits = `${run.name(clerk)} waits for its ${invoke.op}.`;
+  const waits =
+    ok === undefined
+      ? `${run.name(clerk)} waits for its ${invoke.op}.`
+      : `${run.name(clerk)}'s ${invoke.op} took ${secondsOf(ok.atUs - invoke.atUs)}.`;
   const last =
     recent.findLast(({ isAtLeader, answer }) => isAtLeader && answer) ?? recent.findLast((each) => each.isAtLeader);
   if (last === undefined) {
@@ -99,6 +102,9 @@ function serversAsked(run: ServiceRun, { invoke, attempts }: ServiceOperation): 
     const replaced = `${text} ${run.name(successor)} has replaced it as leader.`;
     return { "no-leader-asked": { text: replaced, nodes: [clerk], at: [recent.at(-1)!.send.n] } };
   }
+  // The clerk took this reply, so the time went into the tries before it.
+  if (ok !== undefined && last === recent.at(-1) && own.length === 1)
+    return { "no-leader-asked": { text, nodes: [clerk], at: [last.send.n] } };
   if (returned !== undefined && !isRefusal(run, last, attempts))
     return { "reply-not-taken": { text, nodes: [clerk], at: [returned.n] } };
   return { "leader-refuses": { text, nodes: [leader], at: eventsOf(run, last, (last.answer ?? last.arrival!).n) } };

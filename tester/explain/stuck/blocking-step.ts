@@ -9,7 +9,7 @@ import type { LoggedTurn } from "../replay/logged-turns";
 import { conditionBefore } from "./conditions";
 import type { NodeActivity, Wait } from "./node-activity";
 import { timerAt, timerSetters } from "./timers";
-import { requestOf, waitBefore, type BlockingStep } from "./waits";
+import { isOtherPeersPause, requestOf, waitBefore, type BlockingStep } from "./waits";
 
 const CALLS_MAX = 5;
 /** A node that polls has thousands of turns, which take only a few different paths. */
@@ -76,7 +76,10 @@ export function blockingStepOf(
   // If other tasks have passed a wait since, it holds up only its own. That matters only if it is this peer's task.
   const holdsUp = (wait: Wait): boolean =>
     !wait.isOvertaken || (peer !== undefined && (requestOf(activity, wait)?.to ?? peer) === peer);
-  const waits = activity.openWaits().slice(-WAITS_MAX).filter(holdsUp);
+  const open = activity.openWaits().slice(-WAITS_MAX);
+  const waits = open.filter(
+    (wait) => holdsUp(wait) && (peer === undefined || !isOtherPeersPause(activity, wait, open, peer)),
+  );
   const turns = distinctTurns(activity.turns, peer);
   const all = levels.flat();
   const newWaits = waits.filter(({ turn }) => turn.n >= (activity.turns.at(-1)?.n ?? Infinity));

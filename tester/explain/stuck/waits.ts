@@ -1,7 +1,7 @@
 /** Finds the wait that holds up a step, and says what it waits for. */
 import { addIfNew } from "../../base/add-if-new";
 import type { Probe } from "../../engine/realm/program";
-import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { languageOfFile } from "../../submission/languages";
 import { placeOf, type AnnotatedStep } from "../replay/recording";
 import type { NodeActivity, Wait } from "./node-activity";
@@ -76,6 +76,31 @@ export function requestOf(activity: NodeActivity, { object, turn }: Wait): Event
   const named = activity.life.filter((event) => event.kind === "send").at(Number(number) - 1);
   // A wait for several replies names only its last request, which may have been answered.
   return [named ?? [], turn.effects.filter((event) => event.kind === "send")].flat().find(isOpen);
+}
+
+/** Whether several tasks sleep at one place, and this one last dealt only with other peers. */
+export function isOtherPeersPause(activity: NodeActivity, wait: Wait, open: readonly Wait[], peer: NodeId): boolean {
+  if (!wait.object.startsWith("timer") || !open.some((each) => each !== wait && each.probe === wait.probe))
+    return false;
+  const peers = peersBefore(activity, wait);
+  return peers.length > 0 && !peers.includes(peer);
+}
+
+/** Returns the peers of the turn in which a wait began, or else those of the turn that set its timeout. */
+function peersBefore({ lifeTurns }: NodeActivity, { turn: { trigger, effects } }: Wait): NodeId[] {
+  const own = receiversIn(effects);
+  if (own.length > 0) return own;
+  if (trigger?.kind === "return") return [trigger.from];
+  if (trigger?.kind === "noreply") return [trigger.to];
+  if (trigger?.kind !== "fire") return [];
+  const armed = lifeTurns.find((turn) =>
+    turn.effects.some((each) => each.kind === "arm" && each.timer === trigger.timer),
+  );
+  return receiversIn(armed?.effects ?? []);
+}
+
+function receiversIn(events: readonly TraceEvent[]): NodeId[] {
+  return events.flatMap((event) => (event.kind === "send" ? event.to : []));
 }
 
 function objectOf(activity: NodeActivity, wait: Wait): string | undefined {

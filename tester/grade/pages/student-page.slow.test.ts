@@ -33,7 +33,7 @@ test("a page names the version that made the grade, if that is known", () => {
 test("a test that keeps its points isn't marked as failed, and the page says where the rules are", () => {
   const audited = { ...FAILED_TEST, earned: FAILED_TEST.points, seedsPassed: 100, seedsRun: 100 };
   const page = studentPage(gradeWith([labWith([audited])]), OPTIONS);
-  expect(page.match(/(>|, )(failed|full points)</g)).toEqual([", full points<", ">full points<"]);
+  expect(page.match(/(>|, )(failed|run failed)</g)).toEqual([", run failed<", ">run failed<"]);
   expect(page).toContain("docs/students/running-tests.md");
 });
 

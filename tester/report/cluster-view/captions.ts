@@ -151,7 +151,7 @@ const STEP_NAMES: Readonly<Record<PlayerStep["kind"], string>> = {
   event: "",
   cause: "▲ The cause",
   suspect: "▲ Possible cause",
-  stuck: "▲ Progress stops here",
+  stuck: "▲ No progress after this",
   violation: "✕ Broken law",
 };
 

@@ -37,3 +37,30 @@ test("the replies of the last 2 s include those to earlier requests, and those t
     "Candidates received 5 replies in the last 2 s, and at least 4 refused the vote.",
   );
 });
+
+test.each([true, false])("votes count as split only if the candidates' requests cross: %s", (doCross) => {
+  const builder = new TraceBuilder();
+  const stand = (id: number, term: number): number => {
+    builder.fire(id);
+    const call = builder.send(id, 1 - id, "Raft.requestVote", { term, candidateId: id });
+    builder.state(id, term);
+    return call;
+  };
+  const refuse = (call: number, term: number): void => {
+    builder.deliver(call);
+    builder.answer(call, { term, voteGranted: false });
+    builder.return(call);
+  };
+  for (const term of [1, 2, 3, 4]) {
+    const first = stand(0, term);
+    if (!doCross) {
+      builder.fire(1);
+      builder.state(1, term);
+      refuse(first, term);
+    }
+    refuse(stand(1, term), term);
+    if (doCross) refuse(first, term);
+  }
+  const { facts } = diagnose(builder.events, builder.violation("leader", [0, 1]));
+  expect(facts!.some(({ kind }) => kind === "split-votes")).toBe(doCross);
+});

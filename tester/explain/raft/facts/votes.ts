@@ -71,11 +71,18 @@ function refusedVote(end: Ending, answered: readonly ObservedCall[]): Fact[] {
   return fact("refused-vote", `${waitingIn(end, refused)}. ${text}`, [send.to], { at: [delivery!.at.n] });
 }
 
-/** Reports that all recent terms had several candidates. */
+/** Whether two of a term's candidates stood before a rival's request reached them. Only then is timing to blame. */
+function isCollision(calls: readonly ObservedCall[]): boolean {
+  const isUnaware = ({ send }: ObservedCall): boolean =>
+    !calls.some((rival) => rival.send.to === send.server && (rival.delivery?.at.n ?? Infinity) < send.n);
+  return new Set(calls.filter(isUnaware).map(({ send }) => send.server)).size >= 2;
+}
+
+/** Reports that candidates collided in all recent terms. */
 function splitVotes(end: Ending, lately: readonly ObservedCall[]): Fact[] {
   const real = lately.filter(({ isProbe }) => !isProbe);
   const terms = [...groupBy(real, ({ request }) => request!.term).values()].slice(1, -1);
-  if (terms.length < 2 || terms.some((calls) => new Set(calls.map(({ send }) => send.server)).size < 2)) return [];
+  if (terms.length < 2 || !terms.every(isCollision)) return [];
   const last = terms.at(-1)!.at(-1)!;
   const text = `${waitingIn(end, last)}, but ${terms.length} terms in a row have had several candidates`;
   return fact("split-votes", text, [last.send.server]);

@@ -15,7 +15,7 @@ export function labsInWords(labs: readonly { lab: string }[]): string {
 /** Returns how a page marks a test. One that keeps all its points isn't marked as failed. */
 export function markFor(lab: LabGrade, test: TestGrade): { mark: GradeMark; sign: string; word: string } {
   const mark = markOf(lab, test.scenario);
-  return keepsPoints(test) ? { mark: "u", sign: "!", word: "full points" } : { mark, ...MARKS[mark] };
+  return keepsPoints(test) ? { mark: "u", sign: "!", word: "run failed" } : { mark, ...MARKS[mark] };
 }
 
 export function labAnchor(lab: string): string {

@@ -1,6 +1,6 @@
 /** Tracks how much of each leader's log its followers have acknowledged: the upper bound for matchIndex (Figure 2). */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import { endOf } from "../../message";
+import { endOf, endOfAppend } from "../../message";
 import type { World } from "../../world";
 import { NOTHING, lastIndex } from "../../saved-state";
 import type { ObservedNode, ObservedCall } from "../../observed-node";
@@ -47,7 +47,7 @@ export class Acknowledgements {
     }
     // An unreadable reply may be a success, unless the follower has moved to a later term.
     if (request.kind !== "append" || !(reply.yes ?? isInTerm)) return;
-    const index = request.prevLogIndex + request.entries.length;
+    const index = endOfAppend(request);
     this.confirmed.note(now.id, request.term, follower, index);
     this.claimed.note(now.id, request.term, follower, Math.max(index, reply.upTo ?? 0));
   }

@@ -1,6 +1,6 @@
 /** Tracks which entries one server can know to be committed, during one incarnation. */
 import type { NodeId } from "../../../../engine/trace/event";
-import type { AppendRequest } from "../../message";
+import { endOfAppend, type AppendRequest } from "../../message";
 import { lastIndex, termOfEntry, type SavedState } from "../../saved-state";
 import { isSettled, type ObservedNode, type ObservedCall } from "../../observed-node";
 
@@ -63,7 +63,7 @@ export class CommitKnowledge {
       this.lacking = { index: request.prevLogIndex, from: send.server };
       return;
     }
-    this.matched = Math.max(this.matched, request.prevLogIndex + request.entries.length);
+    this.matched = Math.max(this.matched, endOfAppend(request));
     this.hearCommit(request.leaderCommit);
   }
 

@@ -3,7 +3,7 @@
  * We observe a commit when the leader applies the entry.
  */
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import { mayCarryMore, endOf } from "../../message";
+import { mayCarryMore, endOf, endOfAppend } from "../../message";
 import { lastIndex, termOfEntry } from "../../saved-state";
 import type { World, Scene } from "../../world";
 import type { RaftFinding } from "../../rule";
@@ -175,7 +175,7 @@ function mayStore(world: World, id: NodeId, index: number, term: number | undefi
   }
   return [...world.calls.values()].some(({ send, delivery, request }) => {
     if (send.to !== id || send.server >= world.servers || delivery === undefined) return false;
-    if (request?.kind === "append") return request.prevLogIndex + request.entries.length >= index;
+    if (request?.kind === "append") return endOfAppend(request) >= index;
     return mayCarryMore(request);
   });
 }

@@ -18,6 +18,8 @@ export class ReportedLogs extends Detector {
   private checkSuccess(append: Answered<AppendRequest>, { reportedLog }: ObservedNode): void {
     const { answer, request } = append;
     const { prevLogIndex: prev, prevLogTerm } = request;
+    // A negative index names no entry, so there is nothing to check.
+    if (prev < 0) return;
     const own = reportedLog.reportedTermAt(prev);
     if (reportedLog.end === undefined || own === prevLogTerm || (own === undefined && !reportedLog.isWhole)) return;
     const has =
