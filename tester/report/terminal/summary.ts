@@ -102,7 +102,7 @@ function isWhole({ points, pointsRun }: LabScore): boolean {
 
 /** Suggests the next step: rerun the first failing test, or rehearse and start the next lab part. */
 function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: SummaryOptions): Shown[] {
-  const { first, impl, after, numbers, rehearsal } = options;
+  const { first, impl } = options;
   if (first?.verdict === "not-started") return [];
   if (first !== undefined && (suite.scenarios.length === 1 || isBeyond(first, options))) return [];
   if (first !== undefined) {
@@ -110,6 +110,10 @@ function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: Sum
     if (isListed(first.shown!)) return [line`Fix this counterexample first:`, line`  ${replayCommand(token, impl)}`];
     return [line`Fix ${shownLine(token)} first. To run only that test:`, line`  ${testCommand(token, impl)}`];
   }
+  return afterPassLines(scores, options);
+}
+
+function afterPassLines(scores: readonly LabScore[], { after, numbers, rehearsal }: SummaryOptions): Shown[] {
   const last = scores.at(-1);
   const isDone = last !== undefined && isWhole(last) && scores.every(({ earned, pointsRun }) => earned === pointsRun);
   if (!isDone) return [];
