@@ -48,8 +48,15 @@ export type MethodName = [keyof Callable] extends [never]
         : `${Class}.${string}`;
     }[OtherClass | (keyof Callable & string)];
 
-/** A name that is only known at run time, such as a `string`. A literal gives `never`, so it must be a `MethodName`. */
-type ComputedName<Method extends string> = Record<never, never> extends Record<Method, unknown> ? Method : never;
+/**
+ * A name that is only known at run time, such as a `string`. A literal gives `never`, so it must be a `MethodName`.
+ * `Name` has no constraint, so that `Parameters<Peer["call"]>[0]` is `MethodName`.
+ */
+type ComputedName<Name> = Name extends string
+  ? Record<never, never> extends Record<Name, unknown>
+    ? Name
+    : never
+  : never;
 
 type Handler<Method> = Method extends `${infer Class}.${infer Name}`
   ? Class extends keyof Callable
@@ -86,8 +93,8 @@ export interface Peer {
    * @returns a copy of the method's reply, or `undefined` within 7,000 ms if no reply arrives: a message was lost, or
    *   the peer is down, cut off or slow. The promise never rejects.
    */
-  call<Reply = Inferred, Method extends string = string>(
-    method: NoInfer<MethodName> | ComputedName<Method>,
+  call<Reply = Inferred, Method extends MethodName = MethodName, const Name = string>(
+    method: Method | NoInfer<MethodName> | ComputedName<Name>,
     args: ArgsOf<Method>,
   ): Promise<NoInfer<Reply extends Inferred ? ReplyOf<Method> : Reply> | undefined>;
 }

@@ -75,7 +75,8 @@ test("comments, formatting, line endings, moved files and a deadline don't chang
 
 test("code that doesn't affect grades changes no verdict hash", async () => {
   edit("tester/course/explored.ts", "ACTIVE_MS = 800", "ACTIVE_MS = 900");
-  for (const path of ["course/by-hand", "run/own/own-test", "submission/type-check/promise-warnings"])
+  const warnings = ["submission/type-check/promise-warnings", "submission/type-check/call-warnings"];
+  for (const path of ["course/by-hand", "run/own/own-test", ...warnings])
     edit(`tester/${path}.ts`, /$/, "export const more = 1;");
   const { ungraded } = before;
   expect((await listChangedHashes()).filter((name) => name !== "explanations")).toEqual([]);

@@ -30,6 +30,7 @@ const NOT_AFFECTING_GRADES = [
   ...UNGRADED_SCENARIOS,
   "tester/run/coverage.ts",
   "tester/run/library.ts",
+  "tester/submission/type-check/call-warnings.ts",
   "tester/submission/type-check/promise-warnings.ts",
 ];
 

@@ -30,6 +30,14 @@ test("call takes a name that is only known at run time", () => {
   expect(problemsIn(statements)).toEqual([]);
 });
 
+test("a helper can take the type of its name from call", () => {
+  const statements = `type Name = Parameters<Peer["call"]>[0];
+    const wrapped: Peer = { call: (name: MethodName, args: any): any => peer.call(name, args) };
+    const narrow = (name: Name): MethodName => name;
+    const send = <Own extends Name>(name: Own) => peer.call(name, {} as never);`;
+  expect(problemsIn(statements)).toEqual([]);
+});
+
 test("call still checks a literal name, its argument and its reply", () => {
   const statements = `peer.call("Raft.vot", {});
     peer.call("vote", {});
@@ -51,6 +59,11 @@ test("warns of a lost this, of numbers sorted as text, and of a wrong name besid
   ]);
 });
 
+test("warns of a lost this in each kind of callback", () => {
+  const statements = "setInterval(this.tick, 1); await Promise.resolve().then(this.tick); [1].forEach(this.tick);";
+  expect(problemsIn(statements)).toEqual(Array(3).fill(expect.stringContaining("without its this")));
+});
+
 test("doesn't warn of their correct forms", () => {
   const statements = `setTimeout(this.idle, 1);
     setTimeout(this.tick.bind(this), 1);
@@ -58,6 +71,10 @@ test("doesn't warn of their correct forms", () => {
     ((own: () => void) => own.call(this))(this.tick);
     this.vote = this.vote.bind(this);
     [{ term: 1 }].map(this.vote);
+    const other = new Raft();
+    [1].forEach(other.tick, other);
+    new Map<string, () => void>().set("tick", this.tick).get("tick")!.call(this);
+    console.log(this.tick);
     [method].sort();
     [1].sort((a, b) => a - b);
     new Int32Array(1).sort();`;

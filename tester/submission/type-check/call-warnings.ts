@@ -16,12 +16,8 @@ export function callWarnings(checker: ts.TypeChecker, source: ts.SourceFile): Co
   return found;
 }
 
-function isThis(node: ts.Node): boolean {
-  return node.kind === ts.SyntaxKind.ThisKeyword;
-}
-
 function usesThis(node: ts.Node): boolean {
-  return isThis(node) || ts.forEachChild(node, usesThis) === true;
+  return node.kind === ts.SyntaxKind.ThisKeyword || ts.forEachChild(node, usesThis) === true;
 }
 
 /** Returns the declaration of the called function, unless it is the submission's own. */
@@ -30,13 +26,28 @@ function builtInCallee(checker: ts.TypeChecker, call: ts.CallExpression): ts.Dec
   return declaration?.getSourceFile().fileName.startsWith(OWN_FOLDER) ? undefined : declaration;
 }
 
+/** Whether an argument is a built-in function's callback. That of `push`, for example, is only stored. */
+function isCallback(checker: ts.TypeChecker, call: ts.CallExpression, argument: ts.Expression): boolean {
+  const callee = builtInCallee(checker, call);
+  const parameter = ts.isFunctionLike(callee) ? callee.parameters.at(call.arguments.indexOf(argument)) : undefined;
+  return (
+    parameter !== undefined && checker.getTypeAtLocation(parameter).getNonNullableType().getCallSignatures().length > 0
+  );
+}
+
+/** Whether the called function also gets the method's object, as in `forEach(log.add, log)`. */
+function getsOwner({ expression, arguments: given }: ts.CallExpression, method: ts.PropertyAccessExpression): boolean {
+  const objects = ts.isPropertyAccessExpression(expression) ? [expression.expression, ...given] : given;
+  return objects.some((each) => each.getText() === method.expression.getText());
+}
+
 /** Finds `setTimeout(this.tick, 10)`. A function of the submission, or one that gets `this`, may bind the method. */
 function lostThis(checker: ts.TypeChecker, call: ts.CallExpression): CodeWarning[] {
-  const isOnThis = ts.isPropertyAccessExpression(call.expression) && isThis(call.expression.expression);
-  if (isOnThis || call.arguments.some(isThis)) return [];
   return call.arguments
     .filter(ts.isPropertyAccessExpression)
-    .filter((argument) => needsThis(checker, argument) && builtInCallee(checker, call) !== undefined)
+    .filter(
+      (argument) => needsThis(checker, argument) && isCallback(checker, call, argument) && !getsOwner(call, argument),
+    )
     .map((at) => ({
       at,
       text: `${at.name.text} is passed without its this: write ${at.getText()}.bind(${at.expression.getText()})`,
