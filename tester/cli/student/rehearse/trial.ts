@@ -1,9 +1,11 @@
 /** One trial of a rehearsal: the runs that the grader plays for a lab part under one salt. */
+import { UsageError } from "../../../base/usage-error";
 import { chooseScenarios } from "../../../course/choose-tests";
 import { courseRules } from "../../../course/registry";
 import type { Program } from "../../../engine/realm/program";
 import { planLabs, suiteOptionsOf, type LabPlan } from "../../../grade/plan";
 import type { Progress } from "../../../report/terminal/progress";
+import { labName } from "../../../report/terminal/test-lines";
 import { Pool } from "../../../run/child/pool";
 import type { SpareChildren } from "../../../run/child/spare-children";
 import { FURTHER_TRACE_MAX } from "../../../run/limits";
@@ -22,8 +24,11 @@ export interface TrialSetup {
   signal: AbortSignal;
 }
 
+/** Leaves out the tests that the course has dropped, because their failures cost nothing. @throws UsageError */
 export function planTrial(lab: string, key: Buffer): LabPlan {
-  return planLabs(chooseScenarios([lab]), { key }, courseRules())[0];
+  const tests = chooseScenarios([lab]).filter(({ points }) => points > 0);
+  if (tests.length === 0) throw new UsageError(`Lab ${labName(lab)} has no graded test that you can rehearse.`);
+  return planLabs(tests, { key }, courseRules())[0];
 }
 
 /** Plays the plan until a test doesn't pass. Like a grade, it starts over if the program needs fresh realms. */
