@@ -1,3 +1,4 @@
+import { KitFault } from "../../base/fault";
 import type { Program } from "../../engine/realm/program";
 import type { Role } from "../../submission/compiler/compile";
 import { languageOf } from "../../submission/languages";
@@ -7,8 +8,8 @@ import type { Runnable } from "./inspector";
 import type { SuiteJob } from "./options";
 
 /**
- * Builds a program in another language again, to report what it does. Returns undefined if that fails, or its files
- * have changed.
+ * Builds a program in another language again, to report what it does. Returns undefined if that fails or is
+ * canceled, or its files have changed.
  */
 export async function buildInstrumented(
   program: Program,
@@ -16,13 +17,16 @@ export async function buildInstrumented(
   job: Pick<SuiteJob, "impl" | "protocol" | "signal" | "environment" | "confinement" | "newRunner">,
 ): Promise<Runnable | undefined> {
   const { impl, protocol, signal, environment, confinement = UNCONFINED, newRunner } = job;
-  if (languageOf(program) === undefined) return undefined;
+  if (languageOf(program) === undefined || signal?.aborted) return undefined;
   const compiled = await compileIn(confinement.sandbox, impl, role, {
     protocol,
     signal,
     environment,
     isInstrumented: true,
+  }).catch((error: unknown) => {
+    if (error instanceof KitFault && signal?.aborted) return undefined;
+    throw error;
   });
-  if (!compiled.ok || compiled.program.hash !== program.hash) return undefined;
+  if (!compiled?.ok || compiled.program.hash !== program.hash) return undefined;
   return { program: compiled.program, runner: newRunner(compiled.program, confinement) };
 }

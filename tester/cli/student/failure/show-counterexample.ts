@@ -25,12 +25,13 @@ export async function showCounterexample(
 ): Promise<void> {
   const { reply, messages } = searched.counterexample!;
   const { token } = reply.outcome;
-  const result = await diagnose(reply, inspector);
-  const original = await originalIfBetter(searched, result, inspector);
   const smaller = { token, size: counted(messages, "message") };
+  // Save it first, because a second Ctrl-C may end the command during the diagnosis.
   keepFailure({ verdict: "fail", shown: searched.original.outcome, smaller }, program);
   keepRun(impl, token);
   keepLastShown({ token, impl });
+  const result = await diagnose(reply, inspector);
+  const original = await originalIfBetter(searched, result, inspector);
   const page = writeTimeline(result, impl, failureFiles());
   sayWrapped(line`\n${headingOf(searched)}`);
   say(

@@ -64,8 +64,9 @@ interface SearchSetup {
 export async function searchAndShow(name: RunName, { impl, program, seconds, signal }: SearchSetup): Promise<Searched> {
   const newRunner = (built: Program): Pool => new Pool(built, 1);
   const runner = newRunner(program);
+  // A second build may outlast the time that is left after Ctrl-C, so the diagnosis then does without it.
   const inspector = new Inspector({ program, runner }, () =>
-    buildInstrumented(program, labPart(name.lab).role, { impl, protocol: program.protocol, newRunner }),
+    buildInstrumented(program, labPart(name.lab).role, { impl, protocol: program.protocol, signal, newRunner }),
   );
   try {
     sayWrapped(line`Searching for a counterexample. Press Ctrl-C to see the smallest so far.`);

@@ -1,5 +1,6 @@
 /** Shows why a rehearsal has stopped. */
 import { line, type Shown } from "../../../base/text/shown";
+import { replayLine } from "../../../report/failure";
 import { shortToken } from "../../../report/run-commands";
 import { SHRINK_BUDGET_S } from "../../../run/limits";
 import type { ScenarioResult, SuiteResult } from "../../../run/result";
@@ -30,9 +31,10 @@ async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSe
   keepRun(impl, token);
   keepLastShown({ token, impl });
   sayWrapped(line`${trial} FAILED: ${shortToken(token)}`);
-  if (signal.aborted) return;
+  if (signal.aborted) return say(replayLine(token, impl));
   const searched = await searchAndShow(chooseRun(token).run, { impl, program, seconds: SHRINK_BUDGET_S, signal });
   if (searched.counterexample !== undefined) return;
   sayWrapped(line`${whyNoCounterexample(searched)}\n`);
-  await showFound(token, impl);
+  if (searched.isInterrupted) say(replayLine(token, impl));
+  else await showFound(token, impl);
 }
