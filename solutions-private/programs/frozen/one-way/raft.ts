@@ -59,7 +59,7 @@ class Elections {
 
   rest(): void {
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => this.run(), 400 + Math.random() * 300);
+    if (!this.shared.stopped) this.timer = setTimeout(() => this.run(), 400 + Math.random() * 300);
   }
 
   stop(): void {
