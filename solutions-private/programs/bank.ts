@@ -22,6 +22,7 @@ import {
   type Sources,
   type Variant,
 } from "./change";
+import { advisedVariants } from "./variants/advice";
 
 /** Every buggy Raft, key/value server and clerk. */
 export const allMutants: readonly Mutant[] = mutants;
@@ -33,6 +34,7 @@ export const allVariants: readonly Variant[] = [
   ...wireVariants,
   ...serviceVariants,
   inPiecesVariant,
+  ...advisedVariants,
 ];
 
 /** The reference, as a program of the bank. */
