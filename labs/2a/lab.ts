@@ -30,6 +30,7 @@ export default lab({
   search: { mayStart: false, mayCrash: false },
   isAudited: true,
   walks: { "random-faults": 4_000 },
+  requires: ["calm", "heartbeats"],
   gaps: ["starter/raft.ts"],
   targetCpuMs: 15,
   teaches: {

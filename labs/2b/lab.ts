@@ -41,6 +41,7 @@ export default lab({
   search: { mayStart: true, mayCrash: false },
   isAudited: true,
   walks: { "random-faults": 12_000 },
+  requires: ["calm", "heartbeats", "kill"],
   gaps: ["starter/raft.ts"],
   targetCpuMs: 40,
   teaches: {

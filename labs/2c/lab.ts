@@ -32,6 +32,7 @@ export default lab({
   search: { mayStart: true, mayCrash: true },
   isAudited: true,
   walks: { "random-faults": 8_000 },
+  requires: ["calm", "heartbeats", "kill"],
   gaps: ["starter/raft.ts"],
   targetCpuMs: 60,
   teaches: {

@@ -30,6 +30,7 @@ export default lab({
   search: { mayStart: true, mayCrash: true },
   isAudited: true,
   walks: { "random-faults": 10_000 },
+  requires: ["calm", "heartbeats", "kill", "short-log"],
   gaps: ["starter/raft.ts"],
   targetCpuMs: 60,
   teaches: {

@@ -35,6 +35,7 @@ export default lab({
   service: keyValue,
   isAudited: true,
   walks: { "random-faults": 10_000, "random-faults-asked-once": 10_000 },
+  requires: ["kill", "no-snapshot"],
   dependsOn: ["2b"],
   gaps: ["starter/server.ts", "starter/client.ts"],
   targetCpuMs: 150,

@@ -23,6 +23,7 @@ export default lab({
   service: keyValue,
   isAudited: true,
   walks: { "crashes-around-saves": 10_000, "crashes-asked-once": 10_000 },
+  requires: ["kill", "short-log"],
   dependsOn: ["3a", "2d"],
   gaps: ["starter/server.ts"],
   targetCpuMs: 150,

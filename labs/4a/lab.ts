@@ -34,6 +34,7 @@ export default lab({
   isElective: true,
   isAudited: true,
   walks: { "random-faults": 5_000 },
+  requires: ["kill", "no-snapshot"],
   laws: [ownResults, allGetResults, allReturn, nonLeadersReplyPromptly(SUBMIT), operationsEnd],
   dependsOn: ["2c"],
   gaps: ["starter/versioned/rsm.ts"],

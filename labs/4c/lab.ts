@@ -22,6 +22,7 @@ export default lab({
   ...REPLICATED,
   title: "the replicated store with snapshots",
   walks: { "crashes-around-saves": 8_000 },
+  requires: ["kill", "short-log"],
   dependsOn: ["4b", "2d"],
   gaps: ["starter/versioned/rsm.ts", "starter/versioned/replicated-store.ts"],
   scenarios: {

@@ -36,6 +36,7 @@ export default lab({
   isAudited: true,
   continuationRounds: 2,
   walks: { "random-faults": 10_000 },
+  requires: ["calm", "heartbeats", "kill"],
   gaps: ["starter/vr/replica.ts"],
   targetCpuMs: 40,
   teaches: {

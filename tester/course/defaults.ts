@@ -7,7 +7,7 @@ import type { DefaultsRelease, Scope } from "../settings";
 import type { ChosenRules } from "../score/rules";
 
 /** The releases that a course can name, oldest first. Course folders exist since 0.3. */
-export const RELEASES = ["0.3", "0.4", "0.5", "0.6", "0.7"] as const satisfies readonly DefaultsRelease[];
+export const RELEASES = ["0.3", "0.4", "0.5", "0.6", "0.7", "0.8"] as const satisfies readonly DefaultsRelease[];
 
 /**
  * The last release without the setting `defaults`. Settings that name no release keep the meaning that they had in it.
@@ -32,6 +32,7 @@ export const NEW_DEFAULTS = {
   skeleton: "0.6",
   "same-tests": "0.6",
   "unchecked-laws": "0.7",
+  "wide-walks": "0.8",
 } as const satisfies Record<string, DefaultsRelease>;
 
 /** The settings that choose a release, or that override one of its defaults. */
@@ -79,5 +80,7 @@ export function resolveDefaults({ defaults = LAST_UNRECORDED, scope = "auto", ..
     pinsCompilers: has("same-tests"),
     /** Whether a law that the course's own tests don't check costs a lab part only once. */
     listsUnchecked: has("unchecked-laws"),
+    /** Whether walks demand every requirement, in every healthy shape and at every size. */
+    hasWideWalks: has("wide-walks") && continuations,
   } as const;
 }

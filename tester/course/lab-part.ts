@@ -21,7 +21,7 @@ import { renamedField, withBothNames } from "./renamed-fields";
 import { isScenario, type Abilities, type Scenario, type ScenarioDefinition } from "./scenario";
 import { checkScopes, type LabScope } from "./scope";
 import { isService, type Service } from "./service";
-import type { Race } from "../stories/test-traits";
+import type { OptionalRequirement, Race } from "../stories/test-traits";
 
 /** The actions that a search for failures may take, in addition to losing and delaying messages. */
 export interface SearchAbilities {
@@ -80,6 +80,8 @@ export interface LabDefinition {
   teaches?: Readonly<Record<string, "build" | number>>;
   /** @internal The tests whose lone server gets an audit with stalls, each with the operations for that. */
   races?: Readonly<Record<string, Race>>;
+  /** @internal What its README requires after any faults, beside progress. Its walks demand that too. */
+  requires?: readonly OptionalRequirement[];
   /** @internal What a row of defaults.ts changes in this part. A course with older defaults doesn't get it. */
   additions?: readonly Addition[];
 }
@@ -108,13 +110,17 @@ type WithoutDefault =
 
 /** A lab part with its defaults filled in. */
 export interface LabPart
-  extends Required<Omit<LabDefinition, WithoutDefault | "additions" | "races">>, Pick<LabDefinition, WithoutDefault> {
+  extends
+    Required<Omit<LabDefinition, WithoutDefault | "additions" | "races" | "requires">>,
+    Pick<LabDefinition, WithoutDefault> {
   /** @internal The exports of the files that define its public tests, by path. */
   modules?: Readonly<Record<string, object>> | undefined;
   /** @internal */
   additions?: readonly Addition[];
   /** @internal */
   races?: Readonly<Record<string, Race>>;
+  /** @internal */
+  requires?: readonly OptionalRequirement[];
   /** The name of its service, or `raft` if it has none. */
   role: Role;
 }
@@ -147,6 +153,7 @@ const FIELDS: Readonly<Record<keyof LabDefinition, FieldRule>> = {
   targetCpuMs: optional(COUNT),
   teaches: optional(OBJECT),
   races: optional(OBJECT),
+  requires: optional(listOf("names", NAME.fits)),
   additions: optional(listOf("objects", isObject)),
 };
 
@@ -200,7 +207,7 @@ export function withPoints(points: number, test: ScenarioDefinition): ScenarioDe
   return { ...test, points };
 }
 
-interface ScenarioPlacement extends Pick<Abilities, "stallsCount" | "hasRanges" | "hasLoads"> {
+interface ScenarioPlacement extends Pick<Abilities, "stallsCount" | "hasRanges" | "hasLoads" | "hasWideWalks"> {
   name?: string;
   scope?: LabScope;
   continuations?: boolean | undefined;
@@ -226,6 +233,7 @@ function abilitiesIn(
     mayCrash: search?.mayCrash === true,
     continuationRounds: continuations ? (renamedField(part, "continuationRounds") ?? 1) : 0,
     ...demands,
+    requires: part.requires,
     race: raceIn(part, name),
     walkEvents: Object.hasOwn(walks, name) ? walks[name] : 0,
     servers: scope.servers,

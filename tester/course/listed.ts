@@ -8,15 +8,17 @@ import { Player } from "../stories/steps/player";
 import type { StepRules } from "../stories/steps/rules";
 import { faultsOf, type Scenario } from "./scenario";
 import { traitsOf } from "./test-traits";
-import { isWalkable, WITH_CLERKS } from "./walks";
+import { isWalkable, walkDimensionsOf, WITH_CLERKS } from "./walks";
 import { SERVERS_MAX } from "../engine/trace/edit";
 
 /** A list may do what the test does, or a walk or an audit of it. */
 function rulesOf(test: Scenario): StepRules {
   const { abilities, service, hasWalks } = { ...test, ...test.walkable };
   const faults = faultsOf(test);
+  const isWide = walkDimensionsOf({ ...test, abilities }).length > 0;
+  const traits = traitsOf({ ...test, abilities });
   return {
-    ...traitsOf({ ...test, abilities }),
+    ...traits,
     ...(service && isWalkable(test) && WITH_CLERKS),
     // A student may keep an exported test in an earlier lab part, which saves nothing.
     ...(test.script && !service && hasWalks && { survivesCrashes: abilities!.mayCrash }),
@@ -24,7 +26,8 @@ function rulesOf(test: Scenario): StepRules {
     ...(test.groups && !service?.hasGroups && { walk: undefined, outlastsFaults: false }),
     mayStart: service === undefined && (abilities?.mayStart === true || !hasWalks),
     mayPause: hasWalks === true || abilities?.isAudited === true || faults.includes("pause"),
-    mayKill: faults.includes("kill"),
+    mayKill: faults.includes("kill") || (isWide && traits.requires.includes("kill")),
+    isWide,
   };
 }
 

@@ -138,7 +138,8 @@ export function inheritedFields(lab: string, name: string, part = labPart(lab)) 
   // This uses the setting, not the active scope: with "auto", stalls count.
   const stallsCount = continuations && chargesStalls && scope !== "go-labs";
   const hasLoads = hasRanges && currentScope() !== "go-labs";
-  const placing = { name, scope: scopeIn(lab), continuations, stallsCount, hasRanges, hasLoads };
+  const hasWideWalks = hasLoads && currentCourse().hasWideWalks;
+  const placing = { name, scope: scopeIn(lab), continuations, stallsCount, hasRanges, hasLoads, hasWideWalks };
   return { ...fieldsFromPart(part, placing), lab, name, labProtocol: protocolOfLab(lab) };
 }
 

@@ -22,7 +22,7 @@ import {
   type FieldRule,
 } from "./definition";
 import { renamedField, withBothNames } from "./renamed-fields";
-import type { Race, Walk } from "../stories/test-traits";
+import type { OptionalRequirement, Race, Walk } from "../stories/test-traits";
 import type { ServiceInterface } from "../engine/realm/entries";
 import type { StepList } from "../engine/trace/steps";
 
@@ -116,6 +116,10 @@ export interface Abilities {
   hasRanges?: boolean | undefined;
   /** @internal */
   hasLoads?: boolean | undefined;
+  /** @internal Whether new walks draw requirements, shapes and sizes. A token's own version decides what it plays. */
+  hasWideWalks?: boolean | undefined;
+  /** @internal */
+  requires?: readonly OptionalRequirement[] | undefined;
   /** Whether a failed audit with stalls counts. If not, it is only reported. */
   stallsCount?: boolean | undefined;
   /** @internal Set if the test's lone server gets an audit with stalls. */

@@ -30,6 +30,8 @@ export function traitsOf(test: Omit<Scenario, "lab" | "name" | "title" | "body">
     hasLoads: hasLoads === true,
     hasContinuations: (test.abilities?.continuationRounds ?? 0) > 0,
     snapshotEvery,
+    maxRaftState,
+    requires: test.abilities?.requires ?? [],
     service,
     walk,
     race,

@@ -6,10 +6,16 @@ import { counted } from "../base/text/counted";
 import { engineOf } from "../engine/cluster/cluster";
 import { reliable } from "../engine/net/profile";
 import type { EditOf } from "../engine/trace/edit";
-import { generate } from "../stories/generator/generator";
+import { endWalk, generate } from "../stories/generator/generator";
 import { StoryContext } from "../stories/story-context";
 import type { AroundWalk, Scenario } from "./scenario";
 import { traitsOf } from "./test-traits";
+import { dimensionsOf } from "../stories/generator/dimensions/list";
+import { DIMENSIONS, type DimensionName } from "../engine/trace/dimensions";
+import type { TestTraits } from "../stories/test-traits";
+import { SERVERS_MIN } from "../stories/story";
+import { NARROW_WALK_VERSION } from "../stories/versions";
+import type { Schedule } from "../stories/generator/moves";
 
 /** What a walk with clerks may do. The network itself refuses to repeat a request where the test forbids it. */
 export const WITH_CLERKS = { survivesCrashes: true, outlastsFaults: true } as const;
@@ -24,20 +30,43 @@ export function isWalkable({ walkable, groups, aroundWalk }: Scenario): boolean 
   return groups === undefined ? walkable?.hasWalks === true : aroundWalk !== undefined;
 }
 
+function walkTraitsOf(test: Scenario, servers: number): TestTraits {
+  return { ...traitsOf({ ...test, ...test.walkable, servers, faults: [] }), ...(test.service && WITH_CLERKS) };
+}
+
+/** Returns the dimensions in which the course lets a test's new walks be large. */
+export function walkDimensionsOf(test: Scenario): DimensionName[] {
+  return test.abilities?.hasWideWalks && isWalkable(test) ? dimensionsOf(walkTraitsOf(test, SERVERS_MIN)) : [];
+}
+
+/** Returns those whose ends every grade reaches. Under a service, stories reach the heavy ends for less. */
+export function walkedEndsOf(test: Scenario): DimensionName[] {
+  return walkDimensionsOf(test).filter((name) => test.service === undefined || !DIMENSIONS[name].isHeavy);
+}
+
+/** Says why a test can't play this walk, if it can't. */
+export function whyUnwalkable(test: Scenario, edit: EditOf<"walk"> | undefined): string | undefined {
+  if (edit?.extent === undefined) return undefined;
+  const { dimension } = edit.extent;
+  const allowed = edit.version === NARROW_WALK_VERSION ? [] : dimensionsOf(walkTraitsOf(test, edit.servers));
+  return allowed.includes(dimension) ? undefined : `This walk can't have "${dimension}": copy the whole token again.`;
+}
+
 /** Returns the test as a walk. It is unchanged if there is no edit, or if it allows no walks. */
 export function walkedTest(test: Scenario, edit: EditOf<"walk"> | undefined): Scenario {
   if (edit === undefined || !isWalkable(test)) return test;
   const { aroundWalk = walkAlone } = test;
   const servers = test.groups === undefined ? edit.servers : test.servers;
-  const traits = {
-    ...traitsOf({ ...test, ...test.walkable, servers, faults: [] }),
-    ...(test.service && WITH_CLERKS),
-  };
-  const body: Scenario["body"] = (context) => {
+  const traits = walkTraitsOf(test, servers);
+  const body: Scenario["body"] = async (context) => {
     const cluster = engineOf(context.cluster);
     const past = { events: cluster.events!, requests: () => [], label: "set id" };
     cluster.rng.restart(0, edit.draw);
-    return aroundWalk(context, (group) => generate(new StoryContext(cluster, group, traits, past)));
+    let schedule: Schedule | undefined;
+    await aroundWalk(context, async (group) => {
+      schedule = await generate(new StoryContext(cluster, group, traits, past), edit);
+    });
+    if (schedule !== undefined) await endWalk(schedule);
   };
   // A service whose writes are never duplicated has nothing to fear from other duplicates.
   const asksOnce = test.asksOnce ?? (test.service?.neverTwice && true);

@@ -5,8 +5,9 @@ import { line, shownLine, type Shown } from "../base/text/shown";
 import { projectRoot } from "../base/kit-root";
 import { findScenario, labPart } from "../course/registry";
 import { isScenario, type Scenario } from "../course/scenario";
-import { parseEdits } from "../engine/trace/edit";
+import { ofKind, parseEdits } from "../engine/trace/edit";
 import type { RunOutcome } from "../run/outcome";
+import { DIMENSIONS } from "../engine/trace/dimensions";
 
 /** Returns the file that defines a test, which may be in another lab part. Hidden and generated tests have none. */
 export function fileOfTest({ lab, title, body, script, isHidden }: Scenario): string | undefined {
@@ -35,6 +36,11 @@ export function testNote({ lab, scenario, edits, auditedAtUs }: RunOutcome): Sho
   const kinds = parseEdits(edits).map(({ kind }) => kind);
   if (kinds.includes("moves")) return undefined;
   if (kinds.includes("list")) return line`This run is a counterexample: a list of steps replaces the test's script.`;
+  const { extent } = ofKind(parseEdits(edits), "walk").at(-1) ?? {};
+  if (extent !== undefined)
+    return shownLine(
+      `This run is a walk: the tester planned random faults, and ${DIMENSIONS[extent.dimension].describe(extent.size)}.`,
+    );
   if (kinds.includes("walk"))
     return line`This run is a walk: the tester replaced the test's script with faults that it chose at random.`;
   const test = findScenario(lab, scenario);

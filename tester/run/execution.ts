@@ -24,7 +24,7 @@ import { judgeRun } from "../protocols/judge-run";
 import { protocolOf } from "../protocols/protocols";
 import { languageOf } from "../submission/languages";
 import { playAudit } from "./audit/takeover";
-import { walkedTest } from "../course/walks";
+import { walkedTest, whyUnwalkable } from "../course/walks";
 import { whyUnrepeatable } from "../stories/versions";
 import { InspectionLog } from "./inspection-log";
 import { play } from "./play";
@@ -32,6 +32,7 @@ import { EXTENSION_EVENTS, BYTES_AN_EVENT, EXTENSIONS_MAX } from "./limits";
 import { storyNamed } from "../stories/library";
 import { listedTest, whyUnplayable } from "../course/listed";
 import { Playback, type Candidate } from "../stories/steps/playback";
+import { DIMENSIONS } from "../engine/trace/dimensions";
 
 /** Returns the maximum time before an RPC to a crashed or disconnected server fails (docs/students/interface.md). */
 export function unreachableMaxMs(role: Role): number {
@@ -211,7 +212,10 @@ export class Execution {
     // These audits replace the rest of the scenario while the servers keep running. A power cut may follow them.
     const takeover = edited.last("isolation", "continuation");
     this.cluster = this.newCluster(edited, undefined);
-    const unknown = whyUnrepeatable(scenario.name, edited.all) ?? whyUnplayable(scenario);
+    const unknown =
+      whyUnrepeatable(scenario.name, edited.all) ??
+      whyUnwalkable(scenario, edited.last("walk")) ??
+      whyUnplayable(scenario);
     if (unknown !== undefined) {
       this.violation = { ...NO_VIOLATION, unknown };
       return;
@@ -310,6 +314,8 @@ export class Execution {
   }
 
   get isHeavy(): boolean {
+    const { extent } = this.edited.last("walk") ?? {};
+    if (extent && DIMENSIONS[extent.dimension].isHeavy) return true;
     return this.edited.last("continuation")?.names.some((name) => storyNamed(name).family === "heavy loads") ?? false;
   }
 
@@ -325,7 +331,7 @@ export class Execution {
     // Steps can deliver the terms or the large commands of many seconds at once.
     if (this.cluster.network.keeper !== undefined && ["terms", "bytes"].includes(runaway.budget)) return true;
     // A leader that repairs a log once for each command of a walk's burst may exceed a budget, but holds no elections.
-    if (this.isWalkOrList) return this.cluster.accepted >= BURST_MIN && runaway.budget !== "terms";
+    if (this.isWalkOrList && !this.isHeavy) return this.cluster.accepted >= BURST_MIN && runaway.budget !== "terms";
     // Under a heavy load, a wasteful program may exceed any budget. One that has stopped applying entries is stuck
     // instead.
     const isProgress = ({ kind, atUs }: TraceEvent): boolean =>

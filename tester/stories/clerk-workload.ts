@@ -30,7 +30,7 @@ const FOUND_WITHIN_MS = 600;
 const STEPS_MAX = 100;
 
 export class ClerkWorkload implements Workload {
-  private readonly clerks: Clerk[] = [];
+  readonly clerks: Clerk[] = [];
   private readonly operations: Operations;
   /** The name of the service's operation that reads one key, if it has one, and the keys that the test wrote last. */
   private readonly read: string | undefined;

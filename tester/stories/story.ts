@@ -7,6 +7,7 @@ import type { Goal } from "../laws/goals/goal";
 import type { Family } from "../score/families";
 import type { Feature, TestTraits, Subject } from "./test-traits";
 import type { StoryContext } from "./story-context";
+import type { DimensionName } from "../engine/trace/dimensions";
 
 export interface Story {
   /** Its name in tokens. */
@@ -40,6 +41,8 @@ export interface Story {
    * then repeats the first one.
    */
   isBasic?: true;
+  /** A lab part skips its audits if its walks go to the ends of these ranges. */
+  replacedBy?: readonly DimensionName[];
   /**
    * How many rounds it gets in an audit with random stalls. An exhaustive audit plays it for as many rounds as the
    * program needs.

@@ -24,6 +24,9 @@ export type Race = (key: string) => Record<"read" | "write", OperationCall>;
  */
 export type Subject = "elections" | "log" | "service" | "groups";
 
+/** @internal The requirements that hold only in a lab part that states them (requirements/list.ts). */
+export type OptionalRequirement = "calm" | "heartbeats" | "kill" | "short-log" | "no-snapshot";
+
 interface Features {
   /** Whether the servers take snapshots. */
   compacts: boolean;
@@ -58,6 +61,10 @@ export interface TestTraits extends Features {
   /** The size of the cluster, or of its largest group. */
   servers: number;
   snapshotEvery: number | undefined;
+  /** @internal It is -1 if there is no limit. */
+  maxRaftState: number;
+  /** @internal */
+  requires: readonly OptionalRequirement[];
   service: ServiceInterface | undefined;
   walk: Walk | undefined;
   race: Race | undefined;

@@ -4,8 +4,11 @@
  */
 import { ofKind, type Edit } from "../engine/trace/edit";
 
-/** The minor version that last changed what a walk does. Every walk's token ends in it: `g3.17v7`. */
-export const WALK_VERSION = 7;
+/** The minor version that last changed what a walk does. Every walk's token ends in it: `g3.17v8`. */
+export const WALK_VERSION = 8;
+
+/** The walks of this version demand only progress, in one shape of network, and are all small. */
+export const NARROW_WALK_VERSION = 7;
 
 /** The names under which `raftlab search` played its walks until 0.6. */
 export const OLD_WALKS = /^walk-[345]$/;
@@ -23,7 +26,9 @@ export const RETIRED: ReadonlyMap<string, string> = new Map(
 
 /** Says which version can repeat this run, or returns undefined if this one can. */
 export function whyUnrepeatable(test: string, edits: readonly Edit[]): string | undefined {
-  const walks = ofKind(edits, "walk").filter(({ version }) => version !== WALK_VERSION);
+  const walks = ofKind(edits, "walk").filter(
+    ({ version }) => version !== WALK_VERSION && version !== NARROW_WALK_VERSION,
+  );
   const stories = ofKind(edits, "continuation").flatMap(({ names }) =>
     names.flatMap((name) => RETIRED.get(name) ?? []),
   );

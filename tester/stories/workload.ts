@@ -21,6 +21,7 @@ export interface Load {
 
 /** Only the methods that start with `demand` require a result. The others with a `?` exist only under a service. */
 export interface Workload {
+  readonly clerks?: readonly Clerk[];
   /** Sends `count` commands to this server, padded to `bytes`. Returns false if the lab part has no commands. */
   offer(server: NodeId, count: number, bytes?: number): Promise<boolean>;
   /** Gives each leader `count` commands, or lets the clerks issue that many operations while the story goes on. */

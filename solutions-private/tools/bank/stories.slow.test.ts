@@ -32,6 +32,10 @@ import { chainsOf } from "../../../tester/run/audit/plan";
 import { Execution } from "../../../tester/run/execution";
 import { extraTest, sampleOf, shareOf } from "../../../tester/dev/sample.fixture";
 
+// Under later defaults, walks replace some of the stories.
+const COURSE = { ...currentCourse(), defaults: "0.7" as const };
+useCourse(() => COURSE);
+
 const VR = bankOf("vr").variants[0];
 const VERSIONED: Changed = { name: "versioned", isElective: true, changes: [] };
 

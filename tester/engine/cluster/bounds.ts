@@ -46,6 +46,12 @@ export const SETTLE_MS = 1_000;
  */
 export const REAL_PATIENCE = 3;
 
+/** Multiplies the time limits on a walk's slow links, which makes them those of a lossy network. */
+export const SLOW_LINKS_PATIENCE = 4;
+
+/** The longest delay between two retries that docs/students/limits.md allows. */
+export const BACK_OFF_MAX_MS = 2_000;
+
 /** The longest time that a real process may take to start, in ms. */
 export const REAL_BOOT_MS = 10_000;
 

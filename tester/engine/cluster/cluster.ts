@@ -13,7 +13,7 @@ import type { DemandName, EventOf, Fault, Group, JsonText, NodeId, Role, TraceEv
 import { nameOf } from "../trace/event";
 import { Majority, type Voting } from "../trace/majority";
 import type { Recorder } from "../trace/trace";
-import { REAL_BOOT_MS, REAL_PATIENCE, UNAPPLIED_MAX } from "./bounds";
+import { REAL_BOOT_MS, REAL_PATIENCE, SLOW_LINKS_PATIENCE, UNAPPLIED_MAX } from "./bounds";
 import { Clerk } from "./clerk";
 import type { Differences } from "./protocol-differences";
 import { healthyMajority } from "./healthy-majority";
@@ -243,7 +243,8 @@ export class ClusterEngine implements Cluster {
 
   /** The factor by which time limits are multiplied. */
   get patience(): number {
-    return this.options.real === undefined ? 1 : REAL_PATIENCE;
+    if (this.options.real !== undefined) return REAL_PATIENCE;
+    return this.network.profile.isSlow ? SLOW_LINKS_PATIENCE : 1;
   }
 
   /**

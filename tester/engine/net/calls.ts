@@ -121,6 +121,13 @@ export class Calls implements Receiver {
     if (call !== undefined) this.expire(call);
   }
 
+  /** Fails the open calls among these nodes that have no reply after a round trip, unless a handler is at work. */
+  failUnanswered(nodes: readonly NodeId[]): void {
+    for (const call of this.calls)
+      if (call && nodes.includes(call.from) && nodes.includes(call.to) && !this.isBeingHandled(call.number))
+        this.settleLater(call, 2 * this.network.profile.maxUs + 1);
+  }
+
   answer(request: number, reply: JsonText): void {
     const handling = this.handling.get(request)!;
     this.handling.delete(request);

@@ -19,6 +19,8 @@ export interface NetworkProfile {
   links?: Readonly<Record<string, NetworkProfile>>;
   /** @internal Overrides the profile for the messages that answer another one. */
   answers?: NetworkProfile;
+  /** @internal Extends the time limits, since votes split more often on slow links. */
+  isSlow?: true;
 }
 
 /** A healthy network: messages take 0.5–2 ms, and none is lost (docs/students/interface.md#time). */
@@ -55,3 +57,15 @@ export const duplicating: NetworkProfile = {
 
 /** Loses nothing, but delays one message in ten by up to 200 ms, so that later messages overtake it. */
 export const reordering: NetworkProfile = { ...reliable, name: "reordering", longPpm: 100_000, longUs: 200_000 };
+
+/** @internal Returns a profile on which every message takes up to `delayMs`, and at least nine tenths of that. */
+export function withDelay(profile: NetworkProfile, delayMs: number): NetworkProfile {
+  return {
+    ...profile,
+    name: profile === reliable ? slow.name : profile.name,
+    minUs: delayMs * 900,
+    maxUs: delayMs * 1_000,
+    isSlow: true,
+    ...(profile.answers && { answers: withDelay(profile.answers, delayMs) }),
+  };
+}

@@ -5,6 +5,7 @@ import type { NodeId } from "./event";
 import { movesIn, textOfMoves, type Move } from "./moves";
 import { listIn, textOfList } from "./step-text";
 import type { StepList } from "./steps";
+import { DIMENSIONS, type Extent } from "./dimensions";
 
 const EDITS_FORM = [
   "f3, c3, w3   skip the third fault, command or wait (f3-9: a range)",
@@ -19,7 +20,8 @@ const EDITS_FORM = [
   "e0.5         fire the fifth timer of S0 immediately",
   "p7.3.60      use priority schedule 7, with depth 3 over 60 messages",
   "r5.7         switch to sequence 7 at the fifth random fault",
-  "g3.17v7      run walk 17 of version 0.7 on three servers instead",
+  "g3.17v8      run walk 17 of version 0.8 on three servers instead",
+  "g3.17v8.log90  the same, but large in one dimension, within its range",
   "a412.2-0     crash all servers after event 412, and restart S2, S0",
   "i412.2-0     let only S2 and S0 continue after event 412",
   "q412.7.loss  run version 7 of the named stories after event 412",
@@ -103,7 +105,7 @@ export type Edit =
   /** Replaces random fault number `fault` and all later ones with new ones, using `draw` as the seed. */
   | { kind: "redraw"; fault: number; draw: number }
   /** Replaces the test's fault schedule with a walk. `version` names the generator. */
-  | { kind: "walk"; servers: number; draw: number; version?: number | undefined }
+  | { kind: "walk"; servers: number; draw: number; version?: number | undefined; extent?: Extent | undefined }
   /** Manual moves from the playground. Only the scenario in course/by-hand.ts performs them. */
   | { kind: "moves"; moves: readonly Move[] }
   /** Replaces the test's steps with these. A token with a list has no other edit. */
@@ -131,7 +133,7 @@ const FORMS: Readonly<Record<Edit["kind"], string>> = {
   expire: "e{server}.{number}",
   priorities: "p{draw}.{depth}.{within}",
   redraw: "r{fault}.{draw}",
-  walk: "g{servers}.{draw}{version}",
+  walk: "g{servers}.{draw}{version}{extent}",
   moves: "u{moves}",
   list: "y{list}",
   powerCut: "a{n}.{members}",
@@ -167,6 +169,12 @@ const FIELDS: Readonly<Record<string, EditField | undefined>> = {
     pattern: /(?:v\d+)?/,
     read: (text) => (text === "" ? undefined : Number(text.slice(1))),
     write: (version: number | undefined) => (version === undefined ? "" : `v${version}`),
+  },
+  extent: {
+    pattern: new RegExp(`(?:\\.(?:${Object.keys(DIMENSIONS).join("|")})[1-9]\\d*)?`),
+    read: (text) =>
+      text === "" ? undefined : { dimension: text.replace(/[^a-z]/g, ""), size: Number(text.replace(/\D/g, "")) },
+    write: (extent: Extent | undefined) => (extent === undefined ? "" : `.${extent.dimension}${extent.size}`),
   },
   moves: { pattern: /[^]*/, read: readMoves, write: textOfMoves },
   list: { pattern: /[^]*/, read: listIn, write: textOfList },
@@ -229,6 +237,7 @@ function isWithinBounds(edit: Edit): boolean {
       .some((value) => typeof value === "number" && value > NUMBER_MAX)
   )
     return false;
+  if (edit.kind === "walk" && edit.extent && edit.extent.size > DIMENSIONS[edit.extent.dimension].end) return false;
   if (edit.kind === "priorities") return edit.depth >= 1 && edit.depth <= DEPTH_MAX && edit.within >= 1;
   return !("servers" in edit) || (edit.servers >= 1 && edit.servers <= SERVERS_MAX);
 }

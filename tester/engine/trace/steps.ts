@@ -9,7 +9,15 @@ import type { Json } from "./json-value";
 export const TIMER_EFFECTS = ["send", "answer", "state", "apply", "save", "ok", "stall", "error"] as const;
 
 /** What the healthy servers owe at the end of a list. */
-export const FINAL_DEMANDS = ["progress", "new-work", "calm", "silence"] as const;
+export const FINAL_DEMANDS = [
+  "progress",
+  "new-work",
+  "calm",
+  "silence",
+  "heartbeats",
+  "short-log",
+  "slow-links",
+] as const;
 
 /** The text of the `step` event with which that end begins. */
 export const FINAL_CHECK = "the faults end";

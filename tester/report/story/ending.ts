@@ -8,6 +8,7 @@ import { leadersAtEnd } from "../../explain/trace-index";
 import type { Action } from "./actions";
 import { callText, Narrator } from "./narrator";
 import type { StoryRun } from "./story-run";
+import { DIMENSIONS } from "../../engine/trace/dimensions";
 
 export interface StoryLine {
   text: string;
@@ -18,7 +19,8 @@ export interface StoryLine {
 /** Returns the servers that run at the end, and are not cut off. */
 function healthyIn(run: StoryRun): NodeId[] {
   const links = new Links();
-  const faults = run.events.filter((event) => event.kind === "fault");
+  const end = run.events.find(({ kind }) => kind === "kill")?.n;
+  const faults = run.events.slice(0, end).filter((event) => event.kind === "fault");
   for (const fault of faults) links.apply(fault);
   const members = faults.find((fault) => fault.verb === "partition")?.sides[0] ?? run.ids;
   return members.filter((id) => {
@@ -33,7 +35,9 @@ export function reunionText(run: StoryRun): string {
   const state = healthy.length === 1 ? "is up" : "are up and connected";
   const end = run.events.find(({ kind }) => kind === "kill")?.n ?? Infinity;
   const absent = absentServers(run.events, end - 1, healthy[0]) ?? "";
-  return `The faults end: ${run.names(healthy)} ${state}. ${absent}`.trim();
+  const isSlow = run.events.some((event) => event.kind === "fault" && event.verb === "network");
+  const links = isSlow ? `, but a message takes about ${DIMENSIONS.delay.end} ms` : "";
+  return `The faults end: ${run.names(healthy)} ${state}${links}. ${absent}`.trim();
 }
 
 /** Sums up the wait that begins at `check`. */

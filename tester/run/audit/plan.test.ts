@@ -3,6 +3,7 @@ import { findScenario, scenariosOf, useScope } from "../../course/registry";
 import { chainsOf, stallsOf } from "./plan";
 
 const course = currentCourse();
+const courseOf07 = { ...course, defaults: "0.7" as const };
 const sharesIn = (lab: string) => scenariosOf(lab).map((test) => chainsOf(test, 1));
 const namesIn = (lab: string) => sharesIn(lab).flat(2);
 
@@ -24,6 +25,7 @@ test("under a service, only a test that restarts servers gets a reboot", () => {
 });
 
 test("a part skips the basic audits of a part that it depends on", () => {
+  useCourse(() => courseOf07);
   expect(["2b", "2c", "3a", "3b"].filter((lab) => namesIn(lab).includes("long-outage"))).toEqual(["2b", "3a"]);
 });
 
@@ -72,12 +74,16 @@ const RANGES = ["backlog", "flapping", "large-commands", "many-clerks", "slow-re
 const rangesIn = (lab: string) => RANGES.filter((name) => namesIn(lab).includes(name));
 
 test("each lab part tests the ranges that apply to it, as far as the scope and the defaults allow", () => {
+  // Walks reach the other ends.
+  expect(["2a", "2b", "3a"].map(rangesIn)).toEqual([[], [], RANGES.filter((name) => name !== "flapping")]);
+  useCourse(() => courseOf07);
   expect(["2a", "2b", "2c", "3a"].map(rangesIn)).toEqual([
     ["flapping"],
     RANGES.slice(0, 3),
     ["backlog", "large-commands"],
     RANGES,
   ]);
+  useCourse(() => course);
   useScope("go-labs");
   expect(rangesIn("3a")).toEqual(["flapping", "slow-reads"]);
   const older = { ...course, defaults: "0.5" as const };

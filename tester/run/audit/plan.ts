@@ -5,6 +5,7 @@ import { traitsOf } from "../../course/test-traits";
 import { STORIES, storyNamed } from "../../stories/library";
 import type { TestTraits, Subject } from "../../stories/test-traits";
 import { fits, SERVERS_MIN, type Story } from "../../stories/story";
+import { walkedEndsOf } from "../../course/walks";
 
 /** The names of the stories of one audit. The last one demands progress. */
 export type Chain = readonly string[];
@@ -56,7 +57,9 @@ export function chainsOf(test: Scenario, seed: number): Chain[] {
 
 /** @param earlier the tests of earlier lab parts that have played audits about the same subject */
 function planFor(subject: Subject, hosts: readonly AuditHost[], earlier: readonly AuditHost[]): PlannedAudit[] {
+  const walked = hosts.flatMap(({ test }) => (test.abilities!.walkEvents > 0 ? walkedEndsOf(test) : []));
   return STORIES.flatMap((story) => {
+    if (story.replacedBy?.every((dimension) => walked.includes(dimension))) return [];
     const all = plannedFor(story, subject);
     return suitability(story, earlier) < suitability(story, hosts) ? all : all.slice(0, story.isBasic ? 0 : 1);
   });

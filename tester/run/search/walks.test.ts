@@ -1,9 +1,12 @@
 import { lab } from "../../course/lab-part";
-import { everyTestOf, findScenario, labNames, labPart } from "../../course/registry";
+import { everyTestOf, findScenario, inScope, labNames, labPart } from "../../course/registry";
 import { parseEdits } from "../../engine/trace/edit";
 import { Edits } from "../../engine/trace/edits";
-import { walkEventsOf } from "./walks";
+import { drawWalk, walkEventsOf } from "./walks";
 import { walkedTest } from "../../course/walks";
+import { currentCourse, useCourse } from "../../course/course";
+import { randomnessOf } from "../../engine/sim/random";
+import { DIMENSIONS } from "../../engine/trace/dimensions";
 
 test("a walk keeps the name and the snapshots of its test", () => {
   const test = findScenario("2d", "random-faults")!;
@@ -25,4 +28,31 @@ test("every test named in `walks` exists in its lab part", () => {
   const named = labNames().flatMap((lab) => Object.keys(labPart(lab).walks ?? {}));
   expect(searching.map(({ name }) => name)).toEqual(named);
   expect(named.length).toBeGreaterThanOrEqual(10);
+});
+
+function drawnIn(lab: string) {
+  const rng = randomnessOf(1).stream("search");
+  return Array.from({ length: 2_000 }, () => drawWalk(findScenario(lab, "random-faults")!, rng));
+}
+
+test("walks are drawn in every dimension, from small sizes up to the end of its range", () => {
+  const extents = ["2c", "3a"].flatMap(drawnIn).flatMap(({ extent }) => extent ?? []);
+  for (const [name, { end }] of Object.entries(DIMENSIONS)) {
+    const sizes = extents.filter(({ dimension }) => dimension === name).map(({ size }) => size);
+    expect(Math.min(...sizes)).toBeLessThanOrEqual(end / 8);
+    expect(Math.max(...sizes)).toBeGreaterThan(end / 2);
+    expect(Math.max(...sizes)).toBeLessThanOrEqual(end);
+    expect(() => parseEdits(`g3.1v8.${name}${end + 1}`)).toThrow("isn't an edit");
+  }
+});
+
+test("the scope go-labs and older defaults keep the walks of 0.7", () => {
+  const newWalks = () => drawnIn("2c").filter(({ version, extent }) => version !== 7 || extent);
+  expect(inScope("go-labs", newWalks)).toEqual([]);
+  const course = currentCourse();
+  const older = { ...course, defaults: "0.7" as const };
+  useCourse(() => older);
+  const drawn = newWalks();
+  useCourse(() => course);
+  expect(drawn).toEqual([]);
 });

@@ -5,16 +5,19 @@
 import type { Scenario } from "../../course/scenario";
 import { traitsOf } from "../../course/test-traits";
 import type { Bootable } from "../../engine/realm/mailbox";
-import { randomnessOf, type Stream } from "../../engine/sim/random";
+import { percent, randomnessOf, type Stream } from "../../engine/sim/random";
 import { printEdits, type EditOf } from "../../engine/trace/edit";
 import type { TraceEvent } from "../../engine/trace/event";
 import { withoutTimers } from "../../engine/trace/timers";
-import { WALK_VERSION } from "../../stories/versions";
+import { NARROW_WALK_VERSION, WALK_VERSION } from "../../stories/versions";
 import { languageOf } from "../../submission/languages";
 import { Auditor } from "../audit/auditor";
 import { Execution, type RunOptions } from "../execution";
 import type { FollowUpPlan } from "../child/child-messages";
 import { confirmFailure, type Run } from "../run";
+import { walkDimensionsOf, walkedEndsOf } from "../../course/walks";
+import { DIMENSIONS, type DimensionName, type Extent } from "../../engine/trace/dimensions";
+import { STORIES } from "../../stories/library";
 
 /**
  * The cluster sizes to pick from. Three servers find the most bugs per event, but some election bugs need more servers.
@@ -36,6 +39,13 @@ const BYTES_A_UNIT = 2_000;
 /** The grader multiplies a test's budget by this number. */
 const GRADED_TIMES = 10;
 
+/** So much of that pays for the walks at the ends of the ranges. */
+const TIMES_FOR_ENDS = 2;
+
+/** The share of the random walks that are large in one dimension, and how often the end of its range may be halved. */
+const LARGE_PPM = percent(10);
+const HALVINGS_MAX = 4;
+
 const DRAW_MAX = 999_999;
 
 export type WalkOptions = RunOptions & Pick<FollowUpPlan, "walks">;
@@ -44,9 +54,41 @@ export function walkEventsOf({ abilities }: Pick<Scenario, "abilities">): number
   return abilities?.walkEvents ?? 0;
 }
 
-/** Returns a random walk of a size that the test's scope allows. */
-export function drawWalk(test: Scenario, rng: Stream, sizes = usualSizes(test)): EditOf<"walk"> {
-  return { kind: "walk", servers: rng.pick(sizes), draw: rng.int(1, DRAW_MAX), version: WALK_VERSION };
+/** Returns a random walk that the course and the test's scope allow. */
+export function drawWalk(test: Scenario, rng: Stream): EditOf<"walk"> {
+  const walk = drawSmallWalk(test, rng, usualSizes(test));
+  const dimensions = walkDimensionsOf(test);
+  if (dimensions.length === 0 || !rng.chance(LARGE_PPM)) return walk;
+  return { ...walk, extent: drawExtent(rng.pick(dimensions), rng) };
+}
+
+function drawSmallWalk({ abilities }: Scenario, rng: Stream, sizes: readonly number[]): EditOf<"walk"> {
+  const version = abilities?.hasWideWalks ? WALK_VERSION : NARROW_WALK_VERSION;
+  return { kind: "walk", servers: rng.pick(sizes), draw: rng.int(1, DRAW_MAX), version };
+}
+
+/** Draws a size on a logarithmic scale, with integers only, so that every engine gets the same. */
+function drawExtent(dimension: DimensionName, rng: Stream): Extent {
+  const most = Math.max(2, DIMENSIONS[dimension].end >> rng.int(0, HALVINGS_MAX));
+  return { dimension, size: rng.int((most >> 1) + 1, most) };
+}
+
+/**
+ * Returns a walk at the end of each range, on the cheapest cluster, since random sizes rarely get there. The quick tier
+ * has only those that replace a story.
+ */
+function largestWalks(test: Scenario, rng: Stream, tier: WalkOptions["walks"]): EditOf<"walk">[] {
+  const quick = STORIES.flatMap(({ replacedBy = [] }) => replacedBy);
+  const all = walkedEndsOf(test).map((dimension) => ({
+    ...drawSmallWalk(test, rng, usualSizes(test).slice(0, 1)),
+    extent: { dimension, size: DIMENSIONS[dimension].end },
+  }));
+  return all.filter(({ extent }) => tier === "grade" || quick.includes(extent.dimension));
+}
+
+function budgetOf(test: Scenario, tier: WalkOptions["walks"]): number {
+  if (tier !== "grade") return walkEventsOf(test);
+  return walkEventsOf(test) * (GRADED_TIMES - (walkedEndsOf(test).length > 0 ? TIMES_FOR_ENDS : 0));
 }
 
 function usualSizes(test: Scenario): number[] {
@@ -72,7 +114,7 @@ export async function searchByWalks(
   const auditor = new Auditor(loaded, test, seed, options, 0);
   const weight = languageOf(loaded.program)?.eventWeight ?? 1;
   let runs = 0;
-  let left = walkEventsOf(test) * (options.walks === "grade" ? GRADED_TIMES : 1);
+  let left = budgetOf(test, options.walks);
   let failed: Run | undefined;
   const run = async (edit: EditOf<"walk">): Promise<void> => {
     // Bypass `runOnce`, since a passing walk needs no outcome or trace hash.
@@ -94,6 +136,7 @@ export async function searchByWalks(
   const rng = randomnessOf(seed).stream("search");
   while (left > 0 && failed === undefined) await run(drawWalk(test, rng));
   for (const size of allowedIn(test, test.abilities?.hasRanges && test.groups === undefined ? ENDS : []))
-    if (failed === undefined) await run(drawWalk(test, rng.restart(size), [size]));
+    if (failed === undefined) await run(drawSmallWalk(test, rng.restart(size), [size]));
+  for (const edit of largestWalks(test, rng.restart(0, 1), options.walks)) if (failed === undefined) await run(edit);
   return { failed, runs: runs + auditor.count, unfinished: auditor.unfinished };
 }

@@ -9,7 +9,7 @@ import { Trace } from "../../engine/trace/trace";
 import type { RunReply } from "../../run/child/child-messages";
 import { workOf } from "../../run/outcome";
 import { SearchBudget } from "../../run/search/budget";
-import { firstLists, isListable } from "./first-lists";
+import { firstLists, isListable, isStuck } from "./first-lists";
 import type { Pacing } from "./recorder";
 import { PUBLIC_SEEDS, Shrinker, type Failing } from "./shrinker";
 import { OutOfBudget, Trials, type ShrinkPlan } from "./trials";
@@ -65,7 +65,7 @@ export async function shrinkRun(name: RunName, plan: ShrinkPlan): Promise<Shrunk
   const { events } = Trace.parse(original.trace);
   if (!isListable(events)) return { ...none, whyNone: "own demand" };
 
-  const trials = new Trials(name, events.at(-1)!.kind === "unmet" ? "stuck" : original.outcome.violation!, plan);
+  const trials = new Trials(name, isStuck(events) ? "stuck" : original.outcome.violation!, plan);
   const search = new CounterexampleSearch(name, trials);
   let isComplete = true;
   try {

@@ -3,6 +3,7 @@ import { Links } from "../../engine/net/links";
 import type { DemandName, EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { keepSteps, type Step, type StepOf } from "../../engine/trace/steps";
 import { record, type Pacing, type Recording } from "./recorder";
+import { listOf, ofKind, parseEdits } from "../../engine/trace/edit";
 
 type Check = StepOf<"check">;
 
@@ -14,6 +15,7 @@ const CHECKS: Readonly<Partial<Record<DemandName, readonly Check["demand"][]>>> 
   recovery: ["progress"],
   calm: ["calm"],
   "same-term": ["calm"],
+  "state-size": ["short-log"],
 };
 
 /** The events with which the tester changes a run. The wait for a deadline begins at the last of them. */
@@ -30,7 +32,13 @@ const THREADS = 4;
 /** Whether any list can fail as this run did. */
 export function isListable(events: readonly TraceEvent[]): boolean {
   const last = events.at(-1)!;
-  return last.kind !== "unmet" || CHECKS[last.demand] !== undefined;
+  return last.kind !== "unmet" || demandsAfter(events).length > 0;
+}
+
+/** Whether a run ends in a lack of progress, and not at a law or a bound on size. */
+export function isStuck(events: readonly TraceEvent[]): boolean {
+  const last = events.at(-1)!;
+  return last.kind === "unmet" && last.demand !== "traffic" && last.demand !== "state-size";
 }
 
 export function* firstLists(events: readonly TraceEvent[], pacing: Pacing): Generator<Step[]> {
@@ -51,9 +59,20 @@ function* listsWithCheck(events: readonly TraceEvent[], pacing: Pacing): Generat
 
 function demandsAfter(events: readonly TraceEvent[]): readonly Check["demand"][] {
   const last = events.at(-1)!;
-  if (last.kind === "unmet") return CHECKS[last.demand] ?? [];
+  if (last.kind === "unmet") return checksFor(last, (events[0] as EventOf<"run">).edits);
   if (last.kind === "overrun") return ["progress", "calm"];
   return events.some(({ kind }) => kind === "kill") ? ["silence"] : [];
+}
+
+function checksFor({ demand, expected }: EventOf<"unmet">, edits: string): readonly Check["demand"][] {
+  // Only the bounds on an idle cluster's traffic hold after any faults.
+  if (demand === "traffic") return expected.includes(" idle second") ? ["heartbeats"] : [];
+  const last = listOf(edits)?.steps.at(-1);
+  const isSlow =
+    ofKind(parseEdits(edits), "walk").at(-1)?.extent?.dimension === "delay" ||
+    (last?.kind === "check" && last.demand === "slow-links");
+  const checks = CHECKS[demand] ?? [];
+  return isSlow && checks.includes("progress") ? ["slow-links"] : checks;
 }
 
 function* variantsOf(recording: Recording): Generator<Step[]> {

@@ -1,7 +1,5 @@
 /** Makes some servers healthy, and requires progress from them. Each requirement ends as soon as it is met. */
-import { reliable } from "../../engine/net/profile";
-import { ALL_PPM } from "../../engine/sim/random";
-import { demandOldWork } from "../checks/silence";
+import { ALL_PPM, percent } from "../../engine/sim/random";
 import {
   ELECTION_MS,
   EVENLY,
@@ -9,12 +7,20 @@ import {
   OFTEN,
   RARELY,
   ROUND_TRIP_MS,
+  SOMETIMES,
   USUALLY,
   type NodeId,
   type StoryContext,
 } from "../kit";
 import { mustProgress } from "../workload";
 import type { Schedule } from "./moves";
+import { demand } from "../requirements/list";
+import { drawShape } from "./shapes";
+import { BACK_OFF_MAX_MS } from "../../engine/cluster/bounds";
+import { writeUntilSnapshots } from "../requirements/short-log";
+
+/** The chance that a check takes each of its costly steps, such as watching the idle servers for an election. */
+const WATCH_PPM = percent(8);
 
 /**
  * Checks a bare majority. It often consists of the leader and the server that lags most, because an election would free
@@ -35,7 +41,7 @@ export async function check(schedule: Schedule, members: readonly NodeId[]): Pro
   const { context, late, mix, moves } = schedule;
   const { cluster, rng } = context;
   await reunite(schedule, members);
-  await demandProgress(schedule);
+  await (schedule.isWide ? demandDrawn(schedule, WATCH_PPM) : demandProgress(schedule));
   if (rng.chance(USUALLY)) {
     late.release("all");
     if (rng.chance(EVENLY)) await late.repeat(rng.pick(members));
@@ -49,8 +55,30 @@ export async function check(schedule: Schedule, members: readonly NodeId[]): Pro
   cluster.become(mix.network);
 }
 
-/** Lets only the members run, and ends their faults. Messages usually stay at risk while the members catch up. */
-async function reunite({ context, late, mix }: Schedule, members: readonly NodeId[]): Promise<void> {
+/** Checks these servers for every requirement, since the walk has spent much on getting here. */
+export async function checkAll(schedule: Schedule, members: readonly NodeId[]): Promise<void> {
+  await reunite(schedule, members);
+  // The program may have backed off, so it gets extra time.
+  const { cluster } = schedule.context;
+  await cluster.waitUpTo(BACK_OFF_MAX_MS, () => cluster.claimant(members) !== undefined);
+  await demand("leader", schedule.context);
+  await demandDrawn(schedule, ALL_PPM);
+}
+
+/** Ends all faults, and returns the leader once the servers have caught up. */
+export async function recover(schedule: Schedule): Promise<NodeId> {
+  const { context, late } = schedule;
+  await reunite(schedule, context.servers);
+  late.release("all");
+  await demandProgress(schedule);
+  return context.leaderOf();
+}
+
+/**
+ * Makes the members a healthy majority, and ends their faults. Messages usually stay at risk while the members catch
+ * up.
+ */
+async function reunite({ context, late, mix, isWide, healthy }: Schedule, members: readonly NodeId[]): Promise<void> {
   const { cluster, rng } = context;
   const states = members.map((id) => cluster.server(id));
   const [first] = states;
@@ -61,14 +89,21 @@ async function reunite({ context, late, mix }: Schedule, members: readonly NodeI
   cluster.callOffCrashes();
   late.close(ALL_PPM);
   if (isRough) late.sift(mix.holdPpm);
-  context.keepOnly(members);
-  // A clerk may wait seconds for a request that lies at a paused server.
-  if (cluster.hasService) for (const id of context.except(...members)) cluster.resume(id);
+  if (isWide && members.length < context.servers.length && rng.chance(SOMETIMES)) await drawShape(context, members);
+  else isolateOthers(context, members);
   await resume(context, members);
   if (isRough) await cluster.untilOver(hasSettled, ELECTION_MS);
   late.close(ALL_PPM);
-  cluster.become(reliable);
+  cluster.become(healthy);
   await cluster.restart(...members);
+}
+
+/** The cheapest shape: nobody reaches the other servers. */
+function isolateOthers(context: StoryContext, members: readonly NodeId[]): void {
+  const { cluster } = context;
+  context.keepOnly(members);
+  // A clerk may wait seconds for a request that lies at a paused server.
+  if (cluster.hasService) for (const id of context.except(...members)) cluster.resume(id);
 }
 
 /** A paused follower resumes once the leader has sent it something, since its overdue timer would start an election. */
@@ -81,13 +116,40 @@ async function resume(context: StoryContext, [first, ...rest]: readonly NodeId[]
   await cluster.boot(first, ...rest);
 }
 
+/** Demands a draw of the requirements. New work may wake a server that is stuck, so it comes late. */
+async function demandDrawn(schedule: Schedule, watchPpm: number): Promise<void> {
+  const { context } = schedule;
+  const { rng } = context;
+  if (rng.chance(watchPpm)) await demand("calm", context);
+  if (rng.chance(watchPpm)) await demand("old-work", context);
+  if (rng.chance(EVENLY)) await demand("leader", context);
+  await askOutsider(context);
+  await demandProgress(schedule);
+  for (const name of ["same-term", "short-log", "no-snapshot"] as const) await demand(name, context);
+  if (rng.chance(watchPpm)) await demand("heartbeats", context);
+  if (!rng.chance(watchPpm)) return;
+  await writeUntilSnapshots(context);
+  await demand("short-log", context);
+}
+
+/** Sends a clerk to a running server outside the majority, if it can reach one. It must find its way from there. */
+async function askOutsider(context: StoryContext): Promise<void> {
+  const { cluster, rng, servers, workload } = context;
+  const outsiders = context
+    .except(...(cluster.healthy(servers) ?? servers))
+    .filter((id) => cluster.server(id).isRunning && !cluster.network.links.isDisconnected(id));
+  if (!cluster.hasService || outsiders.length === 0) return;
+  await cluster.sleep(rng.pick([0, ELECTION_MS]));
+  await (rng.chance(EVENLY) ? workload.readAt?.(rng.pick(outsiders)) : workload.offer(rng.pick(outsiders), 1));
+}
+
 async function demandProgress({ context, mix }: Schedule): Promise<void> {
   const { cluster, rng, servers, workload } = context;
   if (mustProgress(cluster, servers) === undefined) return;
   // New work would also finish the old work, and hide that the cluster made no progress on it.
-  if (rng.chance(EVENLY)) await demandOldWork(context);
-  if (workload.demandLoad === undefined) return workload.demandProgress();
-  await workload.demandLoad();
+  if (rng.chance(EVENLY)) await demand("old-work", context);
+  await demand("agreement", context);
+  if (!(await demand("answer", context))) return;
   // A server may treat a request differently once it has been idle.
   if (rng.chance(OFTEN)) {
     await context.leaderOf(cluster.healthy(servers));
@@ -95,6 +157,6 @@ async function demandProgress({ context, mix }: Schedule): Promise<void> {
   }
   for (const readPpm of mix.readPpm === ALL_PPM ? [ALL_PPM] : [ALL_PPM, 0]) {
     await workload.load(1, { ...mix, readPpm });
-    await workload.demandLoad();
+    await demand("answer", context);
   }
 }

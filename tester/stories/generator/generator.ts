@@ -3,37 +3,56 @@
  * progress among them (docs/internals/search.md#walks). A change to what a walk does needs a new `WALK_VERSION`.
  */
 import type { Server } from "../../engine/cluster/server";
-import { reliable } from "../../engine/net/profile";
+import { reliable, withDelay } from "../../engine/net/profile";
 import { ALL_PPM } from "../../engine/sim/random";
 import { ELECTION_MS, EVENLY, HEARTBEAT_MS, RARELY, SOMETIMES, USUALLY, type NodeId, type StoryContext } from "../kit";
-import { check, checkMajority } from "./check";
+import { check, checkMajority, recover } from "./check";
 import { LateMessages } from "./late-messages";
 import { drawMix } from "./mix";
 import { drawMoves, type Schedule } from "./moves";
+import type { Extent } from "../../engine/trace/dimensions";
+import type { EditOf } from "../../engine/trace/edit";
+import { REQUIREMENTS } from "../requirements/list";
+import { NARROW_WALK_VERSION } from "../versions";
+import { GROWTHS } from "./dimensions/list";
+import { interruptCatchingUp } from "./catching-up";
 
 const DRAW_MAX = 1_000_000_000;
 
 /** The chance that work is a burst. It is higher while a server is missing, which then has much to catch up on. */
 const BURST_PPM = { whole: RARELY / 2, divided: 2 * RARELY };
 
-export async function generate(context: StoryContext): Promise<void> {
+/** Rounds cost more in a large walk, so it has only this many before it grows, and as many afterward. */
+const ROUNDS_AROUND_GROWTH = 3;
+
+function drawSchedule(context: StoryContext, isWide: boolean, extent: Extent | undefined): Schedule {
   const { cluster, rng, servers, traits } = context;
   // A lab with groups has its own rules about late requests from clients, so only the replicas' messages are late.
   const nodes = traits.subject === "groups" ? servers : undefined;
   const mix = drawMix(rng, nodes === undefined);
-  const moves = drawMoves(context);
-  // An operation costs several times as much as a command.
-  const schedule = {
+  const isSlow = extent?.dimension === "delay";
+  return {
     context,
-    mix,
-    moves,
+    mix: isSlow ? { ...mix, network: withDelay(mix.network, extent.size) } : mix,
+    moves: drawMoves(context),
     late: new LateMessages(context, nodes),
-    burstsLeft: cluster.hasService ? 1 : 2,
+    // An operation costs several times as much as a command.
+    burstsLeft: extent ? 0 : cluster.hasService ? 1 : 2,
+    isWide,
+    healthy: isSlow ? withDelay(reliable, extent.size) : reliable,
   };
+}
+
+/** Plays a walk, and leaves the servers healthy. Returns its state, for {@link endWalk}. */
+export async function generate(context: StoryContext, walk: EditOf<"walk">): Promise<Schedule> {
+  const { cluster, rng, servers, traits } = context;
+  const { extent } = walk;
+  const schedule = drawSchedule(context, walk.version !== NARROW_WALK_VERSION, extent);
+  const { mix } = schedule;
   if (rng.chance(USUALLY)) await context.leaderOf();
   cluster.become(mix.network);
   if (traits.subject === "log" && rng.chance(RARELY)) void pollFollowers(context);
-  for (let round = 0; round < mix.rounds; round++) await playRound(schedule);
+  await (extent ? playLarge(schedule, extent) : playRounds(schedule, mix.rounds));
   await step(context, ALL_PPM, () => nextMessages(schedule));
   await step(context, 2 * RARELY, () => checkMajority(schedule));
   const leader = context.latestLeader() ?? servers[0];
@@ -42,6 +61,18 @@ export async function generate(context: StoryContext): Promise<void> {
   schedule.late.release("all");
   await context.endFaults();
   await context.workload.readRecentKeys?.("amidOthers");
+  return schedule;
+}
+
+/** Sometimes kills the servers, amid new faults or while one catches up. A test's own steps around a walk come first. */
+export async function endWalk(schedule: Schedule): Promise<void> {
+  const { context, isWide } = schedule;
+  const { cluster, rng } = context;
+  if (!isWide || !REQUIREMENTS.kill.applies(context) || !rng.chance(SOMETIMES)) return;
+  if (rng.chance(EVENLY)) await playRounds(schedule, rng.int(0, ROUNDS_AROUND_GROWTH));
+  else await interruptCatchingUp(schedule, rng.pick(context.servers), rng.int(1, 2));
+  cluster.callOffCrashes();
+  await REQUIREMENTS.kill.demand(context);
 }
 
 /**
@@ -52,6 +83,18 @@ async function step({ cluster, rng }: StoryContext, ppm: number, play: () => unk
   const next = rng.int(1, DRAW_MAX);
   if (rng.chance(ppm) && cluster.edits.next("step") !== undefined) await play();
   rng.restart(0, next);
+}
+
+async function playRounds(schedule: Schedule, rounds: number): Promise<void> {
+  for (let round = 0; round < rounds; round++) await playRound(schedule);
+}
+
+async function playLarge(schedule: Schedule, { dimension, size }: Extent): Promise<void> {
+  const { context } = schedule;
+  await playRounds(schedule, context.rng.int(0, ROUNDS_AROUND_GROWTH));
+  await GROWTHS[dimension].play(schedule, await recover(schedule), size);
+  context.cluster.become(schedule.mix.network);
+  await playRounds(schedule, ROUNDS_AROUND_GROWTH);
 }
 
 async function playRound(schedule: Schedule): Promise<void> {
@@ -81,7 +124,8 @@ async function playRound(schedule: Schedule): Promise<void> {
 async function pollFollowers({ cluster, servers, workload }: StoryContext): Promise<void> {
   for (;;) {
     await cluster.waitUpTo(HEARTBEAT_MS, () => false);
-    for (const id of servers) if (!cluster.server(id).isLeader) await workload.offer(id, 1);
+    for (const id of servers)
+      if (!cluster.server(id).isLeader && !cluster.server(id).killed) await workload.offer(id, 1);
   }
 }
 

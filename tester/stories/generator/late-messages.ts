@@ -69,6 +69,12 @@ export class LateMessages {
     }
   }
 
+  /** Ends all holds, and loses their messages. */
+  drop(): void {
+    for (const hold of this.holds.splice(0)) hold.drop();
+    this.open.clear();
+  }
+
   /** Delivers old requests again, to this server or to all. Identical ones count once. */
   repeat(target: NodeId): Promise<void> {
     const { cluster, rng } = this.context;

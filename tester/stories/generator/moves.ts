@@ -4,6 +4,7 @@ import { isUnsolicited } from "../../engine/faults/steering";
 import { ELECTION_MS, EVENLY, HEARTBEAT_MS, OFTEN, USUALLY, type NodeId, type StoryContext } from "../kit";
 import type { LateMessages } from "./late-messages";
 import type { Mix } from "./mix";
+import type { NetworkProfile } from "../../engine/net/profile";
 
 /** The state of one walk, which its moves share. */
 export interface Schedule {
@@ -12,6 +13,10 @@ export interface Schedule {
   moves: readonly Move[];
   late: LateMessages;
   burstsLeft: number;
+  /** False for a token of 0.7, which must make none of the draws that were added since. */
+  isWide: boolean;
+  /** The network during a check. */
+  healthy: NetworkProfile;
 }
 
 /** One fault. `target` is the leader, a server that has just been active, or any server. */

@@ -23,6 +23,7 @@ export const longOutage: Story = {
   goals: [goal("a majority stays away for long", (run) => pausesOf(run, ELECTION_GRACE_MS).length > 1)],
   audits: { elections: [[]], log: [[]], service: [[]], groups: [[]] },
   isBasic: true,
+  replacedBy: ["outage"],
   async play(context, leader) {
     const { cluster, rng, servers, workload, past } = context;
     const lone = rng.pick([leader, rng.pick(servers)]);
@@ -46,7 +47,7 @@ export const longOutage: Story = {
 };
 
 /** Returns a predicate that becomes true once the trace exceeds the event budget. */
-function hasGrown(events: readonly TraceEvent[]): () => boolean {
+export function hasGrown(events: readonly TraceEvent[]): () => boolean {
   let read = events.length;
   let count = 0;
   return () => {

@@ -7,10 +7,10 @@ const COMMANDS = 1_000;
 const MISSED = 600;
 
 /** Saving or sending the whole log at each change takes quadratic time, so the commands stop at this many bytes. */
-const VOLUME_MAX = 150_000_000;
+export const VOLUME_MAX = 150_000_000;
 
 /** The first commands come in bursts of this size. */
-const BURST = 100;
+export const BURST = 100;
 
 export const backlog: Story = {
   name: "backlog",
@@ -22,6 +22,7 @@ export const backlog: Story = {
   sizes: [5],
   prefers: "restarts",
   isBasic: true,
+  replacedBy: ["log", "backlog"],
   play: (context, leader) => (context.cluster.hasService ? oneByOne : inBursts)(context, leader),
 };
 
@@ -53,7 +54,7 @@ async function inBursts(context: StoryContext, leader: NodeId): Promise<void> {
 }
 
 /** Loses the leader's requests during the burst. It then has to send as many entries at once as it can. */
-async function burst({ cluster, workload }: StoryContext, leader: NodeId, count: number): Promise<void> {
+export async function burst({ cluster, workload }: StoryContext, leader: NodeId, count: number): Promise<void> {
   const lost = cluster.hold({ from: leader });
   for (let i = 0; i < count && cluster.volume < VOLUME_MAX; i++) await workload.offer(leader, 1);
   await cluster.sleep(1);

@@ -12,6 +12,7 @@ export const flapping: Story = {
   audits: { elections: [["silence"]], log: [["silence"]], service: [["silence"]] },
   prefers: "compacts",
   isBasic: true,
+  replacedBy: ["losses"],
   async play(context, leader) {
     const follower = context.rng.pick(context.except(leader));
     for (let i = 0; i < OUTAGES; i++) await interrupt(context, leader, follower);
@@ -22,7 +23,7 @@ export const flapping: Story = {
 };
 
 /** Loses the messages in one direction, too briefly to cause an election. Then the follower gets through again. */
-async function interrupt(context: StoryContext, leader: NodeId, follower: NodeId): Promise<void> {
+export async function interrupt(context: StoryContext, leader: NodeId, follower: NodeId): Promise<void> {
   const { cluster, rng } = context;
   const [from, to] = rng.chance(EVENLY) ? [leader, follower] : [follower, leader];
   const lost = cluster.hold({ from, to });

@@ -13,6 +13,7 @@ export const largeCommands: Story = {
     goal("a large command is applied", (run) => run.all("apply").some(({ command }) => command.length >= LARGE_BYTES)),
   ],
   audits: { log: [["silence"]], service: [["silence", "reboot", "silence"]] },
+  replacedBy: ["kilobytes"],
   async play(context, leader) {
     const absent = context.rng.pick(context.except(leader));
     context.keepOnly(context.except(absent));

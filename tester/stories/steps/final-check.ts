@@ -1,6 +1,5 @@
 /** The end of a list that shows a lack of progress: a healthy majority, and its whole time limit. */
-import { KILL_GRACE_MS, LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
-import { Demands } from "../../engine/cluster/demands";
+import { LEADER_WITHIN_MS } from "../../engine/cluster/bounds";
 import type { NodeId } from "../../engine/trace/event";
 import type { StepOf } from "../../engine/trace/steps";
 import { demandOldWork } from "../checks/silence";
@@ -8,6 +7,11 @@ import type { StoryContext } from "../story-context";
 import { ROUND_TRIP_MS } from "../times";
 import { mustProgress } from "../workload";
 import type { StepRules } from "./rules";
+import { reliable, withDelay } from "../../engine/net/profile";
+import { DIMENSIONS } from "../../engine/trace/dimensions";
+import { demandCalmAfterRecovery } from "../requirements/idle";
+import { killAtOnce, killInTurn } from "../requirements/kill";
+import { demand } from "../requirements/list";
 
 type Check = StepOf<"check">;
 
@@ -49,38 +53,46 @@ async function resume(context: StoryContext, members: readonly NodeId[]): Promis
 }
 
 /** Makes the check's demand. Returns false if the servers don't owe it. */
-export async function demandOf(context: StoryContext, { demand, nodes }: Check, rules: StepRules): Promise<boolean> {
-  const { cluster, workload } = context;
+export async function demandOf(context: StoryContext, check: Check, rules: StepRules): Promise<boolean> {
+  const { cluster } = context;
   const slowUs = Math.max(0, ...cluster.servers.map((id) => cluster.server(id).slowUntilUs - cluster.nowUs));
   await cluster.sleep(ROUND_TRIP_MS + slowUs / 1_000);
   const isHealthy = (group: readonly NodeId[]): boolean =>
-    mustProgress(cluster, group)?.every((id) => nodes.includes(id)) ?? false;
-  if (!groupsOf(context).every(isHealthy)) return false;
-  if (demand === "silence") return rules.mayKill && demandSilence(context);
-  if (demand === "calm") return !cluster.hasService && demandCalm(context);
-  if (demand === "progress") {
-    await workload.demandAnswers?.();
-    if (cluster.groups === undefined) await demandOldWork(context);
-  }
+    mustProgress(cluster, group)?.every((id) => check.nodes.includes(id)) ?? false;
+  return groupsOf(context).every(isHealthy) && FINAL_CHECKS[check.demand](context, rules);
+}
+
+async function demandAllWork(context: StoryContext): Promise<true> {
+  await context.workload.demandAnswers?.();
+  if (context.cluster.groups === undefined) await demandOldWork(context);
+  return demandNewWork(context);
+}
+
+async function demandNewWork({ workload }: StoryContext): Promise<true> {
   await workload.demandProgress();
   return true;
 }
 
-/** The elections that the faults have caused get the usual time limit first. */
-async function demandCalm({ cluster }: StoryContext): Promise<true> {
-  const members = cluster.healthy()!.map((id) => cluster.server(id));
-  const hasSettled = (): boolean =>
-    members.some(({ isLeader }) => isLeader) && members.every(({ term }) => term === members[0].term);
-  await cluster.waitUpTo(LEADER_WITHIN_MS, hasSettled);
-  await new Demands(cluster).calm(LEADER_WITHIN_MS);
-  return true;
-}
-
-async function demandSilence(context: StoryContext): Promise<true> {
-  const { cluster } = context;
-  await context.workload.demandAnswers?.();
-  await context.leaderOf();
-  cluster.kill(...cluster.servers);
-  await cluster.sleep(3 * KILL_GRACE_MS);
-  return true;
-}
+const FINAL_CHECKS: Record<Check["demand"], (context: StoryContext, rules: StepRules) => Promise<boolean>> = {
+  progress: demandAllWork,
+  "new-work": demandNewWork,
+  heartbeats: (context) => demand("heartbeats", context),
+  "short-log": async (context) => (await demandAllWork(context)) && demand("short-log", context),
+  async "slow-links"(context, { isWide }) {
+    if (!isWide) return false;
+    context.cluster.become(withDelay(reliable, DIMENSIONS.delay.end));
+    return demandAllWork(context);
+  },
+  async calm(context) {
+    if (context.cluster.hasService) return false;
+    await demandCalmAfterRecovery(context, LEADER_WITHIN_MS);
+    return true;
+  },
+  async silence(context, { mayKill, isWide }) {
+    if (!mayKill) return false;
+    await context.workload.demandAnswers?.();
+    await context.leaderOf();
+    await (isWide ? killInTurn : killAtOnce)(context);
+    return true;
+  },
+};

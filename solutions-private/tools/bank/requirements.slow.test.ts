@@ -1,0 +1,137 @@
+/** Tests what walks demand beside progress, and their shapes and sizes. */
+import { findScenario, labPart, scenariosOf } from "../../../tester/course/registry";
+import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { DEMANDS } from "../../../tester/laws/demands";
+import { perform } from "../../../tester/run/perform";
+import { runOnce } from "../../../tester/run/run";
+import { SearchBudget } from "../../../tester/run/search/budget";
+import { walkEventsOf } from "../../../tester/run/search/walks";
+import { shrinkRun } from "../../../tester/search/shrink/counterexample";
+import { REQUIREMENTS } from "../../../tester/stories/requirements/list";
+import { REFERENCE } from "../../programs/bank";
+import { buildProgram } from "../../programs/build";
+import type { Change, Changed } from "../../programs/change";
+import { PROOFS } from "../../programs/story-proofs";
+
+const changed = (...changes: Change[]): Changed => ({ ...REFERENCE, changes });
+
+/** Plays a few walks on three servers, until one doesn't pass. */
+async function walk(source: Changed, lab: string, ending: string, draws: number) {
+  const program = new LoadedProgram(await buildProgram(source, labPart(lab).role));
+  const test = scenariosOf(lab).find((each) => walkEventsOf(each) > 0)!;
+  for (let draw = 1; draw <= draws; draw++) {
+    const { outcome } = await runOnce(program, test, 1, `g3.${draw}${ending}`, { isShared: true, skipsHash: true });
+    if (outcome.verdict !== "pass") return { program, outcome };
+  }
+  return undefined;
+}
+
+test("ordinary walks demand every requirement, and the reference meets them", async () => {
+  const spies = Object.entries(REQUIREMENTS).map(([name, each]) => ({ name, spy: jest.spyOn(each, "demand") }));
+  expect(await walk(REFERENCE, "2a", "v8", 20)).toBeUndefined();
+  expect(await walk(REFERENCE, "2d", "v8", 6)).toBeUndefined();
+  expect(await walk(REFERENCE, "3a", "v8", 1)).toBeUndefined();
+  expect(spies.filter(({ spy }) => spy.mock.calls.length === 0).map(({ name }) => name)).toEqual([]);
+  jest.restoreAllMocks();
+});
+
+test("every demand that isn't about safety is a requirement, unless it depends on a test's workload", () => {
+  const names: Record<string, string> = { traffic: "heartbeats", "state-size": "short-log", operation: "answer" };
+  const others = Object.entries(DEMANDS)
+    .filter(([name, { isSafety }]) => !isSafety && !((names[name] ?? name) in REQUIREMENTS))
+    .map(([name]) => name);
+  const inEveryRun = ["recovery", "end"];
+  expect(others.sort()).toEqual([...inEveryRun, "own", "snapshot-size", "longest-wait", "operation-speed"].sort());
+});
+
+const REPLICATE = "  private async replicate(peer: number): Promise<void> {";
+const NO_REPLY = "    if (reply === undefined) {\n      this.nextIndex[peer] = Math.max(";
+
+const backsOffTo = (capMs: number) =>
+  changed(
+    {
+      find: REPLICATE,
+      replace: `private heardAt: number[] = []; private sentAt: number[] = [];\n${REPLICATE}
+        const isAway = Date.now() - (this.heardAt[peer] ??= Date.now()) > 9_000;
+        if (isAway && Date.now() - this.sentAt[peer] < ${capMs}) return;
+        this.sentAt[peer] = Date.now();`,
+    },
+    {
+      find: '    if (this.killed || this.role !== "leader" || this.currentTerm !== args.term) return;\n' + NO_REPLY,
+      replace: `if (reply) this.heardAt[peer] = Date.now();
+        if (this.killed || this.role !== "leader" || this.currentTerm !== args.term) return;\n${NO_REPLY}`,
+    },
+  );
+
+const BEATS_EVER_FASTER = changed({
+  find: "this.heartbeat(), HEARTBEAT_MS)",
+  replace: "this.heartbeat(), this.currentTerm > 20 ? 20 : HEARTBEAT_MS)",
+});
+
+const DROPS_SLOW_REPLIES = changed(
+  { find: REPLICATE, replace: `${REPLICATE}\nconst sentAt = Date.now();` },
+  { find: NO_REPLY, replace: NO_REPLY.replace("undefined", "undefined || Date.now() - sentAt > 100") },
+);
+
+const SNAPSHOTS_ONLY_WHEN_OLD = changed({
+  file: "server.ts",
+  find: "if (this.maxRaftState !== -1 &&",
+  replace: "if (Date.now() - ((this as any).firstAt ??= Date.now()) > 20_000 && this.maxRaftState !== -1 &&",
+});
+
+const WAITS_FOR_A_SILENT_SERVER = changed({
+  file: "client.ts",
+  find: "return Promise.race([call, sleep(PATIENCE_MS).then(() => undefined)]);",
+  replace:
+    "return Promise.race([call, sleep(PATIENCE_MS).then(() => 0 as const)]).then((r) => (r === 0 ? this.ask(operation) : r));",
+});
+
+const REVIVED_BY_A_MESSAGE = changed({
+  find: "    if (this.killed) return;\n    const spread",
+  replace: "const spread",
+});
+
+test.each([
+  ["v8", "2b", /^killed-is-silent$/, REVIVED_BY_A_MESSAGE],
+  ["v8.kilobytes100", "2b", /^same-command-same-index$/, PROOFS["large-commands"].program],
+  ["v8.absence120", "2b", /^(calm|same-term)$/, backsOffTo(9_000)],
+  ["v8.backlog600", "2b", /^agreement$/, PROOFS.backlog.program],
+  ["v8.losses48", "2b", /^(agreement|calm)$/, PROOFS.flapping.program],
+  ["v8", "3a", /^operation$/, WAITS_FOR_A_SILENT_SERVER],
+])("a walk like %s in Lab %s ends with %s", async (ending, lab, law, source) => {
+  expect((await walk(source, lab, ending, 30))?.outcome.violation?.law).toMatch(law);
+});
+
+test.each([
+  ["v8.elections48", "2a", "traffic", "heartbeats", BEATS_EVER_FASTER],
+  ["v8.delay60", "2b", "agreement", "slow-links", DROPS_SLOW_REPLIES],
+  ["v8.restarts48", "3b", "state-size", "short-log", SNAPSHOTS_ONLY_WHEN_OLD],
+])(
+  "a walk like %s in Lab %s ends with %s, and its counterexample checks %s",
+  async (ending, lab, law, demand, source) => {
+    const { program, outcome } = (await walk(source, lab, ending, 3))!;
+    expect(outcome.violation?.law).toBe(law);
+    const budgets = [new SearchBudget(6, { costOf: () => 1 })];
+    const { counterexample } = await shrinkRun(outcome, { run: (request) => perform(program, request), budgets });
+    expect(counterexample?.list.steps.at(-1)).toMatchObject({ kind: "check", demand });
+  },
+);
+
+test("calm allows for a back-off of 2 s", async () => {
+  expect(await walk(backsOffTo(2_000), "2b", "v8.absence20", 3)).toBeUndefined();
+});
+
+test.each(["g3.1v7.delay9", "g2.1v8.delay9", "g3.1v8.restarts9"])("%s has no verdict in Lab 2B", async (edits) => {
+  const program = new LoadedProgram(await buildProgram(REFERENCE, "raft"));
+  const { outcome } = await runOnce(program, findScenario("2b", "random-faults")!, 1, edits);
+  expect(outcome).toMatchObject({ verdict: "unknown", reason: expect.stringContaining("This walk can't have") });
+});
+
+// These hashes come from the release 0.7.
+test.each([
+  ["2d", "random-faults", "d1c77737528c6435fec121bdf518907930afa40a69d5c18506f385f00089dfd8"],
+  ["3b", "crashes-around-saves", "419914413c5a71772209d3283425ecbda4b24a6dff8ceb2422db44aa11d19f82"],
+])("a walk of 0.7 in %s/%s is still the same run", async (lab, name, hash) => {
+  const program = new LoadedProgram(await buildProgram(REFERENCE, labPart(lab).role));
+  expect((await runOnce(program, findScenario(lab, name)!, 1, "g5.3v7")).outcome.traceHash).toBe(hash);
+});

@@ -1,0 +1,25 @@
+/** Makes a server fall behind, and interrupts it while it catches up. */
+import { HEARTBEAT_MS, ROUND_TRIP_MS, type NodeId } from "../kit";
+import { leaveBehind } from "../log-steps";
+import { SERVERS_MIN } from "../story";
+import type { Schedule } from "./moves";
+
+/** A message of this size may be a piece of a snapshot. */
+const PIECE_BYTES = 1_000;
+
+/** Holds the messages to the server or those from it, once it has been sent `count` that may carry what it lacks. */
+export async function interruptCatchingUp({ context, late }: Schedule, behind: NodeId, count: number): Promise<void> {
+  const { cluster, rng } = context;
+  if (context.servers.length < SERVERS_MIN) return;
+  const lost = cluster.hold({ to: behind });
+  const leader = await leaveBehind(context, behind, [4, 12]);
+  lost.drop();
+  cluster.heal();
+  const bytes = Math.min(PIECE_BYTES, cluster.server(leader).disk.snapshot?.length ?? 0);
+  const sent = cluster.capture({ to: behind, where: ({ text }) => text.length >= bytes });
+  await context.wakeBy(behind, leader);
+  await cluster.untilOver(() => sent.seen.length >= count, 3 * HEARTBEAT_MS);
+  sent.close();
+  late.hold(rng.pick([{ to: behind }, { from: behind }]));
+  await cluster.sleep(2 * ROUND_TRIP_MS);
+}

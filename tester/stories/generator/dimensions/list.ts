@@ -1,0 +1,38 @@
+/** How a walk grows in each dimension, and which tests allow that. */
+import type { DimensionName } from "../../../engine/trace/dimensions";
+import type { NodeId } from "../../kit";
+import { SERVERS_MIN } from "../../story";
+import type { TestTraits } from "../../test-traits";
+import { checkAll } from "../check";
+import type { Schedule } from "../moves";
+import { largeCommands, longBacklog, longLog, waitingClerks } from "./loads";
+import { longAbsence, longOutage } from "./outages";
+import { repeatElections, repeatLosses, repeatRestarts } from "./repetitions";
+
+interface Growth {
+  fits(traits: TestTraits): boolean;
+  /** It starts with healthy servers, and ends with a check. */
+  play(schedule: Schedule, leader: NodeId, size: number): Promise<void>;
+}
+
+const always = (): boolean => true;
+
+export const GROWTHS: Readonly<Record<DimensionName, Growth>> = {
+  log: { fits: ({ writes }) => writes, play: longLog },
+  backlog: { fits: ({ writes }) => writes, play: longBacklog },
+  kilobytes: { fits: ({ subject }) => subject === "log", play: largeCommands },
+  clerks: { fits: ({ subject }) => subject === "service", play: waitingClerks },
+  absence: { fits: always, play: longAbsence },
+  outage: { fits: always, play: longOutage },
+  losses: { fits: always, play: repeatLosses },
+  elections: { fits: always, play: repeatElections },
+  restarts: { fits: ({ survivesCrashes }) => survivesCrashes, play: repeatRestarts },
+  // The links are slow throughout the walk.
+  delay: { fits: always, play: (schedule, leader) => checkAll(schedule, schedule.context.majorityWith([], leader)) },
+};
+
+/** Returns the dimensions in which a test's walks may be large. A lab with groups states no ranges. */
+export function dimensionsOf(traits: TestTraits): DimensionName[] {
+  if (traits.subject === "groups" || traits.servers < SERVERS_MIN) return [];
+  return (Object.keys(GROWTHS) as DimensionName[]).filter((name) => GROWTHS[name].fits(traits));
+}

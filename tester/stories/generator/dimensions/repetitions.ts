@@ -1,0 +1,47 @@
+/** The dimensions of repetition: one round of a fault and a little work, again and again. What it leaks adds up. */
+import { EVENLY, HEARTBEAT_MS, type NodeId } from "../../kit";
+import { interrupt } from "../../ranges/flapping";
+import { checkAll } from "../check";
+import type { Schedule } from "../moves";
+
+export async function repeatLosses(schedule: Schedule, leader: NodeId, rounds: number): Promise<void> {
+  const { context } = schedule;
+  const follower = context.rng.pick(context.except(leader));
+  for (let round = 0; round < rounds; round++) await interrupt(context, leader, follower);
+  // A new leader would hide a follower that this one has given up on.
+  await checkAll(schedule, context.majorityWith([leader, follower]));
+}
+
+/** Two servers take turns as leader. Each may be left with work that it can't finish. */
+export async function repeatElections(schedule: Schedule, first: NodeId, rounds: number): Promise<void> {
+  const { context } = schedule;
+  const { rng, workload } = context;
+  let leader = first;
+  let next = rng.pick(context.except(first));
+  for (let round = 0; round < rounds; round++) {
+    const deposed = leader;
+    context.split(context.except(deposed));
+    await workload.offer(deposed, rng.int(0, 1));
+    await context.electAmong(context.majorityWith([next], deposed));
+    await context.endFaults();
+    leader = await context.leaderOf();
+    if (rng.chance(EVENLY)) await context.commit(leader, 1);
+    await context.untilCaughtUp([deposed], leader, 2 * HEARTBEAT_MS);
+    next = deposed;
+  }
+  await checkAll(schedule, context.majorityWith([leader]));
+}
+
+export async function repeatRestarts(schedule: Schedule, _: NodeId, rounds: number): Promise<void> {
+  const { context } = schedule;
+  const { cluster, rng, servers, workload } = context;
+  const members = context.majorityWith([]);
+  const victims = rng.sample(members, rng.int(1, members.length));
+  for (let round = 0; round < rounds; round++) {
+    for (const id of victims) cluster.crash(id);
+    await cluster.restart(...victims);
+    const leader = await context.leaderOf();
+    await (cluster.hasService ? workload.fill(leader, rng.int(1, 4)) : context.commit(leader, rng.int(1, 4)));
+  }
+  await checkAll(schedule, servers);
+}

@@ -1,0 +1,76 @@
+/**
+ * What the READMEs and docs/students/limits.md require of a healthy majority, whatever faults came before. The laws
+ * check safety in every run, so it isn't listed here.
+ */
+import { Demands } from "../../engine/cluster/demands";
+import { demandOldWork } from "../checks/silence";
+import type { StoryContext } from "../story-context";
+import type { OptionalRequirement } from "../test-traits";
+import { demandsOn, mustProgress } from "../workload";
+import { demandCalm, demandHeartbeats, demandSameTerm } from "./idle";
+import { killInTurn } from "./kill";
+import { demandShortLog } from "./short-log";
+
+interface Requirement {
+  /** Its conditions, beside a healthy majority. */
+  applies(context: StoryContext): boolean;
+  demand(context: StoryContext): unknown;
+}
+
+export type RequirementName = OptionalRequirement | "leader" | "old-work" | "agreement" | "answer" | "same-term";
+
+/** The lab part's README must state the requirement. On slow links, only progress is required. */
+function isStated(name: OptionalRequirement, { traits, cluster }: StoryContext): boolean {
+  return traits.requires.includes(name) && !cluster.network.profile.isSlow;
+}
+
+export const REQUIREMENTS: Readonly<Record<RequirementName, Requirement>> = {
+  leader: {
+    applies: () => true,
+    demand: ({ cluster, servers }) => demandsOn(cluster, servers).leader(),
+  },
+  "old-work": {
+    applies: () => true,
+    demand: demandOldWork,
+  },
+  agreement: {
+    applies: ({ cluster }) => !cluster.hasService,
+    demand: ({ workload }) => workload.demandProgress(),
+  },
+  answer: {
+    applies: ({ cluster }) => cluster.hasService,
+    demand: ({ workload }) => workload.demandLoad?.(),
+  },
+  "same-term": {
+    applies: (context) => isStated("calm", context) && context.cluster.differences.ownTerms === undefined,
+    demand: demandSameTerm,
+  },
+  calm: {
+    applies: (context) => isStated("calm", context),
+    demand: demandCalm,
+  },
+  heartbeats: {
+    applies: (context) => isStated("heartbeats", context),
+    demand: demandHeartbeats,
+  },
+  "short-log": {
+    applies: (context) => isStated("short-log", context) && context.traits.compacts,
+    demand: demandShortLog,
+  },
+  "no-snapshot": {
+    applies: (context) => isStated("no-snapshot", context) && !context.traits.compacts,
+    demand: ({ cluster }) => new Demands(cluster).noSnapshot(),
+  },
+  // It also holds without a healthy majority.
+  kill: {
+    applies: (context) => isStated("kill", context),
+    demand: killInTurn,
+  },
+};
+
+/** Demands a requirement if the servers owe it now, and returns whether they do. */
+export async function demand(name: RequirementName, context: StoryContext): Promise<boolean> {
+  const isOwed = mustProgress(context.cluster, context.servers) !== undefined && REQUIREMENTS[name].applies(context);
+  if (isOwed) await REQUIREMENTS[name].demand(context);
+  return isOwed;
+}

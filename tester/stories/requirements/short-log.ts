@@ -1,0 +1,67 @@
+/** Requires a short log from idle servers that take snapshots. */
+import { utf8Bytes } from "../../base/platform/utf8";
+import { ENTRY_OVERHEAD_BYTES, SETTLE_MS, STATE_OVERHEAD_BYTES } from "../../engine/cluster/bounds";
+import { Demands } from "../../engine/cluster/demands";
+import type { NodeId, StoryContext } from "../kit";
+
+/** A service's replica may save this multiple of `maxRaftState`, once it has been idle this long. */
+const SLACK = 8;
+const IDLE_MS = 2_500;
+
+/** This many writes make any log too long. */
+const WRITES_MAX = 200;
+
+/** A command counts as at least this large. */
+const COMMAND_BYTES = 60;
+
+function limitOf({ traits: { snapshotEvery, maxRaftState }, cluster }: StoryContext): { bytes: number; why: string } {
+  if (snapshotEvery === undefined)
+    return { bytes: SLACK * maxRaftState, why: `${SLACK} times maxRaftState, after ${IDLE_MS} ms without requests` };
+  const applied = Math.min(...cluster.healthy()!.map((id) => cluster.server(id).applied));
+  const recent = cluster.taken.filter(({ index }) => index > applied - 2 * snapshotEvery);
+  // In Paxos, an old leader keeps each undecided entry until its slot gets another command.
+  const undecided = cluster.differences.ownTerms === undefined ? [] : recent.filter(({ index }) => index > applied);
+  const entries = 2 * snapshotEvery + undecided.length;
+  const largest = Math.max(COMMAND_BYTES, ...recent.map(({ command }) => utf8Bytes(JSON.stringify(command))));
+  return {
+    bytes: STATE_OVERHEAD_BYTES + entries * (ENTRY_OVERHEAD_BYTES + largest),
+    why: `there is a snapshot every ${snapshotEvery} entries, so the log needs at most ${entries} entries`,
+  };
+}
+
+/** A server that was paused may have missed the snapshot that was due. */
+async function giveMissedSnapshot({ cluster, past }: StoryContext, id: NodeId, every: number): Promise<void> {
+  const { applied } = cluster.server(id);
+  const due = applied - (applied % every);
+  const last = past.events.findLast(
+    (event) => (event.kind === "snapshot" || event.kind === "boot") && event.server === id,
+  );
+  if (last?.kind !== "snapshot" || last.index < due) await cluster.snapshot(id, due);
+}
+
+/** Writes until every healthy server has saved a new snapshot, so that a service which has stopped gets a long log. */
+export async function writeUntilSnapshots({ cluster, traits, workload }: StoryContext): Promise<void> {
+  const members = cluster.healthy() ?? [];
+  const leader = cluster.claimant(members);
+  if (leader === undefined || traits.maxRaftState < 0 || !traits.requires.includes("short-log")) return;
+  const disks = members.map((id) => cluster.server(id).disk);
+  const before = disks.map(({ snapshot }) => snapshot);
+  await workload.fill(leader, WRITES_MAX, () => disks.every(({ snapshot }, i) => snapshot !== before[i]));
+  await workload.demandAnswers?.();
+}
+
+/** It must follow new work, since a leader can't commit or replace the entries of older terms without that. */
+export async function demandShortLog(context: StoryContext): Promise<void> {
+  const { cluster, traits } = context;
+  const { snapshotEvery } = traits;
+  const { bytes, why } = limitOf(context);
+  const states = cluster.healthy()!.map((id) => cluster.server(id));
+  const isShort = (): boolean =>
+    states.every(({ disk, realm }) => (realm?.sizeOf ?? utf8Bytes)(disk.state ?? "") <= bytes);
+  const hasCaughtUp = (): boolean => states.every(({ applied }) => applied === states[0].applied);
+  if ((await cluster.until(isShort, SETTLE_MS)) || !hasCaughtUp()) return;
+
+  if (snapshotEvery !== undefined) for (const { id } of states) await giveMissedSnapshot(context, id, snapshotEvery);
+  await cluster.waitUpTo(IDLE_MS, isShort);
+  new Demands(cluster).smallState(bytes, why);
+}
