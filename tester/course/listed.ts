@@ -15,10 +15,8 @@ import { SERVERS_MAX } from "../engine/trace/edit";
 function rulesOf(test: Scenario): StepRules {
   const { abilities, service, hasWalks } = { ...test, ...test.walkable };
   const faults = faultsOf(test);
-  const isWide = walkDimensionsOf({ ...test, abilities }).length > 0;
-  const traits = traitsOf({ ...test, abilities });
   return {
-    ...traits,
+    ...traitsOf({ ...test, abilities }),
     ...(service && isWalkable(test) && WITH_CLERKS),
     // A student may keep an exported test in an earlier lab part, which saves nothing.
     ...(test.script && !service && hasWalks && { survivesCrashes: abilities!.mayCrash }),
@@ -26,8 +24,8 @@ function rulesOf(test: Scenario): StepRules {
     ...(test.groups && !service?.hasGroups && { walk: undefined, outlastsFaults: false }),
     mayStart: service === undefined && (abilities?.mayStart === true || !hasWalks),
     mayPause: hasWalks === true || abilities?.isAudited === true || faults.includes("pause"),
-    mayKill: faults.includes("kill") || (isWide && traits.requires.includes("kill")),
-    isWide,
+    mayKill: faults.includes("kill"),
+    isWide: walkDimensionsOf({ ...test, abilities }).length > 0,
   };
 }
 

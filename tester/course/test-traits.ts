@@ -1,11 +1,16 @@
 /** Derives from a test's settings what a story may do in it. */
 import { baseProtocolOf } from "../protocols/base-protocol";
 import { protocolOf } from "../protocols/protocols";
-import type { TestTraits } from "../stories/test-traits";
+import type { Subject, TestTraits } from "../stories/test-traits";
 import { faultsOf, type Scenario } from "./scenario";
 
 function forgetsLog(protocol: string): boolean {
   return protocolOf(protocol).differences?.forgets !== undefined;
+}
+
+function subjectOf({ service, abilities }: Pick<Scenario, "service" | "abilities">): Subject {
+  if (service !== undefined) return service.hasGroups ? "groups" : "service";
+  return abilities?.mayStart ? "log" : "elections";
 }
 
 export function traitsOf(test: Omit<Scenario, "lab" | "name" | "title" | "body">): TestTraits {
@@ -14,9 +19,8 @@ export function traitsOf(test: Omit<Scenario, "lab" | "name" | "title" | "body">
   const { labProtocol = "raft" } = test;
   const compacts = snapshotEvery !== undefined || maxRaftState >= 0;
   const restarts = faultsOf(test).includes("restart");
-  const withoutService = mayStart ? "log" : "elections";
   return {
-    subject: service === undefined ? withoutService : service.hasGroups ? "groups" : "service",
+    subject: subjectOf(test),
     servers: groups === undefined ? test.servers : Math.max(...groups.map(({ size }) => size)),
     compacts,
     sendsBareSnapshots: compacts && baseProtocolOf(labProtocol) === "raft",

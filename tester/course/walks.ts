@@ -39,9 +39,15 @@ export function walkDimensionsOf(test: Scenario): DimensionName[] {
   return test.abilities?.hasWideWalks && isWalkable(test) ? dimensionsOf(walkTraitsOf(test, SERVERS_MIN)) : [];
 }
 
-/** Returns those whose ends every grade reaches. Under a service, stories reach the heavy ends for less. */
+/**
+ * Returns those whose ends every grade reaches. Under a service, stories reach the heavy ends for less. With snapshots,
+ * the log never gets long, and an outage is as in the parts before.
+ */
 export function walkedEndsOf(test: Scenario): DimensionName[] {
-  return walkDimensionsOf(test).filter((name) => test.service === undefined || !DIMENSIONS[name].isHeavy);
+  const skipped: DimensionName[] = traitsOf(test).compacts ? ["log", "outage"] : [];
+  return walkDimensionsOf(test).filter(
+    (name) => !skipped.includes(name) && !(test.service && DIMENSIONS[name].isHeavy),
+  );
 }
 
 /** Says why a test can't play this walk, if it can't. */

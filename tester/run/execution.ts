@@ -331,7 +331,7 @@ export class Execution {
     // Steps can deliver the terms or the large commands of many seconds at once.
     if (this.cluster.network.keeper !== undefined && ["terms", "bytes"].includes(runaway.budget)) return true;
     // A leader that repairs a log once for each command of a walk's burst may exceed a budget, but holds no elections.
-    if (this.isWalkOrList && !this.isHeavy) return this.cluster.accepted >= BURST_MIN && runaway.budget !== "terms";
+    if (this.isWalkOrList && this.cluster.accepted >= BURST_MIN && runaway.budget !== "terms") return true;
     // Under a heavy load, a wasteful program may exceed any budget. One that has stopped applying entries is stuck
     // instead.
     const isProgress = ({ kind, atUs }: TraceEvent): boolean =>

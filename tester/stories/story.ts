@@ -41,7 +41,7 @@ export interface Story {
    * then repeats the first one.
    */
   isBasic?: true;
-  /** A lab part skips its audits if its walks go to the ends of these ranges. */
+  /** A lab part skips its audits if its walks go to the end of one of these ranges. */
   replacedBy?: readonly DimensionName[];
   /**
    * How many rounds it gets in an audit with random stalls. An exhaustive audit plays it for as many rounds as the

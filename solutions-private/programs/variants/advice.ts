@@ -32,8 +32,11 @@ export const advisedVariants: readonly Variant[] = [
   },
   {
     name: "clerk-pauses-after-each-pass",
-    way: "The clerk sleeps for as long as it may each time it has tried all servers.",
-    changes: [{ file: "client.ts", find: "ROUND_PAUSE_MS = 50", replace: "ROUND_PAUSE_MS = 1_000" }],
+    way: "The clerk has the shortest timeout that it may, and the longest sleep each time it has tried all servers.",
+    changes: [
+      { file: "client.ts", find: "ROUND_PAUSE_MS = 50", replace: "ROUND_PAUSE_MS = 1_000" },
+      { file: "client.ts", find: "PATIENCE_MS = 1_000", replace: "PATIENCE_MS = 500" },
+    ],
   },
   {
     name: "clerk-pauses-after-each-try",

@@ -38,7 +38,7 @@ test("a walk that runs out of memory fails with its token", async () => {
   const outcome = await outcomeWithThreeServersThat("Array.from({ length: 100 }, () => new Array(2e6).fill(0.5))");
   expect(outcome).toMatchObject({ verdict: "fail", violation: { law: "budget" }, followUps: expect.any(Number) });
   expect(outcome.failedFamilies).toEqual(["random faults"]);
-  expect(outcome.token).toMatch(/^2b\/random-faults\/1\+g3\.\d+v\d+$/);
+  expect(outcome.token).toMatch(/^2b\/random-faults\/1\+g3\.\d+v\d+(\.[a-z]+\d+)?$/);
 });
 
 async function scoreOf(name: string, lab: string, tests: readonly string[], safetyCap: 80 | "scale") {

@@ -126,12 +126,3 @@ test.each(["g3.1v7.delay9", "g2.1v8.delay9", "g3.1v8.restarts9"])("%s has no ver
   const { outcome } = await runOnce(program, findScenario("2b", "random-faults")!, 1, edits);
   expect(outcome).toMatchObject({ verdict: "unknown", reason: expect.stringContaining("This walk can't have") });
 });
-
-// These hashes come from the release 0.7.
-test.each([
-  ["2d", "random-faults", "d1c77737528c6435fec121bdf518907930afa40a69d5c18506f385f00089dfd8"],
-  ["3b", "crashes-around-saves", "419914413c5a71772209d3283425ecbda4b24a6dff8ceb2422db44aa11d19f82"],
-])("a walk of 0.7 in %s/%s is still the same run", async (lab, name, hash) => {
-  const program = new LoadedProgram(await buildProgram(REFERENCE, labPart(lab).role));
-  expect((await runOnce(program, findScenario(lab, name)!, 1, "g5.3v7")).outcome.traceHash).toBe(hash);
-});

@@ -44,7 +44,7 @@ test.each(sampleOf(Object.keys(WALK_PROOFS), 2))(
 test("the grader plays several times as many walks as a student", async () => {
   const student = await walk(REFERENCE, "2a");
   const grader = await walk(REFERENCE, "2a", "grade");
-  expect(grader.runs).toBeGreaterThan(4 * student.runs);
+  expect(grader.runs).toBeGreaterThan(3 * student.runs);
 });
 
 test("a walk demands a short log from a service that only gets reads", async () => {

@@ -9,6 +9,7 @@ import type { Action } from "./actions";
 import { callText, Narrator } from "./narrator";
 import type { StoryRun } from "./story-run";
 import { DIMENSIONS } from "../../engine/trace/dimensions";
+import { slow } from "../../engine/net/profile";
 
 export interface StoryLine {
   text: string;
@@ -35,7 +36,9 @@ export function reunionText(run: StoryRun): string {
   const state = healthy.length === 1 ? "is up" : "are up and connected";
   const end = run.events.find(({ kind }) => kind === "kill")?.n ?? Infinity;
   const absent = absentServers(run.events, end - 1, healthy[0]) ?? "";
-  const isSlow = run.events.some((event) => event.kind === "fault" && event.verb === "network");
+  const isSlow = run.events.some(
+    (event) => event.kind === "fault" && event.verb === "network" && event.profile === slow.name,
+  );
   const links = isSlow ? `, but a message takes about ${DIMENSIONS.delay.end} ms` : "";
   return `The faults end: ${run.names(healthy)} ${state}${links}. ${absent}`.trim();
 }

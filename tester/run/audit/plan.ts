@@ -59,7 +59,7 @@ export function chainsOf(test: Scenario, seed: number): Chain[] {
 function planFor(subject: Subject, hosts: readonly AuditHost[], earlier: readonly AuditHost[]): PlannedAudit[] {
   const walked = hosts.flatMap(({ test }) => (test.abilities!.walkEvents > 0 ? walkedEndsOf(test) : []));
   return STORIES.flatMap((story) => {
-    if (story.replacedBy?.every((dimension) => walked.includes(dimension))) return [];
+    if (story.replacedBy?.some((dimension) => walked.includes(dimension))) return [];
     const all = plannedFor(story, subject);
     return suitability(story, earlier) < suitability(story, hosts) ? all : all.slice(0, story.isBasic ? 0 : 1);
   });

@@ -75,10 +75,10 @@ function drawExtent(dimension: DimensionName, rng: Stream): Extent {
 
 /**
  * Returns a walk at the end of each range, on the cheapest cluster, since random sizes rarely get there. The quick tier
- * has only those that replace a story.
+ * has only those that replace a story, and the slowest links, which cost little.
  */
 function largestWalks(test: Scenario, rng: Stream, tier: WalkOptions["walks"]): EditOf<"walk">[] {
-  const quick = STORIES.flatMap(({ replacedBy = [] }) => replacedBy);
+  const quick = ["delay", ...STORIES.flatMap(({ replacedBy = [] }) => replacedBy)];
   const all = walkedEndsOf(test).map((dimension) => ({
     ...drawSmallWalk(test, rng, usualSizes(test).slice(0, 1)),
     extent: { dimension, size: DIMENSIONS[dimension].end },

@@ -64,7 +64,7 @@ export async function generate(context: StoryContext, walk: EditOf<"walk">): Pro
   return schedule;
 }
 
-/** Sometimes kills the servers, amid new faults or while one catches up. A test's own steps around a walk come first. */
+/** Sometimes kills the servers, amid new faults or while one catches up. Nothing can follow that. */
 export async function endWalk(schedule: Schedule): Promise<void> {
   const { context, isWide } = schedule;
   const { cluster, rng } = context;

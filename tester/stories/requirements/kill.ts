@@ -6,8 +6,8 @@ import { reliable } from "../../engine/net/profile";
 const WATCHED_MS = 3 * KILL_GRACE_MS;
 
 /**
- * Some servers are killed a little earlier than the others, so they still get messages. None arrives after the time to
- * stop, because a killed server may go on handling requests.
+ * Some servers are killed a little earlier than the others, so they still get messages. After that, a server hears only
+ * from those that were killed with it, because a correct one may go on handling requests.
  */
 export async function killInTurn(context: StoryContext): Promise<void> {
   const { cluster, rng, servers, workload } = context;
@@ -21,7 +21,8 @@ export async function killInTurn(context: StoryContext): Promise<void> {
   context.split(rng.chance(EVENLY) ? first : [first[0]]);
   const { nowUs } = cluster;
   cluster.hold({ where: ({ from, sentAtUs }) => from >= cluster.size || sentAtUs < nowUs });
-  await cluster.sleep(WATCHED_MS);
+  // An edit may have omitted the faults that keep those messages away.
+  if (!cluster.edits.hasOmitted("fault")) await cluster.sleep(WATCHED_MS);
 }
 
 export async function killAtOnce({ cluster }: StoryContext): Promise<void> {

@@ -76,8 +76,8 @@ async function demandNewWork({ workload }: StoryContext): Promise<true> {
 const FINAL_CHECKS: Record<Check["demand"], (context: StoryContext, rules: StepRules) => Promise<boolean>> = {
   progress: demandAllWork,
   "new-work": demandNewWork,
-  heartbeats: (context) => demand("heartbeats", context),
-  "short-log": async (context) => (await demandAllWork(context)) && demand("short-log", context),
+  heartbeats: async (context, { isWide }) => isWide && demand("heartbeats", context),
+  "short-log": async (context, { isWide }) => isWide && (await demandAllWork(context)) && demand("short-log", context),
   async "slow-links"(context, { isWide }) {
     if (!isWide) return false;
     context.cluster.become(withDelay(reliable, DIMENSIONS.delay.end));
@@ -88,8 +88,8 @@ const FINAL_CHECKS: Record<Check["demand"], (context: StoryContext, rules: StepR
     await demandCalmAfterRecovery(context, LEADER_WITHIN_MS);
     return true;
   },
-  async silence(context, { mayKill, isWide }) {
-    if (!mayKill) return false;
+  async silence(context, { mayKill, isWide, requires }) {
+    if (!mayKill && !(isWide && requires.includes("kill"))) return false;
     await context.workload.demandAnswers?.();
     await context.leaderOf();
     await (isWide ? killInTurn : killAtOnce)(context);

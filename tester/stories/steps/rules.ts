@@ -5,6 +5,6 @@ export interface StepRules extends TestTraits {
   mayStart: boolean;
   mayPause: boolean;
   mayKill: boolean;
-  /** Whether the walks of the lab part have slow links, and kill its servers one after another. */
+  /** Whether the walks of the lab part have slow links, and demand all that it `requires`. */
   isWide: boolean;
 }
