@@ -70,6 +70,8 @@ export class TraceIndex {
 
 /** Facts and hints look only at this final part of a stuck run. Their texts hard-code the value as "the last 2 s". */
 export const RECENT_US = 2_000_000;
+/** On slow links, a healthy cluster can take this long to reply to a request, or to deliver the next heartbeat. */
+export const UNDER_WAY_US = 500_000;
 
 /** Returns the last `state` event of each server that is up and claims to be leader. */
 export function leadersAtEnd(events: readonly TraceEvent[]): EventOf<"state">[] {

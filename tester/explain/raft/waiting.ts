@@ -8,7 +8,7 @@ import { isAboutProgress } from "../ranking";
 import { appliedBy, type ObservedNode } from "./observed-node";
 import type { World } from "./world";
 import { isVoteCall } from "./detectors/elections/vote-calls";
-import type { NodeEvent } from "../trace-index";
+import { UNDER_WAY_US, type NodeEvent } from "../trace-index";
 
 /** Describes what each server was waiting for at the end of a stuck run. */
 export function waitingAt(world: World, violation: Violation): ServerWait[] {
@@ -66,8 +66,21 @@ function waitOfNonLeader(server: ObservedNode, world: World): ServerWait {
     return { server: id, sinceUs: asked.atUs, ...(asked.term === term ? stands : stood) };
   }
   if (heard === undefined) return { server: id, sinceUs: bootUs, text: "has not heard from a leader", background: now };
+  return { server: id, sinceUs: heard.atUs, text: waitForLeader(server, heard, world), background: now };
+}
+
+/** Tells the usual gap between two heartbeats from a leader's silence. `heard` is the last message from a leader. */
+function waitForLeader({ id, term }: ObservedNode, heard: EventOf<"deliver">, world: World): string {
   const leader = nameWithAbsence(world, heard.from, id);
-  return { server: id, sinceUs: heard.atUs, text: `has heard from no leader after ${leader}`, background: now };
+  const sender = world.server(heard.from);
+  const isLed = sender.isLeader && sender.term === term && isInTouch(world, id, heard.from, heard);
+  return isLed ? `waits for the next message from its leader ${leader}` : `has heard from no leader after ${leader}`;
+}
+
+/** Whether `peer` can talk to server `id` at the end of the run, and its last message has only just arrived. */
+function isInTouch({ events }: World, id: NodeId, peer: NodeId, last: NodeEvent | undefined): boolean {
+  if (last === undefined || events.at(-1)!.atUs - last.atUs > UNDER_WAY_US) return false;
+  return !absencesAt(events, events.length, id).has(peer);
 }
 
 /** Returns `S1`, or `S1 (paused)` if it can't talk to `from` at the end of the run. */
@@ -93,12 +106,15 @@ function lastVote(world: World, { id, incarnation }: ObservedNode): { atUs: numb
   return last && { atUs: last.send.atUs, term: last.request.term };
 }
 
-/** Lists the peers that haven't replied to the leader's last request. */
+/** Lists the peers that haven't replied to the leader's last request, unless they replied to another just before. */
 function listSilentPeers({ id, incarnation }: ObservedNode, world: World): string {
   const open = new Map<NodeId, boolean>();
   for (const { send, isSettled, incarnation: life } of world.calls.values()) {
     if (send.server === id && life === incarnation && send.to !== id) open.set(send.to, isSettled !== true);
   }
-  const names = [...open].flatMap(([peer, isOpen]) => (isOpen ? nameWithAbsence(world, peer, id) : []));
+  const names = [...open].flatMap(([peer, isOpen]) => {
+    const lastReply = world.eventsOf("return", id).findLast(({ from }) => from === peer);
+    return isOpen && !isInTouch(world, id, peer, lastReply) ? nameWithAbsence(world, peer, id) : [];
+  });
   return names.length === 0 ? "" : `; no reply from ${names.sort().join(", ")} to its last request`;
 }

@@ -11,6 +11,7 @@ import type { Explanation, KeyEvent } from "../diagnosis";
 import { diagnose } from "../explainers";
 import { stopFacts } from "../stop-facts";
 import { foldRepeats } from "../key-events";
+import { UNDER_WAY_US } from "../trace-index";
 import { serviceFacts } from "./facts";
 import { restoreWords, SERVICE_RULES } from "./hints";
 import { diagnoseLayers, hasLayers, isAboutReplicas } from "./layers";
@@ -20,8 +21,6 @@ import { ServiceRun, type RpcAttempt, type ServiceOperation } from "./service-ru
 /** The key events include only the last few faults, and the last few attempts of a client. */
 const FAULTS_MAX = 3;
 const ATTEMPTS_MAX = 2;
-/** A request that was sent this shortly before the run ended may still have been on its way. */
-const UNDER_WAY_US = 50_000;
 
 /** The demands that limit a size or a duration. No single event explains their failure. */
 const LIMIT_DEMANDS: readonly string[] = ["state-size", "snapshot-size", "no-snapshot", "operation-speed"];
@@ -76,17 +75,31 @@ function clientsPart(run: ServiceRun, subject: ServiceOperation, { writeAt, n }:
   return [...applies, ...ending, ...restores, ...attemptLines(run, subject)];
 }
 
+/** Leaves out the attempts that may still have been under way when the run ended. */
+function finishedAttempts({ events }: ServiceRun, { attempts }: ServiceOperation): RpcAttempt[] {
+  const endUs = events.at(-1)!.atUs;
+  const lost = new Set(events.flatMap((event) => (event.kind === "lose" ? [event.call] : [])));
+  return attempts.filter(
+    ({ send, answer, isReturned }) => isReturned || lost.has(send.call) || endUs - (answer ?? send).atUs > UNDER_WAY_US,
+  );
+}
+
 /** Describes an operation's last attempts. Attempts with the same outcome share a line. */
 function attemptLines(run: ServiceRun, operation: ServiceOperation): KeyEvent[] {
   const outcomeOf = ({ arrival, answer, isReturned }: RpcAttempt): string => {
     if (answer === undefined) return arrival === undefined ? "never arrives" : "gets no reply";
     return `gets ${brief(answer.reply, 32)}${isReturned ? "" : ", but the reply is lost"}`;
   };
-  const endUs = run.events.at(-1)!.atUs;
-  const attempts = operation.attempts.filter(({ send, answer }) => answer || endUs - send.atUs > UNDER_WAY_US);
+  const attempts = finishedAttempts(run, operation);
+  const lastReplies = new Map(
+    attempts.filter((each) => each.isReturned).map((each) => [each.send.to, outcomeOf(each)]),
+  );
   const outcomes = [...new Set(attempts.map(outcomeOf).reverse())].slice(0, ATTEMPTS_MAX).reverse();
   return outcomes.map((outcome) => {
-    const same = attempts.filter((each) => outcomeOf(each) === outcome);
+    const all = attempts.filter((each) => outcomeOf(each) === outcome);
+    // A server that has since changed its reply isn't listed with those that haven't.
+    const current = all.filter(({ send }) => lastReplies.get(send.to) === outcome);
+    const same = current.length > 0 ? current : all;
     const servers = [...new Set(same.map(({ send }) => send.to))].sort((a, b) => a - b).map(run.name);
     const { send, answer } = same.at(-1)!;
     const times = same.length === 1 ? "" : ` (${same.length} times)`;

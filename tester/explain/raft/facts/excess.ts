@@ -10,9 +10,16 @@ import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 import { refusals } from "./refusals";
 import { confirmedBy } from "./replication";
 
-/** Describes the recent traffic of the method and the link with the most requests. */
+/** Returns the calls on the link that the failed count names, or all calls if it names none. */
+function countedCalls(end: Ending): readonly ObservedCall[] {
+  const [, from, to] = /messages from (S\d+) to (S\d+)/.exec(end.violation.got) ?? [];
+  if (from === undefined) return end.rpcs;
+  return end.rpcs.filter(({ send }) => end.name(send.server) === from && end.name(send.to) === to);
+}
+
+/** Describes the recent traffic of the method and the link with the most counted requests. */
 export function trafficFacts(end: Ending): Fact[] {
-  const late = end.rpcs.filter(({ send }) => end.isLate(send));
+  const late = countedCalls(end).filter(({ send }) => end.isLate(send));
   const links = groupBy(late, ({ send }) => `${send.server} ${send.to} ${send.method}`);
   const [lately = []] = [...links.values()].sort((a, b) => b.length - a.length);
   if (lately.length < REPEATS_MIN) return [];
