@@ -23,6 +23,8 @@ import { WIDTH } from "./terminal/width";
 import { testNote } from "./test-note";
 
 const EMPTY = line``;
+/** The failure of these demands means little without the limit and the measured value. */
+const MEASURED_DEMANDS: readonly string[] = ["traffic", "state-size", "snapshot-size", "operation-speed"];
 
 /** Like {@link textPart}, but keeps the last of `lines`, and clips the others instead. */
 function textWithEnding(lines: readonly Shown[], width: number): ReportPart {
@@ -30,7 +32,7 @@ function textWithEnding(lines: readonly Shown[], width: number): ReportPart {
   return (rows) => [...textPart(lines.slice(0, -1), width)(rows - ending.length), ...ending];
 }
 
-/** Returns the section that describes the violation. `leastRows` is its height without the details. */
+/** Returns the section that describes the violation. `leastRows` is its height without the optional details. */
 export function lawPart(
   { title, place, violation }: Failure,
   options: FailureOptions,
@@ -40,20 +42,22 @@ export function lawPart(
   const { what, frames, compared } = violationLines(violation, options);
   const ownLine = frames.slice(0, 2);
   const callers = frames.slice(2);
+  const details = clipToRows(compared, Infinity, width);
+  const detailRows = MEASURED_DEMANDS.includes(violation.law) ? details.length : 0;
   const law: ReportPart = (rows) => {
     const room = rows - 1 - heading.length;
     // Clip a long message, so that the student's source line still fits.
     const own = clipToRows(ownLine, room - 1, width);
     const isDropped = room < 2 && own.length === 0 && rowsOf([what], width) > room;
     const seen = isDropped ? [] : [...clipToRows([what], room - own.length, width), ...own];
-    const details = clipToRows(compared, Infinity, width);
     const comparison = seen.length + details.length <= room ? details : [];
     const stack = clipToRows(callers, room - seen.length - comparison.length, width);
     return [EMPTY, ...heading.map(paint.strong), ...seen, ...stack, ...comparison];
   };
   return {
     law,
-    leastRows: 1 + heading.length + clipToRows([what], 3, width).length + clipToRows(ownLine, 7, width).length,
+    leastRows:
+      1 + heading.length + clipToRows([what], 3, width).length + clipToRows(ownLine, 7, width).length + detailRows,
   };
 }
 

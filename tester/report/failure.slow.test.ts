@@ -201,3 +201,11 @@ test("a full report repeats its best sentence below the code, where a small term
   expect(above).toMatch(/> \d+ \|/);
   expect(above).toContain(sentence);
 });
+
+test("a short report of an exceeded limit keeps the limit and the count", () => {
+  const violation = { ...VIOLATION, law: "traffic", expected: "at most 90 messages", got: "118 messages" };
+  const facts = [{ kind: "traffic", text: "S0 sent many requests." }];
+  const diagnosis = { broken: [], facts, story: [], waiting: [], hidden: [], readAgain: "" };
+  const lines = briefBackground(runReportOf({ ...FAILED, violation }, diagnosis), plain, 8);
+  expect(lines.join("\n")).toMatch(/at most 90 messages\n.*118 messages/);
+});

@@ -65,3 +65,9 @@ test("two errors in the student's code have two headings", () => {
   const headings = groupedLines(results, plain).filter((text) => text.startsWith("FAILED"));
   expect(headings).toEqual(["FAILED in Lab 2A, at raft.ts:12: No error", "FAILED in Lab 2A, at log.ts:40: No error"]);
 });
+
+test("a walk that passed doesn't go by its test's title", () => {
+  const walk = outcomeWith({ edits: "g3.17v8.delay6" });
+  expect(passedLine(resultWith([walk]), plain)).toContain("an extra run with random steps (a walk)");
+  expect(passedLine(resultWith([outcomeWith(), walk]), plain)).toContain("initial election");
+});

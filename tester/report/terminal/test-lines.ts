@@ -5,6 +5,7 @@ import { counted } from "../../base/text/counted";
 import { groupBy } from "../../base/group-by";
 import type { ScenarioResult } from "../../run/result";
 import { secondsOf } from "../../engine/trace/event";
+import { ofKind, parseEdits } from "../../engine/trace/edit";
 import { fitToWidth } from "./wrap";
 import type { Paint } from "./paint";
 import { WIDTH } from "./width";
@@ -44,7 +45,9 @@ export function passedLine({ title, runs }: ScenarioResult, paint: Paint): Shown
   const { virtualUs, rpcs, bytes, commits } = runs[0].stats;
   const values = [line`${fixed(virtualUs / 1_000_000, 1)} s`, rpcs, bytes, commits];
   const numbers = values.map((value, i) => aligned(value, NUMBERS[i][1]));
-  const name = padded(cutShown(shownLine(title), TITLE_WIDTH), TITLE_WIDTH);
+  const isWalk = ofKind(parseEdits(runs[0].edits), "walk").length > 0;
+  const subject = isWalk ? line`an extra run with random steps (a walk)` : shownLine(title);
+  const name = padded(cutShown(subject, TITLE_WIDTH), TITLE_WIDTH);
   return line`${paint.good(line`Passed`)}  ${name}${joined(numbers, "")}`;
 }
 
