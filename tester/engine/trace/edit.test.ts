@@ -48,3 +48,11 @@ test("malformed or out-of-range edits are rejected with an error message", () =>
   expect(() => parseEdits("f2,lose")).toThrow(/^"lose" isn't an edit\. Use these forms, separated by commas/);
   expect(() => parseEdits("ua,ua")).toThrow("only one list of playground moves");
 });
+
+test.each([
+  ["dealy60", /: a walk can end only in one of \.log, .*, \.delay, followed by a number$/],
+  ["delay", /: \.delay needs a number from 1 to 60$/],
+  ["delay600", /: \.delay needs a number from 1 to 60$/],
+])("a walk with the ending .%s is rejected in one sentence", (ending, message) => {
+  expect(() => parseEdits(`g3.17v8.${ending}`)).toThrow(message);
+});

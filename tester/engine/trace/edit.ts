@@ -221,7 +221,22 @@ function parseEdit(text: string): Edit {
     const edit = { kind, ...Object.fromEntries(fields) } as Edit;
     if (isWithinBounds(edit)) return edit;
   }
+  const mistake = mistakeInWalkEnding(text);
+  if (mistake !== undefined) throw new Error(`"${text}" isn't an edit: ${mistake}`);
   throw new Error(`"${text}" isn't an edit. Use these forms, separated by commas:\n${EDITS_FORM}`);
+}
+
+/** Says what is wrong with a walk's ending, such as `.delay600`. Returns undefined if the mistake is elsewhere. */
+function mistakeInWalkEnding(text: string): string | undefined {
+  const [, name, size] = /^g\d+\.\d+(?:v\d+)?\.([a-zA-Z]*)(.*)$/.exec(text) ?? [];
+  if (name === undefined) return undefined;
+  if (!Object.hasOwn(DIMENSIONS, name)) {
+    const endings = Object.keys(DIMENSIONS).map((each) => `.${each}`);
+    return `a walk can end only in one of ${endings.join(", ")}, followed by a number`;
+  }
+  const { end } = DIMENSIONS[name as Extent["dimension"]];
+  const isInRange = /^[1-9]\d*$/.test(size) && Number(size) <= end;
+  return isInRange ? undefined : `.${name} needs a number from 1 to ${end}`;
 }
 
 function readMoves(text: string): Move[] {
