@@ -33,6 +33,8 @@ export interface Law {
    *   current.
    */
   endsAtStall?: boolean | undefined;
+  /** @internal True if the law applies only until the first kill. */
+  endsAtKill?: boolean | undefined;
   /** @internal The kinds of events that `fold` receives. By default it receives all of them. */
   kinds?: readonly TraceEvent["kind"][] | undefined;
   /**
@@ -78,8 +80,8 @@ export function judge(
     const { kind } = event;
     // Tracking happened-before costs more with more nodes, so a run with groups tracks it separately for each group.
     if (!hasGroups) before.see(event);
-    if (kind === "stall") {
-      folds = folds.filter(({ law }) => !law.endsAtStall);
+    if (kind === "stall" || kind === "kill") {
+      folds = folds.filter(({ law }) => !(kind === "stall" ? law.endsAtStall : law.endsAtKill));
       ofKind.clear();
     }
     if (kind === "unmet" && event.demand === without) return undefined;

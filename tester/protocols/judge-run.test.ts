@@ -104,3 +104,9 @@ test.each([
 test("a single group of replicas is checked too", () => {
   expect(judgeEvents([apply(1, 2, "1")], { facts: { groups: GROUPS.slice(0, 2) } })?.law).toBe("applied-in-order");
 });
+
+test("the replicas' laws end at a kill, because the tester no longer sees that server's state", () => {
+  const judged = (events: TimedEventData[]) => judgeEvents(events, { role: "raft", facts: {} });
+  expect(judged([apply(0, 1, "2"), END])).toBeDefined();
+  expect(judged([{ kind: "kill", server: 0 }, apply(0, 1, "2"), END])).toBeUndefined();
+});

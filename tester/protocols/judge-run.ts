@@ -34,8 +34,10 @@ export function judgeRun(
 ): Judge {
   const all = lawsOf(protocol, ofLab);
   const judged = (laws: readonly Law[], of = run): Judge => judge(laws, of, without, protocol.voting, unchecked);
-  if (groupsIn(run).length === 0) return judged(all);
   const ofReplicas = lawsOf(protocol).filter(({ name }) => isLawOfReplicas(protocol, name));
+  // The tester doesn't ask a killed server for its state, so it can't judge what that does with its last messages.
+  const untilKill = (law: Law): Law => ({ ...law, endsAtKill: ofReplicas.some(({ name }) => name === law.name) });
+  if (groupsIn(run).length === 0) return judged(all.map(untilKill));
   const ofAll = [...LAWS_OF_ANY_CODE, ...ofLab].map(({ name }) => name);
   const whole = judged(all.filter(({ name }) => ofAll.includes(name)));
   const points = all.filter(({ name }) => name === showsItsPoint.name);

@@ -14,6 +14,8 @@ export async function killInTurn(context: StoryContext): Promise<void> {
   cluster.become(reliable);
   const first = rng.sample(servers, rng.int(1, servers.length));
   await workload.offer(cluster.claimant(servers) ?? first[0], rng.int(0, 2));
+  // No README says what a killed server may tell a clerk.
+  if (cluster.hasService) cluster.hold({ where: ({ to }) => to >= cluster.size });
   cluster.kill(...first);
   await cluster.sleep(rng.pick([ROUND_TRIP_MS, HEARTBEAT_MS, HEARTBEAT_MS]));
   cluster.kill(...context.except(...first));
