@@ -176,7 +176,7 @@ export class Raft {
   private waitForLeader(): void {
     clearTimeout(this.electionTimer);
     clearInterval(this.heartbeatTimer);
-    this.electionTimer = setTimeout(() => void this.runForOffice(), 300 + 300 * Math.random());
+    if (!this.stopped) this.electionTimer = setTimeout(() => void this.runForOffice(), 300 + 300 * Math.random());
   }
 
   private async runForOffice(): Promise<void> {
