@@ -80,6 +80,21 @@ test.each<[Plans, boolean, string[]]>([
   expect(lone.events("overrun").map(({ budget }) => budget)).toEqual(overruns);
 });
 
+test("the terms that a server goes through as it resumes don't count", async () => {
+  const lone = await playExactly(
+    followPlans({ 0: terms(150) }),
+    async (cluster) => {
+      cluster.pause(0);
+      await cluster.sleep(200);
+      cluster.resume(0);
+      await cluster.sleep(5);
+      expect(cluster.server(0).term).toBe(150);
+    },
+    { hasRanges: true },
+  );
+  expect(lone.events("overrun")).toEqual([]);
+});
+
 test("under a heavy load, prints beyond the budget are dropped until the next second", async () => {
   const line = ["log", "log", "x".repeat(1_000)];
   const plans = {

@@ -256,6 +256,7 @@ export class Host implements Nodes {
   resumeInputs(id: NodeId): void {
     const server = this.servers[id];
     server.paused = false;
+    server.resumedAtUs = this.options.sim.nowUs;
     this.options.record({ kind: "resume", server: id });
     this.soon(server, () => this.fireDue(server, (loop) => loop.isAmidRound));
     for (const event of server.inbox.splice(0)) this.soon(server, () => this.turn(server, event));
@@ -498,7 +499,8 @@ export class Host implements Nodes {
 
   private state(server: Server, term: number, isLeader: boolean): void {
     const { record, sim, hasRanges } = this.options;
-    const isNewTerm = term !== server.term;
+    // A server that resumes may find the messages of many elections.
+    const isNewTerm = term !== server.term && sim.nowUs !== server.resumedAtUs;
     server.setState(term, isLeader);
     record({ kind: "state", server: server.id, term, isLeader });
     if (hasRanges && isNewTerm) this.budgets[server.id].terms.spend(1, sim.nowUs);

@@ -5,6 +5,8 @@ import { Process } from "./process";
 /** The state of one server that the host can see from outside its realm. */
 export class Server extends Process {
   killed = false;
+  /** When its latest pause ended, or -1. */
+  resumedAtUs = -1;
 
   /** The latest result of `getState` since the last boot. */
   term = 0;
