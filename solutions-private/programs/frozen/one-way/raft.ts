@@ -94,7 +94,7 @@ class Elections {
   agree(from: number): void {
     if (this.shared.leader !== null || this.shared.choice !== this.shared.me) return;
     this.friends.add(from);
-    if (this.friends.size > this.shared.peers.length / 2) this.onWin();
+    if (this.friends.has(this.shared.me) && this.friends.size > this.shared.peers.length / 2) this.onWin();
   }
 }
 
