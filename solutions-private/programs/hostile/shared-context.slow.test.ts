@@ -19,7 +19,7 @@ test("a correct Raft that is stopped in shared realms passes in fresh ones", asy
   const program = await buildProgram({ name: "hangs", changes }, "raft");
   const request = {
     lab: "2a",
-    scenario: "re-election",
+    scenario: "random-faults",
     seed: 1,
     edits: "",
     trace: "never",

@@ -92,7 +92,6 @@ const REVIVED_BY_A_MESSAGE = changed({
 });
 
 test.each([
-  ["v8", "2b", /^killed-is-silent$/, REVIVED_BY_A_MESSAGE],
   ["v8.kilobytes100", "2b", /^same-command-same-index$/, PROOFS["large-commands"].program],
   ["v8.absence120", "2b", /^(calm|same-term)$/, backsOffTo(9_000)],
   ["v8.backlog600", "2b", /^agreement$/, PROOFS.backlog.program],
@@ -104,12 +103,13 @@ test.each([
 
 test.each([
   ["v8.elections48", "2a", "traffic", "heartbeats", BEATS_EVER_FASTER],
+  ["v8", "2b", "killed-is-silent", "silence", REVIVED_BY_A_MESSAGE],
   ["v8.delay60", "2b", "agreement", "slow-links", DROPS_SLOW_REPLIES],
   ["v8.restarts48", "3b", "state-size", "short-log", SNAPSHOTS_ONLY_WHEN_OLD],
 ])(
   "a walk like %s in Lab %s ends with %s, and its counterexample checks %s",
   async (ending, lab, law, demand, source) => {
-    const { program, outcome } = (await walk(source, lab, ending, 3))!;
+    const { program, outcome } = (await walk(source, lab, ending, 30))!;
     expect(outcome.violation?.law).toBe(law);
     const budgets = [new SearchBudget(6, { costOf: () => 1 })];
     const { counterexample } = await shrinkRun(outcome, { run: (request) => perform(program, request), budgets });
@@ -125,4 +125,12 @@ test.each(["g3.1v7.delay9", "g2.1v8.delay9", "g3.1v8.restarts9"])("%s has no ver
   const program = new LoadedProgram(await buildProgram(REFERENCE, "raft"));
   const { outcome } = await runOnce(program, findScenario("2b", "random-faults")!, 1, edits);
   expect(outcome).toMatchObject({ verdict: "unknown", reason: expect.stringContaining("This walk can't have") });
+});
+
+test("a killed server's replies reach nobody", async () => {
+  const source = changed({
+    find: "  appendEntries(args: AppendEntriesArgs): AppendEntriesReply {",
+    replace: "  appendEntries(args: AppendEntriesArgs): AppendEntriesReply {\nif (this.killed) return null as never;",
+  });
+  expect(await walk(source, "2b", "v8", 15)).toBeUndefined();
 });

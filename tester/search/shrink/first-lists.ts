@@ -51,6 +51,11 @@ function* listsWithCheck(events: readonly TraceEvent[], pacing: Pacing): Generat
   const demands = demandsAfter(events);
   if (demands.length === 0) return;
   const servers = healthyAtEnd(events);
+  // A walk cuts every link as it kills, and most such mistakes need no earlier step.
+  if (demands.includes("silence")) {
+    const nodes = Array.from({ length: (events[0] as EventOf<"run">).servers }, (_, id) => id);
+    yield [{ kind: "check", demand: "silence", nodes, apart: [] }];
+  }
   for (const messages of WAITED_MESSAGES)
     for (const steps of variantsOf(record(upToWait(events, messages), pacing)))
       for (const demand of messages === 0 ? demands : demands.slice(0, 1))

@@ -1,30 +1,29 @@
 /** Kills the servers, which ends a run. A law checks that they fall silent. */
 import { KILL_GRACE_MS } from "../../engine/cluster/bounds";
-import { EVENLY, HEARTBEAT_MS, ROUND_TRIP_MS, type StoryContext } from "../kit";
-import { reliable } from "../../engine/net/profile";
+import { HEARTBEAT_MS, type NodeId, type StoryContext } from "../kit";
 
 const WATCHED_MS = 3 * KILL_GRACE_MS;
 
 /**
- * Some servers are killed a little earlier than the others, so they still get messages. After that, a server hears only
- * from those that were killed with it, because a correct one may go on handling requests.
+ * Some servers are killed a little earlier than the others, so they still get messages. No README says how a killed
+ * server must treat a request, so nobody gets its replies, and it gets no request once its time to stop is over.
+ *
+ * @param chosen the servers to kill first. By default, they are random.
  */
-export async function killInTurn(context: StoryContext): Promise<void> {
+export async function killInTurn(context: StoryContext, chosen: readonly NodeId[] = []): Promise<void> {
   const { cluster, rng, servers, workload } = context;
-  cluster.become(reliable);
-  const first = rng.sample(servers, rng.int(1, servers.length));
+  const first = chosen.length > 0 ? chosen : rng.sample(servers, rng.int(1, Math.max(1, servers.length - 1)));
   await workload.offer(cluster.claimant(servers) ?? first[0], rng.int(0, 2));
-  // No README says what a killed server may tell a clerk.
   if (cluster.hasService) cluster.hold({ where: ({ to }) => to >= cluster.size });
+  for (const from of first) for (const to of context.except(from)) cluster.cut(from, to);
+  // An edit may omit the faults that make this fair.
+  if (cluster.edits.hasOmitted("fault")) return;
   cluster.kill(...first);
-  await cluster.sleep(rng.pick([ROUND_TRIP_MS, HEARTBEAT_MS, HEARTBEAT_MS]));
+  await cluster.sleep(HEARTBEAT_MS);
+  cluster.disconnect(...servers);
+  if (cluster.edits.hasOmitted("fault")) return;
   cluster.kill(...context.except(...first));
-  await cluster.sleep(ROUND_TRIP_MS);
-  context.split(rng.chance(EVENLY) ? first : [first[0]]);
-  const { nowUs } = cluster;
-  cluster.hold({ where: ({ from, sentAtUs }) => from >= cluster.size || sentAtUs < nowUs });
-  // An edit may have omitted the faults that keep those messages away.
-  if (!cluster.edits.hasOmitted("fault")) await cluster.sleep(WATCHED_MS);
+  await cluster.sleep(WATCHED_MS);
 }
 
 export async function killAtOnce({ cluster }: StoryContext): Promise<void> {

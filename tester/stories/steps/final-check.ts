@@ -12,6 +12,7 @@ import { DIMENSIONS } from "../../engine/trace/dimensions";
 import { demandCalmAfterRecovery } from "../requirements/idle";
 import { killAtOnce, killInTurn } from "../requirements/kill";
 import { demand } from "../requirements/list";
+import { USUALLY } from "../odds";
 
 type Check = StepOf<"check">;
 
@@ -91,8 +92,9 @@ const FINAL_CHECKS: Record<Check["demand"], (context: StoryContext, rules: StepR
   async silence(context, { mayKill, isWide, requires }) {
     if (!mayKill && !(isWide && requires.includes("kill"))) return false;
     await context.workload.demandAnswers?.();
-    await context.leaderOf();
-    await (isWide ? killInTurn : killAtOnce)(context);
+    const followers = context.except(await context.leaderOf());
+    // Only a leader is sure to send the killed servers something.
+    await (mayKill ? killAtOnce(context) : killInTurn(context, context.rng.chance(USUALLY) ? followers : []));
     return true;
   },
 };
