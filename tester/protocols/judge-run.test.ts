@@ -110,3 +110,8 @@ test("the replicas' laws end at a kill, because the tester no longer sees that s
   expect(judged([apply(0, 1, "2"), END])).toBeDefined();
   expect(judged([{ kind: "kill", server: 0 }, apply(0, 1, "2"), END])).toBeUndefined();
 });
+
+test("a kill ends the replicas' laws in its own group only", () => {
+  expect(judgeEvents([{ kind: "kill", server: 2 }, apply(2, 5, "1")])).toBeUndefined();
+  expect(judgeEvents([{ kind: "kill", server: 2 }, apply(1, 5, "1")])?.law).toBe("applied-in-order");
+});

@@ -43,7 +43,7 @@ export function judgeRun(
   const points = all.filter(({ name }) => name === showsItsPoint.name);
   const views = groupsIn(run).map((group) => new GroupView(run, group));
   const replicated = views.filter(({ group }) => group.isPlain === undefined);
-  const groups = inGroups(replicated, (view) => judged([...ofReplicas, ...points], view.run));
+  const groups = inGroups(replicated, (view) => judged([...ofReplicas.map(untilKill), ...points], view.run));
   // If a run has no replicas, look for the test's required behavior in the clerks' operations instead.
   const last = replicated.length > 0 ? groups : judged(points);
   return (event) => whole(event) ?? last(event);
