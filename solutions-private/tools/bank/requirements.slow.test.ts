@@ -12,6 +12,7 @@ import { REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Change, Changed } from "../../programs/change";
 import { PROOFS } from "../../programs/story-proofs";
+import { editsOf } from "../../../tester/engine/trace/edit";
 
 const changed = (...changes: Change[]): Changed => ({ ...REFERENCE, changes });
 
@@ -133,4 +134,19 @@ test("a killed server's replies reach nobody", async () => {
     replace: "  appendEntries(args: AppendEntriesArgs): AppendEntriesReply {\nif (this.killed) return null as never;",
   });
   expect(await walk(source, "2b", "v8", 15)).toBeUndefined();
+});
+
+test("a list's final check counts as skipped if elections leave it nothing to count", async () => {
+  const resigns = changed({
+    find: "this.heartbeat(), HEARTBEAT_MS)",
+    replace: "this.becomeFollower(this.currentTerm + 1), HEARTBEAT_MS)",
+  });
+  const steps = [{ kind: "check" as const, demand: "heartbeats" as const, nodes: [0, 1, 2], apart: [] }];
+  const edits = editsOf({ servers: 3, snapshotBytes: 0, steps });
+  const outcomeOf = async (source: Changed) => {
+    const program = new LoadedProgram(await buildProgram(source, "raft"));
+    return (await runOnce(program, findScenario("2a", "random-faults")!, 1, edits)).outcome;
+  };
+  expect(await outcomeOf(REFERENCE)).toMatchObject({ verdict: "pass", skippedSteps: 0 });
+  expect(await outcomeOf(resigns)).toMatchObject({ verdict: "pass", skippedSteps: 1 });
 });

@@ -65,16 +65,19 @@ function isUsual({ count, copies, least, most }: Traffic): boolean {
   return least <= count && count <= most && copies <= COPIES_MAX;
 }
 
-export async function demandHeartbeats(context: StoryContext): Promise<void> {
+/** Returns false if an election interrupted the count. */
+export async function demandHeartbeats(context: StoryContext): Promise<boolean> {
   const { cluster, workload } = context;
   await untilSettled(context, LEADER_WITHIN_MS);
-  if ((await countTraffic(context, 1)).every(isUsual)) return;
+  const firstLook = await countTraffic(context, 1);
+  if (firstLook.every(isUsual)) return firstLook.length > 0;
 
   // A leader isn't idle while it repairs a log, or while it retries the calls that the faults have delayed.
   await workload.demandProgress();
   await cluster.sleep(CALL_DEADLINE_MS + BACK_OFF_MAX_MS);
   const demands = new Demands(cluster);
-  for (const { from, to, count, copies, least, most } of await countTraffic(context, COUNTED_SECONDS)) {
+  const links = await countTraffic(context, COUNTED_SECONDS);
+  for (const { from, to, count, copies, least, most } of links) {
     const what = `messages from ${cluster.name(from)} to ${cluster.name(to)} in ${COUNTED_SECONDS} idle seconds`;
     demands.atMost(COPIES_MAX, copies, `${what} with an applied command`, "send each command to each peer about once");
     demands.atLeast(least, count, what, "a follower that gets no heartbeats starts an election");
@@ -85,6 +88,7 @@ export async function demandHeartbeats(context: StoryContext): Promise<void> {
       `an idle leader may send each peer at most ${QUIET_MESSAGES_A_SECOND} per second`,
     );
   }
+  return links.length > 0;
 }
 
 /** Counts the requests on each link among the healthy servers. Returns no link if they held an election meanwhile. */

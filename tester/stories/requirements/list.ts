@@ -14,6 +14,7 @@ import { demandShortLog } from "./short-log";
 interface Requirement {
   /** Its conditions, beside a healthy majority. */
   applies(context: StoryContext): boolean;
+  /** Returns false if the run gave it no chance to check. */
   demand(context: StoryContext): unknown;
 }
 
@@ -68,9 +69,8 @@ export const REQUIREMENTS: Readonly<Record<RequirementName, Requirement>> = {
   },
 };
 
-/** Demands a requirement if the servers owe it now, and returns whether they do. */
+/** Demands a requirement if the servers owe it now, and returns whether it was checked. */
 export async function demand(name: RequirementName, context: StoryContext): Promise<boolean> {
   const isOwed = mustProgress(context.cluster, context.servers) !== undefined && REQUIREMENTS[name].applies(context);
-  if (isOwed) await REQUIREMENTS[name].demand(context);
-  return isOwed;
+  return isOwed && (await REQUIREMENTS[name].demand(context)) !== false;
 }

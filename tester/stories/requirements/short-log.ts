@@ -50,8 +50,11 @@ export async function writeUntilSnapshots({ cluster, traits, workload }: StoryCo
   await workload.demandAnswers?.();
 }
 
-/** It must follow new work, since a leader can't commit or replace the entries of older terms without that. */
-export async function demandShortLog(context: StoryContext): Promise<void> {
+/**
+ * It must follow new work, since a leader can't commit or replace the entries of older terms without that. Returns
+ * false if a log is long while the servers are still catching up.
+ */
+export async function demandShortLog(context: StoryContext): Promise<boolean> {
   const { cluster, traits } = context;
   const { snapshotEvery } = traits;
   const { bytes, why } = limitOf(context);
@@ -59,9 +62,11 @@ export async function demandShortLog(context: StoryContext): Promise<void> {
   const isShort = (): boolean =>
     states.every(({ disk, realm }) => (realm?.sizeOf ?? utf8Bytes)(disk.state ?? "") <= bytes);
   const hasCaughtUp = (): boolean => states.every(({ applied }) => applied === states[0].applied);
-  if ((await cluster.until(isShort, SETTLE_MS)) || !hasCaughtUp()) return;
+  if (await cluster.until(isShort, SETTLE_MS)) return true;
+  if (!hasCaughtUp()) return false;
 
   if (snapshotEvery !== undefined) for (const { id } of states) await giveMissedSnapshot(context, id, snapshotEvery);
   await cluster.waitUpTo(IDLE_MS, isShort);
   new Demands(cluster).smallState(bytes, why);
+  return true;
 }
