@@ -56,6 +56,8 @@ export interface ListedTest {
 export interface TestRow {
   name: string;
   verdict: Verdict | "not-run";
+  /** The name of the failed run, which replaces the test's title. */
+  title?: string;
   /** A few words after the title, such as the law that was violated. */
   note: string;
   /** The details, with ANSI colors, or "". */

@@ -4,12 +4,20 @@ import { perform } from "../run/perform";
 import type { RunRequest } from "../run/child/child-messages";
 import type { FromRunner, ToRunner } from "./messages";
 
-let program: Promise<QuickJSProgram> | undefined;
+let plain: Promise<QuickJSProgram>;
+/** Returns the build with probes, which a code frame needs. Only a worker that inspects a run loads it. */
+let withProbes: () => Promise<QuickJSProgram>;
+
+function load({ program, inside, quickjs }: Extract<ToRunner, { kind: "load" }>): void {
+  let probed: Promise<QuickJSProgram> | undefined;
+  plain = QuickJSProgram.load(program, inside, quickjs);
+  withProbes = () => (probed ??= QuickJSProgram.load({ ...program, ...program.inspected }, inside, quickjs));
+}
 
 async function answerTo(request: RunRequest): Promise<FromRunner> {
   let loaded: QuickJSProgram | undefined;
   try {
-    loaded = await program!;
+    loaded = await (request.inspects ? withProbes() : plain);
     return { kind: "reply", reply: await perform(loaded, request), residentMb: 0 };
   } catch (error) {
     return { kind: "fault", text: error instanceof Error ? (error.stack ?? error.message) : String(error) };
@@ -20,5 +28,5 @@ async function answerTo(request: RunRequest): Promise<FromRunner> {
 
 export function hear(message: ToRunner): void {
   if (message.kind === "run") void answerTo(message.request).then((answer) => postMessage(answer));
-  else program = QuickJSProgram.load(message.program, message.inside, message.quickjs);
+  else load(message);
 }

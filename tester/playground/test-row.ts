@@ -7,6 +7,7 @@ import { briefBackground, briefEnding } from "../report/brief-failure";
 import { codeContextOf } from "../report/code-context";
 import { DEFAULT_IMPL } from "../report/run-commands";
 import { logSection, replayLine } from "../report/failure";
+import { failureName } from "../report/terminal/failure-name";
 import { notStartedText } from "../report/terminal/not-started";
 import { paintFor } from "../report/terminal/paint";
 import { printedIn } from "../report/terminal/server-logs";
@@ -35,5 +36,5 @@ export function rowOf(result: ExplainedResult, width: number): TestRow {
   const background = briefBackground(runReport!, options, Infinity);
   const apart = background[0] ? [line``, ...background] : background;
   const report = paragraph([...ending, ...apart, line``, replayLine(run.token, DEFAULT_IMPL)]);
-  return { name, verdict, note: run.violation?.title ?? "", report };
+  return { name, verdict, title: failureName(result.title, run), note: run.violation?.title ?? "", report };
 }

@@ -71,6 +71,7 @@ const ENTRY_POINTS = [
   "busyFrames",
   "branches",
   "ran",
+  "probed",
   "rejected",
 ] as const;
 type EntryPoint = (typeof ENTRY_POINTS)[number];
@@ -123,6 +124,10 @@ class QuickJSRealm implements Mailbox {
 
   ran(): string {
     return this.ask("ran");
+  }
+
+  probed(): string {
+    return this.ask("probed");
   }
 
   /** Calls an entry point, and runs the microtasks that it queued. Returns "" if the result isn't a string. */

@@ -36,9 +36,9 @@ export class ResultsPane {
     find("tests").replaceChildren(...[...this.rows.values()].map(({ item }) => item));
   }
 
-  show({ name, verdict, note, report }: TestRow): void {
-    const { title, item } = this.rows.get(name)!;
-    const content = cells(LABELS[verdict], title, note);
+  show({ name, verdict, title, note, report }: TestRow): void {
+    const { title: listed, item } = this.rows.get(name)!;
+    const content = cells(LABELS[verdict], title ?? listed, note);
     item.dataset["verdict"] = verdict;
     if (report === "") return item.replaceChildren(element("div", "row", ...content));
     const text = element("pre");
