@@ -62,13 +62,11 @@ ${rest.join("\n")}
 </header>`;
 }
 
-function opening({ counterexample }: TimelineReport): string[] {
-  if (counterexample === undefined) return [];
-  const { diagram, code } = counterexample;
-  const frame = code === "" ? "" : `<div><h2>Your code</h2><pre tabindex="0">${escapeLines(code)}</pre></div>`;
-  return [
-    `<section id="counterexample" aria-label="The counterexample"><div><h2>The whole run</h2>${diagram}</div>${frame}</section>`,
-  ];
+function opening(report: TimelineReport): string {
+  const { frame, diagram = "" } = report;
+  const code = frame && `<section><pre tabindex="0">${escapeLines(frame)}</pre></section>`;
+  const story = diagram && `<section><h2>The whole run</h2>${diagram}</section>`;
+  return `<div id="opening">${header(report)}${code}${story}</div>`;
 }
 
 function controls({ term }: Numbers): string {
@@ -138,7 +136,7 @@ function help(numbers: Numbers): string {
 /** Returns a run's timeline page, as one self-contained HTML file. */
 export function timelinePage(report: TimelineReport, parts: PageParts): string {
   const { numbers = RAFT_NUMBERS } = pictureOf(report.data.protocol);
-  const body = [header(report), ...opening(report), main(numbers, report), help(numbers)].join("\n");
+  const body = [opening(report), main(numbers, report), help(numbers)].join("\n");
   const data = deflate(packTimeline(report.data));
   const title = `${report.isFailure ? "✕" : "✓"} ${report.token}`;
   const packedData = `<script type="application/octet-stream" id="data">${data}</script>`;

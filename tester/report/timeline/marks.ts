@@ -8,7 +8,7 @@ import type { Diagnosis } from "../../explain/diagnosis";
 import type { Failure, RunReport } from "../../explain/run-report";
 import { protocolIn } from "../../protocols/protocols";
 import { callOf, actionOf, groupNote } from "../cluster-view/captions";
-import { KEY_EVENTS_MAX, type TimelineMark } from "./timeline-data";
+import { KEY_EVENTS_MAX, type TimelineMark, type TimelineReport } from "./timeline-data";
 import { TIMEOUTS } from "./wait";
 
 const KEY_EVENTS_MIN = 5;
@@ -58,9 +58,16 @@ function evidenceOf({ violation: { evidence = [], evidenceAt = [] } }: Failure, 
   );
 }
 
-/** Returns a failure's rule without a label that only introduces the terminal's next line. */
-export function ruleAlone({ rule, layer, origin }: Failure): string {
-  return origin?.isCertain === false ? layer : rule;
+/** A mark that would repeat the page's headline only says what happens in its event. */
+export function withHeadlineOnce(report: TimelineReport, events: readonly TraceEvent[]): TimelineReport {
+  const { data, headline } = report;
+  const narrator = new Narrator(events, data.servers);
+  const marks = data.marks.map((mark) =>
+    [mark.text, `${mark.text}.`].includes(headline)
+      ? { ...mark, text: narrator.sentence(events[mark.n]) ?? "The headline describes this event" }
+      : mark,
+  );
+  return { ...report, data: { ...data, marks } };
 }
 
 function capitalizeArticle(text: string): string {
@@ -109,11 +116,10 @@ function violationMark({ violation }: Failure, event: TraceEvent, narrator: Narr
  */
 function causesOf({ failure, diagnosis }: RunReport, past: readonly TraceEvent[], narrator: Narrator): TimelineMark[] {
   const { origin } = failure!;
-  const rule = ruleAlone(failure!);
   const causes: TimelineMark[] = [];
   if (origin?.isNews === true) {
     const nodes = diagnosis!.broken[0].servers;
-    causes.push({ n: origin.n, kind: origin.isCertain ? "cause" : "suspect", text: origin.what, nodes, rule });
+    causes.push({ n: origin.n, kind: origin.isCertain ? "cause" : "suspect", text: origin.what, nodes });
   }
   const last = past[past.length - 1];
   if (last.kind !== "unmet" || !TIMEOUTS.includes(last.demand) || origin?.isCertain === true) return causes;

@@ -13,6 +13,7 @@ import { TraceBuilder } from "../../explain/raft/trace-builder.fixture";
 import { RunAnimation } from "../cluster-view/run-animation";
 import { AllFields } from "./all-fields";
 import { timelinePage } from "./html";
+import { withHeadlineOnce } from "./marks";
 import { unpackTimeline } from "./packing";
 import { timelineReport } from "./page-content";
 import { longRun } from "./long-run.fixture";
@@ -40,11 +41,9 @@ const DIAGNOSIS: Diagnosis = {
 };
 
 test("with a diagnosis, the page marks the key events, the broken rules and finally the violation", () => {
-  const { data, headline, diagnosis } = timelineReport({
-    runReport: runReportOf(outcome, DIAGNOSIS),
-    events,
-    impl: "starter",
-  });
+  const report = timelineReport({ runReport: runReportOf(outcome, DIAGNOSIS), events, impl: "starter" });
+  const { data, headline, diagnosis } = withHeadlineOnce(report, events);
+  expect(data.marks.map(({ text }) => `${text}.`)).not.toContain(headline);
   expect(data.marks.map(({ n, kind }) => [n, kind])).toEqual([
     [4, "event"],
     [5, "event"],

@@ -20,7 +20,7 @@ import { testNote } from "../test-note";
 import { withParting } from "../contrast";
 import { ClientKinds } from "../cluster-view/client-kinds";
 import { listingsOf } from "./listings";
-import { marksOf, ruleAlone } from "./marks";
+import { marksOf } from "./marks";
 import { KEY_EVENTS_MAX, type TimelineMark, type TimelineReport } from "./timeline-data";
 import { waitUsOf } from "./wait";
 
@@ -64,12 +64,13 @@ type Heading = Pick<TimelineReport, "headline" | "diagnosis" | "law" | "facts">;
 /** Divides a failure's text between the top of the page and the part that is folded away. */
 function headingOf(run: RunReport["run"], failure: Failure, codeContext: CodeContext, kinds: ClientKinds): Heading {
   const { source, sentences } = bestSentences({ run, failure }, codeContext);
+  const { origin, rule, layer } = failure;
   const { what } = failure.violation;
   const [first, ...others] = sentences;
   const headline = cutShown(source === "rule" ? line`${first}.` : first, HEADLINE_MAX);
-  const diagnosis = [...others, failure.origin === undefined ? "" : ruleAlone(failure)].filter(Boolean);
+  const diagnosis = [...others, origin === undefined ? "" : origin.isCertain ? rule : layer].filter(Boolean);
   const seen = source === "law" || what.length > HEADLINE_MAX ? [] : [what];
-  const above = [headline, failure.origin && failure.rule, ...diagnosis, ...seen];
+  const above = [headline, origin && rule, ...diagnosis, ...seen];
   return {
     headline: kinds.addKinds(headline),
     diagnosis: diagnosis.map((text) => kinds.addKinds(text)),
@@ -81,7 +82,8 @@ function headingOf(run: RunReport["run"], failure: Failure, codeContext: CodeCon
 /** Attaches the server's saved log to a mark, if the mark's mistake involves persistence. */
 function withDisk(mark: TimelineMark, events: readonly TraceEvent[], { diagnosis }: RunReport): TimelineMark {
   const event = events[mark.n];
-  const isAboutSaving = mark.rule !== undefined && SAVING_RULES.includes(diagnosis?.broken[0]?.rule ?? "");
+  const isAboutSaving =
+    ["cause", "suspect"].includes(mark.kind) && SAVING_RULES.includes(diagnosis?.broken[0]?.rule ?? "");
   if (!isAboutSaving || !("server" in event)) return mark;
   const saved = savedAt(events, event.server, mark.n);
   if (saved === undefined) return mark;
@@ -89,6 +91,11 @@ function withDisk(mark: TimelineMark, events: readonly TraceEvent[], { diagnosis
     ...mark,
     disk: { server: event.server, first: saved.base + 1, terms: saved.entries.map(({ term }) => term) },
   };
+}
+
+export function frameText(codeContext: CodeContext, impl: string): string {
+  const [, ...lines] = codeSection({ codeContext, impl, paint: paintFor(false) });
+  return lines.join("\n");
 }
 
 export function timelineReport(
@@ -117,12 +124,8 @@ export function timelineReport(
     test: failure === undefined ? "" : [auditNote(runReport.run), testNote(runReport.run)].filter(Boolean).join(" "),
     isFailure: verdict === "fail",
     replay: replayCommand(token, impl),
-    counterexample: codeContext.story && {
-      diagram: diagramOf(codeContext.story),
-      code: codeSection({ codeContext, impl, paint: paintFor(false) })
-        .slice(1)
-        .join("\n"),
-    },
+    frame: frameText(codeContext, impl),
+    diagram: codeContext.story && diagramOf(codeContext.story),
     data: {
       protocol,
       servers: stats.servers,

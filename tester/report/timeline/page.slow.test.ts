@@ -192,6 +192,7 @@ if (!hasChromium) {
     const file = join(folder, "lines.html");
     writeFileSync(file, pageOfRun(result, "starter", pageParts("timeline-page"))!);
     const page = await open(file);
+    expect(await page.innerText("#opening pre")).toMatch(/^ +starter\/raft.ts:\d+/);
     await page.getByRole("button", { name: "Show raft.ts:" }).press("Enter");
     const notes = () => page.locator("#source em").allTextContents();
     expect(await notes()).toEqual(["this was false", "this was true, but usually isn't"]);

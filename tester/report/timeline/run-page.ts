@@ -3,6 +3,7 @@ import type { ExplainedResult } from "../../explain/explain";
 import { codeContextOf } from "../code-context";
 import type { PageParts } from "../markup";
 import { timelinePage } from "./html";
+import { withHeadlineOnce } from "./marks";
 import { timelineReport } from "./page-content";
 
 /** Returns the timeline page for a test's result as HTML, or undefined if the result has no trace. */
@@ -10,10 +11,11 @@ export function pageOfRun(
   result: Pick<ExplainedResult, "runReport" | "trace" | "states" | "code" | "contrast">,
   impl: string,
   parts: PageParts,
+  codeContext = codeContextOf(result),
 ): string | undefined {
   const { runReport, trace } = result;
   if (runReport === undefined || trace === undefined) return undefined;
   const { events } = traceOf(runReport.run, trace);
-  const codeContext = codeContextOf(result);
-  return timelinePage(timelineReport({ ...result, runReport, events, codeContext, impl }), parts);
+  const report = timelineReport({ ...result, runReport, events, codeContext, impl });
+  return timelinePage(withHeadlineOnce(report, events), parts);
 }

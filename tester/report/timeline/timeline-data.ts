@@ -7,8 +7,6 @@ export interface TimelineMark extends Omit<PlayerStep, "place" | "kind"> {
   n: number;
   /** A turning point is a fault, a crash or a new leader, in a run without a diagnosis. */
   kind: PlayerStep["kind"] | "turning point";
-  /** The failure's line that starts with `Broken first:` or `Observed:`. */
-  rule?: string;
 }
 
 export const KEY_EVENTS_MAX = 10;
@@ -84,7 +82,9 @@ export interface TimelineReport {
   /** The other lines that the terminal prints for the failure, such as the expected result. */
   facts: string[];
   replay: string;
-  /** For a counterexample: its diagram as HTML, and the terminal's code frame as text. */
-  counterexample?: { diagram: string; code: string } | undefined;
+  /** The terminal's code frame as text, or "". */
+  frame: string;
+  /** A counterexample's diagram, as HTML. */
+  diagram?: string | undefined;
   data: TimelineData;
 }

@@ -60,7 +60,6 @@ export class MarkList {
     const made = button("", () => this.onGo(mark), isBad(mark) ? "bad" : "");
     made.dataset.mark = String(run.marks.indexOf(mark));
     const words = element("span", "words", mark.text);
-    if (mark.rule !== undefined) words.append(element("span", "rule faint", mark.rule));
     const at = element("span", "at faint", secondsOf(run.events[run.placeOf(mark.n)].atUs));
     made.append(element("span", "sign faint", SIGNS[mark.kind]), at, words);
     return element("li", "", made);
