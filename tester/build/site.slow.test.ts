@@ -1,7 +1,7 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { gzipSync } from "node:zlib";
+import { gzipSync, inflateRawSync } from "node:zlib";
 import type { Browser, Page } from "playwright-core";
 import { serveFolder } from "./folder-server";
 import { buildSite } from "./site";
@@ -16,6 +16,7 @@ import { kitRoot } from "../base/kit-root";
 import { LoadedProgram } from "../engine/realm/realm";
 import { graveFaults } from "../report/accessibility.fixture";
 import { hasChromium, launchChromium, NO_CHROMIUM, UNOPTIMIZED } from "../report/chromium";
+import { unpackTimeline } from "../report/timeline/packing";
 import { compile } from "../run/gate/compile";
 import { findScenario, labNames, labPart, scenariosOf } from "../course/registry";
 import { runOnce } from "../run/run";
@@ -191,6 +192,10 @@ else
       const { token, traceHash } = outcome;
       expect(JSON.parse((await page.getAttribute("#report", "data-runs"))!)).toEqual([{ token, traceHash }]);
       await page.frameLocator("#timeline iframe").locator("body[data-ready]").waitFor();
+      // A code frame needs the values that the lines read.
+      const html = (await page.getAttribute("#timeline iframe", "srcdoc"))!;
+      const data = inflateRawSync(Buffer.from(/id="data">([^<]*)/.exec(html)![1], "base64"));
+      expect(unpackTimeline(String(data)).listings!.values.join()).toContain(" = ");
     });
 
     for (const [lab, name] of [

@@ -234,6 +234,8 @@ export type Unit = z.infer<typeof unitSchema>;
 const gradeSchema = z.strictObject({
   submission: z.string(),
   submissionHash: z.string(),
+  /** Where the files are in the student's repository. Absent for starter/, and if that isn't known. */
+  folder: z.string().optional(),
   /** Remarks about the submission, such as which files were ignored. */
   notes: z.array(z.string()),
   labs: z.array(labSchema),

@@ -62,13 +62,13 @@ export function testCommand(token: string, impl: string): Shown {
 }
 
 export function rehearseCommand(labs: readonly string[], impl: string): Shown {
-  return withImpl(line`npx raftlab rehearse ${shownLine(labs.join(" "))}`, impl);
+  return line`npx raftlab rehearse ${shownLine(labs.join(" "))}${implOption(impl)}`;
 }
 
 function runCommand(name: "replay" | "link" | "export" | "test", what: string, impl: string): Shown {
-  return withImpl(line`npx raftlab ${name} ${quoteArgument(tokenFile(what) ?? what)}`, impl);
+  return line`npx raftlab ${name} ${quoteArgument(tokenFile(what) ?? what)}${implOption(impl)}`;
 }
 
-function withImpl(command: Shown, impl: string): Shown {
-  return isStarter(impl) ? command : line`${command} --impl ${quoteArgument(impl)}`;
+export function implOption(impl: string): Shown {
+  return isStarter(impl) ? line`` : line` --impl ${quoteArgument(impl)}`;
 }

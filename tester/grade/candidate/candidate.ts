@@ -12,6 +12,8 @@ export interface Candidate extends ByLanguage<string> {
   hash: string;
   /** The folder that holds exactly these files. */
   impl: string;
+  /** See `Grade.folder`. */
+  folder?: string | undefined;
   /** Undefined for TypeScript. */
   language?: LanguageId | undefined;
   /** The student's dialect of Raft, if the course assigns them individually. */

@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { candidateOf } from "./candidates";
 import { onLinux } from "../../base/platform/systems.fixture";
 
@@ -40,4 +40,19 @@ test("a grade in Go says which changes to the course's files have no effect", ()
   expect(notes()).toMatch(/own labrpc and labgob, so changes to those have no effect/);
   writeFileSync(join(folder, "persister.go"), "package raft\n");
   expect(notes()).toMatch(/own labrpc and labgob, and the original methods of persister.go, so/);
+});
+
+test.each([
+  ["raft.ts", undefined],
+  ["zipped/starter/raft.ts", undefined],
+  ["a;b/raft.ts", undefined],
+  ["zipped/Makefile zipped/lab/raft.ts", "lab"],
+  ["src/raft/raft.go", "src"],
+  ["raft/raft.go", "."],
+])("the student's own folder in %s is %s", (files, own) => {
+  for (const file of files.split(" ")) {
+    mkdirSync(dirname(join(folder, file)), { recursive: true });
+    writeFileSync(join(folder, file), "package raft\n");
+  }
+  expect(candidateOf("ada", folder, join(folder, ".ada")).folder).toBe(own);
 });

@@ -42,7 +42,7 @@ export function candidateOf(
   protocol?: string,
   substitute?: SubstituteReplica,
 ): Candidate {
-  const { files: own, ignored, notes, problem, fault } = collectSubmission(path, protocol);
+  const { files: own, ignored, notes, problem, fault, ownFolder } = collectSubmission(path, protocol);
   const { files, replicaNotes, keepsOwnReplica } = withSubstituteReplica(
     languageOfFiles(own)?.hasThreads ? own.map(asOwn) : own,
     substitute,
@@ -55,6 +55,7 @@ export function candidateOf(
     name,
     hash: hashOf(files),
     impl,
+    folder: ownFolder,
     language: language?.id,
     notes: [...notes, ...replaced, ...replicaNotes, ...left],
     keepsOwnReplica,

@@ -16,6 +16,7 @@ import { isMainFile, takeFiles } from "../../submission/take";
 import { openArchive, openInnerArchive } from "../../submission/archive";
 import { originalName, RestoredNames } from "../../submission/restored-names";
 import { pathOnDisk } from "../../submission/disk-name";
+import { languageOfFiles } from "../../submission/languages";
 import { placeOf } from "../../submission/place";
 import { Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../../submission/tree";
 import { surveyOf, type Survey } from "../../submission/survey";
@@ -27,6 +28,7 @@ export { isEntryFile } from "../../submission/take";
 export type { SubmittedFile } from "../../submission/file-selection";
 
 const STRAYS_MAX = 20;
+const LISTED_MAX = 1_000;
 /** The maximum number of text files that are searched for code. */
 const TEXTS_MAX = 20;
 /** How many archives inside one submission are opened. */
@@ -54,6 +56,8 @@ export interface Submission extends FileSelection {
   routineNote?: string | undefined;
   /** The folder that holds the files. Absent for an archive, and if a name on disk differs. */
   folder?: string | undefined;
+  /** See `Grade.folder`. */
+  ownFolder?: string | undefined;
   /** Set if the machine caused the problem, not the student. The sentence says what to do. */
   fault?: string | undefined;
   /**
@@ -93,6 +97,18 @@ function insteadOfCode(tree: Tree, { files, isComplete }: Survey): Submission["i
   if (!isComplete || names.some((name) => /\.([cm]?tsx?|go|txt|rtf|patch|diff|bundle|zip)\b|^[^.]*$/i.test(name)))
     return undefined;
   return names.length === 0 ? "documents" : "other files";
+}
+
+/** Leaves out any folders around the repository. The result goes into commands, so an unusual name is dropped. */
+function folderInRepository(tree: Tree, folder: Path, files: readonly SubmittedFile[]): string | undefined {
+  if (files.length === 0) return undefined;
+  const isTop = (depth: number): boolean =>
+    tree.list(folder.slice(0, depth), LISTED_MAX).some(({ name }) => IN_REPOSITORY.test(name));
+  const top = folder.includes("starter") ? folder.indexOf("starter") : [...folder.keys(), folder.length].find(isTop);
+  const path = folder.slice(top).join("/");
+  // Loose TypeScript files usually come from starter/.
+  if (path === "") return top === undefined && languageOfFiles(files) === undefined ? undefined : ".";
+  return path !== "starter" && /^[\p{L}\w][\p{L}\w ./-]{0,99}$/u.test(path) ? path : undefined;
 }
 
 /** The contents of an archive inside a submission. */
@@ -140,6 +156,7 @@ class Collector {
       ignored: [...few(tree.strays, STRAYS_MAX, "more such names"), ...taken.ignored],
       notes: [...place.notes, ...restored.notes, ...taken.notes],
       routineNote: place.routineNote,
+      ownFolder: folderInRepository(restored, place.folder, taken.files),
       folder: folder !== undefined && restored.notes.size === 0 && pathOnDisk(folder) === folder ? folder : undefined,
       doubt: rival && mayBeMeant(showName(rival.join("/"))),
     };

@@ -13,7 +13,7 @@ import { EXIT } from "../../run/outcome";
 import { GRADED_TRACE_MAX } from "../../run/limits";
 import { runSuite, WarmProcesses } from "../../run/suite-in-children";
 import type { PlannedScenario } from "../../run/order/tally";
-import { DEFAULT_IMPL } from "../../report/run-commands";
+import { codeContextOf } from "../../report/code-context";
 import { pageOfRun } from "../../report/timeline/run-page";
 import { pageParts } from "../../report/page-parts";
 import { type Listener, tellLines } from "../listener";
@@ -156,8 +156,8 @@ async function pageOf(wanted: WantedTimeline, context: PartContext): Promise<str
     const explained = withRunReport(result);
     const code = codeLine(codeTextOf(explained));
     if (wanted.isCodeOnly) return code;
-    // Timelines in a grades folder show no source code, because the run may be hidden.
-    const page = pageOfRun({ ...explained, code: undefined }, DEFAULT_IMPL, parts);
+    // Timelines in a grades folder show the code frame, but not the whole files.
+    const page = pageOfRun({ ...explained, code: undefined }, wanted.folder, parts, codeContextOf(explained));
     return page && timelineFor(wanted.reader, page) + code;
   } catch {
     // The trace is malformed, which can happen because it comes from an untrusted child process.

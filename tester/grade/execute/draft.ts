@@ -23,8 +23,8 @@ export class Draft {
   }
 
   grade(): Grade {
-    const { name: submission, hash: submissionHash, notes } = this.candidate;
+    const { name: submission, hash: submissionHash, folder, notes } = this.candidate;
     const labs = this.plan.labs.map((lab) => this.labs.get(lab.lab) ?? gradeSoFar(lab, this.tests.get(lab.lab) ?? []));
-    return { submission, submissionHash, notes, labs };
+    return { submission, submissionHash, folder, notes, labs };
   }
 }

@@ -103,7 +103,7 @@ class GradingState {
   ) {}
 
   async run(): Promise<Grade | undefined> {
-    const { name: submission, hash: submissionHash, notes } = this.candidate;
+    const { name: submission, hash: submissionHash, folder, notes } = this.candidate;
     const labs: LabGrade[] = [];
     for (const lab of this.plan.labs.map((each) => planFor(this.candidate, each))) {
       const result = await this.lab(lab);
@@ -112,7 +112,7 @@ class GradingState {
       this.earned.set(lab.lab, shareOfPrerequisite(result, lab));
       if (result.status === "fault") this.faults.set(lab.lab, result);
     }
-    return { submission, submissionHash, notes, labs };
+    return { submission, submissionHash, folder, notes, labs };
   }
 
   private async lab(lab: LabPlan): Promise<LabGrade | undefined> {

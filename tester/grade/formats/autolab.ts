@@ -21,7 +21,7 @@ export function autolab(grade: Grade, sheet: GradeSheet = sheetOf(grade)): Shown
   ]);
   const feedback = parts.flatMap((part, i) => [
     line`${labTitle(part.lab)}:`,
-    ...partItems(part, grade.labs[i]).flatMap(({ name, status, earned, points, message }) => [
+    ...partItems(part, grade.labs[i], grade.folder).flatMap(({ name, status, earned, points, message }) => [
       line`  ${name}: ${status}${status === "unjudged" ? "" : line`, ${earned} of ${points}`}`,
       ...(status === "passed" ? [] : indentLines(message)),
     ]),

@@ -1,6 +1,7 @@
 /** The result formats of the grading platforms. */
 import { folderName } from "../candidate/folder-name";
 import { withoutCounterexamples } from "../counterexamples";
+import { withOwnPaths } from "../feedback";
 import { forStudents, withoutHiddenTests } from "../hidden";
 import { type Grade, testsOf } from "../result";
 import { autolab } from "./autolab";
@@ -13,13 +14,12 @@ import { sheetOf, type GradeSheet } from "../sheet";
 import { sheetWithoutWeights, withPointsSoFar } from "./lab-scores";
 import { currentCourse } from "../../course/course";
 import { type GradingPlan, isHiddenSeed } from "../plan";
-import { DEFAULT_IMPL } from "../../report/run-commands";
 
 export interface FormatContext {
   gradescope: GradescopeOptions;
   classroom50: Classroom50Context;
-  /** The submission's folder in its repository. */
-  folder: string;
+  /** The submission's folder in its repository, if the platform names it. */
+  folder: string | undefined;
   /** Whether students may see runs with hidden seeds in full, including the seeds, the output and the errors. */
   showsHiddenRuns: boolean;
 }
@@ -44,7 +44,7 @@ export function contextFor(
   return {
     gradescope: { hiddenTests: visibility, ...preview, ...(hasHidden && { hidden: { visibility } }) },
     classroom50: classroom50Context(env),
-    folder: env.RAFTLAB_FOLDER ?? DEFAULT_IMPL,
+    folder: env.RAFTLAB_FOLDER,
     showsHiddenRuns: asked.showHiddenRuns ?? false,
   };
 }
@@ -125,7 +125,7 @@ export function formatGrade(name: FormatName, grade: Grade, context: FormatConte
 function seenBy(name: FormatName, grade: Grade, context: FormatContext): Grade {
   // Only Gradescope can keep a counterexample back until it shows the results.
   const released = withholdsResults(context) && name !== "gradescope" ? withoutCounterexamples(grade) : grade;
-  return withoutHiddenTests(context.showsHiddenRuns ? released : forStudents(released));
+  return withOwnPaths(withoutHiddenTests(context.showsHiddenRuns ? released : forStudents(released)));
 }
 
 /** Whether there are hidden seeds whose results students shouldn't see yet. */

@@ -4,6 +4,8 @@ import { dressed, joined, line, paragraph, shown, shownLines, type Shown } from 
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { itemsOf, type ScoreItem, notesOf, cut, oneLine } from "./item";
 import { labTitle } from "../../report/terminal/test-lines";
+import { DEFAULT_IMPL } from "../../report/run-commands";
+import { extraRunName } from "../feedback";
 import { sheetOf, sheetLines, totalInWords } from "../sheet";
 
 /**
@@ -47,7 +49,7 @@ function details({ name, message, counterexample }: ScoreItem): Shown[] {
 }
 
 /** @param folder the submission's folder in its repository, such as `starter` or `""` */
-export function githubAnnotations(grade: Grade, folder: string): Shown {
+export function githubAnnotations(grade: Grade, folder = grade.folder ?? DEFAULT_IMPL): Shown {
   const found = displayed(grade.labs).flatMap((lab) => [
     ...problemsOf(lab, folder),
     ...lab.tests.flatMap((test) => failureOf(lab.lab, test, folder) ?? []),
@@ -67,12 +69,9 @@ function problemsOf({ lab, status, because = line``, problems }: Displayed<LabGr
   );
 }
 
-function failureOf(
-  lab: Shown,
-  { title: name, verdict, failure, reason = line`` }: Displayed<TestGrade>,
-  folder: string,
-): Shown | undefined {
-  const title = line`${labTitle(lab)}: ${name}`;
+function failureOf(lab: Shown, test: Displayed<TestGrade>, folder: string): Shown | undefined {
+  const { verdict, failure, reason = line`` } = test;
+  const title = line`${labTitle(lab)}: ${shown(extraRunName(test) ?? test.title)}`;
   if (verdict === "unknown") return annotation("warning", { title }, line`Unknown: ${reason}`);
   if (failure === undefined) return undefined;
   return annotation("error", { ...placeIn(failure.violation.frames, folder), title }, failure.message);
@@ -88,7 +87,7 @@ function placeIn(frames: readonly string[], folder: string): Properties {
 }
 
 function within(folder: string, file: string | undefined): string | undefined {
-  return file === undefined || folder === "" ? file : `${folder}/${file}`;
+  return file === undefined || ["", "."].includes(folder) ? file : `${folder}/${file}`;
 }
 
 type Properties = Readonly<Record<string, string | number | undefined>>;

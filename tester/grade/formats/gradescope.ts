@@ -45,7 +45,7 @@ export function gradescope(grade: Grade, options: GradescopeOptions = {}, sheet:
   const visibility = visibilityOf(grade, options);
   const isWithheld = visibility !== "visible";
   const tests = sheet.parts.flatMap((part, i) => {
-    const items = numberItems(partItems(part, grade.labs[i]), i);
+    const items = numberItems(partItems(part, grade.labs[i], grade.folder), i);
     if (!isWithheld) return items.map(([number, item]) => scoreItem(number, item, part, visibility));
     if (!options.showsPreview) return items.flatMap((each) => splitTest(each, part, visibility, options));
     const open = numberItems(previewItems(grade.preview ?? [], part.lab), i).flatMap(([number, item]) =>

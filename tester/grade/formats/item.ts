@@ -4,6 +4,7 @@ import { line, paragraph, shown, shownLine, shownLines, type Shown } from "../..
 import { labName, labTitle } from "../../report/terminal/test-lines";
 import { problemLine } from "../../report/problems";
 import { counterexampleText } from "../counterexamples";
+import { EXTRA_RUN_WORDS } from "../feedback";
 import { HIDDEN_TOKEN, failedOnHiddenSeed, HIDDEN_TEST_WORDS } from "../hidden";
 import { type Grade, type LabGrade, type TestGrade, isUnsettled } from "../result";
 import { breaksOnlyUnchecked } from "../../score/run";
@@ -38,17 +39,20 @@ export interface ScoreItem {
 }
 
 /** Returns all items of a grade. If only the student's other submissions hold up the total, one more item says so. */
-export function itemsOf(grade: Pick<Grade, "labs" | "students">, sheet: GradeSheet = sheetOf(grade)): ScoreItem[] {
+export function itemsOf(
+  grade: Pick<Grade, "labs" | "students" | "folder">,
+  sheet: GradeSheet = sheetOf(grade),
+): ScoreItem[] {
   return sheet.parts.flatMap((part, i) => [
-    ...partItems(part, grade.labs[i]),
+    ...partItems(part, grade.labs[i], grade.folder),
     ...(i === 0 && isUnsettled(grade) ? [unsettledItem(part)] : []),
   ]);
 }
 
-export function partItems(part: LabSheet, stored: LabGrade): ScoreItem[] {
+export function partItems(part: LabSheet, stored: LabGrade, folder?: string): ScoreItem[] {
   const lab = displayed(stored);
   return lab.status === "graded"
-    ? [...lab.tests.map((test) => testItem(lab, test)), ...deductionItems(part)]
+    ? [...lab.tests.map((test) => testItem(lab, test, folder)), ...deductionItems(part)]
     : [labItem(lab)];
 }
 
@@ -72,10 +76,10 @@ function unsettledItem({ lab }: LabSheet): ScoreItem {
   };
 }
 
-function testItem({ lab }: Displayed<LabGrade>, test: Displayed<TestGrade>): ScoreItem {
+function testItem({ lab }: Displayed<LabGrade>, test: Displayed<TestGrade>, folder?: string): ScoreItem {
   const status = STATUS[test.verdict];
   const message = withNote(test, testMessage(test));
-  const counterexample = test.failure?.counterexample && counterexampleText(test.failure.counterexample);
+  const counterexample = test.failure?.counterexample && counterexampleText(test.failure.counterexample, folder);
   return {
     lab,
     key: test.scenario,
@@ -159,7 +163,7 @@ function testMessage(test: Displayed<TestGrade>): Shown {
       if (keepsPoints(test) && breaksOnlyUnchecked(test))
         return line`The test keeps its points, but a run broke a law that the course's own tests don't check:\n\n${message}`;
       if (keepsPoints(test))
-        return line`The test keeps its points, but a follow-up run (an audit or a walk) failed:\n\n${message}`;
+        return line`The test keeps its points, but an extra run failed. ${shown(EXTRA_RUN_WORDS)}\n\n${message}`;
       const rest = seedsRun < seedsPlanned ? line` Those that didn't run earn nothing.` : "";
       return line`${seedsPassed} of ${counted(seedsPlanned, "seed")} passed.${rest} The first failure:\n\n${message}`;
     }

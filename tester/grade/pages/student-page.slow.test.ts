@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
+import { contextFor, formatGrade } from "../formats/formats";
 import { FAILED_TEST, FULL_GRADE, gradeWith, labWith, testWith } from "../grade.fixture";
 import { failedOnHiddenSeed, withoutHiddenTests } from "../hidden";
 import type { Grade, TestGrade } from "../result";
@@ -119,4 +120,24 @@ test("only the instructor's page says that a time is disputed", () => {
   const grade = { ...FULL_GRADE, timeDispute: "late by the download" };
   const pages = ["ada", undefined].map((impl) => studentPage(grade, { ...OPTIONS, showHidden: false, impl }));
   expect(pages.map((page) => page.includes(grade.timeDispute))).toEqual([true, false]);
+});
+
+test("a page begins with its best-explained failure, and doesn't give a walk its test's title", () => {
+  const failure = FAILED_TEST.failure!;
+  const vague = { ...failure, cause: failure.violation.title, violation: { ...failure.violation, frames: [] } };
+  const walk = { ...failure, token: "2a/x/1+g3.811633v7", cause: "a rule" };
+  const tests = [
+    { ...FAILED_TEST, failure: vague },
+    { ...FAILED_TEST, points: 1, failure: walk },
+  ];
+  expect(/<h3>.*/.exec(studentPage(gradeWith([labWith(tests)]), OPTIONS))![0]).toContain("an extra run");
+});
+
+test("a page and a platform use the student's own paths", () => {
+  const message = "at f (starter/raft.ts:3:1)\n  Replay:    npx raftlab replay 2a/x/1";
+  const failure = { ...FAILED_TEST.failure!, token: "2a/x/1", message };
+  const grade = { ...gradeWith([labWith([{ ...FAILED_TEST, failure }])]), folder: "src" };
+  const page = visibleLines(studentPage(grade, { ...OPTIONS, impl: undefined })).join();
+  const feedback = formatGrade("autolab", grade, contextFor({ hasHidden: false, hasHiddenTests: false }, {}, {}));
+  for (const text of [page, feedback]) expect(text).toMatch(/\(src\/raft.ts:3[^]*2a\/x\/1 --impl src/);
 });

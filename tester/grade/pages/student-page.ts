@@ -1,5 +1,5 @@
 /** Assembles the page with one submission's results. Its numbers come from the score sheet. */
-import { DEFAULT_IMPL } from "../../report/run-commands";
+import { DEFAULT_IMPL, implOption } from "../../report/run-commands";
 import { documentOf, escape, isolate } from "../../report/markup";
 import { forStudents } from "../hidden";
 import { shortHash } from "../candidate/submission";
@@ -13,7 +13,9 @@ import { lossesSection, warningsSection } from "./student/losses-section";
 import { noGradeSection } from "./student/no-grade-section";
 import { shownCorrections, totalTable } from "./student/total-table";
 
-interface StudentPageOptions extends FailedTestOptions {
+interface StudentPageOptions extends Omit<FailedTestOptions, "impl" | "folder"> {
+  /** The grader's copy of the files. Only the instructor's page has it. */
+  impl?: string | undefined;
   style: string;
   /** The version of the kit that made the grade. */
   version?: string | undefined;
@@ -24,7 +26,8 @@ const RULES_LINE = `<p class="faint">In your handout, <code>docs/students/runnin
 /** The page has no script, mentions no other student, and reveals no hidden seed unless `showHidden` is set. */
 export function studentPage(all: Grade, options: StudentPageOptions): string {
   const grade = options.showHidden ? all : forStudents(all);
-  const { submission, submissionHash, labs } = grade;
+  const { submission, submissionHash, labs, folder = DEFAULT_IMPL } = grade;
+  const { impl = folder } = options;
   const sheet = sheetOf(grade);
   const isInstructor = options.impl !== undefined;
   const said = hasTotal(grade) ? `${sheet.earned} of ${sheet.points} points` : noGradeWords(grade);
@@ -36,13 +39,13 @@ export function studentPage(all: Grade, options: StudentPageOptions): string {
     ...otherNotes(grade, sheet).map((note) => `<p>${isolate(note)}</p>`),
     ...timesLine(grade),
     ...(isInstructor && grade.timeDispute ? [`<p>The time is disputed: ${escape(grade.timeDispute)}.</p>`] : []),
-    ...(submissionHash === "" || !hasResults ? [] : [hashLine(submissionHash)]),
+    ...(submissionHash === "" || !hasResults ? [] : [hashLine(submissionHash, folder)]),
     ...versionLine(options.version),
     ...(hasResults ? [RULES_LINE] : []),
   ];
   const main = [
-    ...lossesSection(grade, sheet, options),
-    ...warningsSection(labs, options.impl ?? DEFAULT_IMPL),
+    ...lossesSection(grade, sheet, { ...options, impl, folder }),
+    ...warningsSection(labs, impl),
     ...labs.flatMap((lab, i) => labSection(lab, sheet.parts[i])),
   ];
   const body = `${isInstructor ? `${BANNER}\n` : ""}<header>
@@ -79,6 +82,6 @@ function versionLine(version: string | undefined): string[] {
   return [`<p class="faint">Graded with raftlab ${escape(version)}. Use that version to replay a run.</p>`];
 }
 
-function hashLine(hash: string): string {
-  return `<p class="faint">The graded files have the hash <code>${escape(shortHash(hash))}</code>. Run <code>npx raftlab submit-check</code> to see the hash of your files.</p>`;
+function hashLine(hash: string, folder: string): string {
+  return `<p class="faint">The graded files have the hash <code>${escape(shortHash(hash))}</code>. Run <code>npx raftlab submit-check${escape(implOption(folder))}</code> to see the hash of your files.</p>`;
 }

@@ -28,7 +28,7 @@ test("only the instructor gets hidden-seed timelines; the student gets the first
   const instructors = HIDDEN.replace("students", "instructor");
   expect(filesOf(wantedOf("all", false))).toEqual([FIRST, instructors]);
   const turned = gradeWith([labWith([THREW_TEST, FAILED_TEST])]);
-  expect(filesOf(wantedOf("first", true, turned))).toEqual([HIDDEN]);
+  expect(filesOf(wantedOf("first", true, turned))).toEqual([FIRST]);
   expect(filesOf(wantedOf("none", false, turned))).toEqual([FIRST.replace(".html", ".code")]);
   expect(filesOf(wantedOf("first", false, turned))).toEqual([instructors, FIRST]);
 });

@@ -17,10 +17,11 @@ import { groundOf, type GraderKit } from "../execute/grader-kit";
 import type { Grading } from "../../settings";
 import type { ExplainedResult } from "../../explain/explain";
 import { codeContextOf } from "../../report/code-context";
-import { codeSection, itemLine } from "../../report/failure";
+import { bestSentences } from "../../report/best-sentence";
 import { DEFAULT_IMPL } from "../../report/run-commands";
-import { paintFor } from "../../report/terminal/paint";
-import { WIDTH } from "../../report/terminal/width";
+import { frameText } from "../../report/timeline/page-content";
+import { cutShown, shownLine } from "../../base/text/shown";
+import { byExplanation } from "../feedback";
 import { parseToken } from "../../course/token";
 
 type TimelineChoice = Grading["pages"]["timelines"];
@@ -29,6 +30,8 @@ export interface WantedTimeline {
   submission: string;
   /** The SHA-256 of the submission's files, in hex. */
   hash: string;
+  /** Where the files are in the student's repository. */
+  folder: string;
   lab: string;
   test: TestGrade;
   token: string;
@@ -64,13 +67,12 @@ export function wantedTimelines(
     grade.labs.flatMap(({ lab, tests }) => {
       const drawn = tests.filter(hasTrace);
       const open = drawn.filter((test) => !test.hidden && (showHidden || !failedOnHiddenSeed(test)));
-      // The page starts with a test that has points, if one has failed.
-      const first = [...open.filter(({ points }) => points > 0), ...open].slice(0, 1);
+      const first = open.toSorted(byExplanation).slice(0, 1);
       if (choice === "none") return first.map((test) => codeOnly(planTimeline(grade, lab, test, kit, "students")));
-      // Choose the first failure that the student may see, and the first overall. If that is long, hers stands in.
-      const isFirst = (test: TestGrade): boolean =>
-        test === first[0] || (test === drawn[0] && (open.length === 0 || test.failure!.violation.n < LONG_EVENTS));
-      const chosen = choice === "first" ? drawn.filter(isFirst) : drawn;
+      // The instructor also gets the first failure if it is hidden, unless it is long and the student's can stand in.
+      const isExtra = (test: TestGrade): boolean =>
+        test === drawn[0] && !open.includes(test) && (open.length === 0 || test.failure!.violation.n < LONG_EVENTS);
+      const chosen = choice === "first" ? drawn.filter((test) => test === first[0] || isExtra(test)) : drawn;
       return chosen.map((test) => planTimeline(grade, lab, test, kit, open.includes(test) ? "students" : "instructor"));
     }),
   );
@@ -82,16 +84,18 @@ function hasTrace({ verdict, failure }: TestGrade): boolean {
 }
 
 function planTimeline(
-  { submission, submissionHash }: Grade,
+  { submission, submissionHash, folder = DEFAULT_IMPL }: Grade,
   lab: string,
   test: TestGrade,
   kit: GraderKit,
   reader: PageAudience,
 ): WantedTimeline {
   const { token } = test.failure!;
-  const ground = [groundOf(kit, lab), submissionHash, token, test.hash, kit.explanations ?? []].flat().join("\n");
+  const ground = [groundOf(kit, lab), submissionHash, folder, token, test.hash, kit.explanations ?? []]
+    .flat()
+    .join("\n");
   const file = `${pageFolder(reader, submission)}/${timelineFile(token)}`;
-  return { submission, hash: submissionHash, lab, test, token, reader, file, key: sha256([ground]) };
+  return { submission, hash: submissionHash, folder, lab, test, token, reader, file, key: sha256([ground]) };
 }
 
 function codeOnly(timeline: WantedTimeline): WantedTimeline {
@@ -140,18 +144,21 @@ export function missingTimelines(all: readonly WantedTimeline[], folder: string)
 
 /** More than a code frame and the sentences above it can take. */
 const TAIL_BYTES = 32_768;
+const CAUSE_MAX = 1_000;
 
 /** Returns the name of the file that holds only the code, given that of the timeline. */
 export function codeFileFor(timeline: string): string {
   return timeline.replace(/\.html$/, ".code");
 }
 
-/** Returns who is stuck where, and the code frame. The text is empty if the run points to no line. */
+/** Returns a line with the cause and then the code frame, or "" if the replay adds nothing to the stored message. */
 export function codeTextOf(result: ExplainedResult): string {
-  const codeContext = codeContextOf(result);
-  const stuck = (codeContext.stuck ?? []).map((sentence) => itemLine(sentence, WIDTH));
-  const frame = codeSection({ codeContext, impl: DEFAULT_IMPL, paint: paintFor(false) });
-  return [...stuck, ...frame].join("\n").replace(/^\n/, "");
+  const context = codeContextOf(result);
+  if (context.site === undefined && context.stuck === undefined) return "";
+  const { run, failure } = result.runReport!;
+  const { source, sentences } = bestSentences({ run, failure: failure! }, context);
+  const cause = shownLine(sentences.join(" ") + (source === "rule" ? "." : ""));
+  return `${cutShown(cause, CAUSE_MAX)}\n${frameText(context, DEFAULT_IMPL)}`;
 }
 
 /** Returns a timeline's last line but one. Base64 keeps the submission's text from ending the comment. */

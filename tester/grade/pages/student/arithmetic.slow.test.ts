@@ -105,11 +105,11 @@ test("a late penalty is the stated percentage of the rows above it", () => {
   }
 });
 
-test("the costs come in descending order, and add up to the points that were lost before the corrections", () => {
+test("the costs descend after the first, and add up to the points that were lost before the corrections", () => {
   for (const grade of GRADES) {
     const costs = costsOn(linesOf(grade));
     const { points, of } = csvRowOf({ ...grade, lateness: undefined, adjustments: undefined });
-    expect(costs).toEqual([...costs].sort((a, b) => b - a));
+    expect(costs.slice(1)).toEqual(costs.slice(1).sort((a, b) => b - a));
     const rounding = Number(/Rounding down costs ([\d.]+)/.exec(linesOf(grade).join("\n"))?.[1] ?? 0);
     const missing = Number(of) - Number(points) - sumBy(costs, Number) - rounding;
     expect(Math.abs(missing)).toBeLessThan((costs.length + 2) * CENT);

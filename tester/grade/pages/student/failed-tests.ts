@@ -1,18 +1,20 @@
 /** Explains a group of failed tests to their author: one run in full, and how to replay the others. */
 import { isOnline } from "../../../course/registry";
-import { DEFAULT_IMPL, linkCommand } from "../../../report/run-commands";
+import { implOption, linkCommand } from "../../../report/run-commands";
 import { escape, escapeLines, isolate } from "../../../report/markup";
 import { COUNTEREXAMPLE_WORDS, counterexampleCommand } from "../../counterexamples";
+import { byExplanation, extraRunName, inFolder } from "../../feedback";
 import { failedOnHiddenSeed, HIDDEN_TOKEN, HIDDEN_TEST_WORDS, isMasked } from "../../hidden";
 import type { LabGrade, TestGrade } from "../../result";
 import { keepsPoints } from "../../sheet";
-import { commandMarkup, replayMarkup, faint } from "../markup";
+import { commandMarkup, replayMarkup } from "../markup";
 import type { FailedTests } from "./losses";
 import { labsInWords, markFor, testAnchor } from "./words";
 
 export interface FailedTestOptions {
-  /** The submission's folder for use in commands. Only the instructor's page has it. */
-  impl?: string | undefined;
+  /** The submission's folder in commands, and in the paths of its files. */
+  impl: string;
+  folder: string;
   /**
    * Whether to show runs with hidden seeds in full. Never set this for students if a later class will use the same
    * salt.
@@ -20,7 +22,7 @@ export interface FailedTestOptions {
   showHidden: boolean;
   /** Returns the link to the timeline of a test's failed run, or undefined if there is none. */
   timelineOf: (test: TestGrade) => string | undefined;
-  /** Returns the code that a replay of a test's failed run shows, or undefined if the grader didn't look for it. */
+  /** Returns the `codeTextOf` a test's failed run, or undefined if the grader didn't replay it. */
   codeOf?: (test: TestGrade) => string | undefined;
 }
 
@@ -32,10 +34,10 @@ export function explainTests(
   const shown = easiestToStudy(tests, options);
   const others = tests.filter((test) => test !== shown);
   const anchor = testAnchor(lab.lab, shown);
-  const parts = testParts(lab, shown, options);
+  const parts = [...testParts(lab, shown, options), ...tests.flatMap((test) => counterexampleParts(test, options))];
   if (others.length === 0) return { anchor, heading: testHeading(lab, shown), body: parts };
   const body = [
-    `<p>For example: <b>${escape(shown.title)}</b> ${faint(`${lab.lab}/${shown.scenario}`)}</p>`,
+    `<p>For example: <b>${runName(shown)}</b></p>`,
     ...parts,
     `<details><summary>The ${others.length === 1 ? "other test" : `other ${others.length} tests`}</summary>`,
     `<ul>\n${others.map((test) => otherTest(lab, test, options)).join("\n")}\n</ul>\n</details>`,
@@ -43,20 +45,20 @@ export function explainTests(
   return { anchor, heading: causeHeading(lab, shown, tests), body };
 }
 
-/** Prefers a test with points, then a failure with a counterexample or a public seed, and then one with a timeline. */
-function easiestToStudy(all: readonly TestGrade[], { timelineOf }: FailedTestOptions): TestGrade {
-  const counted = all.filter(({ points }) => points > 0);
-  const tests = counted.length > 0 ? counted : all;
-  const hasTimeline = (test: TestGrade): boolean => test.failure !== undefined && timelineOf(test) !== undefined;
-  const open = tests.filter((test) => !failedOnHiddenSeed(test));
-  const shrunk = tests.find(({ failure }) => failure?.counterexample !== undefined);
-  return shrunk ?? open.find(hasTimeline) ?? open.at(0) ?? tests.find(hasTimeline) ?? tests[0];
+/** Among equally well explained failures, it prefers one that the grader has replayed, and then the first. */
+export function easiestToStudy(tests: readonly TestGrade[], { codeOf, timelineOf }: FailedTestOptions): TestGrade {
+  const replayed = tests.filter((test) => test.failure && (timelineOf(test) ?? codeOf?.(test)));
+  return [...replayed, ...tests].sort(byExplanation)[0];
+}
+
+export function runName(test: TestGrade): string {
+  return escape(extraRunName(test) ?? test.title);
 }
 
 function testHeading(lab: LabGrade, test: TestGrade): string {
   const { sign, word } = markFor(lab, test);
-  const where = isMasked(test) ? labsInWords([lab]) : `${lab.lab}/${test.scenario}`;
-  return `${sign} ${escape(test.title)} <span class="faint">${escape(where)}, ${word}</span>`;
+  const where = isMasked(test) || extraRunName(test) ? labsInWords([lab]) : `${lab.lab}/${test.scenario}`;
+  return `${sign} ${runName(test)} <span class="faint">${escape(where)}, ${word}</span>`;
 }
 
 /**
@@ -66,14 +68,14 @@ function testHeading(lab: LabGrade, test: TestGrade): string {
 function causeHeading(lab: LabGrade, { failure }: TestGrade, tests: readonly TestGrade[]): string {
   const { sign, word } = markFor(lab, tests.find((test) => !keepsPoints(test)) ?? tests[0]);
   const shared = failure!.cause === failure!.violation.title ? "law" : "requirement";
-  return `${sign} ${tests.length} tests break the same ${shared}: ${escape(failure!.cause)} <span class="faint">${escape(labsInWords([lab]))}, ${word}</span>`;
+  return `${sign} ${tests.length} ${tests.every(extraRunName) ? "extra runs" : "tests"} break the same ${shared}: ${escape(failure!.cause)} <span class="faint">${escape(labsInWords([lab]))}, ${word}</span>`;
 }
 
 function testParts(lab: LabGrade, test: TestGrade, options: FailedTestOptions): string[] {
   if (isMasked(test)) return [`<p>${HIDDEN_TEST_WORDS}</p>`];
   const why = [test.note, test.reason].flatMap((each) => (each === undefined ? [] : [`<p>${isolate(each)}</p>`]));
   const failure = test.failure === undefined ? [] : failureParts(lab, test, options);
-  return [...why, ...failure, ...counterexampleParts(test, options), deductedRun(test)];
+  return [...why, ...failure, deductedRun(test)];
 }
 
 function counterexampleParts({ failure }: TestGrade, { impl }: FailedTestOptions): string[] {
@@ -97,10 +99,10 @@ function deductedRun({ cappedBy: run, failure }: TestGrade): string {
 function otherTest({ lab }: LabGrade, test: TestGrade, options: FailedTestOptions): string {
   const isWithheld = failedOnHiddenSeed(test) && !options.showHidden;
   const timeline = isWithheld ? undefined : options.timelineOf(test);
-  const run = isWithheld ? "a hidden seed" : replayMarkup(test.failure!.token, options.impl ?? DEFAULT_IMPL);
+  const run = isWithheld ? "a hidden seed" : replayMarkup(test.failure!.token, options.impl);
   const link = timeline === undefined ? "" : ` <a href="${escape(timeline)}">Timeline</a>`;
   const free = test.points === 0 ? " (worth 0 points, so it costs nothing)" : "";
-  return `<li id="${escape(testAnchor(lab, test))}">${escape(test.title)}${free}: ${run}${link}${deductedRun(test)}</li>`;
+  return `<li id="${escape(testAnchor(lab, test))}">${runName(test)}${free}: ${run}${link}${deductedRun(test)}</li>`;
 }
 
 /** Removes the replay command from a message. The page adds its own, with the right folder. */
@@ -109,10 +111,14 @@ function withoutReplay(message: string): string {
   return end < 0 ? message : message.slice(0, end).trimEnd();
 }
 
+function textBlock(text: string): string {
+  return text && `<pre class="message" tabindex="0">${escapeLines(text)}</pre>`;
+}
+
 function failureParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOptions): string[] {
   const { token, message, outline = "", counterexample } = test.failure!;
   if (failedOnHiddenSeed(test) && !options.showHidden) {
-    const more = `npx raftlab test ${lab}/${test.scenario} --seeds 1000`;
+    const more = `npx raftlab test ${lab}/${test.scenario} --seeds 1000${implOption(options.impl)}`;
     return [
       `<pre class="message">${escapeLines(outline)}</pre>`,
       `<p>This run’s seed is hidden, and so is everything that the program printed or threw.</p>`,
@@ -121,16 +127,13 @@ function failureParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOpt
   }
   const timeline = options.timelineOf(test);
   const link = timeline === undefined ? "" : ` <a href="${escape(timeline)}">Timeline of this run</a>`;
-  const code = options.codeOf?.(test);
+  const [cause, ...frame] = inFolder(options.codeOf?.(test) ?? "", options.folder).split("\n");
+  const report = textBlock(inFolder(withoutReplay(message), options.folder));
   return [
-    `<pre class="message" tabindex="0">${escapeLines(withoutReplay(message))}</pre>`,
-    ...(code === undefined
-      ? []
-      : [`<p>Where to look first:</p>`, `<pre class="message" tabindex="0">${escapeLines(code)}</pre>`]),
-    `<p>Token <code>${escape(token)}</code>.${link}</p>`,
-    `<p>Replay: ${replayMarkup(token, options.impl ?? DEFAULT_IMPL)}</p>`,
-    ...(isOnline(lab) && !test.hidden
-      ? [`<p>Browser: ${commandMarkup(linkCommand(token, options.impl ?? DEFAULT_IMPL))}</p>`]
-      : []),
+    cause && `<p><b>${isolate(cause)}</b></p>`,
+    textBlock(frame.join("\n")),
+    cause ? `<details><summary>The full report</summary>${report}</details>` : report,
+    `<p>Replay: ${replayMarkup(token, options.impl)}${link}</p>`,
+    ...(isOnline(lab) && !test.hidden ? [`<p>Browser: ${commandMarkup(linkCommand(token, options.impl))}</p>`] : []),
   ];
 }

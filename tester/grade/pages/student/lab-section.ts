@@ -61,7 +61,7 @@ function whySeedsDiffer(tests: readonly TestGrade[]): string | undefined {
 function whyPointsStay(test: TestGrade): string {
   return breaksOnlyUnchecked(test)
     ? "it passes without the laws that the course's own tests don't check"
-    : "only an audit or a walk failed";
+    : "only an extra run failed";
 }
 
 /** A test stops at the first failing seed, unless each seed earns a share of the points. */

@@ -8,8 +8,9 @@ import { problemLine } from "../../../report/problems";
 import { isRounding } from "../../../score/scale";
 import { roundPoints } from "../../../score/round-points";
 import { type Grade, type LabGrade, testsOf } from "../../result";
+import { EXTRA_RUN_WORDS, extraRunName } from "../../feedback";
 import type { GradeSheet } from "../../sheet";
-import { explainTests, type FailedTestOptions } from "./failed-tests";
+import { easiestToStudy, explainTests, runName, type FailedTestOptions } from "./failed-tests";
 import { lossesOf, type FailedTests, type LoneDeduction, type Loss, type UntestedLabs } from "./losses";
 import { shownCorrections } from "./total-table";
 import { labAnchor, labsInWords, pointsInWords, testAnchor, weightInWords } from "./words";
@@ -19,17 +20,32 @@ import { firstOfEachLine } from "../../../run/outcome";
 /** Returns nothing if nothing went wrong. */
 export function lossesSection(grade: Grade, sheet: GradeSheet, options: FailedTestOptions): string[] {
   const all = lossesOf(grade.labs, sheet);
-  const losses = all.filter((loss) => !isByRounding(loss));
+  const losses = bestExplainedFirst(
+    all.filter((loss) => !isByRounding(loss)),
+    options,
+  );
   const rounding = sumBy(all.filter(isByRounding), ({ cost }) => cost);
   if (losses.length === 0) return [];
   const remarks = [
-    ...(losses.length > 1 ? ["The most expensive failure comes first."] : []),
+    ...(losses.length > 1 ? ["Start with the first failure: one mistake often causes several."] : []),
+    ...(testsOf(grade).some((test) => extraRunName(test) ?? test.failedFamilies) ? [EXTRA_RUN_WORDS] : []),
+    ...(grade.folder && grade.folder === options.impl ? ["Paths start at the top of your repository."] : []),
     ...(rounding > 0 ? [`Rounding down ${costInWords(rounding)}.`] : []),
     ...(shownCorrections(sheet).length > 0 ? [`Costs are counted before ${correctionsInWords(sheet)}.`] : []),
   ];
 
   const articles = losses.map((loss) => articleOf(loss, options));
   return [section("failed", "What went wrong", ...remarksMarkup(remarks), ...articles)];
+}
+
+/** The other losses keep their order. */
+function bestExplainedFirst(losses: readonly Loss[], options: FailedTestOptions): Loss[] {
+  const groups = losses.filter((loss) => loss.kind === "tests");
+  const best = easiestToStudy(
+    groups.flatMap(({ tests }) => tests),
+    options,
+  );
+  return [...new Set([...groups.filter(({ tests }) => tests.includes(best)), ...losses])];
 }
 
 function remarksMarkup(remarks: readonly string[]): string[] {
@@ -99,7 +115,7 @@ function deductionLink(lab: string, name: string): string {
 }
 
 function sharedInWords({ part }: FailedTests, { deduction, countedWith }: FailedTests["shared"][number]): string {
-  const other = `<a href="#${escape(testAnchor(part.lab, countedWith))}">${escape(countedWith.title)}</a>`;
+  const other = `<a href="#${escape(testAnchor(part.lab, countedWith))}">${runName(countedWith)}</a>`;
   return `This failure also causes ${deductionLink(part.lab, deduction.name)}, which is counted once, with ${other}.`;
 }
 
