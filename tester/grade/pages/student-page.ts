@@ -39,6 +39,8 @@ export function studentPage(all: Grade, options: StudentPageOptions): string {
     ...otherNotes(grade, sheet).map((note) => `<p>${isolate(note)}</p>`),
     ...timesLine(grade),
     ...(isInstructor && grade.timeDispute ? [`<p>The time is disputed: ${escape(grade.timeDispute)}.</p>`] : []),
+  ];
+  const footer = [
     ...(submissionHash === "" || !hasResults ? [] : [hashLine(submissionHash, folder)]),
     ...versionLine(options.version),
     ...(hasResults ? [RULES_LINE] : []),
@@ -53,7 +55,10 @@ ${header.join("\n")}
 </header>
 <main>
 ${main.join("\n")}
-</main>`;
+</main>
+<footer>
+${footer.join("\n")}
+</footer>`;
   return documentOf({ title: `${visibleName(submission)}: ${said}`, style: options.style, body });
 }
 

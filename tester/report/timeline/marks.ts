@@ -59,14 +59,12 @@ function evidenceOf({ violation: { evidence = [], evidenceAt = [] } }: Failure, 
 }
 
 /** A mark that would repeat the page's headline only says what happens in its event. */
-export function withHeadlineOnce(report: TimelineReport, events: readonly TraceEvent[]): TimelineReport {
+export function withHeadlineOnce(report: TimelineReport, { failure }: RunReport): TimelineReport {
   const { data, headline } = report;
-  const narrator = new Narrator(events, data.servers);
-  const marks = data.marks.map((mark) =>
-    [mark.text, `${mark.text}.`].includes(headline)
-      ? { ...mark, text: narrator.sentence(events[mark.n]) ?? "The headline describes this event" }
-      : mark,
-  );
+  const repeats = (text: string): boolean => [text, `${text}.`].includes(headline);
+  const textAt = (n: number): string =>
+    failure?.story.find((each) => each.n === n && !repeats(each.text))?.text ?? "The headline describes this event";
+  const marks = data.marks.map((mark) => (repeats(mark.text) ? { ...mark, text: textAt(mark.n) } : mark));
   return { ...report, data: { ...data, marks } };
 }
 

@@ -42,7 +42,7 @@ const DIAGNOSIS: Diagnosis = {
 
 test("with a diagnosis, the page marks the key events, the broken rules and finally the violation", () => {
   const report = timelineReport({ runReport: runReportOf(outcome, DIAGNOSIS), events, impl: "starter" });
-  const { data, headline, diagnosis } = withHeadlineOnce(report, events);
+  const { data, headline, diagnosis } = withHeadlineOnce(report, runReport);
   expect(data.marks.map(({ text }) => `${text}.`)).not.toContain(headline);
   expect(data.marks.map(({ n, kind }) => [n, kind])).toEqual([
     [4, "event"],

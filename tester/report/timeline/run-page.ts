@@ -17,5 +17,5 @@ export function pageOfRun(
   if (runReport === undefined || trace === undefined) return undefined;
   const { events } = traceOf(runReport.run, trace);
   const report = timelineReport({ ...result, runReport, events, codeContext, impl });
-  return timelinePage(withHeadlineOnce(report, events), parts);
+  return timelinePage(withHeadlineOnce(report, runReport), parts);
 }

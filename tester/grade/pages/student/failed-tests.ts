@@ -37,7 +37,7 @@ export function explainTests(
   const parts = [...testParts(lab, shown, options), ...tests.flatMap((test) => counterexampleParts(test, options))];
   if (others.length === 0) return { anchor, heading: testHeading(lab, shown), body: parts };
   const body = [
-    `<p>For example: <b>${runName(shown)}</b></p>`,
+    `<p>For example: ${runName(shown)}</p>`,
     ...parts,
     `<details><summary>The ${others.length === 1 ? "other test" : `other ${others.length} tests`}</summary>`,
     `<ul>\n${others.map((test) => otherTest(lab, test, options)).join("\n")}\n</ul>\n</details>`,
