@@ -215,7 +215,7 @@ function addTestCommand(raftlab: Command): void {
     )
     .option("--all", "show every test and every failure in full, and continue after an endless loop")
     .option("--verbose", "also show the servers' output for passing runs")
-    .option("--lcov <file>", "write branch coverage in lcov format")
+    .option("--lcov <file>", "write which lines ran, as lcov for editors")
     .option("--marks", "for test authors: show how often each goal and each step of a test was reached")
     .option("--no-shrink", `don't spend up to ${SHRINK_WITHIN_S} s looking for a smaller version of the first failure`)
     .option("--watch", "run again after each change to the submission")

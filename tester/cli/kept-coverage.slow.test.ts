@@ -62,7 +62,7 @@ const AT_2A = `const later = () => raftlab.todo("2b", "start");`;
 
 test("it lists the outermost blocks that never ran, but no assertion and no function that another lab part may call", async () => {
   expect((await after(AT_2A, { labs: ["2a"] })).printed!.split("\n")).toEqual([
-    "The tests ran 4 of your 9 branches: see lcov.info.",
+    "The tests ran 4 of your 9 branches.",
     "This code never ran, so it is untested, unnecessary, or for another lab part:",
     "  raft.ts:14  if (a === 1) {",
   ]);
@@ -71,13 +71,13 @@ test("it lists the outermost blocks that never ran, but no assertion and no func
 test("it omits lines and files that came with the starter", async () => {
   const steps = { labs: ["2a"], unrun: ["block 14"] };
   const given = raftWith("boot(saved) {\n  if (saved !== undefined) this.readPersist(saved);\n}", AT_2A);
-  expect((await afterText(given, steps)).printed).toBe("The tests ran 1 of your 2 branches: see lcov.info.");
+  expect((await afterText(given, steps)).printed).toBe("The tests ran 1 of your 2 branches.");
   expect((await afterText(`/** This file is given. */ ${raftWith(MEMBERS, AT_2A)}`, steps)).printed).toBeUndefined();
 });
 
 test("it lists nothing while a later lab part is written and has not run", async () => {
   expect((await after("", { labs: ["2a"] })).printed).toBe(
-    "The tests ran 4 of your 9 branches: see lcov.info. Lab 2D's tests cover more.",
+    "The tests ran 4 of your 9 branches. Lab 2D's tests cover more.",
   );
 });
 

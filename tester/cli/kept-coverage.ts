@@ -1,5 +1,5 @@
 /** Accumulates branch coverage across commands until the code changes, and writes it as lcov for editors. */
-import { join, relative, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { BUILT } from "../base/outputs";
 import { Checkpoint } from "../base/checkpoint";
 import { projectRoot } from "../base/kit-root";
@@ -49,7 +49,7 @@ export function keepCoverage(suite: SuiteResult, width: number, project = projec
     .filter((lab) => isWithin(lab, ran))
     .at(-1);
   if (last === undefined || scenarios.some(({ verdict }) => verdict !== "pass")) return undefined;
-  return noteAfter(last, coverage, programs, { impl, width, lcov: relative(process.cwd(), lcov) });
+  return noteAfter(last, coverage, programs, { impl, width });
 }
 
 /** Whether `tests` includes all tests of the lab part. */
@@ -61,7 +61,7 @@ function noteAfter(
   last: string,
   now: readonly Coverage[],
   programs: readonly Coverage[],
-  where: { impl: string; width: number; lcov: string },
+  where: { impl: string; width: number },
 ): Shown | undefined {
   const { files } = new Sources(where.impl, undefined, serviceFiles());
   const lines = new Map(files.map(({ name, text }) => [name, text.split(/\r\n?|\n/)]));

@@ -231,7 +231,7 @@ test("a failed run's trace is read once for terminal, page, log and JSON", () =>
 test("a failed audit isn't counted as a failed test", () => {
   const audit = { ...FAILED_RESULT.shown!, edits: "a20.0-1", followUps: 1 };
   const text = printSuite(suiteWith([{ ...FAILED_RESULT, runs: [audit], shown: audit }]));
-  expect(text).toContain("Lab 2A: 1 test passed, an extra run failed");
+  expect(text).toContain("Lab 2A: an extra run failed, 1 test passed");
 });
 
 test("a failing lab part's points aren't shown until it has run its spare seeds", () => {

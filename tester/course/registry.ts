@@ -253,7 +253,7 @@ export function findScenario(lab: string, name: string): Scenario | undefined {
   const { search } = labPart(lab);
   const oldWalk = OLD_WALKS.test(name) ? scenariosOf(lab).at(0) : undefined;
   const definition =
-    (oldWalk && { ...oldWalk, title: "a random walk" }) ??
+    (oldWalk && { ...oldWalk, title: "random faults" }) ??
     byHandIn(labPart(lab), name) ??
     (search && findExploreScenario(name, search));
   return definition && { ...definition, ...inheritedFields(lab, name) };

@@ -55,7 +55,9 @@ export function whyUnwalkable(test: Scenario, edit: EditOf<"walk"> | undefined):
   if (edit?.extent === undefined) return undefined;
   const { dimension } = edit.extent;
   const allowed = edit.version === NARROW_WALK_VERSION ? [] : dimensionsOf(walkTraitsOf(test, edit.servers));
-  return allowed.includes(dimension) ? undefined : `This walk can't have "${dimension}": copy the whole token again.`;
+  return allowed.includes(dimension)
+    ? undefined
+    : `This extra run can't have "${dimension}": copy the whole token again.`;
 }
 
 /** Returns the test as a walk. It is unchanged if there is no edit, or if it allows no walks. */
@@ -81,7 +83,7 @@ export function walkedTest(test: Scenario, edit: EditOf<"walk"> | undefined): Sc
     ...test,
     asksOnce,
     snapshotBytes,
-    title: `a random walk of ${counted(servers, "server")}`,
+    title: `random faults on ${counted(servers, "server")}`,
     servers,
     network: reliable,
     shows: ["election"],

@@ -86,3 +86,12 @@ test("every demand has a title, and cites a paper unless it is the kit's own", (
   const uncited = Object.entries(DEMANDS).filter(([, { source }]) => !/^(Raft|VR) §\d/.test(source));
   expect(uncited.map(([name, { source }]) => name + source)).toEqual(["no-snapshot", "own", "end"]);
 });
+
+test.each([
+  ["at least 3 requests", "2 requests", "too few messages"],
+  ["at most 3 requests", "4 requests", "too many messages"],
+  ["at most 3 bytes", "4 bytes", "too many bytes"],
+])("a demand for %s that gets %s says %s", (expected, got, words) => {
+  const violation = violationIn([{ kind: "unmet", demand: "traffic", servers: [], expected, got }]);
+  expect(violation?.what).toBe(`The servers send ${words}.`);
+});

@@ -50,7 +50,7 @@ export const DEMANDS: Readonly<Record<DemandName, Demand>> = {
   traffic: {
     title: "Servers send only as many messages as Raft needs",
     source: "Raft §5.2, §5.3",
-    what: "The servers send too many messages, or too few.",
+    what: "The servers send too many messages.",
     isSafety: false,
   },
   "index-of-start": {
@@ -121,6 +121,11 @@ export const DEMANDS: Readonly<Record<DemandName, Demand>> = {
   },
 };
 
+function trafficText(expected: string, got: string): string {
+  if (expected.startsWith("at least")) return "The servers send too few messages.";
+  return /^\d+ bytes/.test(got) ? "The servers send too many bytes." : DEMANDS.traffic.what;
+}
+
 /** Turns an `unmet` event of the trace into a violation. */
 export const demands: Law = {
   name: "demand",
@@ -130,7 +135,8 @@ export const demands: Law = {
   fold: () => (event) => {
     if (event.kind !== "unmet") return undefined;
     const { demand, servers, expected, got } = event;
-    const { title, source, what } = DEMANDS[demand];
+    const { title, source } = DEMANDS[demand];
+    const what = demand === "traffic" ? trafficText(expected, got) : DEMANDS[demand].what;
     return { law: demand, title, source, what, servers, expected, got };
   },
 };

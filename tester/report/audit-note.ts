@@ -27,7 +27,7 @@ export function auditNote(outcome: RunOutcome): Shown | undefined {
   if (audit === undefined) return undefined;
   const test = findScenario(lab, scenario);
   const from = auditedAtUs === undefined ? line`` : line`from ${secondsOf(auditedAtUs)}, `;
-  const opening = line`This run is an audit: ${from}the tester`;
+  const opening = line`This is an extra run: ${from}the tester`;
   if (audit.kind === "continuation") return line`${opening} ${lastActions(audit, test, powerCut !== undefined)}.`;
   const who = listed(audit.members.map((id) => nameOf(id, stats.servers || Infinity)));
   return line`${opening} ${actionOf(edited, who, test?.groups !== undefined)}.`;

@@ -141,7 +141,7 @@ test("long output is cut to its last lines with a note, and long lines are trunc
 });
 
 test.each([
-  [4, "This run is an audit"],
+  [4, "This is an extra run"],
   [25, "cut the power"],
 ])("in %i rows, an audit with many faults says: %s", (rows, words) => {
   const audit = { ...FAILED, edits: "q9.7.second-reign.loss,a20.0-1", auditedAtUs: 1_000 };
@@ -161,13 +161,13 @@ test.each([
   ],
 ])("the audit %s/%s+%s says that the tester %s", (lab, scenario, names, actions) => {
   const note = auditNote({ ...FAILED, lab, scenario, edits: `q9.7.${names}`, auditedAtUs: 1_000 });
-  expect(note).toBe(`This run is an audit: from 0.001 s, the tester ${actions}.`);
+  expect(note).toBe(`This is an extra run: from 0.001 s, the tester ${actions}.`);
 });
 
 test("a failure's page says that the run is an audit", () => {
   const runReport = runReportOf({ ...FAILED, violation: { ...VIOLATION, n: 0 }, edits: "a20.0-1", auditedAtUs: 1_000 });
   const events = [{ n: 0, atUs: 2_000, kind: "state", server: 0, term: 1, isLeader: true }] as const;
-  expect(timelineReport({ runReport, events, impl: "starter" }).test).toMatch(/^This run is an audit/);
+  expect(timelineReport({ runReport, events, impl: "starter" }).test).toMatch(/^This is an extra run/);
 });
 
 test("color doesn't change the text", () => {

@@ -28,7 +28,7 @@ test("a hidden test has no file, and a student's test has its own", () => {
 });
 
 test("a walk doesn't claim to follow the test's script", () => {
-  expect(testNote({ ...FAILED, edits: "g3.1" })).toMatch(/^This run is a walk/);
+  expect(testNote({ ...FAILED, edits: "g3.1" })).toMatch(/^This is an extra run/);
 });
 
 test("in a course, a built-in test's path leads into the installed kit, unless the course replaces the test", () => {

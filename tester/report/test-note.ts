@@ -39,10 +39,10 @@ export function testNote({ lab, scenario, edits, auditedAtUs }: RunOutcome): Sho
   const { extent } = ofKind(parseEdits(edits), "walk").at(-1) ?? {};
   if (extent !== undefined)
     return shownLine(
-      `This run is a walk: the tester planned random faults, and ${DIMENSIONS[extent.dimension].describe(extent.size)}.`,
+      `This is an extra run: the tester planned random faults, and ${DIMENSIONS[extent.dimension].describe(extent.size)}.`,
     );
   if (kinds.includes("walk"))
-    return line`This run is a walk: the tester replaced the test's script with faults that it chose at random.`;
+    return line`This is an extra run: the tester replaced the test's script with faults that it chose at random.`;
   const test = findScenario(lab, scenario);
   if (test === undefined || test.isHidden) return undefined;
   const file = fileOfTest(test);

@@ -106,7 +106,7 @@ test("lists restarts, mid-event crashes, snapshots and the requests of the clerk
     { kind: "ok", server: 3, operation: 3, value: "v" },
   ];
   expect(describeLastEvents(traceOf(events), violation(8, 0, 3), 3)).toEqual([
-    "1.000 s  tester: crash S0 mid-event, after 2 of 5 effects",
+    "1.000 s  tester: crash S0 mid-event, after 2 of 5 actions",
     "2.000 s  tester: restart S0",
     "3.000 s  S0 applies a snapshot of everything up to index 20",
     '4.000 s  C0 calls append("k", "v")',

@@ -208,7 +208,7 @@ function stormOf({ storm }: ClusterEngine, language?: Language): RunOutcome["sto
   return language?.polls && (storm?.calls ?? 0) < STORM_PER_SECOND ? undefined : storm;
 }
 
-const NOT_REPEATED = "An audit or a walk didn't pass at first, but passed when it was replayed.";
+const NOT_REPEATED = "An extra run didn't pass at first, but passed when it was replayed.";
 
 /**
  * Repeats a failed run from its token, and returns the rerun. If that passes, the verdict is `unknown`.

@@ -93,7 +93,7 @@ export function areAuditsMoot(tests: readonly TestScore[], rules: PartRules, poi
 
 const CAPPED_BECAUSE: Readonly<Record<PenalizedRun["because"], string>> = {
   safety: "a run broke a safety law",
-  "follow-up": "an audit or a walk failed",
+  "follow-up": "an extra run failed",
 };
 
 export function whyCapped({ because }: Pick<PenalizedRun, "because">): string {

@@ -59,7 +59,7 @@ test("a deduction gives its arithmetic, and names no hidden test and none of its
 test("a failed walk is called a walk, although its family keeps the stored name", () => {
   const walked = { ...makeAudited(100, "random faults"), scenario: "churn", title: "churn" };
   expect(scorePart([walked], SCALE).deductions).toMatchObject([
-    { name: "random faults", reason: expect.stringMatching(/^A walk failed in "churn"/) },
+    { name: "random faults", reason: expect.stringMatching(/^An extra run with random faults failed in "churn"/) },
   ]);
 });
 

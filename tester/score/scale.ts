@@ -4,7 +4,7 @@
  */
 import { sumBy } from "../base/sum";
 import type { Deduction, NamedTestScore } from "./deduction";
-import { FAMILIES, UNCHECKED, WALKS } from "./families";
+import { FAMILIES, UNCHECKED } from "./families";
 import { roundPoints } from "./round-points";
 import type { TestScore } from "./test-score";
 
@@ -40,9 +40,7 @@ const CHARGES: readonly Charge[] = [
     what:
       family === UNCHECKED
         ? "A run broke a law that the course's own tests don't check"
-        : family === WALKS
-          ? "A walk failed"
-          : `An extra run with ${family} failed`,
+        : `An extra run with ${family} failed`,
     isCausedBy: ({ failedFamilies = [] }) => failedFamilies.includes(family),
   })),
 ];

@@ -16,7 +16,7 @@ test.each(RELEASED)("a released token with %s still parses", (name) => {
 });
 
 test.each(["second-rain", "constructor"])("a token with the unknown story %s is refused", (name) => {
-  expect(() => checkEdits(`f3,q9.7.loss.${name}`)).toThrow(`"${name}" isn't a part of an audit`);
+  expect(() => checkEdits(`f3,q9.7.loss.${name}`)).toThrow(`"${name}" isn't a part of an extra run`);
 });
 
 test.each(["name", "summary"] as const)("each story has its own %s", (field) => {

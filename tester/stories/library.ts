@@ -18,7 +18,7 @@ const GONE: Story = { name: "", summary: "injected further faults", play: () => 
 /** @throws Error if no release has had such a story */
 export function storyNamed(name: string): Story {
   const story = RETIRED.has(name) ? GONE : STORIES.find((each) => each.name === name);
-  if (story === undefined) throw new Error(`"${name}" isn't a part of an audit: copy the whole token again`);
+  if (story === undefined) throw new Error(`"${name}" isn't a part of an extra run: copy the whole token again`);
   return story;
 }
 

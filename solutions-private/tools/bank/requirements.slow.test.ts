@@ -125,7 +125,7 @@ test("calm allows for a back-off of 2 s", async () => {
 test.each(["g3.1v7.delay9", "g2.1v8.delay9", "g3.1v8.restarts9"])("%s has no verdict in Lab 2B", async (edits) => {
   const program = new LoadedProgram(await buildProgram(REFERENCE, "raft"));
   const { outcome } = await runOnce(program, findScenario("2b", "random-faults")!, 1, edits);
-  expect(outcome).toMatchObject({ verdict: "unknown", reason: expect.stringContaining("This walk can't have") });
+  expect(outcome).toMatchObject({ verdict: "unknown", reason: expect.stringContaining("This extra run can't have") });
 });
 
 test("a killed server's replies reach nobody", async () => {

@@ -50,7 +50,7 @@ test("malformed or out-of-range edits are rejected with an error message", () =>
 });
 
 test.each([
-  ["dealy60", /: a walk can end only in one of \.log, .*, \.delay, followed by a number$/],
+  ["dealy60", /: an extra run can end only in one of \.log, .*, \.delay, followed by a number$/],
   ["delay", /: \.delay needs a number from 1 to 60$/],
   ["delay600", /: \.delay needs a number from 1 to 60$/],
 ])("a walk with the ending .%s is rejected in one sentence", (ending, message) => {

@@ -9,7 +9,7 @@ import { DIMENSIONS, type Extent } from "./dimensions";
 
 const EDITS_FORM = [
   "f3, c3, w3   skip the third fault, command or wait (f3-9: a range)",
-  "t3           skip the third step of a walk",
+  "t3           skip the third step of an extra run",
   "w3.120       end the third wait after 120 ms",
   "s3           run with three servers",
   "k2           never boot node 2 (clerks are numbered after servers)",
@@ -20,7 +20,7 @@ const EDITS_FORM = [
   "e0.5         fire the fifth timer of S0 immediately",
   "p7.3.60      use priority schedule 7, with depth 3 over 60 messages",
   "r5.7         switch to sequence 7 at the fifth random fault",
-  "g3.17v8      run walk 17 of version 0.8 on three servers instead",
+  "g3.17v8      play extra run 17 of version 0.8 on three servers instead",
   "g3.17v8.log90  the same, but large in one dimension, within its range",
   "a412.2-0     crash all servers after event 412, and restart S2, S0",
   "i412.2-0     let only S2 and S0 continue after event 412",
@@ -232,7 +232,7 @@ function mistakeInWalkEnding(text: string): string | undefined {
   if (name === undefined) return undefined;
   if (!Object.hasOwn(DIMENSIONS, name)) {
     const endings = Object.keys(DIMENSIONS).map((each) => `.${each}`);
-    return `a walk can end only in one of ${endings.join(", ")}, followed by a number`;
+    return `an extra run can end only in one of ${endings.join(", ")}, followed by a number`;
   }
   const { end } = DIMENSIONS[name as Extent["dimension"]];
   const isInRange = /^[1-9]\d*$/.test(size) && Number(size) <= end;

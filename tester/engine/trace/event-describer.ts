@@ -83,10 +83,10 @@ const VOCABULARY: EventVocabulary = {
       incarnation === 1 ? undefined : `tester: restart ${name(server)}`,
   },
   crash: {
-    label: ({ kept, cut }) => (cut === 0 ? "✕ crash" : `✕ crash: ${kept} of ${counted(kept + cut, "effect")}`),
-    line: ({ kept, cut }) => (cut === 0 ? "CRASHES" : `CRASHES after ${kept} of ${counted(kept + cut, "effect")}`),
+    label: ({ kept, cut }) => (cut === 0 ? "✕ crash" : `✕ crash: ${kept} of ${counted(kept + cut, "action")}`),
+    line: ({ kept, cut }) => (cut === 0 ? "CRASHES" : `CRASHES after ${kept} of ${counted(kept + cut, "action")}`),
     sentence({ server, kept, cut }, { name }) {
-      const how = cut === 0 ? "" : ` mid-event, after ${kept} of ${counted(kept + cut, "effect")}`;
+      const how = cut === 0 ? "" : ` mid-event, after ${kept} of ${counted(kept + cut, "action")}`;
       return `tester: crash ${name(server)}${how}`;
     },
   },

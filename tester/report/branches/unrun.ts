@@ -16,7 +16,6 @@ const QUOTED_MIN = 30;
 
 export interface UnrunOptions {
   impl: string;
-  lcov: string;
   width: number;
   textAt(file: string, line: number): string;
   /**
@@ -28,10 +27,10 @@ export interface UnrunOptions {
 }
 
 export function unrunText(branches: readonly SourceBranch[], options: UnrunOptions): Shown {
-  const { lcov, width, waitsFor, isWhole } = options;
+  const { width, waitsFor, isWhole } = options;
   const counted = branches.filter(({ kind }) => kind !== "function" && kind !== "rest");
   const ran = counted.filter(({ count }) => count > 0).length;
-  const head = line`The tests ran ${ran} of your ${counted.length} branches: see ${shownLine(lcov)}.`;
+  const head = line`The tests ran ${ran} of your ${counted.length} branches.`;
   if (waitsFor !== undefined) return fitToWidth(line`${head} Lab ${labName(waitsFor)}'s tests cover more.`, width);
   const unrun = worthListing(branches, options);
   if (unrun.length === 0) return fitToWidth(head, width);

@@ -8,6 +8,6 @@ import { auditNote } from "../audit-note";
 export function failureName(title: string, run: RunOutcome): Shown {
   const kinds = parseEdits(run.edits).map(({ kind }) => kind);
   if (kinds.includes("list")) return line`a counterexample`;
-  if (kinds.includes("walk")) return line`an extra run with random steps`;
+  if (kinds.includes("walk")) return line`an extra run with random faults`;
   return auditNote(run) === undefined ? shownLine(title) : line`an extra run after "${shownLine(title)}"`;
 }

@@ -186,7 +186,7 @@ test("a full report says what its test does", () => {
 });
 
 test.each([
-  ["an extra run with random steps", { edits: "g3.1" }],
+  ["an extra run with random faults", { edits: "g3.1" }],
   ['an extra run after "speed"', { edits: "a20.0-1", auditedAtUs: 1_000 }],
 ])("the heading and the last rows call the failure %s", (name, extra) => {
   const run = { ...FAILED, ...extra };

@@ -23,8 +23,9 @@ export function testCounts(tests: readonly ScenarioResult[]): Shown[] {
     count(verdict) > 0 ? [line`${count(verdict)} ${words}`] : [];
   const isOnlyExtra = count("fail") === 0 && tests.some(({ runs }) => runs.some(isFailedExtraRun));
   return [
+    ...(isOnlyExtra ? [line`an extra run failed`] : []),
     line`${counted(count("pass"), "test")} passed`,
-    ...(isOnlyExtra ? [line`an extra run failed`] : term("fail", line`failed`)),
+    ...term("fail", line`failed`),
     ...term("not-started", line`not started`),
     ...term("unknown", line`undecided`),
   ];

@@ -68,6 +68,6 @@ test("two errors in the student's code have two headings", () => {
 
 test("a walk that passed doesn't go by its test's title", () => {
   const walk = outcomeWith({ edits: "g3.17v8.delay6" });
-  expect(passedLine(resultWith([walk]), plain)).toContain("an extra run with random steps (a walk)");
+  expect(passedLine(resultWith([walk]), plain)).toContain("an extra run with random faults");
   expect(passedLine(resultWith([outcomeWith(), walk]), plain)).toContain("initial election");
 });

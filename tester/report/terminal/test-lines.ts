@@ -46,7 +46,7 @@ export function passedLine({ title, runs }: ScenarioResult, paint: Paint): Shown
   const values = [line`${fixed(virtualUs / 1_000_000, 1)} s`, rpcs, bytes, commits];
   const numbers = values.map((value, i) => aligned(value, NUMBERS[i][1]));
   const isWalk = ofKind(parseEdits(runs[0].edits), "walk").length > 0;
-  const subject = isWalk ? line`an extra run with random steps (a walk)` : shownLine(title);
+  const subject = isWalk ? line`an extra run with random faults` : shownLine(title);
   const name = padded(cutShown(subject, TITLE_WIDTH), TITLE_WIDTH);
   return line`${paint.good(line`Passed`)}  ${name}${joined(numbers, "")}`;
 }

@@ -80,3 +80,8 @@ test("doesn't warn of their correct forms", () => {
     new Int32Array(1).sort();`;
   expect(problemsIn(statements)).toEqual([]);
 });
+
+test("a helper that takes only some names doesn't make a method unknown", () => {
+  const statements = 'const send = (name: "Raft.vote") => name; send("Raft.tick");';
+  expect(problemsIn(statements)).toEqual([expect.stringMatching(/^error TS2345/)]);
+});

@@ -180,7 +180,8 @@ function problemOf({ file, start, length = 0, messageText, code }: ts.Diagnostic
     // api.ts wraps reply types in NoInfer, which would only confuse the student.
     .replace(/NoInfer<(\w+)>/g, "$1");
   const marked = file?.text.slice(start).slice(0, Math.min(length, TEXT_MAX));
-  const text = forStudents(code, words.slice(0, TEXT_MAX), marked);
+  const before = file?.text.slice(0, start).slice(-TEXT_MAX);
+  const text = forStudents(code, words.slice(0, TEXT_MAX), marked, before);
   return file === undefined || start === undefined ? { text } : { ...placeOf(file, start), text };
 }
 

@@ -79,7 +79,9 @@ export function noSuchMethod(name: string, known: readonly string[]): string {
   return `calls "${name}", but class ${owner} has no public method ${method}${didYouMean(method, methods)}`;
 }
 
-function aboutCall(words: string): string | undefined {
+/** Another function may take only some of the RPC names, or strings that merely look like them. */
+function aboutCall(words: string, before: string): string | undefined {
+  if (!/\.call(<[^()]*>)?\(\s*$/.test(before)) return undefined;
   const [, name, types = ""] = METHOD.exec(words) ?? [];
   const known = types.match(/(?<=")[A-Z]\w*\.\w+(?=")/g);
   return known === null ? undefined : noSuchMethod(name, known);
@@ -117,12 +119,15 @@ function withoutSettings(words: string): string {
   return sentences.filter((sentence) => !SETTING.test(sentence)).join("");
 }
 
-/** Returns the text of a problem, given tsc's error code and message, and the source text that it marks. */
-export function forStudents(code: number, words: string, marked = ""): string {
+/**
+ * Returns the text of a problem, given tsc's error code and message, the source text that it marks, and the text before
+ * that.
+ */
+export function forStudents(code: number, words: string, marked = "", before = ""): string {
   return (
     aboutImport(words, marked) ??
     aboutName(words) ??
-    aboutCall(words) ??
+    aboutCall(words, before) ??
     aboutLanguage(words) ??
     `error TS${code}: ${withoutSettings(words)}`
   );
