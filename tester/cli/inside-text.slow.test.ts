@@ -46,7 +46,7 @@ test.each([
 
 test("student text is escaped in a failed run's log", async () => {
   const { stdout } = await raftlab(["test", "2a/initial-election", "--seed", "2", "--impl", SPOOF, "--no-shrink"]);
-  const [, page] = /Timeline: {2}(\S+)\.html/.exec(stdout)!;
+  const [, page] = /Timeline: +(\S+)\.html/.exec(stdout)!;
   expectHarmless({ stdout: readFileSync(`${page}.log`, "utf8"), stderr: "" });
 });
 

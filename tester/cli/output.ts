@@ -29,6 +29,8 @@ import type { CourseEdition } from "../submission/language";
 import { editionAt } from "./course-numbers";
 import { SuiteOutput, type SuiteOutputOptions } from "./suite-output";
 import { withRunReports } from "../explain/explain";
+import { traceOf } from "../explain/parsed-trace";
+import { isListable } from "../search/shrink/first-lists";
 import { failuresFolder } from "./kept-failure";
 import { rehearsalOffer } from "./rehearsal-offer";
 import { hasHint } from "./student/failure/hints";
@@ -69,7 +71,6 @@ export function terminalReport(
     width,
     ...(screen && {
       rowsTaken: () => rowsOf(takeAsides(), width) + rowsAfter(screen, width),
-      rowsAfter: rowsAfter(screen, width),
       rehearsal: (labs) => [rehearsalOffer(labs, impl, screen.protocol)],
       gapIn: (lab) => firstGapIn(impl, lab, screen.protocol),
     }),
@@ -81,6 +82,7 @@ export function terminalReport(
     isOnline,
     remember: (failure) => keepLastShown({ token: failure.shown!.token, impl }),
     hasHint: (failure) => areHintsAllowed() && hasHint(failure),
+    canShrink: ({ shown: run, trace }) => trace !== undefined && isListable(traceOf(run!, trace).events),
     progress: progressOn(process.stderr),
     failures: failureFiles(),
   });

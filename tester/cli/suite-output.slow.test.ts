@@ -78,27 +78,18 @@ function makeFailure(scenario: string, events: number): ScenarioResult {
   return { ...FAILED_RESULT, scenario, title: scenario, shown: run };
 }
 
-test("the most basic failure is shown, and the report ends with its name, the sum and the next command", () => {
+test("the most basic failure is shown, and the report ends with the sum and the next command", () => {
   const text = printSuite(
     suiteWith([PASSED_RESULT, makeFailure("long", 900), makeFailure("short", 90), PASSED_RESULT]),
   );
   expect(text).toBe(`FAILED  long (Lab 2A, seed 7)
-
-  Last events:
-    0.911 s  S0 becomes leader of term 3
-    1.190 s  S1 votes for S2 in term 3
-
-  What the servers printed:
-    1.203 s  S2: won with 2 votes
-
-  Often: votedFor isn't kept for the whole term.
-
   Broken law: At most one leader per term (Raft §5.2), at 1.204 s, S0 and S2
   S2 became leader of term 3, which S0 has led since 0.911 s.
     expected  one leader in term 3
     got       S0 and S2
+  Often: votedFor isn't kept for the whole term.
 
-Failed: long. See all with ALL=1 or --all.
+See all with ALL=1 or --all.
 Lab 2A: 2 tests passed, 2 failed, others not run
 Replay: npx raftlab replay 2a/long/7
 `);
@@ -129,7 +120,7 @@ test.each([
 test("warnings are printed next to the diagnosis, and only if a test fails", () => {
   const warnings = [{ file: "raft.ts", line: 1, column: 2, text: "warning: nothing waits here" }];
   expect(printSuite(suiteWith([FAILED_RESULT]), { warnings })).toMatch(
-    /^starter\/raft.ts:1:2 - warning: nothing waits.*\n.*\n {2}Broken law/m,
+    /Broken law[^]*^starter\/raft.ts:1:2 - warning: nothing waits/m,
   );
   expect(printSuite(suiteWith([PASSED_RESULT]), { warnings })).not.toContain("warning");
 });
@@ -183,7 +174,7 @@ test("a failed run leaves a timeline, and the report names it", () => {
   trace.record(0, runEvent({ scenario: "re-election", seed: 7 }));
   trace.record(1_000, { kind: "boot", server: 2, incarnation: 1 });
   const text = printSuite(suiteWith([{ ...FAILED_RESULT, trace: trace.jsonl() }]));
-  expect(text).toMatch(/ {2}Timeline: {2}\S+starter-2a-initial-election-7\.html\n/);
+  expect(text).toMatch(/Timeline: +\S+starter-2a-initial-election-7\.html\n/);
   expect(readdirSync(folder)).toEqual(["starter-2a-initial-election-7.html", "starter-2a-initial-election-7.log"]);
   for (const file of readdirSync(folder)) {
     expect(readFileSync(join(folder, file), "utf8")).toContain("At most one leader per term");

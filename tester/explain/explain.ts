@@ -2,12 +2,13 @@
  * The commands' only entry point to the diagnosis. They explain a result here, and then pass it to report/ for
  * printing.
  */
-import { line, shown } from "../base/text/shown";
+import { line, shown, type Shown } from "../base/text/shown";
 import type { TraceEvent } from "../engine/trace/event";
 import { protocolIn } from "../protocols/protocols";
 import { REPLAY_TRACE_MAX } from "../run/limits";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
+import { eventOfViolation, withAbsences } from "./absent-servers";
 import { runReportOf, type RunReport } from "./run-report";
 import type { Diagnosis, Explanation } from "./diagnosis";
 import { traceOf } from "./parsed-trace";
@@ -58,7 +59,27 @@ function reportOn({ shown: run, trace: jsonl, traceExceeds }: TracedRun): RunRep
   const [first] = events;
   // A hunt is an exercise in which the student must find the bug, so it gets no diagnosis.
   if (first.kind === "run" && first.facts.isHunt) return runReportOf(run);
-  const found = diagnoseSafely(events, violation);
+  return withAbsentServers(diagnosedReport(run, events), events);
+}
+
+/** Every sentence about the failure says which of its servers are absent. The stored diagnosis stays as it is. */
+function withAbsentServers(report: RunReport, events: readonly TraceEvent[]): RunReport {
+  const failure = report.failure!;
+  const { violation, origin, facts } = failure;
+  const mark = (text: Shown, n: number): Shown => shown(withAbsences(text, events, n));
+  const end = eventOfViolation(events, report.run.violation!);
+  // An error's text is the program's own.
+  const what = violation.law === "submission" ? violation.what : mark(violation.what, end);
+  const marked = {
+    violation: { ...violation, what, got: mark(violation.got, end) },
+    origin: origin && { ...origin, what: mark(origin.what, origin.n) },
+    facts: facts.map((text) => mark(text, end)),
+  };
+  return { ...report, failure: { ...failure, ...marked } };
+}
+
+function diagnosedReport(run: RunOutcome, events: readonly TraceEvent[]): RunReport {
+  const found = diagnoseSafely(events, run.violation!);
   if (run.stalls === undefined) return runReportOf(run, diagnosisOf(found, events));
   if (outlastsStalls(found, events)) return runReportOf({ ...run, stalls: undefined }, diagnosisOf(found, events));
   return runReportOf(run, diagnosisOf(explainStalls(events, found.broken), events));

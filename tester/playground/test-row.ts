@@ -1,9 +1,9 @@
 /** Turns a test's result into a row of the page's list of tests. */
 import { counted } from "../base/text/counted";
-import { line, paragraph } from "../base/text/shown";
+import { paragraph } from "../base/text/shown";
 import { traceOf } from "../explain/parsed-trace";
 import type { ExplainedResult } from "../explain/explain";
-import { briefBackground, briefEnding } from "../report/brief-failure";
+import { briefFailure } from "../report/brief-failure";
 import { codeContextOf } from "../report/code-context";
 import { DEFAULT_IMPL } from "../report/run-commands";
 import { logSection, replayLine } from "../report/failure";
@@ -31,10 +31,11 @@ export function rowOf(result: ExplainedResult, width: number): TestRow {
   }
   if (verdict === "unknown") return { name, verdict, note: run.reason ?? "", report: run.token };
   const options = { impl: DEFAULT_IMPL, paint, width, codeContext: codeContextOf(result) };
-  // A pane shows the top of a text, so the diagnosis and the code come first here.
-  const ending = briefEnding(runReport!, options, Infinity).slice(1);
-  const background = briefBackground(runReport!, options, Infinity);
-  const apart = background[0] ? [line``, ...background] : background;
-  const report = paragraph([...ending, ...apart, line``, replayLine(run.token, DEFAULT_IMPL)]);
+  const printed = logSection(run.logs, paint, width).slice(1);
+  const report = paragraph([
+    ...briefFailure(runReport!, options, Infinity),
+    ...printed,
+    replayLine(run.token, DEFAULT_IMPL),
+  ]);
   return { name, verdict, title: failureName(result.title, run), note: run.violation?.title ?? "", report };
 }

@@ -1,14 +1,13 @@
 import { FORGETFUL, inspectLines } from "../explain/replay/lines.fixture";
 import { conditionNote } from "../explain/replay/ran-line";
-import { briefBackground, briefEnding } from "./brief-failure";
+import { briefFailure } from "./brief-failure";
 import { codeContextOf } from "./code-context";
 import { paintFor } from "./terminal/paint";
 
-test("the screen has the test, the mistake, the events with the prints, and the line that did it", async () => {
-  const result = await inspectLines(FORGETFUL.replace("this.forgot = true", 'console.log("oops")'));
+test("the screen has the mistake, and the line that did it", async () => {
+  const result = await inspectLines(FORGETFUL);
   const options = { impl: "starter", paint: paintFor(false), codeContext: codeContextOf(result) };
-  expect(briefBackground(result.runReport!, options, 20).join("\n")).toMatch(/initial-election\.ts[^]*S\d: oops/);
-  expect(briefEnding(result.runReport!, options, 20).join("\n")).toMatch(
+  expect(briefFailure(result.runReport!, options, 20).join("\n")).toMatch(
     /goes back[^]*in tick[^]*> 22 \| +this\.term = 0;/,
   );
 });
@@ -26,7 +25,9 @@ test("if the search for a line throws, a user is told so in place of the frame, 
   expect(() => codeContextOf(broken)).toThrow();
   const environment = jest.replaceProperty(process, "env", {});
   const options = { impl: "starter", paint: paintFor(false), codeContext: codeContextOf(broken) };
-  expect(briefEnding(result.runReport!, options, 20).join("\n")).toMatch(/goes back[^]*an error in raftlab: TypeError/);
+  expect(briefFailure(result.runReport!, options, 20).join("\n")).toMatch(
+    /goes back[^]*an error in raftlab: TypeError/,
+  );
   environment.restore();
 });
 
@@ -55,25 +56,4 @@ test("the frame doesn't depend on a finding's wording", async () => {
 test("an outcome isn't attributed to the first line of a longer condition", () => {
   const ran = { file: "raft.ts", line: 2, within: { line: 1, name: "ring" }, outcome: "true" } as const;
   expect(conditionNote({ ...ran, text: "if (isLate(now)" })).toBe("the whole condition was true");
-});
-
-test("what servers print after the violation is left out", async () => {
-  const result = await inspectLines(
-    'begin() {\nconsole.log("early");\nsetTimeout(() => { console.log("late"); this.missing(); }, 500);\n}',
-  );
-  result.runReport!.run.violation!.atUs = 400_000;
-  expect(codeContextOf(result).printed!.at(-1)!.text).toContain("early");
-});
-
-test("in another language, a warning is the kit's, and isn't shown as the program's output", async () => {
-  const result = await inspectLines(
-    'begin() {\nconsole.warn("early");\nsetTimeout(() => { console.log("late"); this.missing(); }, 500);\n}',
-  );
-  result.runReport!.run.violation!.atUs = 400_000;
-  const printed = [result.code!, { ...result.code!, texts: {} }].map((code) =>
-    codeContextOf({ ...result, code })
-      .printed!.map(({ text }) => text)
-      .join(),
-  );
-  expect(printed).toEqual([expect.stringContaining("early"), ""]);
 });

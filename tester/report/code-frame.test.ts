@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { columnsOf } from "./terminal/wrap";
 import { paintFor } from "./terminal/paint";
-import { codeFrame, codeFrames } from "./code-frame";
+import { codeFrame } from "./code-frame";
 import type { Site } from "../explain/locate/site";
 
 const OPTIONS = { impl: "starter", width: 60, paint: paintFor(false) };
@@ -10,7 +10,6 @@ const SITE: Site = {
   source: ["class A {", "\tring() {", "\t\tif (isLate(now)) return;", "", "\t\tbell();", "\t}", "}"],
   within: { name: "ring", first: 2, last: 6 },
   line: 3,
-  weights: [[3, 1]],
   n: 0,
   when: "on S0 at 1.320 s",
   note: "this was true",
@@ -45,26 +44,12 @@ const LONG: Site = {
   source: Array.from({ length: 60 }, (_, i) => `step(${i + 1});`),
   within: { name: "ring", first: 1, last: 30 },
   line: 15,
-  weights: [[15, 1]],
   isOfCondition: false,
 };
 
 const numbersIn = (rows: readonly string[]) => rows.flatMap((row) => /^ {2}[> ] +(\d+) \|/.exec(row)?.[1] ?? []).join();
 
-test("a frame moves toward the lines that its marked line depends on", () => {
+test("a frame surrounds its marked line, and stays within its function", () => {
   expect(numbersIn(codeFrame(LONG, OPTIONS, 7))).toBe("13,14,15,16,17");
-  expect(numbersIn(codeFrame({ ...LONG, weights: [...LONG.weights, [12, 0.9]] }, OPTIONS, 7))).toBe("12,13,14,15,16");
-});
-
-test("a second frame shows a likely place elsewhere, but not an unlikely one", () => {
-  const other = (weight: number): Site => ({
-    ...LONG,
-    within: { name: "bell", first: 40, last: 44 },
-    line: 42,
-    weights: [[42, weight]],
-  });
-  const frames = codeFrames(LONG, [other(0.9)], OPTIONS, 14);
-  expect([frames.length, frames.filter((row) => row.includes("^")).length]).toEqual([14, 1]);
-  expect(frames.join("\n")).toMatch(/in ring[^]*> 15[^]*in bell[^]*> 42/);
-  expect(codeFrames(LONG, [other(0.02)], OPTIONS, 14)).toEqual(codeFrame(LONG, OPTIONS, 14));
+  expect(numbersIn(codeFrame({ ...LONG, line: 30 }, OPTIONS, 7))).toBe("26,27,28,29,30");
 });

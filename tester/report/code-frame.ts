@@ -2,7 +2,6 @@
 import { codeFrameColumns } from "@babel/code-frame";
 import { cutShown, line, shownLine, type Shown } from "../base/text/shown";
 import { languageOfFile } from "../submission/languages";
-import { chooseFrames, windowsOf } from "./frame-windows";
 import { CODE_MAX, pathIn } from "./source-lines";
 import { columnsOf, cutTo, wrapLine } from "./terminal/wrap";
 import type { Paint } from "./terminal/paint";
@@ -14,8 +13,10 @@ const FRAME_ROWS = 20;
 /** Limits on the values under the marked line: their number, and their distance from the gutter. */
 const VALUES_MAX = 6;
 const VALUES_INDENT = 10;
-/** Long lines are cut rather than wrapped, if a frame would otherwise have fewer lines than this. */
-const LINES_WANTED = 12;
+/** A long line is never cut if it is this close to the marked one. */
+const WRAPPED_REACH = 2;
+/** The share of a frame's other lines that come before the marked one. */
+const SHARE_ABOVE = 0.6;
 
 interface FrameOptions {
   /** The submission's folder, as the user typed it. */
@@ -36,40 +37,24 @@ function headingOf(site: Site, { impl, width }: FrameOptions): Shown[] {
   return clipToRows([columnsOf(whole) > width ? short : whole], 2, width);
 }
 
-/** A further frame has no row for a marker, so its heading says how a condition came out. */
-function secondHeading(site: Site, { width }: FrameOptions): Shown[] {
-  const outcome = site.isOfCondition ? line`: ${shownLine(site.note!)}` : "";
-  return [cutTo(line`  Or: ${placeText(site, shownLine(site.file))}${outcome}`, width)];
+/** Returns the first and last of `count` lines around the marked one, within its function. */
+function windowOf({ line: marked, within }: Site, count: number): [first: number, last: number] {
+  const wanted = marked - Math.round((count - 1) * SHARE_ABOVE);
+  const first = Math.max(within.first, Math.min(wanted, within.last - count + 1));
+  return [first, Math.min(within.last, first + count - 1)];
 }
 
 /** Returns at most `rows` rows of at most `width` columns, or none if even the marked line doesn't fit. */
-export function codeFrame(
-  site: Site,
-  options: FrameOptions,
-  rows = FRAME_ROWS,
-  heading = headingOf(site, options),
-): Shown[] {
+export function codeFrame(site: Site, options: FrameOptions, rows = FRAME_ROWS): Shown[] {
+  const heading = headingOf(site, options);
+  const room = Math.min(rows, FRAME_ROWS);
   // A longer frame is better. Among those of one length, it is better to wrap the lines further from the marked one.
-  for (const { first, last } of windowsOf(site)
-    .slice(0, Math.max(0, rows - 1))
-    .reverse())
-    for (const reach of last - first < LINES_WANTED ? [Infinity, 2, site.note === undefined ? -1 : 0] : [Infinity]) {
-      const frame = [...heading, ...rowsFrom(site, first, last, { ...options, reach })];
-      if (frame.length <= Math.min(rows, FRAME_ROWS)) return frame;
+  for (let count = room - heading.length; count > 0; count--)
+    for (const reach of [Infinity, WRAPPED_REACH]) {
+      const frame = [...heading, ...rowsFrom(site, ...windowOf(site, count), { ...options, reach })];
+      if (frame.length <= room) return frame;
     }
   return [];
-}
-
-/** Frames a site. If others are nearly as likely, further frames show those too, without a marker. */
-export function codeFrames(site: Site, others: readonly Site[], options: FrameOptions, rows = FRAME_ROWS): Shown[] {
-  const room = Math.min(rows, FRAME_ROWS);
-  // A frame has a heading and a marker, and usually a row of values.
-  const [, ...more] = chooseFrames([site, ...others], room - (site.values?.length ? 3 : 2));
-  const second = more.flatMap(({ site: other, first, last }) =>
-    codeFrame({ ...other, note: undefined }, options, last - first + 2, secondHeading(other, options)),
-  );
-  const first = codeFrame(site, options, room - second.length);
-  return first.length === 0 ? codeFrame(site, options, room) : [...first, ...second];
 }
 
 function escapeCode(code: string): Shown {
@@ -116,8 +101,7 @@ function rowsFrom(
   return rows.flatMap((row, i) => {
     const pieces = Math.abs(i - at) <= reach ? wrapRow(row, width) : [row];
     if (i !== at) return pieces.map(safe);
-    const under =
-      site.note === undefined ? [] : annotate(pieces.length > 1 ? markerUnder(pieces) : marker, site, width);
+    const under = annotate(pieces.length > 1 ? markerUnder(pieces) : marker, site, width);
     return [...pieces.map(safe).map(paint.strong), ...under.map(safe).map(paint.bad)];
   });
 }
@@ -138,7 +122,7 @@ function markerUnder(pieces: readonly string[]): string {
 }
 
 /** Returns the marker with its note and the values. Values that don't fit beside the marker get a row of their own. */
-function annotate(marker: string, { note = "", values = [] }: Site, width: number): string[] {
+function annotate(marker: string, { note, values = [] }: Site, width: number): string[] {
   const texts = values.slice(0, VALUES_MAX).map(({ text, value }) => escapeCode(`${text} = ${value}`) as string);
   const whole = `${marker} ${note}: ${texts.join(", ")}`;
   if (texts.length > 0 && columnsOf(whole) <= width) return [whole];

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type { Diagnosis } from "../explain/diagnosis";
 import { runReportOf } from "../explain/run-report";
 import { auditNote } from "./audit-note";
-import { briefBackground, briefEnding } from "./brief-failure";
+import { briefFailure } from "./brief-failure";
 import { failureText, logSection } from "./failure";
 import { timelineReport } from "./timeline/page-content";
 import { paintFor } from "./terminal/paint";
@@ -141,11 +141,11 @@ test("long output is cut to its last lines with a note, and long lines are trunc
 });
 
 test.each([
-  [4, "This is an extra run"],
+  [12, "This is an extra run"],
   [25, "cut the power"],
 ])("in %i rows, an audit with many faults says: %s", (rows, words) => {
   const audit = { ...FAILED, edits: "q9.7.second-reign.loss,a20.0-1", auditedAtUs: 1_000 };
-  const lines = briefBackground(runReportOf(audit), plain, rows);
+  const lines = briefFailure(runReportOf(audit), plain, rows);
   expect(lines.join(" ").replace(/ +/g, " ")).toContain(words);
   expect(lines.length).toBeLessThanOrEqual(rows);
 });
@@ -183,15 +183,12 @@ test("each server has its own color", () => {
 });
 
 test.each([
-  [20, 3],
+  [30, 3],
   [8, 1],
-])("in %i rows, a description of three stalls keeps %i of them whole, and its ending", (rows, whole) => {
-  const ending = "Without these delays, the run passes.";
-  const stalls = [...Array<string>(3).fill(`${"word ".repeat(65)}END`), ending];
-  const lines = briefEnding(runReportOf({ ...FAILED, stalls }), { ...plain, width: 80 }, rows).slice(1);
-  expect(lines.filter((each) => each.endsWith("END"))).toHaveLength(whole);
-  expect(lines).toContain(`  ${ending}`);
-  expect(lines.length).toBeLessThanOrEqual(rows);
+])("in %i rows, a description of three stalls keeps %i of them, and cuts none", (rows, whole) => {
+  const stalls = ["A", "B", "C"].map((name) => `${name} ${"word ".repeat(65)}END.`);
+  const text = briefFailure(runReportOf({ ...FAILED, stalls }), plain, rows).join("\n");
+  expect([text.match(/END/g)!.length, text.match(/word/g)!.length]).toEqual([whole, 65 * whole]);
 });
 
 test("a full report repeats its best sentence below the code, where a small terminal still shows it", async () => {
@@ -206,6 +203,6 @@ test("a short report of an exceeded limit keeps the limit and the count", () => 
   const violation = { ...VIOLATION, law: "traffic", expected: "at most 90 messages", got: "118 messages" };
   const facts = [{ kind: "traffic", text: "S0 sent many requests." }];
   const diagnosis = { broken: [], facts, story: [], waiting: [], hidden: [], readAgain: "" };
-  const lines = briefBackground(runReportOf({ ...FAILED, violation }, diagnosis), plain, 8);
+  const lines = briefFailure(runReportOf({ ...FAILED, violation }, diagnosis), plain, 8);
   expect(lines.join("\n")).toMatch(/at most 90 messages\n.*118 messages/);
 });

@@ -7,7 +7,7 @@ import { secondsOf } from "../engine/trace/event";
 import type { Failure, RunReport } from "../explain/run-report";
 import { linkCommand, replayCommand } from "./run-commands";
 import type { CodeContext } from "./code-context";
-import { codeFrames } from "./code-frame";
+import { codeFrame } from "./code-frame";
 import { auditNote } from "./audit-note";
 import { bestSentences } from "./best-sentence";
 import { contrastLines } from "./contrast";
@@ -35,13 +35,14 @@ export interface FailureOptions {
 
 /** The number of lines to show from the end of the servers' output. The timeline has all of them. */
 const LOGS_MAX = 8;
+const LAST_WRITE_ROWS = 3;
 const LINE_MAX = 160;
 /** The most rows for the repeated sentence and the blank line above it. */
 const REMINDER_ROWS = 4;
 
 const EMPTY = line``;
 
-export function itemLine(text: Shown, width: number): Shown {
+function itemLine(text: Shown, width: number): Shown {
   return fitToWidth(line`    ${cutShown(text, LINE_MAX)}`, width);
 }
 
@@ -74,17 +75,17 @@ function listPart(heading: Shown, items: readonly Shown[], paint: Paint, width: 
   };
 }
 
-/** Returns the sections that the full report and the brief one have in common. The advice is never cut. */
-export function sharedParts(
-  failure: Failure,
-  { paint, width = WIDTH }: FailureOptions,
-): Record<"evidence" | "waiting" | "hidden" | "advice", ReportPart> {
-  return {
-    evidence: listPart(line`What the clients did`, failure.violation.evidence ?? [], paint, width),
-    waiting: listPart(line`At the end`, failure.waiting, paint, width),
-    hidden: listPart(line`Not seen`, failure.hidden, paint, width),
-    advice: () => adviceSection(failure, width),
-  };
+export function evidencePart({ violation }: Failure, { paint, width = WIDTH }: FailureOptions): ReportPart {
+  return listPart(line`What the clients did`, violation.evidence ?? [], paint, width);
+}
+
+/** Whether the code frame marks the line at the top of a violation's stack. */
+export function isFramed(
+  { frames }: Failure["violation"],
+  { codeContext }: Pick<FailureOptions, "codeContext">,
+): boolean {
+  const site = codeContext?.site;
+  return site !== undefined && frames.at(0)?.includes(`${site.file}:${site.line}:`) === true;
 }
 
 /** Formats what happened. If the violation points to the student's code, a source line that has no frame is quoted. */
@@ -93,9 +94,7 @@ export function violationLines(
   { impl, sources = impl, width = WIDTH, codeContext }: FailureOptions,
 ): { what: Shown; frames: Shown[]; compared: Shown[] } {
   const { what, expected, got, frames } = violation;
-  const isFramed =
-    codeContext?.site !== undefined && frames[0]?.includes(`${codeContext.site.file}:${codeContext.site.line}:`);
-  const quoted = isFramed ? [] : quotedFrom(frames[0] ?? what, sources, width);
+  const quoted = isFramed(violation, { codeContext }) ? [] : quotedFrom(frames[0] ?? what, sources, width);
   const places = frames.map((frame) => line`      ${withPaths(frame, impl)}`);
   return {
     what: line`  ${withPaths(what, impl)}`,
@@ -127,10 +126,9 @@ export function adviceSection({ often, readAgain }: Pick<Failure, "often" | "rea
   return textPart(indentLines([often, readAgain]), width)(Infinity);
 }
 
-/** Returns the first broken (or suspected) rule, and the event that shows it. */
-export function causeLines({ rule, origin }: Failure): Shown[] {
-  const event = origin?.isNews === true ? [line`    ${origin.at}  ${origin.what}.`] : [];
-  return [...indentLines([rule]), ...event];
+/** Returns the event that shows the first broken (or suspected) rule. */
+export function originLines({ origin }: Failure): Shown[] {
+  return origin?.isNews === true ? [line`    ${origin.at}  ${origin.what}.`] : [];
 }
 
 /** Returns the facts of the trace, after those that say who is stuck where. */
@@ -138,12 +136,12 @@ export function factsOf({ facts }: Failure, { codeContext }: Pick<FailureOptions
   return [...new Set([...(codeContext?.stuck ?? []), ...facts])];
 }
 
-export function listKeyEvents({ story, before }: Failure): [Shown, readonly Shown[]] {
+function listKeyEvents({ story, before }: Failure): [Shown, readonly Shown[]] {
   if (story.length === 0) return [line`Last events`, before];
   return [line`What led to this`, story.map(({ atUs, text }) => line`${secondsOf(atUs)}  ${text}`)];
 }
 
-export function storySection(story: Story, width: number): Shown[] {
+function storySection(story: Story, width: number): Shown[] {
   return [EMPTY, line`  The whole run:`, ...storyLines(story, width)];
 }
 
@@ -152,12 +150,18 @@ export function codeSection(
   { codeContext = {}, impl, paint, width = WIDTH }: FailureOptions,
   rows = Infinity,
 ): Shown[] {
-  const { site, others = [], error } = codeContext;
+  const { site, error } = codeContext;
   const missing = error === undefined ? [] : [line`  No code frame, because of an error in raftlab: ${error}`];
-  const lines = site
-    ? codeFrames(site, others, { impl, paint, width }, rows - 1)
-    : clipToRows(missing, rows - 1, width);
+  const lines = site ? codeFrame(site, { impl, paint, width }, rows - 1) : clipToRows(missing, rows - 1, width);
   return lines.length === 0 ? [] : [EMPTY, ...lines];
+}
+
+/** Quotes the line that last set a value with which the marked line failed. */
+export function lastWriteLines({ codeContext, width = WIDTH }: FailureOptions): Shown[] {
+  if (codeContext?.lastWrite === undefined) return [];
+  const { file, line: number, source, when } = codeContext.lastWrite;
+  const heading = line`  It depends on a field last set at ${shownLine(file)}:${number}, ${shownLine(when)}:`;
+  return clipToRows([heading, line`    ${number} | ${shownLine(source[number - 1].trim())}`], LAST_WRITE_ROWS, width);
 }
 
 /** Repeats the best sentence if there is a code frame, which may scroll it off a small terminal. */
@@ -170,22 +174,25 @@ function reminderLines(run: RunReport["run"], failure: Failure, { impl, codeCont
 function failureLines(run: RunReport["run"], failure: Failure, options: FailureOptions): Shown[] {
   const { paint, width = WIDTH } = options;
   const { what, frames, compared } = violationLines(failure.violation, options);
-  const { evidence, waiting, hidden, advice } = sharedParts(failure, options);
   const story = options.codeContext?.story;
   const parts: ReportPart[] = [
     textPart([what, ...frames, ...compared], width),
     textPart(stormLines(failure, options), width),
     textPart(indentLines([auditNote(run)]), width),
-    textPart([...causeLines(failure), ...indentLines(factsOf(failure, options))], width),
+    textPart(
+      [...indentLines([failure.rule]), ...originLines(failure), ...indentLines(factsOf(failure, options))],
+      width,
+    ),
     // This list can be long, so it comes after the first broken rule.
-    evidence,
+    evidencePart(failure, options),
     story ? () => storySection(story, width) : listPart(...listKeyEvents(failure), paint, width),
-    waiting,
-    hidden,
+    listPart(line`At the end`, failure.waiting, paint, width),
+    listPart(line`Not seen`, failure.hidden, paint, width),
     () => logSection(failure.logs, paint, width),
     () => codeSection(options),
+    () => lastWriteLines(options),
     () => textPart(reminderLines(run, failure, options), width)(REMINDER_ROWS),
-    advice,
+    () => adviceSection(failure, width),
   ];
   const heading = [
     paint.strong(fitToWidth(line`  ${failure.title}`, width)),

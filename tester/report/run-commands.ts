@@ -43,6 +43,10 @@ export function replayCommand(token: string, impl: string): Shown {
   return runCommand("replay", token, impl);
 }
 
+export function shrinkCommand(token: string, impl: string): Shown {
+  return runCommand("shrink", token, impl);
+}
+
 export function linkCommand(token: string, impl: string): Shown {
   return runCommand("link", token, impl);
 }
@@ -65,7 +69,7 @@ export function rehearseCommand(labs: readonly string[], impl: string): Shown {
   return line`npx raftlab rehearse ${shownLine(labs.join(" "))}${implOption(impl)}`;
 }
 
-function runCommand(name: "replay" | "link" | "export" | "test", what: string, impl: string): Shown {
+function runCommand(name: "replay" | "shrink" | "link" | "export" | "test", what: string, impl: string): Shown {
   return line`npx raftlab ${name} ${quoteArgument(tokenFile(what) ?? what)}${implOption(impl)}`;
 }
 

@@ -28,7 +28,7 @@ test.each([
 
 test("the reason for a cap distinguishes a safety law from an audit", () => {
   expect(whyCapped({ because: "safety" })).toContain("safety law");
-  expect(whyCapped({ because: "follow-up" })).toContain("audit");
+  expect(whyCapped({ because: "follow-up" })).toContain("extra run");
 });
 
 const missing = (points: number) => ({ ...slow(points), lacks: "runs" as const });

@@ -56,7 +56,7 @@ test.each(WRONG)(
     const { stdout } = await raftlab(["test", test, "--seeds", "1..2", "--no-shrink", "--all", ...impl]);
     const said = message.slice(0, message.indexOf("\n  Replay:"));
     // Only a terminal shows the code frames, and repeats a sentence below them.
-    expect(stdout.replace(/\n\n {2}(\S+\.ts:\d+,|Or:|In short:) .*(\n.+)*/g, "")).toContain(said);
+    expect(stdout.replace(/\n\n {2}(\S+\.ts:\d+,|In short:) .*(\n.+)*/g, "")).toContain(said);
   },
 );
 

@@ -8,8 +8,8 @@ import { bankOf, sourcesOf } from "../../programs/bank";
 import type { Mutant } from "../../programs/change";
 
 const COLUMNS = 80;
-/** The screen has 44 rows, and make prints the last one. */
-const ROWS_MAX = 43;
+/** The screen has 24 rows, and make prints the last one. */
+const ROWS_MAX = 23;
 const LONG_PATH = "Documents/university/distributed-systems-fall-term/labs/my-second-attempt";
 
 /** The first mutant of each lab part. */

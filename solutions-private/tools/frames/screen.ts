@@ -9,14 +9,14 @@ export function screenOf(result: ExplainedResult): string {
   const write = (text: string): void => void (screen += text);
   const options = { write, verbose: false, impl: "starter", paint: paintFor(false), draw: () => "timeline.html" };
   // Reserve one row of the screen for the error line that `make` prints.
-  new TerminalReport({ ...options, rowsTaken: () => 1, rowsAfter: 1 }).early(result);
+  new TerminalReport({ ...options, rowsTaken: () => 1 }).early(result);
   return screen;
 }
 
 export function framedLines(screen: string): Place[] {
   let file: string | undefined;
   return screen.split("\n").flatMap((row) => {
-    file = /^ {2}(?:starter\/|Or: )?([\w./-]+):\d+, (?:in|on) /.exec(row)?.[1] ?? file;
+    file = /^ {2}(?:starter\/)?([\w./-]+):\d+, (?:in|on) /.exec(row)?.[1] ?? file;
     const line = /^ {2}[> ] +(\d+) \|/.exec(row)?.[1];
     return file === undefined || line === undefined ? [] : { file, line: Number(line) };
   });

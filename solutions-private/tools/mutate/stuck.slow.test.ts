@@ -17,7 +17,7 @@ async function stuck(test: string, ...changes: Change[]) {
   const code = await buildProgram({ name: "stuck", changes }, lab === "3a" ? "kv" : "raft");
   const states: Inspected[] = [];
   const { outcome, trace } = await runOnce(new LoadedProgram(code), findScenario(lab, name)!, 1, "", { states });
-  const { stuck, site, others } = codeContextOf(
+  const { stuck, site } = codeContextOf(
     withRunReport({ shown: outcome, trace: trace.jsonlWithin(Infinity), states, code }),
   );
   return {
@@ -25,12 +25,8 @@ async function stuck(test: string, ...changes: Change[]) {
       .join(" ")
       .replace(/\d+\.\d{3} s/g, "T")
       .replace(/\.ts:\d+/g, ".ts"),
-    line: site!.source[site!.line - 1],
-    next: others!
-      .map((other) => other.source[other.line - 1])
-      .slice(0, 2)
-      .join(),
-    values: site!.values!.map(({ text, value }) => `${text} = ${value}`),
+    line: site?.source[site.line - 1],
+    values: site?.values!.map(({ text, value }) => `${text} = ${value}`),
   };
 }
 
@@ -46,7 +42,7 @@ test("a leader that waits for all replies names the one that is missing, and why
       "await Promise.all(this.others().map((peer) => this.replicate(peer)));\nthis.heartbeatTimer",
     ),
   );
-  expect(says).toMatch(/S2 has waited at raft.ts for a reply from S4\. S4 is paused\.$/);
+  expect(says).toMatch(/S2 has waited at raft.ts for a reply from S4 \(now paused\)\.$/);
   expect(line).toContain("await Promise.all");
 });
 
@@ -63,7 +59,7 @@ test("a timer that is too long is framed where it is set", async () => {
 test("a missing timer isn't blamed on the election timer", async () => {
   const { says, line } = await stuck("2a/initial-election", raft(HEARTBEAT, ""));
   expect(says).not.toContain("raft.ts");
-  expect(line).toContain("this.replicateToAll()");
+  expect(line).toBeUndefined();
 });
 
 test("a flag that stays set leads to the return that skips its reset", async () => {
@@ -79,10 +75,10 @@ test("a flag that stays set leads to the return that skips its reset", async () 
   expect(line).toBe("if (!reply) return;");
 });
 
-test("votes that elect nobody lead to the threshold", async () => {
-  const { says, next } = await stuck("2a/re-election", raft("this.peers.length / 2;", "this.peers.length / 2 + 1;"));
+test("votes that elect nobody lead to their count", async () => {
+  const { says, line } = await stuck("2a/re-election", raft("this.peers.length / 2;", "this.peers.length / 2 + 1;"));
   expect(says).toMatch(/^S1 got the vote of S0 in term \d+, but didn't become leader\..* S2 is cut off\.$/);
-  expect(next).toContain("/ 2 + 1");
+  expect(line).toMatch(/majority/i);
 });
 
 test.each([

@@ -1,11 +1,13 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { readText } from "../../base/read-text";
+import type { Shown } from "../../base/text/shown";
 import type { Program } from "../../engine/realm/program";
 import { planFrom } from "../../grade/class/plan-options";
 import type { Listener } from "../../grade/listener";
 import { withSettings } from "../../grade/rules";
 import { keyOf, newSalt } from "../../grade/salt";
+import { rowsOf } from "../../report/terminal/rows";
 import { PASSED_RESULT, suiteWith } from "../../run/result.fixture";
 import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { raftlab } from "../command.fixture";
@@ -50,9 +52,10 @@ test.each(["", "null", '{"subject":"s","salt":"x","passed":11}'])("the damaged f
 });
 
 test("the first failure ends the command with a counterexample, which is kept", async () => {
-  const impl = folders.add(toyRaft('throw new Error("on every seed");'));
+  const impl = folders.add(toyRaft('[2, 10].sort(); throw new Error("on every seed");'));
   const { stdout, code } = await raftlab(["rehearse", "2a", "--impl", impl, "--jobs", "1"]);
-  expect(stdout).toMatch(/^Trial 1 of 10 FAILED: 2a\/[^]*This counterexample[^]*on every seed/m);
+  expect(stdout).toMatch(/^Trial 1 of 10 FAILED: [^]*on every seed[^]*warning: sort[^]*counterexample.*\nReplay: /m);
+  expect(rowsOf([stdout.trimEnd() as Shown], 80)).toBeLessThan(24);
   expect(code).toBe(1);
   expect(readText(keptFileOf(impl))).toContain("+y");
 });

@@ -21,7 +21,7 @@ import { chooseGradedScope } from "../choose-scope";
 import { checkLabsSupported, editionAt } from "../course-numbers";
 import { interruptSignal } from "../interrupt";
 import { terminalReport } from "../output";
-import { paintOfOutput, say, sayWrapped } from "../say";
+import { paintOfOutput, print, say, sayWrapped } from "../say";
 import { checkImpl } from "../submission";
 import { FINISH_MS } from "./failure/find-counterexample";
 import { loadRehearsal, nextKey, rehearsalFile, saveRehearsal, TRIALS } from "./rehearse/saved-rehearsal";
@@ -45,7 +45,7 @@ export async function rehearse(names: readonly string[], options: RehearseOption
   const programs = await compileParts(labs, impl, protocol);
   if (programs === undefined) return EXIT.fail;
   const children = new SpareChildren(UNCONFINED);
-  const shared = { impl, jobs, children, progress: progressOn(process.stderr), signal: interruptSignal(FINISH_MS) };
+  const shared = { impl, jobs, children, signal: interruptSignal(FINISH_MS) };
   try {
     for (const [lab, program] of programs) {
       const code = await rehearsePart(lab, { ...shared, program });
@@ -69,7 +69,7 @@ async function compileParts(labs: string[], impl: string, protocol: string): Pro
   for (const lab of labs) {
     const gated = await gate(impl, labPart(lab).role, UNCONFINED, { protocol });
     if ("problems" in gated) {
-      terminalReport(impl).problems(gated.problems);
+      terminalReport(impl, { verbose: false }, { parts: 1, protocol }).problems(gated.problems);
       return undefined;
     }
     programs.set(lab, gated.program);
@@ -82,19 +82,24 @@ export async function rehearsePart(lab: string, setup: TrialSetup): Promise<numb
   const file = rehearsalFile(setup.impl, lab);
   const rehearsal = loadRehearsal(file, subjectOf(lab, setup.program));
   saveRehearsal(file, rehearsal);
-  sayWrapped(openingLine(lab, rehearsal.passed));
+  // A terminal has a progress bar. Elsewhere the opening line grows, so that a failure still fits on its screen.
+  const hasBar = process.stderr.isTTY;
+  print(line`${openingLine(lab, rehearsal.passed)}${hasBar ? "\n" : ""}`);
   while (rehearsal.passed < TRIALS) {
     const trial = line`Trial ${rehearsal.passed + 1} of ${TRIALS}`;
-    const suite = await playTrial(planTrial(lab, nextKey(rehearsal)), setup);
+    if (!hasBar) print(line`.`);
+    const progress = progressOn(process.stderr, `in trial ${rehearsal.passed + 1}`);
+    const suite = await playTrial(planTrial(lab, nextKey(rehearsal)), { ...setup, progress });
     const code = exitCodeOf(suite);
     if (code !== EXIT.pass) {
+      if (!hasBar) say(line``);
       await showStop(trial, suite, setup);
       return code;
     }
     rehearsal.passed++;
     saveRehearsal(file, rehearsal);
-    say(line`${trial} passed.`);
   }
+  if (!hasBar) say(line``);
   showPass(lab);
   return EXIT.pass;
 }
@@ -108,7 +113,7 @@ function subjectOf(lab: string, program: Program): string {
 function openingLine(lab: string, passed: number): Shown {
   const start = line`Rehearsing Lab ${labName(lab)}`;
   if (passed > 0) return line`${start}. This code has already passed ${passed} of ${TRIALS} trials.`;
-  return line`${start}. Each of ${TRIALS} trials plays the grader's runs on new seeds.`;
+  return line`${start}: ${TRIALS} trials of the grader's runs, on new seeds.`;
 }
 
 function showPass(lab: string): void {

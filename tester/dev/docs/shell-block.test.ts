@@ -27,12 +27,12 @@ test.each(pagesOf(kitRoot()))("%s has its commands in blocks that a test runs", 
   expect(commandsElsewhere(read(page))).toEqual([]);
 });
 
-const FAILURE = /^ {2}What led to this:[\s\S]*?(?=^```)/m;
+const FAILURE = /^FAILED {2}[\s\S]*?(?=^```)/m;
 
 test("labs/2a/README.md explains the failure of docs/students/running-tests.md line by line", () => {
   const [printed] = FAILURE.exec(read("docs/students/running-tests.md"))!;
   const [explained] = FAILURE.exec(read("labs/2a/README.md"))!;
-  const column = explained.split("\n")[0].indexOf("the few events");
+  const column = explained.split("\n")[0].indexOf("the test that");
   const shown = explained.split("\n").map((line) => line.slice(0, column).trimEnd());
   const missing = shown.filter((line) => !printed.split("\n").some((each) => isShown(line, each)));
   expect(missing.filter((line) => line.trim() !== "…")).toEqual([]);

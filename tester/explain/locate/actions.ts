@@ -10,10 +10,7 @@ import type { Part, StatePart, Vocabulary } from "./vocabulary";
 /** The methods of the interface and of the standard library. */
 export const METHODS = {
   send: /^call$/i,
-  save: /^save(raftstate|stateandsnapshot)?$/i,
-  load: /^readRaftState$/i,
   start: /^start$/i,
-  snapshot: /^(snapshot|raftStateSize)$/i,
   encode: /^(stringify|encode)$/i,
   decode: /^(parse|decode)$/i,
   random: /^(random|int\d*n?|float64)$/i,

@@ -1,4 +1,4 @@
-/** Finds the places in a submission that may hold the mistake behind a failure. */
+/** Finds the place in a submission that may hold the mistake behind a failure. */
 import { shownLine, type Shown } from "../../base/text/shown";
 import { throwsHiddenErrors } from "../../base/fault";
 import type { Inspected } from "../../engine/trace/inspected";
@@ -6,13 +6,13 @@ import type { ExplainedResult } from "../explain";
 import { traceOf } from "../parsed-trace";
 import { Recording } from "../replay/recording";
 import { locate } from "./locate";
-import { sitesOf, type Site } from "./site";
-import { spreadSuspicion } from "./suspects";
+import { siteOf, type Site } from "./site";
 
 export interface FoundCode {
-  /** The most likely place of the mistake, and the other suspects. */
+  /** The place of the mistake or of its direct effect, if the run has evidence for one. */
   site?: Site | undefined;
-  others?: Site[] | undefined;
+  /** If the marked line failed on a missing value: the last write behind it. */
+  lastWrite?: Site | undefined;
   /** For a lack of progress: who is stuck, where in the code, and which servers are absent. */
   stuck?: Shown[] | undefined;
   /** Whether the cause is a lock that is never released. */
@@ -33,9 +33,14 @@ export function findCode({ runReport, trace, states, code }: InspectedResult): F
   if (last?.inputs[0] === runReport && last.inputs[1] === code) return last.found;
   try {
     const run = new Recording(traceOf(runReport.run, trace).events, states, code);
-    const { steps, stuck, isLocked } = locate(runReport, run);
-    const [site, ...others] = sitesOf(run, spreadSuspicion(run, steps));
-    const found = { site, others, stuck: stuck?.map(shownLine), isLocked };
+    const { step, lastWrite, stuck, isLocked } = locate(runReport, run);
+    const site = step && siteOf(run, step);
+    const found = {
+      site,
+      lastWrite: site && lastWrite && siteOf(run, lastWrite),
+      stuck: stuck?.map(shownLine),
+      isLocked,
+    };
     known.set(states, { inputs: [runReport, code], found });
     return found;
   } catch (error) {

@@ -1,16 +1,16 @@
-/** Chooses the locators to follow for a failure, and returns the steps that they make suspect. */
-import { placeIn, secondsOf } from "../../engine/trace/event";
+/** Chooses the locator to follow for a failure, and returns the step that it makes suspect. */
+import { placeIn, secondsOf, type NodeId } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import { protocolIn } from "../../protocols/protocols";
-import { absentServers } from "../absent-servers";
+import { absentServers, eventOfViolation, withAbsences } from "../absent-servers";
 import type { Broken, Fact, Observation } from "../diagnosis";
 import { isAboutProgress } from "../ranking";
-import { withCauses } from "../replay/flow";
+import { lastWriteBehind } from "../replay/flow";
 import type { AnnotatedStep, Recording } from "../replay/recording";
 import type { RunReport } from "../run-report";
 import { firstBlocked, isDeadlock, lastStall } from "../stuck/held-threads";
 import { keptLock } from "../stuck/locks";
-import { RunCursor, type RankedSteps, type Locator } from "./run-cursor";
+import { RunCursor, type Suspect, type Locator } from "./run-cursor";
 import { PROGRESS_LOCATORS } from "./progress-locators";
 import { LAW_LOCATORS, RULE_LOCATORS } from "./raft-locators";
 import {
@@ -27,16 +27,13 @@ const BY_LAW = new Map(Object.entries({ ...LAW_LOCATORS, ...SERVICE_LAW_LOCATORS
 const FRAMES_MAX = 3;
 
 export interface Located {
-  /** The most likely first. */
-  steps: AnnotatedStep[];
+  step?: Suspect;
+  /** If the step failed on a missing value: the last write behind it. */
+  lastWrite?: Suspect;
   /** For a lack of progress: what stopped or keeps repeating, where in the code, and which servers are absent. */
   stuck?: string[] | undefined;
   /** Whether a lock is never released. That explains more than any rule or stack. */
   isLocked?: true;
-}
-
-function present(steps: RankedSteps): AnnotatedStep[] {
-  return steps.filter((step) => step !== undefined);
 }
 
 class Search {
@@ -58,25 +55,22 @@ class Search {
     const { violation, run } = this;
     const stuck = this.whereStuck();
     if (stuck.isLocked) return stuck;
-    if (isDeadlock(violation)) return { ...stuck, steps: present([firstBlocked(run, violation)]) };
-    const diagnosed = [...(this.isRaft ? this.whereDiagnosed() : []), ...stuck.steps];
+    if (isDeadlock(violation)) return { ...stuck, step: firstBlocked(run, violation) };
+    const diagnosed = (this.isRaft ? this.whereDiagnosed() : undefined) ?? stuck.step;
     // In a storm of requests, the line that exceeded the budget says little.
-    const steps =
-      this.isCertain || violation.law === "budget"
-        ? [...diagnosed, ...this.whereThrown()]
-        : [...this.whereThrown(), ...diagnosed];
-    const isBare = steps.length === 0 && this.isRaft;
-    return { ...stuck, steps: isBare ? this.follow(BY_LAW.get(violation.law), { nodes: violation.servers }) : steps };
+    if (diagnosed !== undefined && (this.isCertain || violation.law === "budget")) return { ...stuck, step: diagnosed };
+    const byLaw = this.isRaft ? BY_LAW.get(violation.law) : undefined;
+    return { ...stuck, step: diagnosed ?? this.follow(byLaw, { nodes: violation.servers }), ...this.whereThrown() };
   }
 
   private follow(
     locator: Locator | undefined,
     { nodes = [], at, ...more }: Omit<Observation, "text">,
     repeats = false,
-  ): AnnotatedStep[] {
+  ): Suspect {
     const { n, writeAt } = this.violation;
     const cursor = new RunCursor(this.run, { ...more, nodes, at: at ?? [n], writeAt, repeats });
-    return present([...(locator?.(cursor) ?? []), cursor.focus, cursor.earlier.focus]);
+    return locator?.(cursor);
   }
 
   /** Returns the facts that have a locator, in the order of the locators. */
@@ -84,21 +78,21 @@ class Search {
     return Object.keys(leads).flatMap((kind) => this.report.diagnosis?.facts?.find((each) => each.kind === kind) ?? []);
   }
 
-  private whereDiagnosed(): AnnotatedStep[] {
+  private whereDiagnosed(): Suspect {
     const { run, diagnosis, failure } = this.report;
     const isUsed = run.stalls === undefined ? failure!.origin !== undefined : this.isCertain;
-    const broken = isUsed ? this.whereBroken(diagnosis!.broken[0]) : [];
-    if (run.stalls !== undefined) return present([...broken, lastStall(this.run, run.stalls)]);
+    const broken = isUsed ? this.whereBroken(diagnosis!.broken[0]) : undefined;
+    if (run.stalls !== undefined) return broken ?? lastStall(this.run, run.stalls);
     const fact = this.isCertain ? undefined : this.factsFor(SERVICE_FACT_LOCATORS).at(0);
-    return [...(fact === undefined ? [] : this.follow(SERVICE_FACT_LOCATORS[fact.kind], fact)), ...broken];
+    return (fact && this.follow(SERVICE_FACT_LOCATORS[fact.kind], fact)) ?? broken;
   }
 
-  private whereBroken({ rule, subcase, servers: nodes, n, ranAt = [n] }: Broken): AnnotatedStep[] {
+  private whereBroken({ rule, subcase, servers: nodes, n, ranAt = [n] }: Broken): Suspect {
     return this.follow(BY_RULE.get(rule), { subcase, nodes, at: ranAt });
   }
 
   /** Marks where the stack ends, and what made the values there go wrong. */
-  private whereThrown(): AnnotatedStep[] {
+  private whereThrown(): Located {
     const { run, violation } = this;
     const turn = run.lines.turnAt(violation.n);
     const steps = violation.frames.slice(0, FRAMES_MAX).flatMap((frame, depth): AnnotatedStep[] => {
@@ -111,9 +105,7 @@ class Search {
     const isMissing = /of undefined|out of range/.test(violation.what);
     const caller = steps.find(({ probe }) => !run.structure.isInShortFunction(probe)) ?? steps.at(1);
     const step = (isMissing ? caller : undefined) ?? steps.at(0);
-    if (step === undefined) return [];
-    const [, check, ...causes] = withCauses(run, step);
-    return present([step, check, new RunCursor(run, { nodes: [], at: [violation.n] }).novel.focus, ...causes]);
+    return step === undefined ? {} : { step, lastWrite: isMissing ? lastWriteBehind(run, step) : undefined };
   }
 
   /** Follows the most telling fact about progress. It says only what the recording shows. */
@@ -126,15 +118,21 @@ class Search {
     const { nodes = [], at = [violation.n] } = fact ?? {};
     const mayBeLocked = fact !== undefined || isDeadlock(violation) || isAboutProgress(violation);
     const keeper = mayBeLocked ? keptLock(run, [...new Set([...nodes, ...violation.servers])], violation.n) : undefined;
-    if (keeper !== undefined) return { steps: [keeper], stuck: [keeper.says!], isLocked: true };
-    if (report.run.stalls !== undefined) return { steps: [] };
-    if (fact === undefined) return { steps: [], stuck: this.firstWaiting() };
-    const steps = this.follow(leads[fact.kind], fact, true);
-    const [naming, absent] =
-      nodes.length > 0
-        ? [undefined, absentServers(run.events, at[0], nodes[0])]
-        : [facts.find((each) => each.nodes)?.text];
-    return { steps, stuck: [naming, fact.text, steps.at(0)?.says, absent].flatMap((text) => text ?? []) };
+    if (keeper !== undefined) return { step: keeper, stuck: [keeper.says!], isLocked: true };
+    if (report.run.stalls !== undefined) return {};
+    if (fact === undefined) return { stuck: this.firstWaiting() };
+    const step = this.follow(leads[fact.kind], fact, true);
+    const naming = nodes.length > 0 ? undefined : facts.find((each) => each.nodes)?.text;
+    const sentences = [naming, fact.text, step?.says].flatMap((text) => text ?? []);
+    return { step, stuck: this.withAbsentServers(sentences, at[0], nodes.at(0)) };
+  }
+
+  /** Marks the absent servers that the sentences name, and adds the others that `from` couldn't reach at event `n`. */
+  private withAbsentServers(sentences: readonly string[], n: number, from: NodeId | undefined): string[] {
+    const { events } = this.run;
+    const marked = sentences.map((text) => withAbsences(text, events, eventOfViolation(events, this.violation)));
+    const others = from === undefined ? undefined : absentServers(events, n, from, marked.join(" "));
+    return others === undefined ? marked : [...marked, others];
   }
 
   /** Without a fact, says what the first of the violation's servers was waiting for. */
@@ -142,12 +140,8 @@ class Search {
     const { diagnosis, failure } = this.report;
     const waiting = diagnosis?.waiting.find(({ server }) => this.violation.servers.includes(server));
     if (waiting === undefined || failure!.origin !== undefined || diagnosis!.facts?.length) return undefined;
-    const absent = absentServers(this.run.events, this.violation.n, waiting.server);
-    return [
-      this.violation.what,
-      `${this.run.nameOf(waiting.server)} ${waiting.text} (since ${secondsOf(waiting.sinceUs)}).`,
-      ...(absent === undefined ? [] : [absent]),
-    ];
+    const text = `${this.run.nameOf(waiting.server)} ${waiting.text} (since ${secondsOf(waiting.sinceUs)}).`;
+    return this.withAbsentServers([this.violation.what, text], this.violation.n, waiting.server);
   }
 }
 

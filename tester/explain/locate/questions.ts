@@ -8,7 +8,7 @@ import { placeOf, type AnnotatedStep } from "../replay/recording";
 import { blockingStepOf, callChain, distinctTurns } from "../stuck/blocking-step";
 import { conditionBefore } from "../stuck/conditions";
 import { NodeActivity } from "../stuck/node-activity";
-import { blockingStepAt, waitBefore, type BlockingStep } from "../stuck/waits";
+import { blockingStepAt, waitBefore, withPeersValues, type BlockingStep } from "../stuck/waits";
 import { changes, TIMERS, type Action } from "./actions";
 import type { RunCursor } from "./run-cursor";
 import { STATE_NAMES, type StatePart } from "./vocabulary";
@@ -36,8 +36,8 @@ export function whyNotHere(cursor: RunCursor, action: Action, depth = 2): Blocki
   return cursor.fitting(blockingSteps.sort((a, b) => b.position - a.position).at(0));
 }
 
-/** Returns what kept a node from taking an action during a period. If that is a field, its cause comes first. */
-export function whyNot(cursor: RunCursor, action: Action, activity = activityOf(cursor)): BlockingStep[] {
+/** Returns what kept a node from taking an action during a period. If that is a field, returns its cause. */
+export function whyNot(cursor: RunCursor, action: Action, activity = activityOf(cursor)): BlockingStep | undefined {
   const peer = cursor.subject.nodes.at(1);
   // Winning an election sends heartbeats too, but a leader doesn't wait for that.
   const wins = cursor
@@ -45,8 +45,9 @@ export function whyNot(cursor: RunCursor, action: Action, activity = activityOf(
     .atEnd.back("state", ({ isLeader }) => isLeader)
     .final(changes("role"));
   const blocking = blockingStepOf(activity, callChain(activity, cursor.probesOf(action), wins?.probe), peer);
-  if (blocking?.kind !== "condition") return blocking === undefined ? [] : [blocking];
-  return [stuckFlag(activity, blocking, peer) ?? renewal(cursor, activity, blocking) ?? [], blocking].flat();
+  if (blocking === undefined) return undefined;
+  if (blocking.kind !== "condition") return peer === undefined ? blocking : withPeersValues(activity, blocking, peer);
+  return stuckFlag(activity, blocking, peer) ?? renewal(cursor, activity, blocking) ?? blocking;
 }
 
 /** If a flag decided a condition, returns what kept it from being reset. */

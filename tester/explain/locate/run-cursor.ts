@@ -24,10 +24,10 @@ interface Subject {
   repeats?: boolean | undefined;
 }
 
-/** The steps that may hold the mistake, the most likely first. */
-export type RankedSteps = (AnnotatedStep | undefined)[];
+/** The step that holds the mistake or its direct effect, if the run has evidence for one. */
+export type Suspect = AnnotatedStep | undefined;
 
-export type Locator = (cursor: RunCursor) => RankedSteps;
+export type Locator = (cursor: RunCursor) => Suspect;
 
 export class RunCursor {
   private found: LoggedTurn | undefined;
@@ -68,18 +68,6 @@ export class RunCursor {
     return this.fitting(steps.sort((a, b) => run.rarityOf(b) - run.rarityOf(a)).at(0));
   }
 
-  /** The cursor at the node's last earlier turn that ran some code for the first time in the run. */
-  get novel(): RunCursor {
-    const { lines, spectrum } = this.run;
-    let turn = this.turn?.previous;
-    while (
-      turn !== undefined &&
-      lines.branchesOf(turn).every((branch) => spectrum.ageOf(branch, turn!.n - 1) < Infinity)
-    )
-      turn = turn.previous;
-    return this.at(turn?.n);
-  }
-
   is(...subcases: Subcase[]): boolean {
     return subcases.some((subcase) => subcase === this.subject.subcase);
   }
@@ -109,12 +97,6 @@ export class RunCursor {
       fits(event as EventOf<Kind>);
     const found = this.run.events.slice(0, this.n + 1).findLast(isWanted);
     return this.on(found?.server ?? node).at(found?.n);
-  }
-
-  /** Moves back to the node's last request or reply of an RPC whose arguments have such a field. */
-  backToMessage(kind: "deliver" | "return", part: Part): RunCursor {
-    const keys = [...this.names.namesOf(part)].map((name) => `"${name}":`);
-    return this.back(kind, ({ call }) => keys.some((key) => this.run.requestOf(call)?.args.includes(key)));
   }
 
   probesOf(action: Action): Probe[] {
@@ -172,10 +154,9 @@ export class RunCursor {
     return read && useOf(this.run, read);
   }
 
-  /** Returns the step that chose the last value of a part of the state, and the write itself. */
-  lastChange(part: StatePart): RankedSteps {
-    const write = this.last(changes(part));
-    return [chooserOf(this.run, write), write];
+  /** Returns the step that chose the last value of a part of the state. */
+  lastChange(part: StatePart): Step | undefined {
+    return chooserOf(this.run, this.last(changes(part)));
   }
 
   /** Returns the nearest condition that let a step run. */

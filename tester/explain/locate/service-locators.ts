@@ -1,8 +1,8 @@
-/** Says which steps to suspect for each rule, fact and law of a service and its clerks. */
+/** Says which step to suspect for each rule, fact and law of a service and its clerks. */
 import type { Branch, Probe } from "../../engine/realm/program";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import type { RuleName } from "../raft/rule";
-import { callerOf, conditionsOf, inputsOf } from "../replay/flow";
+import { conditionsOf, inputsOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
 import { changedField, pathOf } from "../replay/names";
 import type { Step } from "../replay/probed";
@@ -11,9 +11,9 @@ import { blockingStepOf, callChain, distinctTurns } from "../stuck/blocking-step
 import { conditionBefore } from "../stuck/conditions";
 import { timerOf } from "../stuck/timers";
 import { blockingStepAt } from "../stuck/waits";
-import { ANYTHING, APPENDS, calls, changes, CHANGES, TESTS, type Action } from "./actions";
-import type { RankedSteps, RunCursor, Locator } from "./run-cursor";
-import { activityFrom, activityOf, waitOfRequest, whyNot, whyNotHere } from "./questions";
+import { ANYTHING, calls, changes, CHANGES, TESTS, type Action } from "./actions";
+import type { Suspect, RunCursor, Locator } from "./run-cursor";
+import { activityFrom, activityOf, waitOfRequest, whyNot } from "./questions";
 import { restoredBy } from "./raft-locators";
 
 function has(turn: LoggedTurn | undefined, ...kinds: TraceEvent["kind"][]): boolean {
@@ -62,45 +62,43 @@ function duplicateCheck(cursor: RunCursor, store: Step | undefined): Step | unde
   return conditionsOf(cursor.run, store).find((test) => inputsOf(cursor.run, test).some(isLookup));
 }
 
-function executedTwice(cursor: RunCursor): RankedSteps {
+function executedTwice(cursor: RunCursor): Suspect {
   const store = lastStore(cursor);
   // Any other write shows the same code, but its values would mislead.
   const other = store ?? lastStore(cursor, true);
-  const steps = [duplicateCheck(cursor, other) ?? other, callerOf(cursor.run, other), other];
-  return store === undefined ? steps.map((step) => step && { ...step, position: -1 }) : steps;
+  const step = duplicateCheck(cursor, other) ?? other;
+  return store === undefined ? step && { ...step, position: -1 } : step;
 }
 
 /** The cursor's event applies a write that had no effect, so the server or the clerk took it for a duplicate. */
-function locateSkippedWrite(cursor: RunCursor): RankedSteps {
+function locateSkippedWrite(cursor: RunCursor): Suspect {
   const check = duplicateCheck(cursor, lastStore(cursor, true));
-  const own = cursor.first([(probe) => probe === check?.probe]) ?? (check && { ...check, position: -1 });
-  const invoke = cursor
-    .on()
-    .back("invoke", (write) => cursor.event?.kind === "apply" && isIn(write, cursor.event.command));
-  return [own ?? cursor.final(inService(cursor, TESTS)), numbering(invoke)];
+  return cursor.first([(probe) => probe === check?.probe]) ?? (check && { ...check, position: -1 });
 }
 
-const snapshots: Locator = (cursor) => {
-  const all = cursor.on().atEnd;
+function readsSnapshot(cursor: RunCursor): Suspect {
   const decodes = inService(cursor, calls("decode"));
-  return [restoredBy(cursor, cursor.last(decodes) ?? all.last(decodes)), all.last(inService(cursor, calls("encode")))];
-};
+  if (!cursor.is("repeated") && cursor.first(decodes) === undefined) return undefined;
+  return restoredBy(cursor, cursor.last(decodes) ?? cursor.on().atEnd.last(decodes));
+}
+
+const writesSnapshot: Locator = (cursor) => cursor.on().atEnd.last(inService(cursor, calls("encode")));
 
 /** A reply comes from the code that wakes a request, unless the request's handler decides after it is woken. */
-function replies(cursor: RunCursor): RankedSteps {
+function replies(cursor: RunCursor): Suspect {
   const { structure } = cursor.run;
   const start = cursor.last(inService(cursor, calls("start")));
   const isInHandler = ({ probe }: Step): boolean =>
     structure.around(probe).at(-1) === structure.around(start?.probe ?? {}).at(-1);
-  return [cursor.steps(ANYTHING).findLast(isInHandler), cursor.final(inService(cursor, ANYTHING)), start];
+  return cursor.steps(ANYTHING).findLast(isInHandler) ?? cursor.final(inService(cursor, ANYTHING));
 }
 
 /** Suspects what the clerk decided when its last request ended. */
-function retries(cursor: RunCursor): RankedSteps {
+function retries(cursor: RunCursor): Suspect {
   const judged = cursor.to(
     cursor.last(TESTS, ({ turn }) => turn.trigger?.kind === "return" || turn.trigger?.kind === "noreply"),
   );
-  return [judged.first(TESTS), judged.final(CHANGES), cursor.last(calls("send"))];
+  return judged.first(TESTS);
 }
 
 /** A clerk counts its operations when one begins, or when one has ended. */
@@ -112,22 +110,14 @@ export const SERVICE_RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
   "operation-executed-once": (cursor) => (cursor.is("bypasses-log") ? replies(cursor) : executedTwice(cursor)),
   "answered-when-applied": replies,
   "reads-see-all-writes": replies,
-  "operations-mean-what-they-say": (cursor) => [lastStore(cursor)],
+  "operations-mean-what-they-say": (cursor) => lastStore(cursor),
   "clerk-tries-on": retries,
-  "snapshot-holds-the-service": (cursor) => {
-    const isRead = cursor.is("repeated") || cursor.first(inService(cursor, calls("decode")));
-    return [isRead ? undefined : cursor.final(inService(cursor, ANYTHING)), ...snapshots(cursor)];
-  },
+  "snapshot-holds-the-service": readsSnapshot,
 };
-
-const takesSnapshot: Locator = (cursor) => [
-  cursor.last(inService(cursor, calls("snapshot"))),
-  cursor.last(inService(cursor, TESTS)),
-];
 
 /** These facts say more than a guessed rule, so they come first. */
 export const SERVICE_FACT_LOCATORS: Record<string, Locator> = {
-  "changed-retry": (cursor) => [cursor.last(calls("send")), numbering(cursor)],
+  "changed-retry": (cursor) => cursor.last(calls("send")),
   "same-label": (cursor) => {
     const [clerk, other] = cursor.subject.nodes;
     const id = cursor
@@ -136,17 +126,15 @@ export const SERVICE_FACT_LOCATORS: Record<string, Locator> = {
         [(probe) => probe.kind === "write"],
         ({ turn, result }) => turn.previous === undefined && result.length > 1,
       );
-    return [clerk === other ? undefined : id, numbering(cursor), cursor.last(calls("send"))];
+    return clerk === other ? numbering(cursor) : id;
   },
-  "not-in-snapshot": (cursor) => snapshots(cursor).reverse(),
+  "not-in-snapshot": writesSnapshot,
   "write-applied": locateSkippedWrite,
-  "last-snapshot": takesSnapshot,
-  "largest-field": (cursor) => [snapshots(cursor)[1], cursor.last(inService(cursor, CHANGES))],
+  "largest-field": writesSnapshot,
 };
 
 export const SERVICE_LAW_LOCATORS: Record<string, Locator> = {
   linearizable: executedTwice,
-  "shows-its-point": takesSnapshot,
 };
 
 /** Returns the branches that ran whenever an applied entry led to the reply that ended an operation, in order. */
@@ -164,45 +152,36 @@ function wakingPath({ events, lines }: Recording): Branch[] {
 }
 
 /** Finds where the apply of the cursor's event left the path that wakes a request's handler. */
-function locateMissedWakeUp(applied: RunCursor): RankedSteps {
+function locateMissedWakeUp(applied: RunCursor): Suspect {
   const { run, turn } = applied;
-  if (turn === undefined) return [];
+  if (turn === undefined) return undefined;
   const own = applied.probesOf(inService(applied, [() => true]));
   const missed = wakingPath(run).filter((branch) => !run.lines.branchesOf(turn).includes(branch));
   const target = missed
     .flatMap((branch) => own.find((probe) => run.structure.around(probe)[0] === branch) ?? [])
     .slice(0, 1);
   const later = activityFrom(applied, turn.n);
-  const blocking =
-    applied.fitting(conditionBefore(run, target, [turn])) ?? blockingStepOf(later, callChain(later, target));
-  return [blocking, applied.final(inService(applied, TESTS))];
+  return applied.fitting(conditionBefore(run, target, [turn])) ?? blockingStepOf(later, callChain(later, target));
 }
 
 /** The cursor's events are the request's end, its arrival, and the apply of its entry if there was one. */
-const locateMissingReply: Locator = (cursor) => [
-  ...locateMissedWakeUp(cursor.at(cursor.subject.at.at(2))),
-  waitOfRequest(cursor),
-  cursor.final(inService(cursor, TESTS)),
-  cursor.earlier.first(calls("start")) ?? cursor.earlier.final(inService(cursor, ANYTHING)),
-];
+const locateMissingReply: Locator = (cursor) =>
+  locateMissedWakeUp(cursor.at(cursor.subject.at.at(2))) ?? waitOfRequest(cursor);
 
-function silentClerk(cursor: RunCursor): RankedSteps {
+function silentClerk(cursor: RunCursor): Suspect {
   const activity = activityOf(cursor);
   const waits = activity.openWaits();
   // A caller's wait begins after that of the function it calls, or in an earlier turn.
   const wait = waits.find(({ turn }) => turn === waits.at(-1)!.turn);
-  return [
-    ...(wait === undefined ? whyNot(cursor, calls("send")) : [blockingStepAt(activity, wait)]),
-    ...retries(cursor),
-  ];
+  return wait === undefined ? whyNot(cursor, calls("send")) : blockingStepAt(activity, wait);
 }
 
 /** A leader that sends only when a timer fires either set that timer for the command, or wasn't prompted to send. */
-function sentByTimer({ run, turn, earlier }: RunCursor): RankedSteps {
+function sentByTimer({ run, turn, earlier }: RunCursor): Suspect {
   const timer = timerOf(run, turn);
-  if (timer?.turn === earlier.turn) return [timer];
+  if (timer?.turn === earlier.turn) return timer;
   const appended = earlier.first(changes("log"));
-  return [appended && { ...appended, says: timer?.says }, whyNotHere(earlier, APPENDS, 3), timer];
+  return appended && { ...appended, says: timer?.says };
 }
 
 /** The locators by kind of fact. The first kind that a run has decides. */
@@ -213,7 +192,7 @@ export const OPERATION_LOCATORS: Record<string, Locator> = {
   "reply-not-taken": retries,
   "no-leader-asked": retries,
   "stuck-meanwhile": retries,
-  "many-requests": (cursor) => [...retries(cursor), cursor.back("invoke").first(ANYTHING)],
+  "many-requests": retries,
   "sent-by-timer": sentByTimer,
-  "timer-waited": (cursor) => [timerOf(cursor.run, cursor.turn)],
+  "timer-waited": (cursor) => timerOf(cursor.run, cursor.turn),
 };

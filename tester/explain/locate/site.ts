@@ -3,7 +3,6 @@ import type { Branch } from "../../engine/realm/program";
 import type { ProbedValue } from "../replay/probed";
 import { conditionNote } from "../replay/ran-line";
 import type { AnnotatedStep, Recording } from "../replay/recording";
-import type { Suspect } from "./suspects";
 
 export interface Site {
   /** Relative to the submission's folder. */
@@ -17,21 +16,17 @@ export interface Site {
    */
   line: number;
   column?: number | undefined;
-  /** How suspect the lines of the file are. A frame shows as much of that as it can. */
-  weights: readonly (readonly [line: number, weight: number])[];
   /** The number of the event in whose turn the marked line ran. */
   n: number;
   /** The node and the time: `on S0 at 1.320 s`. */
   when: string;
-  /** A fact about the marked line, such as "this was true". Without one, the line gets no marker. */
-  note?: string | undefined;
+  /** A fact about the marked line, such as "this was true". */
+  note: string;
   isOfCondition?: boolean;
   /** The values that the marked line read. */
   values?: readonly ProbedValue[] | undefined;
 }
 
-/** The most suspects that may get a frame. */
-const SITES_MAX = 8;
 /** The lines on each side that a frame may show outside of a function. */
 const MARGIN = 3;
 
@@ -69,17 +64,13 @@ function placeAt({ code: { branches = [] }, structure }: Recording, file: string
   return { file, source, line, within: { name: own.name, first: own.line, last } };
 }
 
-/** Returns a site for each suspect that is worth a frame, and may be shown. */
-export function sitesOf(run: Recording, suspects: readonly Suspect[]): Site[] {
-  return suspects.slice(0, SITES_MAX).flatMap(({ step }) => {
-    const { turn, probe, column } = step;
-    const place = placeAt(run, probe.file, probe.line);
-    const own = suspects.filter((each) => each.step.probe.file === probe.file);
-    const weights = own.map((each) => [each.step.probe.line, each.weight] as const);
-    const when = `on ${run.nameOf(turn.server)} at ${run.timeOf(turn)}`;
-    const values = run.lines.valuesOf(turn, probe, run.lines.executionOf(step));
-    return place === undefined ? [] : { ...place, n: turn.n, weights, when, column, values, ...noteOf(run, step) };
-  });
+/** Returns undefined if the step's file may not be shown. */
+export function siteOf(run: Recording, step: AnnotatedStep): Site | undefined {
+  const { turn, probe, column } = step;
+  const place = placeAt(run, probe.file, probe.line);
+  const when = `on ${run.nameOf(turn.server)} at ${run.timeOf(turn)}`;
+  const values = run.lines.valuesOf(turn, probe, run.lines.executionOf(step));
+  return place && { ...place, n: turn.n, when, column, values, ...noteOf(run, step) };
 }
 
 function noteOf(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" | "isOfCondition"> {

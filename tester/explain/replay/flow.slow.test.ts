@@ -1,4 +1,4 @@
-import { callerOf, chooserOf, conditionsOf, deciderOf, readsOf, sourceOf, useOf, withCauses } from "./flow";
+import { callerOf, chooserOf, conditionsOf, deciderOf, readsOf, sourceOf, useOf, lastWriteBehind } from "./flow";
 import { inspectLines } from "./lines.fixture";
 import type { Step } from "./probed";
 import { Recording } from "./recording";
@@ -73,10 +73,8 @@ test("the conditions of a step include an early return, and those of its caller"
   ]);
 });
 
-test("a step leads to the writes of earlier turns, and to the first check of its message", () => {
-  const [, check, ...causes] = withCauses(run, step("write", "this.sum")).map(lineOf);
-  expect(causes).toContain("this.marks[1] = 7;");
-  expect(check).toBe("if (args.upTo < 0) return;");
+test("a step leads to the write of an earlier turn", () => {
+  expect(lineOf(lastWriteBehind(run, step("write", "this.sum")))).toBe("this.marks[1] = 7;");
 });
 
 test("an argument leads forward to its use", () => {

@@ -114,30 +114,17 @@ export function fieldsBehind(run: Recording, steps: readonly Step[]): string[] {
   );
 }
 
-/** Returns the outermost condition that checked a message's field before a step used that field. */
-function validatorOf(run: Recording, step: Step): Step | undefined {
-  const fieldsOf = (each: Step): string[] =>
-    inputsOf(run, each).flatMap(({ probe }) =>
-      isMessage(pathOf(probe)[0]) && pathOf(probe).length > 1 ? probe.text : [],
-    );
-  const used = fieldsOf(step);
-  return conditionsOf(run, step).findLast((test) => fieldsOf(test).some((field) => used.includes(field)));
-}
-
-/** Returns a step, the check that let its values in, and the two rarest writes elsewhere that it depends on. */
-export function withCauses(run: Recording, step: Step | undefined): (Step | undefined)[] {
-  if (step === undefined) return [];
+/** Returns the rarest among the last writes elsewhere to the fields that a step depends on. */
+export function lastWriteBehind(run: Recording, step: Step): Step | undefined {
   const { structure } = run;
   const isElsewhere = ({ probe, turn }: Step): boolean =>
     probe.kind === "write" &&
     turn.previous !== undefined &&
     (turn !== step.turn || structure.functionAround(probe) !== structure.functionAround(step.probe));
-  const causes = fieldsBehind(run, [step, ...guardsOf(run, step).slice(0, 1)])
+  return fieldsBehind(run, [step, ...guardsOf(run, step).slice(0, 1)])
     .flatMap((field) => run.lastBefore(step, structure.writersOf(field), isElsewhere) ?? [])
     .sort((a, b) => run.rarityOf(b) - run.rarityOf(a) || b.turn.n - a.turn.n)
-    .slice(0, 2);
-  const checks = [step, ...causes].flatMap((each) => validatorOf(run, each) ?? []);
-  return [step, checks.at(0), ...causes];
+    .at(0);
 }
 
 /** Returns the step that chose the number of a write. A function that stores its argument leaves that to its caller. */

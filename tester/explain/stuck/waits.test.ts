@@ -1,6 +1,6 @@
 import type { Probe } from "../../engine/realm/program";
 import type { NodeActivity, Wait } from "./node-activity";
-import { isOtherPeersPause } from "./waits";
+import { isOtherPeersPause, withPeersValues, type BlockingStep } from "./waits";
 
 test("a pause after a request's timeout belongs to that peer's loop, unless there is only one loop", () => {
   const probe = { kind: "wait" } as Probe;
@@ -20,4 +20,13 @@ test("a pause after a request's timeout belongs to that peer's loop, unless ther
   expect(isOtherPeersPause(activity, wait, loops, 0)).toBe(true);
   expect(isOtherPeersPause(activity, wait, loops, 1)).toBe(false);
   expect(isOtherPeersPause(activity, wait, [wait], 0)).toBe(false);
+});
+
+test("a wait shows no values if it may be that of another peer's loop", () => {
+  const turn = { effects: [0, 1].map((to) => ({ kind: "send", to })) };
+  const step = { probe: {}, turn, position: 3 } as unknown as BlockingStep;
+  const activity = { openWaits: () => [step, step] } as unknown as NodeActivity;
+  expect(withPeersValues(activity, step, 0).position).toBe(-1);
+  turn.effects.pop();
+  expect(withPeersValues(activity, step, 0).position).toBe(3);
 });

@@ -86,6 +86,15 @@ export function isOtherPeersPause(activity: NodeActivity, wait: Wait, open: read
   return peers.length > 0 && !peers.includes(peer);
 }
 
+/** If several tasks wait at a step's place, its values are shown only if they are certainly those of the peer's task. */
+export function withPeersValues(activity: NodeActivity, step: BlockingStep, peer: NodeId): BlockingStep {
+  const tasks = activity.openWaits().filter(({ probe }) => probe === step.probe);
+  const own = tasks.find(({ turn }) => turn === step.turn);
+  if (tasks.length < 2 || own === undefined) return step;
+  const peers = new Set(peersBefore(activity, own));
+  return peers.size === 1 && peers.has(peer) ? step : { ...step, position: -1 };
+}
+
 /** Returns the peers of the turn in which a wait began, or else those of the turn that set its timeout. */
 function peersBefore({ lifeTurns }: NodeActivity, { turn: { trigger, effects } }: Wait): NodeId[] {
   const own = receiversIn(effects);

@@ -3,14 +3,13 @@ import { line, type Shown } from "../../base/text/shown";
 import type { ExplainedResult } from "../../explain/explain";
 import { findCode } from "../../explain/locate/find-code";
 import { bestSentences } from "../best-sentence";
-import { briefEnding, lawPart } from "../brief-failure";
+import { briefFailure } from "../brief-failure";
 import { codeContextOf } from "../code-context";
 import { textPart, type FailureOptions } from "../failure";
 import { WIDTH } from "../terminal/width";
 import { storyLines } from "./story-text";
 
-const LAW_ROWS = 8;
-const CAUSE_AND_CODE_ROWS = 19;
+const CAUSE_AND_CODE_ROWS = 24;
 
 const FROM_ORIGINAL = line`  The original run shows the cause better. Its servers and times, below, differ from those of the story.`;
 
@@ -35,14 +34,13 @@ export function counterexampleLines(
   options: FailureOptions,
 ): Shown[] {
   const { width = WIDTH } = options;
-  const { run, failure } = result.runReport!;
-  const own = codeContextOf(result);
-  const codeContext = original === undefined ? own : codeContextOf(original);
-  const isLawBelow = original === undefined && bestSentences({ run, failure: failure! }, own).source === "law";
+  const { story } = codeContextOf(result);
+  const explained = original ?? result;
+  const codeContext = findCode(explained);
   return [
-    ...(own.story === undefined ? [] : [line``, ...storyLines(own.story, width)]),
-    ...(isLawBelow ? [] : lawPart(failure!, options).law(LAW_ROWS)),
+    ...(story === undefined ? [] : [line``, ...storyLines(story, width)]),
     ...textPart(original === undefined ? [] : [FROM_ORIGINAL], width)(Infinity),
-    ...briefEnding((original ?? result).runReport!, { ...options, codeContext }, CAUSE_AND_CODE_ROWS),
+    line``,
+    ...briefFailure(explained.runReport!, { ...options, codeContext }, CAUSE_AND_CODE_ROWS),
   ];
 }

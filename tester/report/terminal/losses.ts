@@ -33,6 +33,6 @@ function deductionName({ deductions, cap }: LabScore): Shown {
 }
 
 function kindOf(deduction: Deduction): Shown {
-  if (deduction.name === SAFETY) return line`penalty for breaking a safety law`;
+  if (deduction.name === SAFETY) return line`a safety law was broken`;
   return isRounding(deduction) ? line`rounding` : line`extra runs`;
 }

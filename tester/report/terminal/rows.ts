@@ -1,14 +1,12 @@
 /** Counts the terminal rows that text needs, and divides the available rows among the parts of a report. */
-import { line, type Shown } from "../../base/text/shown";
+import { joined, line, type Shown } from "../../base/text/shown";
 import { sumBy } from "../../base/sum";
 import { columnsOf, cutTo, fitToWidth } from "./wrap";
 
 /** The most rows that a lab part's report may use, unless it shows a failure. */
 export const SCREEN_ROWS = 36;
-/** The most rows for a report that shows a failure. */
-export const FAILURE_ROWS = 44;
-/** The height of a small terminal. It still shows a failure's diagnosis and code when the shell's prompt returns. */
-export const SMALL_SCREEN_ROWS = 24;
+/** The most rows for all output of a command that fails. A terminal of 24 rows needs one more for the prompt. */
+export const FAILURE_ROWS = 23;
 const COPIED_ROWS = 3;
 
 /** Counts rows, including the extra rows that the terminal uses to wrap a long line such as a command. */
@@ -32,6 +30,43 @@ export function clipToRows(texts: readonly Shown[], rows: number, width: number)
 /** A part of a report: a function that returns as much of the part as fits in the given number of rows. */
 export type ReportPart = (rows: number) => readonly Shown[];
 
+/** Returns a part that shows the last of some ever longer versions that fits. */
+function longestPart(versions: readonly (readonly Shown[])[], width: number): ReportPart {
+  return (rows) => {
+    let longest: Shown[] = [];
+    for (const texts of versions) {
+      const lines = clipToRows(texts, Infinity, width);
+      if (lines.length > rows) break;
+      longest = lines;
+    }
+    return longest;
+  };
+}
+
+/** Returns a part that shows all of the texts, or none. */
+export function wholePart(texts: readonly Shown[], width: number): ReportPart {
+  return longestPart([texts], width);
+}
+
+/** Returns a part that shows as many of the first texts as fit whole. */
+export function leadingPart(texts: readonly Shown[], width: number): ReportPart {
+  return longestPart(
+    texts.map((_, i) => texts.slice(0, i + 1)),
+    width,
+  );
+}
+
+/** Returns a part that joins the texts into a paragraph, and ends it after the last sentence that fits. */
+export function sentencesPart(texts: readonly Shown[], width: number): ReportPart {
+  const sentences = texts.flatMap(
+    (text, i) => (i === 0 ? text : text.trimStart()).split(/(?<=\.) (?=[A-Z])/) as Shown[],
+  );
+  return longestPart(
+    sentences.map((_, i) => [joined(sentences.slice(0, i + 1), " ")]),
+    width,
+  );
+}
+
 /**
  * Returns the lines of all parts, in at most `rows` rows.
  *
@@ -48,7 +83,8 @@ export function shareRows(
   for (const [part, most] of claims) {
     const others = [...given].flatMap(([other, lines]) => (other === part ? [] : lines));
     const room = Math.min(most, rows - rowsOf(others, width));
-    const lines = room > 0 ? part(room) : [];
+    if (room <= rowsOf(given.get(part) ?? [], width)) continue;
+    const lines = part(room);
     if (rowsOf(lines, width) <= room) given.set(part, lines);
   }
   return parts.flatMap((part) => given.get(part) ?? []);

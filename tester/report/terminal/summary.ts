@@ -10,10 +10,9 @@ import { replayCommand, testCommand } from "../run-commands";
 import { isListed } from "../story/listed-run";
 import { fitToWidth } from "./wrap";
 import { notExercisedLines } from "./marks";
-import { failureName } from "./failure-name";
 import { lossesOf } from "./losses";
 import { testCounts } from "./test-counts";
-import { clipToRows, isCopyable, rowsOf } from "./rows";
+import { isCopyable, rowsOf, sentencesPart } from "./rows";
 import { WIDTH } from "./width";
 import { labName, labTitle, type LabNumbers } from "./test-lines";
 import type { Paint } from "./paint";
@@ -42,22 +41,27 @@ export interface SummaryOptions {
 export const HOW_TO_MEASURE = line`For points, use SEEDS=grade or --seeds grade.`;
 
 /** Formats `Lab 2A: 70 of 100 points (6 failed: -30)`. If missing runs could change the points, it counts the tests. */
-function resultLine(score: LabScore, suite: SuiteResult, options: SummaryOptions): Shown {
+function resultLine(score: LabScore, suite: SuiteResult, options: SummaryOptions, columnsMax = Infinity): Shown {
   const { paint, width = WIDTH } = options;
   const { lab, pointsRun, earned } = score;
   const own = countedOf(suite, options).filter((each) => each.lab === lab);
   const painter = earned === pointsRun && own.every((each) => !each.penalizedBy) ? paint.good : paint.bad;
-  const result = isMeasured(score) ? pointsText(score, own) : countsText(score, own);
-  return painter(fitToWidth(line`Lab ${labName(lab)}: ${result}`, width));
+  const versions = isMeasured(score) ? pointsTexts(score, own) : countsTexts(score, own);
+  const texts = versions.map((result) => line`Lab ${labName(lab)}: ${result}`);
+  return painter(fitToWidth(texts.findLast(({ length }) => length <= columnsMax) ?? texts[0], width));
 }
 
-function pointsText(score: LabScore, tests: readonly ScenarioResult[]): Shown {
+/** Returns the points without their losses, and with them. */
+function pointsTexts(score: LabScore, tests: readonly ScenarioResult[]): Shown[] {
+  const points = line`${score.earned} of ${score.points} points`;
   const losses = lossesOf(score, tests);
-  return line`${score.earned} of ${score.points} points${losses.length === 0 ? "" : line` (${joined(losses, ", ")})`}`;
+  return losses.length === 0 ? [points] : [points, line`${points} (${joined(losses, ", ")})`];
 }
 
-function countsText(score: LabScore, tests: readonly ScenarioResult[]): Shown {
-  return joined([...testCounts(tests), ...(isWhole(score) ? [] : [line`others not run`])], ", ");
+/** Returns ever more of the counts. */
+function countsTexts(score: LabScore, tests: readonly ScenarioResult[]): Shown[] {
+  const counts = [...testCounts(tests), ...(isWhole(score) ? [] : [line`others not run`])];
+  return counts.map((_, i) => joined(counts.slice(0, i + 1), ", "));
 }
 
 /** Says how to get the points, unless tests are undecided or the user left some out. */
@@ -176,34 +180,28 @@ export function summaryText(suite: SuiteResult, options: SummaryOptions): Shown 
   return paragraph([...lines, ...nextLines(suite, scores, options)]);
 }
 
-/** The most rows for the test's name and the notes that follow it. */
-const NOTE_ROWS = 2;
-
-/** Returns the lines that go around the points after a failure: the test's name, and the command that repeats it. */
-function failureLines({ title, shown: run }: ExplainedResult, { impl, width = WIDTH }: SummaryOptions): Shown[] {
-  const [replay, short] = [impl, "FOLDER"].map((folder) => line`Replay: ${replayCommand(run!.token, folder)}`);
-  const name = failureName(title, run!);
-  return [...clipToRows([line`Failed: ${name}.`], 1, width), isCopyable(replay, width) ? replay : short];
+/** Returns the line with the command that repeats a run. A placeholder stands for a very long path. */
+export function briefReplayLine(token: string, impl: string, width = WIDTH): Shown {
+  const [replay, short] = [impl, "FOLDER"].map((folder) => line`Replay: ${replayCommand(token, folder)}`);
+  return isCopyable(replay, width) ? replay : short;
 }
 
 /** Returns the least height of {@link briefSummary} for one lab part. A stuck run needs a note on the skipped tests. */
-export function briefSummaryRows(first: ExplainedResult, options: SummaryOptions): number {
-  return (isStuck(first) ? NOTE_ROWS : 1) + rowsOf(failureLines(first, options), options.width ?? WIDTH);
+export function briefSummaryRows(first: ExplainedResult, { impl, width = WIDTH }: SummaryOptions): number {
+  return (isStuck(first) ? 2 : 1) + rowsOf([briefReplayLine(first.shown!.token, impl, width)], width);
 }
 
 /**
- * Returns the summary that follows the first failure: its name, the points, and the next command. Notes and a blank
- * line get the rows that these leave of `rows`. Further lab parts have their own rows.
+ * Returns the summary that follows the first failure: the result and the next command. Notes get the rows that these
+ * leave of `rows`. Further lab parts have their own rows.
  */
 export function briefSummary(suite: SuiteResult, options: SummaryOptions, rows: number): Shown {
   const { scenarios, leftOut = 0 } = suite;
-  const { first, paint, width = WIDTH } = options;
+  const { first, impl, paint, width = WIDTH } = options;
   const scores = labScores(countedOf(suite, options), options.hiddenPoints);
   const what = scenarios.some(isOwnResult) ? line`Your scenarios` : line`Beyond your course`;
-  const points = scores.map((score) => resultLine(score, suite, options));
-  const [name, ...replay] = first?.verdict === "fail" ? failureLines(first, options) : [];
-  const below = [...(points.length > 0 ? points : countLines(what, scenarios, paint)), ...replay];
-  const room = rows - rowsOf(below, width) + Math.max(0, points.length - 1);
+  const points = scores.map((score) => resultLine(score, suite, options, width));
+  const replay = first?.verdict === "fail" ? [briefReplayLine(first.shown!.token, impl, width)] : [];
   const left = notRun(suite, options);
   const hasMore = scenarios.filter(({ verdict }) => verdict !== "pass").length + leftOut > 1;
   const notes = [
@@ -211,11 +209,10 @@ export function briefSummary(suite: SuiteResult, options: SummaryOptions, rows: 
     ...(hasMore ? [line`See all with ALL=1 or --all.`] : []),
     ...measureLines(scores, suite),
   ];
-  const linesOf = (texts: Shown[]): Shown[] =>
-    texts.length === 0 ? [] : clipToRows([joined(texts, " ")], Infinity, width);
-  const kept = name === undefined ? [] : [name];
-  const most = Math.max(1, Math.min(room, NOTE_ROWS));
-  for (const note of notes) if (linesOf([...kept, note]).length <= most) kept.push(note);
-  const above = linesOf(kept);
-  return paragraph([...(above.length < room ? [line``] : []), ...above, ...below]);
+  return paragraph([
+    ...(replay.length === 0 ? [line``] : []),
+    ...sentencesPart(notes, width)(rows - 1 - rowsOf(replay, width)),
+    ...(points.length > 0 ? points : countLines(what, scenarios, paint)),
+    ...replay,
+  ]);
 }

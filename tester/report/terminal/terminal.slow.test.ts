@@ -12,7 +12,8 @@ import { shareOf } from "../../dev/sample.fixture";
 const WIDTH = 80;
 /** The 36th row is reserved for make's last line. */
 const ROWS_MAX = 35;
-const FAILURE_ROWS_MAX = 43;
+/** Make's last line and the prompt take two of 24 rows. */
+const FAILURE_ROWS_MAX = 22;
 
 function rowsOf(text: string): number {
   const lines = text.trimEnd().split("\n");
@@ -49,7 +50,7 @@ function failureOf({ a, b, c, d, lines, frames, isHint }: SampleTexts): Explaine
   return { ...resultWith([run], { title: b, scenario: "failing", verdict: "fail", earned: 0 }), runReport };
 }
 
-test("a failure takes at most 44 rows, with passed tests, warnings and long paths", () => {
+test("a failure takes at most 24 rows, with passed tests, warnings and long paths", () => {
   const property = fc.property(texts, many, path, path, (text, warnings, impl, page) => {
     const passed = Array.from({ length: 40 }, () => ({ ...PASSED_RESULT, points: 1, earned: 1, runReport: undefined }));
     const results = [...passed, failureOf(text), failureOf(text)];
@@ -66,9 +67,7 @@ test("a failure takes at most 44 rows, with passed tests, warnings and long path
       testCount: () => 99,
     });
     expect(rowsOf(screen)).toBeLessThanOrEqual(FAILURE_ROWS_MAX);
-    expect(screen.match(/^FAILED|^ {2}Broken law: word|^Replay: |^Lab 2A(?=: \d+ tests passed)/gm)).toEqual(
-      expect.arrayContaining(["FAILED", "  Broken law: word", "Replay: ", "Lab 2A"]),
-    );
+    expect(screen).toMatch(/^FAILED[^]*\nLab 2A: \d+ tests passed.*\nReplay: .*\n$/);
   });
   fc.assert(property, { numRuns: shareOf(60, 3) });
 });
@@ -86,17 +85,36 @@ test.each([true, false])("a hint is offered only if there is one: %s", (hasHint)
 
 const LONG_LINES = `this.term = 0;${`\nthis.padding = "${"x ".repeat(50)}";`.repeat(20)}`;
 
-test("a terminal of 24 rows still shows the diagnosis, 12 lines of code, the name, the sum and the command", async () => {
+test("a terminal of 24 rows still shows the diagnosis, the code, the hint, the sum and the command", async () => {
   const found = await inspectLines(FORGETFUL.replace("this.term = 0;", LONG_LINES));
   const failure = { ...resultWith([found.runReport!.run], { verdict: "fail", earned: 0 }), ...found };
   const tell = (report: TerminalReport): void => {
     report.result(failure);
     report.end(suiteWith([failure], { leftOut: 3 }));
   };
-  // Make's error line and the prompt take two rows.
-  const screen = captureOutput(tell, { rowsAfter: 1 }).trimEnd().split("\n").slice(-22).join("\n");
-  expect(screen).toMatch(/^ {2}Broken law: [^]*> 22 \|[^]*\nFailed: .*\nLab 2A: .*\nReplay: .*$/);
-  expect(screen.match(/^[ >]+\d+ \|/gm)!.length).toBeGreaterThanOrEqual(12);
+  const screen = captureOutput(tell, { hasHint: () => true });
+  expect(rowsOf(screen)).toBeLessThanOrEqual(FAILURE_ROWS_MAX);
+  expect(screen).toMatch(/^FAILED[^]*Broken law: [^]*> 22 \|[^]*\nHint: [^]*Lab 2A: .*\nReplay: .*\n$/);
+  expect(screen.match(/^[ >]+\d+ \|/gm)!.length).toBeGreaterThanOrEqual(7);
+});
+
+test("a failure without a frame points to its counterexample", () => {
+  expect(captureOutput(tellShortFailure, { canShrink: () => true })).toContain(
+    "Counterexample: npx raftlab shrink 2a/",
+  );
+});
+
+test("the cause is always shown, and no sentence is cut", () => {
+  const sentence = fc.nat(50).map((count) => `Begin${" word".repeat(count)} end.`);
+  const facts = fc.array(sentence, { minLength: 1, maxLength: 6 }).map((all) => all.join(" "));
+  const property = fc.property(sentence, facts, fc.boolean(), (c, fact, isHint) => {
+    const failure = failureOf({ a: "a", b: "b", c, d: c, lines: [fact], frames: [], isHint });
+    failure.runReport!.failure!.violation.evidence = [];
+    const screen = printedSuite([failure]);
+    expect(screen.match(/Begin/g)).toHaveLength(screen.match(/end\./g)!.length);
+    expect(rowsOf(screen)).toBeLessThanOrEqual(FAILURE_ROWS_MAX);
+  });
+  fc.assert(property, { numRuns: shareOf(60, 3) });
 });
 
 function passing(lab: string, count: number): ExplainedResult[] {
@@ -135,25 +153,16 @@ test("an earlier lab part that passes takes one row of the same screen", () => {
     // The command reserves a row for the points of each additional lab part.
     const screen = printedSuite([...earlier, ...last], undefined, { rowsTaken: () => 2 });
     expect(screen).toMatch(/^Passed {2}40 tests of Lab 1A\n\n(Lab 2A|FAILED)/);
-    expect(rowsOf(screen)).toBeLessThanOrEqual(last.includes(failure) ? FAILURE_ROWS_MAX : ROWS_MAX);
+    expect(rowsOf(screen)).toBeLessThanOrEqual(last.includes(failure) ? FAILURE_ROWS_MAX + 2 : ROWS_MAX);
   }
 });
 
-test("errors in the code take at most 36 rows, and those that are left out are counted", () => {
+test("errors in the code take at most 24 rows, and those that are left out are counted", () => {
   const problems = Array.from({ length: 50 }, (_, i) => ({ file: "none.ts", line: i + 1, text: "error TS1: no" }));
   const screen = captureOutput((report) => report.problems(problems));
-  expect(rowsOf(screen)).toBe(ROWS_MAX);
-  expect(screen).toContain("none.ts:32:1 - error TS1: no\n… and 18 more. See all with ALL=1 or --all.\n");
+  expect(rowsOf(screen)).toBe(FAILURE_ROWS_MAX);
+  expect(screen).toContain("none.ts:19:1 - error TS1: no\n… and 31 more. See all with ALL=1 or --all.\n");
   expect(captureOutput((report) => report.problems(problems), { printsAll: true })).toContain("none.ts:50:1");
-});
-
-test("a list of events that is too long keeps its last events, and says that it is cut", () => {
-  const story = Array.from({ length: 60 }, (_, i) => `event ${i + 1}`);
-  const run = { ...FAILED, story };
-  const failure = { ...resultWith([run], { verdict: "fail" }), runReport: runReportOf(run) };
-  expect(captureOutput((report) => report.early(failure))).toMatch(
-    /Last events \(\d+ of 60 lines\):\n[^]* {4}event 60\n/,
-  );
 });
 
 test("an early failure is the only one shown in full", () => {
@@ -170,11 +179,7 @@ test("an early failure is the only one shown in full", () => {
     for (const result of results) report.result(result);
     report.end(suiteWith(results));
   });
-  expect(screen.match(/^FAILED.*|^Failed: \w+|\d failed/gm)).toEqual([
-    "FAILED  remembered (Lab 2A, seed 7)",
-    "Failed: remembered",
-    "2 failed",
-  ]);
+  expect(screen.match(/^FAILED.*|\d failed/gm)).toEqual(["FAILED  remembered (Lab 2A, seed 7)", "2 failed"]);
 });
 
 test("a full report says what its test does", () => {
@@ -188,8 +193,8 @@ test("a full report says what its test does", () => {
 test.each([
   ["an extra run with random faults", { edits: "g3.1" }],
   ['an extra run after "speed"', { edits: "a20.0-1", auditedAtUs: 1_000 }],
-])("the heading and the last rows call the failure %s", (name, extra) => {
+])("the heading calls the failure %s", (name, extra) => {
   const run = { ...FAILED, ...extra };
   const result = { ...resultWith([run], { title: "speed", verdict: "fail" }), runReport: runReportOf(run) };
-  expect(printedSuite([result])).toMatch(new RegExp(`^FAILED  ${name} [^]*\nFailed: ${name}`));
+  expect(printedSuite([result])).toMatch(new RegExp(`^FAILED  ${name} `));
 });

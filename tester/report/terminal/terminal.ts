@@ -9,10 +9,10 @@ import { firstToFix } from "../../explain/first-to-fix";
 import { traceOf } from "../../explain/parsed-trace";
 import type { ExplainedResult } from "../../explain/explain";
 import { codeContextOf } from "../code-context";
-import { briefBackground, briefEnding } from "../brief-failure";
-import { comparedLines, failureText, indentLines, logSection, type FailureOptions } from "../failure";
-import { shortToken } from "../run-commands";
-import { skippedNote } from "../story/listed-run";
+import { briefFailure } from "../brief-failure";
+import { comparedLines, failureText, logSection, type FailureOptions } from "../failure";
+import { shortToken, shrinkCommand } from "../run-commands";
+import { isListed, skippedNote } from "../story/listed-run";
 import { testNote } from "../test-note";
 import { notStartedText, type ReachedGap } from "./not-started";
 import { paintFor } from "./paint";
@@ -20,7 +20,7 @@ import { printedIn } from "./server-logs";
 import { problemsText, warningsText } from "../problems";
 import { runWarnings, untriedLocks } from "../run-warnings";
 import { noProgress, type Progress } from "./progress";
-import { clipToRows, FAILURE_ROWS, isCopyable, rowsOf, SCREEN_ROWS, SMALL_SCREEN_ROWS } from "./rows";
+import { clipToRows, FAILURE_ROWS, isCopyable, rowsOf, SCREEN_ROWS } from "./rows";
 import { briefSummary, briefSummaryRows, summaryText, type SummaryOptions } from "./summary";
 import { groupedLines, labName, passedCount, passedLine, passedTable, tableHead } from "./test-lines";
 import { WIDTH } from "./width";
@@ -36,11 +36,11 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
    * set.
    */
   rowsTaken?: (() => number) | undefined;
-  /** How many of those rows come after the report. */
-  rowsAfter?: number | undefined;
   progress?: Progress;
   /** Whether `raftlab hint` has something to add to this failure's report. */
   hasHint?: ((failure: ExplainedResult) => boolean) | undefined;
+  /** Whether `raftlab shrink` can search for this failure's counterexample. */
+  canShrink?: ((failure: ExplainedResult) => boolean) | undefined;
   /** Whether the course has a playground with this lab part. */
   isOnline?: (lab: string) => boolean;
   /** Writes the timeline of a failure that is being printed. Returns the page's path, if there is one. */
@@ -53,14 +53,8 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   gapIn?: (lab: string) => ReachedGap | undefined;
 }
 
-/** The maximum number of rows for warnings and the "Not started" message. */
-const PREFACE_ROWS = 7;
-/** The rows that are kept for the broken law, however long the paths and the warnings are. */
-const LAW_ROWS = 5;
-const PROMPT_ROWS = 1;
-/** The rows that the summary may use for a blank line and for advice, if the code leaves them free. */
-const SPARE_ROWS = 2;
-const HINT_OFFER = line`Hint:      npx raftlab hint`;
+/** The rows that a failure keeps, however many lab parts and notices share its screen. */
+const FAILURE_ROWS_MIN = 8;
 
 /** Prints the first failure to fix as soon as it is known, and the other results at the requested level of detail. */
 export class TerminalReport {
@@ -99,7 +93,7 @@ export class TerminalReport {
 
   problems(problems: readonly Problem[]): void {
     const { impl, paint } = this.options;
-    this.print(problemsText(problems, impl, paint, this.width, this.isBrief ? this.freeRows() : Infinity));
+    this.print(problemsText(problems, impl, paint, this.width, this.isBrief ? this.freeRows(FAILURE_ROWS) : Infinity));
   }
 
   /** Stores warnings, to be printed before the first failure if there is one. */
@@ -171,8 +165,8 @@ export class TerminalReport {
     this.part = [];
     if (this.isBrief && this.first !== undefined) return;
     const rest = part.filter((each) => each.verdict !== "pass" && !this.hasPrinted(each));
-    const isListed = rest.length > 0 && !part.every(({ verdict }) => verdict === "not-started");
-    const others = isListed ? [paragraph(groupedLines(rest, this.options.paint, this.width))] : [];
+    const isGrouped = rest.length > 0 && !part.every(({ verdict }) => verdict === "not-started");
+    const others = isGrouped ? [paragraph(groupedLines(rest, this.options.paint, this.width))] : [];
     const passed = part.filter(({ verdict }) => verdict === "pass");
     if (this.isBrief && passed.length > 0) this.passedBriefly(passed, below && [...others, ...below]);
     for (const text of others) this.paragraph(text);
@@ -226,15 +220,14 @@ export class TerminalReport {
   private printFirst(first: ExplainedResult): void {
     const { impl, paint } = this.options;
     this.first = first;
-    const isGap = first.verdict === "not-started";
     const gap = this.gapBefore(first);
-    const warnings = isGap || this.heldWarnings.length === 0 ? [] : [warningsText(this.heldWarnings, impl, this.width)];
     const gapText = gap === undefined ? [] : [notStartedText(gap, impl, paintFor(false), this.width)];
-    const preface = clipToRows([...gapText, ...warnings], this.isBrief ? PREFACE_ROWS : Infinity, this.width);
-    const painted = preface.map(paint.doubt);
-    if (preface.length > 0 && (isGap || !this.isBrief)) this.paragraph(paragraph(painted));
+    const isGap = first.verdict === "not-started";
+    const warnings = isGap ? [] : this.heldWarnings.map((each) => warningsText([each], impl, this.width));
+    const preface = [...gapText, ...warnings];
+    if (preface.length > 0 && (isGap || !this.isBrief)) this.paragraph(paragraph(preface.map(paint.doubt)));
     if (isGap) return;
-    if (this.isBrief) this.failedBriefly(first, painted);
+    if (this.isBrief) this.failedBriefly(first, preface);
     else this.reportFailure(first);
     this.options.remember?.(first);
   }
@@ -263,24 +256,28 @@ export class TerminalReport {
    * diagnosis.
    */
   private failedBriefly(result: ExplainedResult, warnings: readonly Shown[]): void {
-    const { rowsAfter = 0, timelineOf, hasHint, draw } = this.options;
+    const { timelineOf, draw, rowsTaken } = this.options;
     const options = this.failureOptions(result);
-    const page = timelineOf?.(result);
-    const offers = indentLines([
-      page === undefined ? undefined : line`Timeline:  ${shownLine(page)}`,
-      hasHint?.(result) ? HINT_OFFER : undefined,
-    ]).filter((text) => isCopyable(text, this.width));
-    const commands = offers.length === 0 ? [] : [line``, ...offers];
+    const path = timelineOf?.(result);
+    const page = path === undefined ? undefined : line`Timeline: ${shownLine(path)}`;
+    const offers = this.offersFor(result, options);
     const leastRows = briefSummaryRows(result, this.options);
-    const rows = this.freeRows(FAILURE_ROWS) - this.head(result) - warnings.length - leastRows - SPARE_ROWS;
-    const lastRows = SMALL_SCREEN_ROWS - rowsAfter - PROMPT_ROWS;
-    const endingRows = Math.min(lastRows - leastRows, rows - rowsOf(commands, this.width) - LAW_ROWS);
-    const [blank, ...ending] = briefEnding(result.runReport!, options, endingRows);
-    const background = briefBackground(result.runReport!, options, rows - 1 - ending.length, commands);
-    this.summaryRows = Math.min(leastRows + SPARE_ROWS, lastRows - warnings.length - ending.length);
-    this.print(paragraph([...background, blank, ...warnings, ...ending]));
+    const rows = Math.max(FAILURE_ROWS_MIN, FAILURE_ROWS - rowsTaken!() - this.head(result) - leastRows);
+    const lines = briefFailure(result.runReport!, { ...options, warnings, offers, page }, rows);
+    this.summaryRows = leastRows + rows - rowsOf(lines, this.width);
+    this.print(paragraph(lines));
     // Writing the page takes longer than the rest of the report, so it comes last.
     draw?.(result);
+  }
+
+  /** Without a code frame, a counterexample is the best way to the mistake. */
+  private offersFor(result: ExplainedResult, { codeContext, impl }: FailureOptions): Shown[] {
+    const { hasHint, canShrink } = this.options;
+    const needsCounterexample = codeContext?.site === undefined && !isListed(result.shown!) && canShrink?.(result);
+    return [
+      ...(needsCounterexample ? [line`Counterexample: ${shrinkCommand(result.shown!.token, impl)}`] : []),
+      ...(hasHint?.(result) ? [line`Hint: npx raftlab hint`] : []),
+    ].filter((text) => isCopyable(text, this.width));
   }
 
   /** Prints a failure's heading, and returns its height in rows. */

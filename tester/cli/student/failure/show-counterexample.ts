@@ -17,12 +17,19 @@ import { paintOfOutput, say, sayWrapped, widthOfOutput } from "../../say";
 import type { Searched } from "./find-counterexample";
 import { keepLastShown } from "./last-shown";
 
-export async function showCounterexample(
+export interface Diagnosed {
+  result: ExplainedResult;
+  /** The original run, if it shows the cause better. */
+  original: ExplainedResult | undefined;
+  page: string | undefined;
+}
+
+export async function keepCounterexample(
   searched: Searched,
   impl: string,
   program: Program,
   inspector: Inspector,
-): Promise<void> {
+): Promise<Diagnosed> {
   const { reply, messages } = searched.counterexample!;
   const { token } = reply.outcome;
   const smaller = { token, size: counted(messages, "message") };
@@ -32,12 +39,15 @@ export async function showCounterexample(
   keepLastShown({ token, impl });
   const result = await diagnose(reply, inspector);
   const original = await originalIfBetter(searched, result, inspector);
-  const page = writeTimeline(result, impl, failureFiles());
+  return { result, original, page: writeTimeline(result, impl, failureFiles()) };
+}
+
+export function showCounterexample(searched: Searched, { result, original, page }: Diagnosed, impl: string): void {
+  const { token } = result.shown!;
   sayWrapped(line`\n${headingOf(searched)}`);
   say(
     paragraph([
       ...counterexampleLines(result, original, { impl, paint: paintOfOutput(), width: widthOfOutput() }),
-      line``,
       ...(page === undefined ? [] : [line`  Diagram:   ${shownLine(page)}`]),
       replayLine(token, impl),
       line`  As a test: ${ownTestCommand(token, impl)}`,

@@ -20,7 +20,7 @@ import { writeJson } from "../../output";
 import { say, sayWrapped } from "../../say";
 import { submissionFolder, type SubmissionAsked } from "../../submission";
 import { findCounterexample, FINISH_MS, whyNoCounterexample, type Searched } from "./find-counterexample";
-import { showCounterexample } from "./show-counterexample";
+import { keepCounterexample, showCounterexample, type Diagnosed } from "./show-counterexample";
 
 /** The raw command-line options of `raftlab shrink`. */
 interface ShrinkOptions extends SubmissionAsked {
@@ -45,8 +45,15 @@ export async function shrink(token: string, options: ShrinkOptions): Promise<num
   chooseJobs(options.jobs);
   const program = await compiledFor(name.lab, impl, name.protocol);
   if (program === undefined) return EXIT.fail;
-  const searched = await searchAndShow(name, { impl, program, seconds, signal: interruptSignal(FINISH_MS) });
-  if (searched.counterexample === undefined) showNone(searched, impl);
+  sayWrapped(line`Searching for a counterexample. Press Ctrl-C to see the smallest so far.`);
+  const { searched, diagnosed } = await searchAndKeep(name, {
+    impl,
+    program,
+    seconds,
+    signal: interruptSignal(FINISH_MS),
+  });
+  if (diagnosed === undefined) showNone(searched, impl);
+  else showCounterexample(searched, diagnosed, impl);
   const { outcome } = searched.original;
   if (outcome.verdict === "fail" && searched.original.runSize !== undefined) writeJson(options.json, jsonOf(searched));
   options.compareWithGrade?.([{ runs: [outcome] }]);
@@ -60,8 +67,11 @@ interface SearchSetup {
   signal: AbortSignal;
 }
 
-/** Shows a counterexample, if it finds one. The search and the diagnosis share one build and one warm child. */
-export async function searchAndShow(name: RunName, { impl, program, seconds, signal }: SearchSetup): Promise<Searched> {
+/** Keeps a counterexample, if it finds one. The search and the diagnosis share one build and one warm child. */
+export async function searchAndKeep(
+  name: RunName,
+  { impl, program, seconds, signal }: SearchSetup,
+): Promise<{ searched: Searched; diagnosed: Diagnosed | undefined }> {
   const newRunner = (built: Program): Pool => new Pool(built, 1);
   const runner = newRunner(program);
   // A second build may outlast the time that is left after Ctrl-C, so the diagnosis then does without it.
@@ -69,10 +79,11 @@ export async function searchAndShow(name: RunName, { impl, program, seconds, sig
     buildInstrumented(program, labPart(name.lab).role, { impl, protocol: program.protocol, signal, newRunner }),
   );
   try {
-    sayWrapped(line`Searching for a counterexample. Press Ctrl-C to see the smallest so far.`);
     const searched = await findCounterexample(name, (request) => runner.run(request), seconds, signal);
-    if (searched.counterexample !== undefined) await showCounterexample(searched, impl, program, inspector);
-    return searched;
+    return {
+      searched,
+      diagnosed: searched.counterexample && (await keepCounterexample(searched, impl, program, inspector)),
+    };
   } finally {
     inspector.close();
     runner.close();

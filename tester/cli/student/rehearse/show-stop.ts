@@ -1,19 +1,32 @@
 /** Shows why a rehearsal has stopped. */
-import { line, type Shown } from "../../../base/text/shown";
-import { replayLine } from "../../../report/failure";
-import { shortToken } from "../../../report/run-commands";
+import { unlessRefused } from "../../../base/machine-error";
+import { line, paragraph, type Shown } from "../../../base/text/shown";
+import { labPart } from "../../../course/registry";
+import { withRunReport, type ExplainedResult } from "../../../explain/explain";
+import { briefFailure } from "../../../report/brief-failure";
+import { codeContextOf } from "../../../report/code-context";
+import { warningsText } from "../../../report/problems";
+import { failureName } from "../../../report/terminal/failure-name";
+import { FAILURE_ROWS, rowsOf } from "../../../report/terminal/rows";
+import { briefReplayLine } from "../../../report/terminal/summary";
+import { fitToWidth } from "../../../report/terminal/wrap";
+import { Typecheck } from "../../../run/gate/typecheck";
 import { SHRINK_BUDGET_S } from "../../../run/limits";
-import type { ScenarioResult, SuiteResult } from "../../../run/result";
+import type { Problem, ScenarioResult, SuiteResult } from "../../../run/result";
+import { UNCONFINED } from "../../../run/sandbox/sandbox";
 import { chooseRun } from "../../choose";
-import { keepFailure } from "../../kept-failure";
+import { keepToken } from "../../failure-files";
+import { failuresFolder, keepFailure } from "../../kept-failure";
 import { keepRun } from "../../order/kept-tokens";
 import { printRuns } from "../../output";
-import { say, sayWrapped } from "../../say";
-import { whyNoCounterexample } from "../failure/find-counterexample";
+import { runAgain } from "../../rerun";
+import { paintOfOutput, say, takeAsides, widthOfOutput } from "../../say";
 import { keepLastShown } from "../failure/last-shown";
-import { showFound } from "../failure/show-found";
-import { searchAndShow } from "../failure/shrink";
+import { searchAndKeep } from "../failure/shrink";
 import type { TrialSetup } from "./trial";
+
+/** The rows of the rehearsal's opening line, and of make's error line. */
+const OTHER_ROWS = 2;
 
 /** @param trial the name of the trial that didn't pass */
 export async function showStop(trial: Shown, suite: SuiteResult, setup: TrialSetup): Promise<void> {
@@ -30,11 +43,40 @@ async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSe
   keepFailure(failure, program);
   keepRun(impl, token);
   keepLastShown({ token, impl });
-  sayWrapped(line`${trial} FAILED: ${shortToken(token)}`);
-  if (signal.aborted) return say(replayLine(token, impl));
-  const searched = await searchAndShow(chooseRun(token).run, { impl, program, seconds: SHRINK_BUDGET_S, signal });
-  if (searched.counterexample !== undefined) return;
-  sayWrapped(line`${whyNoCounterexample(searched)}\n`);
-  if (searched.isInterrupted) say(replayLine(token, impl));
-  else await showFound(token, impl);
+  unlessRefused(() => keepToken(token, failuresFolder()));
+  const width = widthOfOutput();
+  const heading = fitToWidth(line`${trial} FAILED: ${failureName(failure.title, failure.shown!)}`, width);
+  say(paintOfOutput().bad(heading));
+  if (signal.aborted) return say(briefReplayLine(token, impl, width));
+  const { result, ending } = await explainFailure(failure, setup);
+  const warnings = (await typeWarnings(failure.lab, setup)).map((each) => warningsText([each], impl, width));
+  const options = { impl, width, warnings, paint: paintOfOutput(), codeContext: codeContextOf(result) };
+  const rows = FAILURE_ROWS - OTHER_ROWS - rowsOf([heading, ...ending, ...takeAsides()], width);
+  say(paragraph([...briefFailure(result.runReport!, options, rows), ...ending]));
+}
+
+function typeWarnings(lab: string, { impl, program: { protocol } }: TrialSetup): Promise<Problem[]> {
+  return new Typecheck(impl, labPart(lab).role, UNCONFINED.sandbox, { protocol }).warnings();
+}
+
+/** Returns the run that shows the cause best, and the last lines, which name the counterexample if there is one. */
+async function explainFailure(
+  failure: ScenarioResult,
+  { impl, program, signal }: TrialSetup,
+): Promise<{ result: ExplainedResult; ending: Shown[] }> {
+  const width = widthOfOutput();
+  const { token } = failure.shown!;
+  const chosen = chooseRun(token);
+  const { diagnosed } = await searchAndKeep(chosen.run, { impl, program, seconds: SHRINK_BUDGET_S, signal });
+  if (diagnosed === undefined) {
+    const replayed = signal.aborted ? undefined : (await runAgain(chosen, impl, "failed")).scenarios.at(0);
+    const result = withRunReport(replayed?.verdict === "fail" ? replayed : failure);
+    return { result, ending: [briefReplayLine(token, impl, width)] };
+  }
+  const { result, original } = diagnosed;
+  const note =
+    original === undefined
+      ? line`This run is a counterexample. After an edit, try: npx raftlab fixed`
+      : line`The replay shows a shorter counterexample. After an edit, try: npx raftlab fixed`;
+  return { result: original ?? result, ending: [note, briefReplayLine(result.shown!.token, impl, width)] };
 }

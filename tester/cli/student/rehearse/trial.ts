@@ -4,7 +4,7 @@ import { chooseScenarios } from "../../../course/choose-tests";
 import { courseRules } from "../../../course/registry";
 import type { Program } from "../../../engine/realm/program";
 import { planLabs, suiteOptionsOf, type LabPlan } from "../../../grade/plan";
-import type { Progress } from "../../../report/terminal/progress";
+import { noProgress, type Progress } from "../../../report/terminal/progress";
 import { labName } from "../../../report/terminal/test-lines";
 import { Pool } from "../../../run/child/pool";
 import type { SpareChildren } from "../../../run/child/spare-children";
@@ -20,7 +20,7 @@ export interface TrialSetup {
   program: Program;
   jobs: number;
   children: SpareChildren;
-  progress: Progress;
+  progress?: Progress;
   signal: AbortSignal;
 }
 
@@ -33,7 +33,7 @@ export function planTrial(lab: string, key: Buffer): LabPlan {
 
 /** Plays the plan until a test doesn't pass. Like a grade, it starts over if the program needs fresh realms. */
 export async function playTrial(plan: LabPlan, setup: TrialSetup, mayShare = true): Promise<SuiteResult> {
-  const { impl, program, jobs, children, progress, signal } = setup;
+  const { impl, program, jobs, children, progress = noProgress, signal } = setup;
   const runner = new Pool(program, jobs, UNCONFINED, undefined, children);
   runner.isShared &&= mayShare;
   const options: SuiteOptions = {

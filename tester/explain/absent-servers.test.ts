@@ -1,0 +1,22 @@
+import type { TraceEvent } from "../engine/trace/event";
+import { absentServers, withAbsences } from "./absent-servers";
+
+const EVENTS = [
+  { kind: "run", servers: 3 },
+  { kind: "pause", server: 1 },
+  { kind: "crash", server: 2 },
+  { kind: "resume", server: 1 },
+] as TraceEvent[];
+
+test.each([
+  [2, "S0 asked S1, S2 and S1.", "S0 asked S1 (now paused), S2 (now down) and S1."],
+  [3, "S0 asked S1.", "S0 asked S1."],
+  [2, 'S2 is down, and has "S1".', 'S2 is down, and has "S1".'],
+  [2, "C0 asked S1, which is now paused.", "C0 asked S1, which is now paused."],
+])("at event %i, %j reads %j", (n, text, marked) => {
+  expect(withAbsences(text, EVENTS, n)).toBe(marked);
+});
+
+test("the list of absent servers leaves out those that are already marked", () => {
+  expect(absentServers(EVENTS, 2, 0, "S0 asked S1 (now paused).")).toBe("S2 is down.");
+});
