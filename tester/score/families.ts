@@ -7,7 +7,7 @@
 export const UNCHECKED = "unchecked laws";
 
 /** The family of walks and their audits. Messages say "a walk", because some tests have random faults too. */
-const WALKS = "random faults";
+export const WALKS = "random faults";
 
 /** Each name but the last two completes "an extra run with". Grades store these names. */
 export const FAMILIES = [

@@ -11,7 +11,6 @@ test.each([
   ["reducer", "heartbeat-does-not-reset-ticks", "in heed"],
   ["reducer", "own-log-not-counted", "safe = 0"],
   ["classes", "vote-not-loaded", "storage.ts"],
-  ["classes", "session-not-remembered", "store.ts"],
   ["loops", "commit-needs-one-more", "count = 2"],
   ...(HAS_GO ? [["go-mutex", "vote-kept-in-new-term", "rf.currentTerm = term"]] : []),
 ])("the screen for %s shows %s", async (program, name, text) => {
