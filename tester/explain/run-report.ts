@@ -135,6 +135,8 @@ function stormOf({ storm, stats, violation }: RunOutcome): Failure["storm"] {
   };
 }
 
+export const NO_EARLIER_MISTAKE = line`The tester found no earlier mistake.`;
+
 const FACTS_MAX = 3;
 
 type Explained = Pick<Failure, "rule" | "facts" | "story" | "waiting" | "hidden" | "readAgain">;
@@ -171,7 +173,7 @@ function layerAndRule(
   { layer, broken, facts = [] }: Diagnosis,
   isOwnError: boolean,
 ): Shown {
-  const none = line`${isOwnError || layer !== undefined || facts.length > 0 ? "" : "The tester found no earlier mistake."}`;
+  const none = line`${isOwnError || layer !== undefined || facts.length > 0 ? "" : NO_EARLIER_MISTAKE}`;
   const parts = [shown(layer ?? ""), origin === undefined ? none : ruleOf(origin, broken[0])];
   return joined(
     parts.filter((each) => each.length > 0),

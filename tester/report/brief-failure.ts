@@ -3,7 +3,7 @@
  * order of their worth. `replay` and the timeline show everything that is left out.
  */
 import { line, shownLine, type Shown } from "../base/text/shown";
-import type { Failure, RunReport } from "../explain/run-report";
+import { NO_EARLIER_MISTAKE, type Failure, type RunReport } from "../explain/run-report";
 import { DEMANDS } from "../laws/demands";
 import { auditNote } from "./audit-note";
 import { bestSentences, type BestSentences } from "./best-sentence";
@@ -12,7 +12,6 @@ import {
   evidencePart,
   factsOf,
   indentLines,
-  isFramed,
   lastWriteLines,
   originLines,
   stormLines,
@@ -60,7 +59,7 @@ function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptio
     test: wholePart(isListed(run) ? [] : indentLines([auditNote(run) ?? testNote(run)]), width),
     law: (rows: number) => heading(rows).map(paint.strong),
     what: violationPart(what, width, violation.law === "submission"),
-    stack: leadingPart(frames.slice(isFramed(violation, options) ? 1 : 0), width),
+    stack: leadingPart(frames, width),
     compared: wholePart(compared, width),
     evidence: withoutBlankLine(evidencePart(failure, options)),
   };
@@ -70,7 +69,8 @@ function causeParts(failure: Failure, best: BestSentences, options: BriefOptions
   const { codeContext, warnings = [], paint, width = WIDTH } = options;
   const facts = new Set([...(LEADS[best.source] === "facts" ? best.sentences : []), ...factsOf(failure, options)]);
   facts.delete(failure.violation.what);
-  const rule = failure.origin?.isCertain === false ? failure.layer : failure.rule;
+  const rule =
+    failure.origin?.isCertain === false || failure.rule === NO_EARLIER_MISTAKE ? failure.layer : failure.rule;
   return {
     story: wholePart(codeContext?.story === undefined ? [] : storyLines(codeContext.story, width), width),
     rule: wholePart(indentLines([rule]), width),

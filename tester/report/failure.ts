@@ -80,10 +80,7 @@ export function evidencePart({ violation }: Failure, { paint, width = WIDTH }: F
 }
 
 /** Whether the code frame marks the line at the top of a violation's stack. */
-export function isFramed(
-  { frames }: Failure["violation"],
-  { codeContext }: Pick<FailureOptions, "codeContext">,
-): boolean {
+function isFramed({ frames }: Failure["violation"], { codeContext }: Pick<FailureOptions, "codeContext">): boolean {
   const site = codeContext?.site;
   return site !== undefined && frames.at(0)?.includes(`${site.file}:${site.line}:`) === true;
 }
