@@ -33,7 +33,8 @@ export type Subcase =
 
   // A service mishandles an operation.
   | "repeated"
-  | "bypasses-log";
+  | "bypasses-log"
+  | "on-apply";
 
 /** A rule that a server broke, and the event that shows the mistake. */
 export interface Broken extends Rule {
