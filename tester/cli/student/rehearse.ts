@@ -84,10 +84,10 @@ export async function rehearsePart(lab: string, setup: TrialSetup): Promise<numb
   saveRehearsal(file, rehearsal);
   // A terminal has a progress bar. Elsewhere the opening line grows, so that a failure still fits on its screen.
   const hasBar = process.stderr.isTTY;
-  print(line`${openingLine(lab, rehearsal.passed)}${hasBar ? "\n" : ""}`);
+  print(line`${openingLine(lab, rehearsal.passed)}${hasBar ? ".\n" : ":"}`);
   while (rehearsal.passed < TRIALS) {
     const trial = line`Trial ${rehearsal.passed + 1} of ${TRIALS}`;
-    if (!hasBar) print(line`.`);
+    if (!hasBar) print(line` ${rehearsal.passed + 1}`);
     const progress = progressOn(process.stderr, `in trial ${rehearsal.passed + 1}`);
     const suite = await playTrial(planTrial(lab, nextKey(rehearsal)), { ...setup, progress });
     const code = exitCodeOf(suite);
@@ -112,8 +112,8 @@ function subjectOf(lab: string, program: Program): string {
 
 function openingLine(lab: string, passed: number): Shown {
   const start = line`Rehearsing Lab ${labName(lab)}`;
-  if (passed > 0) return line`${start}. This code has already passed ${passed} of ${TRIALS} trials.`;
-  return line`${start}: ${TRIALS} trials of the grader's runs, on new seeds.`;
+  if (passed > 0) return line`${start} again, after ${passed} of ${TRIALS} trials passed`;
+  return line`${start} in ${TRIALS} trials, each on new seeds`;
 }
 
 function showPass(lab: string): void {
