@@ -135,6 +135,7 @@ export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
 
 /** Most laws break long after the mistake, so they have no locator. */
 export const LAW_LOCATORS: Record<string, Locator> = {
+  budget: (cursor) => cursor.focus,
   "elected-by-a-majority": wins,
   "same-term": (cursor) => cursor.back("deliver").focus,
   "start-keeps-its-promise": (cursor) => cursor.back("start").focus,
