@@ -45,7 +45,7 @@ test.each([
 });
 
 test("student text is escaped in a failed run's log", async () => {
-  const { stdout } = await raftlab(["test", "2a/initial-election", "--seed", "2", "--impl", SPOOF, "--no-shrink"]);
+  const { stdout } = await raftlab(["replay", "2a/initial-election/2", "--impl", SPOOF]);
   const [, page] = /Timeline: +(\S+)\.html/.exec(stdout)!;
   expectHarmless({ stdout: readFileSync(`${page}.log`, "utf8"), stderr: "" });
 });

@@ -23,6 +23,14 @@ function heardLeader(cursor: RunCursor): Suspect {
   return heard.first(resets) ?? whyNotHere(heard, resets, 1) ?? heard.final(changes("role")) ?? heard.check("previous");
 }
 
+/** If the leader's last message set no new timer, its handler is at fault. Otherwise the old timer wasn't cleared. */
+function oldTimer(cursor: RunCursor): Suspect {
+  const timer = timerOf(cursor.run, cursor.turn);
+  const hasSetTimer = cursor.back("deliver").turn?.effects.some(({ kind }) => kind === "arm");
+  const handler = hasSetTimer ? undefined : heardLeader(cursor);
+  return handler === undefined ? timer : { ...handler, says: timer?.says };
+}
+
 const timeouts: Locator = (cursor) => cursor.last(calls("random")) ?? cursor.last(timerResets(cursor));
 
 const refusedVote: Locator = (cursor) => cursor.check("lastLog") ?? cursor.focus;
@@ -69,7 +77,7 @@ const nowhere: Locator = () => undefined;
 
 /** The locators by kind of fact. The first kind that a run has decides. */
 export const PROGRESS_LOCATORS: Record<string, Locator> = {
-  "old-timer": (cursor) => timerOf(cursor.run, cursor.turn),
+  "old-timer": oldTimer,
   "same-timeouts": timeouts,
   "short-timeouts": timeouts,
   "same-term": (cursor) => cursor.last(changes("vote")),

@@ -86,7 +86,7 @@ export function isOtherPeersPause(activity: NodeActivity, wait: Wait, open: read
   return peers.length > 0 && !peers.includes(peer);
 }
 
-/** If several tasks wait at a step's place, its values are shown only if they are certainly those of the peer's task. */
+/** If several tasks wait at a step's place, its values are shown only if they are certainly the peer's. */
 export function withPeersValues(activity: NodeActivity, step: BlockingStep, peer: NodeId): BlockingStep {
   const tasks = activity.openWaits().filter(({ probe }) => probe === step.probe);
   const own = tasks.find(({ turn }) => turn === step.turn);
