@@ -120,7 +120,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "raft/saved-logs",
     "replay/*",
   ],
-  search: ["*", "fixed/*", "shrink/counterexample"],
+  search: ["*", "fixed/*", "shrink/counterexample", "shrink/first-lists"],
   report: [
     "*",
     "branches/*",
