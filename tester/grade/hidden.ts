@@ -4,9 +4,12 @@
  */
 import { redactViolation } from "../report/redaction";
 import { parseToken } from "../course/token";
+import { familyOf } from "../run/audit/family";
+import type { Family } from "../score/families";
 import type { Grade, TestGrade, LabGrade } from "./result";
 
-type GradedFailure = NonNullable<TestGrade["failure"]>;
+/** A withheld failure has no token to tell its `family`. That field is never stored. */
+type GradedFailure = NonNullable<TestGrade["failure"]> & { family?: Family | undefined };
 
 /** The placeholder for a withheld token. It can't be replayed. */
 export const HIDDEN_TOKEN = "hidden";
@@ -66,13 +69,21 @@ function withoutOtherToken(test: TestGrade): TestGrade {
   return { ...test, cappedBy: { ...cappedBy, token: HIDDEN_TOKEN } };
 }
 
+/** Returns the family of a failed extra run, or undefined for a test's own run. */
+export function familyOfFailure({ token, family }: GradedFailure): Family | undefined {
+  const edits = parseToken(token)?.edits;
+  return edits ? familyOf(edits) : family;
+}
+
 /** The counterexample stays, because it is another run, with a public seed. */
-function withheld({ violation, outline, cause, counterexample }: GradedFailure): GradedFailure {
+function withheld(failure: GradedFailure): GradedFailure {
+  const { violation, outline, cause, counterexample } = failure;
   const left = redactViolation(violation);
   const text = outline ?? left.title;
   // If the cause is the law's title, use the kit's own copy. The stored one came from the untrusted child process.
   return {
     token: HIDDEN_TOKEN,
+    family: familyOfFailure(failure),
     violation: left,
     outline: text,
     message: `${text}\n\n  ${WHY}`,

@@ -49,10 +49,23 @@ test.each([
   ["zipped/Makefile zipped/lab/raft.ts", "lab"],
   ["src/raft/raft.go", "src"],
   ["raft/raft.go", "."],
+  ["ada-lab2/raft.ts", undefined],
+  [".gitignore raft.ts", undefined],
+  [".gitignore zipped/Starter/raft.ts", "Starter"],
+  ["ada-lab2/src/raft/raft.go", "src"],
+  ["ada-lab2/raft/raft.go", "."],
+  ["Makefile lab/raft.go", "."],
 ])("the student's own folder in %s is %s", (files, own) => {
   for (const file of files.split(" ")) {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     writeFileSync(join(folder, file), "package raft\n");
   }
   expect(candidateOf("ada", folder, join(folder, ".ada")).folder).toBe(own);
+});
+
+test("a thousand logs beside src/ have no effect on a Go submission", () => {
+  mkdirSync(join(folder, "src/raft"), { recursive: true });
+  writeFileSync(join(folder, "src/raft/raft.go"), "package raft\n");
+  for (let i = 0; i <= 1_000; i++) writeFileSync(join(folder, `${i}.log`), "");
+  expect(candidateOf("ada", folder, join(folder, ".ada")).language).toBe("go");
 });

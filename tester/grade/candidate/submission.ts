@@ -10,7 +10,7 @@ import { checksumOf } from "../../run/gate/checksum";
 import { interfaceOf } from "../../run/gate/compile";
 import { defaultProtocol } from "../../course/registry";
 import { serviceFiles } from "../../course/roles";
-import { archiveEnding, isDocument, isDraft, isTestFile, showName } from "../../submission/file-name";
+import { archiveEnding, foldName, isDocument, isDraft, isTestFile, showName } from "../../submission/file-name";
 import { FolderTree, isMachineError, openBytes } from "../../submission/folder-tree";
 import { isMainFile, takeFiles } from "../../submission/take";
 import { openArchive, openInnerArchive } from "../../submission/archive";
@@ -18,7 +18,7 @@ import { originalName, RestoredNames } from "../../submission/restored-names";
 import { pathOnDisk } from "../../submission/disk-name";
 import { languageOfFiles } from "../../submission/languages";
 import { placeOf } from "../../submission/place";
-import { Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../../submission/tree";
+import { itemsOf, Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../../submission/tree";
 import { surveyOf, type Survey } from "../../submission/survey";
 import { textAt } from "../../submission/source-text";
 import type { SubmittedFile, FileSelection } from "../../submission/file-selection";
@@ -28,7 +28,6 @@ export { isEntryFile } from "../../submission/take";
 export type { SubmittedFile } from "../../submission/file-selection";
 
 const STRAYS_MAX = 20;
-const LISTED_MAX = 1_000;
 /** The maximum number of text files that are searched for code. */
 const TEXTS_MAX = 20;
 /** How many archives inside one submission are opened. */
@@ -99,15 +98,27 @@ function insteadOfCode(tree: Tree, { files, isComplete }: Survey): Submission["i
   return names.length === 0 ? "documents" : "other files";
 }
 
+/** Treats a folder that can't be listed as empty, because the paths in feedback must never affect a grade. */
+function hasName(tree: Tree, folder: Path, isWanted: (name: string) => boolean): boolean {
+  try {
+    return itemsOf(tree, folder).some(({ name }) => isWanted(name));
+  } catch {
+    return false;
+  }
+}
+
 /** Leaves out any folders around the repository. The result goes into commands, so an unusual name is dropped. */
 function folderInRepository(tree: Tree, folder: Path, files: readonly SubmittedFile[]): string | undefined {
   if (files.length === 0) return undefined;
-  const isTop = (depth: number): boolean =>
-    tree.list(folder.slice(0, depth), LISTED_MAX).some(({ name }) => IN_REPOSITORY.test(name));
-  const top = folder.includes("starter") ? folder.indexOf("starter") : [...folder.keys(), folder.length].find(isTop);
-  const path = folder.slice(top).join("/");
-  // Loose TypeScript files usually come from starter/.
-  if (path === "") return top === undefined && languageOfFiles(files) === undefined ? undefined : ".";
+  const hasPackages = languageOfFiles(files) !== undefined;
+  const top = [
+    folder.findIndex((name) => foldName(name) === "starter"),
+    folder.findIndex((_, depth) => hasName(tree, folder.slice(0, depth), (name) => IN_REPOSITORY.test(name))),
+    hasPackages ? folder.indexOf("src") : -1,
+  ].find((depth) => depth >= 0);
+  // Loose Go files go by their package's folder, which isn't in this one.
+  if (hasPackages && (top === undefined || hasName(tree, folder, isMainFile))) return ".";
+  const path = top === undefined ? "starter" : folder.slice(top).join("/");
   return path !== "starter" && /^[\p{L}\w][\p{L}\w ./-]{0,99}$/u.test(path) ? path : undefined;
 }
 
@@ -156,7 +167,7 @@ class Collector {
       ignored: [...few(tree.strays, STRAYS_MAX, "more such names"), ...taken.ignored],
       notes: [...place.notes, ...restored.notes, ...taken.notes],
       routineNote: place.routineNote,
-      ownFolder: folderInRepository(restored, place.folder, taken.files),
+      ownFolder: folderInRepository(tree, place.folder, taken.files),
       folder: folder !== undefined && restored.notes.size === 0 && pathOnDisk(folder) === folder ? folder : undefined,
       doubt: rival && mayBeMeant(showName(rival.join("/"))),
     };

@@ -11,7 +11,7 @@ import { graderKit } from "../execute/grader-kit";
 import { mergeGrades, namesOf, type Merged } from "../merge";
 import { withHandGrades } from "../hand-graded";
 import { Confirmed } from "../roster/match/confirmed";
-import { wantedTimelines, TIMELINES, removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
+import { possibleTimelines, TIMELINES, removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
 import { contextFor } from "../formats/formats";
 import { adjustmentsIn, tellUnusedAdjustments, adjustmentsOfShards, type Shard } from "../folder/folder-adjustments";
 import { markOutdated, tellOutdated } from "../folder/resubmissions";
@@ -52,9 +52,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const graded = withHandGrades(markOutdated({ format: "raftlab/grades/1", ...file }, [past.before, found]));
   const { grades } = graded;
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
-  const timelines = (["all", "none"] as const).flatMap((choice) =>
-    wantedTimelines(grades, found.provenance?.kit ?? graderKit(), { choice, showHidden }),
-  );
+  const timelines = possibleTimelines(grades, found.provenance?.kit ?? graderKit(), showHidden);
   const wanted = wantedBy(memory, grades, options, listener);
   const names = [...grades.map(({ submission }) => submission), ...missing];
   const named = new Confirmed("--match", memory.choices.match).addedTo(names.map((name) => ({ name })));

@@ -44,7 +44,7 @@ export function contextFor(
   return {
     gradescope: { hiddenTests: visibility, ...preview, ...(hasHidden && { hidden: { visibility } }) },
     classroom50: classroom50Context(env),
-    folder: env.RAFTLAB_FOLDER,
+    folder: env.RAFTLAB_FOLDER === "" ? "." : env.RAFTLAB_FOLDER,
     showsHiddenRuns: asked.showHiddenRuns ?? false,
   };
 }
@@ -84,7 +84,7 @@ const FORMATS = {
   },
   junit: { ending: "xml", text: (grade) => junit([grade]), ofClass: junit },
   "github-summary": { ending: "md", text: githubSummary },
-  "github-annotations": { ending: "txt", text: (grade, context) => githubAnnotations(grade, context.folder) },
+  "github-annotations": { ending: "txt", text: (grade) => githubAnnotations(grade) },
 } as const satisfies Record<string, GradeFormat>;
 
 export type FormatName = keyof typeof FORMATS;
@@ -125,7 +125,8 @@ export function formatGrade(name: FormatName, grade: Grade, context: FormatConte
 function seenBy(name: FormatName, grade: Grade, context: FormatContext): Grade {
   // Only Gradescope can keep a counterexample back until it shows the results.
   const released = withholdsResults(context) && name !== "gradescope" ? withoutCounterexamples(grade) : grade;
-  return withOwnPaths(withoutHiddenTests(context.showsHiddenRuns ? released : forStudents(released)));
+  const seen = withoutHiddenTests(context.showsHiddenRuns ? released : forStudents(released));
+  return withOwnPaths({ ...seen, folder: context.folder ?? grade.folder });
 }
 
 /** Whether there are hidden seeds whose results students shouldn't see yet. */

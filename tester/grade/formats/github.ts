@@ -5,7 +5,7 @@ import type { Grade, LabGrade, TestGrade } from "../result";
 import { itemsOf, type ScoreItem, notesOf, cut, oneLine } from "./item";
 import { labTitle } from "../../report/terminal/test-lines";
 import { DEFAULT_IMPL } from "../../report/run-commands";
-import { extraRunName } from "../feedback";
+import { extraRunName, ownPath } from "../feedback";
 import { sheetOf, sheetLines, totalInWords } from "../sheet";
 
 /**
@@ -65,7 +65,7 @@ function problemsOf({ lab, status, because = line``, problems }: Displayed<LabGr
   if (status === "graded") return [];
   if (problems.length === 0) return [annotation("warning", { title }, because)];
   return problems.map(({ file, line, column, text }) =>
-    annotation("error", { file: within(folder, file), line, col: column, title }, text),
+    annotation("error", { file: file && ownPath(folder, file), line, col: column, title }, text),
   );
 }
 
@@ -81,13 +81,9 @@ function failureOf(lab: Shown, test: Displayed<TestGrade>, folder: string): Show
 function placeIn(frames: readonly string[], folder: string): Properties {
   for (const frame of frames) {
     const found = /([^\s()]+\.(?:ts|go)):(\d+)(?::(\d+))?/.exec(frame);
-    if (found !== null) return { file: within(folder, found[1]), line: Number(found[2]), col: Number(found[3] ?? 1) };
+    if (found !== null) return { file: ownPath(folder, found[1]), line: Number(found[2]), col: Number(found[3] ?? 1) };
   }
   return {};
-}
-
-function within(folder: string, file: string | undefined): string | undefined {
-  return file === undefined || ["", "."].includes(folder) ? file : `${folder}/${file}`;
 }
 
 type Properties = Readonly<Record<string, string | number | undefined>>;

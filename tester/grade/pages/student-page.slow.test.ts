@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
+import { inFolder } from "../feedback";
 import { contextFor, formatGrade } from "../formats/formats";
-import { FAILED_TEST, FULL_GRADE, gradeWith, labWith, testWith } from "../grade.fixture";
+import { FAILED_TEST, FULL_GRADE, gradeWith, labWith, REJECTED_LAB, testWith } from "../grade.fixture";
 import { failedOnHiddenSeed, withoutHiddenTests } from "../hidden";
 import type { Grade, TestGrade } from "../result";
 import { ODD_NAMES, sampleGrades } from "./class-grades.fixture";
@@ -122,15 +123,66 @@ test("only the instructor's page says that a time is disputed", () => {
   expect(pages.map((page) => page.includes(grade.timeDispute))).toEqual([true, false]);
 });
 
-test("a page begins with its best-explained failure, and doesn't give a walk its test's title", () => {
-  const failure = FAILED_TEST.failure!;
-  const vague = { ...failure, cause: failure.violation.title, violation: { ...failure.violation, frames: [] } };
-  const walk = { ...failure, token: "2a/x/1+g3.811633v7", cause: "a rule" };
-  const tests = [
-    { ...FAILED_TEST, failure: vague },
-    { ...FAILED_TEST, points: 1, failure: walk },
-  ];
-  expect(/<h3>.*/.exec(studentPage(gradeWith([labWith(tests)]), OPTIONS))![0]).toContain("an extra run");
+function failedOn(token: string, cause = FAILED_TEST.failure!.cause): TestGrade {
+  return { ...FAILED_TEST, title: token, failure: { ...FAILED_TEST.failure!, token, cause } };
+}
+
+function ownPage(grade: Grade, code?: string): string {
+  return studentPage(grade, { ...OPTIONS, impl: undefined, showHidden: false, codeOf: () => code });
+}
+
+function firstHeading(...labs: Grade["labs"]): string {
+  return /<h3>.*/.exec(ownPage(gradeWith(labs)))![0];
+}
+
+test.each([
+  ["2a/x/1", "2a/x/1"],
+  ["2a/x/2", "2a/vague/1"],
+  ["2a/x/1+g3.811633v7", "2a/vague/1"],
+])("if only %s has a known cause, a page begins with %s", (token, first) => {
+  expect(firstHeading(labWith([failedOn("2a/vague/1"), { ...failedOn(token, "a rule"), points: 1 }]))).toContain(first);
+});
+
+test("a failure of the same law stands in for one without a diagnosis", () => {
+  const long = failedOn("2a/long/1");
+  long.failure!.message = "  No diagnosis: this run's trace is too large.";
+  const page = ownPage(gradeWith([labWith([long, failedOn("2a/rule/2", "a rule"), failedOn("2a/alike/2")])]));
+  expect(/raftlab replay ([\w/]+)/.exec(visibleLines(page).join())![1]).toBe("2a/alike/2");
+});
+
+test.each([1, 3_000_000_000])("a walk on seed %d doesn't get its test's title", (seed) => {
+  expect(firstHeading(labWith([failedOn(`2a/x/${seed}+g3.811633v7`)]))).toContain("an extra run with random faults");
+});
+
+test.each([{ points: 0 }, { hidden: true as const }])("a failure with %j doesn't precede a compile error", (change) => {
+  const { labs } = withoutHiddenTests({ labs: [labWith([{ ...FAILED_TEST, ...change }]), REJECTED_LAB] });
+  expect(firstHeading(...labs)).toContain("rejected");
+});
+
+test("an older kit's code frame stays whole, below the report", () => {
+  const page = ownPage(gradeWith([labWith([FAILED_TEST])]), "  raft.ts:3\n    3 | f()");
+  expect(page).toMatch(/Where to look first:<\/p>\n<pre.*raft.ts:3/);
+  expect(page).not.toContain("The full report");
+});
+
+test("compile errors and warnings have the student's own paths", () => {
+  const warned = testWith({ warnings: [{ file: "raft.ts", line: 3, text: "", token: "2a/x/1" }] });
+  const page = ownPage(gradeWith([labWith([warned]), REJECTED_LAB], { folder: "src" }));
+  expect(page).toMatch(/src\/server.ts\(3[^]*src\/raft.ts:3/);
+});
+
+test("a page doesn't say where the paths of loose files start", () => {
+  expect(ownPage(gradeWith([labWith([FAILED_TEST])], { folder: "." }))).not.toContain("Paths start");
+});
+
+test("the folder follows the whole of a wrapped token", () => {
+  const command = "  Replay:    npx raftlab replay 2a/x/1+q32\n             .752";
+  expect(inFolder(command, "src")).toBe(`${command} --impl src`);
+});
+
+test("the folder that a platform names is used in messages too", () => {
+  const context = contextFor({ hasHidden: false, hasHiddenTests: false }, {}, { RAFTLAB_FOLDER: "lab" });
+  expect(formatGrade("github-annotations", gradeWith([labWith([FAILED_TEST])]), context)).toContain("--impl lab");
 });
 
 test("a page and a platform use the student's own paths", () => {

@@ -47,7 +47,7 @@ export function studentPage(all: Grade, options: StudentPageOptions): string {
   ];
   const main = [
     ...lossesSection(grade, sheet, { ...options, impl, folder }),
-    ...warningsSection(labs, impl),
+    ...warningsSection(labs, impl, folder),
     ...labs.flatMap((lab, i) => labSection(lab, sheet.parts[i])),
   ];
   const body = `${isInstructor ? `${BANNER}\n` : ""}<header>

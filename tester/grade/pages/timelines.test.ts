@@ -1,8 +1,16 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { sha256 } from "../../base/platform/sha256";
+import { groundOf } from "../execute/grader-kit";
 import { FAILED_TEST, gradeWith, labWith, testWith, THREW_TEST, UNKNOWN_TEST } from "../grade.fixture";
-import { missingTimelines, removeOtherTimelines, wantedTimelines, type WantedTimeline } from "./timelines";
+import {
+  missingTimelines,
+  possibleTimelines,
+  removeOtherTimelines,
+  wantedTimelines,
+  type WantedTimeline,
+} from "./timelines";
 
 const KIT = { version: "1", hash: "k1", nodeMajor: 20 };
 /** The first failed test failed on a public seed, and the second on a hidden one. */
@@ -60,6 +68,12 @@ test("a changed submission or kit gives a new timeline at the same path", () => 
     expect(other.file).toBe(file);
     expect(other.key).not.toBe(key);
   }
+});
+
+test("an older kit's timelines keep their keys, whichever failure it chose", () => {
+  const ground = [groundOf(KIT, "2a"), "c0ffee", "2a/re-election/7", "ab12"].flat().join("\n");
+  expect(wantedOf("first")[0].key).toBe(sha256([ground]));
+  expect(filesOf(possibleTimelines([GRADE], KIT, true))).toContain(HIDDEN.replace(".html", ".code"));
 });
 
 describe("cleaning up timeline files", () => {

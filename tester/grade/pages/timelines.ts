@@ -21,7 +21,7 @@ import { bestSentences } from "../../report/best-sentence";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { frameText } from "../../report/timeline/page-content";
 import { cutShown, shownLine } from "../../base/text/shown";
-import { byExplanation } from "../feedback";
+import { bestExplained } from "../feedback";
 import { parseToken } from "../../course/token";
 
 type TimelineChoice = Grading["pages"]["timelines"];
@@ -67,15 +67,21 @@ export function wantedTimelines(
     grade.labs.flatMap(({ lab, tests }) => {
       const drawn = tests.filter(hasTrace);
       const open = drawn.filter((test) => !test.hidden && (showHidden || !failedOnHiddenSeed(test)));
-      const first = open.toSorted(byExplanation).slice(0, 1);
-      if (choice === "none") return first.map((test) => codeOnly(planTimeline(grade, lab, test, kit, "students")));
+      const first = bestExplained(open);
+      if (choice === "none") return first ? [codeOnly(planTimeline(grade, lab, first, kit, "students"))] : [];
       // The instructor also gets the first failure if it is hidden, unless it is long and the student's can stand in.
       const isExtra = (test: TestGrade): boolean =>
         test === drawn[0] && !open.includes(test) && (open.length === 0 || test.failure!.violation.n < LONG_EVENTS);
-      const chosen = choice === "first" ? drawn.filter((test) => test === first[0] || isExtra(test)) : drawn;
+      const chosen = choice === "first" ? drawn.filter((test) => test === first || isExtra(test)) : drawn;
       return chosen.map((test) => planTimeline(grade, lab, test, kit, open.includes(test) ? "students" : "instructor"));
     }),
   );
+}
+
+/** Returns all that a kit may have drawn. Its choice of a student's first failure may differ from ours. */
+export function possibleTimelines(grades: readonly Grade[], kit: GraderKit, showHidden: boolean): WantedTimeline[] {
+  const all = wantedTimelines(grades, kit, { choice: "all", showHidden });
+  return [...all, ...all.filter(({ reader }) => reader === "students").map(codeOnly)];
 }
 
 /** A run that ended before its first event, or that the watchdog killed, has no trace. Its violation has `n` = 0. */
@@ -84,14 +90,15 @@ function hasTrace({ verdict, failure }: TestGrade): boolean {
 }
 
 function planTimeline(
-  { submission, submissionHash, folder = DEFAULT_IMPL }: Grade,
+  grade: Grade,
   lab: string,
   test: TestGrade,
   kit: GraderKit,
   reader: PageAudience,
 ): WantedTimeline {
+  const { submission, submissionHash, folder = DEFAULT_IMPL } = grade;
   const { token } = test.failure!;
-  const ground = [groundOf(kit, lab), submissionHash, folder, token, test.hash, kit.explanations ?? []]
+  const ground = [groundOf(kit, lab), submissionHash, grade.folder ?? [], token, test.hash, kit.explanations ?? []]
     .flat()
     .join("\n");
   const file = `${pageFolder(reader, submission)}/${timelineFile(token)}`;

@@ -3,7 +3,7 @@ import { isOnline } from "../../../course/registry";
 import { implOption, linkCommand } from "../../../report/run-commands";
 import { escape, escapeLines, isolate } from "../../../report/markup";
 import { COUNTEREXAMPLE_WORDS, counterexampleCommand } from "../../counterexamples";
-import { byExplanation, extraRunName, inFolder } from "../../feedback";
+import { bestExplained, extraRunName, inFolder } from "../../feedback";
 import { failedOnHiddenSeed, HIDDEN_TOKEN, HIDDEN_TEST_WORDS, isMasked } from "../../hidden";
 import type { LabGrade, TestGrade } from "../../result";
 import { keepsPoints } from "../../sheet";
@@ -48,7 +48,7 @@ export function explainTests(
 /** Among equally well explained failures, it prefers one that the grader has replayed, and then the first. */
 export function easiestToStudy(tests: readonly TestGrade[], { codeOf, timelineOf }: FailedTestOptions): TestGrade {
   const replayed = tests.filter((test) => test.failure && (timelineOf(test) ?? codeOf?.(test)));
-  return [...replayed, ...tests].sort(byExplanation)[0];
+  return bestExplained([...replayed, ...tests])!;
 }
 
 export function runName(test: TestGrade): string {
@@ -115,6 +115,18 @@ function textBlock(text: string): string {
   return text && `<pre class="message" tabindex="0">${escapeLines(text)}</pre>`;
 }
 
+function explanationParts(code: string, report: string): string[] {
+  if (code === "") return [report];
+  // An older kit stored only indented lines, without a cause.
+  if (/^\s/.test(code)) return [report, `<p>Where to look first:</p>`, textBlock(code)];
+  const [cause, ...frame] = code.split("\n");
+  return [
+    `<p><b>${isolate(cause)}</b></p>`,
+    textBlock(frame.join("\n")),
+    `<details><summary>The full report</summary>${report}</details>`,
+  ];
+}
+
 function failureParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOptions): string[] {
   const { token, message, outline = "", counterexample } = test.failure!;
   if (failedOnHiddenSeed(test) && !options.showHidden) {
@@ -127,12 +139,9 @@ function failureParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOpt
   }
   const timeline = options.timelineOf(test);
   const link = timeline === undefined ? "" : ` <a href="${escape(timeline)}">Timeline of this run</a>`;
-  const [cause, ...frame] = inFolder(options.codeOf?.(test) ?? "", options.folder).split("\n");
-  const report = textBlock(inFolder(withoutReplay(message), options.folder));
+  const code = inFolder(options.codeOf?.(test) ?? "", options.folder);
   return [
-    cause && `<p><b>${isolate(cause)}</b></p>`,
-    textBlock(frame.join("\n")),
-    cause ? `<details><summary>The full report</summary>${report}</details>` : report,
+    ...explanationParts(code, textBlock(inFolder(withoutReplay(message), options.folder))),
     `<p>Replay: ${replayMarkup(token, options.impl)}${link}</p>`,
     ...(isOnline(lab) && !test.hidden ? [`<p>Browser: ${commandMarkup(linkCommand(token, options.impl))}</p>`] : []),
   ];

@@ -8,7 +8,7 @@ import { problemLine } from "../../../report/problems";
 import { isRounding } from "../../../score/scale";
 import { roundPoints } from "../../../score/round-points";
 import { type Grade, type LabGrade, testsOf } from "../../result";
-import { EXTRA_RUN_WORDS, extraRunName } from "../../feedback";
+import { EXTRA_RUN_WORDS, extraRunName, ownPath } from "../../feedback";
 import type { GradeSheet } from "../../sheet";
 import { easiestToStudy, explainTests, runName, type FailedTestOptions } from "./failed-tests";
 import { lossesOf, type FailedTests, type LoneDeduction, type Loss, type UntestedLabs } from "./losses";
@@ -29,7 +29,7 @@ export function lossesSection(grade: Grade, sheet: GradeSheet, options: FailedTe
   const remarks = [
     ...(losses.length > 1 ? ["Start with the first failure: one mistake often causes several."] : []),
     ...(testsOf(grade).some((test) => extraRunName(test) ?? test.failedFamilies) ? [EXTRA_RUN_WORDS] : []),
-    ...(grade.folder && grade.folder === options.impl ? ["Paths start at the top of your repository."] : []),
+    ...(grade.folder !== "." && grade.folder === options.impl ? ["Paths start at the top of your repository."] : []),
     ...(rounding > 0 ? [`Rounding down ${costInWords(rounding)}.`] : []),
     ...(shownCorrections(sheet).length > 0 ? [`Costs are counted before ${correctionsInWords(sheet)}.`] : []),
   ];
@@ -38,11 +38,11 @@ export function lossesSection(grade: Grade, sheet: GradeSheet, options: FailedTe
   return [section("failed", "What went wrong", ...remarksMarkup(remarks), ...articles)];
 }
 
-/** The other losses keep their order. */
+/** Only a failure with points and details moves up. The other losses keep their order. */
 function bestExplainedFirst(losses: readonly Loss[], options: FailedTestOptions): Loss[] {
   const groups = losses.filter((loss) => loss.kind === "tests");
   const best = easiestToStudy(
-    groups.flatMap(({ tests }) => tests),
+    groups.flatMap(({ tests }) => tests).filter(({ points, failure }) => points > 0 && failure !== undefined),
     options,
   );
   return [...new Set([...groups.filter(({ tests }) => tests.includes(best)), ...losses])];
@@ -63,7 +63,7 @@ function correctionsInWords({ corrections }: GradeSheet): string {
 
 function articleOf(loss: Loss, options: FailedTestOptions): string {
   if (loss.kind === "tests") return testsArticle(loss, options);
-  return loss.kind === "labs" ? labsArticle(loss) : deductionArticle(loss);
+  return loss.kind === "labs" ? labsArticle(loss, options.folder) : deductionArticle(loss);
 }
 
 /** All arguments are markup, except for the anchors. */
@@ -127,22 +127,23 @@ function deductionArticle({ cost, part, deduction: { name, points } }: LoneDeduc
   ]);
 }
 
-function labsArticle({ cost, labs }: UntestedLabs): string {
+function labsArticle({ cost, labs }: UntestedLabs, folder: string): string {
   const [{ status, because = "", problems }] = labs;
   const what = `${labs.length === 1 ? "was" : "were"} ${status === "rejected" ? "rejected" : "not run"}`;
   const same = labs.length > 1 && status === "not-run" ? "The reason is the same for each: " : "";
+  const lines = problems.map((each) => problemLine({ ...each, file: each.file && ownPath(folder, each.file) }));
   const anchors = labs.map(({ lab }) => labAnchor(lab));
   return article(anchors, `✕ ${escape(labsInWords(labs))} ${what}`, costInWords(cost), [
     `<p>${same}${isolate(because)}</p>`,
-    ...(problems.length === 0 ? [] : [`<pre>${escapeLines(problems.map(problemLine).join("\n"))}</pre>`]),
+    ...(problems.length === 0 ? [] : [`<pre>${escapeLines(lines.join("\n"))}</pre>`]),
   ]);
 }
 
-export function warningsSection(labs: readonly LabGrade[], impl: string): string[] {
+export function warningsSection(labs: readonly LabGrade[], impl: string, folder: string): string[] {
   const all = testsOf({ labs }).flatMap(({ warnings = [] }) => warnings);
   const items = firstOfEachLine(all).map(
     ({ file, line, text, token }) =>
-      `<p>${file === undefined ? "" : `<code>${escape(`${file}:${line}`)}</code>: `}${isolate(text)}<br>Replay: ${replayMarkup(token, impl)}</p>`,
+      `<p>${file === undefined ? "" : `<code>${escape(`${ownPath(folder, file)}:${line}`)}</code>: `}${isolate(text)}<br>Replay: ${replayMarkup(token, impl)}</p>`,
   );
   return items.length === 0 ? [] : [section("warnings", "Warnings", "<p>These cost no points.</p>", ...items)];
 }
