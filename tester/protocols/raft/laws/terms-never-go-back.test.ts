@@ -163,3 +163,16 @@ test.each([
   const events = [state(2, 6, false), answer(2, 2_000), state(2, 4, false), crash(2), boot(2), state(2, term, false)];
   expect(violationIn(events, [{ ...termsNeverGoBack, fold }])?.got).toBe(got);
 });
+
+test.each([
+  [2_000, undefined],
+  [2_899, undefined],
+  [2_901, BACK],
+])("a paused server can't save, so that time doesn't count: a reply at %i ms", (atMs, words) => {
+  const pause: TimedEventData[] = [
+    { kind: "pause", server: 2, atMs: 200 },
+    { kind: "resume", server: 2, atMs: 2_000 },
+  ];
+  const events = [state(2, 5, false), ...pause, answer(2, atMs), crash(2), boot(2), state(2, 4, false)];
+  expect(wordsOf(violationIn(events, [termsNeverGoBack]))).toEqual(words);
+});

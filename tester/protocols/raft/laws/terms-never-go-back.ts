@@ -2,10 +2,11 @@ import { stepBack } from "../../../laws/terms-never-go-back";
 import type { Law, ViolationDetails } from "../../../laws/law";
 import type { EventOf, NodeId } from "../../../engine/trace/event";
 import { RevealedTerms } from "./revealed-terms";
+import { RunningTime } from "./running-time";
 
 /**
  * A server that keeps sending messages this long after it entered a term must have saved that term, even if it batches
- * saves.
+ * saves. The time for which it was paused doesn't count.
  */
 const SAVED_WITHIN_US = 1_000_000;
 
@@ -31,10 +32,11 @@ export const termsNeverGoBack: Law = {
   name: "terms-never-go-back",
   title: "A server's term never goes back",
   source: "Raft §5.1",
-  kinds: ["send", "answer", "return", "crash", "boot", "state", "stall"],
+  kinds: ["send", "answer", "return", "crash", "boot", "state", "stall", "pause", "resume"],
   fold: ({ servers }) => {
     const shown = new Map<NodeId, StatedTerm>();
     const revealed = new RevealedTerms(servers);
+    const clock = new RunningTime();
     /** The servers on which a stall may have delayed a save. */
     const stalled = new Set<NodeId>();
     /** The servers that haven't reported a term since a restart. */
@@ -42,7 +44,8 @@ export const termsNeverGoBack: Law = {
     /** The term to which a server last fell without a restart. */
     const fallen = new Map<NodeId, number>();
     const check = (event: EventOf<"state">): ViolationDetails | undefined => {
-      const { server, term, atUs } = event;
+      const { server, term } = event;
+      const atUs = clock.usOf(event);
       const known = shown.get(server) ?? { term: -1, sinceUs: atUs, lasting: 0, lost: 0 };
       const { term: before, lost } = known;
       shown.set(server, { ...known, term, sinceUs: term === before ? known.sinceUs : atUs, lost: 0 });
@@ -54,10 +57,11 @@ export const termsNeverGoBack: Law = {
     return (event) => {
       const { kind } = event;
       revealed.see(event);
+      clock.see(event);
       if (kind === "stall") stalled.add(event.server);
       if ((kind === "send" || kind === "answer") && !stalled.has(event.server)) {
         const known = shown.get(event.server);
-        if (known !== undefined && event.atUs >= known.sinceUs + SAVED_WITHIN_US) known.lasting = known.term;
+        if (known !== undefined && clock.usOf(event) >= known.sinceUs + SAVED_WITHIN_US) known.lasting = known.term;
       }
       if (kind === "boot") {
         const known = shown.get(event.server);
