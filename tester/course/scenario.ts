@@ -32,7 +32,7 @@ export interface ScenarioData extends ClusterSetting {
   points: number;
   /**
    * One sentence that says what the test does: `The test set out to cut off the leader and bring it back.` A failure
-   * report starts with it, so it should be true even if the run ends early. Without it, the report shows only the title
+   * report may include it, so it should be true even if the run ends early. Without it, the report shows only the title
    * and the file.
    */
   summary?: string;

@@ -10,6 +10,9 @@ const EVENTS = [
 
 test.each([
   [2, "S0 asked S1, S2 and S1.", "S0 asked S1 (now paused), S2 (now down) and S1."],
+  [2, 'S0 has "\\"S1\\"".', 'S0 has "\\"S1\\"".'],
+  [2, 'S0 has "x S1…', 'S0 has "x S1…'],
+  [2, "S2 and S0 are down.", "S2 and S0 are down."],
   [3, "S0 asked S1.", "S0 asked S1."],
   [2, 'S2 is down, and has "S1".', 'S2 is down, and has "S1".'],
   [2, "C0 asked S1, which is now paused.", "C0 asked S1, which is now paused."],

@@ -47,11 +47,11 @@ export function absentServers(events: readonly TraceEvent[], n: number, from: No
 }
 
 function isCalled(text: string, name: string, how: string): boolean {
-  return new RegExp(`\\b${name}(,? [a-z ]*(is|was) | \\()(now )?${how}`).test(text);
+  return new RegExp(`\\b${name}(,? [a-z ]*(is|was) |((,|,? and) S\\d+)* (are|were) | \\()(now )?${how}`).test(text);
 }
 
 /** Matches a server's name, or a quoted value, which may look like one. */
-const NAME = /"[^"]*"|\bS(\d+)\b('s)?/g;
+const NAME = /"(?:\\.|[^"\\])*"?|\bS(\d+)\b('s)?/g;
 
 /**
  * Marks each server that is paused, down or cut off at event `n`, where a text first names it: `S1 (now paused)`. A

@@ -33,8 +33,7 @@ export type Subcase =
 
   // A service mishandles an operation.
   | "repeated"
-  | "bypasses-log"
-  | "on-apply";
+  | "bypasses-log";
 
 /** A rule that a server broke, and the event that shows the mistake. */
 export interface Broken extends Rule {

@@ -9,7 +9,7 @@ import { REPLAY_TRACE_MAX } from "../run/limits";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
 import { eventOfViolation, withAbsences } from "./absent-servers";
-import { runReportOf, type RunReport } from "./run-report";
+import { OWN_ERRORS, runReportOf, type RunReport } from "./run-report";
 import type { Diagnosis, Explanation } from "./diagnosis";
 import { traceOf } from "./parsed-trace";
 import { readAgainFor } from "./read-again";
@@ -68,10 +68,10 @@ function withAbsentServers(report: RunReport, events: readonly TraceEvent[]): Ru
   const { violation, origin, facts } = failure;
   const mark = (text: Shown, n: number): Shown => shown(withAbsences(text, events, n));
   const end = eventOfViolation(events, report.run.violation!);
-  // An error's text is the program's own.
-  const what = violation.law === "submission" ? violation.what : mark(violation.what, end);
+  // These texts quote the user's own words or code.
+  const isQuoted = OWN_ERRORS.has(violation.law) || violation.law === "own";
   const marked = {
-    violation: { ...violation, what, got: mark(violation.got, end) },
+    violation: isQuoted ? violation : { ...violation, what: mark(violation.what, end), got: mark(violation.got, end) },
     origin: origin && { ...origin, what: mark(origin.what, origin.n) },
     facts: facts.map((text) => mark(text, end)),
   };

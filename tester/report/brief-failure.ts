@@ -12,7 +12,6 @@ import {
   evidencePart,
   factsOf,
   indentLines,
-  lastWriteLines,
   originLines,
   stormLines,
   violationLines,
@@ -20,11 +19,13 @@ import {
 } from "./failure";
 import { isListed } from "./story/listed-run";
 import { storyLines } from "./story/story-text";
-import { clipToRows, leadingPart, sentencesPart, shareRows, wholePart, type ReportPart } from "./terminal/rows";
+import { clipToRows, leadingPart, rowsOf, sentencesPart, shareRows, wholePart, type ReportPart } from "./terminal/rows";
 import { WIDTH } from "./terminal/width";
 import { testNote } from "./test-note";
 
 export interface BriefOptions extends FailureOptions {
+  /** Names a `todo` that is still in the code. */
+  gap?: readonly Shown[] | undefined;
   /** The most important one comes first. Each is shown whole or not at all. */
   warnings?: readonly Shown[] | undefined;
   /** Lines with a command to try, and the line that names the timeline. They aren't wrapped. */
@@ -42,35 +43,44 @@ const LEADS = { law: "what", rule: "origin", stalls: "facts", facts: "facts" } a
 const SHORT_FRAME_ROWS = 6;
 const USUAL_FRAME_ROWS = 12;
 
-/** A program's own error may be one endless sentence. Only such a text is ever cut short. */
-function violationPart(what: Shown, width: number, isOwnError: boolean): ReportPart {
-  return isOwnError ? (rows) => clipToRows([what], rows, width) : sentencesPart([what], width);
+/** The cause is the only text that is ever cut short, if even its first sentence doesn't fit. */
+function neverEmpty(part: ReportPart, width: number): ReportPart {
+  return (rows) => (part(rows).length > 0 ? part(rows) : clipToRows(part(Infinity), rows, width));
+}
+
+/** A server that exits leaves no error and no stack, but it has usually printed why. */
+function lastPrinted({ violation: { what, servers }, logs }: Failure): Shown[] {
+  if (!what.includes("this server exited")) return [];
+  const last = logs.findLast((text) => text.includes(` s  S${servers[0]}: `));
+  return last === undefined ? [] : [line`  It last printed, at ${last}`];
 }
 
 function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptions) {
   const { paint, width = WIDTH } = options;
   const { violation, title, place } = failure;
   const { what, frames, compared } = violationLines(violation, options);
-  // The paper's section and the servers, which the sentences name too, aren't worth a second row.
-  const full = line`  Broken law: ${title}, ${place}`;
-  const short = line`  Broken law: ${shownLine(violation.title)}, ${shownLine(place.split(",")[0])}`;
-  const heading = wholePart([full.length <= width ? full : short], width);
+  // The paper's section and the servers aren't worth a second row.
+  const name = shownLine(violation.title);
+  const longer = [title, name].map((each) => line`  Broken law: ${each}, ${place}`);
+  const short = line`  Broken law: ${name}, ${shownLine(place.split(",")[0])}`;
+  const heading = wholePart([longer.find((each) => each.length <= width) ?? short], width);
   return {
     test: wholePart(isListed(run) ? [] : indentLines([auditNote(run) ?? testNote(run)]), width),
     law: (rows: number) => heading(rows).map(paint.strong),
-    what: violationPart(what, width, violation.law === "submission"),
+    what: sentencesPart([what], width),
+    printed: (rows: number) => clipToRows(lastPrinted(failure), rows, width),
     stack: leadingPart(frames, width),
     compared: wholePart(compared, width),
-    evidence: withoutBlankLine(evidencePart(failure, options)),
+    evidence: (rows: number) => evidencePart(failure, options)(rows + 1).slice(1),
   };
 }
 
 function causeParts(failure: Failure, best: BestSentences, options: BriefOptions) {
-  const { codeContext, warnings = [], paint, width = WIDTH } = options;
+  const { codeContext, gap = [], warnings = [], paint, width = WIDTH } = options;
   const facts = new Set([...(LEADS[best.source] === "facts" ? best.sentences : []), ...factsOf(failure, options)]);
   facts.delete(failure.violation.what);
-  const rule =
-    failure.origin?.isCertain === false || failure.rule === NO_EARLIER_MISTAKE ? failure.layer : failure.rule;
+  const rule = failure.rule === NO_EARLIER_MISTAKE ? failure.layer : failure.rule;
+  const warningPart = (texts: readonly Shown[]) => (rows: number) => leadingPart(texts, width)(rows).map(paint.doubt);
   return {
     story: wholePart(codeContext?.story === undefined ? [] : storyLines(codeContext.story, width), width),
     rule: wholePart(indentLines([rule]), width),
@@ -78,49 +88,47 @@ function causeParts(failure: Failure, best: BestSentences, options: BriefOptions
     facts: sentencesPart(indentLines([...facts]), width),
     storm: leadingPart(stormLines(failure, options), width),
     often: wholePart(indentLines([failure.often]), width),
-    warnings: (rows: number) => leadingPart(warnings, width)(rows).map(paint.doubt),
+    gap: warningPart(gap),
+    firstWarning: warningPart(warnings.slice(0, 1)),
+    warnings: warningPart(warnings.slice(1)),
   };
-}
-
-function withoutBlankLine(part: ReportPart): ReportPart {
-  return (rows) => part(rows + 1).slice(1);
 }
 
 /** Returns the parts in the order in which they are printed. */
 function partsOf(run: RunReport["run"], failure: Failure, best: BestSentences, options: BriefOptions) {
-  const { codeContext, offers = [], page } = options;
+  const { codeContext, offers = [], page, width = WIDTH } = options;
   return {
     ...lawParts(run, failure, options),
     ...causeParts(failure, best, options),
     aboveFrame: () => (codeContext?.site === undefined ? [] : [line``]),
-    frame: withoutBlankLine((rows) => codeSection(options, rows)),
-    lastWrite: () => lastWriteLines(options),
+    frame: (rows: number) => codeSection(options, rows),
     belowFrame: () => [line``],
     page: () => (page === undefined ? [] : [page]),
-    offers: () => offers,
+    offers: (rows: number) => offers.filter((_, i) => rowsOf(offers.slice(i), width) <= rows),
   };
 }
 
 type Claim = [part: keyof ReturnType<typeof partsOf>, rows?: number];
 
 /** Returns the parts in the order of their worth. A part may claim more rows later. */
-function claimsOf({ violation: { law } }: Failure, { source }: BestSentences): Claim[] {
+function claimsOf({ violation: { law } }: Failure, { source }: BestSentences, frame: ReportPart): Claim[] {
   // A demand's sentence only repeats its title.
-  const seen: Claim[] = law in DEMANDS ? [] : [["what", 2]];
+  const seen: Claim[] = law in DEMANDS ? [] : [["what", 4]];
   const measured: Claim[] = MEASURED_DEMANDS.includes(law) || source === "law" ? [["compared", 4]] : [];
   return [
     [LEADS[source], source === "stalls" ? 9 : 6],
     ["law"],
-    ["warnings", 4],
-    ["frame", SHORT_FRAME_ROWS],
+    ["printed", 3],
+    ["gap"],
+    ["firstWarning"],
+    ["frame", frame(SHORT_FRAME_ROWS).length > 0 ? SHORT_FRAME_ROWS : USUAL_FRAME_ROWS],
     ["offers"],
     ...measured,
     ["origin"],
     ["stack", 2],
     ["story", 6],
-    ["rule", 2],
+    ["rule", 3],
     ...seen,
-    ["lastWrite"],
     ["frame", USUAL_FRAME_ROWS],
     ["facts", 6],
     ["rule"],
@@ -147,6 +155,9 @@ export function briefFailure({ run, failure }: RunReport, options: BriefOptions,
   if (failure === undefined) return [];
   const best = bestSentences({ run, failure }, options.codeContext);
   const parts = partsOf(run, failure, best, options);
-  const claims = claimsOf(failure, best).map(([name, most = rows]) => [parts[name], most] as const);
-  return shareRows(Object.values(parts), claims, rows, options.width ?? WIDTH);
+  const { width = WIDTH } = options;
+  const lead = LEADS[best.source];
+  parts[lead] = neverEmpty(parts[lead], width);
+  const claims = claimsOf(failure, best, parts.frame).map(([name, most = rows]) => [parts[name], most] as const);
+  return shareRows(Object.values(parts), claims, rows, width);
 }

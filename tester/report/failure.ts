@@ -35,7 +35,6 @@ export interface FailureOptions {
 
 /** The number of lines to show from the end of the servers' output. The timeline has all of them. */
 const LOGS_MAX = 8;
-const LAST_WRITE_ROWS = 3;
 const LINE_MAX = 160;
 /** The most rows for the repeated sentence and the blank line above it. */
 const REMINDER_ROWS = 4;
@@ -142,23 +141,14 @@ function storySection(story: Story, width: number): Shown[] {
   return [EMPTY, line`  The whole run:`, ...storyLines(story, width)];
 }
 
-/** Returns a blank line and the code frame, in at most `rows` rows. */
+/** Returns the code frame, in at most `rows` rows. */
 export function codeSection(
   { codeContext = {}, impl, paint, width = WIDTH }: FailureOptions,
   rows = Infinity,
 ): Shown[] {
   const { site, error } = codeContext;
   const missing = error === undefined ? [] : [line`  No code frame, because of an error in raftlab: ${error}`];
-  const lines = site ? codeFrame(site, { impl, paint, width }, rows - 1) : clipToRows(missing, rows - 1, width);
-  return lines.length === 0 ? [] : [EMPTY, ...lines];
-}
-
-/** Quotes the line that last set a value with which the marked line failed. */
-export function lastWriteLines({ codeContext, width = WIDTH }: FailureOptions): Shown[] {
-  if (codeContext?.lastWrite === undefined) return [];
-  const { file, line: number, source, when } = codeContext.lastWrite;
-  const heading = line`  It depends on a field last set at ${shownLine(file)}:${number}, ${shownLine(when)}:`;
-  return clipToRows([heading, line`    ${number} | ${shownLine(source[number - 1].trim())}`], LAST_WRITE_ROWS, width);
+  return site ? codeFrame(site, { impl, paint, width }, rows) : clipToRows(missing, rows, width);
 }
 
 /** Repeats the best sentence if there is a code frame, which may scroll it off a small terminal. */
@@ -172,6 +162,7 @@ function failureLines(run: RunReport["run"], failure: Failure, options: FailureO
   const { paint, width = WIDTH } = options;
   const { what, frames, compared } = violationLines(failure.violation, options);
   const story = options.codeContext?.story;
+  const code = codeSection(options);
   const parts: ReportPart[] = [
     textPart([what, ...frames, ...compared], width),
     textPart(stormLines(failure, options), width),
@@ -186,8 +177,7 @@ function failureLines(run: RunReport["run"], failure: Failure, options: FailureO
     listPart(line`At the end`, failure.waiting, paint, width),
     listPart(line`Not seen`, failure.hidden, paint, width),
     () => logSection(failure.logs, paint, width),
-    () => codeSection(options),
-    () => lastWriteLines(options),
+    () => (code.length === 0 ? [] : [EMPTY, ...code]),
     () => textPart(reminderLines(run, failure, options), width)(REMINDER_ROWS),
     () => adviceSection(failure, width),
   ];

@@ -6,7 +6,7 @@
 /** The family of all runs that break only laws that the program's own course doesn't check, even a test's own runs. */
 export const UNCHECKED = "unchecked laws";
 
-/** The family of walks and their audits. Messages say "a walk", because some tests have random faults too. */
+/** The family of walks and their audits. */
 export const WALKS = "random faults";
 
 /** Each name but the last two completes "an extra run with". Grades store these names. */

@@ -38,8 +38,9 @@ test.each(sampleOf(MUTANTS, MUTANTS.length))(
     const rows = lines.reduce((sum, each) => sum + Math.max(1, Math.ceil(each.length / COLUMNS)), 0);
     expect(printed.match(/^FAILED/gm)).toHaveLength(1);
     expect(printed.match(/npx raftlab replay/g)).toHaveLength(1);
+    expect(printed).toMatch(/Broken law: .*\n +\S/);
     expect(lines.at(-1)).toMatch(/^Replay: /);
-    expect(lines.at(-2)).toMatch(/^Lab \S+: \d+ (of 100 points|tests? passed)/);
+    expect(lines.at(-2)).toMatch(/^Lab \S+: (an extra run failed, )?\d+ (of 100 points|tests? passed)/);
     expect(rows).toBeLessThanOrEqual(ROWS_MAX);
   },
   300_000,

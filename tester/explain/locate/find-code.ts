@@ -11,8 +11,6 @@ import { siteOf, type Site } from "./site";
 export interface FoundCode {
   /** The place of the mistake or of its direct effect, if the run has evidence for one. */
   site?: Site | undefined;
-  /** If the marked line failed on a missing value: the last write behind it. */
-  lastWrite?: Site | undefined;
   /** For a lack of progress: who is stuck, where in the code, and which servers are absent. */
   stuck?: Shown[] | undefined;
   /** Whether the cause is a lock that is never released. */
@@ -33,14 +31,8 @@ export function findCode({ runReport, trace, states, code }: InspectedResult): F
   if (last?.inputs[0] === runReport && last.inputs[1] === code) return last.found;
   try {
     const run = new Recording(traceOf(runReport.run, trace).events, states, code);
-    const { step, lastWrite, stuck, isLocked } = locate(runReport, run);
-    const site = step && siteOf(run, step);
-    const found = {
-      site,
-      lastWrite: site && lastWrite && siteOf(run, lastWrite),
-      stuck: stuck?.map(shownLine),
-      isLocked,
-    };
+    const { step, stuck, isLocked } = locate(runReport, run);
+    const found = { site: step && siteOf(run, step), stuck: stuck?.map(shownLine), isLocked };
     known.set(states, { inputs: [runReport, code], found });
     return found;
   } catch (error) {

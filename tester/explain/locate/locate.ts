@@ -5,7 +5,6 @@ import { protocolIn } from "../../protocols/protocols";
 import { absentServers, eventOfViolation, withAbsences } from "../absent-servers";
 import type { Broken, Fact, Observation } from "../diagnosis";
 import { isAboutProgress } from "../ranking";
-import { lastWriteBehind } from "../replay/flow";
 import type { AnnotatedStep, Recording } from "../replay/recording";
 import type { RunReport } from "../run-report";
 import { firstBlocked, isDeadlock, lastStall } from "../stuck/held-threads";
@@ -28,8 +27,6 @@ const FRAMES_MAX = 3;
 
 export interface Located {
   step?: Suspect;
-  /** If the step failed on a missing value: the last write behind it. */
-  lastWrite?: Suspect;
   /** For a lack of progress: what stopped or keeps repeating, where in the code, and which servers are absent. */
   stuck?: string[] | undefined;
   /** Whether a lock is never released. That explains more than any rule or stack. */
@@ -60,7 +57,7 @@ class Search {
     // In a storm of requests, the line that exceeded the budget says little.
     if (diagnosed !== undefined && (this.isCertain || violation.law === "budget")) return { ...stuck, step: diagnosed };
     const byLaw = this.isRaft ? BY_LAW.get(violation.law) : undefined;
-    return { ...stuck, step: diagnosed ?? this.follow(byLaw, { nodes: violation.servers }), ...this.whereThrown() };
+    return { ...stuck, step: this.whereThrown() ?? diagnosed ?? this.follow(byLaw, { nodes: violation.servers }) };
   }
 
   private follow(
@@ -91,8 +88,8 @@ class Search {
     return this.follow(BY_RULE.get(rule), { subcase, nodes, at: ranAt });
   }
 
-  /** Marks where the stack ends, and what made the values there go wrong. */
-  private whereThrown(): Located {
+  /** Marks where the stack ends. */
+  private whereThrown(): Suspect {
     const { run, violation } = this;
     const turn = run.lines.turnAt(violation.n);
     const steps = violation.frames.slice(0, FRAMES_MAX).flatMap((frame, depth): AnnotatedStep[] => {
@@ -104,8 +101,7 @@ class Search {
     // A missing value in an accessor comes from its caller.
     const isMissing = /of undefined|out of range/.test(violation.what);
     const caller = steps.find(({ probe }) => !run.structure.isInShortFunction(probe)) ?? steps.at(1);
-    const step = (isMissing ? caller : undefined) ?? steps.at(0);
-    return step === undefined ? {} : { step, lastWrite: isMissing ? lastWriteBehind(run, step) : undefined };
+    return (isMissing ? caller : undefined) ?? steps.at(0);
   }
 
   /** Follows the most telling fact about progress. It says only what the recording shows. */
@@ -115,7 +111,7 @@ class Search {
     const facts = this.factsFor(leads);
     // If a server has broken a rule, a leader that steps down is probably its victim.
     const fact = facts.find(({ kind }) => kind !== "steps-down" || report.failure!.origin === undefined);
-    const { nodes = [], at = [violation.n] } = fact ?? {};
+    const nodes = fact?.nodes ?? [];
     const mayBeLocked = fact !== undefined || isDeadlock(violation) || isAboutProgress(violation);
     const keeper = mayBeLocked ? keptLock(run, [...new Set([...nodes, ...violation.servers])], violation.n) : undefined;
     if (keeper !== undefined) return { step: keeper, stuck: [keeper.says!], isLocked: true };
@@ -124,13 +120,14 @@ class Search {
     const step = this.follow(leads[fact.kind], fact, true);
     const naming = nodes.length > 0 ? undefined : facts.find((each) => each.nodes)?.text;
     const sentences = [naming, fact.text, step?.says].flatMap((text) => text ?? []);
-    return { step, stuck: this.withAbsentServers(sentences, at[0], nodes.at(0)) };
+    return { step, stuck: this.withAbsentServers(sentences, nodes.at(0)) };
   }
 
-  /** Marks the absent servers that the sentences name, and adds the others that `from` couldn't reach at event `n`. */
-  private withAbsentServers(sentences: readonly string[], n: number, from: NodeId | undefined): string[] {
+  /** Marks the absent servers that the sentences name, and adds the others that `from` couldn't reach in the end. */
+  private withAbsentServers(sentences: readonly string[], from: NodeId | undefined): string[] {
     const { events } = this.run;
-    const marked = sentences.map((text) => withAbsences(text, events, eventOfViolation(events, this.violation)));
+    const n = eventOfViolation(events, this.violation);
+    const marked = sentences.map((text) => withAbsences(text, events, n));
     const others = from === undefined ? undefined : absentServers(events, n, from, marked.join(" "));
     return others === undefined ? marked : [...marked, others];
   }
@@ -141,7 +138,7 @@ class Search {
     const waiting = diagnosis?.waiting.find(({ server }) => this.violation.servers.includes(server));
     if (waiting === undefined || failure!.origin !== undefined || diagnosis!.facts?.length) return undefined;
     const text = `${this.run.nameOf(waiting.server)} ${waiting.text} (since ${secondsOf(waiting.sinceUs)}).`;
-    return this.withAbsentServers([this.violation.what, text], this.violation.n, waiting.server);
+    return this.withAbsentServers([this.violation.what, text], waiting.server);
   }
 }
 

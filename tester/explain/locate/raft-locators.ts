@@ -137,6 +137,7 @@ export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
 export const LAW_LOCATORS: Record<string, Locator> = {
   budget: (cursor) => cursor.focus,
   "elected-by-a-majority": wins,
+  "only-started-commands": (cursor) => cursor.last(APPLIES),
   "same-term": (cursor) => cursor.back("deliver").focus,
   "start-keeps-its-promise": (cursor) => cursor.back("start").focus,
   "committed-by-a-majority": commits,

@@ -1,4 +1,4 @@
-import { callerOf, chooserOf, conditionsOf, deciderOf, readsOf, sourceOf, useOf, lastWriteBehind } from "./flow";
+import { callerOf, chooserOf, conditionsOf, deciderOf, readsOf, sourceOf, useOf } from "./flow";
 import { inspectLines } from "./lines.fixture";
 import type { Step } from "./probed";
 import { Recording } from "./recording";
@@ -71,10 +71,6 @@ test("the conditions of a step include an early return, and those of its caller"
     "isLate && this.allows(args.upTo): true",
     "args.upTo < 0: false",
   ]);
-});
-
-test("a step leads to the write of an earlier turn", () => {
-  expect(lineOf(lastWriteBehind(run, step("write", "this.sum")))).toBe("this.marks[1] = 7;");
 });
 
 test("an argument leads forward to its use", () => {

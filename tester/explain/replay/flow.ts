@@ -114,19 +114,6 @@ export function fieldsBehind(run: Recording, steps: readonly Step[]): string[] {
   );
 }
 
-/** Returns the rarest among the last writes elsewhere to the fields that a step depends on. */
-export function lastWriteBehind(run: Recording, step: Step): Step | undefined {
-  const { structure } = run;
-  const isElsewhere = ({ probe, turn }: Step): boolean =>
-    probe.kind === "write" &&
-    turn.previous !== undefined &&
-    (turn !== step.turn || structure.functionAround(probe) !== structure.functionAround(step.probe));
-  return fieldsBehind(run, [step, ...guardsOf(run, step).slice(0, 1)])
-    .flatMap((field) => run.lastBefore(step, structure.writersOf(field), isElsewhere) ?? [])
-    .sort((a, b) => run.rarityOf(b) - run.rarityOf(a) || b.turn.n - a.turn.n)
-    .at(0);
-}
-
 /** Returns the step that chose the number of a write. A function that stores its argument leaves that to its caller. */
 export function chooserOf(run: Recording, write: Step | undefined): Step | undefined {
   const reads = write === undefined ? [] : readsOf(run, write);

@@ -128,11 +128,9 @@ class Guesses {
         )
       );
     const otherwise = run.leadsAfter(answer) ? "before any server has applied it" : "while it isn't the leader";
-    const [when, subcase]: [string, ServiceHint["subcase"]?] =
-      applied === undefined
-        ? [otherwise]
-        : [`when it applies index ${applied.index}, which doesn't contain that value`, "on-apply"];
-    return this.misread(write) ?? hint("answered-when-applied", answer, `${replied} ${when}`, subcase);
+    const when =
+      applied === undefined ? otherwise : `when it applies index ${applied.index}, which doesn't contain that value`;
+    return this.misread(write) ?? hint("answered-when-applied", answer, `${replied} ${when}`);
   }
 
   /**

@@ -227,7 +227,7 @@ export class TerminalReport {
     const preface = [...gapText, ...warnings];
     if (preface.length > 0 && (isGap || !this.isBrief)) this.paragraph(paragraph(preface.map(paint.doubt)));
     if (isGap) return;
-    if (this.isBrief) this.failedBriefly(first, preface);
+    if (this.isBrief) this.failedBriefly(first, gapText, warnings);
     else this.reportFailure(first);
     this.options.remember?.(first);
   }
@@ -255,7 +255,7 @@ export class TerminalReport {
    * Prints a shortened failure, leaving room for the summary that follows the last test. Warnings go next to the
    * diagnosis.
    */
-  private failedBriefly(result: ExplainedResult, warnings: readonly Shown[]): void {
+  private failedBriefly(result: ExplainedResult, gap: readonly Shown[], warnings: readonly Shown[]): void {
     const { timelineOf, draw, rowsTaken } = this.options;
     const options = this.failureOptions(result);
     const path = timelineOf?.(result);
@@ -263,17 +263,18 @@ export class TerminalReport {
     const offers = this.offersFor(result, options);
     const leastRows = briefSummaryRows(result, this.options);
     const rows = Math.max(FAILURE_ROWS_MIN, FAILURE_ROWS - rowsTaken!() - this.head(result) - leastRows);
-    const lines = briefFailure(result.runReport!, { ...options, warnings, offers, page }, rows);
+    const lines = briefFailure(result.runReport!, { ...options, gap, warnings, offers, page }, rows);
     this.summaryRows = leastRows + rows - rowsOf(lines, this.width);
     this.print(paragraph(lines));
     // Writing the page takes longer than the rest of the report, so it comes last.
     draw?.(result);
   }
 
-  /** Without a code frame, a counterexample is the best way to the mistake. */
+  /** Without a code frame or an error, a counterexample is the best way to the mistake. */
   private offersFor(result: ExplainedResult, { codeContext, impl }: FailureOptions): Shown[] {
     const { hasHint, canShrink } = this.options;
-    const needsCounterexample = codeContext?.site === undefined && !isListed(result.shown!) && canShrink?.(result);
+    const isExplained = codeContext?.site !== undefined || result.shown!.violation?.law === "submission";
+    const needsCounterexample = !isExplained && !isListed(result.shown!) && canShrink?.(result);
     return [
       ...(needsCounterexample ? [line`Counterexample: ${shrinkCommand(result.shown!.token, impl)}`] : []),
       ...(hasHint?.(result) ? [line`Hint: npx raftlab hint`] : []),

@@ -94,7 +94,7 @@ function withDisk(mark: TimelineMark, events: readonly TraceEvent[], { diagnosis
 }
 
 export function frameText(codeContext: CodeContext, impl: string): string {
-  const [, ...lines] = codeSection({ codeContext, impl, paint: paintFor(false) });
+  const lines = codeSection({ codeContext, impl, paint: paintFor(false) });
   return lines.join("\n");
 }
 

@@ -14,6 +14,8 @@ import { Typecheck } from "../../../run/gate/typecheck";
 import { SHRINK_BUDGET_S } from "../../../run/limits";
 import type { Problem, ScenarioResult, SuiteResult } from "../../../run/result";
 import { UNCONFINED } from "../../../run/sandbox/sandbox";
+import { hasHint } from "../failure/hints";
+import { areHintsAllowed } from "../failure/taken-hints";
 import { chooseRun } from "../../choose";
 import { keepToken } from "../../failure-files";
 import { failuresFolder, keepFailure } from "../../kept-failure";
@@ -49,8 +51,10 @@ async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSe
   say(paintOfOutput().bad(heading));
   if (signal.aborted) return say(briefReplayLine(token, impl, width));
   const { result, ending } = await explainFailure(failure, setup);
-  const warnings = (await typeWarnings(failure.lab, setup)).map((each) => warningsText([each], impl, width));
-  const options = { impl, width, warnings, paint: paintOfOutput(), codeContext: codeContextOf(result) };
+  const problems = signal.aborted ? [] : await typeWarnings(failure.lab, setup);
+  const warnings = problems.map((each) => warningsText([each], impl, width));
+  const offers = areHintsAllowed() && hasHint(result) ? [line`Hint: npx raftlab hint`] : [];
+  const options = { impl, width, warnings, offers, paint: paintOfOutput(), codeContext: codeContextOf(result) };
   const rows = FAILURE_ROWS - OTHER_ROWS - rowsOf([heading, ...ending, ...takeAsides()], width);
   say(paragraph([...briefFailure(result.runReport!, options, rows), ...ending]));
 }
@@ -76,7 +80,7 @@ async function explainFailure(
   const { result, original } = diagnosed;
   const note =
     original === undefined
-      ? line`This run is a counterexample. After an edit, try: npx raftlab fixed`
+      ? line`The cause above is from a counterexample. After an edit, try: npx raftlab fixed`
       : line`The replay shows a shorter counterexample. After an edit, try: npx raftlab fixed`;
   return { result: original ?? result, ending: [note, briefReplayLine(result.shown!.token, impl, width)] };
 }

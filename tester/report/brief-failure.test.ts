@@ -1,0 +1,44 @@
+import { shown } from "../base/text/shown";
+import { RULES } from "../explain/raft/rule";
+import { runReportOf } from "../explain/run-report";
+import type { Violation } from "../laws/violation";
+import { FAILED, VIOLATION } from "../run/result.fixture";
+import { briefFailure, type BriefOptions } from "./brief-failure";
+import { paintFor } from "./terminal/paint";
+
+const PLAIN = { paint: paintFor(false), impl: "starter" };
+
+function screenOf(rows: number, violation: Partial<Violation>, options: Partial<BriefOptions> = {}): string {
+  const report = runReportOf({ ...FAILED, violation: { ...VIOLATION, ...violation } });
+  return briefFailure(report, { ...PLAIN, ...options }, rows).join("\n");
+}
+
+test("a cause that is longer than the screen is cut short", () => {
+  expect(screenOf(8, { what: `Begin${" word".repeat(200)}.` })).toMatch(/Begin[^]*…/);
+});
+
+test("a gap and a tall warning come before the details", () => {
+  const options = { gap: [shown("gap\n2\n3")], warnings: [shown("warning\n2\n3\n4\n5")] };
+  expect(screenOf(10, {}, options)).toMatch(/gap[^]*warning/);
+});
+
+test("a server that exited is quoted with its own last line", () => {
+  const what = "this server exited (1)";
+  expect(screenOf(8, { what, servers: [2] })).toContain("S2: won with 2 votes");
+  expect(screenOf(8, { what, servers: [0] })).not.toContain("printed");
+});
+
+test("a command that doesn't fit leaves the hint", () => {
+  expect(screenOf(4, {}, { offers: ["x".repeat(200), "Hint"].map(shown) })).toContain("Hint");
+});
+
+test("a long heading loses its source before its servers", () => {
+  expect(screenOf(8, { source: "x".repeat(40) })).toContain("per term, at 1.204 s, S0 and S2");
+});
+
+test("the event behind a guess has a label", () => {
+  const rule = "one-vote-a-term" as const;
+  const guess = { rule, ...RULES[rule], servers: [1], n: 4, atUs: 0, what: "S1 votes", isHint: true as const };
+  const report = runReportOf(FAILED, { broken: [guess], story: [], waiting: [], hidden: [], readAgain: "" });
+  expect(briefFailure(report, PLAIN, 8).join("\n")).toMatch(/Observed:\n.*S1 votes/);
+});
