@@ -1,7 +1,6 @@
 /** Counts the messages at the end of a stuck VR or Paxos run. */
 import { groupBy } from "../base/group-by";
 import { counted } from "../base/text/counted";
-import { line, shownLine } from "../base/text/shown";
 import { brief } from "../engine/trace/brief";
 import { methodName, secondsOf } from "../engine/trace/event";
 import type { Violation } from "../laws/violation";
@@ -21,9 +20,7 @@ function recentCalls({ calls, servers, name }: TraceIndex, { atUs }: Violation):
   const recent = [...calls.values()].filter(({ send }) => send.server < servers && send.atUs > atUs - RECENT_US);
   const groups = [...groupBy(recent, ({ send }) => send.method).values()];
   groups.sort((a, b) => b.length - a.length);
-  const counts = groups
-    .slice(0, 5)
-    .map((same) => counted(same.length, line`${shownLine(methodName(same[0].send.method))} message`));
+  const counts = groups.slice(0, 5).map((same) => counted(same.length, `${methodName(same[0].send.method)} message`));
   const sent = { kind: "recent-calls", text: `In the last 2 s, the servers sent ${counts.join(", ") || "nothing"}.` };
   const asking = groups.find(([{ send }]) => !UNANSWERED.includes(methodName(send.method)));
   const last = asking?.findLast(({ answer }) => answer !== undefined);
