@@ -19,6 +19,7 @@ const COMMITS = {
   "0.4": "7326c468",
   "0.5": "22279ba5",
   "0.6": "80e2fd33",
+  "0.7": "30fb20d04",
 };
 const COURSES = { "0.3": course3, "0.4": course4, "0.5": course5, "0.6": course6, "0.7": course7 };
 const ENTRIES = {
@@ -79,7 +80,7 @@ test("the program that uses raftlab/testing", () => {
 
 withHistory.each([
   ["0.3 and 0.4", [COMMITS["0.3"], COMMITS["0.4"]], AS_IN_A_COURSE],
-  ["0.5 and 0.6", [COMMITS["0.5"], COMMITS["0.6"]], AS_IN_THE_KIT],
+  ["0.5 to 0.7", [COMMITS["0.5"], COMMITS["0.6"], COMMITS["0.7"]], AS_IN_THE_KIT],
 ])("the labs of %s, and every name and type that raftlab/kit exported then", (_, commits, config) => {
   for (const commit of commits) {
     checkOut(commit, "labs", "tester/kit.ts");
@@ -96,7 +97,7 @@ function namesExportedBy(source: string): string[] {
   return [...declared, ...lists.flatMap((list) => list.match(/\w+(?=\s*(?:,|$))/g) ?? [])];
 }
 
-withHistory.each(["0.5", "0.6"] as const)(
+withHistory.each(["0.5", "0.6", "0.7"] as const)(
   "every name and type that the other entries exported in version %s",
   (version) => {
     const commit = COMMITS[version];
