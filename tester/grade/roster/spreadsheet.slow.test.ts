@@ -97,6 +97,21 @@ test("a workbook's days, times, numbers, errors and formulas keep their meaning"
   expect(rowsIn(workbook(column('<c s="1"><v>44903</v></c>'), '<workbookPr date1904="1"/>'))).toEqual([["2026-12-09"]]);
 });
 
+test.each([
+  [0.8, "0%", "80%"],
+  [2.46, "0.0", "2.5"],
+  [100 - 99.9, "General", "0.1"],
+  [71234, "000-0000", "007-1234"],
+  [71234, "#,##0", "71234"],
+  [48, '0 "hours"', "48 hours"],
+  [2, "[h]:mm", "48:00"],
+  [-5, "0;[Red]0", "-5"],
+  [-5, "0.00_);(0.00)", "-5.00"],
+  [5, ";;;", "5"],
+])("a workbook's %d in the format %s is %s", (v, z, text) => {
+  expect(rowsIn(build([{ name: "A", data: [["id"], [{ t: "n", v, z }]], options: {} }]))).toEqual([[text]]);
+});
+
 test("a workbook's cell that spans rows belongs to each of them", () => {
   const sheet = `${column("<c><v>4</v></c>", "<c/>")}<mergeCells><mergeCell ref="A2:A3"/></mergeCells>`;
   expect(rowsIn(workbook(sheet))).toEqual([["4"], ["4"]]);

@@ -86,8 +86,16 @@ function formatCell({ t: type, v: value, w: shown = "", f: formula }: CellValue)
   if (type === "z" || value === undefined) return formula === undefined ? "" : `=${formula}`;
   if (type === "e") return shown || "#VALUE!";
   if (typeof value === "object") return timeOf(value, shown);
-  // Keep the leading zeros that a format adds to a student id. Ignore any other format, because it may hide digits.
-  return typeof value === "number" && /^0\d+$/.test(shown) && Number(shown) === value ? shown : String(value);
+  return typeof value === "number" ? numberAsShown(value, shown.trim()) : String(value);
+}
+
+/** Returns what a cell shows, such as `80%`, `0007` or a rounded number, without thousands separators. */
+function numberAsShown(value: number, shown: string): string {
+  // A long id is shown with an exponent, and a format may hide a number altogether.
+  if (!/\d/.test(shown) || /\dE[+-]\d/.test(shown)) return String(value);
+  const text = shown.replace(/(?<=\d),(?=\d{3})/g, "");
+  // A format may mark a negative number only by its color, or by parentheses.
+  return value < 0 && !/[-−–]/.test(text) ? `-${text.replace(/[()]/g, "")}` : text;
 }
 
 /**
@@ -95,6 +103,8 @@ function formatCell({ t: type, v: value, w: shown = "", f: formula }: CellValue)
  * it.
  */
 function timeOf(value: Date, shown: string): string {
+  // A duration is stored as a date soon after 1900 or 1904.
+  if (value.getUTCFullYear() <= 1904 && shown !== "") return shown;
   const text = new Date(Math.round(value.getTime() / 1_000) * 1_000).toISOString().slice(0, 19).replace("T", " ");
   return shown.includes(":") ? text : text.replace(" 00:00:00", "");
 }
