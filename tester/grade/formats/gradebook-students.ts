@@ -1,5 +1,6 @@
 /** Finds the students in a gradebook, and gives each the grades that belong to them. */
 import { groupBy, indexBy } from "../../base/group-by";
+import { labNames } from "../../course/registry";
 import { sharedStart, type AuthorInfo, type InGradebook } from "../intake/author-info";
 import { TOGETHER } from "../intake/gradescope-export";
 import { Confirmed } from "../roster/match/confirmed";
@@ -21,6 +22,7 @@ import { isSameName, mayBeOne } from "../roster/match/spellings";
 import type { Student } from "../student";
 import { noGradeWords, type Grade } from "../result";
 import { IDENTITY } from "../roster/table/columns";
+import { LabNames } from "../roster/table/lab-columns";
 import { personIn, type Person } from "../roster/table/person";
 import { inQuotes, type Row } from "../roster/table/sheet";
 import { listOf, Table, type Column, type TableSource } from "../roster/table/table";
@@ -28,6 +30,8 @@ import { sheetOf } from "../sheet";
 import { columnNamed } from "./gradebook-column";
 
 export interface MatchOptions {
+  /** The value of `--labs`, which chooses among columns such as `Team (2A)` and `Team (2B)`. */
+  labs?: readonly string[] | undefined;
   /** The column with the submissions' names. By default, all columns that identify a student are used. */
   gradebookStudent?: string | undefined;
   /** The values of `--gradebook-match`. */
@@ -82,8 +86,11 @@ export function studentsIn(exported: TableSource, options: MatchOptions): Map<st
 }
 
 /** @throws TableError */
-export function openGradebook(exported: TableSource, { gradebookStudent: name }: MatchOptions): Gradebook {
+export function openGradebook(exported: TableSource, { gradebookStudent: name, labs = [] }: MatchOptions): Gradebook {
   const table = new Table(exported, name === undefined ? [] : [name]);
+  const all = labNames();
+  const graded = all.filter((lab) => labs.some((each) => lab === each.toLowerCase().split("/")[0]));
+  new LabNames({ graded, all }).narrow(table);
   const student = name === undefined ? undefined : columnNamed(table, name);
   const entries = table.rows.flatMap((row) => entryIn(table, row, student));
   const repeats = groupBy(entries, (entry) => identityOf(entry, personIn(table, entry.rows[0])));

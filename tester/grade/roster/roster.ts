@@ -3,6 +3,7 @@ import type { AuthorInfo } from "../intake/author-info";
 import { Directory } from "./match/directory";
 import { matchOf } from "./match/owners";
 import { handleOf } from "./match/spellings";
+import { LabNames } from "./table/lab-columns";
 import { PERSONAL, personIn, teamColumns, type Person } from "./table/person";
 import { inQuotes, RowError, TableError, type Row } from "./table/sheet";
 import { listOf, Table, type TableSource } from "./table/table";
@@ -44,6 +45,7 @@ export class Roster {
   /** @throws TableError */
   constructor(source: TableSource, options: RosterOptions = {}) {
     const table = new Table(source);
+    if (options.labs !== undefined && !options.isIndividual) new LabNames(options.labs).narrow(table);
     const times = new RosterTimes(table, options);
     const isStaff = (row: Row): boolean => STAFF.test(table.value(row, "role"));
     const all = table.rows.filter((row) => !isStaff(row)).flatMap((row) => listedIn(table, row, times));

@@ -36,6 +36,8 @@ test("a team shares a member's submission and another member's extension, in the
 
 test.each([
   ["a team may be typed in several ways", "login,team\na,Team C\nb,teamＣ.\nc,Team C#", ["a"], ["ab"]],
+  ["a lab part has its own teams", "login,Team (2B),Team (2A)\na,x,p\nb,x,q\nc,y,p", ["a"], ["ac"]],
+  ["a lab part's team overrides the usual one", "login,Team,Lab 2A team\na,x,\nb,x,-\nc,y,x", ["a"], ["ac"]],
   ["a placeholder is no team", "login,team\na,n/a\nb,n/a", ["a"], ["a"]],
   ["Moodle's default group is no team", "login,group\na,Default group\nb,Default group", ["a"], ["a"]],
   ["a group that submits once is a team", "login,group\na,x\nb,x", ["a"], ["ab"]],
@@ -168,4 +170,12 @@ test("a group of six can be a team, but a group of seven can't", () => {
   const ownersAmong = (logins: string): string[] =>
     ownersIn(gradeTeams(`login,group\n${logins.replace(/./g, "$&,x\n")}`, ["a"]));
   expect([ownersAmong("abcdef"), ownersAmong("abcdefg")]).toEqual([["abcdef"], ["a"]]);
+});
+
+test.each([
+  ["Team (2A),Team (2B)", "grade these lab parts separately"],
+  ["Team (2A),Team (3A)", "none for Lab 2B"],
+  ["Team (votes),Team (log)", "name the lab part in each"],
+])("the columns %s don't give the teams for Labs 2A and 2B", (header, advice) => {
+  expect(() => new Roster(`login,${header}\na,x,y`, { labs: { graded: ["2a", "2b"], all: [] } })).toThrow(advice);
 });

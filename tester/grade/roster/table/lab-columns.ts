@@ -1,6 +1,7 @@
-/** Chooses among columns such as `Extension (2A)` and `Extension (2B)`: only those of the graded lab parts count. */
-import { assignmentIn, keyOf, knownAs, type Meaning } from "./columns";
-import { inQuotes, TableError } from "./sheet";
+/** Chooses among columns such as `Team (2A)` and `Team (2B)`: only those of the graded lab parts count. */
+import { assignmentIn, keyOf, knownAs, remarkIn, type Meaning } from "./columns";
+import { teamKey } from "./person";
+import { inQuotes, RowError, TableError } from "./sheet";
 import type { Column, Table } from "./table";
 
 export interface Labs {
@@ -46,10 +47,30 @@ export class LabNames {
     return this.labs.graded.map((lab) => {
       const columns = all.filter((column) => !this.isSpecial(column) || this.isFor(column, lab));
       if (columns.length > 0 || filled === undefined) return { lab, columns };
-      const part = lab.toUpperCase();
-      const advice = `add a column "${meaning === "deadline" ? "due" : meaning} (${part})", which may be empty`;
-      throw new TableError(`it has a column ${inQuotes(filled.name)}, but none for Lab ${part}: ${advice}`);
+      throw missingColumn(filled, meaning, lab);
     });
+  }
+
+  /** Makes a table read the teams, submissions and dialects of the graded lab parts. @throws TableError */
+  narrow(table: Table): void {
+    for (const meaning of ["team", "submission", "dialect"] as const) {
+      const [first, ...others] = this.labs.graded.map((lab) => this.preferredColumns(table, meaning, lab));
+      for (const other of others) checkSame(table, first, other, "grade these lab parts separately");
+      if (first !== undefined) table.useColumns(meaning, first);
+    }
+  }
+
+  /** Returns the lab part's own columns, then its lab's, and then those that name none. @throws TableError */
+  private preferredColumns(table: Table, meaning: Meaning, lab: string): Column[] {
+    const own = table.columns.filter((column) => this.meaningOf(column) === meaning && this.isFor(column, lab));
+    const exact = own.filter((column) => this.namedBy(column).includes(keyOf(lab)));
+    const general = table.columnsOf(meaning).filter((column) => !this.isSpecial(column));
+    const [labelled, ...others] = general.filter(({ name }) => remarkIn(name) !== "");
+    for (const other of others.filter(({ name }) => knownAs(name) === knownAs(labelled.name)))
+      checkSame(table, [labelled], [other], `name the lab part in each, as in "${meaning} (2A)"`);
+    const filled = table.columnsOf(meaning).find((column) => table.hasCell(column, /./));
+    if (own.length + general.length === 0 && filled !== undefined) throw missingColumn(filled, meaning, lab);
+    return [...new Set([...exact, ...own, ...general])];
   }
 
   /** Returns a column's meaning, ignoring any lab part in its name. */
@@ -66,4 +87,19 @@ export class LabNames {
   private isFor(column: Column, lab: string): boolean {
     return this.namedBy(column).some((named) => named === keyOf(lab) || named === lab.replace(/(?<=\d)[a-z]$/, ""));
   }
+}
+
+function missingColumn(other: Column, meaning: Meaning, lab: string): TableError {
+  const part = lab.toUpperCase();
+  const name = meaning.replace("deadline", "due").replace("submission", "submission id");
+  const advice = `add a column "${name} (${part})", which may be empty`;
+  return new TableError(`it has a column ${inQuotes(other.name)}, but none for Lab ${part}: ${advice}`);
+}
+
+/** @throws RowError if the two choices of columns give a student different values */
+function checkSame(table: Table, one: readonly Column[], other: readonly Column[], advice: string): void {
+  const row = table.rows.find((each) => teamKey(table.valueIn(each, one)) !== teamKey(table.valueIn(each, other)));
+  if (row === undefined) return;
+  const names = [one, other].map(([column]) => (column === undefined ? "another lab part" : inQuotes(column.name)));
+  throw new RowError(`row ${row.number}: ${names.join(" and ")} differ: ${advice}`);
 }

@@ -59,7 +59,7 @@ export function isNoTeam(team: string): boolean {
 
 /** Returns the columns that surely list teams. A column such as "Group" may list tutorials instead. */
 export function teamColumns(table: Table): Column[] {
-  return table.columnsOf("team").filter(({ name }) => /^(team|equip)/.test(keyOf(name)));
+  return table.columnsOf("team").filter(({ name }) => /team|equip/.test(keyOf(name)));
 }
 
 /** Returns the full name. In some languages, the "Name" column holds only the first or the last name. */

@@ -119,6 +119,11 @@ export class Table {
     return this.byMeaning.get(meaning)!;
   }
 
+  /** From now on, exactly these columns have this meaning, in this order of priority. */
+  useColumns(meaning: Meaning, columns: Column[]): void {
+    this.byMeaning.set(meaning, columns);
+  }
+
   /** Returns a cell's text without validating it. */
   peek({ cells }: Row, { index }: Column): string {
     return cleanCell(cells.at(index)?.text ?? "");
