@@ -1,5 +1,6 @@
 /** Chooses the column of a gradebook to fill in, reads and writes its numbers, and scales a total to its maximum. */
 import { assignmentIn, IDENTITY, keyOf } from "../roster/table/columns";
+import { PERSONAL } from "../roster/table/person";
 import { inQuotes, TableError, type Row } from "../roster/table/sheet";
 import { listOf, type Column, type Table } from "../roster/table/table";
 import { roundPoints } from "../../score/round-points";
@@ -56,6 +57,29 @@ export function columnToFill(table: Table, wanted: string | undefined, student: 
 function objectionTo(column: Column, student: Column | undefined): string | undefined {
   if (column === student || IDENTITY.some((meaning) => meaning === column.meaning)) return "identifies the students";
   return CALCULATED.test(column.name) ? "is calculated by the platform" : undefined;
+}
+
+/** Brightspace requires the first column. With the second, Moodle refuses to overwrite a newer grade. */
+const FOR_IMPORTER = ["endoflineindicator", "lastdownloadedfromthiscourse"];
+
+/**
+ * Returns the columns that an import needs beside the assignment's. Any other column would overwrite newer grades or
+ * notes on the platform with those of the export.
+ */
+export function columnsBeside(table: Table, assignment: Column): Column[] {
+  const { columns, rows } = table;
+  const section = columns.find(({ name }) => name === "Section");
+  // Canvas reads the columns up to the section by their position (lib/gradebook_importer.rb).
+  if (assignmentIn(assignment.name) !== undefined && section !== undefined)
+    return columns.slice(0, section.index + 1).filter(({ name }) => assignmentIn(name) === undefined);
+  // Blackboard translates the names of the student's columns, which come before the first grade.
+  const firstGrade = columns.findIndex(({ name }) => BLACKBOARD.test(name));
+  const isNeeded = (column: Column): boolean =>
+    column.index < firstGrade ||
+    PERSONAL.some((meaning) => meaning === column.meaning) ||
+    FOR_IMPORTER.includes(keyOf(column.name)) ||
+    (rows.length > 0 && rows.every((row) => table.peek(row, column) === "#"));
+  return columns.filter((column) => isNeeded(column) && !PLATFORM_ENDING.test(column.name));
 }
 
 type Total = Pick<GradeSheet, "earned" | "points" | "share">;

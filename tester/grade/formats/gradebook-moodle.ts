@@ -4,7 +4,7 @@
  * can be changed, the submission's time and text, the grade's time, and the feedback.
  */
 import { Info } from "luxon";
-import { assignmentIn, keyOf } from "../roster/table/columns";
+import { keyOf } from "../roster/table/columns";
 import type { Row } from "../roster/table/sheet";
 import type { Column, Table } from "../roster/table/table";
 import { escape } from "../../report/markup";
@@ -54,7 +54,8 @@ export class Worksheet {
 
   /** Returns undefined if the table isn't from Moodle. @param student the column that --gradebook-student names */
   static in(table: Table, grade: Column, student: Column | undefined): Worksheet | undefined {
-    if (assignmentIn(grade.name) !== undefined) return undefined;
+    // A worksheet's column is just "Grade". A number or a remark marks one assignment among several.
+    if (/[\d)>]/.test(grade.name)) return undefined;
     const ids = [...table.columnsOf("id"), ...(student === undefined ? [] : [student])];
     const isMoodle =
       table.columns.some(({ name }) => Object.values(ENGLISH).includes(keyOf(name))) ||

@@ -27,11 +27,9 @@ const BOOK = [
   "",
 ].join("\r\n");
 
-test("canvas.csv: one column is filled, all else stays byte for byte", () => {
+test("canvas.csv: one column is filled, and the other assignments are dropped", () => {
   const { csv, notes, filled } = fillGradebook(BOOK, [HALF, ALL, UNJUDGED_GRADE, STRAY], { gradebookColumn: "Raft" });
   expect(csv).toBe(golden("canvas.csv", csv));
-  const expected = BOOK.replace('9.5,,"81,5"', '9.5,20,"81,5"').replace('"10",3,', '"10",100,');
-  expect(csv).toBe(expected);
   expect(filled).toBe(2);
   expect(notes).toEqual([
     'Hopper, "Amazing" Grace had 3, which is replaced by 100.',
@@ -43,11 +41,11 @@ test("canvas.csv: one column is filled, all else stays byte for byte", () => {
 
 test("students are matched by any column, or only by the specified one", () => {
   const byName = gradeWith([labWith([testWith()])], { submission: "Lovelace, Ada" });
-  expect(fillGradebook(BOOK, [byName], { gradebookColumn: "4711" }).csv).toContain('9.5,100,"81,5"');
+  expect(fillGradebook(BOOK, [byName], { gradebookColumn: "4711" }).csv).toContain('"Systems, A",100');
   const byId = gradeWith([labWith([testWith()])], { submission: "u13" });
   expect(
     fillGradebook(BOOK, [byId], { gradebookColumn: "Raft (4711)", gradebookStudent: "SIS User ID" }).csv,
-  ).toContain('"10",100,');
+  ).toContain("=Systems,100");
 });
 
 const worth = (submission: string, earned: number, students?: Student[]): Grade =>
@@ -63,10 +61,23 @@ function expectFilled(book: string, grades: Grade[], options?: GradebookOptions)
 test("Canvas's gradebook may split the names", () => {
   const book = `LastName,FirstName,ID,SIS Login ID,Raft (17),Current Score (2026)
     Points Possible,,,,100.00,(read only)
-Lovelace,Ada,5012,al1,_70,
+Lovelace,Ada,5012,al1,,
 Student,Test,99,x7f,,
 `;
-  expect(expectFilled(book, [worth("lovelaceada_5012", 70)])).toEqual([]);
+  expect(fillGradebook(book, [worth("lovelaceada_5012", 70)])).toMatchObject({ filled: 1, notes: [] });
+});
+
+// A minus marks the columns to drop.
+test.each([
+  "Student,ID,SIS User ID,SIS Login ID,Integration ID,Root Account,Section,-Team,-Quiz (1),Raft (2),-Override Score",
+  "Vezetéknév,Username,Student ID,-GitHub [Total Pts: 5 Score] |1,Raft [Total Pts: 100 Score] |2,-Feedback to Learner",
+  "OrgDefinedId,Raft Points Grade <Numeric MaxPoints:100>,-Adjusted Final Grade Numerator,End-of-Line Indicator",
+  "ID number,-Quiz: One (Real),Assignment: Raft (Real),-Course total (Real),Last downloaded from this course",
+])("an import gets only its own columns of %s", (header) => {
+  const names = header.split(",");
+  const book = stringify([names.map((name) => name.replace(/^-/, "")), names.map(() => "student01")]);
+  const { csv } = fillGradebook(book, [], { gradebookColumn: names.find((name) => name.includes("Raft")) });
+  expect(parse(csv)[0]).toEqual(names.filter((name) => !name.startsWith("-")));
 });
 
 test("a localized worksheet is filled using its own decimal separator", () => {
@@ -188,7 +199,7 @@ test("for any names, a gradebook with no matching students is returned byte for 
       fc.constantFrom("\n", "\r\n"),
       fc.boolean(),
       (rows, quoted, eol, hasMark) => {
-        const text = stringify([["Student", "ID", "Raft (1)", "Notes"], ...rows], {
+        const text = stringify([["Student", "ID", "Raft (1)", "Section"], ...rows], {
           quoted,
           quoted_match: /[\r\n]/,
           record_delimiter: eol,
@@ -210,7 +221,7 @@ test("whatever the names, each student gets the points and nobody else's cell ch
   fc.assert(
     fc.property(anyNames, fc.boolean(), (names, quoted) => {
       const rows = names.map((name, i) => [name, String(i), "", "=kept"]);
-      const text = stringify([["Student", "ID", "Raft (1)", "Notes"], ...rows], { quoted });
+      const text = stringify([["Student", "ID", "Raft (1)", "Section"], ...rows], { quoted });
       const grades = names.map((name, i) =>
         gradeWith([labWith([testWith({ points: 100, earned: i })])], { submission: name }),
       );

@@ -2,10 +2,10 @@
 import type { Grade } from "../result";
 import { IDENTITY } from "../roster/table/columns";
 import { csvText } from "../roster/table/csv";
-import { inQuotes, type Cell, type Row } from "../roster/table/sheet";
+import { inQuotes, type Row } from "../roster/table/sheet";
 import { listOf, type Column, type TableSource, type Table } from "../roster/table/table";
 import { sheetLines, sheetOf } from "../sheet";
-import { columnToFill, ColumnPoints } from "./gradebook-column";
+import { columnsBeside, columnToFill, ColumnPoints } from "./gradebook-column";
 import { withSheet, Worksheet } from "./gradebook-moodle";
 import {
   assign,
@@ -57,8 +57,8 @@ interface FilledRow {
 }
 
 /**
- * Fills in the assignment's column and Moodle's feedback, and leaves all other cells unchanged. It drops any title rows
- * above the header, because no platform imports them.
+ * Fills in the assignment's column and Moodle's feedback, and drops the other assignments. It also drops any title
+ * rows above the header, because no platform imports them.
  *
  * @throws TableError
  */
@@ -80,7 +80,7 @@ export function fillGradebook(
     ? [student]
     : [...IDENTITY, "team" as const, "submission" as const].flatMap((each) => table.columnsOf(each));
   return {
-    csv: csvWith(table, written),
+    csv: csvWith(table, columnsToWrite(target, student), written),
     summary: table.summary([...identity, column, ...table.columnsOf("most"), ...(worksheet?.columns ?? [])]),
     notes: [
       ...grades.slice(0, 1).flatMap((grade) => points.notesFor(sheetOf(grade))),
@@ -172,20 +172,21 @@ function outdatedNotes(entries: readonly GradebookEntry[]): string[] {
   ];
 }
 
-function csvWith(table: Table, written: readonly FilledRow[]): string {
-  const texts = new Map(written.map((each) => [each.row, each.texts]));
-  const rows = table.sheet.rows.filter(({ number }) => number >= table.header.number);
-  return csvText(
-    rows.map((row) => cellsWith(table, row, texts.get(row))),
-    table.sheet.layout,
-  );
+function columnsToWrite({ table, column, worksheet }: TargetColumn, student: Column | undefined): readonly Column[] {
+  // Moodle's worksheet and GitHub Classroom's export have only one assignment.
+  if (worksheet !== undefined || (column.meaning === "grade" && table.columnsOf("most").length === 1))
+    return table.columns;
+  const kept = new Set([column, student, ...columnsBeside(table, column)]);
+  return table.columns.filter((each) => kept.has(each));
 }
 
-/** Returns a row with its new texts. It restores the trailing empty cells, which workbooks omit and platforms need. */
-function cellsWith(table: Table, { cells }: Row, texts: ReadonlyMap<number, string> = new Map()): Cell[] {
-  const least = table.sheet.name === undefined ? Math.max(-1, ...texts.keys()) + 1 : table.columns.length;
-  return Array.from({ length: Math.max(cells.length, least) }, (_, i) => {
-    const { text, quoted } = cells.at(i) ?? { text: "", quoted: false };
-    return { text: texts.get(i) ?? text, quoted };
-  });
+function csvWith(table: Table, columns: readonly Column[], written: readonly FilledRow[]): string {
+  const texts = new Map(written.map((each) => [each.row, each.texts]));
+  const rows = table.sheet.rows.filter(({ number }) => number >= table.header.number);
+  const cellsOf = (row: Row) =>
+    columns.map(({ index }) => {
+      const { text, quoted } = row.cells.at(index) ?? { text: "", quoted: false };
+      return { text: texts.get(row)?.get(index) ?? text, quoted };
+    });
+  return csvText(rows.map(cellsOf), table.sheet.layout);
 }
