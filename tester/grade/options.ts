@@ -152,7 +152,6 @@ const TABLE = {
     help: "time zone for times without one, such as Europe/Berlin (default: this machine's)",
     text: plain,
     traits: ["rule"],
-    needs: "due",
     field: TEXT,
   },
   dateOrder: {

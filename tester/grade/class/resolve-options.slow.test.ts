@@ -47,6 +47,35 @@ function gradedFolder(options: Partial<GradeOptions>, files: Record<string, stri
   return out;
 }
 
+describe("a corrected option", () => {
+  const corrected = (out: string, options: Partial<GradeOptions>) =>
+    resolveOptions({ ...OPTIONS, out, ...options }, listener);
+
+  test.each<[string, Partial<GradeOptions>, string]>([
+    ["2026-12-07 23:59", { timeZone: "America/Los_Angeles" }, "2026-12-08T07:59:59Z"],
+    ["2026-12-07T23:59Z", { timeZone: "America/Los_Angeles" }, "2026-12-07T23:59:59Z"],
+    ["12/07/2026 23:59", { dateOrder: "month-first" }, "2026-12-07T23:59:59Z"],
+  ])("reads the saved deadline %s again with %j", (due, options, instant) => {
+    const out = gradedFolder({ due, timeZone: "UTC", dateOrder: "day-first" });
+    grade(out, "");
+    expect(corrected(out, options).late.dueMs).toBe(Date.parse(instant));
+  });
+
+  test("asks for the deadline if an older folder doesn't say how it was written", () => {
+    const out = gradedFolder(LATE);
+    put(out, {
+      "grading.json": memoryText({ choices: { due: "2026-12-07T23:59:59Z", timeZone: "UTC" }, fromSettings: [] }, out),
+    });
+    expect(() => corrected(out, { timeZone: "Asia/Tokyo" })).toThrow("pass --due again");
+  });
+
+  test("gives a submission to its new student in the gradebook too", () => {
+    const match = ["x=ada", "y=cyd"];
+    const out = gradedFolder({ gradebook: rosterOf("login,grade"), match, gradebookMatch: match });
+    expect(corrected(out, { match: ["x=bob", "y=cyd"] }).options.gradebookMatch).toEqual(["y=cyd"]);
+  });
+});
+
 describe("another assignment", () => {
   test.each([
     [LATE, "due,late-penalty"],

@@ -39,6 +39,7 @@ export function inheritedFrom(
     memory: {
       choices,
       fromSettings: memory.fromSettings,
+      writtenDue: memory.writtenDue,
       salt: memory.salt,
       unnamed,
       carried: adjustmentsOf(withOrigins(before)),

@@ -21,6 +21,8 @@ export interface RememberedOptions {
   choices: Choices;
   /** The choices that came from raftlab.config.ts. */
   fromSettings: readonly ChoiceName[];
+  /** The deadline as the instructor wrote it. In `choices`, it has a UTC offset. Absent in an older folder. */
+  writtenDue?: string | undefined;
   /** The salt's fingerprint, or {@link SOME_SALT}; absent if no seed was hidden. */
   salt?: string | undefined;
   /** File options, such as --roster, whose paths are unknown because an older version didn't save them. */
@@ -40,6 +42,7 @@ const fileSchema = z.object({
    */
   nearby: z.record(z.string(), z.string()),
   fromSettings: z.array(z.string()),
+  writtenDue: z.string().optional(),
   salt: z.string().optional(),
   unnamed: z.array(z.string()).optional(),
   firstParts: z.array(z.string()).optional(),
@@ -52,7 +55,7 @@ const fileSchema = z.object({
  * @param folder must exist
  */
 export function memoryText(
-  { choices, fromSettings, salt, unnamed, firstParts, carried }: RememberedOptions,
+  { choices, fromSettings, writtenDue, salt, unnamed, firstParts, carried }: RememberedOptions,
   folder: string,
 ): string {
   const texts = textsOf(choices);
@@ -67,6 +70,7 @@ export function memoryText(
     choices: texts,
     nearby,
     fromSettings,
+    writtenDue,
     salt,
     unnamed,
     firstParts,
@@ -104,7 +108,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     throw new MachineFault(
       `${file} is damaged (${objectionIn(read.error)}). Remove it, and run the command again with all its options.`,
     );
-  const { choices: texts, nearby, fromSettings, salt, unnamed = [], firstParts, carried } = read.data;
+  const { choices: texts, nearby, fromSettings, writtenDue, salt, unnamed = [], firstParts, carried } = read.data;
   const choices = storedChoices(texts, file, dropped);
   for (const name of namesWith("file")) {
     const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);
@@ -116,6 +120,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
   return {
     choices: { safetyCap: "none", ...choices },
     fromSettings: CHOICES.filter((name) => fromSettings.includes(name) || (isBeforeCap && name === "safetyCap")),
+    writtenDue,
     salt,
     unnamed: CHOICES.filter((name) => unnamed.includes(name)),
     firstParts,

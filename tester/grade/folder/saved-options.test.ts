@@ -30,7 +30,7 @@ test.each([{ dateOrder: "us" }, { seeds: "0" }, { shard: "3/2" }, { latePenalty:
 
 test("a command reuses the saved choices that it doesn't override or clear", () => {
   expect(reusedChoices(MEMORY, {}, [])).toEqual(MEMORY.choices);
-  expect(reusedChoices(MEMORY, { seeds: 9 }, ["due"])).toEqual({ labs: ["2a"], anonymous: true });
+  expect(reusedChoices(MEMORY, { seeds: 9 }, ["due"])).toEqual({ labs: ["2a"], timeZone: "UTC", anonymous: true });
 });
 
 test("changing the labs drops a deadline from the settings, but keeps one from the command line", () => {

@@ -15,7 +15,7 @@ import {
 } from "../options";
 import { SOME_SALT, type RememberedOptions } from "./memory-file";
 import { hasOtherHiddenSeeds, areHiddenSeedsUnknown } from "./inferred-memory";
-import { latestOf } from "../roster/match/confirmed";
+import { latestOf, withoutReassigned } from "../roster/match/confirmed";
 import { deadlineFrom, momentFrom, instantOf } from "../time/parse-date";
 import { machineZoneName, zoneNamed } from "../time/zone";
 import type { GradingPlan } from "../plan";
@@ -65,10 +65,10 @@ export class SavedOptions<T extends MemoryAsked> {
     this.remembered =
       saved.memory === undefined ? {} : withShortPaths(reusedChoices(saved.memory, typed, this.forgotten));
     this.checkFiles();
-    this.tell();
     this.zoneName = typed.timeZone ?? this.remembered.timeZone ?? machineZoneName();
     this.zone = zoneNamed(this.zoneName);
-
+    this.followCorrections();
+    this.tell();
     this.tellOtherSettings();
   }
 
@@ -133,7 +133,8 @@ export class SavedOptions<T extends MemoryAsked> {
       (name) => name in choices && (named[name] === undefined || this.isOldSetting(name)),
     );
     const carried = this.forgotten.includes("adjustments") ? undefined : this.saved.memory?.carried;
-    return { choices, fromSettings, salt, carried };
+    const writtenDue = this.remembered.due === undefined ? this.options.due : this.saved.memory!.writtenDue;
+    return { choices, fromSettings, writtenDue, salt, carried };
   }
 
   /** The saved options that apply although the command doesn't mention them. */
@@ -150,6 +151,27 @@ export class SavedOptions<T extends MemoryAsked> {
   /** Returns the values of --match and --gradebook-match: the remembered ones plus those from the command line. */
   private lists(): Choices {
     return joinLists([this.remembered, this.typed]);
+  }
+
+  /** Keeps a saved option from overruling another one that the command corrects. @throws UsageError */
+  private followCorrections(): void {
+    const { typed, remembered, saved } = this;
+    if (remembered.hunt !== undefined && typed.labs !== undefined)
+      this.listener.note(
+        "--labs has no effect, because the saved --hunt names the lab part. To use it, add --forget hunt.",
+      );
+    if (remembered.gradebookMatch !== undefined)
+      remembered.gradebookMatch = withoutReassigned(remembered.gradebookMatch, remembered.match, typed.match);
+    if (remembered.gradebookMatch?.length === 0) delete remembered.gradebookMatch;
+    if (remembered.due === undefined) return;
+    const { choices, writtenDue } = saved.memory!;
+    const { timeZone = this.zoneName, dateOrder = typed.dateOrder } = choices;
+    if (timeZone === this.zoneName && dateOrder === (typed.dateOrder ?? dateOrder)) return;
+    if (writtenDue === undefined)
+      throw new UsageError(
+        `${saved.folder} has the deadline ${remembered.due}, which another time zone or date order may change: pass --due again.`,
+      );
+    remembered.due = writtenDue;
   }
 
   private isOldSetting(name: ChoiceName): boolean {
@@ -200,7 +222,7 @@ export class SavedOptions<T extends MemoryAsked> {
         name === "due" && typeof set === "string"
           ? [deadlineFrom, momentFrom].map((read) => instantOf(read(set, { zone })!, zone))
           : [set];
-      const isSame = forms.includes(textsOf(this.remembered)[name]);
+      const isSame = [set, ...forms].includes(textsOf(this.remembered)[name]);
       const option = optionOf(name);
       if (isSame) continue;
       const change =

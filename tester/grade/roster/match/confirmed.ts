@@ -22,6 +22,17 @@ export function latestOf(texts: readonly string[]): string[] {
   return [...bySubmission(texts).values()];
 }
 
+/** Drops the values for the submissions to which `now` gives another student than `before` did. */
+export function withoutReassigned(
+  texts: readonly string[],
+  before: readonly string[] = [],
+  now: readonly string[] = [],
+): string[] {
+  const old = new Map(before.map(partsOf));
+  const reassigned = new Map(now.map(partsOf).filter(([submission, who]) => (old.get(submission) ?? who) !== who));
+  return texts.filter((text) => !reassigned.has(partsOf(text)[0]));
+}
+
 function bySubmission(texts: readonly string[]): Map<string, string> {
   return new Map(texts.map((text) => [partsOf(text)[0], text]));
 }
