@@ -1,7 +1,8 @@
 /** Completes the rules of a grading from the settings, and puts them in a form that a folder or a bundle can store. */
 import type { Zone } from "luxon";
 import { type Choices, OptionError, choicesIn, type Rules } from "./options";
-import type { LateRule } from "./time/deadline";
+import { lateInWords, type LateRule } from "./time/deadline";
+import { zoneNamed } from "./time/zone";
 import { deadlineFrom, instantOf, momentFrom } from "./time/parse-date";
 import { courseSettings } from "./settings";
 import { chooseScenarios } from "../course/choose-tests";
@@ -50,4 +51,9 @@ export function pinDeadline<T extends Rules>(rules: T, dueMs: number | undefined
   if (dueMs !== undefined) return { ...rules, due: instantOf(dueMs, zone), timeZone };
   const { latePenalty: _, graceMinutes: __, ...others } = rules;
   return others as T;
+}
+
+/** Returns a sentence with the deadline, its time zone and the penalty. @throws UsageError */
+export function deadlineInWords(rules: Choices): string {
+  return `The work is ${lateInWords(lateRuleFrom(rules, zoneNamed(rules.timeZone)))}.`;
 }

@@ -18,7 +18,7 @@ import { EXIT } from "../../run/outcome";
 import { checkSandboxKind, memoryFrom } from "../../run/sandbox/choose-confinement";
 import { argumentsOf, choicesIn, namesWith, type Choices, type ChoiceTexts } from "../../grade/options";
 import { isWeighted } from "../../grade/settings";
-import { lateRuleFrom, pinDeadline } from "../../grade/rules";
+import { deadlineInWords, lateRuleFrom, pinDeadline } from "../../grade/rules";
 import { machineZoneName, zoneNamed } from "../../grade/time/zone";
 import { noteOlderDefaults, tellList } from "../../grade/listener";
 import { planFrom, replicaFrom, tellOfUnusedCredit } from "../../grade/class/plan-options";
@@ -80,7 +80,7 @@ function ruleArguments(options: BundleFlags, plan: GradingPlan, platform: Platfo
   if (leftOut.length > 0)
     noteOlderDefaults(`This bundle leaves out ${leftOut.join(" and ")} that raftlab grade applies.`, printer);
   if (rules.latePenalty && !isLateLeftOut) {
-    if (platform.hasTime) printer.note(`The deadline is ${rules.due}, and each late day costs ${rules.latePenalty} %.`);
+    if (platform.hasTime) printer.note(deadlineInWords(rules));
     printer.note(platform.lateAdvice);
   }
   return argumentsOf(isLateLeftOut ? { ...rules, latePenalty: 0 } : rules).flat();

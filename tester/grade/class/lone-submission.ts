@@ -7,8 +7,8 @@ import { type Listener, noteOlderDefaults } from "../listener";
 import type { GradingPlan } from "../plan";
 import { type Grade, objectionIn } from "../result";
 import { withCircumstances } from "../sheet";
-import { latenessOf, type LateRule } from "../time/deadline";
-import { lateRuleFrom } from "../rules";
+import { isSameDeadline, latenessOf, timeInWords, type LateRule } from "../time/deadline";
+import { deadlineInWords, lateRuleFrom } from "../rules";
 import type { Rules } from "../options";
 import { zoneNamed } from "../time/zone";
 import { courseSettings, isWeighted } from "../settings";
@@ -34,30 +34,48 @@ export function objectionToUpload(path: string, protocol: string | undefined, li
 /** Returns the function that adds the weights and the lateness to the results of the tests. @throws UsageError */
 export function circumstancesFrom(
   options: Rules & { submitted?: string | undefined },
-  { labs }: GradingPlan,
+  { labs }: Pick<GradingPlan, "labs">,
   listener: Listener,
 ): (grade: Grade) => Grade {
-  const lateness = latenessFrom(options, listener);
+  const { lateness, notes = [] } = latenessFrom(options, listener);
   const { routesAgree } = currentCourse();
   const worth = routesAgree ? courseSettings().grading.labs : {};
   if (!routesAgree && isWeighted(labs))
     noteOlderDefaults("This total leaves out the weights that raftlab grade applies.", listener);
-  return (grade) => withCircumstances(grade, lateness, worth);
+  return (grade) => withCircumstances({ ...grade, notes: [...notes, ...grade.notes] }, lateness, worth);
 }
 
-function latenessFrom(options: Rules & { submitted?: string | undefined }, listener: Listener): Lateness | undefined {
+function latenessFrom(
+  options: Rules & { submitted?: string | undefined },
+  listener: Listener,
+): { lateness?: Lateness | undefined; notes?: string[] } {
   const late = lateRuleFrom(options, zoneNamed(options.timeZone));
-  if (late.dueMs === undefined) return undefined;
+  if (late.dueMs === undefined) return {};
   if (options.submitted === undefined) {
     if (late.percentADay > 0) listener.note("Without --submitted, no late days are counted.");
-    return undefined;
+    return {};
   }
-  const { submittedAtMs, extendedToMs = late.dueMs } = submissionTimeFrom(options.submitted, late);
-  return latenessOf({ submittedAtMs, extension: "" }, { ...late, dueMs: Math.max(late.dueMs, extendedToMs) });
+  const {
+    submittedAtMs,
+    classDueMs = late.dueMs,
+    extendedToMs = late.dueMs,
+  } = submissionTimeFrom(options.submitted, late);
+  const [ours, theirs] = [late.dueMs, classDueMs].map((ms) => timeInWords(ms, late.zone));
+  // The student reads this too, because an instructor rarely opens the autograder's log.
+  const notes = isSameDeadline(late.dueMs, classDueMs)
+    ? []
+    : [
+        `Gradescope's due date is ${theirs}, but this grader's deadline is ${ours}. To change it, the instructor must rebuild the autograder.`,
+      ];
+  for (const sentence of [deadlineInWords(options), ...notes]) listener.note(sentence);
+  const dueMs = Math.max(late.dueMs, extendedToMs);
+  return { lateness: latenessOf({ submittedAtMs, extension: "" }, { ...late, dueMs }), notes };
 }
 
 interface SubmissionTime {
   submittedAtMs: number;
+  /** The class's deadline on the platform. */
+  classDueMs?: number | undefined;
   /** The deadline that the platform gives this student instead of the class's, if it is later. */
   extendedToMs?: number | undefined;
 }
@@ -98,6 +116,7 @@ function timeInMetadata(file: string): SubmissionTime {
   if (!read.success) throw new UsageError(`${file} isn't Gradescope's metadata (${objectionIn(read.error)}).`);
   const { created_at: submittedAtMs, assignment, users } = read.data;
   const own = (users ?? []).flatMap((user) => user.assignment?.due_date ?? []);
-  const extended = own.filter((dueMs) => dueMs > (assignment?.due_date ?? Infinity));
-  return { submittedAtMs, extendedToMs: extended.length === 0 ? undefined : Math.max(...extended) };
+  const classDueMs = assignment?.due_date ?? undefined;
+  const extended = own.filter((dueMs) => dueMs > (classDueMs ?? Infinity));
+  return { submittedAtMs, classDueMs, extendedToMs: extended.length === 0 ? undefined : Math.max(...extended) };
 }

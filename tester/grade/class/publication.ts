@@ -26,6 +26,7 @@ import { removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
 import { filledGradebook } from "./gradebook-file";
 import { type Listener, tellList, tellSummary, noteOlderDefaults } from "../listener";
 import { type Choices, namesWith } from "../options";
+import { tellDeadline } from "../roster/roster-options";
 import { someNames } from "../intake/handed-in";
 import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
 
@@ -109,9 +110,10 @@ export class Publication {
       this.listener.note("The old gradebook was removed, because this command has no --gradebook.");
   }
 
-  /** Reports missed goals, and where the optional outputs are. */
+  /** Reports the late rule, missed goals, and where the optional outputs are. */
   tell(): void {
     const { out, anonymous, format: formats = [] } = this.options;
+    tellDeadline(this.options, this.graded.grades, this.listener);
     const missed = this.graded.grades.filter((grade) => testsOf(grade).some((each) => each.notExercised));
     if (missed.length > 0)
       this.listener.note(

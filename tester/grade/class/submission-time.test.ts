@@ -1,7 +1,9 @@
 import { join } from "node:path";
 import { folderWith } from "../folder/files.fixture";
 import { zoneNamed } from "../time/zone";
-import { submissionTimeFrom } from "./lone-submission";
+import { gradeOf } from "../grade.fixture";
+import { noListener } from "../listener";
+import { circumstancesFrom, submissionTimeFrom } from "./lone-submission";
 
 const RULE = { percentADay: 10, zone: zoneNamed("Europe/Berlin") };
 const CREATED = "2026-12-08T14:22:32.365935-08:00";
@@ -17,7 +19,7 @@ test.each([
   ["a team with two extensions", [dueOn(12), dueOn(14), dueOn(10)], Date.parse("2026-12-15T07:59:59Z")],
 ])("Gradescope's metadata with %s", (_, users, extendedToMs) => {
   const submittedAtMs = Date.parse("2026-12-08T22:22:32Z");
-  expect(timeIn({ created_at: CREATED, ...dueOn(10), users })).toEqual({ submittedAtMs, extendedToMs });
+  expect(timeIn({ created_at: CREATED, ...dueOn(10), users })).toMatchObject({ submittedAtMs, extendedToMs });
 });
 
 test("a time without a zone is in the class's zone", () => {
@@ -27,4 +29,13 @@ test("a time without a zone is in the class's zone", () => {
 test("an unreadable time is never taken for being on time", () => {
   expect(() => timeIn({ created_at: "yesterday" })).toThrow("isn't Gradescope's metadata (created_at");
   expect(() => submissionTimeFrom("soon", RULE)).toThrow("--submitted takes a time");
+});
+
+test.each([
+  ["America/Los_Angeles", []],
+  ["UTC", [expect.stringContaining("Gradescope's due date is 11 December 2026, 07:59:59 +00:00 (UTC), but")]],
+])("a deadline in %s is compared with Gradescope's", (timeZone, notes) => {
+  const submitted = join(folderWith({ "m.json": JSON.stringify({ created_at: CREATED, ...dueOn(10) }) }), "m.json");
+  const complete = circumstancesFrom({ due: "2026-12-10 23:59", timeZone, submitted }, { labs: [] }, noListener);
+  expect(complete(gradeOf("ada")).notes).toEqual(notes);
 });

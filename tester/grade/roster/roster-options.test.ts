@@ -4,8 +4,9 @@ import { dirname, join } from "node:path";
 import { attribute, type Attributed } from "./attribution";
 import { latenessOf } from "../time/deadline";
 import { lateRuleFrom } from "../rules";
-import { readTable, rosterFrom, tellRoster } from "./roster-options";
+import { readTable, rosterFrom, tellDeadline, tellRoster } from "./roster-options";
 import { zoneNamed } from "../time/zone";
+import { gradeOf } from "../grade.fixture";
 import { noListener } from "../listener";
 
 let file: string;
@@ -121,4 +122,20 @@ test("a table in UTF-8 gets no warning, and isn't blamed for an error in the kit
     throw new TypeError("a bug");
   };
   expect(() => readTable(file, "roster", broken)).toThrow(/^a bug$/);
+});
+
+test("the command states the deadline with its zone, the penalty, and how many are late", () => {
+  const grades = [gradeOf("ada"), { ...gradeOf("bob"), lateness: { days: 1, percent: 10 } }];
+  tellDeadline({ ...ASKED, timeZone: "Asia/Tokyo" }, grades, listener);
+  expect(said).toEqual([
+    "The work is due 7 December 2026, 23:59:59 +09:00 (Asia/Tokyo), with a penalty of 10% a day. Late: 1 of 2 submissions.",
+  ]);
+});
+
+test("a late time is reported if Canvas didn't mark the upload as late", () => {
+  writeFileSync(file, "login,submitted\nada,2026-12-08 10:00\n");
+  const late = lateRuleFrom(ASKED);
+  const held = [{ name: "ada", path: "ada", isLate: false, platform: "Canvas" as const }];
+  const { disputes } = attribute([], held, { late, roster: rosterFrom(file, late, listener) });
+  expect(disputes).toEqual(["ada: 1 day late by the roster, on time by the download."]);
 });

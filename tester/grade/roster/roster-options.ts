@@ -10,6 +10,9 @@ import { counted } from "../../base/text/counted";
 import { few } from "../../base/text/few";
 import { UsageError } from "../../base/usage-error";
 import { type Listener, tellSummary, tellList } from "../listener";
+import type { Choices } from "../options";
+import type { Grade } from "../result";
+import { deadlineInWords } from "../rules";
 import { labelOf } from "./match/match";
 
 /**
@@ -44,6 +47,13 @@ export function rosterFrom(file: string | undefined, options: RosterOptions, lis
   const { table: roster, summary } = readTable(file, "roster", (source) => new Roster(source, { nowMs, ...options }));
   tellSummary(`Roster ${file}: ${counted(roster.students.length, "student")}.`, summary, listener.note);
   return roster;
+}
+
+/** Reports the late rule, and how many submissions it affects. */
+export function tellDeadline(rules: Choices, grades: readonly Grade[], listener: Listener): void {
+  if (rules.due === undefined) return;
+  const late = grades.filter(({ lateness }) => lateness?.days !== undefined);
+  listener.result(`${deadlineInWords(rules)} Late: ${late.length} of ${counted(grades.length, "submission")}.`);
 }
 
 const NAMES_SHOWN = 10;
@@ -87,7 +97,7 @@ function tellDoubles({ doubles }: Attributed, listener: Listener): void {
 
 function tellTimes({ disputes, remote, untimed }: Attributed, listener: Listener): void {
   tellSummary(
-    "These times differ, and the first one named counts. It may be missing, or belong to another attempt:",
+    "These times differ, and the first one named counts. It may be missing or belong to another attempt, or the platform may have another deadline:",
     disputes,
     listener.result,
   );

@@ -7,7 +7,7 @@ import { deadlineWith, extendedTo, latenessOf, type LateRule } from "../time/dea
 import type { Times } from "./table/times";
 import type { Lateness } from "../../score/corrections";
 
-type Dated = Pick<HandedIn, "isLate" | "submittedAtMs" | "datesMs" | "gradebookMs">;
+type Dated = Pick<HandedIn, "platform" | "isLate" | "submittedAtMs" | "datesMs" | "gradebookMs">;
 
 export interface Timing extends Times {
   lateness: Lateness | undefined;
@@ -59,6 +59,7 @@ function disputeOf(download: Dated, { submittedAtMs, extension }: Times, rule: L
   };
   const { isLate, submittedAtMs: platformMs, datesMs = [], gradebookMs = 0 } = download;
   const dated = (platformMs === undefined ? datesMs.map((ms) => inZone(ms, rule.zone)) : [platformMs]).map(wordsAt);
+  if (download.platform === "Canvas" && !isLate) dated.push("on time");
   // The platform may not know of an extension or a grace period, so its flag is compared with the class's deadline.
   const said = isLate && (submittedAtMs ?? Infinity) <= rule.dueMs ? ["late"] : dated;
   const [own, newest] = [submittedAtMs, Math.max(submittedAtMs ?? 0, gradebookMs)].map(wordsAt);

@@ -1,5 +1,5 @@
 /** The late rule: a student's individual deadline, and how many days late a submission is. */
-import type { Zone } from "luxon";
+import { DateTime, type Zone } from "luxon";
 import { daysAfter, momentFrom, type DateLocale } from "./parse-date";
 import type { Lateness } from "../../score/corrections";
 import * as z from "zod";
@@ -18,9 +18,20 @@ export const lateRuleSchema = z.strictObject({
 
 export type LateRule = z.infer<typeof lateRuleSchema> & DateLocale;
 
-export function lateInWords({ dueMs, percentADay, graceMinutes }: LateRule = { percentADay: 0 }): string {
-  const due = dueMs === undefined ? "no deadline" : `due ${new Date(dueMs).toISOString()}`;
-  return `${due}, ${percentADay} % a day${graceMinutes ? `, ${graceMinutes} minutes of grace` : ""}`;
+/** Names the month and the zone, so that a misread date stands out. */
+export function timeInWords(ms: number, zone: Zone | string = "system"): string {
+  return DateTime.fromMillis(ms, { zone, locale: "en" }).toFormat("d MMMM yyyy, HH:mm:ss ZZ (z)");
+}
+
+export function lateInWords({ dueMs, percentADay, graceMinutes, zone }: LateRule = { percentADay: 0 }): string {
+  if (dueMs === undefined) return "no deadline";
+  const penalty = percentADay === 0 ? "no late penalty" : `a penalty of ${percentADay}% a day`;
+  return `due ${timeInWords(dueMs, zone ?? "utc")}, with ${penalty}${graceMinutes ? ` and ${graceMinutes} minutes of grace` : ""}`;
+}
+
+/** Platforms disagree on whether a deadline includes its last minute, so that much doesn't count. */
+export function isSameDeadline(oneMs: number, otherMs: number): boolean {
+  return Math.abs(oneMs - otherMs) <= MINUTE_MS;
 }
 
 const MINUTE_MS = 60_000;

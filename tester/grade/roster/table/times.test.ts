@@ -165,3 +165,14 @@ describe("an extension in the status of Moodle's worksheet", () => {
   test("a date in another table's status column isn't an extension", () =>
     expect(late("enrolled 2026-12-10", "7")).toBe(4));
 });
+
+test.each([
+  ["Due date", "2026-12-07 23:59", false],
+  ["Due date", "2026-12-10 23:59", true],
+  ["Lateness (H:M:S)", "34:01:00", false],
+  ["Lateness (H:M:S)", "10:01:00", true],
+  ["Lateness (H:M:S)", "00:00:00", true],
+])("the platform's %s of %s is reported as another deadline: %s", (header, cell, isReported) => {
+  const { summary } = new Roster(`login,submitted,${header}\nada,2026-12-09 10:00,${cell}`, RULE);
+  expect(/deadline.*: row 2/.test(summary.join())).toBe(isReported);
+});

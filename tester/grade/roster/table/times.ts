@@ -1,7 +1,7 @@
 /** Reads a roster's extensions and submission times. An unreadable cell is an error, and never counts as empty. */
 import { SystemZone, type DateTime } from "luxon";
 import { few } from "../../../base/text/few";
-import { deadlineWith, extendedTo, latenessOf } from "../../time/deadline";
+import { deadlineWith, extendedTo, isSameDeadline, latenessOf, timeInWords } from "../../time/deadline";
 import { deadlineOf, type TimeReading } from "../../time/readings";
 import { assignmentIn, keyOf, remarkIn, type Meaning } from "./columns";
 import { LabNames, type LabColumns } from "./lab-columns";
@@ -72,8 +72,8 @@ export class RosterTimes {
   private readonly submissions: readonly ForLab[];
   private readonly status: StatusColumn | undefined;
   private readonly odd: OddDates;
-  /** The rows whose cell has no effect, by column and reason. */
-  private readonly unused = new Map<string, Set<string>>();
+  /** The rows to report, such as those whose cell has no effect, by heading. */
+  private readonly noted = new Map<string, Set<string>>();
   private hasReadLocalTime = false;
 
   /** Submission times are read only if there is a deadline. @throws TableError */
@@ -136,8 +136,8 @@ export class RosterTimes {
     this.odd.refuseWrong();
     const { name } = this.options.zone ?? SystemZone.instance;
     const zone = this.hasReadLocalTime ? [`Times without a zone are read in ${name}.`] : [];
-    const unused = [...this.unused].map(([heading, rows]) => `${heading}: ${few([...rows], ROWS_SHOWN).join(", ")}.`);
-    return [...zone, ...this.odd.notes, ...unused];
+    const noted = [...this.noted].map(([heading, rows]) => `${heading}: ${few([...rows], ROWS_SHOWN).join(", ")}.`);
+    return [...zone, ...this.odd.notes, ...noted];
   }
 
   of(row: Row): Times {
@@ -155,13 +155,32 @@ export class RosterTimes {
     const submittedAtMs = this.readCommonValue(row, this.submissions, (column) =>
       this.submittedIn(row, column, extension),
     );
+    if (submittedAtMs !== undefined) this.compareLateness(row, submittedAtMs, extension);
     return { extension, submittedAtMs };
   }
 
   private noteUnused(row: Row, { column }: TimeColumn, reason: string): void {
     if (NOTHING.test(this.table.peek(row, column))) return;
-    const heading = `${inQuotes(column.name)} has no effect where ${reason}`;
-    this.unused.set(heading, (this.unused.get(heading) ?? new Set<string>()).add(`row ${row.number}`));
+    this.noteRow(row, `${inQuotes(column.name)} has no effect where ${reason}`);
+  }
+
+  private noteRow(row: Row, heading: string): void {
+    this.noted.set(heading, (this.noted.get(heading) ?? new Set<string>()).add(`row ${row.number}`));
+  }
+
+  /** Gradescope's table of grades has no deadline, but says how late each submission was. */
+  private compareLateness(row: Row, submittedAtMs: number, extension: string): void {
+    const column = this.table.columns.find(({ name }) => name === "Lateness (H:M:S)");
+    const duration = column && /^(\d{1,5}):(\d\d):(\d\d)$/.exec(this.table.peek(row, column));
+    if (!duration) return;
+    const [, hours, minutes, seconds] = duration.map(Number);
+    const theirsMs = submittedAtMs - ((hours * 60 + minutes) * 60 + seconds) * 1_000;
+    const { dueMs, zone } = this.options;
+    const ownMs = deadlineWith(extension, dueMs!, zone);
+    const agrees =
+      theirsMs === submittedAtMs ? submittedAtMs <= ownMs : [dueMs!, ownMs].some((ms) => isSameDeadline(ms, theirsMs));
+    if (!agrees)
+      this.noteRow(row, `${inQuotes(column.name)} shows that Gradescope has another deadline or an extension`);
   }
 
   private columnsOf(meaning: Meaning): ForLab[] {
@@ -222,6 +241,11 @@ export class RosterTimes {
     if (this.odd.checkDistance(row, column, afterMs) && afterMs < 0 && isGranted)
       this.odd.note(row, column, "is before the deadline, so it has no effect");
     if (afterMs < 0 && !isGranted) this.noteUnused(row, times, "it is earlier than the class's deadline");
+    if (afterMs > 0 && !isGranted && !isSameDeadline(deadline.toMillis(), dueMs!))
+      this.noteRow(
+        row,
+        `${inQuotes(column.name)} differs from the class's deadline, and moves it to ${timeInWords(deadline.toMillis(), zone)}`,
+      );
     return deadline.toISO({ suppressMilliseconds: true })!;
   }
 
