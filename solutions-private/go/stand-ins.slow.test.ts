@@ -1,7 +1,6 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { kitRoot } from "../../tester/base/kit-root";
 import { findScenario, labPart } from "../../tester/course/registry";
 import { extraTest, sampleOf, shareOf } from "../../tester/dev/sample.fixture";
 import { loadProgram } from "../../tester/submission/load";
@@ -42,12 +41,11 @@ async function printedBy(program: Program, test: string): Promise<string[]> {
   return [...new Set(trace.events.flatMap((event) => (event.kind === "log" ? event.text : [])))];
 }
 
-/** Checks that every row of the table under a heading in go-stand-ins.md has a check that passed. */
-function expectEveryLine(heading: string, printed: readonly string[]): void {
-  const page = readFileSync(join(kitRoot(), "docs", "internals", "go-stand-ins.md"), "utf8");
-  const section = page.split("\n## ").find((each) => each.startsWith(`${heading}\n`))!;
-  const lines = [...section.matchAll(/^\| `([a-z-]+)` +\|/gm)].map(([, name]) => `line ${name} true`);
-  expect(printed.filter((line) => line.startsWith("line ")).sort()).toEqual(lines.sort());
+/** Expects that `count` checks of `stand-ins/` have run, and that all have passed. */
+function expectChecks(count: number, printed: readonly string[]): void {
+  const checks = printed.filter((line) => line.startsWith("line "));
+  expect(checks.filter((line) => !line.endsWith(" true"))).toEqual([]);
+  expect(checks).toHaveLength(count);
 }
 
 withGo("labgob copies random values of random types as gob does", async () => {
@@ -58,7 +56,7 @@ withGo("labgob copies random values of random types as gob does", async () => {
 
 withGo("a 2024 program may rely on the course's APIs and their behavior", async () => {
   const program = await built(writeForm(OF_2024, newFolder()), "3b");
-  expectEveryLine("Raft and the service up to 2024", await printedBy(program, "3b/snapshot-recover-one-client"));
+  expectChecks(25, await printedBy(program, "3b/snapshot-recover-one-client"));
 });
 
 withGo("the 2026 services may rely on the course's APIs and their behavior", async () => {
@@ -66,7 +64,7 @@ withGo("the 2026 services may rely on the course's APIs and their behavior", asy
   const printed = [] as string[];
   for (const test of ["1b/basic", "4a/basic", "5a/delete"])
     printed.push(...(await printedBy(await built(folder, test.split("/")[0]), test)));
-  expectEveryLine("The services from 2025 on", printed);
+  expectChecks(28, printed);
 });
 
 (HAS_GO ? extraTest : test.skip)("a 2020 program gets the 2020 edition's behavior", async () => {

@@ -55,7 +55,7 @@ test("docs/internals/design lists each dependency with its kind", () => {
 });
 
 test.each(readdirSync(design).filter((name) => name !== "README.md"))("the design page %s is in the index", (name) => {
-  expect(designIndex).toContain(`](${name}) `);
+  expect(designIndex).toContain(`](${name})`);
 });
 
 test("CITATION.cff and the changelog name the latest release, and so does package.json unless there are changes", () => {

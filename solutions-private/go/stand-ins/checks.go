@@ -1,4 +1,4 @@
-// Each check covers one line of docs/internals/go-stand-ins.md. The tests add this file to a Raft, whose Make calls begin().
+// Each check covers one behavior of the course's packages. The tests add this file to a Raft, whose Make calls begin().
 package raft
 
 import (

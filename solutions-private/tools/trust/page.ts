@@ -113,7 +113,7 @@ These figures say how well [the points](how-grades-work.md) follow the program. 
 ${table(["Figure", "Observed", "Share"], pointsRowsOf(points))}
 
 Each program is graded in the lab part whose tests should catch its bug. A program with two bugs combines two of the bank's, which break different
-rules. The tests were tuned on the bank, so [the design notes](../internals/design/grading.md#points) give the same figures for other programs.
+rules. The tests were tuned on the bank, so other programs may score less steadily.
 
 ## Bugs that are new to the tests
 

@@ -54,7 +54,8 @@ class Surface {
     if (node === undefined || this.entries.has(symbol) || ts.isTypeParameterDeclaration(node)) return undefined;
     if (node.getSourceFile().fileName.includes("/node_modules/")) return undefined;
     const isType = !ts.isFunctionDeclaration(node) && !ts.isVariableDeclaration(node);
-    this.entries.set(symbol, { name: alias.name, isExported, isType, comment: proseOf(node), code: this.codeOf(node) });
+    const code = withLineComments(this.codeOf(node));
+    this.entries.set(symbol, { name: alias.name, isExported, isType, comment: proseOf(node), code });
     return node;
   }
 
@@ -139,6 +140,17 @@ export function surfaceOf(root: string): ApiEntry[] {
   return entries.filter(({ name, isExported }) => isExported || !names.has(name));
 }
 
+/** Turns doc comments into line comments, which take fewer lines. */
+function withLineComments(code: string): string {
+  return code.replace(/^ *(\/\*\*|\*\/|\*)\r?\n| \*\/$/gm, "").replace(/^( *)(?:\/\*\*| \*) /gm, "$1// ");
+}
+
+/** Lists declarations in one block, without headings that would repeat their names. */
+function listing(title: string, entries: readonly ApiEntry[]): string[] {
+  const declarations = entries.map(({ comment, code }) => `${comment.replace(/^\s*/gm, "// ")}\n${code}`);
+  return [`## ${title}`, `\`\`\`ts\n${declarations.join("\n\n")}\n\`\`\``];
+}
+
 export function apiPage(all: readonly ApiEntry[]): string {
   const deprecated = all.filter(({ comment }) => comment.includes("@deprecated"));
   const entries = all.filter((entry) => !deprecated.includes(entry));
@@ -153,12 +165,10 @@ export function apiPage(all: readonly ApiEntry[]): string {
       "Start with [a test](a-test.md), [a law](a-law.md) or [a lab part](a-lab.md).",
     `These [old names](../reference/stability.md#old-names) still work: ${deprecated.map(({ name }) => `\`${name}\``).join(", ")}.`,
     "<!-- prettier-ignore-start -->",
-    ...section(
-      "Functions and values",
-      entries.filter(({ isType }) => !isType),
-    ),
+    ...section("Functions", entries.filter(({ code }) => code.startsWith("function "))),
+    ...listing("Values", entries.filter(({ code }) => code.startsWith("const "))),
     ...section("Types", byName(entries.filter(({ isType, isExported }) => isType && isExported))),
-    ...section("Referenced types", byName(entries.filter(({ isExported }) => !isExported))),
+    ...listing("Referenced types", byName(entries.filter(({ isExported }) => !isExported))),
     "<!-- prettier-ignore-end -->",
   ];
   return `${parts.filter((part) => part !== "").join("\n\n")}\n`.replaceAll("\r\n", "\n");

@@ -1,4 +1,5 @@
 /** Generates two parts of the docs from the code: the table of modules, and the command reference. */
+import { anchorOf } from "../../build/handbook";
 import { MODULES } from "../import-rules";
 
 const BEGIN = "<!-- rooms: written by `make docs` -->";
@@ -16,13 +17,44 @@ function tableOf([heading, ...rows]: readonly string[][]): string {
   return [lineOf(heading), lineOf(widths.map((width) => "-".repeat(width))), ...rows.map(lineOf)].join("\n");
 }
 
+/** An option in a command's help, with the wrapped lines of its description. */
+const OPTION = /^ {2}-.*(?:\n {4,}\S.*)*\n/gm;
+
+const unwrap = (text: string): string => text.trim().replace(/\s+/g, " ");
+
+/** Leaves out the options that an earlier command describes in the same words, and links to that command instead. */
+function commandSection(name: string, help: string, describedBy: Map<string, string>): string {
+  const shared = new Map<string, string[]>();
+  const own = help.replace(OPTION, (option) => {
+    const text = unwrap(option);
+    const earlier = describedBy.get(text);
+    if (earlier === undefined) {
+      describedBy.set(text, name);
+      return option;
+    }
+    const [flag] = text.split(" ");
+    if (flag !== "-h,") shared.set(earlier, [...(shared.get(earlier) ?? []), `\`${flag}\``]);
+    return "";
+  });
+  const links = [...shared].map(
+    ([earlier, flags]) => `${flags.join(", ")} as in [${earlier.replace("raftlab ", "")}](#${anchorOf(earlier)})`,
+  );
+  const section = `## ${name}\n\n\`\`\`text\n${own.replace(/\nOptions:\n(?! )/, "").trimEnd()}\n\`\`\``;
+  return links.length === 0 ? section : `${section}\n\nIt also takes ${links.join("; ")}.`;
+}
+
 /** Returns docs/reference/commands.md. `helps` maps each command to its `--help` output. */
 export function commandsPage(helps: ReadonlyMap<string, string>): string {
-  const sections = [...helps].map(([name, help]) => `## ${name}\n\n\`\`\`text\n${help.trimEnd()}\n\`\`\``);
+  const [overview] = helps.values();
+  const exitCodes = overview.slice(overview.indexOf("Exit codes:")).trimEnd();
+  const describedBy = new Map<string, string>();
   const parts = [
     "# Commands",
-    "`make docs` generates this page from the output of `--help`. Run the commands with `npx raftlab`.",
-    ...sections,
+    "`make docs` generates this page from the output of `--help`. Run the commands with `npx raftlab`, in a course, a handout or a clone.\n" +
+      "A command has the exit codes of `raftlab`, unless it lists its own.",
+    ...[...helps].map(([name, help]) =>
+      commandSection(name, help === overview ? help : help.replace(exitCodes, ""), describedBy),
+    ),
   ];
   return `${parts.join("\n\n")}\n`;
 }

@@ -1,4 +1,4 @@
-// Each check in this folder covers one row of docs/internals/go-stand-ins.md. The tests add this file to the sharded store's
+// Each check in this folder covers one behavior of the course's packages. The tests add this file to the sharded store's
 // clerk, whose MakeClerk calls begin.
 package shardkv
 
