@@ -17,9 +17,11 @@ import { basename, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { strFromU8, unzipSync } from "fflate";
+import { demoClass } from "../../../solutions-private/tools/demo/demo-class";
 import { kitRoot } from "../../base/kit-root";
 import { SITE } from "../../base/outputs";
 import { runNode } from "../../cli/command.fixture";
+import { shellBlocksOf } from "../../dev/docs/shell-block";
 import { IS_LONG, extraTest } from "../../dev/sample.fixture";
 import type { Provenance } from "../../grade/provenance";
 import type { Grade } from "../../grade/result";
@@ -113,6 +115,15 @@ interface WrittenGrades {
   provenance: Provenance;
 }
 
+const [, { commands: readmeCommands }] = shellBlocksOf(readText(kitRoot(), "README.md"));
+
+function expectFullPointsWithSalt(course: string): void {
+  const { grades, provenance } = JSON.parse(readText(course, "grades", "grades.json")) as WrittenGrades;
+  expect(grades.find(({ submission }) => submission === "right")!.labs).toMatchObject([{ earned: 100, points: 100 }]);
+  expect(provenance.salt).toBeTruthy();
+  expect(existsSync(join(course, "grades", "report.html"))).toBe(true);
+}
+
 beforeAll(() => siteParts(kitRoot()));
 
 const kitHashes = new Set<string>();
@@ -170,6 +181,14 @@ describe.each(SOURCES)("with the package from %s", (source, specOf) => {
 describe("in a course", () => {
   const course = join(top, `${LAST_SOURCE}-course`);
   const kits = () => readdirSync(join(course, ".raftlab", "kits"));
+
+  test("the README's commands after the handout give a correct Lab 2A full points", () => {
+    rmSync(join(course, "grades"), { recursive: true, force: true });
+    cpSync(join(submissions, "right"), join(course, "class", "right"), { recursive: true });
+    const handout = readmeCommands.findIndex((command) => command.includes("raftlab handout"));
+    shell(course, readmeCommands.slice(handout + 1).join(" && "));
+    expectFullPointsWithSalt(course);
+  });
 
   test("file timestamps have no effect", async () => {
     const before = kits();
@@ -273,6 +292,22 @@ describe("in a course", () => {
     expect({ code, isGraded: existsSync(join(course, "none")) }).toEqual({ code: 1, isGraded: false });
   });
 });
+
+extraTest(
+  "all of the README's commands for a course run as written",
+  () => {
+    // The clone links to this checkout, and has the class that `make demo` leaves.
+    const home = folderWith({ "course/package-lock.json": lock() });
+    const clone = join(home, "raftlab");
+    for (const { name, sources } of demoClass()) folderWith(sources, join(clone, ".raftlab/demo/class", name));
+    for (const name of readdirSync(kitRoot()).filter((each) => each !== ".raftlab"))
+      symlinkSync(join(kitRoot(), name), join(clone, name));
+    shell(clone, readmeCommands.join(" && "));
+    expect(existsSync(join(home, "labs", "labs/2a/README.md"))).toBe(true);
+    expectFullPointsWithSalt(join(home, "course"));
+  },
+  300_000,
+);
 
 extraTest(
   "a course whose raftlab is a link to a checkout writes a handout, which doesn't name that checkout",

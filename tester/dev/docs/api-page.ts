@@ -165,8 +165,14 @@ export function apiPage(all: readonly ApiEntry[]): string {
       "Start with [a test](a-test.md), [a law](a-law.md) or [a lab part](a-lab.md).",
     `These [old names](../reference/stability.md#old-names) still work: ${deprecated.map(({ name }) => `\`${name}\``).join(", ")}.`,
     "<!-- prettier-ignore-start -->",
-    ...section("Functions", entries.filter(({ code }) => code.startsWith("function "))),
-    ...listing("Values", entries.filter(({ code }) => code.startsWith("const "))),
+    ...section(
+      "Functions",
+      entries.filter(({ code }) => code.startsWith("function ")),
+    ),
+    ...listing(
+      "Values",
+      entries.filter(({ code }) => code.startsWith("const ")),
+    ),
     ...section("Types", byName(entries.filter(({ isType, isExported }) => isType && isExported))),
     ...listing("Referenced types", byName(entries.filter(({ isExported }) => !isExported))),
     "<!-- prettier-ignore-end -->",

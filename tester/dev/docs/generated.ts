@@ -47,13 +47,17 @@ function commandSection(name: string, help: string, describedBy: Map<string, str
 export function commandsPage(helps: ReadonlyMap<string, string>): string {
   const [overview] = helps.values();
   const exitCodes = overview.slice(overview.indexOf("Exit codes:")).trimEnd();
+  const withoutOverview = (help: string): string => {
+    const [usage, summary, ...rest] = help.replace(exitCodes, "").split("\n\n");
+    return [usage, ...(overview.includes(summary) ? [] : [summary]), ...rest].join("\n\n");
+  };
   const describedBy = new Map<string, string>();
   const parts = [
     "# Commands",
     "`make docs` generates this page from the output of `--help`. Run the commands with `npx raftlab`, in a course, a handout or a clone.\n" +
-      "A command has the exit codes of `raftlab`, unless it lists its own.",
+      "The first section says what each command does. Its exit codes apply unless a command lists its own.",
     ...[...helps].map(([name, help]) =>
-      commandSection(name, help === overview ? help : help.replace(exitCodes, ""), describedBy),
+      commandSection(name, help === overview ? help : withoutOverview(help), describedBy),
     ),
   ];
   return `${parts.join("\n\n")}\n`;
