@@ -47,6 +47,12 @@ export function timingOf(download: Dated, students: readonly Times[], extension:
   return { ...times, dispute: disputeOf(download, times, rule), lateness: latenessOf({ isLate, ...times }, rule) };
 }
 
+/** Returns the times that a download suggests. Canvas gives none, but an upload without its flag met its deadline. */
+function timesIn({ platform, isLate, submittedAtMs, datesMs = [] }: Dated, { dueMs, zone }: LateRule): number[] {
+  if (submittedAtMs !== undefined) return [submittedAtMs];
+  return platform === "Canvas" && !isLate ? [dueMs!] : datesMs.map((ms) => inZone(ms, zone));
+}
+
 /**
  * Compares the time that counts with the download's own time, with the date in its names, with its `LATE` flag, and
  * with a newer time in the gradebook. A submission without a time counts as on time.
@@ -57,9 +63,8 @@ function disputeOf(download: Dated, { submittedAtMs, extension }: Times, rule: L
     const days = daysLate({ submittedAtMs: ms, extension }, rule);
     return days === undefined ? "on time" : `${counted(days, "day")} late`;
   };
-  const { isLate, submittedAtMs: platformMs, datesMs = [], gradebookMs = 0 } = download;
-  const dated = (platformMs === undefined ? datesMs.map((ms) => inZone(ms, rule.zone)) : [platformMs]).map(wordsAt);
-  if (download.platform === "Canvas" && !isLate) dated.push("on time");
+  const { isLate, submittedAtMs: platformMs, gradebookMs = 0 } = download;
+  const dated = timesIn(download, rule).map(wordsAt);
   // The platform may not know of an extension or a grace period, so its flag is compared with the class's deadline.
   const said = isLate && (submittedAtMs ?? Infinity) <= rule.dueMs ? ["late"] : dated;
   const [own, newest] = [submittedAtMs, Math.max(submittedAtMs ?? 0, gradebookMs)].map(wordsAt);
