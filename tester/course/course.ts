@@ -39,3 +39,14 @@ export function currentCourse(): ResolvedCourse {
   loaded = { ...course, ...resolveDefaults(course) };
   return loaded;
 }
+
+/** Runs a synchronous task as if the course named another release, such as that of some stored grades. */
+export function withDefaults<T>(defaults: Course["defaults"], task: () => T): T {
+  const own = currentCourse();
+  loaded = { ...own, ...resolveDefaults({ ...own, defaults }) };
+  try {
+    return task();
+  } finally {
+    loaded = own;
+  }
+}

@@ -24,8 +24,8 @@ test("distinguishes changed files, changed tests and changed statuses", () => {
     submissionHash: "ef56",
   };
   expect(compare([before], [moved])[0].because).toEqual([
-    "2a/re-election is a new test: pass.",
     "Its files have changed.",
+    "2a/re-election is a new test: pass.",
   ]);
   const rejected = gradeOf("ada", [labWith([], { status: "rejected", because: "The code has errors." })]);
   expect(compare([before], [rejected])[0].because).toEqual([
@@ -48,22 +48,16 @@ test("reports changed points and removed tests in a new kit", () => {
   ]);
 });
 
-test("a change that moves points comes before one that doesn't", () => {
-  const other = testWith({ scenario: "heartbeats", points: 5, earned: 5 });
-  const lab2b = (earned: number) => labWith([{ ...other, earned }], { lab: "2b" });
-  const before = gradeOf("ada", [labWith([testWith({ verdict: "fail" })]), lab2b(4)]);
-  const [{ because }] = compare([before], [gradeOf("ada", [labWith([testWith(), LOST_TEST]), lab2b(5)])]);
-  expect(because.map((reason) => reason.split(" ")[0])).toEqual([
-    "2b/heartbeats",
-    "2a/initial-election",
-    `2a/${LOST_TEST.scenario}`,
-  ]);
+test("a new loss comes before points that moved between tests", () => {
+  const before = gradeOf("ada", [labWith([testWith({ points: 24, earned: 24 })])]);
+  const [{ because }] = compare([before], [gradeOf("ada", [labWith([testWith(), LOST_TEST])])], 1);
+  expect(because).toEqual([`2a/${LOST_TEST.scenario} is a new test: fail.`, "1 more test changed."]);
 });
 
-test("no change is reported if the total is the same", () => {
+test("the same points are a change only if their maximum differs", () => {
   const lateForFree = { ...gradeOf("ada"), lateness: { days: 1, percent: 0 } };
   const oneMoreTest = gradeOf("bob", [labWith([testWith(), LOST_TEST])]);
-  expect(compare([gradeOf("ada"), gradeOf("bob")], [lateForFree, oneMoreTest])).toEqual([]);
+  expect(compare([gradeOf("ada"), gradeOf("bob")], [lateForFree, oneMoreTest])).toMatchObject([{ submission: "bob" }]);
 });
 
 test("an adjustment, a weight and a lab part that is left out change a total", () => {
@@ -73,6 +67,8 @@ test("an adjustment, a weight and a lab part that is left out change a total", (
     { before: 20, after: 17.5, because: ["The instructor took off 2.5 points: no report."] },
   ]);
   expect(compare([adjusted], [ada])[0].because).toEqual(["The adjustment was removed."]);
+  const twice = { ...ada, adjustments: [...adjusted.adjustments, ...adjusted.adjustments] };
+  expect(compare([twice], [adjusted])[0].because).toEqual([expect.stringMatching(/^This no longer applies/)]);
   expect(compare([ada], [{ ...ada, worth: { "2a": 50 } }])).toMatchObject([
     { after: 10, because: ["Lab 2A was worth 100 points and is now worth 50."] },
   ]);
@@ -98,10 +94,12 @@ const ADA = { name: "Ada", id: "1", login: "ada", section: "" };
 test("a second submission takes the total away, and its removal gives it back", () => {
   const one = [{ ...gradeOf("ada"), students: [ADA] }];
   const two = ["ada", "1"].map((name) => ({ ...gradeOf(name), students: [{ ...ADA, submissions: 2 }] }));
-  expect(compare(one, two)).toEqual([
+  expect(compare(one, two)).toMatchObject([
     { submission: "ada", before: 20, because: ["The student now has several submissions."] },
   ]);
-  expect(compare(two, one)).toEqual([{ submission: "ada", after: 20, because: ["The submission is now settled."] }]);
+  expect(compare(two, one)).toMatchObject([
+    { submission: "ada", after: 20, because: ["The submission is now settled."] },
+  ]);
 });
 
 test("a settled entry doesn't repeat how to settle it", () => {
@@ -112,7 +110,7 @@ test("a settled entry doesn't repeat how to settle it", () => {
 test("an attempt under a new name is compared with the student's earlier one", () => {
   const first = { ...gradeOf("monday"), students: [ADA] };
   const second = { ...gradeOf("friday", [labWith([LOST_TEST])]), students: [ADA] };
-  expect(compare([first], [second])).toEqual([
+  expect(compare([first], [second])).toMatchObject([
     { submission: "friday", before: 20, after: 0, because: expect.arrayContaining(["It replaces monday."]) },
   ]);
 });

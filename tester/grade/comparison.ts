@@ -1,7 +1,9 @@
 /** Finds the totals that differ between two gradings, and explains why. */
 import { isHandGraded } from "./hand-graded";
-import { studentKey } from "./student";
-import { hasTotal, isUnsettled, whyOpen, type Grade, type LabGrade, type TestGrade } from "./result";
+import { studentKey, type Student } from "./student";
+import { fullLabelOf, fullLabelsOf } from "./roster/match/match";
+import { counted } from "../base/text/counted";
+import { hasTotal, isUnsettled, whyOpen, type Grade, type GradesFile, type LabGrade, type TestGrade } from "./result";
 import { sheetOf, deductionsInWords, deductionsOf } from "./sheet";
 import { adjustmentInWords, latenessInWords } from "../score/corrections";
 import { LAB_POINTS } from "../score/rules";
@@ -12,18 +14,64 @@ import { areSame } from "./folder/adjustments-file";
 /** A total that changed. `undefined` means no grade. */
 export interface ChangedTotal {
   submission: string;
+  /** The names of the students who have this change, if a roster gives any. */
+  students?: string | undefined;
   before: number | undefined;
   after: number | undefined;
   because: string[];
 }
 
-/** Returns the changed totals in the order of `after`, followed by the submissions that were removed. */
-export function compare(before: readonly Grade[], after: readonly Grade[]): ChangedTotal[] {
-  return pairGrades(before, after).flatMap(({ submission, was, is }) =>
-    totalOf(was) === totalOf(is)
-      ? []
-      : [{ submission, before: totalOf(was), after: totalOf(is), because: reasonsOf(was, is) }],
-  );
+/**
+ * Returns the changed totals in the order of `after`, followed by the submissions that were removed.
+ *
+ * @param testsMax how many tests to name in each lab part
+ */
+export function compare(before: readonly Grade[], after: readonly Grade[], testsMax = Infinity): ChangedTotal[] {
+  const changed = pairGrades(before, after).filter(({ was, is }) => !haveSameTotal(was, is));
+  return changed.map(({ submission, was, is }) => ({
+    submission,
+    students: fullLabelsOf((is ?? was)!.students ?? []) || undefined,
+    before: totalOf(was),
+    after: totalOf(is),
+    because: reasonsOf(was, is, testsMax),
+  }));
+}
+
+/** The maximum counts too, because a gradebook gets the share of it. */
+function haveSameTotal(was: Grade | undefined, is: Grade | undefined): boolean {
+  return totalOf(was) === totalOf(is) && (!totalOf(is) || sheetOf(was!).points === sheetOf(is!).points);
+}
+
+/** Returns a line for each student whose total has changed in a way that no submission's change shows. */
+export function reassignments(before: GradesFile, after: GradesFile): string[] {
+  const students = [...before.grades, ...after.grades].flatMap((grade) => grade.students ?? []);
+  // A new roster may have other columns, so prefer one that both have.
+  const field = (["login", "id"] as const).find((name) => students.every((each) => each[name] !== ""));
+  const keyOf = (student: Student): string => (field === undefined ? studentKey(student) : student[field]);
+  const [old, now] = [before, after].map(({ grades }) => gradesByStudent(grades, keyOf));
+  const pairs = indexBy(pairGrades(before.grades, after.grades), "submission");
+  const haveRosters = before.absent !== undefined && after.absent !== undefined;
+  return [...new Map(students.map((each) => [keyOf(each), each]))].flatMap(([key, student]) => {
+    const [was, is] = [old.get(key), now.get(key)];
+    if (haveSameTotal(was, is)) return [];
+    const own = (is ?? was)!;
+    const pair = pairs.get(own.submission);
+    const isListed = pair !== undefined && pair.was === was && pair.is === is;
+    // Without a roster, a submission stands for its only author.
+    if (isListed || (!haveRosters && own.students!.length === 1)) return [];
+    const totals = [was, is].map((each) => totalOf(each) ?? "no grade").join(" → ");
+    const [from, to] = [was, is].map((each) => each?.submission ?? "none");
+    return `${fullLabelOf(student)}: ${totals}. The submission that counts was ${from}, and is now ${to}.`;
+  });
+}
+
+/** Leaves out the students who have several submissions, because none of those counts. */
+function gradesByStudent(grades: readonly Grade[], keyOf: (student: Student) => string): Map<string, Grade> {
+  const byStudent = new Map<string, Grade>();
+  for (const grade of grades)
+    for (const student of grade.students ?? [])
+      if (student.submissions === undefined) byStudent.set(keyOf(student), grade);
+  return byStudent;
 }
 
 interface Pair {
@@ -54,32 +102,24 @@ function totalOf(grade: Grade | undefined): number | undefined {
   return grade !== undefined && hasTotal(grade) ? sheetOf(grade).earned : undefined;
 }
 
-function reasonsOf(before: Grade | undefined, after: Grade | undefined): string[] {
+function reasonsOf(before: Grade | undefined, after: Grade | undefined, testsMax: number): string[] {
   if (before === undefined) return ["The submission is new."];
   if (after === undefined) return ["The submission was removed."];
-  if (whyOpen(after) !== undefined) return ["The submission is now open in the ledger."];
+  const adjusted = adjustmentChanges(before, after);
+  if (whyOpen(after) !== undefined) return ["The submission is now open in the ledger.", ...adjusted];
   if (isUnsettled(after)) return ["The student now has several submissions."];
-  if (whyOpen(before) !== undefined || isUnsettled(before)) return ["The submission is now settled."];
-  const [was, is] = [before, after].map(({ lateness }) => lateness && latenessInWords(lateness));
+  if (whyOpen(before) !== undefined || isUnsettled(before)) return ["The submission is now settled.", ...adjusted];
+  const isAsLate = (before.lateness?.percent ?? 0) === (after.lateness?.percent ?? 0);
   return [
     ...(before.submission === after.submission ? [] : [`It replaces ${before.submission}.`]),
-    ...labChanges(before, after),
     ...(before.submissionHash === after.submissionHash ? [] : ["Its files have changed."]),
-    ...(was === is ? [] : [is ?? "It no longer counts as late."]),
-    ...adjustmentChanges(before, after),
-    // A summary quotes only the first reason, so those that move no points come last.
-    ...changesWithoutPoints(before, after),
+    ...(isAsLate ? [] : [after.lateness ? latenessInWords(after.lateness) : "It no longer counts as late."]),
+    ...adjusted,
+    ...labChanges(before, after, testsMax),
   ];
 }
 
-function changesWithoutPoints(before: Grade, after: Grade): string[] {
-  return after.labs.flatMap((is) => {
-    const was = before.labs.find(({ lab, status }) => lab === is.lab && status === is.status);
-    return was === undefined ? [] : testChanges(was, is, (old, test) => !movesPoints(old, test));
-  });
-}
-
-function labChanges(before: Grade, after: Grade): string[] {
+function labChanges(before: Grade, after: Grade, testsMax: number): string[] {
   const old = indexBy(before.labs, "lab");
   const gone = before.labs.filter(({ lab }) => !after.labs.some((each) => each.lab === lab));
   const weighed = after.labs.flatMap(({ lab }) => {
@@ -89,7 +129,7 @@ function labChanges(before: Grade, after: Grade): string[] {
       : [`Lab ${lab.toUpperCase()} was worth ${was} points and is now worth ${is}.`];
   });
   return [
-    ...after.labs.flatMap((lab) => labChange(old.get(lab.lab), lab)),
+    ...after.labs.flatMap((lab) => labChange(old.get(lab.lab), lab, testsMax)),
     ...gone.map(({ lab }) => `Lab ${lab.toUpperCase()} is no longer graded.`),
     ...weighed,
   ];
@@ -97,11 +137,18 @@ function labChanges(before: Grade, after: Grade): string[] {
 
 function adjustmentChanges(before: Grade, after: Grade): string[] {
   if (areSame(before.adjustments, after.adjustments)) return [];
-  const is = (after.adjustments ?? []).map(adjustmentInWords);
-  return is.length === 0 ? ["The adjustment was removed."] : is;
+  const [was, is] = [before, after].map(({ adjustments = [] }) => adjustments.map(adjustmentInWords));
+  if (is.length === 0) return ["The adjustment was removed."];
+  return [...surplusOf(is, was), ...surplusOf(was, is).map((words) => `This no longer applies: ${words}`)];
 }
 
-function labChange(before: LabGrade | undefined, after: LabGrade): string[] {
+/** Returns the texts that occur more often in `one` than in `other`. */
+function surplusOf(one: readonly string[], other: readonly string[]): string[] {
+  const countIn = (all: readonly string[], text: string): number => all.filter((each) => each === text).length;
+  return [...new Set(one)].filter((text) => countIn(one, text) > countIn(other, text));
+}
+
+function labChange(before: LabGrade | undefined, after: LabGrade, testsMax: number): string[] {
   const { lab } = after;
   if (before === undefined) return [`Lab ${lab.toUpperCase()} wasn't graded before.`];
   if (isHandGraded(after) && !isHandGraded(before)) return [`Lab ${lab.toUpperCase()} is now graded by hand.`];
@@ -109,10 +156,18 @@ function labChange(before: LabGrade | undefined, after: LabGrade): string[] {
     return [`Lab ${lab.toUpperCase()} was ${wordOf(before)} and is now ${wordOf(after)}.`];
   const now = new Set(after.tests.map(({ scenario }) => scenario));
   const gone = before.tests.filter(({ scenario, earned }) => !now.has(scenario) && earned > 0);
-  return [
-    ...testChanges(before, after, movesPoints),
+  const tests = [
+    ...testChanges(before, after),
     ...gone.map(({ scenario, earned }) => `${lab}/${scenario} was removed. It had earned ${earned} points.`),
+  ];
+  const rest = tests.length > testsMax ? [`${counted(tests.length - testsMax, "more test")} changed.`] : [];
+  const maximum = `Lab ${lab.toUpperCase()} now has ${after.points} points instead of ${before.points}.`;
+  const isOnlyMaximum = tests.length === 0 && before.points !== after.points;
+  return [
     ...deductionChanges(before, after),
+    ...tests.slice(0, testsMax),
+    ...rest,
+    ...(isOnlyMaximum ? [maximum] : []),
   ];
 }
 
@@ -132,21 +187,22 @@ function wordOf({ status, because }: LabGrade): string {
   return because === undefined ? word : `${word} (${because.replace(/\.$/, "")})`;
 }
 
-function movesPoints(before: TestGrade | undefined, after: TestGrade): boolean {
-  return (before?.earned ?? 0) !== after.earned;
+/** Tests whose losses changed most come first, because points that move between passing tests explain nothing. */
+function testChanges(before: LabGrade, after: LabGrade): string[] {
+  const old = indexBy(before.tests, "scenario");
+  const lossOf = (test?: TestGrade): number => (test === undefined ? 0 : test.points - test.earned);
+  const weightOf = (test: TestGrade): number => Math.abs(lossOf(test) - lossOf(old.get(test.scenario)));
+  const hasChanged = (test: TestGrade, was?: TestGrade): boolean =>
+    was?.earned !== test.earned || was.verdict !== test.verdict || was.points !== test.points;
+  return after.tests
+    .filter((test) => hasChanged(test, old.get(test.scenario)))
+    .sort((a, b) => weightOf(b) - weightOf(a))
+    .map((test) => testChange(after.lab, old.get(test.scenario), test));
 }
 
-function testChanges(before: LabGrade, after: LabGrade, isWanted: typeof movesPoints): string[] {
-  return after.tests.flatMap((test) => {
-    const old = before.tests.find(({ scenario }) => scenario === test.scenario);
-    return isWanted(old, test) ? (testChange(after.lab, old, test) ?? []) : [];
-  });
-}
-
-function testChange(lab: string, before: TestGrade | undefined, after: TestGrade): string | undefined {
+function testChange(lab: string, before: TestGrade | undefined, after: TestGrade): string {
   const name = `${lab}/${after.scenario}`;
   if (before === undefined) return `${name} is a new test: ${after.verdict}.`;
-  if (before.earned === after.earned && before.verdict === after.verdict) return undefined;
   const token = after.failure ?? before.failure;
   const shown = token === undefined ? "" : ` (${token.token})`;
   const worth =

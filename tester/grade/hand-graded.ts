@@ -5,7 +5,7 @@
 import { type LedgerRow, whyOpen, type Grade, type GradesFile, type LabGrade } from "./result";
 
 const BY_HAND = "The instructor graded this submission by hand.";
-const WITHDRAWN = "Only its shard has a total for it. To settle this, enter a total in this folder's adjustments too.";
+const WITHDRAWN = "Its total was removed. To settle this, enter a total in this folder's adjustments.";
 
 /** What the terminal and the class report advise for a lab part that the kit can't test in some submissions. */
 export const UNSUPPORTED_ADVICE =
@@ -17,7 +17,7 @@ export function isHandGraded({ isByHand, because }: LabGrade): boolean {
 }
 
 /**
- * Settles each open submission that has a total for its files, and reopens one whose total a merged folder has
+ * Settles each open submission that has a total for its files, and reopens one whose total was
  * withdrawn.
  */
 export function withHandGrades(file: GradesFile): GradesFile {

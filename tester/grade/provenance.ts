@@ -164,7 +164,7 @@ function differences(one: Provenance, other: Provenance): [what: string, first: 
   return listed.map(([what, of]) => [what, of(one), of(other)]);
 }
 
-function defaultsOf({ settings }: Provenance): string | undefined {
+export function defaultsOf({ settings }: Provenance): string | undefined {
   return z.object({ defaults: z.string() }).safeParse(settings).data?.defaults;
 }
 

@@ -46,8 +46,8 @@ See docs/instructors/grading.md.`;
 
 const GRADE_NOTES = `
 To adjust a grade, write OUT/adjustments.csv with the columns student, add (or
-total) and reason, and run the command again. Replaced grades are saved in
-OUT/earlier.`;
+total) and reason, and run raftlab grade --out OUT. Without the submissions, it
+changes no other grade. Replaced grades and pages are saved in OUT/earlier.`;
 
 const HUNT_NOTES = `
 The programs are almost complete solutions to Lab 2, so hand them out after its
@@ -133,7 +133,7 @@ function addGradeCommand(raftlab: Command): void {
     .description("grade a class")
     // The longest option leaves only 38 of 80 columns for descriptions, and by default Commander doesn't wrap below 40.
     .configureHelp({ minWidthToWrap: 30 })
-    .argument("<submissions>", "folder with one subfolder or zip per submission")
+    .argument("[submissions]", "folder with one subfolder or zip per submission")
     .requiredOption("--out <dir>", "output folder; it saves your options and progress, so a later command can resume")
     .option(
       "--forget <options>",

@@ -13,6 +13,9 @@ import type { Candidate } from "./candidate";
 import { collectSubmission, hashOf, type SubmittedFile, type UploadPath } from "./submission";
 import { currentCourse } from "../../course/course";
 
+/** These errors stop a class, or incomplete copies would replace those that were graded. */
+const NO_ROOM = ["ENOSPC", "EDQUOT", "EFBIG"];
+
 /** Empties `staging`, copies each submission's graded files into its own folder there, and returns the candidates. */
 export function candidatesOf(
   submissions: readonly (Pick<Candidate, "name" | "open" | "openKind"> & { path: UploadPath })[],
@@ -22,7 +25,7 @@ export function candidatesOf(
 ): Candidate[] {
   rmSync(staging, { recursive: true, force: true });
   return submissions.map(({ name, path, open, openKind }) => ({
-    ...candidateOf(name, path, join(staging, folderName(name)), protocol, substitute),
+    ...candidateOf(name, path, join(staging, folderName(name)), protocol, substitute, NO_ROOM),
     open,
     openKind,
   }));
@@ -34,6 +37,7 @@ const IGNORED_MAX = 50;
  * Copies the files needed by the labs for `protocol` from a folder or a zip into `impl`, and returns the candidate.
  *
  * @param substitute the course's own replica, which replaces the student's
+ * @param fatal the codes of the errors in copying that are thrown, instead of becoming the candidate's fault
  */
 export function candidateOf(
   name: string,
@@ -41,13 +45,14 @@ export function candidateOf(
   impl: string,
   protocol?: string,
   substitute?: SubstituteReplica,
+  fatal: readonly string[] = [],
 ): Candidate {
   const { files: own, ignored, notes, problem, fault, ownFolder } = collectSubmission(path, protocol);
   const { files, replicaNotes, keepsOwnReplica } = withSubstituteReplica(
     languageOfFiles(own)?.hasThreads ? own.map(asOwn) : own,
     substitute,
   );
-  const unstaged = stagingFault(files, impl);
+  const unstaged = stagingFault(files, impl, fatal);
   const left = ignored.length === 0 ? [] : [`Ignored: ${few(ignored, IGNORED_MAX).join(", ")}.`];
   const language = languageOfFiles(files);
   const replaced = language === undefined ? [] : [language.replacedIn(files, currentCourse().holdsToSkeleton)];
@@ -81,13 +86,13 @@ function withSubstituteReplica(
  * Stages the files. @returns the error message, if any; an error affects only this submission, and the next command
  * retries
  */
-function stagingFault(files: readonly SubmittedFile[], impl: string): string | undefined {
+function stagingFault(files: readonly SubmittedFile[], impl: string, fatal: readonly string[]): string | undefined {
   try {
     stageFiles(files, impl);
     return undefined;
   } catch (error) {
     const code = systemCode(error);
-    if (code === undefined) throw error;
+    if (code === undefined || fatal.includes(code)) throw error;
     return code === "ENOENT"
       ? changedFilesFault("it was removed while it was being written").message
       : machineSentence(error);

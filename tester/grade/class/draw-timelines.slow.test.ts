@@ -38,12 +38,14 @@ test("a run whose trace is too large has no timeline or link, and is repeated on
   expect(reportFiles(GRADES, out, { showHidden: false }).get("students/ada/index.html")).not.toContain("Timeline");
 });
 
-test("the timelines of a lab part share its program and its children, but not with another submission", async () => {
+test("only equal files share a program and its children, and each of their runs is repeated once", async () => {
   const { drawTimelines } = jest.requireActual<typeof import("./draw-timelines")>("./draw-timelines");
   const [first] = wantedTimelines(GRADES, KIT, { choice: "first", showHidden: false });
-  const wanted = ["ada", "ada", "bob"].map((submission, i) => ({ ...first, submission, file: `${i}.html` }));
+  const differences = [{}, { key: "other run" }, { submission: "twin" }, { submission: "bob", hash: "other files" }];
+  const wanted = differences.map((own, i) => ({ ...first, ...own, file: `${i}.html` }));
   const context = { atOnce: 1, confinement: UNCONFINED, signal: new AbortController().signal };
   await drawTimelines(wanted, { ...context, out: folderWith(), listener: noListener });
+  expect(mockRun).toHaveBeenCalledTimes(3);
   expect(mockCompile).toHaveBeenCalledTimes(2);
   const [ada, adaAgain, bob] = mockRun.mock.calls.map((args) => args[2]);
   expect(adaAgain).toBe(ada);

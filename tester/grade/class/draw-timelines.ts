@@ -36,7 +36,9 @@ export async function drawTimelines(wanted: readonly WantedTimeline[], context: 
   const limit = pLimit(context.atOnce);
   let count = 0;
   const advance = (): void => progress.update(++count, missing.length);
-  const parts = [...groupBy(missing, ({ lab, submission }) => `${lab}/${submission}`).values()];
+  const parts = [
+    ...groupBy(missing, ({ lab, hash, token }) => `${lab} ${hash} ${parseToken(token)!.protocol}`).values(),
+  ];
   const missed = (await Promise.all(parts.map((part) => limit(drawLabPart, part, context, advance)))).flat();
   progress.clear();
   const made = wanted.length - missingTimelines(wanted, out).length;
@@ -72,10 +74,12 @@ interface TimelineContext {
   listener: Listener;
 }
 
-/** The timelines of one submission's lab part share its program and a child process. */
+/** In a lab part, the timelines of all submissions with the same files share a program and a child process. */
 interface PartContext extends TimelineContext {
   compiled?: Compiled;
   warm: WarmProcesses;
+  /** The results of {@link pageOf}, by reader and key. */
+  pages: Map<string, string | undefined>;
 }
 
 interface MissedTimeline {
@@ -88,7 +92,7 @@ async function drawLabPart(
   context: TimelineContext,
   advance: () => void,
 ): Promise<MissedTimeline[]> {
-  const part: PartContext = { ...context, warm: new WarmProcesses(context.confinement) };
+  const part: PartContext = { ...context, warm: new WarmProcesses(context.confinement), pages: new Map() };
   const missed: MissedTimeline[] = [];
   try {
     for (const wanted of timelines) {
@@ -106,7 +110,9 @@ async function drawLabPart(
 /** Returns the machine's error, if that is why the timeline is missing. Otherwise the failure didn't reproduce. */
 async function makeTimeline(wanted: WantedTimeline, context: PartContext): Promise<"made" | { fault?: string }> {
   try {
-    const page = await pageOf(wanted, context);
+    const key = `${wanted.reader} ${wanted.key}`;
+    if (!context.pages.has(key)) context.pages.set(key, await pageOf(wanted, context));
+    const page = context.pages.get(key);
     if (page === undefined) return {};
     const file = page === "" ? codeFileFor(wanted.file) : wanted.file;
     writeWholeFile(join(context.out, file), `${page}${lastLine(wanted.key)}`);

@@ -1,6 +1,6 @@
 /** Combines the graded folders of shards into the folder of the whole class. */
-import { join, basename, dirname } from "node:path";
-import { isFile, namesIn } from "../../base/disk";
+import { join, basename } from "node:path";
+import { namesIn } from "../../base/disk";
 import { realPath } from "../../base/real-path";
 import { UsageError } from "../../base/usage-error";
 import { writeWholeFile } from "../../base/whole-file";
@@ -10,22 +10,21 @@ import type { RememberedOptions } from "../folder/memory-file";
 import { graderKit } from "../execute/grader-kit";
 import { mergeGrades, namesOf, type Merged } from "../merge";
 import { withHandGrades } from "../hand-graded";
-import { Confirmed } from "../roster/match/confirmed";
 import { possibleTimelines, TIMELINES, removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
-import { contextFor } from "../formats/formats";
+import { authorsIn, wantedBy } from "./stored-class";
 import { adjustmentsIn, tellUnusedAdjustments, adjustmentsOfShards, type Shard } from "../folder/folder-adjustments";
 import { markOutdated, tellOutdated } from "../folder/resubmissions";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
 import { HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
 import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
 import { JOURNAL_FILE } from "../folder/outputs";
-import { Publication, type WantedOutputs } from "./publication";
+import { Publication } from "./publication";
 import { noListener, type Listener, tellList } from "../listener";
 import { GradeJournal } from "../execute/journal";
-import { type Grade, testsOf } from "../result";
+import type { Grade } from "../result";
 import { joinLists } from "../folder/saved-options";
 import { classListOf } from "../folder/class-list";
-import { copyFileSync, existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { folderName, folderWithin, olderFolderName } from "../candidate/folder-name";
 import { PAGE_FOLDERS, timelineFor } from "../pages/markup";
 
@@ -37,7 +36,7 @@ export interface MergeOptions {
 }
 
 export function mergeFolders(folders: readonly string[], options: MergeOptions, listener: Listener): number {
-  const { out, showHiddenRuns: showHidden = false } = options;
+  const { out, env = {}, showHiddenRuns: showHidden = false } = options;
   const found = mergeShards(folders, options, listener);
   if (folders.some((folder) => realPath(folder) === realPath(out)))
     throw new UsageError(`--out ${out} is one of the folders to merge. Choose a different output folder.`);
@@ -53,13 +52,15 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const { grades } = graded;
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
   const timelines = possibleTimelines(grades, found.provenance?.kit ?? graderKit(), showHidden);
-  const wanted = wantedBy(memory, grades, options, listener);
-  const names = [...grades.map(({ submission }) => submission), ...missing];
-  const named = new Confirmed("--match", memory.choices.match).addedTo(names.map((name) => ({ name })));
+  const wanted = wantedBy(memory, grades, { out, env, showHiddenRuns: showHidden }, listener);
   makeOut(out);
   const held = new HeldFolder(out, listener);
   try {
-    const publication = new Publication({ graded, timelines, held: named }, wanted, pastOf(out, listener), listener);
+    const now = pastOf(out, listener);
+    const contents = { graded, timelines, held: authorsIn(graded, memory.choices) };
+    // A table of adjustments may have changed since the shards were graded.
+    const before = now.before ?? { ...graded, grades: found.grades };
+    const publication = new Publication(contents, wanted, { ...now, before }, listener);
     gatherSubmissions(folders, held.copies.path, grades);
     const journal = new GradeJournal(join(out, JOURNAL_FILE));
     for (const folder of folders) journal.takeOver(join(folder, JOURNAL_FILE));
@@ -83,26 +84,6 @@ function memoryOf(shards: readonly Shard[]): RememberedOptions {
   return {
     ...first,
     choices: choicesIn({ ...first.choices, ...matches, shard: undefined, showHiddenRuns: undefined }),
-  };
-}
-
-/** The merged folder has the same outputs as its shards. */
-function wantedBy(
-  memory: RememberedOptions,
-  grades: readonly Grade[],
-  { out, showHiddenRuns = false, env = {} }: MergeOptions,
-  listener: Listener,
-): WantedOutputs {
-  const options = { ...memory.choices, out, showHiddenRuns };
-  if (options.gradebook !== undefined && !isFile(options.gradebook)) {
-    listener.note(`${options.gradebook} doesn't exist, so no gradebook is filled in.`);
-    delete options.gradebook;
-  }
-  const hasHiddenTests = grades.flatMap(testsOf).some(({ hidden }) => hidden);
-  return {
-    options,
-    memory,
-    context: contextFor({ hasHidden: memory.salt !== undefined, hasHiddenTests }, options, env),
   };
 }
 
@@ -150,8 +131,7 @@ function gatherTimelines(
 
 /** Copies a file or a folder. It avoids `cpSync`, which garbles non-ASCII folder names on Windows in Node 22. */
 function copyAll(from: string, to: string): void {
-  mkdirSync(dirname(to), { recursive: true });
-  if (!lstatSync(from).isDirectory()) return copyFileSync(from, to);
+  if (!lstatSync(from).isDirectory()) return writeWholeFile(to, readFileSync(from));
   mkdirSync(to, { recursive: true });
   for (const name of readdirSync(from)) copyAll(join(from, name), join(to, name));
 }

@@ -1,10 +1,11 @@
-/** Writes all outputs of a grades folder, and reports what it replaces. Both `grade` and `merge` use it. */
-import { join } from "node:path";
+/** Writes all outputs of a grades folder, and reports what it replaces. */
+import { dirname, join } from "node:path";
 import type { FilledGradebook, GradebookOptions } from "../formats/gradebook";
+import { isFile, namesIn } from "../../base/disk";
 import { counted } from "../../base/text/counted";
 import { few } from "../../base/text/few";
 import { jsonFile } from "../../base/text/json";
-import { compare, pairGrades, type ChangedTotal } from "../comparison";
+import { compare, pairGrades, reassignments, type ChangedTotal } from "../comparison";
 import { type RememberedOptions, MEMORY_FILE, memoryText } from "../folder/memory-file";
 import type { Copies, EarlierGrading } from "../folder/graded-folder";
 import { Backup, CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
@@ -22,7 +23,7 @@ import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
 import { waysToDiffer } from "../provenance";
 import { withoutNames, reportFiles } from "../pages/reports";
 import { type GradesFile, testsOf, type Grade } from "../result";
-import { removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
+import { otherTimelines, removeOtherTimelines, TIMELINES, type WantedTimeline } from "../pages/timelines";
 import { filledGradebook } from "./gradebook-file";
 import { type Listener, tellList, tellSummary, noteOlderDefaults } from "../listener";
 import { type Choices, namesWith } from "../options";
@@ -32,7 +33,10 @@ import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
 
 interface PublishedContents extends Pick<GradebookOptions, "held" | "undecided"> {
   graded: GradesFile;
-  timelines: readonly WantedTimeline[];
+  /** If absent, the folder's timelines stay as they are. */
+  timelines?: readonly WantedTimeline[];
+  /** The pages that stay as they were sent, by path. */
+  sent?: ReadonlyMap<string, string>;
 }
 
 export interface WantedOutputs {
@@ -46,22 +50,27 @@ const ANONYMOUS = "anonymous";
 
 const SHOWN_MAX = 10;
 
+/** How many tests of a lab part explain a changed total. `--compare` lists them all. */
+const TESTS_SHOWN = 3;
+
+const REASSIGNED = "These students' totals have changed with the roster, the teams or the matches:";
+
 export class Publication {
   private readonly graded: GradesFile;
-  private readonly timelines: readonly WantedTimeline[];
+  private readonly timelines: PublishedContents["timelines"];
   private readonly options: WantedOutputs["options"];
   private readonly context: FormatContext;
   private readonly backup: Backup;
   private readonly outputs: Outputs;
   private readonly gradebook: FilledGradebook | undefined;
   /**
-   * All outputs except the pages. The pages are built later, because they link only to timelines that exist by then.
+   * All outputs except the new pages. Those are built later, because they link only to timelines that exist by then.
    */
   private readonly files: ReadonlyMap<string, string>;
 
   /** Prepares the outputs without writing them. @throws UsageError if the gradebook can't be filled in */
   constructor(
-    { graded, timelines, held, undecided }: PublishedContents,
+    { graded, timelines, sent = new Map(), held, undecided }: PublishedContents,
     { options, memory, context }: WantedOutputs,
     private readonly past: EarlierGrading,
     private readonly listener: Listener,
@@ -87,15 +96,20 @@ export class Publication {
       ...this.gradebookFiles(),
       ...this.formatFiles(),
       ...this.anonymousFiles(),
+      ...sent,
     ]);
   }
 
   /** Reports the changed totals, backs up the old grades, replaces every output, and removes outdated timelines. */
-  write(copies: Copies): void {
-    this.tellNewTotals();
-    copies.settle(this.backup, this.past.isOfSubmission);
-    removeOtherTimelines(this.timelines, this.options.out);
-    const edited = this.writeOutputs();
+  write(copies?: Copies): void {
+    const { timelines, options } = this;
+    const files = this.allFiles(new Set(timelines && otherTimelines(timelines, options.out)));
+    const edited = this.outputs.replace(files, (outdated) => {
+      for (const path of outdated) if (path.startsWith("students/")) this.keepPage(path);
+      copies?.settle(this.backup, this.past.isOfSubmission);
+      if (timelines !== undefined) removeOtherTimelines(timelines, options.out);
+      this.tellNewTotals();
+    });
     if (this.backup.path !== undefined) this.listener.note(`The previous files are saved in ${this.backup.path}.`);
     tellList(
       this.listener.note,
@@ -130,13 +144,30 @@ export class Publication {
     );
   }
 
-  /** Writes all outputs, with links to the timelines that exist now. @returns the edited files that were backed up */
-  writeOutputs(): string[] {
+  /** Writes all outputs, with links to the timelines that exist now. */
+  writeOutputs(): void {
+    this.outputs.replace(this.allFiles(new Set()));
+  }
+
+  /** Backs up a student's page with its timelines, because she may have been sent them. */
+  private keepPage(page: string): void {
+    const { out } = this.options;
+    const folder = join(dirname(page), TIMELINES);
+    const timelines = namesIn(join(out, folder)).map((name) => join(folder, name));
+    for (const path of [page, ...timelines]) if (isFile(join(out, path))) this.backup.copy(path);
+  }
+
+  /** @param outdated the timelines that no page may use */
+  private allFiles(outdated: ReadonlySet<string>): Map<string, string> {
     const { grades, absent, provenance } = this.graded;
     const facts = { gradebook: this.gradebook && GRADEBOOK_FILE, shard: provenance?.shard };
     const options = { showHidden: this.options.showHiddenRuns, absent, facts, version: provenance?.kit.version };
-    const pages = reportFiles(grades, this.options.out, { ...options, isWithheld: withholdsResults(this.context) });
-    return this.outputs.replace(new Map([...this.files, ...pages]));
+    const pages = reportFiles(grades, this.options.out, {
+      ...options,
+      outdated,
+      isWithheld: withholdsResults(this.context),
+    });
+    return new Map([...this.files, ...[...pages].filter(([path]) => !this.files.has(path))]);
   }
 
   /** Says where the files for a platform are, and where its numbers may differ from the grades. */
@@ -187,22 +218,19 @@ export class Publication {
   }
 
   private tellNewTotals(): void {
-    const changes = this.past.before === undefined ? [] : compare(this.past.before.grades, this.graded.grades);
-
-    const lines = changes.map((change) => {
-      const [first = "", ...more] = change.because;
-      return `${totalsOf(change)}. ${first}${more.length === 0 ? "" : ` (and ${more.length} more)`}`;
-    });
-    tellSummary(
-      `The total has changed for ${counted(changes.length, "submission")}:`,
-      few(lines, SHOWN_MAX),
-      this.listener.note,
+    const { before } = this.past;
+    if (before === undefined) return;
+    const lines = compare(before.grades, this.graded.grades, TESTS_SHOWN).map(
+      (change) => `${totalsOf(change)}. ${change.because.join(" ")}`,
     );
+    tellSummary(`The total has changed for ${counted(lines.length, "submission")}:`, lines, this.listener.note);
+    tellSummary(REASSIGNED, reassignments(before, this.graded), this.listener.note);
   }
 }
 
-function totalsOf({ submission, before, after }: ChangedTotal): string {
-  return `${submission}: ${before ?? "no grade"} → ${after ?? "no grade"}`;
+function totalsOf({ submission, students = submission, before, after }: ChangedTotal): string {
+  const who = students === submission ? submission : `${students}, submission ${submission}`;
+  return `${who}: ${before ?? "no grade"} → ${after ?? "no grade"}`;
 }
 
 /** For `--compare`: reports how two gradings differ, which totals changed, and why. */
@@ -214,6 +242,7 @@ export function tellComparison(before: GradesFile, after: GradesFile, listener: 
     listener.result(totalsOf(change));
     for (const sentence of change.because) listener.result(`    ${sentence}`);
   }
+  tellSummary(REASSIGNED, reassignments(before, after), listener.result);
   const all = pairGrades(before.grades, after.grades);
   listener.result(`${changes.length} of ${counted(all.length, "grade")} changed.`);
 }

@@ -2,17 +2,18 @@
  * Plays generated sequences of uploads and adjustments, grades into one folder after each step, and checks the
  * gradebook and the warnings against the known truth. A program's text says what it earns, so no child process starts.
  */
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import fc from "fast-check";
 import { shareOf } from "../../dev/sample.fixture";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { LocalExecutor } from "../execute/local";
-import { folderWith, put } from "../folder/files.fixture";
+import { filesIn, folderWith, put } from "../folder/files.fixture";
 import { labWith, LOST_TEST, testWith } from "../grade.fixture";
 import { noListener } from "../listener";
 import { courseSettings } from "../settings";
+import { adjustClass } from "./adjust-class";
 import { gradeClass } from "./grade-class";
 import type { GradeOptions } from "./resolve-options";
 import { mergeFolders } from "./merge-folders";
@@ -56,7 +57,7 @@ const GRADEBOOKS = {
 const anyUpload = fc.record({ earned: fc.constantFrom<number>(3, 0, 5), isRecorded: fc.boolean() });
 const anyStep = fc.oneof(
   anyUpload,
-  fc.constantFrom("add", "total", "regrade", "compare", "merge", "remove", "latecomer"),
+  fc.constantFrom("add", "total", "regrade", "compare", "merge", "remove", "latecomer", "complaint"),
 );
 const anyTerm = fc.record({
   platform: fc.constantFrom(...(Object.keys(PLATFORMS) as (keyof typeof PLATFORMS)[])),
@@ -86,6 +87,7 @@ class Course {
   async play(step: Term["steps"][number]): Promise<void> {
     const old = this.out;
     this.steps++;
+    if (step === "complaint") return this.answerComplaint();
     if (typeof step === "object") this.upload(step.earned, step.isRecorded);
     if (step === "add" || step === "total") this.adjustment = { kind: step, day: this.day, out: this.out };
     if (step === "add" || step === "total" || step === "remove") this.writeAdjustments(step);
@@ -100,6 +102,15 @@ class Course {
     expect(this.said.includes("made for earlier files")).toBe((this.adjustment?.day ?? this.day) < this.day);
     expect(this.said.includes("late holds ivo")).toBe(this.hasLatecomer);
     if (step !== "merge") this.checkTime(typeof step === "object" && !step.isRecorded);
+  }
+
+  private answerComplaint(): void {
+    this.adjustment = { kind: "add", day: this.day, out: this.out };
+    this.writeAdjustments("add");
+    put(this.root, { "book.csv": "the next lab's" });
+    this.said = "";
+    adjustClass({ out: this.out, env: {} }, this.listener);
+    this.checkGradebook();
   }
 
   private upload(earned: number, isRecorded: boolean): void {
@@ -180,13 +191,97 @@ afterEach(() => jest.restoreAllMocks());
 
 const [FIXED, BROKEN] = [5, 0].map((earned) => ({ earned, isRecorded: false }));
 const EXAMPLES: [Term][] = [
-  [{ platform: "folders", gradebook: "canvas", steps: ["total", FIXED, "compare", "merge", "total"] }],
-  [{ platform: "blackboard", gradebook: "blackboard", steps: ["add", FIXED, "regrade", "remove"] }],
-  [{ platform: "canvas", gradebook: "moodle", steps: [BROKEN, "latecomer"] }],
-  [{ platform: "brightspace", gradebook: "brightspace", steps: [{ earned: 3, isRecorded: true }, FIXED] }],
+  [{ platform: "folders", gradebook: "canvas", steps: ["total", FIXED, "compare", "merge", "total", "complaint"] }],
+  [{ platform: "blackboard", gradebook: "blackboard", steps: ["add", FIXED, "regrade", "remove", "complaint"] }],
+  [{ platform: "canvas", gradebook: "moodle", steps: [BROKEN, "latecomer", "complaint"] }],
+  [{ platform: "brightspace", gradebook: "brightspace", steps: [{ earned: 3, isRecorded: true }, FIXED, "complaint"] }],
 ];
 
 test("after each step, the gradebook is right, and the instructor hears of exactly what is in doubt", async () => {
   const numRuns = EXAMPLES.length + shareOf(60, 60);
   await fc.assert(fc.asyncProperty(anyTerm, checkTerm), { seed: 1, numRuns, examples: EXAMPLES, endOnFailure: true });
+}, 600_000);
+
+/** More students than a shortened list would show. The first twelve submit. */
+const LOGINS = Array.from({ length: 14 }, (_, i) => `login${10 + i}`);
+const anyAction = fc.record({
+  kind: fc.constantFrom("upload", "withdraw", "team", "extension", "match", "penalty", "complaint"),
+  who: fc.constantFrom(...LOGINS),
+  other: fc.constantFrom(...LOGINS),
+});
+
+type Action = typeof anyAction extends fc.Arbitrary<infer T> ? T : never;
+
+/** A whole class, in which everyone is a day late. */
+class LateClass {
+  private readonly root = folderWith();
+  readonly out = join(this.root, "out");
+  private readonly rows = new Map(LOGINS.map((login) => [login, { team: login, extension: "" }]));
+  private latePenalty = 10;
+
+  constructor() {
+    for (const login of LOGINS.slice(0, 12)) this.upload(login, 5);
+  }
+
+  /** Returns what the command says about changed totals. */
+  async play({ kind, who, other }: Action): Promise<string> {
+    if (kind === "upload" || kind === "match") this.upload(who, 3);
+    if (kind === "withdraw") rmSync(join(this.root, "class", who), { recursive: true, force: true });
+    if (kind === "team") this.rows.get(who)!.team = other;
+    if (kind === "extension") this.rows.get(who)!.extension = "1";
+    if (kind === "penalty") this.latePenalty += 10;
+    const said: string[] = [];
+    const listener = { ...noListener, note: (sentence: string) => said.push(sentence) };
+    const { out, latePenalty } = this;
+    const roster = this.writeRoster();
+    const match = kind === "match" ? { match: [`${who}=${other}`] } : {};
+    const isAdjusted = kind === "complaint" && existsSync(join(this.root, "class", who));
+    put(out, { "adjustments.csv": isAdjusted ? `student,add,reason\n${who},1,Complaint` : "" });
+    if (kind === "complaint") adjustClass({ out, env: {} }, listener);
+    else await gradeClass(join(this.root, "class"), { ...OPTIONS, ...match, out, roster, latePenalty }, listener);
+    return said.filter((sentence) => /→.*\. \w/.test(sentence)).join("\n");
+  }
+
+  private upload(login: string, earned: number): void {
+    put(this.root, { [`class/${login}/raft.ts`]: `export class Raft { ${login} = 1; } // ${earned}` });
+  }
+
+  private writeRoster(): string {
+    const submitted = `2026-12-${DUE_DAY + 1} 20:00`;
+    const rows = [...this.rows].map(
+      ([login, { team, extension }]) => `${login},T${team.slice(-2)},${submitted},${extension}`,
+    );
+    put(this.root, { "roster.csv": ["login,team,submitted,extension", ...rows].join("\n") });
+    return join(this.root, "roster.csv");
+  }
+}
+
+function totalIn(files: Record<string, string>, login: string): string | undefined {
+  const rows = parse<Record<string, string>>(files["grades.csv"], { bom: true, columns: true });
+  return rows.find((row) => row.login === login && row.points !== "")?.points;
+}
+
+async function checkActions(actions: readonly Action[]): Promise<void> {
+  const course = new LateClass();
+  await course.play({ kind: "penalty", who: "", other: "" });
+  for (const action of actions) {
+    const before = filesIn(course.out);
+    const said = await course.play(action);
+    const after = filesIn(course.out);
+    const moved = LOGINS.filter((login) => totalIn(before, login) !== totalIn(after, login));
+    expect({ unnamed: moved.filter((login) => !said.includes(login)) }).toEqual({ unnamed: [] });
+    const kept = new Set(Object.values(after));
+    expect(Object.keys(before).filter((path) => path.startsWith("students/") && !kept.has(before[path]))).toEqual([]);
+  }
+}
+
+test("whatever the instructor does, the output names each student whose total changes, and no page is lost", async () => {
+  const example: Action[] = [
+    { kind: "team", who: "login23", other: "login10" },
+    { kind: "penalty", who: "", other: "" },
+    { kind: "complaint", who: "login10", other: "" },
+    { kind: "match", who: "login11", other: "login22" },
+  ];
+  const property = fc.asyncProperty(fc.array(anyAction, { minLength: 3, maxLength: 6 }), checkActions);
+  await fc.assert(property, { seed: 1, numRuns: 1 + shareOf(30, 30), examples: [[example]], endOnFailure: true });
 }, 600_000);

@@ -21,6 +21,10 @@ export type NameLookup =
 
 type ListedStudent = KnownStudent & { entries: ClassEntry[] };
 
+function keyOf({ name, id, login }: KnownStudent): string {
+  return JSON.stringify([name, id, login]);
+}
+
 export class ClassList {
   private readonly directory: Directory<ListedStudent>;
   private readonly bySubmission: ReadonlyMap<string, ClassEntry[]>;
@@ -32,7 +36,7 @@ export class ClassList {
   ) {
     const students = new Map<string, ListedStudent>();
     const listed = ({ name, id, login, handles }: KnownStudent): ListedStudent => {
-      const key = JSON.stringify([name, id, login]);
+      const key = keyOf({ name, id, login });
       if (!students.has(key)) students.set(key, { name, id, login, ...(handles && { handles }), entries: [] });
       return students.get(key)!;
     };
@@ -88,12 +92,18 @@ export class ClassList {
   }
 }
 
-/** @param ungraded further submissions, whose students are unknown */
+/**
+ * @param ungraded further submissions, whose students are unknown
+ * @param roster adds further ids and logins to the stored students
+ */
 export function classListOf(
   { grades, absent }: Pick<GradesFile, "grades" | "absent">,
   ungraded: readonly string[] = [],
+  roster: readonly KnownStudent[] = [],
 ): ClassList {
+  const known = new Map(roster.map((student) => [keyOf(student), student]));
+  const inFull = (student: KnownStudent): KnownStudent => known.get(keyOf(student)) ?? student;
   const all: Pick<Grade, "submission" | "students">[] = [...grades, ...ungraded.map((submission) => ({ submission }))];
-  const entries = all.map(({ submission, students = [] }) => ({ submission, students }));
+  const entries = all.map(({ submission, students = [] }) => ({ submission, students: students.map(inFull) }));
   return new ClassList(entries, absent);
 }

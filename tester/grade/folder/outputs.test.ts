@@ -54,11 +54,11 @@ test("a file that the command reads stays", () => {
   expect(filesIn(folder)["gradebook.csv"]).toBe("59");
 });
 
-test("an interrupted command never mixes old and new grades, and the next command repairs the folder", () => {
+test("a command that can't write one output changes none", () => {
   const folder = makeGradedFolder();
   mkdirSync(join(folder, "grades.csv.new"));
   expect(() => replace(folder, NEW)).toThrow();
-  expect(filesIn(folder)).toEqual({ "grades.json": "74", ...KEPT, ...LIST });
+  expect(filesIn(folder)).toEqual({ ...OLD, ...LIST });
   rmSync(join(folder, "grades.csv.new"), { recursive: true });
   replace(folder, NEW);
   expect(filesIn(folder)).toEqual({ ...NEW, ...KEPT, ...LIST });

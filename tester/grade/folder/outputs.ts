@@ -3,15 +3,24 @@
  * command removes only its own files, and can detect edits. In an older folder, their names identify them. Replaced
  * files are backed up in `earlier/N`.
  */
-import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync, copyFileSync, renameSync } from "node:fs";
+import {
+  existsSync,
+  lstatSync,
+  readdirSync,
+  readFileSync,
+  rmdirSync,
+  rmSync,
+  copyFileSync,
+  renameSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import * as z from "zod";
 import { isFile, namesIn } from "../../base/disk";
 import { jsonFile, parsedJson } from "../../base/text/json";
 import { makeFolder } from "../../base/make-folder";
 import { sha256 } from "../../base/platform/sha256";
-import { withFile } from "../../base/machine-error";
-import { writeWholeFile } from "../../base/whole-file";
+import { unlessRefused, withFile } from "../../base/machine-error";
 import { MEMORY_FILE } from "./memory-file";
 import { folderName, olderFolderName } from "../candidate/folder-name";
 import { FORMAT_NAMES, formatOf } from "../formats/formats";
@@ -97,12 +106,13 @@ export class Outputs {
   ) {}
 
   /**
-   * Writes `files` in order, as the folder's new outputs. It removes outdated files first, so a killed command may
-   * leave files missing, but never mixes old and new grades.
+   * Makes `files` the folder's outputs. It writes them all as drafts first, so a full disk changes nothing. It then
+   * removes the outdated files, so a killed command may leave files missing, but never mixes old and new grades.
    *
+   * @param onReady is called between these steps, with the outdated paths
    * @returns the paths that were backed up because someone else wrote or edited them
    */
-  replace(files: OutputFiles): string[] {
+  replace(files: OutputFiles, onReady?: (outdated: readonly string[]) => void): string[] {
     const next = new Map([...files].map(([path, text]) => [path, sha256([text])]));
     const there = this.hashesOf([...this.written.keys(), ...next.keys()]);
     const isInput = (path: string): boolean => this.inputs.some((file) => resolve(file) === resolve(this.folder, path));
@@ -112,15 +122,36 @@ export class Outputs {
     const edited = outdated.filter((path) => path !== MEMORY_FILE && !this.isAsWritten(path, there.get(path)!));
     const hasOldGrades = outdated.some((path) => TABLES.includes(path));
     const tables = hasOldGrades ? [...TABLES, MEMORY_FILE].filter((path) => there.has(path)) : [];
-    for (const path of [...tables, ...edited]) this.backup.copy(path);
+    const list = jsonFile({ format: FORMAT, files: Object.fromEntries(next) });
+    const drafts = new Map([[LIST_FILE, list], ...[...files].filter(([path]) => there.get(path) !== next.get(path))]);
+    try {
+      for (const [path, text] of drafts) this.writeDraft(path, text);
+      for (const path of [...tables, ...edited]) this.backup.copy(path);
+      onReady?.(outdated);
+    } catch (error) {
+      for (const path of drafts.keys()) unlessRefused(() => this.tidy(path));
+      throw error;
+    }
     // An interrupted grading needs these two files to resume, so they are overwritten but never removed.
     for (const path of outdated) if (path !== GRADES_FILE && path !== MEMORY_FILE) this.remove(path);
     for (const path of this.written.keys()) if (!next.has(path)) this.tidy(path);
-    writeWholeFile(join(this.folder, LIST_FILE), jsonFile({ format: FORMAT, files: Object.fromEntries(next) }));
+    for (const [path, text] of drafts) this.adoptDraft(path, text);
     this.written = next;
-    for (const [path, text] of files)
-      if (there.get(path) !== next.get(path)) writeWholeFile(join(this.folder, path), text);
     return edited;
+  }
+
+  private writeDraft(path: string, text: string): void {
+    const file = join(this.folder, path);
+    makeFolder(dirname(file));
+    withFile(file, () => writeFileSync(`${file}.new`, text));
+  }
+
+  /** A link or a device in an output's place stays, and is written to. */
+  private adoptDraft(path: string, text: string): void {
+    const file = join(this.folder, path);
+    if (lstatSync(file, { throwIfNoEntry: false })?.isFile() ?? true) return renameSync(`${file}.new`, file);
+    this.remove(`${path}.new`);
+    withFile(file, () => writeFileSync(file, text));
   }
 
   private hashesOf(paths: readonly string[]): Map<string, string> {
@@ -142,7 +173,7 @@ export class Outputs {
 
   /** Removes a file's leftover temporary copy, and any of its parent folders that are now empty. */
   private tidy(path: string): void {
-    if (existsSync(join(this.folder, `${path}.new`))) this.remove(`${path}.new`);
+    if (isFile(join(this.folder, `${path}.new`))) this.remove(`${path}.new`);
     for (let above = dirname(path); above !== "."; above = dirname(above)) removeIfEmpty(join(this.folder, above));
   }
 }

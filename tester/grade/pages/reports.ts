@@ -11,7 +11,7 @@ import { type Absent, type Grade, type TestGrade, isUnsettled, type LabGrade } f
 import { classPage } from "./class-page";
 import { PAGE_FOLDERS, pageFolder } from "./markup";
 import { studentPage } from "./student-page";
-import { codeIn, timelineFile } from "./timelines";
+import { codeFileFor, codeIn, timelineFile } from "./timelines";
 import type { FolderFacts } from "./sections/next-section";
 
 export interface ReportOptions {
@@ -23,6 +23,8 @@ export interface ReportOptions {
   isAnonymous?: boolean;
   /** The students on the roster who submitted nothing. */
   absent?: readonly Absent[] | undefined;
+  /** The paths of timelines that are about to be removed. */
+  outdated?: ReadonlySet<string>;
   facts?: Omit<FolderFacts, "waiting">;
   /** The version of the kit that made the grades, if they record it. */
   version?: string | undefined;
@@ -36,11 +38,12 @@ export interface ReportOptions {
 export function reportFiles(
   grades: readonly Grade[],
   folder: string,
-  { showHidden, isWithheld = false, isAnonymous = false, absent = [], facts, version }: ReportOptions,
+  { showHidden, isWithheld = false, isAnonymous = false, absent = [], facts, outdated, version }: ReportOptions,
 ): Map<string, string> {
   const built = (name: OutputName) => builtFile(name).toString("utf8");
   const implOf = (submission: string) =>
     isAnonymous ? undefined : join(folder, "submissions", folderName(submission));
+  const isCurrent = (file: string): boolean => !outdated?.has(file) && !outdated?.has(codeFileFor(file));
   const parts = { script: built("class-page.js"), style: built("class-page.css") };
   const missing = absent.filter(({ open }) => open === undefined);
   const withWaiting = { ...facts, waiting: absent.length - missing.length };
@@ -56,7 +59,7 @@ export function reportFiles(
       // The instructor's page also uses the timelines in the student's folder.
       const placesOf = ({ failure }: TestGrade): string[] => {
         const file = failure && timelineFile(failure.token);
-        return file === undefined ? [] : [file, `${open}${file}`];
+        return file === undefined ? [] : [file, `${open}${file}`].filter((place) => isCurrent(join(own, place)));
       };
       const impl = isInstructor ? implOf(grade.submission) : undefined;
       const released = isWithheld ? withoutCounterexamples(grade) : grade;

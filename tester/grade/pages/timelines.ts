@@ -4,7 +4,7 @@
  * takes its place.
  */
 import { rmSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { isFile, namesIn } from "../../base/disk";
 import { readPart } from "../../base/read-part";
 import { sha256 } from "../../base/platform/sha256";
@@ -129,19 +129,26 @@ function keyIn(path: string): string | undefined {
 /** Matches the file names from {@link timelineFile} and {@link codeFileFor}, and their temporary `.new` files. */
 const TIMELINE_NAME = /^[a-z0-9-]+-\d+\.(html|code)(\.new)?$/;
 
-/** Removes timelines that are outdated, incomplete or no longer wanted. Files that raftlab didn't write stay. */
-export function removeOtherTimelines(all: readonly WantedTimeline[], folder: string): void {
+/** Returns the paths of the timelines that are outdated, incomplete or no longer wanted. */
+export function otherTimelines(all: readonly WantedTimeline[], folder: string): string[] {
   const known = new Set(all.map(({ file }) => join(folder, file)));
   const current = new Set(all.flatMap((each) => pathsOf(each, folder).map((path) => `${path} ${each.key}`)));
   const within = (path: string): string[] => namesIn(path).map((name) => join(path, name));
-  for (const page of PAGE_FOLDERS.flatMap((name) => within(join(folder, name)))) {
-    for (const file of within(join(page, TIMELINES)).filter((each) => TIMELINE_NAME.test(basename(each)))) {
-      const key = keyIn(file);
-      const isOurs = key !== undefined || known.has(file) || file.endsWith(".new");
-      if (isOurs && !current.has(`${file} ${key}`)) rmSync(file);
-    }
-    removeIfEmpty(join(page, TIMELINES));
-    removeIfEmpty(page);
+  const pages = PAGE_FOLDERS.flatMap((name) => within(join(folder, name)));
+  const files = pages.flatMap((page) => within(join(page, TIMELINES)));
+  return files.filter((file) => {
+    if (!TIMELINE_NAME.test(basename(file))) return false;
+    const key = keyIn(file);
+    const isOurs = key !== undefined || known.has(file) || file.endsWith(".new");
+    return isOurs && !current.has(`${file} ${key}`);
+  });
+}
+
+export function removeOtherTimelines(all: readonly WantedTimeline[], folder: string): void {
+  for (const file of otherTimelines(all, folder)) {
+    rmSync(file);
+    removeIfEmpty(dirname(file));
+    removeIfEmpty(dirname(dirname(file)));
   }
 }
 

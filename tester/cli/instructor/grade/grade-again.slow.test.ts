@@ -70,7 +70,11 @@ test("the outputs reflect an adjustment and a dropped student, and the old grade
   expect(read("report.html")).toContain("Cyd Fenn");
   expect(existsSync(join(out, "anonymous"))).toBe(false);
   const left = Object.keys(filesIn(out)).filter((path) => path.includes("cyd"));
-  expect(left.sort()).toEqual(["earlier/1/submissions/cyd/raft.ts", "students/cyd/mail.txt"]);
+  expect(left.sort()).toEqual([
+    "earlier/1/students/cyd/index.html",
+    "earlier/1/submissions/cyd/raft.ts",
+    "students/cyd/mail.txt",
+  ]);
   expect(read("earlier/1/grades.csv")).toBe(first["grades.csv"]);
 });
 

@@ -1,5 +1,6 @@
 /** `raftlab grade` and `merge`. These commands parse options and print; tester/grade/ does the work. */
 import { countFrom, type ChoiceTexts } from "../../../grade/options";
+import { adjustClass } from "../../../grade/class/adjust-class";
 import { gradeClass } from "../../../grade/class/grade-class";
 import type { GradeOptions } from "../../../grade/class/resolve-options";
 import { mergeFolders, type MergeOptions } from "../../../grade/class/merge-folders";
@@ -15,14 +16,15 @@ type GradeAsked = ChoiceTexts &
     verify?: string;
   };
 
-export async function grade(folder: string, asked: GradeAsked): Promise<number> {
+export async function grade(folder: string | undefined, asked: GradeAsked): Promise<number> {
   const options = {
     ...valuesFrom(asked),
     forget: forgottenFrom(asked.forget),
     verify: asked.verify === undefined ? undefined : countFrom(asked.verify, "verify"),
-    ...resourcesFrom(asked),
+    env: process.env,
   };
-  return (await gradeClass(folder, options, printer, interruptSignal())).exitCode;
+  if (folder === undefined) return adjustClass(options, printer);
+  return (await gradeClass(folder, { ...options, ...resourcesFrom(asked) }, printer, interruptSignal())).exitCode;
 }
 
 export function merge(folders: readonly string[], options: MergeOptions): number {

@@ -4,7 +4,7 @@ import { fixed, line, shown, shownLine, type Shown } from "../../../base/text/sh
 import { isLabGraded, type Unit } from "../../../grade/result";
 import type { Listener } from "../../../grade/listener";
 import { fitToWidth } from "../../../report/terminal/wrap";
-import { progressOn } from "../../../report/terminal/progress";
+import { noProgress, progressOn, type Progress } from "../../../report/terminal/progress";
 import { widthOf } from "../../../report/terminal/width";
 import { say, sayAside } from "../../say";
 
@@ -12,11 +12,20 @@ import { say, sayAside } from "../../say";
 export const printer: Listener = {
   result: (text) => say(fittedTo(process.stdout, shownLine(text))),
   note: (text) => sayAside(fittedTo(process.stderr, shownLine(text))),
-  progress: (what) => progressOn(process.stderr, what),
+  progress: (what) => (process.stderr.isTTY || what === "lab parts" ? progressOn(process.stderr, what) : inLines(what)),
   graded: (unit, done, total) => {
     if (!process.stderr.isTTY) sayAside(line`${done}/${total} ${lineOf(unit)}`);
   },
 };
+
+const STEPS_A_LINE = 25;
+
+function inLines(what: "previews" | "timelines"): Progress {
+  const update = (done: number, total: number): void => {
+    if (done % STEPS_A_LINE === 0) sayAside(line`${done}/${total} ${what}`);
+  };
+  return { ...noProgress, update };
+}
 
 /** Wraps a message for a terminal, unless that could split an option or a path that the user may copy. */
 export function fittedTo(stream: { isTTY?: boolean; columns?: number }, text: Shown, env = process.env): Shown {

@@ -1,0 +1,138 @@
+/** Applies a graded folder's adjustments to its stored results, owners and times. Nothing is run or matched again. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import * as z from "zod";
+import { isFile } from "../../base/disk";
+import { indexBy } from "../../base/group-by";
+import { UsageError } from "../../base/usage-error";
+import { withDefaults } from "../../course/course";
+import { RELEASES } from "../../course/defaults";
+import { applyAdjustments, areSame } from "../folder/adjustments-file";
+import { classListOf, type ClassList } from "../folder/class-list";
+import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
+import { HeldFolder, pastOf, type EarlierGrading } from "../folder/graded-folder";
+import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
+import type { RememberedOptions } from "../folder/memory-file";
+import { AssignmentCheck, partsIn } from "../folder/one-assignment";
+import { CANVAS_FILE, GRADEBOOK_FILE } from "../folder/outputs";
+import { markOutdated, tellOutdated } from "../folder/resubmissions";
+import { joinLists, reusedChoices } from "../folder/saved-options";
+import { withHandGrades } from "../hand-graded";
+import { noListener, tellSummary, type Listener } from "../listener";
+import { CHOICES, choicesIn, optionOf, type Choices } from "../options";
+import { pageFolder } from "../pages/markup";
+import { defaultsOf } from "../provenance";
+import { hasTotal, type Grade, type GradesFile } from "../result";
+import { rosterFrom } from "../roster/roster-options";
+import { Publication } from "./publication";
+import type { GradeOptions } from "./resolve-options";
+import { authorsIn, wantedBy } from "./stored-class";
+
+type AdjustOptions = Omit<GradeOptions, "jobs" | "timeoutMs" | "confined">;
+
+/** What this command can set or forget. Everything else decides how the class is tested, matched or timed. */
+const ADJUSTABLE = /^(gradebook.*|format|anonymous|adjustments)$/;
+
+/** @returns the exit code @throws UsageError, MachineFault */
+export function adjustClass(typed: AdjustOptions, listener: Listener): number {
+  checkOptions(typed);
+  const held = new HeldFolder(typed.out, listener);
+  try {
+    held.copies.restore();
+    const stored = gradesFileIn(typed.out);
+    const defaults = RELEASES.find((each) => each === (stored.provenance && defaultsOf(stored.provenance)));
+    return withDefaults(defaults, () => adjust(stored, typed, listener));
+  } finally {
+    held.release();
+  }
+}
+
+function checkOptions(typed: AdjustOptions): void {
+  const { out, forget = [] } = typed;
+  const command = `raftlab grade CLASS --out ${out}`;
+  if (!hasGrades(out)) throw new UsageError(`${out} has no grades yet. Name the folder of submissions: ${command}`);
+  if (typed.gradebook !== undefined && !isFile(typed.gradebook))
+    throw new UsageError(`--gradebook: there is no file ${typed.gradebook}.`);
+  const names = [...CHOICES, "only", "failed", "force", "compare", "verify"] as const;
+  const given = [...names.filter((name) => typed[name] !== undefined), ...forget];
+  const other = given.find((name) => !ADJUSTABLE.test(name));
+  if (other !== undefined)
+    throw new UsageError(
+      `--${optionOf(other)} needs the folder of submissions, as in ${command}. To apply only the adjustments, leave it out.`,
+    );
+}
+
+function adjust(stored: GradesFile, typed: AdjustOptions, listener: Listener): number {
+  const { out, env } = typed;
+  const past = pastOf(out, listener);
+  listener.note(`Adjusting the grades in ${out}. Changes to files, the roster or the settings need the class folder.`);
+  const check = new AssignmentCheck(out, past, partsIn(stored));
+  const folder = { out, memory: memoryAfter(typed, past.memory!) };
+  const { adjustments, memory } = adjustmentsIn(folder, listOf(stored, folder.memory.choices), check, listener);
+  const adjusted = { ...stored, grades: applyAdjustments(stored.grades, adjustments) };
+  const graded = withHandGrades(markOutdated(adjusted, [stored]));
+  const { grades } = graded;
+  const changed = grades.filter((grade, i) => hasChanged(stored.grades[i], grade));
+  const unchanged = grades.filter((grade) => !changed.includes(grade));
+  const contents = { graded, held: authorsIn(graded, memory.choices), sent: pagesIn(out, unchanged) };
+  const showHiddenRuns = memory.choices.showHiddenRuns ?? showedHiddenRuns(stored);
+  const wanted = wantedBy(memory, grades, { out, env, showHiddenRuns, ...gradebookToFill(typed, past) }, listener);
+  const publication = new Publication(contents, wanted, past, listener);
+  publication.write();
+  const code = tellGrades(grades, out, listener);
+  if (!grades.every(hasTotal)) listener.result("To grade a submission again, add the class folder to the command.");
+  tellUnusedAdjustments(adjustments, grades, listener);
+  tellOutdated(grades, stored, listener);
+  publication.tell();
+  const pages = changed.map((grade) => join(out, pageOf(grade)));
+  tellSummary("Send these pages again:", pages, listener.result);
+  if (changed.length === 0) listener.result("No adjustment has changed, so every grade stays as it is.");
+  return code;
+}
+
+function memoryAfter(typed: AdjustOptions, memory: RememberedOptions): RememberedOptions {
+  const { forget = [] } = typed;
+  const reused = reusedChoices(memory, typed, forget);
+  return {
+    ...memory,
+    choices: { ...reused, ...choicesIn(typed), ...joinLists([reused, typed]) },
+    carried: forget.includes("adjustments") ? undefined : memory.carried,
+  };
+}
+
+/** Grades store only one id and one login. If the roster is still readable, a row may use a student's other ones. */
+function listOf(stored: GradesFile, { roster }: Choices): ClassList {
+  const graded = indexBy(stored.grades, "submission");
+  const inOtherShards = stored.provenance?.submissions.map(({ name }) => name).filter((name) => !graded.has(name));
+  try {
+    return classListOf(stored, inOtherShards, rosterFrom(roster, {}, noListener)?.students);
+  } catch {
+    return classListOf(stored, inOtherShards);
+  }
+}
+
+/** The export may be gone, or be the next lab's by now, so the folder's own gradebook is filled in again. */
+function gradebookToFill({ out, gradebook, forget }: AdjustOptions, { written }: EarlierGrading): Choices {
+  if (gradebook !== undefined || forget?.includes("gradebook")) return {};
+  const own = [GRADEBOOK_FILE, CANVAS_FILE].filter((name) => written.has(name)).map((name) => join(out, name));
+  return choicesIn({ gradebook: own.find(isFile) });
+}
+
+/** A folder remembers this as an option only if it didn't come from the settings. */
+function showedHiddenRuns({ provenance }: GradesFile): boolean {
+  const pages = z.object({ showHiddenRuns: z.literal(true) });
+  return z.object({ grading: z.object({ pages }) }).safeParse(provenance?.settings).success;
+}
+
+function hasChanged(before: Grade, after: Grade): boolean {
+  return !areSame(before.adjustments, after.adjustments) || hasTotal(before) !== hasTotal(after);
+}
+
+function pageOf({ submission }: Grade): string {
+  return `${pageFolder("students", submission)}/index.html`;
+}
+
+function pagesIn(out: string, grades: readonly Grade[]): Map<string, string> {
+  const paths = grades.map(pageOf).filter((path) => isFile(join(out, path)));
+  return new Map(paths.map((path) => [path, readFileSync(join(out, path), "utf8")]));
+}
