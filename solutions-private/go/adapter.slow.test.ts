@@ -255,7 +255,6 @@ withGo.each([
   ['import "time"; var _, _ = time.Later, time.Sleap', "undefined: time.Sleap"],
   ['import "testing/later"; var _, _ = later.A, missing', "undefined: missing"],
   ['import "C"', 'imports "C"; a submission may import only'],
-  ['import "example.com/other"', "a submission may import only"],
   ['import "raftlab/host"', "a submission may import only"],
   ['import "6.824/raft"', "creates an import cycle"],
   ["//go:linkname a runtime.b\nvar a int", "uses //go:linkname, which isn't allowed"],
@@ -270,6 +269,11 @@ withGo.each(["var _ = votse", "func f() { g() { }"])("%j is an error even if go.
   expect(await build({ "go.mod": "module m\ngo 1.27", "raft/raft.go": `package raft\n${code}` })).toMatchObject({
     ok: false,
   });
+});
+
+withGo("an outside module gives no grade", async () => {
+  const building = build({ "raft/raft.go": 'package raft\nimport "example.com/other"' });
+  await expect(building).rejects.toThrow('"example.com/other", which raft/raft.go:2 imports, so there is no grade');
 });
 
 withGo("a file without a package clause is left to the compiler", async () => {

@@ -40,7 +40,7 @@ test("every mutant's patch applies to the reference", () => {
 test("a Go submission gets a one-line error if Go isn't installed", async () => {
   const { stdout, stderr, code } = await raftlab(["test", "2a", "--impl", GO_REFERENCE], { env: { PATH: scratch } });
   expect((stdout + stderr).replace(/\s+/g, " ")).toContain(
-    `This submission is written in Go: install Go ${recordedVersion()} from`,
+    `Code in Go needs the go command: install Go ${recordedVersion()} from`,
   );
   expect(code).toBe(3);
 });

@@ -65,6 +65,29 @@ extraWithGo("CMU's Raft passes under both sets of names, and a bug in it fails",
   );
 });
 
+const OTHER_SIGNATURES: GoChange[] = [
+  [
+    "raft/types.go",
+    "",
+    "package raft\ntype (Payload interface{}; Bytes []byte; Disk interface{ RaftStateSize() int })",
+  ],
+  ["raft/raft.go", "\tCommand interface{}\n}", "Command Payload\n}\ntype Peers []*labrpc.ClientEnd"],
+  [
+    "raft/raft.go",
+    "Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan ApplyMsg) *Raft {",
+    "Make(peers Peers, me int, disk Disk, applyCh chan ApplyMsg) *Raft {\npersister := disk.(*Persister)",
+  ],
+  ["raft/raft.go", "Start(command interface{})", "Start(command Payload)"],
+  ["raft/raft.go", "GetState() (", "GetState(isLocked ...bool) ("],
+  ["raft/raft.go", "Kill() {", "Kill(reasons ...string) {"],
+  ["raft/snapshot.go", ") Snapshot(index int, snapshot []byte)", ") Snapshot(index int, snapshot Bytes)"],
+  ["kvraft/client.go", "Append(key, value string) {", "Append(key, value string) string { return"],
+];
+
+withGo.each(["2d/install-after-crash", "3a/lost-answers"])("%s takes other legal signatures", async (name) => {
+  expect(await failures(writeForm(OTHER_SIGNATURES, newFolder()), [name])).toEqual([]);
+});
+
 withGo("a message about applyCh uses the skeleton's names", async () => {
   const negative: GoChange = [
     "raft/raft.go",

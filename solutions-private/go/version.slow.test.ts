@@ -22,7 +22,13 @@ function claiming(version: string): NodeJS.ProcessEnv {
   return { PATH: `${scratch}${delimiter}${process.env.PATH}` };
 }
 
-(HAS_GO && process.platform !== "win32" ? test : test.skip).each([
+const withGo = HAS_GO && process.platform !== "win32" ? test : test.skip;
+
+withGo("doctor says that a Go is too old", async () => {
+  expect((await raftlab(["doctor"], { env: claiming("1.19.8") })).stdout).toContain("version of Go is too old");
+});
+
+withGo.each([
   ["replay", "2a/initial-election/1", "--impl", impl],
   ["doctor"],
   ["grade", join(scratch, "class"), "--out", join(scratch, "out"), ...ONE_RUN],

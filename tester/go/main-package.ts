@@ -45,14 +45,30 @@ export function raftFile(skeleton: Skeleton, folders: ImportedFolders, raft: rea
   const needsInts =
     skeleton.allows.includes("int-commands") && raft.some(({ text }) => codeOf(text).includes(".(int)"));
   const server = `realm.Raft(${skeleton.adapter === undefined ? own : "adapted"}, ${persister}, boot)`;
-  return serverFile(skeleton, folders, server, `codec.NumbersCommands = ${needsInts}`);
+  const calls = raftCalls(`${skeleton.adapter === undefined ? `raft.${make}` : "adapted"}(nil, 0, ${persister}, nil)`);
+  return serverFile(skeleton, folders, server, `codec.NumbersCommands = ${needsInts}\n${calls}`);
 }
+
+/** Returns calls like those of the course's tester. They never run, but the compiler checks their types. */
+function raftCalls(raft: string): string {
+  return `_ = func(command any) ([]int, bool) {
+  index, term, isAccepted := ${raft}.Start(command)
+  current, isLeader := ${raft}.GetState()
+  return []int{index, term, current}, bool(isAccepted) && bool(isLeader)
+}`;
+}
+
+const CLERK_CALLS = `_ = func(text string) string {
+  kvraft.MakeClerk(nil).Put(text, text)
+  kvraft.MakeClerk(nil).Append(text, text)
+  return kvraft.MakeClerk(nil).Get(text)
+}`;
 
 /** Returns the main file of Lab 3. */
 export function storeFile(skeleton: Skeleton, folders: ImportedFolders): SubmittedFile {
   const server = "realm.KVServer(kvraft.StartKVServer(boot.Peers, boot.Me, disk.RaftlabPersister(), boot.Limit))";
-  const clerk = "realm.NewClerk = func(ends []*labrpc.ClientEnd) realm.Clerk { return kvraft.MakeClerk(ends) }";
-  return serverFile(skeleton, folders, server, clerk);
+  const clerk = "realm.NewClerk = func(ends []*labrpc.ClientEnd) any { return kvraft.MakeClerk(ends) }";
+  return serverFile(skeleton, folders, server, `${clerk}\n${CLERK_CALLS}`);
 }
 
 function pairsOf(names: Readonly<Record<string, string>>): string {

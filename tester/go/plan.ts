@@ -315,6 +315,8 @@ class Planner {
   private noteMissing(file: string, { text: path, line }: Mention, imported: Imported): void {
     const why = imported.kind === "own" ? ", which doesn't exist" : `; ${RULE}`;
     if (imported.kind === "own" && isCoursePackage(imported.folder)) this.plan.testerNames.push(path);
+    else if (imported.kind === "outside")
+      this.plan.gap ??= `can't download the package ${JSON.stringify(path)}, which ${file}:${line} imports`;
     else if (imported.kind === "standard" && this.world.mayBecomeStandard(path))
       this.plan.unknown.push({ file, line, name: `the package ${path}` });
     else this.plan.problems.push({ file, line, text: `imports ${JSON.stringify(path)}${why}` });

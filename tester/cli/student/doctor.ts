@@ -62,11 +62,10 @@ async function checkSandbox(confinement: Confinement, signal: AbortSignal): Prom
 /** Checks an optional language. Returns false only if it is installed and its control program fails. */
 async function checkLanguage(language: Language, confinement: Confinement, signal: AbortSignal): Promise<boolean> {
   const { name } = language;
-  const recorded = language.recordedVersion();
-  const version = await language.version().catch(() => undefined);
-  if (version === undefined) {
-    printRow(name, `not available: only submissions in ${name} need it`);
-    if (recorded !== undefined) printRow("", `The course uses ${name} ${recorded}.`);
+  const version = await language.version().catch((error: Error) => error);
+  if (typeof version !== "string") {
+    printRow(name, version.message);
+    printRow("", `Only submissions in ${name} are affected.`);
     return true;
   }
   const failure = await runControl({ confinement, signal, staging: tmpdir(), language });

@@ -56,7 +56,7 @@ async function go(args: readonly string[], settings: NodeJS.ProcessEnv): Promise
     return (await promisify(execFile)("go", args, options)).stdout;
   } catch (error) {
     const { code, stderr, message } = error as NodeJS.ErrnoException & { stderr?: string };
-    if (code === "ENOENT") throw new MachineFault(`This submission is written in Go: ${advice()}.`);
+    if (code === "ENOENT") throw new MachineFault(`Code in Go needs the go command: ${advice()}.`);
     const { GOTOOLCHAIN: pin = LOCAL } = settings;
     const reason = (stderr || message)
       .trim()
@@ -93,7 +93,7 @@ let found: Toolchain | undefined;
 export async function toolchain(): Promise<Toolchain> {
   if (found !== undefined) return found;
   if (!existsSync(join(kitRoot(), GO_INSIDE)))
-    throw new MachineFault("This submission is written in Go, but the autograder was bundled without --go.");
+    throw new MachineFault("The autograder can't build Go, because it was bundled without --go.");
   const pin = await readPinnedRelease();
   const printed = await go(["env", "GOVERSION", "GOROOT", "GOTOOLDIR", "GOCACHE"], { ...SETTINGS, GOTOOLCHAIN: pin });
   const [version, root, tools, cache] = printed.split(/\r?\n/);

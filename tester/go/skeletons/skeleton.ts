@@ -56,7 +56,7 @@ export interface Skeleton {
 
 /**
  * What MIT's tester doesn't check, nor those that derive from it. They read `applyCh` only in the Raft labs, and look
- * for repeats only if they take snapshots. They try again if `Start` returns another term than `GetState`. They
+ * for repeats only if they take snapshots. They try five times if `Start` returns another term than `GetState`. They
  * compare terms only between servers, and notice an early commit only if the leader is cut off from the majority.
  *
  * Students choose their skeleton with their files, so all that share a lab part must list the same laws for it. That is

@@ -24,7 +24,7 @@ var (
 func makeClerk(servers, client, serial int) {
 	counters := FindCounters()
 	Predecessors(client, func() { NewClerk(labrpc.Ends(servers)) })
-	clerk = NewClerk(labrpc.Ends(servers))
+	clerk, _ = as[Clerk](NewClerk(labrpc.Ends(servers)))
 	counters.Spread(serial)
 }
 
@@ -54,7 +54,7 @@ func KVServer(made any) any {
 }
 
 // raftIn returns the server's rf field, as the course's tester does. If there is none, it returns any field that holds a Raft.
-func raftIn(server reflect.Value) (found peer) {
+func raftIn(server reflect.Value) (found any) {
 	if server.Kind() != reflect.Struct || !server.CanAddr() {
 		return nil
 	}
@@ -63,8 +63,8 @@ func raftIn(server reflect.Value) (found peer) {
 		if err != nil || field.IsZero() {
 			continue
 		}
-		value, is := reflect.NewAt(each.Type, field.Addr().UnsafePointer()).Elem().Interface().(peer)
-		if is && (found == nil || each.Name == "rf") {
+		value := reflect.NewAt(each.Type, field.Addr().UnsafePointer()).Elem().Interface()
+		if IsRaft(value) && (found == nil || each.Name == "rf") {
 			found = value
 		}
 	}

@@ -21,7 +21,7 @@ func answer(number int, name, args string) {
 
 // IsRaft reports whether a value has the methods that every edition's Raft has.
 func IsRaft(value any) bool {
-	_, is := value.(peer)
+	_, is := as[peer](value)
 	return is
 }
 
@@ -31,5 +31,5 @@ func Hold(made any) {
 		host.Tell(host.Breach, "the server's constructor must call raft.Make, and return that Raft among its services")
 		return
 	}
-	adopt(made.(peer))
+	adopt(made)
 }

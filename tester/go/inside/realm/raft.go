@@ -24,6 +24,8 @@ type state struct {
 
 var (
 	raft peer
+	// The same Raft with its own type, which may have further methods.
+	ownRaft any
 	// The latest result of GetState, and the latest result reported to the host.
 	latest, reported = state{term: -1}, state{term: -1}
 	// The number of the pending call to GetState, or 0.
@@ -31,9 +33,9 @@ var (
 	asks   = make(chan struct{}, 1)
 )
 
-func adopt(found peer) {
-	raft = found
-	made := any(found)
+func adopt(made any) {
+	ownRaft = made
+	raft, _ = as[peer](made)
 	if adapter, is := made.(interface{ RaftlabAdapts() any }); is {
 		made = adapter.RaftlabAdapts()
 	}
@@ -115,7 +117,7 @@ func callMethod(count int) {
 	}
 	spawn(func() {
 		<-ready
-		found := reflect.ValueOf(raft).MethodByName(name)
+		found := reflect.ValueOf(ownRaft).MethodByName(name)
 		if args, fit := argumentsFor(found, texts); fit {
 			found.Call(args)
 		} else {

@@ -62,7 +62,7 @@ var Skeleton = struct {
 // NewServer and NewClerk are set by the main package that the build generates.
 var (
 	NewServer func(Boot) any
-	NewClerk  func([]*labrpc.ClientEnd) Clerk
+	NewClerk  func([]*labrpc.ClientEnd) any
 )
 
 var (
@@ -164,7 +164,7 @@ func boot(construct func()) {
 
 func killServer() {
 	isKilled = true
-	killable, is := server.(interface{ Kill() })
+	killable, is := as[interface{ Kill() }](server)
 	if isGone = !is; is {
 		spawn(killable.Kill)
 	}

@@ -17,21 +17,21 @@ const snapshotWithin = 6 * time.Millisecond
 var dueSnapshots = make(chan applyMsg, 64)
 
 // Raft creates a Raft, and runs the Lab 2 service on top of it.
-func Raft[Persister, Msg any, Channel ~chan Msg | ~chan<- Msg, Made peer](
-	construct func([]*labrpc.ClientEnd, int, Persister, Channel) Made, persister Persister, boot Boot,
+func Raft[Peers ~[]*labrpc.ClientEnd, Persister, Msg any, Channel ~chan Msg | ~chan<- Msg, Made any](
+	construct func(Peers, int, Persister, Channel) Made, persister any, boot Boot,
 ) any {
 	applyCh := make(chan Msg)
 	go serve(applyCh, boot.Limit)
-	made := construct(boot.Peers, boot.Me, persister, Channel(applyCh))
+	made := construct(boot.Peers, boot.Me, persister.(Persister), Channel(applyCh))
 	adopt(made)
 	return made
 }
 
 // Variadic adapts a Make that also takes optional arguments. The course's tester passes none.
-func Variadic[Persister, Channel, Option, Made any](
-	construct func([]*labrpc.ClientEnd, int, Persister, Channel, ...Option) Made,
-) func([]*labrpc.ClientEnd, int, Persister, Channel) Made {
-	return func(peers []*labrpc.ClientEnd, me int, persister Persister, applyCh Channel) Made {
+func Variadic[Peers, Persister, Channel, Option, Made any](
+	construct func(Peers, int, Persister, Channel, ...Option) Made,
+) func(Peers, int, Persister, Channel) Made {
+	return func(peers Peers, me int, persister Persister, applyCh Channel) Made {
 		return construct(peers, me, persister, applyCh)
 	}
 }
@@ -59,7 +59,7 @@ type condInstaller interface {
 
 // installer returns the Raft, if it has that interface and its course's service uses it.
 func installer() (condInstaller, bool) {
-	asked, is := raft.(condInstaller)
+	asked, is := as[condInstaller](ownRaft)
 	return asked, is && !Skeleton.InstallsAtOnce
 }
 
@@ -118,7 +118,7 @@ var snapshotted int
 
 func takeSnapshot(due applyMsg) {
 	<-ready
-	compacting, is := raft.(interface{ Snapshot(int, []byte) })
+	compacting, is := as[interface{ Snapshot(int, []byte) }](ownRaft)
 	if !is {
 		host.Tell(host.Breach, "Raft has no method Snapshot(index int, snapshot []byte), which the course has required since 2021")
 	} else if due.index > max(restored, snapshotted) {
