@@ -167,6 +167,11 @@ test.each(covert)("$name finds no channel between shared realms", async (beast) 
 test.each([
   "try { Math.random = () => 0.5; } catch {}",
   "(() => { try { Math.random = () => 0.5; } finally { return; } })();",
+  "try { Array.prototype.last = 1; } catch {}",
+  "try { delete Math.abs; } catch {}",
+  "try { Object.setPrototypeOf(Math, null); } catch {}",
+  "try { Error.prototype.name = 'Own'; } catch {}",
+  "try { console.log(RegExp.$1); } catch {}",
   `Reflect.set(Math, "random", () => 0.5);`,
   `Reflect.defineProperty(Array.prototype, "last", {});`,
   `(async () => { ({}).constructor = 1; })().catch(() => {});`,
@@ -180,6 +185,7 @@ test.each([
    if (String(new Own()) !== "Own: Own" || new SyntaxError().name !== "SyntaxError") throw new Error();`,
   `import { setTimeout as wait } from "node:timers/promises";
    wait(1, 0, { signal: AbortSignal.abort() }).then(undefined, (error) => { if (error.name !== "AbortError") throw error; });`,
+  "try { [][0].term = [][0].term; } catch {} Promise.reject(new TypeError('no reply')).catch(() => {});",
   "try { JSON.parse('{'); } catch { Reflect.set({}, 'a', 1); } Promise.reject(new Error()).catch(() => {});",
   `import assert from "node:assert"; import { EventEmitter } from "node:events"; import "node:crypto";
    import "node:timers/promises"; assert.throws(() => assert.equal(1, 2)); new EventEmitter().on("a", () => {}).emit("a");

@@ -4,7 +4,7 @@
  * A write to a built-in then fails the run, also if `try` or a promise's `catch` hides the error. The host repeats
  * the run in fresh realms, where the write works.
  */
-import { apply, inherits, put, TypeErrorBuiltin } from "./builtins";
+import { apply, execOf, getOwnPropertyDescriptor, inherits, put, TypeErrorBuiltin } from "./builtins";
 import { loadInspect } from "./console";
 import { reportViolation } from "./thrown";
 
@@ -71,10 +71,18 @@ let isFrozen = false;
 const TypeErrorPrototype = TypeError.prototype;
 const REFUSED = "this server may have tried to change a built-in";
 
-/** Returns an error that the submission is about to catch. Any TypeError may be due to a frozen built-in. */
+/** Matches the messages of the errors that freezing can cause. */
+const DUE_TO_FREEZING = /read.only|extensible|configurable|(define|delete) property|frozen|sealed|on proxy|last match/;
+
+function mayBeDueToFreezing(error: unknown): boolean {
+  if (typeof error !== "object" || error === null || !inherits(error, TypeErrorPrototype)) return false;
+  const message: unknown = getOwnPropertyDescriptor(error, "message")?.value;
+  return typeof message === "string" && execOf(DUE_TO_FREEZING, message) !== null;
+}
+
+/** Returns an error that the submission is about to catch. */
 export function noteCaught(error: unknown): unknown {
-  if (isFrozen && typeof error === "object" && error !== null && inherits(error, TypeErrorPrototype))
-    reportViolation(REFUSED);
+  if (isFrozen && mayBeDueToFreezing(error)) reportViolation(REFUSED);
   return error;
 }
 
