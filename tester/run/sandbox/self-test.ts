@@ -1,3 +1,4 @@
+import { existsSync, readFileSync } from "node:fs";
 import { system } from "../../base/platform/system";
 import { kitRoot } from "../../base/kit-root";
 import { limitsOf, MEMORY_LIMIT_MB } from "../limits";
@@ -21,6 +22,14 @@ function toolsHere(): Tools | { missing: string } {
   return setpriv === undefined ? { missing: "setpriv (util-linux) is not installed" } : { bwrap, prlimit, setpriv };
 }
 
+const RESTRICTION = "apparmor_restrict_unprivileged_userns";
+
+/** Returns a sentence to append, if the kernel restricts user namespaces as Ubuntu's does since 24.04. */
+export function appArmorAdvice(setting = `/proc/sys/kernel/${RESTRICTION}`): string {
+  if (!existsSync(setting) || readFileSync(setting, "utf8").trim() !== "1") return "";
+  return `. AppArmor restricts user namespaces here: run "sudo sysctl -w kernel.${RESTRICTION}=0" to allow them`;
+}
+
 /** Finds the sandbox tools, and tests them by starting the same kind of child that grading uses. */
 export function findStrict(): Strict {
   const tools = toolsHere();
@@ -30,5 +39,5 @@ export function findStrict(): Strict {
   const { code, error, said } = runToEnd(launchOf(command, sandbox), SELF_TEST_LIMIT_MS);
   if (code === 0) return { sandbox };
   const why = said.trim().split("\n")[0] || error || `exit code ${code}`;
-  return { missing: `it doesn't work on this machine (${why})` };
+  return { missing: `it doesn't work on this machine (${why})${appArmorAdvice()}` };
 }
