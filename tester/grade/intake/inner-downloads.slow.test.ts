@@ -116,6 +116,7 @@ describe.each([
   test("any other folder that may be a student's is listed", () => {
     const note = jest.fn();
     const paths = ["monday/ivo", "bo/bo-final", "cy/my-raft-lab2", "di/src", "di/figures", "ed-late/6.824"];
+    paths.push("flo/src/github.com/cmu440/raft", "gus/src/kvraft");
     const files = Object.fromEntries(paths.map((path) => [`${path}/raft.ts`, CODE]));
     const { rows } = ledgerFor(files, roster, { ...noListener, note });
     expect(rows.filter(({ state }) => state !== "graded")).toEqual([]);

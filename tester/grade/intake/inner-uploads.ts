@@ -19,6 +19,9 @@ import { IN_REPOSITORY } from "../candidate/submission";
 
 const DEPTH_MAX = 3;
 
+/** Matches a source file, or a folder that comes with a course's skeleton. */
+const CODE_NAME = /\.(ts|go)$|^(github\.com|cmu440|labrpc|(kvraft|kvsrv|shardkv)1?)$/i;
+
 export interface Upload extends AuthorInfo {
   /** The name that the submission would have in the class folder. */
   owner: string;
@@ -77,10 +80,7 @@ function uploadsAt(tree: Tree, folder: Path, clues: UploadClues): Upload[] {
   const read = readNames(names, clues.roster);
   if (read.size > 0 && read.size === names.length)
     return [...read.values()].map((upload) => ({ ...upload, source: upload.platform }));
-  if (
-    names.some((name) => IN_REPOSITORY.test(name) || /\.(ts|go)$/i.test(name)) ||
-    all.some(({ name }) => name === ".git")
-  )
+  if (names.some((name) => IN_REPOSITORY.test(name) || CODE_NAME.test(name)) || all.some(({ name }) => name === ".git"))
     return [];
   const exported = gradescopeUploads(tree, folder, all);
   if (exported.length > 0) return exported;
