@@ -9,7 +9,7 @@ import { TOKEN_FILE } from "../report/run-commands";
 import { protocols } from "../protocols/protocols";
 import { defaultLabs, defaultProtocol, labPart, labsAbout, protocolOfLab } from "../course/registry";
 import { MAX_SEED, parseSeed, parseSeeds, SEED_FORMS, type SeedChoice } from "../course/tiers";
-import { parseToken, TOKEN_FORM } from "../course/token";
+import { parseToken, TOKEN_FORM, tokenOf } from "../course/token";
 import type { ListedScenario } from "../course/choose-tests";
 import type { RunName } from "../course/run-name";
 import { testNamed } from "./own/own-files";
@@ -49,7 +49,7 @@ export function chooseRun(text: string): ChosenRun {
 /** Like {@link chooseRun}, for a command that has nothing to show unless this version can repeat the run. */
 export function chooseRepeatableRun(text: string): ChosenRun {
   const chosen = chooseRun(text);
-  const why = whyUnrepeatable(chosen.run.scenario, parseEdits(chosen.run.edits));
+  const why = whyUnrepeatable(chosen.run.scenario, parseEdits(chosen.run.edits), tokenOf(chosen.run));
   if (why !== undefined) throw new UsageError(why);
   return chosen;
 }

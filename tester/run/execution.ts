@@ -1,6 +1,6 @@
 /** One execution of a scenario or an audit on a cluster, with its trace and the laws that check it. */
 import { endOfEvent } from "../base/platform/end-of-event";
-import type { Scenario, ScenarioContext } from "../course/scenario";
+import { tokenIn, type Scenario, type ScenarioContext } from "../course/scenario";
 import { RUN_BUDGETS } from "../engine/cluster/budget";
 import { ClusterEngine } from "../engine/cluster/cluster";
 import { layoutOf } from "../engine/cluster/layout";
@@ -147,6 +147,7 @@ function uncheckedIn(
 export class Execution {
   readonly trace = new Trace();
   readonly edited: Edits;
+  private readonly token: string;
   /** Set if the run plays a list of steps. */
   readonly playback: Playback | undefined;
   /** The violation that ended the run. */
@@ -182,6 +183,7 @@ export class Execution {
     private readonly options: RunOptions,
   ) {
     options.begins?.(edits);
+    this.token = tokenIn(test, { protocol: loaded.program.protocol, seed, edits });
     this.edited = new Edits(parseEdits(edits));
     // The prints that a heavy load drops take time too, but are no events.
     for (let i = 0; this.isHeavy && i < EXTENSIONS_MAX; i++) options.advances?.();
@@ -213,7 +215,7 @@ export class Execution {
     const takeover = edited.last("isolation", "continuation");
     this.cluster = this.newCluster(edited, undefined);
     const unknown =
-      whyUnrepeatable(scenario.name, edited.all) ??
+      whyUnrepeatable(scenario.name, edited.all, this.token) ??
       whyUnwalkable(scenario, edited.last("walk")) ??
       whyUnplayable(scenario);
     if (unknown !== undefined) {

@@ -25,6 +25,11 @@ test.each([
   expect(await replay(token)).toMatchObject({ token, verdict: "unknown", reason });
 });
 
+test("a retired token comes with the command that replays it", async () => {
+  const token = "2a/paused-leader/1+q45.6.stale-campaign";
+  expect((await replay(token)).reason).toContain(`git checkout 80e2fd33 && make replay TOKEN=${token} `);
+});
+
 test("a walk of this version is played", async () => {
   expect((await replay(`2a/random-faults/1+g3.17v${WALK_VERSION}`)).verdict).not.toBe("unknown");
 });

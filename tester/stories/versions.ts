@@ -24,8 +24,11 @@ export const RETIRED: ReadonlyMap<string, string> = new Map(
   }).flatMap(([version, names]) => names.split(/\s+/).map((name) => [name, version])),
 );
 
+/** The commits of the releases that still play those runs. */
+const COMMITS: Readonly<Partial<Record<string, string>>> = { "0.5": "22279ba5", "0.6": "80e2fd33" };
+
 /** Says which version can repeat this run, or returns undefined if this one can. */
-export function whyUnrepeatable(test: string, edits: readonly Edit[]): string | undefined {
+export function whyUnrepeatable(test: string, edits: readonly Edit[], token: string): string | undefined {
   const walks = ofKind(edits, "walk").filter(
     ({ version }) => version !== WALK_VERSION && version !== NARROW_WALK_VERSION,
   );
@@ -36,5 +39,10 @@ export function whyUnrepeatable(test: string, edits: readonly Edit[]): string | 
   const last = stories.sort().at(0) ?? (walks.length > 0 || OLD_WALKS.test(test) ? "0.6" : undefined);
   if (last === undefined) return undefined;
   const origin = version === undefined ? `${last} or earlier` : `0.${version}`;
-  return `This version of raftlab can't repeat this run, because its token comes from version ${origin}. Replay it with the version that made the token, which the student's page names.`;
+  const commit = version === undefined ? COMMITS[last] : undefined;
+  const advice =
+    commit === undefined
+      ? "Replay it with that version."
+      : `In a new clone of raftlab, run: git checkout ${commit} && make replay TOKEN=${token} IMPL=FOLDER`;
+  return `This version of raftlab can't repeat this run, because its token comes from version ${origin}. ${advice}`;
 }
