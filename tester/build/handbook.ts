@@ -9,6 +9,7 @@ import { writeWholeFile } from "../base/whole-file";
 import type { FolderContents } from "../base/written-folder";
 import type { FoundSection } from "../playground/handbook/section";
 import { escape } from "../report/markup";
+import { withoutFetching } from "../report/run-commands";
 
 const SEARCH_DATA = "handbook-search.js";
 
@@ -44,7 +45,7 @@ export function handbookPages(readings: FolderContents): HandbookPage[] {
     .map((path) => {
       const text = readings.get(path)!.toString("utf8");
       const markup = markdown
-        .render(text)
+        .render(withoutFetching(text))
         .replace(/(<a href="(?!\w+:)[^"#]*)\.md(?=["#])/g, "$1.html")
         // Let keyboard users scroll blocks that are wider than the screen.
         .replace(/<(pre|table)>/g, '<$1 tabindex="0">');

@@ -1,7 +1,7 @@
 /** Decides which failures of a grade get a counterexample, and words it for the student. */
 import { line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
 import { parseToken } from "../course/token";
-import { DEFAULT_IMPL, implOption, quoteArgument } from "../report/run-commands";
+import { DEFAULT_IMPL, implOption, quoteArgument, WHERE_TO_RUN } from "../report/run-commands";
 import { familyOf } from "../run/audit/family";
 import { failedOnHiddenSeed } from "./hidden";
 import {
@@ -45,7 +45,7 @@ export const COUNTEREXAMPLE_WORDS =
 
 /** The command has the whole token, because the student doesn't get the file in which a long one is usually kept. */
 export function counterexampleCommand({ token }: GradedCounterexample, impl = DEFAULT_IMPL): Shown {
-  return line`npx raftlab replay ${quoteArgument(token)}${implOption(impl)}`;
+  return line`npx --no-install raftlab replay ${quoteArgument(token)}${implOption(impl)}`;
 }
 
 /** Returns the text for a platform. The command has a line of its own, so that it is easy to copy. */
@@ -54,6 +54,7 @@ export function counterexampleText(counterexample: GradedCounterexample, impl?: 
     line`  ${shown(COUNTEREXAMPLE_WORDS)}`,
     ...counterexample.story.map((sentence, i) => line`    ${i + 1}. ${shownLine(sentence)}`),
     line``,
+    line`  ${shown(WHERE_TO_RUN)}`,
     line`  ${counterexampleCommand(counterexample, impl)}`,
   ]);
 }

@@ -1,6 +1,6 @@
 /** How the pages and the platforms present a graded failure to its author: its name, its rank and its paths. */
 import { parseToken } from "../course/token";
-import { DEFAULT_IMPL, implOption } from "../report/run-commands";
+import { DEFAULT_IMPL, implOption, WHERE_TO_RUN, withoutFetching } from "../report/run-commands";
 import { LONG_EVENTS } from "../run/limits";
 import { WALKS } from "../score/families";
 import { breaksOnlyUnchecked } from "../score/run";
@@ -55,15 +55,22 @@ export function ownPath(folder: string, file: string): string {
 
 /** Equal programs share their stored texts, which therefore put all files in starter/. This moves them to `folder`. */
 export function inFolder(text: string, folder = DEFAULT_IMPL): string {
-  return text
+  return withoutFetching(text)
     .replace(/(?<=^|[\s(])starter\/(?=\S+:\d)/g, () => ownPath(folder, ""))
-    .replace(/^ {2}Replay: +npx raftlab replay.*(\n {8,}\S+$)*/m, (command) => command + implOption(folder));
+    .replace(
+      /^ {2}Replay: +npx --no-install raftlab replay.*(\n {8,}\S+$)*/m,
+      (command) => command + implOption(folder),
+    );
+}
+
+function withWhereToRun(message: string): string {
+  return message.replace(/^ {2}Replay:/m, `  ${WHERE_TO_RUN}\n$&`);
 }
 
 export function withOwnPaths(grade: Grade): Grade {
   const ownTest = ({ failure, ...test }: TestGrade): TestGrade => ({
     ...test,
-    failure: failure && { ...failure, message: inFolder(failure.message, grade.folder) },
+    failure: failure && { ...failure, message: inFolder(withWhereToRun(failure.message), grade.folder) },
   });
   const ownLab = (lab: LabGrade): LabGrade => ({ ...lab, tests: lab.tests.map(ownTest) });
   return { ...grade, labs: grade.labs.map(ownLab), preview: grade.preview?.map(ownLab) };

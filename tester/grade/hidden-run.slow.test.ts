@@ -109,7 +109,9 @@ describe("a counterexample", () => {
     [...outputs].filter(([, text]) => text.includes(token)).map(([name]) => name);
 
   test.each(outputsOf(grade).filter(([name]) => name !== "github-annotations"))("is whole in %s", (name, output) => {
-    expect(output).toContain(`npx raftlab replay ${token}`);
+    expect(output).toContain(`npx --no-install raftlab replay ${token}`);
+    expect(output).toContain("run npm ci in it");
+    expect(output).not.toMatch(/npx(<[^>]*>| )+raftlab/);
     expect(output).toContain("S0 crashes");
     expect(output).not.toContain(String(SEED));
     if (name === "page") expect(output).not.toContain("<i>");

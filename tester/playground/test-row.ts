@@ -5,7 +5,7 @@ import { traceOf } from "../explain/parsed-trace";
 import type { ExplainedResult } from "../explain/explain";
 import { briefFailure } from "../report/brief-failure";
 import { codeContextOf } from "../report/code-context";
-import { DEFAULT_IMPL } from "../report/run-commands";
+import { DEFAULT_IMPL, withoutFetching } from "../report/run-commands";
 import { logSection, replayLine } from "../report/failure";
 import { failureName } from "../report/terminal/failure-name";
 import { notStartedText } from "../report/terminal/not-started";
@@ -35,7 +35,7 @@ export function rowOf(result: ExplainedResult, width: number): TestRow {
   const report = paragraph([
     ...briefFailure(runReport!, options, Infinity),
     ...printed,
-    replayLine(run.token, DEFAULT_IMPL),
+    withoutFetching(replayLine(run.token, DEFAULT_IMPL)),
   ]);
   return { name, verdict, title: failureName(result.title, run), note: run.violation?.title ?? "", report };
 }

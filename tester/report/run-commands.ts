@@ -15,6 +15,18 @@ export function quoteArgument(word: string): Shown {
   return /^[\w./\\:@+,=-]+$/.test(word) ? shownLine(word) : line`"${shownLine(word)}"`;
 }
 
+/**
+ * Rewrites the commands in a text that may be read where the kit isn't installed. There, a plain npx would offer to
+ * fetch whichever package has the kit's name.
+ */
+export function withoutFetching<Text extends string>(text: Text): Text {
+  return text.replace(/\bnpx(?=\s+raftlab\b)/g, "npx --no-install") as Text;
+}
+
+/** Accompanies such commands. */
+export const WHERE_TO_RUN =
+  "raftlab isn't on npm: get your instructor's handout, run npm ci in it, and run raftlab there. --impl names your code's folder.";
+
 /** The folder for the files of failed runs, relative to the kit's folder. */
 export const FAILURES = `${BUILT}/failures`;
 /** The maximum length of a token that is printed in a command. A longer one is stored in a file. */

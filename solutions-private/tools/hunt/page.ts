@@ -27,7 +27,7 @@ rule it is, and fix the program.
 2. Watch the program fail. The run is the same every time:
 
    \`\`\`sh
-   npx raftlab replay ${token} --impl hunt --log
+   npx --no-install raftlab replay ${token} --impl hunt --log
    \`\`\`
 
    With \`--html run.html\` instead of \`--log\`, you get a page that shows the run. You may add \`console.log\` to the program.
@@ -37,7 +37,7 @@ rule it is, and fix the program.
    Lab ${labName(lab)}:
 
    \`\`\`sh
-   npx raftlab test ${lab} --impl hunt --seeds grade
+   npx --no-install raftlab test ${lab} --impl hunt --seeds grade
    \`\`\`
 
 5. Submit \`raft.ts\` and \`hunt.ts\`.

@@ -47,8 +47,11 @@ export function pathOfSpec(spec: string, from: string): string | undefined {
   return path === undefined ? undefined : resolve(from, path);
 }
 
+export const NO_FETCH =
+  "# raftlab isn't on the npm registry, so npx must not fetch a package of that name.\nyes=false\n";
+
 /** Since version 12, npm refuses git and tarball URLs. `root` allows only those in the course's own package.json. */
-const NPMRC = "# Lets npm install raftlab from the URL in package.json.\nallow-git=root\nallow-remote=root\n";
+const ALLOW_URLS = "# Lets npm install raftlab from the URL in package.json.\nallow-git=root\nallow-remote=root\n";
 
 /** Whether an npm specifier is a URL, or a short form such as `owner/repository`. */
 function isUrl(spec: string): boolean {
@@ -64,7 +67,7 @@ export function newCourse(kit: string, spec: string, scope: Scope = "auto"): Map
     ["package.json", jsonFile(manifest)],
     ["tsconfig.json", jsonFile(TSCONFIG)],
     [".gitignore", `node_modules/\n${BUILT}/\n${PRIVATE}`],
-    ...(isUrl(spec) ? [[".npmrc", NPMRC] as const] : []),
+    [".npmrc", NO_FETCH + (isUrl(spec) ? ALLOW_URLS : "")],
     ...versionFiles(kit),
     ...Object.entries(TEMPLATES).map(([path, name]): [string, string] => [path, readTemplate(name)]),
   ]);

@@ -7,7 +7,7 @@ import { UsageError } from "../../base/usage-error";
 import { folderWith } from "../../build/course/course.fixture";
 import { manifestIn } from "../../build/installed/find-course";
 import { vendoredKit } from "../../build/installed/vendored-kit";
-import { newCourse } from "../../build/installed/new-course";
+import { NO_FETCH, newCourse } from "../../build/installed/new-course";
 import { packedFiles } from "../../build/installed/packed-files";
 import { kitVersion } from "../../run/kit-identity";
 import { raftlab, runNode } from "../command.fixture";
@@ -71,7 +71,14 @@ test("a course lets npm 12 install from a URL only if raftlab comes from one", (
   const npmrcFor = (spec: string): string | undefined => newCourse(kitRoot(), spec).get(".npmrc");
   expect(npmrcFor("git+https://example.org/raftlab.git#v1")).toMatch(/^allow-git=root$/m);
   expect(npmrcFor("https://example.org/raftlab-1.tgz")).toMatch(/^allow-remote=root$/m);
-  expect(["file:vendor/raftlab-1.tgz", "^1.2.0"].map(npmrcFor)).toEqual([undefined, undefined]);
+  expect(["file:vendor/raftlab-1.tgz", "^1.2.0"].map(npmrcFor)).toEqual([NO_FETCH, NO_FETCH]);
+});
+
+test("npx fetches nothing in a checkout, or in a course that had its own .npmrc", async () => {
+  const folder = folderWith({ ".npmrc": "fund=false" });
+  await raftlab(["init", folder, "--kit", "^1.2.0"]);
+  for (const each of [kitRoot(), folder])
+    expect(readFileSync(join(each, ".npmrc"), "utf8")).toMatch(/^fund=false$[^]*^yes=false$/m);
 });
 
 test.each(["git+ssh://git@example.org/raftlab.git#v1", "https://example.org/raftlab-1.tgz", "^1.2.0"])(

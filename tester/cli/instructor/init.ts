@@ -1,12 +1,13 @@
 /** `raftlab init DIR`: creates a course, which is a folder that depends on raftlab. */
-import { existsSync, lstatSync, writeFileSync } from "node:fs";
+import { appendFileSync, existsSync, lstatSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve, sep } from "node:path";
 import { kitRoot, projectRoot } from "../../base/kit-root";
 import { line, shownLine } from "../../base/text/shown";
 import { makeFolder } from "../../base/make-folder";
+import { readText } from "../../base/read-text";
 import { UsageError } from "../../base/usage-error";
 import { manifestIn, ownerOf, wantedBy } from "../../build/installed/find-course";
-import { newCourse, pathOfSpec } from "../../build/installed/new-course";
+import { newCourse, NO_FETCH, pathOfSpec } from "../../build/installed/new-course";
 import { vendoredKit } from "../../build/installed/vendored-kit";
 import { quoteArgument } from "../../report/run-commands";
 import { EXIT } from "../../run/outcome";
@@ -64,6 +65,7 @@ export function init(folder: string, options: InitOptions): number {
     makeFolder(dirname(join(folder, path)));
     writeFileSync(join(folder, path), text, { flag: "wx" });
   }
+  if (!/^\s*yes\s*=/m.test(readText(folder, ".npmrc"))) appendFileSync(join(folder, ".npmrc"), `\n${NO_FETCH}`);
   say(line`Wrote a course to ${shownLine(folder)}:`);
   for (const path of files.keys()) say(line`  ${shownLine(path)}`);
   say(line`\nNext:\n  cd ${quoteArgument(folder)}\n  ${shownLine(install)}\n  npx raftlab list`);

@@ -1,6 +1,6 @@
 /** What the pages share: the folders for the student and for the instructor, and the markup of names and commands. */
 import { escape } from "../../report/markup";
-import { replayCommand } from "../../report/run-commands";
+import { replayCommand, withoutFetching } from "../../report/run-commands";
 import { cutShown, shownLine, type Shown } from "../../base/text/shown";
 import { folderName } from "../candidate/folder-name";
 
@@ -46,7 +46,9 @@ export function nameLink(name: string): string {
 
 /** Returns a command as markup. One click selects the whole command. */
 export function commandMarkup(command: string): string {
-  const words = command.split(" ").map((word) => `<span>${escape(word)}</span>`);
+  const words = withoutFetching(command)
+    .split(" ")
+    .map((word) => `<span>${escape(word)}</span>`);
   return `<code class="command">${words.join(" ")}</code>`;
 }
 

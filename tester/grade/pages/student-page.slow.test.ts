@@ -176,7 +176,7 @@ test("a page doesn't say where the paths of loose files start", () => {
 });
 
 test("the folder follows the whole of a wrapped token", () => {
-  const command = "  Replay:    npx raftlab replay 2a/x/1+q32\n             .752";
+  const command = "  Replay:    npx --no-install raftlab replay 2a/x/1+q32\n             .752";
   expect(inFolder(command, "src")).toBe(`${command} --impl src`);
 });
 

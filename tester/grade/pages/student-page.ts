@@ -1,5 +1,5 @@
 /** Assembles the page with one submission's results. Its numbers come from the score sheet. */
-import { DEFAULT_IMPL, implOption } from "../../report/run-commands";
+import { DEFAULT_IMPL, implOption, WHERE_TO_RUN } from "../../report/run-commands";
 import { documentOf, escape, isolate } from "../../report/markup";
 import { forStudents } from "../hidden";
 import { shortHash } from "../candidate/submission";
@@ -42,6 +42,7 @@ export function studentPage(all: Grade, options: StudentPageOptions): string {
   ];
   const footer = [
     ...(submissionHash === "" || !hasResults ? [] : [hashLine(submissionHash, folder)]),
+    `<p class="faint">${escape(WHERE_TO_RUN)}</p>`,
     ...versionLine(options.version),
     ...(hasResults ? [RULES_LINE] : []),
   ];
@@ -88,5 +89,5 @@ function versionLine(version: string | undefined): string[] {
 }
 
 function hashLine(hash: string, folder: string): string {
-  return `<p class="faint">The graded files have the hash <code>${escape(shortHash(hash))}</code>. Run <code>npx raftlab submit-check${escape(implOption(folder))}</code> to see the hash of your files.</p>`;
+  return `<p class="faint">The graded files have the hash <code>${escape(shortHash(hash))}</code>. Run <code>npx --no-install raftlab submit-check${escape(implOption(folder))}</code> to see the hash of your files.</p>`;
 }

@@ -2,6 +2,7 @@ import { deflate } from "../../base/platform/deflate";
 import { pictureOf } from "../../explain/pictures";
 import { RAFT_NUMBERS, withNumbers, type Numbers } from "../../engine/trace/numbers";
 import { documentOf, escape, escapeLines, type PageParts } from "../markup";
+import { WHERE_TO_RUN, withoutFetching } from "../run-commands";
 import { packTimeline } from "./packing";
 import type { TimelineReport } from "./timeline-data";
 
@@ -46,7 +47,7 @@ function list(pairs: readonly (readonly [string, string])[], isText: boolean): s
 }
 
 function header({ token, headline, diagnosis, law, test, isFailure, facts, replay, data }: TimelineReport): string {
-  const rest = [...facts, `Replay: ${replay}`].map((text) => `<p>${escape(text)}</p>`);
+  const rest = [...facts, `Replay: ${replay}`, WHERE_TO_RUN].map((text) => `<p>${escape(withoutFetching(text))}</p>`);
   const omitted =
     data.omitted === 0 ? "" : `<p>This run is long, so the page omits its first ${data.omitted} events.</p>`;
   const site = data.listings?.site;

@@ -1,6 +1,6 @@
 /** Explains a group of failed tests to their author: one run in full, and how to replay the others. */
 import { isOnline } from "../../../course/registry";
-import { implOption, linkCommand } from "../../../report/run-commands";
+import { implOption, linkCommand, WHERE_TO_RUN } from "../../../report/run-commands";
 import { escape, escapeLines, isolate } from "../../../report/markup";
 import { COUNTEREXAMPLE_WORDS, counterexampleCommand } from "../../counterexamples";
 import { bestExplained, extraRunName, inFolder } from "../../feedback";
@@ -84,7 +84,7 @@ function counterexampleParts({ failure }: TestGrade, { impl }: FailedTestOptions
   return [
     `<p><b>A counterexample.</b> ${COUNTEREXAMPLE_WORDS}</p>`,
     `<ol class="story">\n${counterexample.story.map((sentence) => `<li>${isolate(sentence)}</li>`).join("\n")}\n</ol>`,
-    `<p>Click the command to select all of it, and run it in your repository:</p>`,
+    `<p>Click the command to select all of it. ${escape(WHERE_TO_RUN)}</p>`,
     `<pre class="command" tabindex="0">${escape(counterexampleCommand(counterexample, impl))}</pre>`,
   ];
 }

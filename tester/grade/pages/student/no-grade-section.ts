@@ -22,7 +22,7 @@ const GRADES_AGAIN = "The instructor will run the grader again. You don’t need
 const OPEN: Readonly<Record<OpenKind, Cause>> = {
   unreadable: {
     why: "The grader couldn’t read your upload, or couldn’t pick out the source files in it.",
-    next: "The instructor will look at it, and may ask you for your files. Run <code>npx raftlab submit-check</code> on them first.",
+    next: "The instructor will look at it, and may ask you for your files. Run <code>npx --no-install raftlab submit-check</code> on them first.",
   },
   files: {
     why: "It is unclear which of the files that you uploaded should be graded.",
