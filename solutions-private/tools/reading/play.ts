@@ -1,7 +1,6 @@
 /** Replays the failures shown in docs/students/reading-a-failure.md. */
 import { failureText } from "../../../tester/report/failure";
 import { paintFor } from "../../../tester/report/terminal/paint";
-import { fileNameOf } from "../../../tester/cli/failure-files";
 import type { RunReply } from "../../../tester/run/child/child-messages";
 import { labPart } from "../../../tester/course/registry";
 import { ChildRunner } from "../../../tester/run/child/child-runner";
@@ -27,10 +26,10 @@ export async function play({ mutant: name, token }: Failure): Promise<RunReply> 
   throw new Error(`${name} no longer fails ${token}. Choose another run in failures.ts.`);
 }
 
-/** Returns the failure message as the student's terminal would show it. */
+/** Returns the failure message as the student's terminal would show it, up to the command that replays it. */
 export function messageOf({ outcome, trace }: RunReply): string {
-  const timeline = `.raftlab/failures/starter-${fileNameOf(outcome.token)}.html`;
-  return failureText(explain({ shown: outcome, trace }), { impl: IMPL, paint: paintFor(false), timeline }).slice(1);
+  const text = failureText(explain({ shown: outcome, trace }), { impl: IMPL, paint: paintFor(false) });
+  return text.slice(1).replace(/\n\n +Replay:.*/, "");
 }
 
 /** Returns the output of `raftlab export --to svg`. */

@@ -46,6 +46,7 @@ function shell(cwd: string, command: string, more: NodeJS.ProcessEnv = {}): stri
     NODE_OPTIONS: "--max-semi-space-size=64",
     npm_config_offline: "true",
     npm_config_audit: "false",
+    npm_config_loglevel: "error",
     npm_config_fund: "false",
   };
   const { status, stdout, stderr } = spawnSync(command, { cwd, env, shell: true, encoding: "utf8" });
