@@ -301,8 +301,10 @@ extraTest(
     const home = folderWith({ "course/package-lock.json": lock() });
     const clone = join(home, "raftlab");
     for (const { name, sources } of demoClass()) folderWith(sources, join(clone, ".raftlab/demo/class", name));
-    for (const name of readdirSync(kitRoot()).filter((each) => each !== ".raftlab"))
-      symlinkSync(join(kitRoot(), name), join(clone, name));
+    for (const folder of [".", ".raftlab"])
+      for (const name of readdirSync(join(kitRoot(), folder)))
+        if (!existsSync(join(clone, folder, name)))
+          symlinkSync(join(kitRoot(), folder, name), join(clone, folder, name));
     shell(clone, readmeCommands.join(" && "));
     expect(existsSync(join(home, "labs", "labs/2a/README.md"))).toBe(true);
     expectFullPointsWithSalt(join(home, "course"));
