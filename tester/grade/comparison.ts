@@ -52,7 +52,8 @@ export function reassignments(before: GradesFile, after: GradesFile): string[] {
   const pairs = indexBy(pairGrades(before.grades, after.grades), "submission");
   const haveRosters = before.absent !== undefined && after.absent !== undefined;
   return [...new Map(students.map((each) => [keyOf(each), each]))].flatMap(([key, student]) => {
-    const [was, is] = [old.get(key), now.get(key)];
+    const was = old.get(key);
+    const is = now.get(key);
     if (haveSameTotal(was, is)) return [];
     const own = (is ?? was)!;
     const pair = pairs.get(own.submission);

@@ -14,7 +14,7 @@ const TEMPLATES = {
 };
 
 /** The salt and the students' data, under the names that docs/instructors/start.md gives them. */
-const PRIVATE = "grades/\n/grades-*/\n/class/\n/export.csv\n/salt.txt\n";
+const PRIVATE = "grades/\n/grades-*/\n/class/\n/class-*/\n/export.csv\n/export-*.csv\n/salt.txt\n";
 
 const SCRIPTS = {
   test: "raftlab test",
