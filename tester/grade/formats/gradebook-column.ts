@@ -54,8 +54,12 @@ export function columnToFill(table: Table, wanted: string | undefined, student: 
   throw new TableError(`its column ${inQuotes(column.name)} ${objection}: choose another column to fill in`);
 }
 
+function isIdentity({ meaning }: Column): boolean {
+  return meaning !== undefined && IDENTITY.includes(meaning);
+}
+
 function objectionTo(column: Column, student: Column | undefined): string | undefined {
-  if (column === student || IDENTITY.some((meaning) => meaning === column.meaning)) return "identifies the students";
+  if (column === student || isIdentity(column)) return "identifies the students";
   return CALCULATED.test(column.name) ? "is calculated by the platform" : undefined;
 }
 
@@ -68,10 +72,12 @@ const FOR_IMPORTER = ["endoflineindicator", "lastdownloadedfromthiscourse"];
  */
 export function columnsBeside(table: Table, assignment: Column): Column[] {
   const { columns, rows } = table;
-  const section = columns.find(({ name }) => name === "Section");
+  const section = table.columnsOf("section").at(0);
   // Canvas reads the columns up to the section by their position (lib/gradebook_importer.rb).
   if (assignmentIn(assignment.name) !== undefined && section !== undefined)
-    return columns.slice(0, section.index + 1).filter(({ name }) => assignmentIn(name) === undefined);
+    return columns.filter(
+      (column) => isIdentity(column) || (column.index <= section.index && !assignmentIn(column.name)),
+    );
   // Blackboard translates the names of the student's columns, which come before the first grade.
   const firstGrade = columns.findIndex(({ name }) => BLACKBOARD.test(name));
   const isNeeded = (column: Column): boolean =>
