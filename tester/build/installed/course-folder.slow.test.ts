@@ -309,7 +309,7 @@ extraTest(
     expect(existsSync(join(home, "labs", "labs/2a/README.md"))).toBe(true);
     expectFullPointsWithSalt(join(home, "course"));
   },
-  300_000,
+  600_000,
 );
 
 extraTest(
