@@ -116,7 +116,7 @@ function folderInRepository(tree: Tree, folder: Path, files: readonly SubmittedF
     folder.findIndex((_, depth) => hasName(tree, folder.slice(0, depth), (name) => IN_REPOSITORY.test(name))),
     hasPackages ? folder.indexOf("src") : -1,
   ].find((depth) => depth >= 0);
-  // Loose Go files go by their package's folder, which isn't in this one.
+  // Loose files may go by their package's folder, which isn't in this one.
   if (hasPackages && (top === undefined || hasName(tree, folder, isMainFile))) return ".";
   const path = top === undefined ? "starter" : folder.slice(top).join("/");
   return path !== "starter" && /^[\p{L}\w][\p{L}\w ./-]{0,99}$/u.test(path) ? path : undefined;

@@ -1,6 +1,6 @@
 /** Builds the command line and environment that start a child command in a sandbox. */
 import { existsSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { builtPath } from "../../base/outputs";
 import { packageFolder, packagePath } from "../../base/packages";
 import { sandboxCacheOf } from "../../base/platform/code-cache";
@@ -27,17 +27,29 @@ const INNER_NODE = "/node";
 /** The user and group id of strict children. It is `nobody` on every Linux. */
 const NOBODY = 65_534;
 
+const IN_PACKAGE = /^node_modules\/((?:@[^/]+\/)?[^/]+)(\/.*)$/;
+
 /**
  * Returns a kit file's path as Node finds it and then, if different, its path with links resolved. A package may be
  * installed in a folder above the kit, and esbuild's binary next to esbuild. The strict sandbox mounts them all in the
  * kit's node_modules.
  */
 function placesOf(kit: string, path: string): string[] {
-  const [, name, rest] = /^node_modules\/((?:@[^/]+\/)?[^/]+)(\/.*)$/.exec(path) ?? [];
+  const [, name, rest] = IN_PACKAGE.exec(path) ?? [];
   if (name === undefined || kit === INNER_KIT) return [join(kit, path)];
   const from = name.startsWith("@esbuild/") ? (packageFolder("esbuild", kit) ?? kit) : kit;
   const found = [packagePath(name, from), packageFolder(name, from)];
   return [...new Set(found.map((folder) => (folder === undefined ? join(kit, path) : join(folder, rest))))];
+}
+
+/**
+ * Returns the missing manifests that Node tries to read before it finds a package. Since version 22, that takes a
+ * permission. yarn and pnpm leave such a nearer node_modules, without the package.
+ */
+function missedManifests(from: string, path: string): string[] {
+  const manifest = join(from, path, "package.json");
+  if (from === INNER_KIT || from === dirname(from) || existsSync(manifest)) return [];
+  return [...(existsSync(join(from, "node_modules")) ? [manifest] : []), ...missedManifests(dirname(from), path)];
 }
 
 function placeOf(kit: string, path: string): string {
@@ -58,7 +70,11 @@ function permissions({ reads, folder, starts }: ChildCommand, kit: string): stri
   const option = permissionOption(abilities());
   if (option === undefined) return [];
   // Allowing a folder allows everything in it.
-  const paths = reads.flatMap((path) => placesOf(kit, path));
+  const packages = reads.filter((path) => IN_PACKAGE.test(path) && path.endsWith("/"));
+  const paths = [
+    ...reads.flatMap((path) => placesOf(kit, path)),
+    ...packages.flatMap((path) => missedManifests(kit, path)),
+  ];
   const shown = folder === undefined ? paths : [...paths, folder];
   return [
     option,
