@@ -42,3 +42,10 @@ test("the event behind a guess has a label", () => {
   const report = runReportOf(FAILED, { broken: [guess], story: [], waiting: [], hidden: [], readAgain: "" });
   expect(briefFailure(report, PLAIN, 8).join("\n")).toMatch(/Observed:\n.*S1 votes/);
 });
+
+test("a further fact is shown whole or not at all", () => {
+  const stuck = ["S0 is stuck.", `S1 asked. Then${" word".repeat(40)} refused.`].map(shown);
+  const screens = [3, 4, 5, 6, 20].map((rows) => screenOf(rows, {}, { codeContext: { stuck } }));
+  expect(screens.filter((each) => each.includes("asked"))).toEqual(screens.filter((each) => each.includes("refused")));
+  expect(screens.at(-1)).toContain("refused");
+});

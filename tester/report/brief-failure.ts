@@ -77,7 +77,8 @@ function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptio
 
 function causeParts(failure: Failure, best: BestSentences, options: BriefOptions) {
   const { codeContext, gap = [], warnings = [], paint, width = WIDTH } = options;
-  const facts = new Set([...(LEADS[best.source] === "facts" ? best.sentences : []), ...factsOf(failure, options)]);
+  const leadsWithFact = LEADS[best.source] === "facts";
+  const facts = new Set([...(leadsWithFact ? best.sentences : []), ...factsOf(failure, options)]);
   facts.delete(failure.violation.what);
   const rule = failure.rule === NO_EARLIER_MISTAKE ? failure.layer : failure.rule;
   const warningPart = (texts: readonly Shown[]) => (rows: number) => leadingPart(texts, width)(rows).map(paint.doubt);
@@ -85,7 +86,7 @@ function causeParts(failure: Failure, best: BestSentences, options: BriefOptions
     story: wholePart(codeContext?.story === undefined ? [] : storyLines(codeContext.story, width), width),
     rule: wholePart(indentLines([rule]), width),
     origin: sentencesPart(originLines(failure), width),
-    facts: sentencesPart(indentLines([...facts]), width),
+    facts: sentencesPart(indentLines([...facts]), width, leadsWithFact ? 1 : 0),
     storm: leadingPart(stormLines(failure, options), width),
     often: wholePart(indentLines([failure.often]), width),
     gap: warningPart(gap),

@@ -53,3 +53,9 @@ test("a frame surrounds its marked line, and stays within its function", () => {
   expect(numbersIn(codeFrame(LONG, OPTIONS, 7))).toBe("13,14,15,16,17");
   expect(numbersIn(codeFrame({ ...LONG, line: 30 }, OPTIONS, 7))).toBe("26,27,28,29,30");
 });
+
+test("a condition that was true is shown with the lines that it led to", () => {
+  const site = { ...LONG, isOfCondition: true };
+  expect(numbersIn(codeFrame(site, OPTIONS, 9))).toBe("13,14,15,16,17,18,19");
+  expect(numbersIn(codeFrame({ ...site, note: "this was false" }, OPTIONS, 9))).toBe("11,12,13,14,15,16,17");
+});

@@ -53,7 +53,9 @@ class Search {
     const stuck = this.whereStuck();
     if (stuck.isLocked) return stuck;
     if (isDeadlock(violation)) return { ...stuck, step: firstBlocked(run, violation) };
-    const diagnosed = (this.isRaft ? this.whereDiagnosed() : undefined) ?? stuck.step;
+    // Once a mistake is proven, the place where the cluster got stuck later would only mislead.
+    const symptom = this.isCertain ? undefined : stuck.step;
+    const diagnosed = (this.isRaft ? this.whereDiagnosed() : undefined) ?? symptom;
     // In a storm of requests, the line that exceeded the budget says little.
     if (diagnosed !== undefined && (this.isCertain || violation.law === "budget")) return { ...stuck, step: diagnosed };
     const byLaw = this.isRaft ? BY_LAW.get(violation.law) : undefined;

@@ -101,6 +101,7 @@ export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
   "vote-kept-in-its-term": clearsVote,
   "vote-survives-a-crash": restores,
   "vote-for-up-to-date-logs": (cursor) => cursor.focus,
+  "no-vote-unasked": (cursor) => cursor.last(changes("term")),
   "request-vote-tells-the-own-log": (cursor) => cursor.last(builds("lastLog")),
   "majority-elects": wins,
   "higher-term-adopted": (cursor) =>
@@ -120,6 +121,7 @@ export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
   "matching-entries-kept": stores,
   "entries-stored-as-sent": stores,
   "one-entry-a-command": stores,
+  "start-keeps-its-word": (cursor) => cursor.focus,
   "commit-to-the-last-new-entry": commits,
   "majority-commits": earlyCommit,
   "own-term-commits": commits,

@@ -56,11 +56,15 @@ export function leadingPart(texts: readonly Shown[], width: number): ReportPart 
   );
 }
 
-/** Returns a part that joins the texts into a paragraph, and ends it after the last sentence that fits. */
-export function sentencesPart(texts: readonly Shown[], width: number): ReportPart {
-  const sentences = texts.flatMap(
-    (text, i) => (i === 0 ? text : text.trimStart()).split(/(?<=\.) (?=[A-Z])/) as Shown[],
-  );
+/**
+ * Returns a part that joins the texts into a paragraph, and ends it after the last sentence that fits.
+ *
+ * @param divisible how many of the first texts may lose their later sentences. The others are whole or absent.
+ */
+export function sentencesPart(texts: readonly Shown[], width: number, divisible = texts.length): ReportPart {
+  const sentences = texts
+    .map((text, i) => (i === 0 ? text : text.trimStart()))
+    .flatMap((text, i) => (i < divisible ? text.split(/(?<=\.) (?=[A-Z])/) : text)) as Shown[];
   return longestPart(
     sentences.map((_, i) => [joined(sentences.slice(0, i + 1), " ")]),
     width,
