@@ -17,7 +17,6 @@ import { basename, dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { strFromU8, unzipSync } from "fflate";
-import { demoClass } from "../../../solutions-private/tools/demo/demo-class";
 import { kitRoot } from "../../base/kit-root";
 import { SITE } from "../../base/outputs";
 import { runNode } from "../../cli/command.fixture";
@@ -297,10 +296,10 @@ describe("in a course", () => {
 extraTest(
   "all of the README's commands for a course run as written",
   () => {
-    // The clone links to this checkout, and has the class that `make demo` leaves.
+    // The clone links to this checkout, and has a class where `make demo` leaves its own.
     const home = folderWith({ "course/package-lock.json": lock() });
     const clone = join(home, "raftlab");
-    for (const { name, sources } of demoClass()) folderWith(sources, join(clone, ".raftlab/demo/class", name));
+    cpSync(submissions, join(clone, ".raftlab/demo/class"), { recursive: true });
     for (const folder of [".", ".raftlab"])
       for (const name of readdirSync(join(kitRoot(), folder)))
         if (!existsSync(join(clone, folder, name)))
