@@ -144,7 +144,7 @@ function terminalOf(text: string): string {
   const unknown = { ...outcomeOf(text), verdict: "unknown" as const };
   const scenarios = [
     resultWith([FAILED], { title: text, trace, verdict: "pass" }),
-    resultWith([outcomeOf(text)], { title: text, verdict: "fail", smaller: { token: text, size: text } }),
+    resultWith([outcomeOf(text)], { title: text, verdict: "fail", smaller: { token: text } }),
     resultWith([unknown], { title: text, verdict: "unknown" }),
     resultWith([gap], { title: text, verdict: "not-started" }),
   ];

@@ -9,7 +9,7 @@ import { auditNote } from "./audit-note";
 import { bestSentences, type BestSentences } from "./best-sentence";
 import {
   codeSection,
-  evidencePart,
+  evidenceSection,
   factsOf,
   indentLines,
   originLines,
@@ -71,7 +71,7 @@ function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptio
     printed: (rows: number) => clipToRows(lastPrinted(failure), rows, width),
     stack: leadingPart(frames, width),
     compared: wholePart(compared, width),
-    evidence: (rows: number) => evidencePart(failure, options)(rows + 1).slice(1),
+    evidence: (rows: number) => evidenceSection(failure, options, rows + 1).slice(1),
   };
 }
 

@@ -14,7 +14,7 @@ import { contrastLines } from "./contrast";
 import type { Story } from "./story/story";
 import { storyLines } from "./story/story-text";
 import type { Paint } from "./terminal/paint";
-import { clipToRows, rowsOf, type ReportPart } from "./terminal/rows";
+import { clipToRows, rowsOf } from "./terminal/rows";
 import { quotedFrom, withPaths } from "./source-lines";
 import { WIDTH } from "./terminal/width";
 
@@ -36,8 +36,8 @@ export interface FailureOptions {
 /** The number of lines to show from the end of the servers' output. The timeline has all of them. */
 const LOGS_MAX = 8;
 const LINE_MAX = 160;
-/** The most rows for the repeated sentence and the blank line above it. */
-const REMINDER_ROWS = 4;
+/** The most rows for the repeated sentence. */
+const REMINDER_ROWS = 3;
 
 const EMPTY = line``;
 
@@ -45,19 +45,17 @@ function itemLine(text: Shown, width: number): Shown {
   return fitToWidth(line`    ${cutShown(text, LINE_MAX)}`, width);
 }
 
-/** Returns a section that shows a blank line, and then as many of `lines` as fit. */
-export function textPart(lines: readonly Shown[], width: number): ReportPart {
-  return (rows) => (lines.length === 0 || rows < 2 ? [] : [EMPTY, ...clipToRows(lines, rows - 1, width)]);
+/** Returns a blank line followed by at most `rows` rows of text, or nothing if there is no text. */
+export function textSection(lines: readonly Shown[], width: number, rows = Infinity): Shown[] {
+  return lines.length === 0 ? [] : [EMPTY, ...clipToRows(lines, rows, width)];
 }
 
 export function indentLines(lines: readonly (Shown | undefined)[]): Shown[] {
   return lines.flatMap((each) => (each ? [line`  ${each}`] : []));
 }
 
-/**
- * Returns a section that lists items under a heading. If they don't all fit, a count replaces the items in the middle.
- */
-function listPart(heading: Shown, items: readonly Shown[], paint: Paint, width: number): ReportPart {
+/** Lists items under a heading. If they don't all fit, a count replaces the items in the middle. */
+function listSection(heading: Shown, items: readonly Shown[], paint: Paint, width: number, rows = Infinity): Shown[] {
   const lines = items.map((item) => paint.speaker(itemLine(item, width)));
   const keeping = (count: number): Shown[] => {
     if (count === lines.length) return lines;
@@ -65,17 +63,19 @@ function listPart(heading: Shown, items: readonly Shown[], paint: Paint, width: 
     const gap = paint.faint(line`    … ${counted(lines.length - count, "more line")}`);
     return [...lines.slice(0, firsts), gap, ...lines.slice(firsts - count)];
   };
-  return (rows) => {
-    for (let count = Math.min(lines.length, rows); count > 0; count--) {
-      const kept = [EMPTY, line`  ${heading}:`, ...keeping(count)];
-      if (rowsOf(kept, width) <= rows) return kept;
-    }
-    return [];
-  };
+  for (let count = Math.min(lines.length, rows); count > 0; count--) {
+    const kept = [EMPTY, line`  ${heading}:`, ...keeping(count)];
+    if (rowsOf(kept, width) <= rows) return kept;
+  }
+  return [];
 }
 
-export function evidencePart({ violation }: Failure, { paint, width = WIDTH }: FailureOptions): ReportPart {
-  return listPart(line`What the clients did`, violation.evidence ?? [], paint, width);
+export function evidenceSection(
+  { violation }: Failure,
+  { paint, width = WIDTH }: FailureOptions,
+  rows?: number,
+): Shown[] {
+  return listSection(line`What the clients did`, violation.evidence ?? [], paint, width, rows);
 }
 
 /** Whether the code frame marks the line at the top of a violation's stack. */
@@ -114,12 +114,12 @@ export function stormLines({ storm }: Failure, { impl, sources = impl, width = W
 export function logSection(logs: readonly string[], paint: Paint, width = WIDTH, max = LOGS_MAX): Shown[] {
   const last = logs.slice(-max).map(shown);
   const extent = last.length < logs.length ? line`, the last ${last.length} of ${logs.length} lines` : "";
-  return [...listPart(line`What the servers printed${extent}`, last, paint, width)(Infinity)];
+  return listSection(line`What the servers printed${extent}`, last, paint, width);
 }
 
 /** Returns a blank line followed by the "Often:" and "Read:" lines, or nothing if both are empty. */
 export function adviceSection({ often, readAgain }: Pick<Failure, "often" | "readAgain">, width = Infinity) {
-  return textPart(indentLines([often, readAgain]), width)(Infinity);
+  return textSection(indentLines([often, readAgain]), width);
 }
 
 /** Returns the event that shows the first broken (or suspected) rule. */
@@ -163,29 +163,29 @@ function failureLines(run: RunReport["run"], failure: Failure, options: FailureO
   const { what, frames, compared } = violationLines(failure.violation, options);
   const story = options.codeContext?.story;
   const code = codeSection(options);
-  const parts: ReportPart[] = [
-    textPart([what, ...frames, ...compared], width),
-    textPart(stormLines(failure, options), width),
-    textPart(indentLines([auditNote(run)]), width),
-    textPart(
+  const sections: Shown[][] = [
+    textSection([what, ...frames, ...compared], width),
+    textSection(stormLines(failure, options), width),
+    textSection(indentLines([auditNote(run)]), width),
+    textSection(
       [...indentLines([failure.rule]), ...originLines(failure), ...indentLines(factsOf(failure, options))],
       width,
     ),
     // This list can be long, so it comes after the first broken rule.
-    evidencePart(failure, options),
-    story ? () => storySection(story, width) : listPart(...listKeyEvents(failure), paint, width),
-    listPart(line`At the end`, failure.waiting, paint, width),
-    listPart(line`Not seen`, failure.hidden, paint, width),
-    () => logSection(failure.logs, paint, width),
-    () => (code.length === 0 ? [] : [EMPTY, ...code]),
-    () => textPart(reminderLines(run, failure, options), width)(REMINDER_ROWS),
-    () => adviceSection(failure, width),
+    evidenceSection(failure, options),
+    story ? storySection(story, width) : listSection(...listKeyEvents(failure), paint, width),
+    listSection(line`At the end`, failure.waiting, paint, width),
+    listSection(line`Not seen`, failure.hidden, paint, width),
+    logSection(failure.logs, paint, width),
+    code.length === 0 ? [] : [EMPTY, ...code],
+    textSection(reminderLines(run, failure, options), width, REMINDER_ROWS),
+    adviceSection(failure, width),
   ];
   const heading = [
     paint.strong(fitToWidth(line`  ${failure.title}`, width)),
     fitToWidth(line`    ${failure.place}`, width),
   ];
-  return [EMPTY, ...heading, ...parts.flatMap((part) => part(Infinity))];
+  return [EMPTY, ...heading, ...sections.flat()];
 }
 
 export function replayLine(token: string, impl: string): Shown {

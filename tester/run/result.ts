@@ -31,8 +31,6 @@ export interface ScenarioCard {
 /** A smaller run that fails in the same way. */
 export interface Smaller {
   token: string;
-  /** The run's size in words, such as `3 faults and commands, 22 messages`. */
-  size: string;
 }
 
 /** The event at which a failing run diverges from a passing one. */

@@ -113,15 +113,15 @@ test("one of a lab part's failures is compared with other runs, after the last o
   const reported: string[] = [];
   const compare: SuiteOptions["compare"] = (failed) => {
     reported.push(`compares ${failed.length}`);
-    return Promise.resolve({ ...failed[1], smaller: { token: "2a/x/1", size: "small" } });
+    return Promise.resolve({ ...failed[1], smaller: { token: "2a/x/1" } });
   };
   const options = optionsFor(folders.add(toyRaft("")), { compare });
   const { scenarios } = await runSuite(options, {
     scenario: ({ scenario }) => reported.push(scenario),
-    compared: ({ scenario, smaller }) => reported.push(`${scenario}: ${smaller?.size}`),
+    compared: ({ scenario, smaller }) => reported.push(`${scenario}: ${smaller?.token}`),
   });
-  expect(reported).toEqual(["initial-election", "lone-server", "compares 2", "lone-server: small"]);
-  expect(scenarios.map(({ smaller }) => smaller?.size)).toEqual([undefined, "small"]);
+  expect(reported).toEqual(["initial-election", "lone-server", "compares 2", "lone-server: 2a/x/1"]);
+  expect(scenarios.map(({ smaller }) => smaller?.token)).toEqual([undefined, "2a/x/1"]);
 });
 
 test("a suite stops after the first result that matches endsAfter", async () => {

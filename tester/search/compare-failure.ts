@@ -14,7 +14,6 @@ import type { SearchPlan } from "../run/search/search";
 import { parseToken } from "../course/token";
 import type { RunName } from "../course/run-name";
 import { withRunReport, type ExplainedResult } from "../explain/explain";
-import { counted } from "../base/text/counted";
 import type { ShrinkPlan } from "./shrink/trials";
 
 /** Once the time is up, the smallest list so far gets this share of it to be confirmed. */
@@ -83,10 +82,8 @@ async function compare(name: RunName, runner: Runner, cpuMs: number): Promise<Co
 
 async function counterexampleOf(name: RunName, plan: ShrinkPlan): Promise<Compared["smaller"]> {
   try {
-    const { counterexample, isComplete } = await shrinkRun(name, plan);
-    if (counterexample === undefined) return undefined;
-    const size = `${counted(counterexample.messages, "message")}${isComplete ? "" : "; shrinking ran out of time"}`;
-    return { token: counterexample.reply.outcome.token, size };
+    const { counterexample } = await shrinkRun(name, plan);
+    return counterexample && { token: counterexample.reply.outcome.token };
   } catch (error) {
     if (error instanceof GivenUp) return undefined;
     throw error;

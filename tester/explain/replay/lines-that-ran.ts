@@ -1,6 +1,7 @@
 /**
  * Finds which of the submission's lines ran during a given event, using the branches logged during an inspected run.
  */
+import { getOrInsert } from "../../base/get-or-insert";
 import type { Branch, Code } from "../../engine/realm/program";
 import { placeIn, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
@@ -78,36 +79,28 @@ export class RunLines {
 
   /** Returns the branches that ran in a turn, in the order of their first execution. */
   branchesOf({ ran }: Pick<LoggedTurn, "ran">): readonly Branch[] {
-    if (!this.paths.has(ran)) {
+    return getOrInsert(this.paths, ran, () => {
       const numbers = ran.split(",").slice(1);
-      this.paths.set(
-        ran,
-        numbers.flatMap((number) => this.branches[Number(number)] ?? []),
-      );
-    }
-    return this.paths.get(ran)!;
+      return numbers.flatMap((number) => this.branches[Number(number)] ?? []);
+    });
   }
 
   /** Returns the lines that ran in a turn. Turns that ran the same code share one cached list. */
   linesOf({ ran, frames }: LoggedTurn): RanLine[] {
     const key = `${ran} ${frames.join()}`;
-    if (!this.known.has(key)) this.known.set(key, beforeThrow(this.listLines(this.quotableIn(ran)), frames));
-    return this.known.get(key)!;
+    return getOrInsert(this.known, key, () => beforeThrow(this.listLines(this.quotableIn(ran)), frames));
   }
 
   /** Returns what the probes reported in a turn. */
   stepsOf(turn: LoggedTurn): Step[] {
-    if (!this.steps.has(turn))
-      this.steps.set(
+    return getOrInsert(this.steps, turn, () =>
+      reportsIn(turn.probed, this.structure.probes).map(({ probe, result }, position) => ({
+        probe,
+        result,
         turn,
-        reportsIn(turn.probed, this.structure.probes).map(({ probe, result }, position) => ({
-          probe,
-          result,
-          turn,
-          position,
-        })),
-      );
-    return this.steps.get(turn)!;
+        position,
+      })),
+    );
   }
 
   /** Returns each execution, in a turn, of the statement that starts or continues at a line. */

@@ -5,7 +5,7 @@ import { findCode } from "../../explain/locate/find-code";
 import { bestSentences } from "../best-sentence";
 import { briefFailure } from "../brief-failure";
 import { codeContextOf } from "../code-context";
-import { textPart, type FailureOptions } from "../failure";
+import { textSection, type FailureOptions } from "../failure";
 import { WIDTH } from "../terminal/width";
 import { storyLines } from "./story-text";
 
@@ -39,7 +39,7 @@ export function counterexampleLines(
   const codeContext = findCode(explained);
   return [
     ...(story === undefined ? [] : [line``, ...storyLines(story, width)]),
-    ...textPart(original === undefined ? [] : [FROM_ORIGINAL], width)(Infinity),
+    ...textSection(original === undefined ? [] : [FROM_ORIGINAL], width),
     line``,
     ...briefFailure(explained.runReport!, { ...options, codeContext }, CAUSE_AND_CODE_ROWS),
   ];

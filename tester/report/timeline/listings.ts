@@ -1,4 +1,5 @@
 /** Collects the source lines that ran in each event, in the compact form that the page stores. */
+import { getOrInsert } from "../../base/get-or-insert";
 import type { Code } from "../../engine/realm/program";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { TraceEvent } from "../../engine/trace/event";
@@ -35,12 +36,10 @@ export function listingsOf(
   const listNumbers = new Map<readonly RanLine[], number>();
   const numberOfLine = (listed: MarkedLine): number => {
     const key = JSON.stringify(listed);
-    if (!lineNumbers.has(key)) lineNumbers.set(key, all.lines.push(listed) - 1);
-    return lineNumbers.get(key)!;
+    return getOrInsert(lineNumbers, key, () => all.lines.push(listed) - 1);
   };
   const numberOfList = (lines: readonly RanLine[]): number => {
-    if (!listNumbers.has(lines)) listNumbers.set(lines, all.lists.push(lines.map(markLine).map(numberOfLine)) - 1);
-    return listNumbers.get(lines)!;
+    return getOrInsert(listNumbers, lines, () => all.lists.push(lines.map(markLine).map(numberOfLine)) - 1);
   };
   for (const { n } of events.slice(omitted)) {
     const turn = run.turnAt(n);

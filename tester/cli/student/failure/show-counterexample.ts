@@ -30,9 +30,9 @@ export async function keepCounterexample(
   program: Program,
   inspector: Inspector,
 ): Promise<Diagnosed> {
-  const { reply, messages } = searched.counterexample!;
+  const { reply } = searched.counterexample!;
   const { token } = reply.outcome;
-  const smaller = { token, size: counted(messages, "message") };
+  const smaller = { token };
   // Save it first, because a second Ctrl-C may end the command during the diagnosis.
   keepFailure({ verdict: "fail", shown: searched.original.outcome, smaller }, program);
   keepRun(impl, token);
