@@ -141,6 +141,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
   grade: [
     "*",
     "candidate/*",
+    "class/adjust-class",
     "class/dialects",
     "class/grade-class",
     "class/grade-one",

@@ -223,7 +223,7 @@ class LateClass {
     for (const login of LOGINS.slice(0, 12)) this.upload(login, 5);
   }
 
-  /** Returns what the command says about changed totals. */
+  /** Returns whom the command names with a changed total and a cause. */
   async play({ kind, who, other }: Action): Promise<string> {
     if (kind === "upload" || kind === "match") this.upload(who, 3);
     if (kind === "withdraw") rmSync(join(this.root, "class", who), { recursive: true, force: true });
@@ -239,7 +239,7 @@ class LateClass {
     put(out, { "adjustments.csv": isAdjusted ? `student,add,reason\n${who},1,Complaint` : "" });
     if (kind === "complaint") adjustClass({ out, env: {} }, listener);
     else await gradeClass(join(this.root, "class"), { ...OPTIONS, ...match, out, roster, latePenalty }, listener);
-    return said.filter((sentence) => /→.*\. \w/.test(sentence)).join("\n");
+    return said.flatMap((sentence) => /^[^:]+(?=: .* → .*\. \w)/.exec(sentence) ?? []).join("\n");
   }
 
   private upload(login: string, earned: number): void {
@@ -256,9 +256,11 @@ class LateClass {
   }
 }
 
-function totalIn(files: Record<string, string>, login: string): string | undefined {
+/** A team shares a row, and a student with several rows has no total. */
+function totalIn(files: Record<string, string>, login: string): string {
   const rows = parse<Record<string, string>>(files["grades.csv"], { bom: true, columns: true });
-  return rows.find((row) => row.login === login && row.points !== "")?.points;
+  const own = rows.filter((row) => row.login.includes(login));
+  return own.length === 1 ? own[0].points : "";
 }
 
 async function checkActions(actions: readonly Action[]): Promise<void> {
