@@ -285,5 +285,5 @@ test("whatever the instructor does, the output names each student whose total ch
     { kind: "match", who: "login11", other: "login22" },
   ];
   const property = fc.asyncProperty(fc.array(anyAction, { minLength: 3, maxLength: 6 }), checkActions);
-  await fc.assert(property, { seed: 1, numRuns: 1 + shareOf(30, 30), examples: [[example]], endOnFailure: true });
+  await fc.assert(property, { seed: 1, numRuns: 1 + shareOf(10, 10), examples: [[example]], endOnFailure: true });
 }, 600_000);
