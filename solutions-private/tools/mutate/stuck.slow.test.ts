@@ -151,3 +151,11 @@ test("a turn that never ends proves nothing about the server's role", async () =
   const { outcome, trace } = await runOnce(program, findScenario("2a", "initial-election")!, 1, "");
   expect(explain({ shown: outcome, trace: trace.jsonlWithin(Infinity) }).diagnosis!.broken).toEqual([]);
 });
+
+test("of two tasks that wait for a signal, neither is blamed", async () => {
+  const worker = (name: string) => `async ${name}() {\nawait new Promise(() => {});\nthis.replicateToAll();\n}\n`;
+  const workers = raft(REPLICATE, worker("beat") + worker("resend") + REPLICATE);
+  const saysWith = async (calls: string) => (await stuck("2a/initial-election", workers, raft(HEARTBEAT, calls))).says;
+  expect(await saysWith("this.beat();")).toContain("has waited");
+  expect(await saysWith("this.beat(); this.resend();")).not.toContain("has waited");
+});

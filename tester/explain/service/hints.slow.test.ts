@@ -37,6 +37,10 @@ class ClientTrace {
     for (const server of [0, 1]) this.trace.record(this.now, { kind: "apply", server, index, command });
   }
 
+  applyAtOnce(...indexes: number[]): void {
+    for (const index of indexes) this.trace.record(this.now, { kind: "apply", server: 0, index, command: "0" });
+  }
+
   lead(server: number, isLeader: boolean, term = 1): void {
     this.trace.record(this.now, { kind: "state", server, term, isLeader });
   }
@@ -352,6 +356,13 @@ describe("a write that no server has applied is reported as done", () => {
     expect(clients.describeFirst(LAW)).toBe(
       'S0 replies to C0\'s append of "(one)" with {"ok":true} when it applies index 1, which doesn\'t contain that value',
     );
+  });
+
+  test("when several entries are applied, without a guess at which one caused the reply", () => {
+    const clients = new ClientTrace();
+    clients.lead(0, true);
+    clients.write("append", "(one)", () => clients.serveRequest({ ok: true }, () => clients.applyAtOnce(1, 2)));
+    expect(clients.describeFirst(LAW)).toContain("when it applies indexes 1 to 2, none of which");
   });
 
   test("because it is mistaken for a duplicate", () => {

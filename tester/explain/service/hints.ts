@@ -114,10 +114,10 @@ class Guesses {
       return hint("clerk-tries-on", ok, `${run.tell(write)} returns before any server has applied it`);
     const { answer } = endedBy;
     const replied = `${run.name(answer.server)} replies to ${run.tell(write)} with ${brief(answer.reply)}`;
-    const applied = run
-      .turnOf(answer)
-      ?.effects.find((each): each is EventOf<"apply"> => each.kind === "apply" && each.n < answer.n);
-    if (applied === undefined && this.bypassesLog(write, endedBy))
+    const applied = (run.turnOf(answer)?.effects ?? []).flatMap((each) =>
+      each.kind === "apply" && each.n < answer.n ? each.index : [],
+    );
+    if (applied.length === 0 && this.bypassesLog(write, endedBy))
       return (
         this.misread(write) ??
         hint(
@@ -128,8 +128,7 @@ class Guesses {
         )
       );
     const otherwise = run.leadsAfter(answer) ? "before any server has applied it" : "while it isn't the leader";
-    const when =
-      applied === undefined ? otherwise : `when it applies index ${applied.index}, which doesn't contain that value`;
+    const when = applied.length === 0 ? otherwise : whenItApplies(applied);
     return this.misread(write) ?? hint("answered-when-applied", answer, `${replied} ${when}`);
   }
 
@@ -221,4 +220,11 @@ class Guesses {
     const what = `${server} ${restoreWords(restore)}, and later returns the wrong value`;
     return hint("snapshot-holds-the-service", { ...restore, server: answer.server }, what);
   }
+}
+
+/** If one turn applies several entries, the trace doesn't show which of them caused a reply. */
+function whenItApplies(indexes: readonly number[]): string {
+  return indexes.length === 1
+    ? `when it applies index ${indexes[0]}, which doesn't contain that value`
+    : `when it applies indexes ${indexes[0]} to ${indexes.at(-1)}, none of which contains that value`;
 }

@@ -90,5 +90,8 @@ export function blockingStepOf(
   const conditionAt = (level: readonly Probe[]): BlockingStep | undefined =>
     turns.flatMap((turn) => conditionBefore(run, level, [turn], isReply(turn)) ?? []).at(0);
   const nearest = levels.map((level) => waitBefore(activity, level, newWaits) ?? conditionAt(level));
-  return stoppedTimer(activity, all, turns) ?? nearest.find(Boolean) ?? waitBefore(activity, all, waits);
+  const found = stoppedTimer(activity, all, turns) ?? nearest.find(Boolean) ?? waitBefore(activity, all, waits);
+  // A worker that waits for a signal may be rightly idle. It is in the way only if no other wait could be.
+  const others = waits.filter(({ probe }) => probe !== found?.probe);
+  return found?.kind === "signal" && waitBefore(activity, all, others) !== undefined ? undefined : found;
 }

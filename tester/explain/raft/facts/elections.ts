@@ -120,7 +120,9 @@ function oneByOne(end: Ending, lately: readonly ObservedCall[]): Fact[] {
   if (delayed.length < REPEATS_MIN) return [];
   const [{ send, trigger }] = delayed;
   const text = `${end.name(send.server)} asked ${end.name(send.to)} for its vote only after its RPC to ${end.name(trigger.to)} had failed without a reply`;
-  return fact("one-by-one", `${text}. ${delayed.length} requests were delayed like this ${LATELY}`, [send.server]);
+  return fact("one-by-one", `${text}. ${delayed.length} requests were delayed like this ${LATELY}`, [send.server], {
+    at: [send.n],
+  });
 }
 
 /** Finds a server whose election timeout should have expired long ago, but that hasn't started an election. */

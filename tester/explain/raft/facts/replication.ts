@@ -237,7 +237,7 @@ function stillWaiting(end: Ending, leader: ObservedNode, links: readonly Followe
   const open = own.find((each) => each.index > applied && !end.isLate(each));
   const reply = end.last(leader.id, "return");
   if (open !== undefined && reply !== undefined) {
-    const text = `${name}, leader of term ${leader.term}, has waited since ${secondsOf(open.atUs)} to apply index ${open.index}`;
+    const text = `${name}, leader of term ${leader.term}, accepted a command for index ${open.index} at ${secondsOf(open.atUs)}, but has applied only up to index ${applied}`;
     return fact("leader-waits", text, [leader.id], { at: [reply.n], index: open.index });
   }
   const due = end.eventsOf("apply", leader.id).findLast((each) => !end.isLate(each))?.index ?? 0;
