@@ -18,9 +18,13 @@ export function checkLab(lab: string): void {
   if (!isLab(lab)) throw new UsageError(`There is no lab "${lab}". The labs are ${labNames().join(", ")}.`);
 }
 
+export function isPartOf(part: string, name: string): boolean {
+  return part === name || part.replace(/-?.$/, "") === name;
+}
+
 /** Returns the lab part with this name, or all parts of a lab such as `2` or `vr`. @throws UsageError */
 export function partsNamed(name: string): readonly Lab[] {
-  const parts = labNames().filter((each) => each === name || each.replace(/-?.$/, "") === name);
+  const parts = labNames().filter((each) => isPartOf(each, name));
   if (parts.length === 0) checkLab(name);
   return parts;
 }

@@ -80,9 +80,11 @@ export function columnsBeside(table: Table, assignment: Column): Column[] {
     );
   // Blackboard translates the names of the student's columns, which come before the first grade.
   const firstGrade = columns.findIndex(({ name }) => BLACKBOARD.test(name));
+  // A complaint fills in the written file again, so that needs the teams and the maximum.
+  const read = [...PERSONAL, "most" as const].flatMap((meaning) => table.columnsOf(meaning));
   const isNeeded = (column: Column): boolean =>
     column.index < firstGrade ||
-    PERSONAL.some((meaning) => meaning === column.meaning) ||
+    read.includes(column) ||
     FOR_IMPORTER.includes(keyOf(column.name)) ||
     (rows.length > 0 && rows.every((row) => table.peek(row, column) === "#"));
   return columns.filter((column) => isNeeded(column) && !PLATFORM_ENDING.test(column.name));

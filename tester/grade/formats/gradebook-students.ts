@@ -1,5 +1,6 @@
 /** Finds the students in a gradebook, and gives each the grades that belong to them. */
 import { groupBy, indexBy } from "../../base/group-by";
+import { isPartOf } from "../../course/choose-tests";
 import { labNames } from "../../course/registry";
 import { sharedStart, type AuthorInfo, type InGradebook } from "../intake/author-info";
 import { TOGETHER } from "../intake/gradescope-export";
@@ -32,6 +33,8 @@ import { columnNamed } from "./gradebook-column";
 export interface MatchOptions {
   /** The value of `--labs`, which chooses among columns such as `Team (2A)` and `Team (2B)`. */
   labs?: readonly string[] | undefined;
+  /** The key of a bug hunt, which has no teams. */
+  hunt?: string | undefined;
   /** The column with the submissions' names. By default, all columns that identify a student are used. */
   gradebookStudent?: string | undefined;
   /** The values of `--gradebook-match`. */
@@ -86,11 +89,12 @@ export function studentsIn(exported: TableSource, options: MatchOptions): Map<st
 }
 
 /** @throws TableError */
-export function openGradebook(exported: TableSource, { gradebookStudent: name, labs = [] }: MatchOptions): Gradebook {
+export function openGradebook(exported: TableSource, options: MatchOptions): Gradebook {
+  const { gradebookStudent: name, labs = [], hunt } = options;
   const table = new Table(exported, name === undefined ? [] : [name]);
   const all = labNames();
-  const graded = all.filter((lab) => labs.some((each) => lab === each.toLowerCase().split("/")[0]));
-  new LabNames({ graded, all }).narrow(table);
+  const graded = all.filter((lab) => labs.some((each) => isPartOf(lab, each.trim().toLowerCase().split("/")[0])));
+  if (hunt === undefined) new LabNames({ graded, all }).narrow(table);
   const student = name === undefined ? undefined : columnNamed(table, name);
   const entries = table.rows.flatMap((row) => entryIn(table, row, student));
   const repeats = groupBy(entries, (entry) => identityOf(entry, personIn(table, entry.rows[0])));

@@ -179,3 +179,24 @@ test.each([
 ])("the columns %s don't give the teams for Labs 2A and 2B", (header, advice) => {
   expect(() => new Roster(`login,${header}\na,x,y`, { labs: { graded: ["2a", "2b"], all: [] } })).toThrow(advice);
 });
+
+test.each(["2", "2b, 2c"])("a gradebook uses the teams of --labs %s", (labs) => {
+  const { csv } = fillGradebook("login,Team (3A),Team (Lab 2),grade\na,owls,,\nb,,owls,\n", [gradeOf("owls")], {
+    labs: labs.split(","),
+  });
+  expect(csv).toMatch(/\na,.*,\nb,.*,20\n$/);
+});
+
+test("a hunt's gradebook may have other teams for each lab part", () => {
+  const options = { labs: ["2a", "2b"], hunt: "key.json" };
+  expect(fillGradebook("login,Team (2A),Team (2B),grade\na,x,y,\n", [gradeOf("a")], options).filled).toBe(1);
+});
+
+test.each(["login,Raft,Points available\nowls,,50\n", "login,Lab 2A team,Raft\na,owls,\n"])(
+  "a complaint fills in the written gradebook as it would the export %j",
+  (book) => {
+    const fill = (text: string, grades = [gradeOf("owls")]): string =>
+      fillGradebook(text, grades, { labs: ["2a"], gradebookColumn: "Raft" }).csv;
+    expect(fill(fill(book, []))).toBe(fill(book));
+  },
+);
