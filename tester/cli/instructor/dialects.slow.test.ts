@@ -50,3 +50,11 @@ test("a team shares one dialect, and students without a team don't", async () =>
   expect(countFor("red")).toBe(1);
   expect(countFor("")).toBeGreaterThan(1);
 });
+
+test("the new roster keeps each lab part's teams, and a dash doesn't become a team", async () => {
+  const csv = await withDialects("login,Team (2A),Lab 2B team\nada,-,x\nbob,p,y\n");
+  const teamsOf = (lab: string) =>
+    new Roster(csv, { labs: { graded: [lab], all: [] } }).students.map(({ team }) => team);
+  expect(teamsOf("2a")).toEqual(["none", "p"]);
+  expect(teamsOf("2b")).toEqual(["x", "y"]);
+});

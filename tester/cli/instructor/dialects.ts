@@ -6,7 +6,9 @@ import { createHmac } from "node:crypto";
 import { stringify } from "csv-stringify/sync";
 import { dialectNamed } from "../../grade/class/dialects";
 import { handleOf } from "../../grade/roster/match/spellings";
+import type { Roster } from "../../grade/roster/roster";
 import { rosterFrom } from "../../grade/roster/roster-options";
+import type { UnreadColumn } from "../../grade/roster/table/times";
 import { saltFrom } from "../../grade/salt";
 import { studentKey, type Student } from "../../grade/student";
 import { dialects as all } from "../../protocols/protocols";
@@ -29,32 +31,32 @@ function drawnFor(student: Student, key: Buffer, among: readonly Dialect[]): Dia
   return among[Number(digest.readBigUInt64BE(0) % BigInt(among.length))];
 }
 
+function teamColumnsOf({ labTeams, students, grouping }: Roster): readonly UnreadColumn[] {
+  if (labTeams.length > 0) return labTeams;
+  const cells = students.map(({ team }) => team);
+  return cells.some(Boolean) ? [{ name: grouping === "groups" ? "group" : "team", cells }] : [];
+}
+
+/** A cell such as `+3 days` or `-` would be escaped like a spreadsheet formula, and the grader would misread it. */
+function withoutSign(text: string): string {
+  return text.replace(/^\+/, "").replace(/^-+$/, "none");
+}
+
 export function dialects({ roster: file, salt, among }: DialectsOptions): number {
   const chosen = among === undefined ? all : among.split(",").map((name) => dialectNamed(name.trim()));
   const { key } = saltFrom(salt ?? process.env.RAFTLAB_SALT, printer);
   if (key === undefined) throw new UsageError("Assigning dialects requires --salt. Create a salt with raftlab salt.");
-  const { students, unreadTimes, grouping } = rosterFrom(file, {}, printer)!;
-  const hasTeams = students.some(({ team }) => team !== "");
-  const head = [
-    "name",
-    "id",
-    "login",
-    "section",
-    "extension",
-    "dialect",
-    "rule",
-    ...(hasTeams ? [grouping === "groups" ? "group" : "team"] : []),
-  ];
+  const roster = rosterFrom(file, {}, printer)!;
+  const { students } = roster;
+  const copied = [...teamColumnsOf(roster), ...roster.unreadTimes];
+  const head = ["name", "id", "login", "section", "extension", "dialect", "rule"];
   const rows = students.map((student, i) => {
     const { name, id, login, section, team, extension } = student;
     // The grader uses one dialect for a team's submission: that of its first member.
     const first = team === "" ? student : students.find((each) => handleOf(each.team) === handleOf(team))!;
     const { name: dialect, rule } = drawnFor(first, key, chosen);
-    // Drop the plus sign of `+3 days`, or the cell would be escaped like a spreadsheet formula and the grader couldn't
-    // read it.
-    const times = unreadTimes.map(({ cells }) => cells[i].replace(/^\+/, ""));
-    return [name, id, login, section, extension, dialect, rule, ...(hasTeams ? [team] : []), ...times];
+    return [name, id, login, section, extension, dialect, rule, ...copied.map(({ cells }) => withoutSign(cells[i]))];
   });
-  printData(stringify([[...head, ...unreadTimes.map(({ name }) => name)], ...rows], { escape_formulas: true }));
+  printData(stringify([[...head, ...copied.map(({ name }) => name)], ...rows], { escape_formulas: true }));
   return EXIT.pass;
 }

@@ -1,4 +1,5 @@
 /** Reads the roster of a class. */
+import { labNames } from "../../course/registry";
 import type { AuthorInfo } from "../intake/author-info";
 import { Directory } from "./match/directory";
 import { matchOf } from "./match/owners";
@@ -37,6 +38,8 @@ export class Roster {
   readonly directory: Directory<Enrolled>;
   /** The time columns that weren't parsed. Each has one cell per student, in the order of `students`. */
   readonly unreadTimes: readonly UnreadColumn[];
+  /** All team columns in that form, if any of them names a lab part. */
+  readonly labTeams: readonly UnreadColumn[];
   /** Whether it has extensions or submission times that name no lab part. */
   readonly hasGeneralTimes: boolean;
   /** What the students' `team` means. Groups may be teams or tutorials. */
@@ -55,6 +58,7 @@ export class Roster {
     const kept = withoutRepeats(listed);
     this.students = kept.map(({ student }) => student);
     this.unreadTimes = times.unread(kept.map(({ row }) => row));
+    this.labTeams = labTeamsIn(table, kept);
     this.hasGeneralTimes = times.hasGeneral;
     this.grouping = options.isIndividual ? "none" : groupingOf(table);
     this.directory = new Directory(this.students);
@@ -89,6 +93,13 @@ function commentsAmong(all: readonly RosterRow[]): RosterRow[] {
 function groupingOf(table: Table): Roster["grouping"] {
   if (teamColumns(table).length > 0) return "teams";
   return table.columnsOf("team").length > 0 ? "groups" : "none";
+}
+
+function labTeamsIn(table: Table, listed: readonly RosterRow[]): UnreadColumn[] {
+  const names = new LabNames({ graded: [], all: labNames() });
+  const columns = table.columns.filter((column) => names.meaningOf(column) === "team");
+  if (!columns.some((column) => names.isSpecial(column))) return [];
+  return columns.map((column) => ({ name: column.name, cells: listed.map(({ row }) => table.peek(row, column)) }));
 }
 
 function ownerlessCells(table: Table): string[] {
