@@ -90,7 +90,7 @@ Teilnehmer/in33,"Kim Lee",Abgegeben,,"100,00",-
 });
 
 test("a worksheet in any language is filled if its columns are named", () => {
-  const book = "Azonosító,Teljes név,Pont\nRésztvevő 31,Ada Lovelace,_70\n";
+  const book = "Azonosító,Teljes név,Pont,Maximális pont\nRésztvevő 31,Ada Lovelace,_70,100\n";
   expectFilled(book, [worth("Ada Lovelace_31", 70)], { gradebookStudent: "azonosító", gradebookColumn: "pont" });
 });
 
@@ -230,4 +230,11 @@ test("whatever the names, each student gets the points and nobody else's cell ch
       expect(parse(csv).slice(1)).toEqual(names.map((name, i) => [name, String(i), String(i), "=kept"]));
     }),
   );
+});
+
+test("ids that look like Moodle's don't keep the other assignments", () => {
+  const { csv } = fillGradebook("id,login,Raft,Quiz\nstudent01,ada,,4\nstudent02,grace,,7\n", [ALL], {
+    gradebookColumn: "Raft",
+  });
+  expect(csv).toBe("id,login,Raft\nstudent01,ada,\nstudent02,grace,100\n");
 });

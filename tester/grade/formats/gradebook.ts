@@ -174,8 +174,8 @@ function outdatedNotes(entries: readonly GradebookEntry[]): string[] {
 
 function columnsToWrite({ table, column, worksheet }: TargetColumn, student: Column | undefined): readonly Column[] {
   // Moodle's worksheet and GitHub Classroom's export have only one assignment.
-  if (worksheet !== undefined || (column.meaning === "grade" && table.columnsOf("most").length === 1))
-    return table.columns;
+  const isWorksheet = worksheet !== undefined && worksheet.columns.length > 0;
+  if (isWorksheet || (column.meaning === "grade" && table.columnsOf("most").length === 1)) return table.columns;
   const kept = new Set([column, student, ...columnsBeside(table, column)]);
   return table.columns.filter((each) => kept.has(each));
 }
