@@ -110,7 +110,7 @@ describe("a counterexample", () => {
 
   test.each(outputsOf(grade).filter(([name]) => name !== "github-annotations"))("is whole in %s", (name, output) => {
     expect(output).toContain(`npx --no-install raftlab replay ${token}`);
-    expect(output).toContain("run npm ci in it");
+    expect(output).toMatch(/run npm ci in it.* end the command with --impl/);
     expect(output).not.toMatch(/npx(<[^>]*>| )+raftlab/);
     expect(output).toContain("S0 crashes");
     expect(output).not.toContain(String(SEED));

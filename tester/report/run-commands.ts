@@ -25,7 +25,7 @@ export function withoutFetching<Text extends string>(text: Text): Text {
 
 /** Accompanies such commands. */
 export const WHERE_TO_RUN =
-  "raftlab isn't on npm: get your instructor's handout, run npm ci in it, and run raftlab there. --impl names your code's folder.";
+  "raftlab isn't on npm: get your instructor's handout, run npm ci in it, and run raftlab there. If your code is elsewhere, end the command with --impl and your code's path.";
 
 /** The folder for the files of failed runs, relative to the kit's folder. */
 export const FAILURES = `${BUILT}/failures`;
