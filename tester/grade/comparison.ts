@@ -104,8 +104,13 @@ function totalOf(grade: Grade | undefined): number | undefined {
 }
 
 function reasonsOf(before: Grade | undefined, after: Grade | undefined, testsMax: number): string[] {
+  if (after?.isAbsent && !before?.isAbsent) return ["Nothing was submitted.", ...after.notes];
   if (before === undefined) return ["The submission is new."];
-  if (after === undefined) return ["The submission was removed."];
+  if (after === undefined) return [`The ${before.isAbsent ? "adjustment" : "submission"} was removed.`];
+  return changesBetween(before, after, testsMax);
+}
+
+function changesBetween(before: Grade, after: Grade, testsMax: number): string[] {
   const adjusted = adjustmentChanges(before, after);
   if (whyOpen(after) !== undefined) return ["The submission is now open in the ledger.", ...adjusted];
   if (isUnsettled(after)) return ["The student now has several submissions."];

@@ -243,6 +243,10 @@ const gradeSchema = z.strictObject({
   preview: z.array(labSchema).optional(),
   /** The submission's authors, according to the roster. A team has several. */
   students: z.array(studentSchema).optional(),
+  /** The authors, as Gradescope lists them. Absent in older grades. */
+  submitters: z.array(studentSchema.pick({ name: true, id: true, login: true })).optional(),
+  /** Set if the student submitted nothing, and has this grade only because of an adjustment. */
+  isAbsent: z.literal(true).optional(),
   /** Absent if the submission was on time. */
   lateness: latenessSchema.optional(),
   /** When the submission was made and when it was due, after any extension, in ISO 8601 and the class's zone. */

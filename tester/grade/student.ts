@@ -6,6 +6,8 @@ export const studentSchema = z.object({
   id: z.string(),
   login: z.string(),
   section: z.string(),
+  /** The roster's further ids and logins, such as an email address. Absent if it has none, and in older grades. */
+  aliases: z.array(z.string()).optional(),
   /**
    * How many submissions the student has. Set only if there are several, in which case none counts as the student's
    * grade.
@@ -17,8 +19,15 @@ export const studentSchema = z.object({
 export type Student = z.infer<typeof studentSchema>;
 
 /** Returns the best available key to distinguish a student from the rest of the class. */
-export function studentKey({ login, id, name }: Student): string {
+export function studentKey({ login, id, name }: Pick<Student, "name" | "id" | "login">): string {
   return login || id || name;
+}
+
+export const NO_SUBMISSION = "no-submission-";
+
+/** Returns what stands for the submission's name if a student submitted nothing. */
+export function absenteeName(student: Pick<Student, "name" | "id" | "login">): string {
+  return NO_SUBMISSION + studentKey(student);
 }
 
 /** Returns the note on each submission of a student who has several. */

@@ -1,11 +1,14 @@
-import { readdirSync } from "node:fs";
+import { readdirSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import { kitRoot } from "../../base/kit-root";
+import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
 import { gradesFileIn, hasGrades } from "../folder/grades-file";
 import { noListener } from "../listener";
 import { adjustClass } from "./adjust-class";
+import { gradeClass } from "./grade-class";
+import { mergeFolders } from "./merge-folders";
 
 const SAMPLES = join(kitRoot(), "tester/released/files");
 const FOLDERS = readdirSync(SAMPLES)
@@ -66,4 +69,64 @@ test.each([
 test("an option that would change other grades is refused, and so is a folder without grades", () => {
   expect(() => adjust(copyOf("0.7/graded"), { latePenalty: 0 })).toThrow("--late-penalty needs the folder");
   expect(() => adjust(folderWith())).toThrow("has no grades yet");
+});
+
+describe("a class whose download and roster are gone", () => {
+  const BOOK = "Student,SIS Login ID,Raft (41)\nPoints Possible,,3\nAda Lee,ada,\nBo Ek,bo,\n";
+  const CLASS = {
+    "class/ada/raft.py": "",
+    "roster.csv": "name,login,email\nAda Lee,ada,lee@x.edu\nBo Ek,bo,ek@x.edu",
+    "book.csv": BOOK,
+  };
+  const rows = (text: string) => ({ "adjustments.csv": `student,add,reason\n${text}` });
+
+  async function grade(files: Record<string, string>, out = folderWith()): Promise<string> {
+    const root = folderWith(files);
+    await gradeClass(join(root, "class"), {
+      out,
+      labs: ["2a/lone-server"],
+      seeds: 1,
+      ...("roster.csv" in files && { roster: join(root, "roster.csv") }),
+      gradebook: join(root, "book.csv"),
+      jobs: 1,
+      timeoutMs: 600_000,
+      confined: { confinement: UNCONFINED },
+      env: {},
+    });
+    for (const name of readdirSync(root)) rmSync(join(root, name), { recursive: true });
+    return out;
+  }
+
+  test("a row may name a student by her email address", async () => {
+    const out = await grade(CLASS);
+    put(out, rows("lee@x.edu,1,Complaint"));
+    expect(adjust(out)).toContain("0 → 1");
+  });
+
+  test("a student who submitted nothing has points until her row is removed", async () => {
+    const out = await grade(CLASS);
+    const published = filesIn(out);
+    put(out, rows("ek@x.edu,2,Oral exam"));
+    expect(adjust(out)).toMatch(/Bo Ek.*no grade → 2/);
+    expect(filesIn(out)["gradebook.csv"]).toContain("bo,2\n");
+    expect(filesIn(out)["students/no-submission-bo/index.html"]).toContain("Oral exam");
+    expect(adjust(out)).toContain("No adjustment has changed");
+    const merged = folderWith();
+    mergeFolders([await grade(CLASS, out)], { out: merged }, noListener);
+    expect(pointsIn(merged)).toEqual(["0", "2"]);
+    put(out, rows(""));
+    expect(adjust(out)).toContain("2 → no grade. The adjustment was removed.");
+    for (const table of ["grades.csv", "gradebook.csv"]) expect(filesIn(out)[table]).toBe(published[table]);
+  });
+
+  test("Gradescope's email address still finds the gradebook's row", async () => {
+    const out = await grade({
+      "class/submission_5/raft.py": "",
+      "class/submission_metadata.yml": "submission_5:\n  :submitters:\n  - :name: Addy\n    :email: lee@x.edu\n",
+      "book.csv": BOOK.replace("ada", "lee@x.edu"),
+    });
+    put(out, rows("Addy_5,1,Complaint"));
+    adjust(out);
+    expect(filesIn(out)["gradebook.csv"]).toContain("lee@x.edu,1\n");
+  });
 });

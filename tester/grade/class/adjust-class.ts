@@ -7,7 +7,9 @@ import { indexBy } from "../../base/group-by";
 import { UsageError } from "../../base/usage-error";
 import { withDefaults } from "../../course/course";
 import { RELEASES } from "../../course/defaults";
-import { applyAdjustments, areSame } from "../folder/adjustments-file";
+import { pairGrades } from "../comparison";
+import { withAdjustments } from "../folder/absentees";
+import { areSame } from "../folder/adjustments-file";
 import { classListOf, type ClassList } from "../folder/class-list";
 import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
 import { HeldFolder, pastOf, type EarlierGrading } from "../folder/graded-folder";
@@ -23,6 +25,7 @@ import { CHOICES, choicesIn, optionOf, type Choices } from "../options";
 import { pageFolder } from "../pages/markup";
 import { defaultsOf } from "../provenance";
 import { hasTotal, type Grade, type GradesFile } from "../result";
+import type { KnownStudent } from "../roster/match/directory";
 import { rosterFrom } from "../roster/roster-options";
 import { Publication } from "./publication";
 import type { GradeOptions } from "./resolve-options";
@@ -68,13 +71,21 @@ function adjust(stored: GradesFile, typed: AdjustOptions, listener: Listener): n
   listener.note(`Adjusting the grades in ${out}. Changes to files, the roster or the settings need the class folder.`);
   const check = new AssignmentCheck(out, past, partsIn(stored));
   const folder = { out, memory: memoryAfter(typed, past.memory!) };
-  const { adjustments, memory } = adjustmentsIn(folder, listOf(stored, folder.memory.choices), check, listener);
-  const adjusted = { ...stored, grades: applyAdjustments(stored.grades, adjustments) };
-  const graded = withHandGrades(markOutdated(adjusted, [stored]));
+  const list = listOf(stored, [join(out, GRADEBOOK_FILE), folder.memory.choices.roster]);
+  const { adjustments, memory } = adjustmentsIn(folder, list, check, listener);
+  const graded = withHandGrades(markOutdated(withAdjustments(stored, adjustments), [stored]));
   const { grades } = graded;
-  const changed = grades.filter((grade, i) => hasChanged(stored.grades[i], grade));
+  const pairs = pairGrades(stored.grades, grades);
+  const changed = pairs.flatMap(({ was, is }) => (is && hasChanged(was, is) ? is : []));
+  const withdrawn = pairs.flatMap(({ was, is }) => (was && hasTotal(was) && !(is && hasTotal(is)) ? was : []));
   const unchanged = grades.filter((grade) => !changed.includes(grade));
-  const contents = { graded, held: authorsIn(graded, memory.choices), sent: pagesIn(out, unchanged) };
+  const contents = {
+    graded,
+    // A new export may have a grade that was entered on the platform.
+    withdrawn: typed.gradebook === undefined ? withdrawn : [],
+    held: authorsIn(graded, memory.choices),
+    sent: pagesIn(out, unchanged),
+  };
   const showHiddenRuns = memory.choices.showHiddenRuns ?? showedHiddenRuns(stored);
   const wanted = wantedBy(memory, grades, { out, env, showHiddenRuns, ...gradebookToFill(typed, past) }, listener);
   const publication = new Publication(contents, wanted, past, listener);
@@ -86,7 +97,8 @@ function adjust(stored: GradesFile, typed: AdjustOptions, listener: Listener): n
   publication.tell();
   const pages = changed.map((grade) => join(out, pageOf(grade)));
   tellSummary("Send these pages again:", pages, listener.result);
-  if (changed.length === 0) listener.result("No adjustment has changed, so every grade stays as it is.");
+  if (changed.length + withdrawn.length === 0)
+    listener.result("No adjustment has changed, so every grade stays as it is.");
   return code;
 }
 
@@ -100,14 +112,18 @@ function memoryAfter(typed: AdjustOptions, memory: RememberedOptions): Remembere
   };
 }
 
-/** Grades store only one id and one login. If the roster is still readable, a row may use a student's other ones. */
-function listOf(stored: GradesFile, { roster }: Choices): ClassList {
+/** Older grades store no aliases, so these come from the tables that are still readable. */
+function listOf(stored: GradesFile, tables: readonly (string | undefined)[]): ClassList {
   const graded = indexBy(stored.grades, "submission");
   const inOtherShards = stored.provenance?.submissions.map(({ name }) => name).filter((name) => !graded.has(name));
+  return classListOf(stored, inOtherShards, tables.flatMap(studentsIn));
+}
+
+function studentsIn(table: string | undefined): readonly KnownStudent[] {
   try {
-    return classListOf(stored, inOtherShards, rosterFrom(roster, {}, noListener)?.students);
+    return rosterFrom(table, {}, noListener)?.students ?? [];
   } catch {
-    return classListOf(stored, inOtherShards);
+    return [];
   }
 }
 
@@ -124,7 +140,8 @@ function showedHiddenRuns({ provenance }: GradesFile): boolean {
   return z.object({ grading: z.object({ pages }) }).safeParse(provenance?.settings).success;
 }
 
-function hasChanged(before: Grade, after: Grade): boolean {
+function hasChanged(before: Grade | undefined, after: Grade): boolean {
+  if (before === undefined) return true;
   return !areSame(before.adjustments, after.adjustments) || hasTotal(before) !== hasTotal(after);
 }
 

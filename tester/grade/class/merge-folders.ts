@@ -4,7 +4,7 @@ import { namesIn } from "../../base/disk";
 import { realPath } from "../../base/real-path";
 import { UsageError } from "../../base/usage-error";
 import { writeWholeFile } from "../../base/whole-file";
-import { applyAdjustments } from "../folder/adjustments-file";
+import { withAdjustments } from "../folder/absentees";
 import { choicesIn } from "../options";
 import type { RememberedOptions } from "../folder/memory-file";
 import { graderKit } from "../execute/grader-kit";
@@ -47,8 +47,8 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const past = pastOf(out, noListener);
   const check = new AssignmentCheck(out, past, partsIn(found));
   const { adjustments, memory } = adjustmentsIn({ out, memory: memoryOf(shards), fromShards }, list, check, listener);
-  const file = { ...stored, grades: applyAdjustments(found.grades, adjustments) };
-  const graded = withHandGrades(markOutdated({ format: "raftlab/grades/1", ...file }, [past.before, found]));
+  const file = withAdjustments({ format: "raftlab/grades/1", ...stored }, adjustments);
+  const graded = withHandGrades(markOutdated(file, [past.before, found]));
   const { grades } = graded;
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
   const timelines = possibleTimelines(grades, found.provenance?.kit ?? graderKit(), showHidden);

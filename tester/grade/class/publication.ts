@@ -31,7 +31,7 @@ import { tellDeadline } from "../roster/roster-options";
 import { someNames } from "../intake/handed-in";
 import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
 
-interface PublishedContents extends Pick<GradebookOptions, "held" | "undecided"> {
+interface PublishedContents extends Pick<GradebookOptions, "held" | "undecided" | "withdrawn"> {
   graded: GradesFile;
   /** If absent, the folder's timelines stay as they are. */
   timelines?: readonly WantedTimeline[];
@@ -70,7 +70,7 @@ export class Publication {
 
   /** Prepares the outputs without writing them. @throws UsageError if the gradebook can't be filled in */
   constructor(
-    { graded, timelines, sent = new Map(), held, undecided }: PublishedContents,
+    { graded, timelines, sent = new Map(), ...known }: PublishedContents,
     { options, memory, context }: WantedOutputs,
     private readonly past: EarlierGrading,
     private readonly listener: Listener,
@@ -87,7 +87,7 @@ export class Publication {
     this.gradebook =
       options.gradebook === undefined
         ? undefined
-        : filledGradebook(options.gradebook, graded.grades, { ...options, held, undecided, hasLateRoster });
+        : filledGradebook(options.gradebook, graded.grades, { ...options, ...known, hasLateRoster });
     this.files = new Map([
       [MEMORY_FILE, memoryText(memory, out)],
       [GRADES_FILE, jsonFile(graded)],

@@ -43,8 +43,8 @@ export function authorsIn(
   const names = provenance?.submissions.map(({ name }) => name) ?? [...byName.keys()];
   const submissions = names.map((name) => {
     const { platform, author } = read.get(rows.get(name)?.entry ?? "") ?? {};
-    const times = byName.get(name)?.times;
-    return { name, platform, author, submittedAtMs: times && Date.parse(times.submitted) };
+    const { times, submitters } = byName.get(name) ?? {};
+    return { name, platform, author, submitters, submittedAtMs: times && Date.parse(times.submitted) };
   });
   return new Confirmed("--match", match).addedTo(submissions);
 }

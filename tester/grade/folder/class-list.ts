@@ -1,9 +1,10 @@
 /** Finds a submission by its name, or by a student's name, id or login. */
 import { groupBy } from "../../base/group-by";
-import { Directory, type KnownStudent } from "../roster/match/directory";
+import { aliasesOf, Directory, type KnownStudent } from "../roster/match/directory";
 import { handleOf } from "../roster/match/spellings";
 import type { GradesFile, Grade } from "../result";
 import { fullLabelsOf } from "../roster/match/match";
+import { absenteeName } from "../student";
 
 interface ClassEntry {
   submission: string;
@@ -27,6 +28,7 @@ function keyOf({ name, id, login }: KnownStudent): string {
 
 export class ClassList {
   private readonly directory: Directory<ListedStudent>;
+  private readonly absent: readonly KnownStudent[];
   private readonly bySubmission: ReadonlyMap<string, ClassEntry[]>;
 
   /** @param enrolled the students on the roster, or at least those who submitted nothing */
@@ -35,15 +37,22 @@ export class ClassList {
     enrolled: readonly KnownStudent[] = [],
   ) {
     const students = new Map<string, ListedStudent>();
-    const listed = ({ name, id, login, handles }: KnownStudent): ListedStudent => {
-      const key = keyOf({ name, id, login });
-      if (!students.has(key)) students.set(key, { name, id, login, ...(handles && { handles }), entries: [] });
+    const listed = (student: KnownStudent): ListedStudent => {
+      const { name, id, login, handles = [id, login, ...aliasesOf(student)] } = student;
+      const key = keyOf(student);
+      if (!students.has(key)) students.set(key, { name, id, login, handles, entries: [] });
       return students.get(key)!;
     };
     for (const entry of entries) for (const student of entry.students) listed(student).entries.push(entry);
-    enrolled.forEach(listed);
+    this.absent = enrolled.filter((student) => listed(student).entries.length === 0);
     this.bySubmission = groupBy(entries, ({ submission }) => handleOf(submission));
     this.directory = new Directory([...students.values()]);
+  }
+
+  /** Returns the list with an entry for each student who submitted nothing. */
+  withAbsentees(): ClassList {
+    const added = this.absent.map((student) => ({ submission: absenteeName(student), students: [student] }));
+    return added.length === 0 ? this : new ClassList([...this.entries, ...added]);
   }
 
   /** All known names, for "did you mean" suggestions. */
@@ -94,7 +103,7 @@ export class ClassList {
 
 /**
  * @param ungraded further submissions, whose students are unknown
- * @param roster adds further ids and logins to the stored students
+ * @param roster adds further ids and logins to the stored students who have none
  */
 export function classListOf(
   { grades, absent }: Pick<GradesFile, "grades" | "absent">,
@@ -102,8 +111,9 @@ export function classListOf(
   roster: readonly KnownStudent[] = [],
 ): ClassList {
   const known = new Map(roster.map((student) => [keyOf(student), student]));
-  const inFull = (student: KnownStudent): KnownStudent => known.get(keyOf(student)) ?? student;
+  const inFull = (student: KnownStudent): KnownStudent =>
+    student.aliases ? student : (known.get(keyOf(student)) ?? student);
   const all: Pick<Grade, "submission" | "students">[] = [...grades, ...ungraded.map((submission) => ({ submission }))];
   const entries = all.map(({ submission, students = [] }) => ({ submission, students: students.map(inFull) }));
-  return new ClassList(entries, absent);
+  return new ClassList(entries, absent?.map(inFull));
 }

@@ -9,6 +9,7 @@ import { realPath } from "../../base/real-path";
 import { UsageError } from "../../base/usage-error";
 import { type Listener, noListener, tellList, tellSummary } from "../listener";
 import { hasTotal, type Grade } from "../result";
+import { NO_SUBMISSION } from "../student";
 import { listOf, Table } from "../roster/table/table";
 import { areSame, type Adjustments, adjustmentsOf, ADJUSTMENTS_FILES, AdjustmentsTable } from "./adjustments-file";
 import type { RememberedOptions } from "./memory-file";
@@ -59,7 +60,11 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
 /** Reads a table of adjustments, if there is one. @throws UsageError */
 export function adjustmentsFrom(file: string | undefined, list: ClassList, listener: Listener): Adjustments {
   if (file === undefined || (isFile(file) && statSync(file).size === 0)) return new Map();
-  const { table, summary } = readTable(file, "table of adjustments", (source) => new AdjustmentsTable(source, list));
+  const { table, summary } = readTable(
+    file,
+    "table of adjustments",
+    (source) => new AdjustmentsTable(source, list.withAbsentees()),
+  );
   tellSummary(`Adjustments ${file}: ${counted(table.adjustments.size, "grade")}.`, summary, listener.note);
   return table.adjustments;
 }
@@ -124,11 +129,12 @@ export function adjustmentsIn(
 /** Reports the adjustments that reach no total. */
 export function tellUnusedAdjustments(adjustments: Adjustments, grades: readonly Grade[], listener: Listener): void {
   const byName = indexBy(grades, "submission");
-  for (const [reason, names] of groupBy([...adjustments.keys()], (name) => whyUnused(byName.get(name))))
+  for (const [reason, names] of groupBy([...adjustments.keys()], (name) => whyUnused(name, byName.get(name))))
     if (reason !== undefined) listener.result(`These adjustments have no effect, because ${reason}: ${listOf(names)}.`);
 }
 
-function whyUnused(grade: Grade | undefined): string | undefined {
+function whyUnused(name: string, grade: Grade | undefined): string | undefined {
+  if (grade === undefined && name.startsWith(NO_SUBMISSION)) return "a submission may be this student's";
   if (grade === undefined) return "the submission is in another shard, or no longer in the class";
   return hasTotal(grade) ? undefined : "the submission has no grade yet";
 }

@@ -20,7 +20,7 @@ import {
 import { matchOf } from "../roster/match/owners";
 import { sameStudent } from "../roster/match/same-student";
 import { isSameName, mayBeOne } from "../roster/match/spellings";
-import type { Student } from "../student";
+import { NO_SUBMISSION, type Student } from "../student";
 import { noGradeWords, type Grade } from "../result";
 import { IDENTITY } from "../roster/table/columns";
 import { LabNames } from "../roster/table/lab-columns";
@@ -153,7 +153,7 @@ export function assign(
   const confirmed = new Confirmed("--gradebook-match", texts);
   const names = [...held.map(({ name }) => name), ...grades.map(({ submission }) => submission)];
   confirmed.checkStudents(names, directory, "gradebook");
-  const start = sharedStart([...new Set(names)]);
+  const start = sharedStart([...new Set(names)].filter((name) => !name.startsWith(NO_SUBMISSION)));
   const authorInfo = indexBy(held, "name");
   const strays: Grade[] = [];
   const guesses = grades.flatMap((grade) => {

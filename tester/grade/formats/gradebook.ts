@@ -27,6 +27,8 @@ export interface GradebookOptions extends MatchOptions {
   gradebookColumn?: string | undefined;
   /** Whether the grades are scaled to the column's maximum. By default, the course's `defaults` decide. */
   isScaled?: boolean | undefined;
+  /** The grades that an earlier command filled in, and that no longer count. Their cells are emptied. */
+  withdrawn?: readonly Grade[] | undefined;
 }
 
 export interface FilledGradebook {
@@ -73,8 +75,11 @@ export function fillGradebook(
   const worksheet = Worksheet.in(table, column, student);
   const points = new ColumnPoints(table, column, worksheet?.maximum ?? table.columnsOf("most").at(0), isScaled);
   const target = { table, column, points, worksheet };
+  const emptied = ownersOf(options.withdrawn ?? [], entries, options);
   const { strays, guesses } = assign(grades, entries, options);
-  const rows = entries.flatMap((entry) => entry.rows.map((row) => ({ entry, row, ...filledRow(entry, row, target) })));
+  const fill = (entry: GradebookEntry, row: Row) =>
+    emptied.includes(entry) && whyNoGrade(entry) ? emptiedRow(entry, row, target) : filledRow(entry, row, target);
+  const rows = entries.flatMap((entry) => entry.rows.map((row) => ({ entry, row, ...fill(entry, row) })));
   const written = rows.filter(({ texts }) => texts.size > 0);
   const identity = student
     ? [student]
@@ -90,8 +95,28 @@ export function fillGradebook(
       ...grades.slice(0, 1).flatMap((grade) => otherLabNotes(column, grade)),
     ],
     guesses,
-    filled: new Set(written.map(({ entry }) => entry.grades[0])).size,
+    filled: new Set(written.filter(({ entry }) => !whyNoGrade(entry)).map(({ entry }) => entry.grades[0])).size,
   };
+}
+
+function ownersOf(
+  grades: readonly Grade[],
+  entries: readonly GradebookEntry[],
+  options: MatchOptions,
+): GradebookEntry[] {
+  const copies = entries.map((entry) => ({ ...entry, grades: [], unconfirmed: [] }));
+  assign(grades, copies, options);
+  return entries.filter((_, i) => whyNoGrade(copies[i]) === undefined);
+}
+
+function emptiedRow(entry: GradebookEntry, row: Row, target: TargetColumn): Pick<FilledRow, "texts" | "notes"> {
+  const { column, points, worksheet } = target;
+  if (Number.isNaN(points.earlierAt(row))) return filledRow(entry, row, target);
+  const texts = new Map([[column.index, ""]]);
+  const feedback = worksheet?.feedback?.index;
+  if (feedback !== undefined) texts.set(feedback, withSheet(row.cells.at(feedback)?.text ?? "", []));
+  const note = `${entry.label} no longer has a grade, so the cell is now empty. If you imported the old one, remove it on the platform.`;
+  return { texts, notes: [note] };
 }
 
 /** Warns about a column that names only other lab parts. It is no error, because a course may number its labs anew. */

@@ -3,6 +3,7 @@ import { showName } from "../../submission/file-name";
 import type { HandedIn } from "../intake/handed-in";
 import type { LateRule } from "../time/deadline";
 import type { Grade } from "../result";
+import { aliasesOf } from "./match/directory";
 import { isExact, matchInWords, overruledInWords } from "./match/match";
 import { matchOf } from "./match/owners";
 import type { Enrolled, Roster } from "./roster";
@@ -76,16 +77,28 @@ export function attribute(
   const studentOf = (enrolled: Enrolled): Student => {
     const { name, id, login, section } = enrolled;
     const { length } = submissionsOf(enrolled);
-    return { name, id, login, section, ...(length > 1 ? { submissions: length } : {}) };
+    const aliases = aliasesOf(enrolled);
+    return {
+      name,
+      id,
+      login,
+      section,
+      ...(aliases.length > 0 && { aliases }),
+      ...(length > 1 ? { submissions: length } : {}),
+    };
   };
   const namesOf = (isWanted: (each: (typeof all)[number]) => boolean): string[] =>
     all.filter(isWanted).map(({ name }) => name);
   return {
     grades: grades.map((grade) => {
-      const { students, timing } = byName.get(grade.submission)!;
+      const { students, timing, submitters } = byName.get(grade.submission)!;
       const counted = { ...withCircumstances(grade, timing.lateness, worth), ...timesOf(timing, late) };
       return withStudents(
-        { ...counted, ...(timing.dispute && { timeDispute: timing.dispute }) },
+        {
+          ...counted,
+          ...(submitters && { submitters: [...submitters] }),
+          ...(timing.dispute && { timeDispute: timing.dispute }),
+        },
         students.map(studentOf),
       );
     }),

@@ -1,5 +1,6 @@
 /** The fifth stage of grading a class: gives the results their students, weights, late penalties and adjustments. */
-import { applyAdjustments, type Adjustments } from "../folder/adjustments-file";
+import { withAdjustments } from "../folder/absentees";
+import type { Adjustments } from "../folder/adjustments-file";
 import { markOutdated } from "../folder/resubmissions";
 import { withHandGrades } from "../hand-graded";
 import type { GradesFile } from "../result";
@@ -35,10 +36,9 @@ export function gradesOf(
     worth,
     hashes,
   });
-  const grades = applyAdjustments(attributed.grades, adjustments);
-  const file = markOutdated(
-    { format: "raftlab/grades/1", provenance, grades, ...recordOf(ledger, attributed) },
-    earlier,
+  const file = withAdjustments(
+    { format: "raftlab/grades/1", provenance, grades: attributed.grades, ...recordOf(ledger, attributed) },
+    adjustments,
   );
-  return { ledger, attributed, graded: withHandGrades(file) };
+  return { ledger, attributed, graded: withHandGrades(markOutdated(file, earlier)) };
 }

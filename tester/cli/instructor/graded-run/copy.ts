@@ -36,6 +36,7 @@ function isIntact(copy: string, { submissionHash, labs }: Grade): boolean {
 
 /** Returns an intact copy if there is one, or else the changed one. @throws UsageError if there is neither */
 export function gradedCopy(folder: string, grade: Grade): Copy {
+  if (grade.isAbsent) throw new UsageError("This student submitted nothing, so there are no graded files.");
   const open = whyOpen(grade);
   if (open !== undefined && grade.submissionHash === hashOf([]))
     throw new UsageError(`${showName(grade.submission)} has no grade yet, so there are no graded files. ${open}`);

@@ -3,8 +3,8 @@ import type { Student } from "../../student";
 import type { Person } from "../table/person";
 import { handleOf, mailboxOf, plainSpellingsOf, keepAlphanumerics, teamOf, rotationsOf, wordsOf } from "./spellings";
 
-/** A student from a roster has all of these fields. One from a grade has only name, id and login. */
-export type KnownStudent = Pick<Student, "name" | "id" | "login"> & Partial<Person>;
+/** A student from a roster has all of these fields. One from a grade has only name, id, login and aliases. */
+export type KnownStudent = Pick<Student, "name" | "id" | "login" | "aliases"> & Partial<Person>;
 
 /** The limit on people with the same name. Each submission is compared with all of them, so this bounds the work. */
 const NAMESAKES_MAX = 50;
@@ -40,6 +40,12 @@ function handlesOf({ id, login, handles = [id, login] }: KnownStudent): readonly
 /** Returns the number in a Moodle identifier such as `Participant 40213`. */
 export function participantNumberOf({ participant = "" }: KnownStudent): string {
   return /(?<!\d)\d+$/.exec(participant)?.[0] ?? "";
+}
+
+/** Returns what identifies a person besides the name, the id and the login. */
+export function aliasesOf(person: KnownStudent): string[] {
+  const all = person.aliases ?? handlesOf(person);
+  return all.filter((each) => !["", person.id, person.login].includes(each));
 }
 
 export class Directory<T extends KnownStudent> {

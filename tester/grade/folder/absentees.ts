@@ -1,0 +1,37 @@
+/** A student who submitted nothing has a grade for as long as an adjustment names her. */
+import type { Absent, Grade, GradesFile, LabGrade } from "../result";
+import { absenteeName } from "../student";
+import { applyAdjustments, type Adjustments } from "./adjustments-file";
+
+/** Returns the class with these adjustments instead of its old ones. */
+export function withAdjustments(file: GradesFile, adjustments: Adjustments): GradesFile {
+  const submitted = file.grades.filter(({ isAbsent }) => !isAbsent);
+  const earlier = file.grades.flatMap(({ isAbsent, students = [] }) => (isAbsent ? students : []));
+  const absent: Absent[] = [...earlier, ...(file.absent ?? [])];
+  const named = absent.filter(
+    (student) => submitted.length > 0 && student.open === undefined && adjustments.has(absenteeName(student)),
+  );
+  const grades = [...submitted, ...named.map((student) => emptyGrade(student, submitted[0]))];
+  return {
+    ...file,
+    grades: applyAdjustments(grades, adjustments),
+    absent: file.absent && absent.filter((student) => !named.includes(student)),
+  };
+}
+
+/** Returns 0 points for the lab parts that a classmate was graded on. */
+function emptyGrade(student: Absent, classmate: Grade): Grade {
+  return {
+    submission: absenteeName(student),
+    submissionHash: "",
+    notes: [],
+    labs: classmate.labs.map(emptyLab),
+    students: [student],
+    isAbsent: true,
+    worth: classmate.worth,
+  };
+}
+
+function emptyLab({ lab, points }: LabGrade): LabGrade {
+  return { lab, status: "rejected", points, earned: 0, because: "Nothing was submitted.", problems: [], tests: [] };
+}
