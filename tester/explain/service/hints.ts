@@ -4,7 +4,7 @@
  */
 import { listed } from "../../base/text/shown";
 import { brief } from "../../engine/trace/brief";
-import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import type { TraceEvent } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import type { Finding } from "../finding";
 import type { TraceIndex, NodeEvent } from "../trace-index";
