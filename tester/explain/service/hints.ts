@@ -114,9 +114,7 @@ class Guesses {
       return hint("clerk-tries-on", ok, `${run.tell(write)} returns before any server has applied it`);
     const { answer } = endedBy;
     const replied = `${run.name(answer.server)} replies to ${run.tell(write)} with ${brief(answer.reply)}`;
-    const applied = (run.turnOf(answer)?.effects ?? []).flatMap((each) =>
-      each.kind === "apply" && each.n < answer.n ? each.index : [],
-    );
+    const applied = appliedBefore(run, answer);
     if (applied.length === 0 && this.bypassesLog(write, endedBy))
       return (
         this.misread(write) ??
@@ -227,4 +225,10 @@ function whenItApplies(indexes: readonly number[]): string {
   return indexes.length === 1
     ? `when it applies index ${indexes[0]}, which doesn't contain that value`
     : `when it applies indexes ${indexes[0]} to ${indexes.at(-1)}, none of which contains that value`;
+}
+
+/** Returns the indexes that a server applied earlier in the turn of its reply. */
+function appliedBefore(run: ServiceRun, answer: AnsweredAttempt["answer"]): number[] {
+  const effects = run.turnOf(answer)?.effects ?? [];
+  return effects.flatMap((each) => (each.kind === "apply" && each.n < answer.n ? each.index : []));
 }
