@@ -7,18 +7,16 @@ interface FailureKind {
   certain?: string;
   perhaps?: string;
   fact?: string;
-  safety?: string;
   throws?: true;
   isAudit?: true;
 }
 
-function failure({ certain, perhaps, fact, safety, throws, isAudit }: FailureKind): ExplainedResult {
-  const violation = { ...VIOLATION, law: throws ? "submission" : (safety ?? "elects-in-time") };
+function failure({ certain, perhaps, fact, throws, isAudit }: FailureKind): ExplainedResult {
+  const violation = { ...VIOLATION, law: throws ? "submission" : "elects-in-time" };
   const shown = {
     ...FAILED,
     violation,
     followUps: isAudit && 1,
-    ...(safety !== undefined && { breaksSafety: true as const }),
   };
   const rule = certain ?? perhaps;
   const event = { source: "", servers: [0], n: 1, atUs: 0, what: "S0 errs" };
@@ -41,6 +39,7 @@ test.each<[string, FailureKind, FailureKind, number]>([
   ["it does so even if the audit throws", { throws: true, isAudit: true }, {}, 1],
   ["an audit that throws comes before other audits", { isAudit: true }, { throws: true, isAudit: true }, 1],
   ["a known cause comes before an unknown one", { perhaps: "a" }, { certain: "b" }, 1],
+  ["a fact comes before a bare law", {}, { fact: "Nobody voted." }, 1],
   ["the earlier of two known causes comes first", { certain: "a" }, { certain: "b" }, 0],
   ["the earlier of two unknown causes comes first", { fact: "Nobody voted." }, { perhaps: "a" }, 0],
 ])("%s", (_, basic, later, chosen) => {
@@ -52,6 +51,7 @@ test.each<[string, FailureKind, number]>([
   ["an error", { throws: true }, 0],
   ["a broken law", { certain: "a" }, 5],
   ["a suspected cause", { perhaps: "a" }, 10],
+  ["a bare law", {}, 10],
   ["an audit", { certain: "a", isAudit: true }, -1],
 ])("%s waits only for the results that may be simpler", (_, kind, count) => {
   const first = failure(kind);

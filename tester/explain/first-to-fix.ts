@@ -16,9 +16,9 @@ const LOOK_AHEAD_EVENTS = 5_000;
 /** How many later results to search for proof of a suspected cause. */
 const LOOK_AHEAD = 10;
 
-/** Sorts the easiest failure to fix first: the simpler kind of run, and then one whose cause is known. */
+/** Sorts the easiest failure to fix first: the simpler kind of run, and then the one that says more about its cause. */
 function byEaseOfFixing(a: ExplainedResult, b: ExplainedResult): number {
-  return bySimplicity(a.shown!, b.shown!) || Number(hasKnownCause(b)) - Number(hasKnownCause(a));
+  return bySimplicity(a.shown!, b.shown!) || clarityOf(b) - clarityOf(a);
 }
 
 /**
@@ -70,14 +70,17 @@ function explainedIfBetter(result: ScenarioResult, best: ExplainedResult): Expla
   return mayBeBetter ? withRunReport(result) : { ...result, runReport: undefined };
 }
 
-/**
- * Whether a failure's cause is unproven, but a later failure with the same suspected rule or safety law could prove it.
- */
-function isInDoubt({ runReport, shown }: ExplainedResult): boolean {
+/** Whether a failure has neither a proof nor a fact, so that a later failure may say more. */
+function isInDoubt({ runReport }: ExplainedResult): boolean {
   if (runReport?.failure === undefined) return false;
   const { violation, origin, facts, storm } = runReport.failure;
-  if (violation.frames.length > 0 || origin?.isCertain === true || facts.length > 0 || storm) return false;
-  return origin !== undefined || shown?.breaksSafety === true;
+  return violation.frames.length === 0 && origin?.isCertain !== true && facts.length === 0 && storm === undefined;
+}
+
+/** A known cause says more than a clue, and a clue more than the broken law alone. */
+function clarityOf(result: ExplainedResult): number {
+  const { origin, storm, facts = [] } = result.runReport?.failure ?? {};
+  return hasKnownCause(result) ? 2 : Number((origin ?? storm ?? facts.at(0)) !== undefined);
 }
 
 /** Whether the kit knows what caused a failure: a broken rule that the trace proves, or a line that threw. */
