@@ -24,9 +24,9 @@ export const DEMANDS: Readonly<Record<DemandName, Demand>> = {
     isSafety: false,
   },
   calm: {
-    title: "No unnecessary elections",
+    title: "A healthy leader stays leader",
     source: "Raft §5.2",
-    what: "The leader changed although nothing was wrong.",
+    what: "The leader stopped leading its term although nothing was wrong.",
     isSafety: false,
   },
   "no-leader-without-majority": {

@@ -21,7 +21,7 @@ async function stuck(test: string, ...changes: Change[]) {
     withRunReport({ shown: outcome, trace: trace.jsonlWithin(Infinity), states, code }),
   );
   return {
-    says: stuck!
+    says: (stuck ?? [])
       .join(" ")
       .replace(/\d+\.\d{3} s/g, "T")
       .replace(/\.ts:\d+/g, ".ts"),
@@ -158,4 +158,29 @@ test("of two tasks that wait for a signal, neither is blamed", async () => {
   const saysWith = async (calls: string) => (await stuck("2a/initial-election", workers, raft(HEARTBEAT, calls))).says;
   expect(await saysWith("this.beat();")).toContain("has waited");
   expect(await saysWith("this.beat(); this.resend();")).not.toContain("has waited");
+});
+
+test("a vote that is never cleared isn't blamed on the comparison of the logs", async () => {
+  const { line } = await stuck(
+    "2a/split-vote-storm",
+    raft("this.votedFor = null;", ""),
+    raft("private persist(", "persist() {}\nunused("),
+    raft("const free =", "const fresh = this.isUpToDate(args);\nconst free ="),
+    raft("free && this.isUpToDate(args)", "free && fresh"),
+  );
+  expect(line).toContain("voteGranted");
+});
+
+test("an AppendEntries from a server that doesn't lead is framed where it is built", async () => {
+  const { line } = await stuck(
+    "2a/initial-election",
+    raft(
+      "private startElection(): void {",
+      `private startElection(): void {
+      const beat = { term: 9, leaderId: this.me, prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: 0 };
+      for (const peer of this.others()) void this.peers[peer].call("Raft.appendEntries", beat);
+      if (beat.term > 0) return this.resetElectionTimer();`,
+    ),
+  );
+  expect(line).toContain("term: 9");
 });

@@ -1,7 +1,9 @@
 /** Says which step to suspect for each fact about elections and replication that make no progress. */
-import { chooserOf } from "../replay/flow";
+import type { Probe } from "../../engine/realm/program";
+import { chooserOf, inputsOf } from "../replay/flow";
+import type { Step } from "../replay/probed";
 import { timerOf } from "../stuck/timers";
-import { APPENDS, APPLIES, ASKS_FOR_VOTES, builds, calls, changes, TESTS, TIMERS } from "./actions";
+import { APPENDS, APPLIES, ASKS_FOR_VOTES, builds, calls, changes, reads, TESTS, TIMERS } from "./actions";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
 import { messageOf, activityFrom, timerResets, waitOfRequest, whyNot, whyNotHere } from "./questions";
 import { restores, locateUnsaved, wins } from "./raft-locators";
@@ -33,7 +35,15 @@ function oldTimer(cursor: RunCursor): Suspect {
 
 const timeouts: Locator = (cursor) => cursor.last(calls("random")) ?? cursor.last(timerResets(cursor));
 
-const refusedVote: Locator = (cursor) => cursor.check("lastLog") ?? cursor.focus;
+/** The comparison of the logs is innocent if the last condition on the vote didn't depend on it. */
+function refusedVote(cursor: RunCursor): Suspect {
+  const votes = cursor.probesOf(reads("vote"));
+  const logs = cursor.probesOf(reads("lastLog"));
+  const uses = (test: Step, probes: Probe[]): boolean =>
+    inputsOf(cursor.run, test).some(({ probe }) => probes.includes(probe));
+  const last = cursor.steps(TESTS).findLast((test) => uses(test, [...votes, ...logs]));
+  return last && !uses(last, logs) ? last : (cursor.check("lastLog") ?? cursor.focus);
+}
 
 /** The cursor's nodes are a follower that keeps rejecting entries, and its leader. */
 function locateRefusal(cursor: RunCursor): Suspect {

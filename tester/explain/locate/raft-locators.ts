@@ -114,6 +114,7 @@ export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
   "timer-reset-by-the-right-things": (cursor) => cursor.deciderOf(cursor.first(timerResets(cursor))),
   "leader-steps-down": (cursor) => cursor.first(changes("term")),
   "leader-leads-on": (cursor) => cursor.first(changes("role")),
+  "only-leaders-append": (cursor) => cursor.first(APPENDS),
   "append-tells-the-own-log": (cursor) => cursor.last(builds("previous")),
   "previous-entry-checked": (cursor) => previousCheck(cursor) ?? cursor.check("previous"),
   "refusal-changes-nothing": stores,

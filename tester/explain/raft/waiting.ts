@@ -89,10 +89,13 @@ function nameWithAbsence(world: World, id: NodeId, from: NodeId): string {
   return absence === undefined ? world.name(id) : `${world.name(id)} (${absence})`;
 }
 
+/** A message from an older term is no sign of a leader. */
 function lastAppend(world: World, id: NodeId): EventOf<"deliver"> | undefined {
-  return world.eventsOf("deliver", id).findLast(({ call }) => {
+  const states = world.eventsOf("state", id);
+  const termAt = (n: number): number => states.findLast((state) => state.n < n)?.term ?? 0;
+  return world.eventsOf("deliver", id).findLast(({ call, n }) => {
     const { request, isByLeader } = world.calls.get(call) ?? {};
-    return request === undefined ? isByLeader : request.kind !== "vote";
+    return request === undefined ? isByLeader : request.kind !== "vote" && request.term >= termAt(n);
   });
 }
 

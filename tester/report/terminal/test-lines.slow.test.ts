@@ -16,7 +16,11 @@ test("a test that passed is one line of a table that fits 80 columns", () => {
 });
 
 test("tests that didn't pass are grouped by what they broke, each with its time and token", () => {
-  const other = { ...FAILED, token: "2b/backup/2", violation: { ...VIOLATION, title: "No unnecessary elections" } };
+  const other = {
+    ...FAILED,
+    token: "2b/backup/2",
+    violation: { ...VIOLATION, title: "A healthy leader stays leader" },
+  };
   const doubtful = outcomeWith({ verdict: "unknown", reason: "The run took too much, once." });
   const results = [
     FAILED_RESULT,
@@ -29,7 +33,7 @@ test("tests that didn't pass are grouped by what they broke, each with its time 
   expect(groupedLines(results.map(withRunReport), plain).join("\n")).toBe(`FAILED in Lab 2A: At most one leader per term
      1.204 s  2a/initial-election/7
      1.204 s  2a/initial-election/7
-FAILED in Lab 2A: No unnecessary elections
+FAILED in Lab 2A: A healthy leader stays leader
      1.204 s  2b/backup/2
 Unknown: The run took too much, once.
               2a/initial-election/1

@@ -26,7 +26,7 @@ export function electionFacts(end: Ending): Fact[] {
     ...sameTerm(end, lately),
     ...oneByOne(end, lately),
     ...silent,
-    ...voteFacts(end, asked),
+    ...voteFacts(end, asked).flatMap((each) => (each.kind === "split-votes" ? [each, ...timeoutRange(end)] : each)),
   ];
 }
 
@@ -69,6 +69,13 @@ export function shortTimeouts(end: Ending): Fact[] {
   if (timeouts.length < ELECTIONS || longest >= TIMEOUT_MIN_US || 2 * timeouts.length <= end.eventsOf("fire").length)
     return [];
   return fact("short-timeouts", `All ${timeouts.length} elections began when a timer of at most ${ms(longest)} fired`);
+}
+
+/** Short timers may just poll, and `sameTimeouts` reports equal ones. */
+function timeoutRange(end: Ending): Fact[] {
+  const timeouts = timeoutsOf(end).sort((a, b) => a - b);
+  if (new Set(timeouts).size < 2 || timeouts[0] < TIMEOUT_MIN_US) return [];
+  return fact("timeouts", `The timers that began elections were set for ${ms(timeouts[0])} to ${ms(timeouts.at(-1)!)}`);
 }
 
 function sameTimeouts(end: Ending, asked: readonly ObservedCall[]): Fact[] {

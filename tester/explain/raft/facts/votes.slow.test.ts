@@ -63,4 +63,5 @@ test.each([true, false])("votes count as split only if the candidates' requests 
   }
   const { facts } = diagnose(builder.events, builder.violation("leader", [0, 1]));
   expect(facts!.some(({ kind }) => kind === "split-votes")).toBe(doCross);
+  expect(facts!.some(({ text }) => text.includes("one of 4 terms"))).toBe(doCross);
 });

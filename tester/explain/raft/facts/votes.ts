@@ -8,7 +8,6 @@ import type { ObservedCall } from "../observed-node";
 import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 
 export function voteFacts(end: Ending, asked: readonly ObservedCall[]): Fact[] {
-  const lately = asked.filter(({ send }) => end.isLate(send));
   const got = asked.filter(({ delivery }) => delivery !== undefined && end.isLate(delivery.at));
   if (got.length >= REPEATS_MIN && !end.world.isOneWay && got.every(({ answer }) => answer === undefined)) {
     const { send, delivery } = got[0];
@@ -22,7 +21,7 @@ export function voteFacts(end: Ending, asked: readonly ObservedCall[]): Fact[] {
   const [most, did] = 2 * granted > answered.length ? [granted, "granted"] : [answered.length - granted, "refused"];
   const outcome = answered.length < returned.length ? `at least ${most} ${did}` : `${granted || "none"} granted`;
   const count = `Candidates received ${returned.length} replies ${LATELY}, and ${outcome} the vote`;
-  const found = [...ignoredVotes(end, answered), ...refusedVote(end, answered), ...splitVotes(end, lately)];
+  const found = [...ignoredVotes(end, answered), ...refusedVote(end, answered), ...splitVotes(end, asked)];
   const last = answered.findLast(({ reply }) => !reply!.yes) ?? answered.at(-1)!;
   if (found.length > 0) return [found[0], ...fact("votes", count)];
   // A late copy of a request is rightly refused, so the first arrival shows the reason.
@@ -67,7 +66,7 @@ function refusedVote(end: Ending, answered: readonly ObservedCall[]): Fact[] {
   const refused = answered.find((call) => isFreeVoteRefused(end, call));
   if (refused === undefined) return [];
   const { send, delivery } = refused;
-  const text = `${end.name(send.to)} was in term ${delivery!.before.term} and refused, although its own log wasn't ahead`;
+  const text = `${end.name(send.to)} was in term ${delivery!.before.term} and refused, although the term was new to it and its log wasn't ahead`;
   return fact("refused-vote", `${waitingIn(end, refused)}. ${text}`, [send.to], { at: [delivery!.at.n] });
 }
 
@@ -78,13 +77,18 @@ function isCollision(calls: readonly ObservedCall[]): boolean {
   return new Set(calls.filter(isUnaware).map(({ send }) => send.server)).size >= 2;
 }
 
+function byTerm(calls: readonly ObservedCall[]): ObservedCall[][] {
+  return [...groupBy(calls, ({ request }) => request!.term).values()];
+}
+
 /** Reports that candidates collided in all recent terms. */
-function splitVotes(end: Ending, lately: readonly ObservedCall[]): Fact[] {
-  const real = lately.filter(({ isProbe }) => !isProbe);
-  const terms = [...groupBy(real, ({ request }) => request!.term).values()].slice(1, -1);
+function splitVotes(end: Ending, asked: readonly ObservedCall[]): Fact[] {
+  const real = asked.filter(({ isProbe }) => !isProbe);
+  const terms = byTerm(real.filter(({ send }) => end.isLate(send))).slice(1, -1);
   if (terms.length < 2 || !terms.every(isCollision)) return [];
   const last = terms.at(-1)!.at(-1)!;
-  const text = `${waitingIn(end, last)}, but ${terms.length} terms in a row have had several candidates`;
+  const contested = byTerm(real).filter((calls) => calls.some(({ send }) => send.server !== calls[0].send.server));
+  const text = `${waitingIn(end, last)}, one of ${contested.length} terms with several candidates`;
   return fact("split-votes", text, [last.send.server]);
 }
 

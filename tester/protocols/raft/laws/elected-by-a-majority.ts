@@ -172,7 +172,7 @@ function tooFewVoters(
   return {
     servers: [server],
     what: `${name} leads term ${term}, but no majority has elected it.`,
-    expected: `answers from at least ${majority.size - 1} of the ${counted(servers - 1, "other server")} since ${name} entered term ${term}${majority.weightsNote}`,
-    got: `answers from ${others}`,
+    expected: `answers from at least ${majority.size - 1} of the ${counted(servers - 1, "other server")} to what ${name} has sent since it entered term ${term}${majority.weightsNote}`,
+    got: `such answers from ${others}`,
   };
 }

@@ -124,7 +124,7 @@ export class VoteCount extends Detector {
     const how =
       turn.trigger.kind === "boot" && now.incarnation > 1
         ? "right after its restart, without a new election"
-        : `with ${votes} of ${world.servers} votes in that term, including its own${after}`;
+        : `after receiving ${votes} of ${world.servers} votes in that term, including its own${after}`;
     this.blame("majority-elects", state, `becomes leader of term ${term} ${how}`, {
       term,
       ranAt: [state.n, this.stoodAt.get(now.id) ?? state.n],
