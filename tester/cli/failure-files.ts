@@ -9,6 +9,7 @@ import type { RunReport } from "../explain/run-report";
 import { exportCommand, shortToken, tokenFile } from "../report/run-commands";
 import { failureText } from "../report/failure";
 import { logText } from "../report/log";
+import type { DrawnRun } from "../report/timeline/page-content";
 import { pageOfRun } from "../report/timeline/run-page";
 import { paintFor } from "../report/terminal/paint";
 import type { PageParts } from "../report/markup";
@@ -70,7 +71,7 @@ export function timelinePath({ runReport, trace }: ExplainedResult, impl: string
 
 /** Writes a failed run into the folder, as a page and as plain text. Returns the page's path, if it was written. */
 export function writeTimeline(
-  result: ExplainedResult,
+  result: ExplainedResult & Pick<DrawnRun, "warnings">,
   impl: string,
   { folder, parts, width, refused }: FailureFiles,
 ): string | undefined {

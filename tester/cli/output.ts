@@ -33,6 +33,7 @@ import { traceOf } from "../explain/parsed-trace";
 import { isListable } from "../search/shrink/first-lists";
 import { failuresFolder } from "./kept-failure";
 import { rehearsalOffer } from "./rehearsal-offer";
+import type { Rerun } from "./rerun";
 import { hasHint } from "./student/failure/hints";
 import { keepLastShown } from "./student/failure/last-shown";
 import { areHintsAllowed } from "./student/failure/taken-hints";
@@ -98,8 +99,9 @@ export function failureFiles(): SuiteOutputOptions["failures"] {
 }
 
 /** Prints a finished suite's results in full, without a summary. */
-export function printRuns(suite: SuiteResult, verbose = false): void {
+export function printRuns(suite: Rerun, verbose = false): void {
   const report = terminalReport(suite.impl, { verbose, printsAll: true });
+  report.warnings(suite.warnings ?? []);
   report.all(suite);
   report.endPart();
   if (suite.fault !== undefined) report.fault(suite.fault, suite.faultCause);

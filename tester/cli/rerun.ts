@@ -2,24 +2,29 @@
 import { runSuite } from "../run/suite-in-children";
 import type { ChooseDelivery } from "../run/debugger/in-process";
 import type { Program } from "../engine/realm/program";
-import type { ScenarioResult, SuiteResult } from "../run/result";
+import type { Problem, ScenarioResult, SuiteResult } from "../run/result";
 import type { SeedChoice } from "../course/tiers";
 import type { ChosenRun } from "./choose";
 import { interruptSignal } from "./interrupt";
 import { keepFailure } from "./kept-failure";
 import { keepRun } from "./order/kept-tokens";
 
+export interface Rerun extends SuiteResult {
+  /** The type check's warnings. */
+  warnings?: readonly Problem[];
+}
+
 export function seedsOf({ run }: ChosenRun): SeedChoice {
   return { kind: "range", first: run.seed, last: run.seed };
 }
 
 /** Reruns a token's run in a monitored child process, and keeps its trace even if it passes. */
-export function runAgain(
+export async function runAgain(
   chosen: ChosenRun,
   impl: string,
   inspects?: "failed" | "all",
   environment?: Readonly<Record<string, string>>,
-): Promise<SuiteResult> {
+): Promise<Rerun> {
   const { run, scenario } = chosen;
   const options = {
     impl,
@@ -39,7 +44,12 @@ export function runAgain(
     keepFailure(result, program);
     if (result.verdict === "fail") keepRun(impl, result.shown!.token);
   };
-  return runSuite(options, environment === undefined ? { scenario: keep } : {});
+  const warnings: Problem[] = [];
+  const suite = await runSuite(options, {
+    warnings: (found) => warnings.push(...found),
+    ...(environment === undefined && { scenario: keep }),
+  });
+  return { ...suite, warnings };
 }
 
 /** Executes a run in this process, for a debugger. `choose` picks the event at which to pause. */

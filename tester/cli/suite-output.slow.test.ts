@@ -89,6 +89,7 @@ test("the most basic failure is shown, and the report ends with the sum and the 
     got       S0 and S2
   Often: votedFor isn't kept for the whole term.
 
+The replay shows what your servers printed.
 See all with ALL=1 or --all.
 Lab 2A: 2 tests passed, 2 failed, others not run
 Replay: npx raftlab replay 2a/long/7

@@ -3,7 +3,7 @@
  * report.
  */
 import { line } from "../base/text/shown";
-import { withRunReport } from "../explain/explain";
+import { withRunReport, type ExplainedResult } from "../explain/explain";
 import { TerminalReport, type TerminalOptions } from "../report/terminal/terminal";
 import { WIDTH } from "../report/terminal/width";
 import type { ScenarioResult, SuiteResult } from "../run/result";
@@ -15,7 +15,8 @@ export interface SuiteOutputOptions extends TerminalOptions {
   failures: FailureFiles;
 }
 
-const KEPT_NOTE = line`This is a kept failure from an earlier command. Only the usual runs give points.`;
+const KEPT_NOTE = line`This run is kept from an earlier command, and your current code fails it.`;
+const ONLY_KEPT_NOTE = line`This kept failure costs no points here, but the grader may find the same bug.`;
 
 export class SuiteOutput extends TerminalReport {
   private hasFailed = false;
@@ -27,7 +28,7 @@ export class SuiteOutput extends TerminalReport {
       ...settings,
       after: (lab) => (this.keptFailure === undefined ? settings.after?.(lab) : undefined),
       rehearsal: (labs) => (this.keptFailure === undefined ? (settings.rehearsal?.(labs) ?? []) : []),
-      draw: (failure) => writeTimeline(failure, settings.impl, settings.failures),
+      draw: (failure) => this.draw(failure),
       timelineOf: (failure) => timelinePath(failure, settings.impl, settings.failures.folder),
     });
   }
@@ -42,6 +43,10 @@ export class SuiteOutput extends TerminalReport {
     this.keptFailure = failure;
     this.hasFailed = true;
     if (!this.isLong) this.early(failure);
+  }
+
+  private draw(failure: ExplainedResult): string | undefined {
+    return writeTimeline({ ...failure, warnings: this.heldWarnings }, this.settings.impl, this.settings.failures);
   }
 
   private get isLong(): boolean {
@@ -62,7 +67,7 @@ export class SuiteOutput extends TerminalReport {
   /** Reports how a failed run differs from other runs, and rewrites its timeline page to include the passing run. */
   override reportComparison(result: ScenarioResult): void {
     const explained = withRunReport(result);
-    if (this.hasPrinted(result)) writeTimeline(explained, this.settings.impl, this.settings.failures);
+    if (this.hasPrinted(result)) this.draw(explained);
     super.reportComparison(explained);
   }
 
@@ -70,18 +75,19 @@ export class SuiteOutput extends TerminalReport {
     this.endPart();
     const unrun = keepCoverage(suite, this.settings.width ?? WIDTH);
     super.end(suite, this.hasFailed ? undefined : unrun);
-    if (this.keptFailure !== undefined) this.endKept(this.keptFailure);
+    if (this.keptFailure !== undefined) this.endKept(this.keptFailure, suite);
     forgetFixed(suite, this.settings.failures.folder, this.keptFailure?.shown?.token);
   }
 
-  private endKept(failure: ScenarioResult): void {
+  private endKept(failure: ScenarioResult, { scenarios }: SuiteResult): void {
     if (this.isLong) {
       if (this.hasPrinted(failure)) return;
       this.settings.write(line`\n`);
       // `fixed` and `hint` stay with the failure that the summary says to fix first.
       new SuiteOutput({ ...this.settings, ...(this.firstToFix && { remember: () => undefined }) }).early(failure);
     }
-    this.settings.write(line`${KEPT_NOTE}\n`);
+    const doTestsPass = scenarios.every(({ verdict }) => verdict === "pass");
+    this.settings.write(line`${doTestsPass ? ONLY_KEPT_NOTE : KEPT_NOTE}\n`);
   }
 
   /** Ends the report and discards the buffered results. */

@@ -25,7 +25,7 @@ test("a gap and a tall warning come before the details", () => {
 test("a server that exited is quoted with its own last line", () => {
   const what = "this server exited (1)";
   expect(screenOf(8, { what, servers: [2] })).toContain("S2: won with 2 votes");
-  expect(screenOf(8, { what, servers: [0] })).not.toContain("printed");
+  expect(screenOf(8, { what, servers: [0] })).not.toContain("last printed");
 });
 
 test("a command that doesn't fit leaves the hint", () => {
@@ -48,4 +48,9 @@ test("a further fact is shown whole or not at all", () => {
   const screens = [3, 4, 5, 6, 20].map((rows) => screenOf(rows, {}, { codeContext: { stuck } }));
   expect(screens.filter((each) => each.includes("asked"))).toEqual(screens.filter((each) => each.includes("refused")));
   expect(screens.at(-1)).toContain("refused");
+});
+
+test("if the servers printed something, the screen says where to see it", () => {
+  expect(screenOf(8, {})).toContain("The replay shows what your servers printed.");
+  expect(briefFailure(runReportOf({ ...FAILED, logs: [] }), PLAIN, 8).join()).not.toContain("printed");
 });

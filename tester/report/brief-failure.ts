@@ -26,8 +26,6 @@ import { testNote } from "./test-note";
 export interface BriefOptions extends FailureOptions {
   /** Names a `todo` that is still in the code. */
   gap?: readonly Shown[] | undefined;
-  /** The most important one comes first. Each is shown whole or not at all. */
-  warnings?: readonly Shown[] | undefined;
   /** Lines with a command to try, and the line that names the timeline. They aren't wrapped. */
   offers?: readonly Shown[] | undefined;
   page?: Shown | undefined;
@@ -104,6 +102,7 @@ function partsOf(run: RunReport["run"], failure: Failure, best: BestSentences, o
     aboveFrame: () => (codeContext?.site === undefined ? [] : [line``]),
     frame: (rows: number) => codeSection(options, rows),
     belowFrame: () => [line``],
+    prints: wholePart(failure.logs.length === 0 ? [] : [line`The replay shows what your servers printed.`], width),
     page: () => (page === undefined ? [] : [page]),
     offers: (rows: number) => offers.filter((_, i) => rowsOf(offers.slice(i), width) <= rows),
   };
@@ -130,6 +129,7 @@ function claimsOf({ violation: { law } }: Failure, { source }: BestSentences, fr
     ["story", 6],
     ["rule", 3],
     ...seen,
+    ["prints"],
     ["frame", USUAL_FRAME_ROWS],
     ["facts", 6],
     ["rule"],

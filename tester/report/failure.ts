@@ -29,6 +29,8 @@ export interface FailureOptions {
   smaller?: Smaller | undefined;
   contrast?: Contrast | undefined;
   codeContext?: CodeContext | undefined;
+  /** The most important one comes first. Each is shown whole or not at all. */
+  warnings?: readonly Shown[] | undefined;
   /** Whether the course has a playground that can show the run. */
   isOnline?: boolean | undefined;
 }
@@ -159,18 +161,17 @@ function reminderLines(run: RunReport["run"], failure: Failure, { impl, codeCont
 }
 
 function failureLines(run: RunReport["run"], failure: Failure, options: FailureOptions): Shown[] {
-  const { paint, width = WIDTH } = options;
+  const { paint, warnings = [], width = WIDTH } = options;
   const { what, frames, compared } = violationLines(failure.violation, options);
   const story = options.codeContext?.story;
+  const told = [failure.violation.what, ...(story?.lines ?? []).map(({ text }) => text)].join(" ");
+  const facts = factsOf(failure, options).filter((fact) => !told.includes(fact));
   const code = codeSection(options);
   const sections: Shown[][] = [
     textSection([what, ...frames, ...compared], width),
     textSection(stormLines(failure, options), width),
     textSection(indentLines([auditNote(run)]), width),
-    textSection(
-      [...indentLines([failure.rule]), ...originLines(failure), ...indentLines(factsOf(failure, options))],
-      width,
-    ),
+    textSection([...indentLines([failure.rule]), ...originLines(failure), ...indentLines(facts)], width),
     // This list can be long, so it comes after the first broken rule.
     evidenceSection(failure, options),
     story ? storySection(story, width) : listSection(...listKeyEvents(failure), paint, width),
@@ -179,6 +180,7 @@ function failureLines(run: RunReport["run"], failure: Failure, options: FailureO
     logSection(failure.logs, paint, width),
     code.length === 0 ? [] : [EMPTY, ...code],
     textSection(reminderLines(run, failure, options), width, REMINDER_ROWS),
+    warnings.length === 0 ? [] : [EMPTY, ...warnings.map(paint.doubt)],
     adviceSection(failure, width),
   ];
   const heading = [
@@ -205,8 +207,8 @@ export function comparedLines({ failure }: RunReport, options: FailureOptions): 
 
 /**
  * Returns the full report of a failed run. The order is: law, time and servers, what happened, first broken rule,
- * events that led to it, server output, code, best sentence, advice, replay command, timeline. The text starts with a
- * blank line and has no trailing newline.
+ * events that led to it, server output, code, best sentence, warnings, advice, replay command, timeline. The text
+ * starts with a blank line and has no trailing newline.
  */
 export function failureText(runReport: RunReport, options: FailureOptions): Shown {
   const { run, failure } = runReport;

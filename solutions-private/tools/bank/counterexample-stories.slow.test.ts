@@ -89,7 +89,7 @@ test("a stuck replay names the healthy servers, the paused one, and the silence"
   const token = `2a/re-election/1+y${listText("eprogress.0-1.")}`;
   const { stdout } = await raftlab(["replay", token, "--impl", folders.add(toyRaft(""))]);
   expect(stdout).toContain("This run is a counterexample");
-  expect(stdout).toContain("1. The faults end: S0 and S1 are up and connected. S2 is paused.");
+  expect(stdout).toContain("1. From now on, S0 and S1 are up and connected. S2 is paused.");
   expect(stdout).toMatch(/3\. In the last [\d.]+ s, no request is sent\./);
   expect(stdout).toMatch(/S2 +since [\d.]+ s +is paused/);
 });

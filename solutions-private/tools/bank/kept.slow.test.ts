@@ -30,7 +30,7 @@ test("a failed replay fails the command until it is fixed, but changes no points
   const kept = await run("test", "2a/lone-server");
   expect(kept).toMatchObject({
     code: 1,
-    stdout: expect.stringMatching(/^FAILED {2}a counterexample [^]*a third server[^]*This is a kept failure/),
+    stdout: expect.stringMatching(/^FAILED {2}a counterexample [^]*a third server[^]*the grader may find/),
   });
   expect(existsSync(join(kitRoot(), /Timeline: +(\S+)/.exec(kept.stdout)![1]))).toBe(true);
   const graded = await run("test", "2a/lone-server", "--seeds", "grade");
@@ -40,4 +40,15 @@ test("a failed replay fails the command until it is fixed, but changes no points
   folderWith({ "raft.ts": RIGHT }, impl);
   expect((await run("test", "2a/lone-server")).code).toBe(0);
   expect(readText(keptFileOf(impl))).toBe(LIST);
+});
+
+test("a replay and its pages have the type check's warnings, and its kept run isn't called free", async () => {
+  const impl = folderWith({ "raft.ts": RIGHT.replace("() => this.startElection()", "this.startElection") });
+  const asked = join(impl, "page.html");
+  const env = { RAFTLAB_SKIP_KEPT_RUNS: undefined };
+  const { stdout } = await raftlab(["replay", "2a/lone-server/99", "--impl", impl, "--html", asked], { env });
+  const pages = [asked, join(kitRoot(), /Timeline: +(\S+)/.exec(stdout)![1])].map((file) => readText(file));
+  for (const text of [stdout.split("In short")[1], ...pages]) expect(text).toContain("warning: startElection");
+  const tested = await raftlab(["test", "2a/lone-server", "--impl", impl], { env });
+  expect(tested.stdout).toContain("your current code fails it");
 });

@@ -21,7 +21,8 @@ const SIGNS: Partial<Record<TraceEvent["kind"], string>> = {
   applySnapshot: "●",
 };
 
-const KEY = "Dashed arrows are replies. Thick ones are late or duplicates. ★ leads, ● applies, ✕ crashes, ‖ stalls.";
+const KEY =
+  "Dashed arrows are replies. Thick ones are late or duplicates. ★ leads, ● applies, ✕ crashes, ‖ is delayed.";
 
 const ARROWHEAD = `<marker id="tip" viewBox="0 0 8 8" refX="17" refY="4" markerWidth="8" markerHeight="8"
 markerUnits="userSpaceOnUse" orient="auto"><path d="M0 0L8 4L0 8z"/></marker>`;

@@ -45,7 +45,7 @@ export function reunionText(run: StoryRun): string {
     (event) => event.kind === "fault" && event.verb === "network" && event.profile === slow.name,
   );
   const links = isSlow ? `, but a message takes about ${DIMENSIONS.delay.end} ms` : "";
-  return `The faults end: ${run.names(healthy)} ${state}${links}. ${absent}`.trim();
+  return `From now on, ${run.names(healthy)} ${state}${links}. ${absent}`.trim();
 }
 
 /** Sums up the wait that begins at `check`. */

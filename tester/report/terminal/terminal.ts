@@ -73,7 +73,7 @@ export class TerminalReport {
   private partsPassed = 0;
   /** The rows that a small terminal has for the summary, below the first failure's diagnosis and code. */
   private summaryRows = Infinity;
-  private heldWarnings: readonly Problem[] = [];
+  protected heldWarnings: readonly Problem[] = [];
   /** Whether the next text needs no blank line before it. */
   private isAfterBlankLine = true;
 
@@ -96,7 +96,7 @@ export class TerminalReport {
     this.print(problemsText(problems, impl, paint, this.width, this.isBrief ? this.freeRows(FAILURE_ROWS) : Infinity));
   }
 
-  /** Stores warnings, to be printed before the first failure if there is one. */
+  /** Stores warnings, to be printed with the first failure if there is one. */
   warnings(warnings: readonly Problem[]): void {
     this.heldWarnings = warnings;
   }
@@ -223,12 +223,11 @@ export class TerminalReport {
     const gap = this.gapBefore(first);
     const gapText = gap === undefined ? [] : [notStartedText(gap, impl, paintFor(false), this.width)];
     const isGap = first.verdict === "not-started";
-    const warnings = isGap ? [] : this.heldWarnings.map((each) => warningsText([each], impl, this.width));
-    const preface = [...gapText, ...warnings];
-    if (preface.length > 0 && (isGap || !this.isBrief)) this.paragraph(paragraph(preface.map(paint.doubt)));
+    const warnings = this.heldWarnings.map((each) => warningsText([each], impl, this.width));
+    if (gapText.length > 0 && (isGap || !this.isBrief)) this.paragraph(paragraph(gapText.map(paint.doubt)));
     if (isGap) return;
     if (this.isBrief) this.failedBriefly(first, gapText, warnings);
-    else this.reportFailure(first);
+    else this.reportFailure(first, warnings);
     this.options.remember?.(first);
   }
 
@@ -242,13 +241,13 @@ export class TerminalReport {
     this.print(paragraph([passedLine(result, paint), ...skipped, ...logSection(logs, paint, this.width, Infinity)]));
   }
 
-  private reportFailure(result: ExplainedResult): void {
+  private reportFailure(result: ExplainedResult, warnings?: readonly Shown[]): void {
     const isOnline = !isOwnResult(result) && (this.options.isOnline?.(result.lab) ?? false);
     const timeline = this.options.draw?.(result);
     this.head(result);
     const note = testNote(result.shown!);
     if (note !== undefined) this.print(fitToWidth(line`  ${note}`, this.width));
-    this.print(failureText(result.runReport!, { ...this.failureOptions(result), timeline, isOnline }));
+    this.print(failureText(result.runReport!, { ...this.failureOptions(result), warnings, timeline, isOnline }));
   }
 
   /**

@@ -62,9 +62,10 @@ function evidenceOf({ violation: { evidence = [], evidenceAt = [] } }: Failure, 
 export function withHeadlineOnce(report: TimelineReport, { failure }: RunReport): TimelineReport {
   const { data, headline } = report;
   const repeats = (text: string): boolean => [text, `${text}.`].includes(headline);
-  const textAt = (n: number): string =>
-    failure?.story.find((each) => each.n === n && !repeats(each.text))?.text ?? "The headline describes this event";
-  const marks = data.marks.map((mark) => (repeats(mark.text) ? { ...mark, text: textAt(mark.n) } : mark));
+  const textAt = ({ n, kind }: TimelineMark): string =>
+    failure?.story.find((each) => each.n === n && !repeats(each.text))?.text ??
+    (kind === "violation" ? "The run fails here" : `The mistake ${kind === "cause" ? "shows" : "may be"} here`);
+  const marks = data.marks.map((mark) => (repeats(mark.text) ? { ...mark, text: textAt(mark) } : mark));
   return { ...report, data: { ...data, marks } };
 }
 

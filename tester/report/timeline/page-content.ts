@@ -6,13 +6,14 @@ import { baseProtocolOf } from "../../protocols/base-protocol";
 import { protocolIn } from "../../protocols/protocols";
 import { savedAt, withSavedLogs } from "../../explain/raft/saved-logs";
 import type { Failure, RunReport } from "../../explain/run-report";
-import type { Contrast } from "../../run/result";
+import type { Contrast, Problem } from "../../run/result";
 import { cutShown, line, shown, type Shown } from "../../base/text/shown";
 import type { Code } from "../../engine/realm/program";
 import { auditNote } from "../audit-note";
 import { bestSentences } from "../best-sentence";
 import type { CodeContext } from "../code-context";
 import { codeSection } from "../failure";
+import { warningsText } from "../problems";
 import { replayCommand, shortToken } from "../run-commands";
 import { diagramOf } from "../story/diagram";
 import { paintFor } from "../terminal/paint";
@@ -27,6 +28,8 @@ import { waitUsOf } from "./wait";
 /** The maximum number of events on a page. In a longer run, the earliest events are dropped. */
 const EVENTS_MAX = 200_000;
 const HEADLINE_MAX = 220;
+/** A taller frame pushes the timeline out of view. The code panel has the whole file. */
+const FRAME_ROWS = 12;
 /** The Raft rules that an unsaved entry can break. */
 const SAVING_RULES = ["saved-before-answered", "entries-stored-as-sent"];
 
@@ -39,6 +42,8 @@ export interface DrawnRun {
   code?: Code | undefined;
   codeContext?: CodeContext | undefined;
   contrast?: Contrast | undefined;
+  /** The type check's warnings. */
+  warnings?: readonly Problem[] | undefined;
   /** The submission's folder, as the user typed it. */
   impl: string;
 }
@@ -93,13 +98,13 @@ function withDisk(mark: TimelineMark, events: readonly TraceEvent[], { diagnosis
   };
 }
 
-export function frameText(codeContext: CodeContext, impl: string): string {
-  const lines = codeSection({ codeContext, impl, paint: paintFor(false) });
+export function frameText(codeContext: CodeContext, impl: string, rows?: number): string {
+  const lines = codeSection({ codeContext, impl, paint: paintFor(false) }, rows);
   return lines.join("\n");
 }
 
 export function timelineReport(
-  { runReport, events, states = [], code, codeContext = {}, contrast, impl }: DrawnRun,
+  { runReport, events, states = [], code, codeContext = {}, contrast, warnings = [], impl }: DrawnRun,
   eventsMax = EVENTS_MAX,
 ): TimelineReport {
   const { token, verdict, reason, stats } = runReport.run;
@@ -124,7 +129,7 @@ export function timelineReport(
     test: failure === undefined ? "" : [auditNote(runReport.run), testNote(runReport.run)].filter(Boolean).join(" "),
     isFailure: verdict === "fail",
     replay: replayCommand(token, impl),
-    frame: frameText(codeContext, impl),
+    frame: [warningsText(warnings, impl), frameText(codeContext, impl, FRAME_ROWS)].filter(Boolean).join("\n\n"),
     diagram: codeContext.story && diagramOf(codeContext.story),
     data: {
       protocol,

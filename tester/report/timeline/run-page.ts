@@ -4,11 +4,11 @@ import { codeContextOf } from "../code-context";
 import type { PageParts } from "../markup";
 import { timelinePage } from "./html";
 import { withHeadlineOnce } from "./marks";
-import { timelineReport } from "./page-content";
+import { timelineReport, type DrawnRun } from "./page-content";
 
 /** Returns the timeline page for a test's result as HTML, or undefined if the result has no trace. */
 export function pageOfRun(
-  result: Pick<ExplainedResult, "runReport" | "trace" | "states" | "code" | "contrast">,
+  result: Pick<ExplainedResult, "runReport" | "trace" | "states" | "code" | "contrast"> & Pick<DrawnRun, "warnings">,
   impl: string,
   parts: PageParts,
   codeContext = codeContextOf(result),

@@ -10,7 +10,7 @@ import { exitCodeOf } from "../../../run/verdict";
 import { kitIdentity, labHashes } from "../../../run/kit-identity";
 import type { SuiteResult } from "../../../run/result";
 import { line, paragraph, shown, shownLine } from "../../../base/text/shown";
-import { runAgain, runHere, seedsOf } from "../../rerun";
+import { runAgain, runHere, seedsOf, type Rerun } from "../../rerun";
 import { chooseRun, type ChosenRun } from "../../choose";
 import { differences, readExpected, type Identity } from "./expect";
 import { printRuns, writeAsked, writeResults } from "../../output";
@@ -67,7 +67,7 @@ const OLD_AUDITS = shown(
 );
 
 /** Returns the exit code. */
-function printResult(suite: SuiteResult, { verbose }: ReplayOptions): number {
+function printResult(suite: Rerun, { verbose }: ReplayOptions): number {
   const { shown: run, trace } = suite.scenarios[0] ?? {};
   if (run !== undefined && passesWithoutItsStalls(run, trace)) {
     sayWrapped(otherStallsText(run.token));
@@ -86,7 +86,7 @@ async function tellOtherVersion(impl: string): Promise<void> {
   if (difference) sayAside(line`tester: ${shown(difference)}`);
 }
 
-function inChild(chosen: ChosenRun, impl: string, { html, env }: ReplayOptions): Promise<SuiteResult> {
+function inChild(chosen: ChosenRun, impl: string, { html, env }: ReplayOptions): Promise<Rerun> {
   const inspects = html === undefined ? "failed" : "all";
   const variables = env && variablesOf(env);
   if (variables === undefined || languageIn(impl) === undefined) return runAgain(chosen, impl, inspects);
@@ -106,7 +106,7 @@ function replayRecord(file: string, options: ReplayOptions): Promise<number> {
   return replayLive(file, impl, isWritten ? write : undefined);
 }
 
-function writeRun(suite: SuiteResult, options: ReplayOptions): void {
+function writeRun(suite: Rerun, options: ReplayOptions): void {
   writeTrace(suite, options);
   if (options.html !== undefined) writePage(suite, options.html);
 }
@@ -123,9 +123,9 @@ function writeTrace({ scenarios }: SuiteResult, options: ReplayOptions): void {
   if (options.trace !== undefined) writeAsked(options.trace, trace);
 }
 
-function writePage({ scenarios, impl }: SuiteResult, file: string): void {
+function writePage({ scenarios, impl, warnings }: Rerun, file: string): void {
   const [result] = scenarios;
-  const page = result && pageOfRun(withRunReport(result), impl, pageParts("timeline-page"));
+  const page = result && pageOfRun({ ...withRunReport(result), warnings }, impl, pageParts("timeline-page"));
   if (page !== undefined) writeAsked(file, page);
 }
 
