@@ -109,7 +109,7 @@ test("with no row limit, each passing test gets a line, and the other failures a
 
 test.each([
   [{ leftOut: 21 }, "21 not run (you asked to stop at a failure)"],
-  [{ leftOut: 2 }, "2 not run (you asked to stop at a failure), 19 not run (not selected)"],
+  [{ leftOut: 2 }, "2 not run (you asked to stop at a failure). 19 not run (not selected)"],
   [{ leftOut: 21, problems: [{ text: "a type error" }] }, "21 not run (the code doesn't compile)"],
   [{ isInterrupted: true }, "21 not run (the tests were stopped)"],
 ])("skipped tests are reported with a reason: %j", (changes, reason) => {

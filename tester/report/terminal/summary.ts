@@ -205,7 +205,7 @@ export function briefSummary(suite: SuiteResult, options: SummaryOptions, rows: 
   const left = notRun(suite, options);
   const hasMore = scenarios.filter(({ verdict }) => verdict !== "pass").length + leftOut > 1;
   const notes = [
-    ...left.slice(0, 1).map((text) => line`Other tests: ${text}.`),
+    ...left.map((text, i) => line`${i === 0 ? "Other tests: " : ""}${text}.`),
     ...(hasMore ? [line`See all with ALL=1 or --all.`] : []),
     ...measureLines(scores, suite),
   ];
