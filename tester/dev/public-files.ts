@@ -163,6 +163,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "roster/match/spellings",
     "roster/roster",
     "roster/roster-options",
+    "roster/table/times",
     "time/zone",
   ],
   live: [
