@@ -114,3 +114,14 @@ test("an attempt under a new name is compared with the student's earlier one", (
     { submission: "friday", before: 20, after: 0, because: expect.arrayContaining(["It replaces monday."]) },
   ]);
 });
+
+test("a new time for the same files is given as a reason", () => {
+  const due = "2026-12-07T23:59:59+01:00";
+  const before = { ...gradeOf("ada"), times: { due, submitted: due } };
+  const after = {
+    ...before,
+    times: { due, submitted: "2026-12-08T10:00:00+01:00" },
+    lateness: { days: 1, percent: 50 },
+  };
+  expect(compare([before], [after])[0].because[0]).toContain('its "submitted" time has changed');
+});

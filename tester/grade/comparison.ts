@@ -37,6 +37,13 @@ export function compare(before: readonly Grade[], after: readonly Grade[], tests
   }));
 }
 
+/** Returns the grades that are new, or have other files, other adjustments or another total. */
+export function changedGrades(before: readonly Grade[], after: readonly Grade[]): Grade[] {
+  const isSame = (was: Grade, is: Grade): boolean =>
+    haveSameTotal(was, is) && was.submissionHash === is.submissionHash && areSame(was.adjustments, is.adjustments);
+  return pairGrades(before, after).flatMap(({ was, is }) => (is && !(was && isSame(was, is)) ? is : []));
+}
+
 /** The maximum counts too, because a gradebook gets the share of it. */
 function haveSameTotal(was: Grade | undefined, is: Grade | undefined): boolean {
   return totalOf(was) === totalOf(is) && (!totalOf(is) || sheetOf(was!).points === sheetOf(is!).points);
@@ -118,11 +125,16 @@ function changesBetween(before: Grade, after: Grade, testsMax: number): string[]
   const isAsLate = (before.lateness?.percent ?? 0) === (after.lateness?.percent ?? 0);
   return [
     ...(before.submission === after.submission ? [] : [`It replaces ${before.submission}.`]),
-    ...(before.submissionHash === after.submissionHash ? [] : ["Its files have changed."]),
+    ...(before.submissionHash === after.submissionHash ? timeChanges(before, after) : ["Its files have changed."]),
     ...(isAsLate ? [] : [after.lateness ? latenessInWords(after.lateness) : "It no longer counts as late."]),
     ...adjusted,
     ...labChanges(before, after, testsMax),
   ];
+}
+
+function timeChanges({ times: was }: Grade, { times: is }: Grade): string[] {
+  if (was === undefined || is === undefined || Date.parse(was.submitted) === Date.parse(is.submitted)) return [];
+  return [`Its files are the same, but its "submitted" time has changed from ${was.submitted} to ${is.submitted}.`];
 }
 
 function labChanges(before: Grade, after: Grade, testsMax: number): string[] {

@@ -80,19 +80,23 @@ describe("a class whose download and roster are gone", () => {
   };
   const rows = (text: string) => ({ "adjustments.csv": `student,add,reason\n${text}` });
 
-  async function grade(files: Record<string, string>, out = folderWith()): Promise<string> {
+  async function grade(files: Record<string, string>, out = folderWith(), listener = noListener): Promise<string> {
     const root = folderWith(files);
-    await gradeClass(join(root, "class"), {
-      out,
-      labs: ["2a/lone-server"],
-      seeds: 1,
-      ...("roster.csv" in files && { roster: join(root, "roster.csv") }),
-      gradebook: join(root, "book.csv"),
-      jobs: 1,
-      timeoutMs: 600_000,
-      confined: { confinement: UNCONFINED },
-      env: {},
-    });
+    await gradeClass(
+      join(root, "class"),
+      {
+        out,
+        labs: ["2a/lone-server"],
+        seeds: 1,
+        ...("roster.csv" in files && { roster: join(root, "roster.csv") }),
+        gradebook: join(root, "book.csv"),
+        jobs: 1,
+        timeoutMs: 600_000,
+        confined: { confinement: UNCONFINED },
+        env: {},
+      },
+      listener,
+    );
     for (const name of readdirSync(root)) rmSync(join(root, name), { recursive: true });
     return out;
   }
@@ -117,6 +121,24 @@ describe("a class whose download and roster are gone", () => {
     put(out, rows(""));
     expect(adjust(out)).toContain("2 → no grade. The adjustment was removed.");
     for (const table of ["grades.csv", "gradebook.csv"]) expect(filesIn(out)[table]).toBe(published[table]);
+  });
+
+  test("a complaint says if it read no export, and a new export keeps an excuse", async () => {
+    const out = await grade(CLASS);
+    expect(adjust(out)).toContain("No export was read");
+    const gradebook = join(folderWith({ "book.csv": BOOK.replace("ada,", "ada,EX") }), "book.csv");
+    const said = adjust(out, { gradebook });
+    expect(said).toContain("Ada Lee (ada) was 0, and is now EX.");
+    expect(said).not.toContain("No export was read");
+  });
+
+  test("a regrade names the changed cells and pages", async () => {
+    const out = await grade(CLASS);
+    put(out, { ...rows("ada,1,Complaint"), "gradebook.csv": BOOK.replace("bo,", "bo,2") });
+    const hear = jest.fn();
+    await grade(CLASS, out, { ...noListener, note: hear, result: hear });
+    expect(hear).toHaveBeenCalledWith("  The cell of Bo Ek (bo) was 2, and is now empty.");
+    expect(hear).toHaveBeenCalledWith(`  ${join(out, "students/ada/index.html")}`);
   });
 
   test("Gradescope's email address still finds the gradebook's row", async () => {

@@ -7,9 +7,8 @@ import { indexBy } from "../../base/group-by";
 import { UsageError } from "../../base/usage-error";
 import { withDefaults } from "../../course/course";
 import { RELEASES } from "../../course/defaults";
-import { pairGrades } from "../comparison";
+import { changedGrades, pairGrades } from "../comparison";
 import { withAdjustments } from "../folder/absentees";
-import { areSame } from "../folder/adjustments-file";
 import { classListOf, type ClassList } from "../folder/class-list";
 import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
 import { HeldFolder, pastOf, type EarlierGrading } from "../folder/graded-folder";
@@ -20,14 +19,13 @@ import { CANVAS_FILE, GRADEBOOK_FILE } from "../folder/outputs";
 import { markOutdated, tellOutdated } from "../folder/resubmissions";
 import { joinLists, reusedChoices } from "../folder/saved-options";
 import { withHandGrades } from "../hand-graded";
-import { noListener, tellSummary, type Listener } from "../listener";
+import { noListener, type Listener } from "../listener";
 import { CHOICES, choicesIn, optionOf, type Choices } from "../options";
-import { pageFolder } from "../pages/markup";
 import { defaultsOf } from "../provenance";
 import { hasTotal, type Grade, type GradesFile } from "../result";
 import type { KnownStudent } from "../roster/match/directory";
 import { rosterFrom } from "../roster/roster-options";
-import { Publication } from "./publication";
+import { pageOf, Publication } from "./publication";
 import type { GradeOptions } from "./resolve-options";
 import { authorsIn, wantedBy } from "./stored-class";
 
@@ -76,7 +74,7 @@ function adjust(stored: GradesFile, typed: AdjustOptions, listener: Listener): n
   const graded = withHandGrades(markOutdated(withAdjustments(stored, adjustments), [stored]));
   const { grades } = graded;
   const pairs = pairGrades(stored.grades, grades);
-  const changed = pairs.flatMap(({ was, is }) => (is && hasChanged(was, is) ? is : []));
+  const changed = changedGrades(stored.grades, grades);
   const withdrawn = pairs.flatMap(({ was, is }) => (was && hasTotal(was) && !(is && hasTotal(is)) ? was : []));
   const unchanged = grades.filter((grade) => !changed.includes(grade));
   const contents = {
@@ -87,7 +85,8 @@ function adjust(stored: GradesFile, typed: AdjustOptions, listener: Listener): n
     sent: pagesIn(out, unchanged),
   };
   const showHiddenRuns = memory.choices.showHiddenRuns ?? showedHiddenRuns(stored);
-  const wanted = wantedBy(memory, grades, { out, env, showHiddenRuns, ...gradebookToFill(typed, past) }, listener);
+  const own = gradebookToFill(typed, past);
+  const wanted = wantedBy(memory, grades, { out, env, showHiddenRuns, ...own }, listener);
   const publication = new Publication(contents, wanted, past, listener);
   publication.write();
   const code = tellGrades(grades, out, listener);
@@ -95,10 +94,11 @@ function adjust(stored: GradesFile, typed: AdjustOptions, listener: Listener): n
   tellUnusedAdjustments(adjustments, grades, listener);
   tellOutdated(grades, stored, listener);
   publication.tell();
-  const pages = changed.map((grade) => join(out, pageOf(grade)));
-  tellSummary("Send these pages again:", pages, listener.result);
-  if (changed.length + withdrawn.length === 0)
-    listener.result("No adjustment has changed, so every grade stays as it is.");
+  if (own.gradebook !== undefined)
+    listener.result(
+      "gradebook: No export was read, so an import may undo later changes on the platform. To check, export it again and add --gradebook FILE.",
+    );
+  if (changed.length + withdrawn.length === 0) listener.result("No adjustment has changed.");
   return code;
 }
 
@@ -138,15 +138,6 @@ function gradebookToFill({ out, gradebook, forget }: AdjustOptions, { written }:
 function showedHiddenRuns({ provenance }: GradesFile): boolean {
   const pages = z.object({ showHiddenRuns: z.literal(true) });
   return z.object({ grading: z.object({ pages }) }).safeParse(provenance?.settings).success;
-}
-
-function hasChanged(before: Grade | undefined, after: Grade): boolean {
-  if (before === undefined) return true;
-  return !areSame(before.adjustments, after.adjustments) || hasTotal(before) !== hasTotal(after);
-}
-
-function pageOf({ submission }: Grade): string {
-  return `${pageFolder("students", submission)}/index.html`;
 }
 
 function pagesIn(out: string, grades: readonly Grade[]): Map<string, string> {

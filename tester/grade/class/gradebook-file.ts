@@ -1,10 +1,12 @@
 /** Reads the file that `--gradebook` names: once to check it before the grading, and once to fill it in. */
-import { fillGradebook, studentsIn, type FilledGradebook, type GradebookOptions } from "../formats/gradebook";
+import { isFile } from "../../base/disk";
+import { cellsIn, fillGradebook, studentsIn, type FilledGradebook, type GradebookOptions } from "../formats/gradebook";
 import type { HandedIn } from "../intake/handed-in";
 import type { Grade } from "../result";
 import { readTable } from "../roster/roster-options";
 import { tellSummary, type Listener } from "../listener";
 import { Roster, type RosterOptions } from "../roster/roster";
+import { spreadsheetIn } from "../roster/spreadsheet";
 import { TableError } from "../roster/table/sheet";
 import { Table, type TableSource } from "../roster/table/table";
 import type { Choices } from "../options";
@@ -55,4 +57,17 @@ function timesIn(
 /** Fills in a gradebook that a platform exported. @throws UsageError */
 export function filledGradebook(exported: string, grades: readonly Grade[], asked: GradebookOptions): FilledGradebook {
   return readTable(exported, "gradebook", (source) => fillGradebook(source, grades, asked)).table;
+}
+
+/** Returns a line for each student whose cell in `csv` differs from that in the file that it replaces. */
+export function changedCells(file: string, csv: string, asked: GradebookOptions): string[] {
+  if (!isFile(file)) return [];
+  try {
+    const old = cellsIn(spreadsheetIn(file).source, asked);
+    return [...cellsIn(csv, asked)]
+      .filter(([label, text]) => text !== (old.get(label) ?? ""))
+      .map(([label, text]) => `The cell of ${label} was ${old.get(label) || "empty"}, and is now ${text || "empty"}.`);
+  } catch {
+    return ["The two files can't be compared, so any cell may have changed."];
+  }
 }

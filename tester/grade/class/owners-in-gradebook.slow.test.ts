@@ -108,3 +108,14 @@ test("warns about a typed name that is one student's login and another's name", 
     '"Li" selects the submission of Lin Ing (li), not that of Li (l11).',
   ]);
 });
+
+test.each([
+  ["kl1", "kl1", 2],
+  ["kl1", "unlisted", 2],
+  ["", "kl1", 0],
+])("--gradebook-match work=%s, for the team of %s and kl2, fills %i cells", (who, first, count) => {
+  const students = [first, "kl2"].map((login) => ({ name: "", id: "", login, section: "" }));
+  const grade = { ...gradeOf("work", [labWith([testWith()])]), students };
+  const { csv } = filledGradebook(gradebook, [grade], { gradebookMatch: [`work=${who}`] });
+  expect(csv.match(/,20$/gm) ?? []).toHaveLength(count);
+});

@@ -5,7 +5,7 @@ import { isFile, namesIn } from "../../base/disk";
 import { counted } from "../../base/text/counted";
 import { few } from "../../base/text/few";
 import { jsonFile } from "../../base/text/json";
-import { compare, pairGrades, reassignments, type ChangedTotal } from "../comparison";
+import { changedGrades, compare, pairGrades, reassignments, type ChangedTotal } from "../comparison";
 import { type RememberedOptions, MEMORY_FILE, memoryText } from "../folder/memory-file";
 import type { Copies, EarlierGrading } from "../folder/graded-folder";
 import { Backup, CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
@@ -21,10 +21,11 @@ import {
 import { gradesCsv } from "../formats/grades-csv";
 import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
 import { waysToDiffer } from "../provenance";
+import { pageFolder } from "../pages/markup";
 import { withoutNames, reportFiles } from "../pages/reports";
 import { type GradesFile, testsOf, type Grade } from "../result";
 import { otherTimelines, removeOtherTimelines, TIMELINES, type WantedTimeline } from "../pages/timelines";
-import { filledGradebook } from "./gradebook-file";
+import { changedCells, filledGradebook } from "./gradebook-file";
 import { type Listener, tellList, tellSummary, noteOlderDefaults } from "../listener";
 import { type Choices, namesWith } from "../options";
 import { tellDeadline } from "../roster/roster-options";
@@ -63,6 +64,7 @@ export class Publication {
   private readonly backup: Backup;
   private readonly outputs: Outputs;
   private readonly gradebook: FilledGradebook | undefined;
+  private readonly changedCells: readonly string[];
   /**
    * All outputs except the new pages. Those are built later, because they link only to timelines that exist by then.
    */
@@ -88,6 +90,7 @@ export class Publication {
       options.gradebook === undefined
         ? undefined
         : filledGradebook(options.gradebook, graded.grades, { ...options, ...known, hasLateRoster });
+    this.changedCells = this.gradebook ? changedCells(join(out, GRADEBOOK_FILE), this.gradebook.csv, options) : [];
     this.files = new Map([
       [MEMORY_FILE, memoryText(memory, out)],
       [GRADES_FILE, jsonFile(graded)],
@@ -109,6 +112,7 @@ export class Publication {
       copies?.settle(this.backup, this.past.isOfSubmission);
       if (timelines !== undefined) removeOtherTimelines(timelines, options.out);
       this.tellNewTotals();
+      tellSummary(`Changes since the last ${GRADEBOOK_FILE}:`, this.changedCells, this.listener.note);
     });
     if (this.backup.path !== undefined) this.listener.note(`The previous files are saved in ${this.backup.path}.`);
     tellList(
@@ -124,7 +128,7 @@ export class Publication {
       this.listener.note("The old gradebook was removed, because this command has no --gradebook.");
   }
 
-  /** Reports the late rule, missed goals, and where the optional outputs are. */
+  /** Reports the late rule, missed goals, the changed pages, and where the optional outputs are. */
   tell(): void {
     const { out, anonymous, format: formats = [] } = this.options;
     tellDeadline(this.options, this.graded.grades, this.listener);
@@ -135,6 +139,9 @@ export class Publication {
       );
     if (anonymous) this.listener.result(`The report without names: ${join(out, ANONYMOUS, "report.html")}`);
     for (const name of formats) this.tellFormat(name);
+    const changed = this.past.before ? changedGrades(this.past.before.grades, this.graded.grades) : [];
+    const pages = changed.map((grade) => join(out, pageOf(grade)));
+    tellSummary("Send these pages again:", pages, this.listener.result);
     if (this.gradebook === undefined) return;
     for (const note of this.gradebook.notes) this.listener.result(`gradebook: ${note}`);
     for (const each of this.gradebook.guesses) this.listener.result(`gradebook: ${each}`);
@@ -226,6 +233,10 @@ export class Publication {
     tellSummary(`The total has changed for ${counted(lines.length, "submission")}:`, lines, this.listener.note);
     tellSummary(REASSIGNED, reassignments(before, this.graded), this.listener.note);
   }
+}
+
+export function pageOf({ submission }: Grade): string {
+  return `${pageFolder("students", submission)}/index.html`;
 }
 
 function totalsOf({ submission, students = submission, before, after }: ChangedTotal): string {

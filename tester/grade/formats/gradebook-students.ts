@@ -213,7 +213,8 @@ function matchIn(
   const { submission, students = [] } = grade;
   if (confirmed === undefined && authorInfo.confirmed === "") return NOBODY;
   const own = matchOf(directory, submission, { ...authorInfo, confirmed });
-  if (confirmed !== undefined || students.length === 0) return own;
+  if (students.length === 0) return own;
+  if (confirmed !== undefined) return withTeammates(directory, own, students);
   // The roster has already identified the students. The submission's name only helps to find their rows.
   const identified = own.reasons.length === 0 ? own.owners : [];
   const isNamed = (student: Student, { name }: GradebookEntry): boolean =>
@@ -232,6 +233,19 @@ function matchIn(
   }
   if (listed.some((match) => match !== NOBODY)) return all;
   return doubt([...own.owners, ...own.candidates], "its student has a different name on the roster") ?? NOBODY;
+}
+
+/** A match that names only part of a team keeps the others. One that names someone else replaces the team. */
+function withTeammates(
+  directory: Directory<GradebookEntry>,
+  named: Match<GradebookEntry>,
+  team: readonly Student[],
+): Match<GradebookEntry> {
+  const others = team
+    .map((student) => sameStudent(directory, student))
+    .filter(({ owners }) => owners.some((entry) => !named.owners.includes(entry)));
+  const all = together([named, ...others]);
+  return named.owners.length > 0 && all.owners.length <= team.length ? all : named;
 }
 
 /** Returns why no single grade counts for a student, as a clause that follows the name, or undefined if one does. */

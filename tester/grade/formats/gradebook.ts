@@ -1,5 +1,6 @@
 /** Fills in one column of a gradebook that a platform exported, so that it can be imported again. */
 import type { Grade } from "../result";
+import { fullLabelOf } from "../roster/match/match";
 import { IDENTITY } from "../roster/table/columns";
 import { csvText } from "../roster/table/csv";
 import { inQuotes, type Row } from "../roster/table/sheet";
@@ -97,6 +98,13 @@ export function fillGradebook(
     guesses,
     filled: new Set(written.filter(({ entry }) => !whyNoGrade(entry)).map(({ entry }) => entry.grades[0])).size,
   };
+}
+
+/** Returns the text in the assignment's column, by each student's label. @throws TableError */
+export function cellsIn(source: TableSource, options: GradebookOptions): Map<string, string> {
+  const { table, student, entries } = openGradebook(source, options);
+  const column = columnToFill(table, options.gradebookColumn, student);
+  return new Map(entries.map((entry) => [fullLabelOf(entry), table.peek(entry.rows[0], column)]));
 }
 
 function ownersOf(

@@ -139,3 +139,13 @@ test("--grades needs a token, since the last failure shown may be another submis
   const command = new Command("fixed").argument("[token]").setOptionValue("grades", ["grades", "ada"]);
   await expect(useGradedRun(command)).rejects.toThrow("With --grades, add the token of a run");
 });
+
+test("a secret token is marked, and left out when the student's counterexample is replayed", async () => {
+  record();
+  const counterexample = { token: "2a/re-election/1", story: [] };
+  const failure = { ...FAILED_TEST.failure!, token: "2a/re-election/987654321", counterexample };
+  const grades = [{ ...GRADE, labs: [labWith([{ ...FAILED_TEST, failure }])], submissionHash: hashOf(FILES) }];
+  writeFileSync(join(out, "grades.json"), JSON.stringify({ format: "raftlab/grades/1", grades }));
+  expect((await replay(counterexample.token)).said).not.toContain("987654321");
+  expect((await replay("2a/re-election/2")).said).toMatch(/is secret.*987654321/);
+});

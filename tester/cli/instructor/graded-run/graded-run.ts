@@ -27,7 +27,7 @@ import { say, sayAside } from "../../say";
 import type { SubmissionAsked } from "../../submission";
 import { gradedCopy, ungradedCopy } from "./copy";
 import { differences } from "./differences";
-import { disagreement, recordsOf, type TestName } from "./verdicts";
+import { disagreement, isCounterexample, recordsOf, type TestName } from "./verdicts";
 
 const RECORDS_MAX = 8;
 
@@ -60,7 +60,8 @@ export async function useGradedRun(command: Command): Promise<void> {
   const labs = labsIn(tests.length > 0 ? tests : grade.labs);
   tell(await notesOnConditions(provenance, impl, labs));
   useDialect(command, provenance?.submissions.find((each) => each.name === grade.submission)?.dialect, labs);
-  tell(few(recordsOf(grade, tests), RECORDS_MAX));
+  // The replay of a student's counterexample may be sent to her, so it must not name the secret run behind it.
+  if (!isCounterexample(grade, command.processedArgs[0])) tell(few(recordsOf(grade, tests), RECORDS_MAX));
   command.setOptionValue("compareWithGrade", comparerFor(command, grade));
 }
 

@@ -1,6 +1,7 @@
 /** Says what a grade records about a test, and where new runs disagree with it. */
 import { parseToken } from "../../../course/token";
-import type { Grade, TestGrade } from "../../../grade/result";
+import { failedOnHiddenSeed } from "../../../grade/hidden";
+import { testsOf, type Grade, type TestGrade } from "../../../grade/result";
 import type { RunOutcome } from "../../../run/outcome";
 
 export interface TestName {
@@ -23,6 +24,10 @@ export function recordsOf(grade: Grade, names: readonly TestName[]): string[] {
   return [...new Set((graded.length > 0 ? graded : names).flatMap((name) => recordOf(grade, name) ?? []))];
 }
 
+export function isCounterexample(grade: Grade, token: unknown): boolean {
+  return testsOf(grade).some(({ failure }) => failure?.counterexample && failure.counterexample.token === token);
+}
+
 function isRecorded(grade: Grade, name: TestName): boolean {
   const isUntested = grade.labs.some(({ lab, status }) => lab === name.lab && status !== "graded");
   return isUntested || testIn(grade, name) !== undefined;
@@ -40,12 +45,14 @@ function recordOf(grade: Grade, name: TestName): string | undefined {
   return test.verdict === "pass" ? undefined : `In the grading, ${title} ${resultOf(test)}`;
 }
 
-function resultOf({ verdict, failure, note = "" }: TestGrade): string {
+function resultOf(test: TestGrade): string {
+  const { verdict, failure, note = "" } = test;
   if (verdict === "not-started") return "reached code that isn't written yet.";
   if (verdict !== "fail") return "got no verdict.";
   if (failure === undefined) return `failed. ${note}`.trim();
   const token = failure.token.length > TOKEN_MAX ? "the failure's token in grades.json" : failure.token;
-  return `failed (${failure.violation.title}). The grade shows the run ${token}. ${note}`.trim();
+  const caution = test.hidden || failedOnHiddenSeed(test) ? " The next token is secret, so keep it from students." : "";
+  return `failed (${failure.violation.title}).${caution} The grade shows the run ${token}. ${note}`.trim();
 }
 
 /** Returns a message if these runs of one test give another result than the grade has. */
