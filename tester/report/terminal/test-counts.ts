@@ -1,19 +1,25 @@
 /** Counts a lab part's tests, for a command that hasn't measured the points. */
 import { counted } from "../../base/text/counted";
 import { line, type Shown } from "../../base/text/shown";
-import type { RunOutcome, Verdict } from "../../run/outcome";
+import type { Verdict } from "../../run/outcome";
 import type { ScenarioResult } from "../../run/result";
 import { isFailedFollowUp } from "../../score/run";
 
-function isFailedExtraRun(run: RunOutcome): boolean {
-  return isFailedFollowUp(run) && run.edits !== "";
-}
-
-/** Timing decides which audits and walks a quick command skips after a failure, so only a test's own runs count. */
+/**
+ * Timing decides which audits and walks a quick command skips after a failure, so they don't count. Nor does a law that
+ * the course doesn't check, because a failed audit takes its place in the result.
+ */
 function ownVerdict({ verdict, runs }: ScenarioResult): Verdict {
   const isOnlyExtra =
-    runs.some(isFailedExtraRun) && runs.every((run) => run.verdict === "pass" || isFailedExtraRun(run));
+    runs.some(isFailedFollowUp) && runs.every((run) => run.verdict === "pass" || isFailedFollowUp(run));
   return isOnlyExtra ? "pass" : verdict;
+}
+
+/** Names a failure that no test is charged with. */
+function otherFailure(tests: readonly ScenarioResult[]): Shown[] {
+  const failed = tests.flatMap(({ runs }) => runs.filter(isFailedFollowUp));
+  if (failed.length === 0) return [];
+  return [failed.some(({ edits }) => edits !== "") ? line`an extra run failed` : line`a law was broken`];
 }
 
 /** Returns terms such as `15 tests passed` and `7 failed`. */
@@ -21,9 +27,8 @@ export function testCounts(tests: readonly ScenarioResult[]): Shown[] {
   const count = (verdict: Verdict): number => tests.filter((test) => ownVerdict(test) === verdict).length;
   const term = (verdict: Verdict, words: Shown): Shown[] =>
     count(verdict) > 0 ? [line`${count(verdict)} ${words}`] : [];
-  const isOnlyExtra = count("fail") === 0 && tests.some(({ runs }) => runs.some(isFailedExtraRun));
   return [
-    ...(isOnlyExtra ? [line`an extra run failed`] : []),
+    ...(count("fail") === 0 ? otherFailure(tests) : []),
     line`${counted(count("pass"), "test")} passed`,
     ...term("fail", line`failed`),
     ...term("not-started", line`not started`),
