@@ -4,7 +4,7 @@
  * A write to a built-in then fails the run, also if `try` or a promise's `catch` hides the error. The host repeats
  * the run in fresh realms, where the write works.
  */
-import { apply, execOf, getOwnPropertyDescriptor, inherits, put, TypeErrorBuiltin } from "./builtins";
+import { apply, execOf, getOwnPropertyDescriptor, inherits, own, put, TypeErrorBuiltin } from "./builtins";
 import { loadInspect } from "./console";
 import { reportViolation } from "./thrown";
 
@@ -60,8 +60,8 @@ function installOverridable(prototype: object, name: string): void {
   const value = (prototype as Record<string, unknown>)[name];
   Object.defineProperty(prototype, name, {
     get: () => value,
-    set(this: object, own: unknown) {
-      put(this, name, own);
+    set(this: object, assigned: unknown) {
+      put(this, name, assigned);
     },
   });
 }
@@ -76,7 +76,8 @@ const DUE_TO_FREEZING = /read.only|extensible|configurable|(define|delete) prope
 
 function mayBeDueToFreezing(error: unknown): boolean {
   if (typeof error !== "object" || error === null || !inherits(error, TypeErrorPrototype)) return false;
-  const message: unknown = getOwnPropertyDescriptor(error, "message")?.value;
+  const descriptor = getOwnPropertyDescriptor(error, "message");
+  const message: unknown = descriptor && own(descriptor, "value");
   return typeof message === "string" && execOf(DUE_TO_FREEZING, message) !== null;
 }
 
