@@ -103,7 +103,7 @@ withGo("MIT's tester counts bytes, and accepts the placeholder at index 0 only w
   const isValid: GoChange = ["raft/raft.go", "{Command: 0}", "{CommandValid: true}"];
   const tests = ["2b/basic-agreement", "2b/rpc-bytes", "2d/snapshot-basic"];
   expect(await failures(writeForm([...LOOSE.slice(1, 4), isValid], newFolder()), tests)).toEqual([
-    expect.stringContaining("too many messages"),
+    expect.stringContaining("too many bytes"),
     expect.stringContaining("CommandIndex is 0"),
   ]);
 });

@@ -86,7 +86,7 @@ test("while a test has no verdict, it costs nothing, and the other costs and the
 test("a submission that was graded by hand has no failures", () => {
   const labs = [labWith([], { status: "fault", points: 100, isOpen: true, because: "Choose one." })];
   const open = gradeWith(labs, { adjustments: [{ kind: "total", points: 70, reason: "" }] });
-  expect(linesOf(withHandGrades({ format: "raftlab/grades/1", grades: [open] }).grades[0]).slice(2, -2)).toEqual([
+  expect(linesOf(withHandGrades({ format: "raftlab/grades/1", grades: [open] }).grades[0]).slice(2, -3)).toEqual([
     "Lab 2A graded by hand | 0 | of 100",
     "The instructor set the total to 70 points. | +70 |",
     "Total | 70 | of 100",
