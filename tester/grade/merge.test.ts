@@ -1,5 +1,5 @@
 import { mergeGrades, shardOf, type Share } from "./merge";
-import { FAILED_TEST, gradeOf, labWith, LOST_TEST, provenanceWith } from "./grade.fixture";
+import { FAILED_TEST, gradeOf, gradeWith, labWith, LOST_TEST, provenanceWith } from "./grade.fixture";
 import type { Provenance } from "./provenance";
 
 const CLASS = ["ada", "ben"];
@@ -138,4 +138,14 @@ describe("shards without provenance", () => {
       conflict: expect.stringMatching(/numbers of seeds in 2a\. Run/),
     });
   });
+});
+
+test("a student can't have both a submission and an adjustment for submitting nothing", () => {
+  const students = [{ name: "Ann", id: "", login: "ann", section: "" }];
+  const grades = [
+    gradeWith([], { submission: "no-submission-ann", students, isAbsent: true }),
+    gradeWith([], { submission: "work", students }),
+  ];
+  const shares = grades.map((grade, i) => ({ folder: `shard-${i}`, grades: [grade] }));
+  expect(mergeGrades(shares)).toEqual({ conflict: expect.stringContaining("also has a submission") });
 });

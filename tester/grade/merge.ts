@@ -38,6 +38,8 @@ export function mergeGrades(shares: readonly Share[]): Merged | { conflict: stri
     for (const grade of share.grades) known.set(grade.submission, { grade, folder: share.folder });
   }
   const grades = [...known.values()].map(({ grade }) => grade).sort((a, b) => (a.submission < b.submission ? -1 : 1));
+  const twice = absenteeWithSubmission(grades);
+  if (twice !== undefined) return { conflict: twice };
   const absent = absentIn(shares, grades);
   if (first.provenance === undefined) {
     const conflict = otherTestsAmong([...known.values()]);
@@ -46,6 +48,14 @@ export function mergeGrades(shares: readonly Share[]): Merged | { conflict: stri
   const { shard, ...provenance } = first.provenance;
   const missing = provenance.submissions.map(({ name }) => name).filter((name) => !known.has(name));
   return { provenance, grades, absent, ledger: ledgerIn(shares), missing };
+}
+
+/** One shard may have adjusted a student as absent, while another has a --match for her submission. */
+function absenteeWithSubmission(grades: readonly Grade[]): string | undefined {
+  const keysOf = ({ students = [] }: Grade): string[] => students.map(studentKey);
+  const submitters = new Set(grades.filter(({ isAbsent }) => !isAbsent).flatMap(keysOf));
+  const absentee = grades.find((grade) => grade.isAbsent && keysOf(grade).some((key) => submitters.has(key)));
+  return absentee && `${absentee.submission} has an adjustment, but that student also has a submission. ${REGRADE}`;
 }
 
 /** Every shard lists the whole download, but an entry may be settled only in the shard that grades it. */

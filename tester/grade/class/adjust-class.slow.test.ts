@@ -9,6 +9,8 @@ import { noListener } from "../listener";
 import { adjustClass } from "./adjust-class";
 import { gradeClass } from "./grade-class";
 import { mergeFolders } from "./merge-folders";
+import { inheritedFrom } from "../folder/inheritance";
+import { pastOf } from "../folder/graded-folder";
 
 const SAMPLES = join(kitRoot(), "tester/released/files");
 const FOLDERS = readdirSync(SAMPLES)
@@ -139,6 +141,19 @@ describe("a class whose download and roster are gone", () => {
     await grade(CLASS, out, { ...noListener, note: hear, result: hear });
     expect(hear).toHaveBeenCalledWith("  The cell of Bo Ek (bo) was 2, and is now empty.");
     expect(hear).toHaveBeenCalledWith(`  ${join(out, "students/ada/index.html")}`);
+  });
+
+  test("a match can't be corrected, since it also decides lateness and the cells that are filled in", async () => {
+    const out = await grade(CLASS);
+    expect(() => adjust(out, { gradebookMatch: ["ada=bo"] })).toThrow("needs the folder of submissions");
+  });
+
+  test("a folder that inherits from this one warns of an absent student's new row", async () => {
+    const out = await grade(CLASS);
+    put(out, rows("bo,2,Oral exam"));
+    const note = jest.fn();
+    inheritedFrom(out, pastOf(out, noListener), { out: folderWith() }, { ...noListener, note });
+    expect(note).toHaveBeenCalledWith(expect.stringContaining("may have changed"));
   });
 
   test("Gradescope's email address still finds the gradebook's row", async () => {

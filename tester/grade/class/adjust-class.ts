@@ -32,7 +32,7 @@ import { authorsIn, wantedBy } from "./stored-class";
 type AdjustOptions = Omit<GradeOptions, "jobs" | "timeoutMs" | "confined">;
 
 /** What this command can set or forget. Everything else decides how the class is tested, matched or timed. */
-const ADJUSTABLE = /^(gradebook.*|format|anonymous|adjustments)$/;
+const ADJUSTABLE = /^(gradebook|gradebookColumn|format|anonymous|adjustments)$/;
 
 /** @returns the exit code @throws UsageError, MachineFault */
 export function adjustClass(typed: AdjustOptions, listener: Listener): number {

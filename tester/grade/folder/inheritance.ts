@@ -13,6 +13,7 @@ import { adjustmentsFileIn, adjustmentsFrom } from "./folder-adjustments";
 import { choicesIn, namesWith } from "../options";
 import { classListOf } from "./class-list";
 import { huntFrom } from "../hunt/hunt-grade";
+import { withAdjustments } from "./absentees";
 
 /** Returns undefined if the command grades another assignment than `folder` has. */
 export function inheritedFrom(
@@ -53,6 +54,7 @@ function isTableApplied(folder: string, before: GradesFile, { choices, carried }
     const file = adjustmentsFileIn(folder, choices, noListener);
     if (file === undefined) return true;
     const rows = adjustmentsFrom(file, classListOf(before), noListener);
+    if (withAdjustments(before, rows).grades.length > before.grades.length) return false;
     return before.grades.every(({ submission, adjustments }) =>
       areSame(adjustments, rows.get(submission) ?? carried?.get(submission)),
     );

@@ -235,7 +235,7 @@ function matchIn(
   return doubt([...own.owners, ...own.candidates], "its student has a different name on the roster") ?? NOBODY;
 }
 
-/** A match that names only part of a team keeps the others. One that names someone else replaces the team. */
+/** A match that names one member of a team keeps the others. Any other match replaces the team. */
 function withTeammates(
   directory: Directory<GradebookEntry>,
   named: Match<GradebookEntry>,
@@ -245,7 +245,7 @@ function withTeammates(
     .map((student) => sameStudent(directory, student))
     .filter(({ owners }) => owners.some((entry) => !named.owners.includes(entry)));
   const all = together([named, ...others]);
-  return named.owners.length > 0 && all.owners.length <= team.length ? all : named;
+  return named.owners.length === 1 && all.owners.length <= team.length ? all : named;
 }
 
 /** Returns why no single grade counts for a student, as a clause that follows the name, or undefined if one does. */

@@ -238,3 +238,10 @@ test("ids that look like Moodle's don't keep the other assignments", () => {
   });
   expect(csv).toBe("id,login,Raft\nstudent01,ada,\nstudent02,grace,100\n");
 });
+
+test("a match that names several members of a team leaves out the others", () => {
+  const students = ["ann", "bob", "cyd"].map((login) => ({ name: "", id: "", login, section: "" }));
+  const options = { gradebookColumn: "Raft", gradebookMatch: ["grace=ann+bob"] };
+  const { csv } = fillGradebook("login,Raft\nann,\nbob,\ncyd,\n", [{ ...ALL, students }], options);
+  expect(csv).toBe("login,Raft\nann,100\nbob,100\ncyd,\n");
+});
