@@ -92,10 +92,10 @@ function nameWithAbsence(world: World, id: NodeId, from: NodeId): string {
 /** A message from an older term is no sign of a leader. */
 function lastAppend(world: World, id: NodeId): EventOf<"deliver"> | undefined {
   const states = world.eventsOf("state", id);
-  const termAt = (n: number): number => states.findLast((state) => state.n < n)?.term ?? 0;
+  const reportedTermBefore = (n: number): number => states.findLast((state) => state.n < n)?.term ?? 0;
   return world.eventsOf("deliver", id).findLast(({ call, n }) => {
     const { request, isByLeader } = world.calls.get(call) ?? {};
-    return request === undefined ? isByLeader : request.kind !== "vote" && request.term >= termAt(n);
+    return request === undefined ? isByLeader : request.kind !== "vote" && request.term >= reportedTermBefore(n);
   });
 }
 
