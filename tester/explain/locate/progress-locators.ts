@@ -42,7 +42,11 @@ function refusedVote(cursor: RunCursor): Suspect {
   const uses = (test: Step, probes: Probe[]): boolean =>
     inputsOf(cursor.run, test).some(({ probe }) => probes.includes(probe));
   const last = cursor.steps(TESTS).findLast((test) => uses(test, [...votes, ...logs]));
-  return last && !uses(last, logs) ? last : (cursor.check("lastLog") ?? cursor.focus);
+  const comparison = cursor.check("lastLog");
+  if (last === undefined || uses(last, logs)) return comparison ?? cursor.focus;
+  // A condition's inputs may lack those of a helper function, so a comparison after the vote's check stays suspect.
+  const vote = inputsOf(cursor.run, last).find(({ probe }) => votes.includes(probe))!;
+  return comparison !== undefined && comparison.position > vote.position ? comparison : last;
 }
 
 /** The cursor's nodes are a follower that keeps rejecting entries, and its leader. */
