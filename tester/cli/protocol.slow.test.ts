@@ -8,7 +8,7 @@ import { chooseRun } from "./choose";
 import { chooseScenarios } from "../course/choose-tests";
 import { runAgain } from "./rerun";
 import { raftlab } from "./command.fixture";
-import { comparedForFirst } from "./comparing-runs";
+import { shrinkShown } from "./order/shrink-shown";
 import { explain, withRunReport } from "../explain/explain";
 
 const impl = join(__dirname, "..", "run", "alive");
@@ -39,16 +39,13 @@ describe("a program with a class and methods of its own, under `plain`", () => {
     expect(pageOfRun(withRunReport(failed), impl, { script: "", style: "" })).toContain("plain:2a/two-servers/1");
   });
 
-  test("is compared with runs under the same protocol", async () => {
+  test("is shrunk under the same protocol", async () => {
     const scenarios = chooseScenarios(["2a/re-election"]);
     const seeds = { kind: "range", first: 1, last: 1 } as const;
     const options = { impl, protocol: "plain", scenarios, seeds, base: 1, jobs: 1, keepGoing: false };
     const [failed] = (await runSuite(options)).scenarios;
-    const compared = await runSuite({ ...options, compare: comparedForFirst(() => failed) });
-    const { smaller, contrast } = compared.scenarios[0];
-    const tokens = [smaller, contrast].flatMap((run) => run?.token ?? []);
-    expect(tokens.length).toBeGreaterThan(0);
-    expect(tokens.filter((token) => !token.startsWith("plain:"))).toEqual([]);
+    const shrunk = await runSuite({ ...options, shrink: shrinkShown(() => failed) });
+    expect(shrunk.scenarios[0].smaller?.token).toMatch(/^plain:/);
   });
 
   test("is replayed from its token", async () => {

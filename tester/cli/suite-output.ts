@@ -64,13 +64,6 @@ export class SuiteOutput extends TerminalReport {
     for (const result of scenarios) this.scenario(result);
   }
 
-  /** Reports how a failed run differs from other runs, and rewrites its timeline page to include the passing run. */
-  override reportComparison(result: ScenarioResult): void {
-    const explained = withRunReport(result);
-    if (this.hasPrinted(result)) this.draw(explained);
-    super.reportComparison(explained);
-  }
-
   override end(suite: SuiteResult): void {
     this.endPart();
     const unrun = keepCoverage(suite, this.settings.width ?? WIDTH);

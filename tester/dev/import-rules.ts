@@ -29,7 +29,7 @@ export const MODULES: Readonly<Record<string, string>> = {
   "load-languages.ts": "registers the languages with `submission/`",
   "load-course.ts": "registers the labs and the settings with `course/`",
   "explain/": "the diagnosis: finds the first mistake in a trace, and its place in the code",
-  "search/": "searches for smaller, passing or failing runs",
+  "search/": "searches for failing runs, and shrinks them",
   "report/": "turns results into text, timelines and JSON",
   "history/": "`check-history`",
   "grade/": "grades a class: intake, rosters, the queue, formats and pages",

@@ -54,7 +54,7 @@ export const go: Language<"go"> = {
   eventWeight: 5,
   // One seed is enough, because its audits and walks add many runs.
   quickSeeds: 1,
-  comparingShare: 0.25,
+  shrinkingShare: 0.25,
   // Explaining a trace needs many times its size in memory.
   traceMax: 16_000_000,
   polls: true,

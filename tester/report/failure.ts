@@ -1,5 +1,5 @@
 /** Formats a failed run for the terminal. */
-import type { Contrast, Smaller } from "../run/result";
+import type { Smaller } from "../run/result";
 import { fitToWidth } from "./terminal/wrap";
 import { counted } from "../base/text/counted";
 import { cutShown, line, paragraph, shown, shownLine, type Shown } from "../base/text/shown";
@@ -10,7 +10,6 @@ import type { CodeContext } from "./code-context";
 import { codeFrame } from "./code-frame";
 import { auditNote } from "./audit-note";
 import { bestSentences } from "./best-sentence";
-import { contrastLines } from "./contrast";
 import type { Story } from "./story/story";
 import { storyLines } from "./story/story-text";
 import type { Paint } from "./terminal/paint";
@@ -27,7 +26,6 @@ export interface FailureOptions {
   width?: number | undefined;
   timeline?: string | undefined;
   smaller?: Smaller | undefined;
-  contrast?: Contrast | undefined;
   codeContext?: CodeContext | undefined;
   /** The most important one comes first. Each is shown whole or not at all. */
   warnings?: readonly Shown[] | undefined;
@@ -194,15 +192,8 @@ export function replayLine(token: string, impl: string): Shown {
   return line`  Replay:    ${replayCommand(token, impl)}`;
 }
 
-/** Returns the "Passes:" and "Smaller:" lines. */
-export function comparedLines({ failure }: RunReport, options: FailureOptions): Shown[] {
-  const { impl, smaller, contrast, width = WIDTH } = options;
-  // If the cause is certain, leave the similar passing run out of this report. The timeline page still shows it.
-  const isContrasted = contrast !== undefined && failure?.origin?.isCertain !== true;
-  return [
-    ...(isContrasted ? contrastLines(contrast, impl, width) : []),
-    ...(smaller === undefined ? [] : [line`  Smaller:   ${replayCommand(smaller.token, impl)}`]),
-  ];
+export function smallerLine({ token }: Smaller, impl: string): Shown {
+  return line`  Smaller:   ${replayCommand(token, impl)}`;
 }
 
 /**
@@ -216,7 +207,7 @@ export function failureText(runReport: RunReport, options: FailureOptions): Show
   const lines = failure === undefined ? [] : failureLines(run, failure, options);
   // Commands are never wrapped, because users copy them.
   lines.push(EMPTY, replayLine(run.token, impl));
-  lines.push(...comparedLines(runReport, options));
+  if (options.smaller !== undefined) lines.push(smallerLine(options.smaller, impl));
   if (isOnline) lines.push(line`  Browser:   ${linkCommand(run.token, impl)}`);
   if (timeline !== undefined) lines.push(line`  Timeline:  ${shownLine(timeline)}`);
   return paragraph(lines);

@@ -22,12 +22,8 @@ export const EXTENSIONS_MAX = 5;
 /** In a save or a request, this many bytes count as one more event. */
 export const BYTES_AN_EVENT = 2_000;
 export const MEMORY_LIMIT_MB = 1_024;
-/**
- * The time limit for comparing the first failure with other runs and shrinking it. `raftlab shrink` has its own budget.
- */
+/** The time limit for shrinking the first failure. `raftlab shrink` has its own budget. */
 export const SHRINK_WITHIN_S = 5;
-/** The fraction of that time limit that may be spent on finding a similar run that passes. */
-export const CONTRAST_SHARE = 0.25;
 /** The longest trace of a failed run, in characters, that is diagnosed and drawn. */
 export const TRACE_MAX = 40_000_000;
 /** The same in a grade. A stuck run is long, and its diagnosis costs several times as much as the run. */
@@ -36,8 +32,8 @@ export const GRADED_TRACE_MAX = 8_000_000;
 export const FURTHER_TRACE_MAX = 300_000;
 /** The same for a replay, which has only one trace. */
 export const REPLAY_TRACE_MAX = 2 * TRACE_MAX;
-/** A trace with more characters than this isn't compared with others, because parsing it would take too long. */
-export const COMPARE_TRACE_MAX = 10_000_000;
+/** A trace with more characters than this isn't shrunk unasked, because parsing it would take too long. */
+export const SHRINK_TRACE_MAX = 10_000_000;
 /** A failure with more events than this takes seconds to explain or to draw, so the kit does that for few of them. */
 export const LONG_EVENTS = 15_000;
 /** How often the parent checks a child's resource usage. */

@@ -33,32 +33,6 @@ export interface Smaller {
   token: string;
 }
 
-/** The event at which a failing run diverges from a passing one. */
-export interface Divergence {
-  n: number;
-  atUs: number;
-  /** The start of a sentence that is true of both runs: `S2 answers S0's requestVote with`. */
-  what: string;
-  /** The end of that sentence in the failing run (`here`) and in the passing run (`there`). */
-  here: string;
-  there: string;
-}
-
-/** The most similar passing run, and where the failing run diverges from it. */
-export interface Contrast {
-  token: string;
-  /** The fault that the passing run lacks, if that is the only difference: `disconnect S1`. */
-  without?: string;
-  /** The first point at which a server behaves differently in the two runs, although its inputs were the same. */
-  parting?: Divergence;
-}
-
-/** Other runs that help explain a failure. Each is present only if a search found it. */
-export interface Compared {
-  smaller?: Smaller | undefined;
-  contrast?: Contrast | undefined;
-}
-
 /**
  * A test's verdict and its runs, sorted by seed. A pass has at least one run. The verdict is the worst of the runs'
  * verdicts, in this order: fail, not-started, unknown, pass. Without --keep-going, the list ends at the first run that
@@ -71,7 +45,8 @@ export type Judged =
 /** The result of one scenario over all its seeds. */
 export type ScenarioResult = ScenarioFacts & Judged;
 
-interface ScenarioFacts extends ScenarioCard, TestScore, Compared {
+interface ScenarioFacts extends ScenarioCard, TestScore {
+  smaller?: Smaller | undefined;
   seedsPlanned: number;
   /**
    * The run to show: the lowest seed with the worst verdict, preferring the test's own runs over audits and walks.

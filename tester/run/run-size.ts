@@ -1,4 +1,3 @@
-import { ofKind, type Edit } from "../engine/trace/edit";
 import type { Edits } from "../engine/trace/edits";
 import type { Trace } from "../engine/trace/trace";
 
@@ -15,15 +14,11 @@ export interface RunSize {
   /** The number of requests and replies that arrived. */
   delivered: number;
   lengthUs: number;
-  /** Edits that each remove one fault of the run, in order. */
-  dispensable: readonly Edit[];
 }
 
 export function runSizeOf({ events }: Trace, edits: Edits): RunSize {
-  const { dispensable } = edits;
-  const faults = ofKind(dispensable, "exempt").length;
   const lengthUs = events.at(-1)?.atUs ?? 0;
-  const size = { servers: 0, faults, commands: 0, delivered: 0, lengthUs, dispensable };
+  const size = { servers: 0, faults: edits.messageFaults, commands: 0, delivered: 0, lengthUs };
   for (const event of events) {
     switch (event.kind) {
       case "run":

@@ -109,18 +109,18 @@ test("a run isn't affected by the host's time zone", async () => {
   expect(suite.scenarios[0].shown!.violation!.what).toContain("1970 00:00:00 GMT+0000");
 });
 
-test("one of a lab part's failures is compared with other runs, after the last of its tests", async () => {
+test("one of a lab part's failures is shrunk after the last of its tests", async () => {
   const reported: string[] = [];
-  const compare: SuiteOptions["compare"] = (failed) => {
-    reported.push(`compares ${failed.length}`);
+  const shrink: SuiteOptions["shrink"] = (failed) => {
+    reported.push(`shrinks ${failed.length}`);
     return Promise.resolve({ ...failed[1], smaller: { token: "2a/x/1" } });
   };
-  const options = optionsFor(folders.add(toyRaft("")), { compare });
+  const options = optionsFor(folders.add(toyRaft("")), { shrink });
   const { scenarios } = await runSuite(options, {
     scenario: ({ scenario }) => reported.push(scenario),
-    compared: ({ scenario, smaller }) => reported.push(`${scenario}: ${smaller?.token}`),
+    shrunk: ({ scenario, smaller }) => reported.push(`${scenario}: ${smaller?.token}`),
   });
-  expect(reported).toEqual(["initial-election", "lone-server", "compares 2", "lone-server: 2a/x/1"]);
+  expect(reported).toEqual(["initial-election", "lone-server", "shrinks 2", "lone-server: 2a/x/1"]);
   expect(scenarios.map(({ smaller }) => smaller?.token)).toEqual([undefined, "2a/x/1"]);
 });
 

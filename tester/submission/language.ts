@@ -107,11 +107,8 @@ interface LanguageRunning {
   eventWeight: number;
   /** The number of seeds in the quick tier, for a test whose goals don't decide that. */
   quickSeeds: number;
-  /**
-   * The time limit for comparing a failure with other runs, as a fraction of the CPU time that the lab part's own runs
-   * took.
-   */
-  comparingShare: number;
+  /** The time limit for shrinking a failure, as a fraction of the CPU time that the lab part's own runs took. */
+  shrinkingShare: number;
   /**
    * The maximum length, in characters, of the trace that a failed run returns in a suite. A replay always returns its
    * trace.

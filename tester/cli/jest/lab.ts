@@ -25,7 +25,7 @@ type TestAnswer = ScenarioResult | { problems: Problem[] } | { fault: string };
 const PREFIX = "not passed:";
 
 /** jest shows only the tests' results. */
-const SILENT = { warnings() {}, progress() {}, early() {}, endPart() {}, reportComparison() {} };
+const SILENT = { warnings() {}, progress() {}, early() {}, endPart() {}, reportSmaller() {} };
 
 /**
  * Starts the requested scenarios in child processes as soon as it is constructed. The jest tests only await the

@@ -6,7 +6,7 @@ import { runSuite, type WarmProcesses } from "../../run/suite-in-children";
 import type { Chooser } from "../../run/order/first-failure";
 import type { ScenarioResult } from "../../run/result";
 import type { SuiteListener, SuiteOptions } from "../../run/suite/options";
-import { comparedForFirst } from "../comparing-runs";
+import { shrinkShown } from "./shrink-shown";
 import { keepFailure } from "../kept-failure";
 import type { StudentResult } from "../latest-results";
 import type { SuiteOutput } from "../suite-output";
@@ -16,7 +16,7 @@ import { firstGapIn } from "./unwritten";
 
 export type StudentOutput = Pick<
   SuiteOutput,
-  "problems" | "warnings" | "progress" | "early" | "scenario" | "endPart" | "reportComparison"
+  "problems" | "warnings" | "progress" | "early" | "scenario" | "endPart" | "reportSmaller"
 > &
   Partial<Pick<SuiteOutput, "firstToFix" | "kept">>;
 
@@ -38,14 +38,14 @@ export async function runForStudent(
   const { impl, shrinks, isOneScreen = false, startsWithLastFailure = isOneScreen } = options;
   const compiled = new Map<string, string>();
   const early = startsWithLastFailure ? lastFailures(impl) : [];
-  const compare = shrinks && !isOneScreen ? comparedForFirst(() => output.firstToFix) : undefined;
+  const shrink = shrinks && !isOneScreen ? shrinkShown(() => output.firstToFix) : undefined;
   const needsOnlyScore = (): boolean => isOneScreen && output.firstToFix !== undefined;
   const chooseFirst = startsWithLastFailure ? chooserFor(options, output) : undefined;
   const asked = {
     ...options,
     early,
     chooseFirst,
-    compare,
+    shrink,
     needsOnlyScore,
     inspects: "failed",
     notesBranches: true,
@@ -95,6 +95,6 @@ function listenerFor(
       output.scenario(result);
       if (endsPart(result) && !signal?.aborted) output.endPart();
     }),
-    compared: keeping((result) => output.reportComparison(result)),
+    shrunk: keeping((result) => output.reportSmaller(result)),
   };
 }

@@ -1,5 +1,4 @@
 /** Tests that removing one fault doesn't change any other random value in the run. */
-import { printEdits } from "../trace/edit";
 import { unreliable } from "../net/profile";
 import type { NodeId, TraceEvent } from "../trace/event";
 import type { ClusterEngine } from "./cluster";
@@ -103,13 +102,10 @@ test.each(Object.entries(FAULTS))("removing one %s leaves all other random draws
   expect(befell(without)).toEqual(befell(whole));
 });
 
-test("removing one message loss leaves all other random draws unchanged", async () => {
+test("removing a link's first losses leaves all other random draws unchanged", async () => {
   const nothing = (): void => undefined;
   const whole = await play(nothing, "");
-  const lost = whole.cluster.edits.dispensable.find(
-    (edit) => edit.kind === "exempt" && edit.from === 0 && edit.to === 1,
-  )!;
-  const without = await play(nothing, printEdits([lost]));
+  const without = await play(nothing, "m0-1.0-9");
   expect(without.trace.hash()).not.toBe(whole.trace.hash());
   expect(befell(without)).toEqual(befell(whole));
 });

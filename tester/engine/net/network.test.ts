@@ -1,7 +1,7 @@
 import { Randomness } from "../sim/random";
 import { Simulator } from "../sim/simulator";
 import type { EventData, LossReason } from "../trace/event";
-import { parseEdits, printEdits } from "../trace/edit";
+import { parseEdits } from "../trace/edit";
 import { Edits } from "../trace/edits";
 import type { Message } from "./message";
 import { Network } from "./network";
@@ -201,14 +201,14 @@ test.each([
 });
 
 test.each([
-  ["a healthy message", exact(2_000), ""],
-  ["a slow message", exact(2_001), "m0-1.0"],
-  ["a lost message", { ...reliable, losePpm: 1_000_000 }, "m0-1.0"],
-  ["a duplicated message", { ...reliable, duplicatePpm: 1_000_000 }, "m0-1.0"],
-])("shrinking learns whether %s has a fault to undo", (_, profile, edits) => {
+  ["a healthy message", exact(2_000), 0],
+  ["a slow message", exact(2_001), 1],
+  ["a lost message", { ...reliable, losePpm: 1_000_000 }, 1],
+  ["a duplicated message", { ...reliable, duplicatePpm: 1_000_000 }, 1],
+])("the size of a run counts the faults of %s", (_, profile, faults) => {
   const wire = new Wire(profile);
   wire.send("a");
-  expect(printEdits(wire.edits.dispensable)).toBe(edits);
+  expect(wire.edits.messageFaults).toBe(faults);
 });
 
 test("a priority schedule gives each link but the loopback a fixed delay", async () => {

@@ -211,8 +211,7 @@ export class Network {
     const own = usual.links?.[`${from}>${to}`] ?? usual;
     const profile = edit === undefined ? own : reliable;
     const fate = fateOf(profile, this.unreachableMaxUs, this.fates.restart(from, to, number));
-    if (fate.lost || fate.delayUs > reliable.maxUs || fate.copyDelayUs !== undefined)
-      this.edits.noteMessageFault(from, to, number);
+    if (fate.lost || fate.delayUs > reliable.maxUs || fate.copyDelayUs !== undefined) this.edits.messageFaults++;
     if (this.priorities !== undefined && from !== to) return { ...fate, delayUs: this.priorities.delayUs(from, to) };
     if (edit === "lose") return { ...fate, lost: true };
     if (edit === "delay") return { ...fate, delayUs: fate.delayUs + EDITED_DELAY_US };

@@ -1,4 +1,4 @@
-import { parseEdits, printEdits, type ScenarioPart } from "./edit";
+import { parseEdits, type ScenarioPart } from "./edit";
 import { Edits } from "./edits";
 
 describe("edits of a run", () => {
@@ -23,7 +23,6 @@ describe("edits of a run", () => {
     expect(first("command")).toEqual([undefined, undefined, 3, undefined]);
     expect(first("wait")).toEqual([1, 2, undefined, 4]);
     expect(edits.changesScenario).toBe(true);
-    expect(printEdits(edits.dispensable)).toBe("f1,f3,f4");
   });
 
   test("waits can be capped, and the remaining time can be halved", () => {
@@ -64,8 +63,6 @@ describe("edits of a run", () => {
     const fateOf = (text: string) => new Edits(parseEdits(text)).messageEdit(0, 1, 3);
     expect(["l0-1.3,m0-1.2-4", "l0-1.3,m0-1.3", "m0-1.3,l0-1.3"].map(fateOf)).toEqual(["lose", "exempt", "lose"]);
     expect(all.changesScenario).toBe(false);
-    all.noteMessageFault(3, 4, 7);
-    expect(printEdits(all.dispensable)).toBe("m3-4.7");
   });
 
   test("edits can drop, delay or duplicate a given message, crash a server or expire a timer", () => {

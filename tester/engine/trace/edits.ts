@@ -1,4 +1,4 @@
-/** Applies a list of edits to one run, and collects further edits that would each omit one of its faults. */
+/** Applies a list of edits to one run. */
 import { ofKind, type Edit, type EditOf, type Range, type ScenarioPart } from "./edit";
 import type { NodeId } from "./event";
 
@@ -8,8 +8,8 @@ type MessageEdit = EditOf<"exempt" | "lose" | "delay" | "double">;
 export class Edits {
   /** The start time of each random fault. A search can branch off at these times. */
   readonly faultsAtUs: number[] = [];
-  /** Edits that would each remove one fault of the run so far, in order. */
-  readonly dispensable: Edit[] = [];
+  /** The number of messages that were randomly lost, delayed or duplicated. */
+  messageFaults = 0;
   private readonly counts = { fault: 0, command: 0, wait: 0, step: 0 };
   private readonly taken = new Set<ScenarioPart>();
   private readonly ofMessages: readonly MessageEdit[];
@@ -40,7 +40,6 @@ export class Edits {
       this.taken.add(part);
       return undefined;
     }
-    if (part === "fault") this.dispensable.push({ kind: part, range: [number] });
     return number;
   }
 
@@ -76,11 +75,6 @@ export class Edits {
   /** Whether the edits change the scenario's own steps or nodes, so that its assumptions may not hold. */
   get changesScenario(): boolean {
     return this.changesNodes || this.last("fault", "command", "wait", "shorten") !== undefined;
-  }
-
-  /** Records that a message was lost, delayed or duplicated, so that a comparison can try to undo the fault. */
-  noteMessageFault(from: NodeId, to: NodeId, number: number): void {
-    this.dispensable.push({ kind: "exempt", from, to, range: [number] });
   }
 
   /** Returns the kind of edit that applies to a message. An edit for that one message wins over an `exempt` range. */

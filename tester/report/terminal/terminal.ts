@@ -10,7 +10,7 @@ import { traceOf } from "../../explain/parsed-trace";
 import type { ExplainedResult } from "../../explain/explain";
 import { codeContextOf } from "../code-context";
 import { briefFailure } from "../brief-failure";
-import { comparedLines, failureText, logSection, type FailureOptions } from "../failure";
+import { failureText, logSection, smallerLine, type FailureOptions } from "../failure";
 import { shortToken, shrinkCommand } from "../run-commands";
 import { isListed, skippedNote } from "../story/listed-run";
 import { testNote } from "../test-note";
@@ -115,11 +115,11 @@ export class TerminalReport {
     if (result.verdict === "fail" && this.options.printsAll && !this.hasPrinted(result)) this.reportFailure(result);
   }
 
-  /** Prints the similar passing run and the smaller failing run that were found for a failure. */
-  reportComparison(result: ExplainedResult): void {
-    const lines = this.isBrief ? [] : comparedLines(result.runReport!, this.failureOptions(result));
-    const head = line`Runs that help you debug ${shortToken(result.shown!.token)}:`;
-    if (lines.length > 0) this.paragraph(paragraph([head, ...lines]));
+  /** Prints the counterexample that was found for a failure. */
+  reportSmaller({ shown: run, smaller }: ScenarioResult): void {
+    if (this.isBrief || smaller === undefined) return;
+    const head = line`A counterexample for ${shortToken(run!.token)}:`;
+    this.paragraph(paragraph([head, smallerLine(smaller, this.options.impl)]));
   }
 
   hasPrinted({ shown: run }: ScenarioResult): boolean {
@@ -293,8 +293,7 @@ export class TerminalReport {
 
   private failureOptions(result: ExplainedResult): FailureOptions {
     const { impl, paint } = this.options;
-    const { smaller, contrast } = result;
-    return { impl, paint, smaller, contrast, width: this.width, codeContext: codeContextOf(result) };
+    return { impl, paint, smaller: result.smaller, width: this.width, codeContext: codeContextOf(result) };
   }
 
   private freeRows(all = SCREEN_ROWS): number {

@@ -19,12 +19,8 @@ const CAPTION_MAX = 300;
 /** The order of marks that belong to the same event. */
 const ORDER: readonly TimelineMark["kind"][] = ["turning point", "event", "stuck", "suspect", "cause", "violation"];
 
-/**
- * Returns the marks in order. Without a diagnosis, they are the run's turning points.
- *
- * @param most the maximum number of steps
- */
-export function marksOf(events: readonly TraceEvent[], runReport: RunReport, most = KEY_EVENTS_MAX): TimelineMark[] {
+/** Returns the marks in order. Without a diagnosis, they are the run's turning points. */
+export function marksOf(events: readonly TraceEvent[], runReport: RunReport): TimelineMark[] {
   const { failure, diagnosis, run } = runReport;
   const narrator = new Narrator(events, run.stats.servers);
   const turningPoints = events.filter(isTurningPoint);
@@ -42,7 +38,7 @@ export function marksOf(events: readonly TraceEvent[], runReport: RunReport, mos
     const unused = more.filter(({ n }) => keyEvents.every((mark) => mark.n !== n));
     if (missing > 0) keyEvents = withoutRepeats(keyEvents, narrator.marks(unused).slice(-missing));
   }
-  return shorten(mergeFaults(keyEvents, events), needed, most).map((mark) => ({
+  return shorten(mergeFaults(keyEvents, events), needed, KEY_EVENTS_MAX).map((mark) => ({
     ...mark,
     text: capitalizeArticle(mark.text),
   }));

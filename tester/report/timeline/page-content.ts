@@ -6,7 +6,7 @@ import { baseProtocolOf } from "../../protocols/base-protocol";
 import { protocolIn } from "../../protocols/protocols";
 import { savedAt, withSavedLogs } from "../../explain/raft/saved-logs";
 import type { Failure, RunReport } from "../../explain/run-report";
-import type { Contrast, Problem } from "../../run/result";
+import type { Problem } from "../../run/result";
 import { cutShown, line, shown, type Shown } from "../../base/text/shown";
 import type { Code } from "../../engine/realm/program";
 import { auditNote } from "../audit-note";
@@ -18,7 +18,6 @@ import { replayCommand, shortToken } from "../run-commands";
 import { diagramOf } from "../story/diagram";
 import { paintFor } from "../terminal/paint";
 import { testNote } from "../test-note";
-import { withParting } from "../contrast";
 import { ClientKinds } from "../cluster-view/client-kinds";
 import { listingsOf } from "./listings";
 import { marksOf } from "./marks";
@@ -41,7 +40,6 @@ export interface DrawnRun {
   /** The source code whose lines the page may show. */
   code?: Code | undefined;
   codeContext?: CodeContext | undefined;
-  contrast?: Contrast | undefined;
   /** The type check's warnings. */
   warnings?: readonly Problem[] | undefined;
   /** The submission's folder, as the user typed it. */
@@ -104,7 +102,7 @@ export function frameText(codeContext: CodeContext, impl: string, rows?: number)
 }
 
 export function timelineReport(
-  { runReport, events, states = [], code, codeContext = {}, contrast, warnings = [], impl }: DrawnRun,
+  { runReport, events, states = [], code, codeContext = {}, warnings = [], impl }: DrawnRun,
   eventsMax = EVENTS_MAX,
 ): TimelineReport {
   const { token, verdict, reason, stats } = runReport.run;
@@ -114,9 +112,8 @@ export function timelineReport(
   const own = states.map((state) => beforeCrash(state, events));
   const known = isRaft ? withSavedLogs(events, own) : own;
   const omitted = Math.max(0, events.length - eventsMax);
-  const most = contrast?.parting === undefined ? KEY_EVENTS_MAX : KEY_EVENTS_MAX - 1;
   const kinds = new ClientKinds(stats.servers, events);
-  const marks = withParting(marksOf(events, runReport, most), contrast)
+  const marks = marksOf(events, runReport)
     .map((mark) => ({ ...mark, text: kinds.addKinds(mark.text) }))
     .map((mark) => (isRaft ? withDisk(mark, events, runReport) : mark));
   const keyEvents = marks.slice(-KEY_EVENTS_MAX).map(({ n }) => n);

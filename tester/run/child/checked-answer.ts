@@ -26,8 +26,6 @@ export class InvalidMessage extends Error {}
 
 /** An edit that a search could apply to a run. */
 const edit = z.discriminatedUnion("kind", [
-  z.object({ kind: z.literal("fault"), range: z.tuple([count]) }),
-  z.object({ kind: z.literal("exempt"), from: count, to: count, range: z.tuple([count]) }),
   z.object({ kind: z.enum(["lose", "delay", "double"]), from: count, to: count, number: count }),
   z.object({ kind: z.enum(["crash", "expire"]), server: count, number: count }),
 ]);
@@ -43,7 +41,6 @@ const runSize = z.object({
   commands: count,
   delivered: count,
   lengthUs: count,
-  dispensable: list(edit),
 }) satisfies z.ZodType<RunSize>;
 
 const abstractState = z.object({ id: count, fault: count }) satisfies z.ZodType<AbstractState>;
@@ -73,7 +70,6 @@ const reply = z.object({
 const message = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("reply"), reply, residentMb: z.number().nonnegative() }),
   z.object({ kind: z.literal("unloadable"), text: text() }),
-  z.object({ kind: z.literal("fault"), text: text() }),
   z.object({ kind: z.literal("follow-up"), edits: text() }),
   z.object({ kind: z.literal("progress") }),
 ]) satisfies z.ZodType<FromChild | Notice>;

@@ -42,9 +42,7 @@ test("a canceled run ends the search, but the rest of its batch is processed and
   expect(await searchWith({ run: failingAt(6, new GivenUp()) })).toMatchObject({ isComplete: false });
 });
 
-test("a KitFault ends the search unless the caller tolerates it", async () => {
+test("a KitFault ends the search", async () => {
   const run = failingAt(1, new KitFault("the scenario threw"));
   await expect(searchWith({ run })).rejects.toThrow("the scenario threw");
-  expect(await searchWith({ run, ignores: () => true })).toMatchObject({ runs: 6, isComplete: true });
-  await expect(searchWith({ run: failingAt(1, new Error("a bug")), ignores: () => true })).rejects.toThrow("a bug");
 });

@@ -1,11 +1,11 @@
 /** The loop shared by all searches. A strategy chooses the runs, and the loop executes them until a budget is spent. */
-import { GivenUp, KitFault } from "../../base/fault";
+import { GivenUp } from "../../base/fault";
 import type { RunReply, RunRequest } from "../child/child-messages";
 import type { SearchBudget } from "./budget";
 
 /**
  * Yields a batch of runs, and receives their replies in the same order, so its choices don't depend on the number of
- * jobs or on the order in which runs finish. A reply is undefined if the run was canceled or its error was ignored. The
+ * jobs or on the order in which runs finish. A reply is undefined if the run was canceled. The
  * search may stop at any `yield`, so a strategy must store its findings where the caller can read them.
  */
 export type Strategy<Result = void, Request = RunRequest, Reply = RunReply> = Generator<
@@ -19,8 +19,6 @@ export interface SearchPlan<Request = RunRequest, Reply = RunReply> {
   run(request: Request): Promise<Reply>;
   /** No new batch starts once any of these is spent. */
   budgets?: readonly SearchBudget<Reply>[];
-  /** Whether to ignore this error and continue. A scenario may throw if edits have removed parts of it. */
-  ignores?(fault: KitFault): boolean;
   /** Saves the state needed to resume later. Called after the strategy has received a batch's replies. */
   checkpoint?(): void;
   progress?(runs: number): void;
@@ -29,13 +27,13 @@ export interface SearchPlan<Request = RunRequest, Reply = RunReply> {
 /** Runs the search. Returns the number of runs started, and whether the strategy finished. */
 export async function search<Request, Reply>(
   strategy: Strategy<void, Request, Reply>,
-  { run, budgets = [], ignores, checkpoint, progress }: SearchPlan<Request, Reply>,
+  { run, budgets = [], checkpoint, progress }: SearchPlan<Request, Reply>,
 ): Promise<{ runs: number; isComplete: boolean }> {
   let runs = 0;
   let isGivenUp = false;
   const noReply = (error: unknown): undefined => {
-    if (error instanceof GivenUp) isGivenUp = true;
-    else if (!(error instanceof KitFault && ignores?.(error))) throw error;
+    if (!(error instanceof GivenUp)) throw error;
+    isGivenUp = true;
   };
   let batch = strategy.next();
   while (!batch.done && !isGivenUp && !budgets.some((budget) => budget.isSpent)) {

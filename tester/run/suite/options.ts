@@ -13,10 +13,10 @@ import type { Confinement } from "../sandbox/sandbox";
 import type { KeptResults } from "./kept-runs";
 
 /**
- * Picks one of a lab part's failures, and adds other runs that help explain it. Executes those runs with `runner`
- * (which it may close), using at most `cpuMs`. Returns undefined if it has nothing to add.
+ * Picks one of a lab part's failures, and adds its counterexample. Searches with `runner` (which it may close), using
+ * at most `cpuMs`. Returns undefined if it finds none.
  */
-export type Comparer = (
+export type FailureShrinker = (
   failed: readonly ScenarioResult[],
   runner: Runner,
   cpuMs: number,
@@ -70,7 +70,7 @@ export interface SuiteOptions {
   /** An existing runner for {@link gated}. The suite closes it only when it cancels runs. */
   runner?: Runner;
   /** Called once for each lab part with failures, after its last scenario. */
-  compare?: Comparer | undefined;
+  shrink?: FailureShrinker | undefined;
   /** Which results get the servers' fields and the executed lines. Recording them may take a second run. */
   inspects?: "failed" | "all" | undefined;
   /** Extra environment variables for a program in another language. */
@@ -99,8 +99,8 @@ export interface SuiteListener {
   /** Called with the failure that `chooseFirst` picks, before the result of any failed test. */
   early?(failure: ScenarioResult, program: Program): void;
   scenario?(result: ScenarioResult, program: Program): void;
-  /** Called again for a failed scenario, with the runs that explain it. */
-  compared?(result: ScenarioResult, program: Program): void;
+  /** Called again for a failed scenario, with its counterexample. */
+  shrunk?(result: ScenarioResult, program: Program): void;
   /** `total` shrinks when a scenario stops early, and grows when one misses a goal. */
   progress?(done: number, total: number): void;
 }

@@ -1,5 +1,5 @@
 /**
- * Reports a suite's results in scenario order, each with what explains it: an inspected run, and other runs to compare.
+ * Reports a suite's results in scenario order, each with what explains it: an inspected run, and a counterexample.
  */
 import { KitGap } from "../../base/fault";
 import { sumBy } from "../../base/sum";
@@ -56,7 +56,7 @@ export class Reports {
       this.listener.scenario?.(result, program);
       const isLast = this.stopsAt(result, i + 1 < tallies.length);
       if (isLast) runner.close();
-      if (isLast || tallies[i + 1]?.scenario.lab !== lab) await this.compare(lab);
+      if (isLast || tallies[i + 1]?.scenario.lab !== lab) await this.shrink(lab);
       if (isLast) return;
     }
   }
@@ -120,15 +120,15 @@ export class Reports {
     return { ...result, trace, ...(isWanted && trace && shown && (await this.inspector.of(shown))) };
   }
 
-  /** Explains one of a lab part's failures by comparing it with other runs. */
-  private async compare(lab: string): Promise<void> {
-    const { compare, signal } = this.options;
+  /** Shrinks one of a lab part's failures. */
+  private async shrink(lab: string): Promise<void> {
+    const { shrink, signal } = this.options;
     const failed = this.reported.filter((each) => each.lab === lab && each.verdict === "fail");
-    if (failed.length === 0 || compare === undefined || signal?.aborted) return;
-    const compared = await this.besideTests((runner) => compare(failed, runner, this.comparingCpuMs(lab)));
-    if (compared === undefined) return;
-    this.reported[this.reported.findIndex(({ shown }) => shown?.token === compared.shown?.token)] = compared;
-    this.listener.compared?.(compared, this.runnable.program);
+    if (failed.length === 0 || shrink === undefined || signal?.aborted) return;
+    const shrunk = await this.besideTests((runner) => shrink(failed, runner, this.shrinkingCpuMs(lab)));
+    if (shrunk === undefined) return;
+    this.reported[this.reported.findIndex(({ shown }) => shown?.token === shrunk.shown?.token)] = shrunk;
+    this.listener.shrunk?.(shrunk, this.runnable.program);
   }
 
   /** Gives a task its own runner, so that it can't affect the tests' runs. */
@@ -146,11 +146,11 @@ export class Reports {
   }
 
   /**
-   * Returns the CPU budget for comparing runs. In a language with slow runs, it is a fraction of the lab part's own CPU
+   * Returns the CPU budget for shrinking. In a language with slow runs, it is a fraction of the lab part's own CPU
    * time.
    */
-  private comparingCpuMs(lab: string): number {
-    const share = languageOf(this.runnable.program)?.comparingShare;
+  private shrinkingCpuMs(lab: string): number {
+    const share = languageOf(this.runnable.program)?.shrinkingShare;
     if (share === undefined) return Infinity;
     const runs = this.reported.flatMap((each) => (each.lab === lab ? each.runs : []));
     return share * runs.reduce((sum, { cpuMs }) => sum + cpuMs, 0);

@@ -5,14 +5,14 @@ import { Tally } from "../run/order/tally";
 import { perform } from "../run/perform";
 import { outcomeWith, resultWith, VIOLATION } from "../run/result.fixture";
 import type { Runner } from "../run/runner";
-import { firstFailureComparer } from "./compare-failure";
+import { firstFailureShrinker } from "./shrink-first";
 
 /** Each run reports a minute of CPU time, regardless of how long it takes. */
 const RUN_MS = 60_000;
 
 const SILENT = { begins: () => undefined, foundSmaller: () => undefined };
 
-/** Returns the number of runs that the comparison executes for a Raft that never elects a leader. */
+/** Returns the number of runs that the search executes for a Raft that never elects a leader. */
 async function runsWithin(cpuMs: number): Promise<number> {
   const program = new LoadedProgram(await programOf({ "raft.ts": raftWith("begin() {}") }));
   let runs = -1;
@@ -31,23 +31,23 @@ async function runsWithin(cpuMs: number): Promise<number> {
     { seeds: [1] },
     { rules: { credit: "all" }, stopsAt: "any failure" },
   );
-  const compare = firstFailureComparer(([first]) => first, SILENT);
-  await compare([tally.resultOf(reply)], runner, cpuMs);
+  const shrink = firstFailureShrinker(([first]) => first, SILENT);
+  await shrink([tally.resultOf(reply)], runner, cpuMs);
   return runs;
 }
 
 afterEach(() => jest.useRealTimers());
 
-test("the comparison times out even if no run is ever scheduled", async () => {
+test("the search times out even if no run is ever scheduled", async () => {
   const stuck: Runner = { run: () => new Promise(() => undefined), beside: () => stuck, close: () => undefined };
   const shown = outcomeWith({ verdict: "fail", violation: VIOLATION, cpuMs: 1 });
   const failed = resultWith([shown], { trace: "" });
-  const compare = firstFailureComparer(() => failed as ExplainedResult, SILENT);
-  expect(await compare([], stuck, 20)).toEqual({});
+  const shrink = firstFailureShrinker(() => failed as ExplainedResult, SILENT);
+  expect(await shrink([], stuck, 20)).toBeUndefined();
 });
 
-test("comparing stops when its CPU time is spent, and doesn't begin without time for one run", async () => {
-  // On a busy machine, the wall-clock limit could end the comparison first.
+test("shrinking stops when its CPU time is spent, and doesn't begin without time for one run", async () => {
+  // On a busy machine, the wall-clock limit could end the search first.
   jest.useFakeTimers({ doNotFake: ["nextTick", "queueMicrotask", "setImmediate", "performance"] });
   expect(await runsWithin(RUN_MS / 2)).toBe(0);
   // The shrinker also records the failure, and confirms its result.
