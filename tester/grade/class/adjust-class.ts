@@ -7,7 +7,7 @@ import { indexBy } from "../../base/group-by";
 import { UsageError } from "../../base/usage-error";
 import { withDefaults } from "../../course/course";
 import { RELEASES } from "../../course/defaults";
-import { changedGrades, pairGrades } from "../comparison";
+import { changedGrades } from "../comparison";
 import { withAdjustments } from "../folder/absentees";
 import { classListOf, type ClassList } from "../folder/class-list";
 import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
@@ -33,6 +33,10 @@ type AdjustOptions = Omit<GradeOptions, "jobs" | "timeoutMs" | "confined">;
 
 /** What this command can set or forget. Everything else decides how the class is tested, matched or timed. */
 const ADJUSTABLE = /^(gradebook|gradebookColumn|format|anonymous|adjustments)$/;
+
+const MAY_UNDO =
+  "No export was read, so an import may undo later changes on the platform. To check, export it again and add --gradebook FILE.";
+const NO_GRADEBOOK = "To get a file to import, export the gradebook again and add --gradebook FILE.";
 
 /** @returns the exit code @throws UsageError, MachineFault */
 export function adjustClass(typed: AdjustOptions, listener: Listener): number {
@@ -73,14 +77,10 @@ function adjust(stored: GradesFile, typed: AdjustOptions, listener: Listener): n
   const { adjustments, memory } = adjustmentsIn(folder, list, check, listener);
   const graded = withHandGrades(markOutdated(withAdjustments(stored, adjustments), [stored]));
   const { grades } = graded;
-  const pairs = pairGrades(stored.grades, grades);
   const changed = changedGrades(stored.grades, grades);
-  const withdrawn = pairs.flatMap(({ was, is }) => (was && hasTotal(was) && !(is && hasTotal(is)) ? was : []));
   const unchanged = grades.filter((grade) => !changed.includes(grade));
   const contents = {
     graded,
-    // A new export may have a grade that was entered on the platform.
-    withdrawn: typed.gradebook === undefined ? withdrawn : [],
     held: authorsIn(graded, memory.choices),
     sent: pagesIn(out, unchanged),
   };
@@ -94,17 +94,19 @@ function adjust(stored: GradesFile, typed: AdjustOptions, listener: Listener): n
   tellUnusedAdjustments(adjustments, grades, listener);
   tellOutdated(grades, stored, listener);
   publication.tell();
-  if (own.gradebook !== undefined)
-    listener.result(
-      "gradebook: No export was read, so an import may undo later changes on the platform. To check, export it again and add --gradebook FILE.",
-    );
-  if (changed.length + withdrawn.length === 0) listener.result("No adjustment has changed.");
+  if (own.gradebook !== undefined) listener.result(`gradebook: ${isFile(own.gradebook) ? MAY_UNDO : NO_GRADEBOOK}`);
+  if (changed.length === 0 && grades.length === stored.grades.length) listener.result("No adjustment has changed.");
   return code;
 }
 
 function memoryAfter(typed: AdjustOptions, memory: RememberedOptions): RememberedOptions {
   const { forget = [] } = typed;
   const reused = reusedChoices(memory, typed, forget);
+  const dropped = CHOICES.filter((name) => memory.choices[name] !== undefined && reused[name] === undefined);
+  if (!dropped.every((name) => ADJUSTABLE.test(name)))
+    throw new UsageError(
+      "--forget gradebook also drops the gradebook's matches, so it needs the folder of submissions.",
+    );
   return {
     ...memory,
     choices: { ...reused, ...choicesIn(typed), ...joinLists([reused, typed]) },
@@ -128,10 +130,10 @@ function studentsIn(table: string | undefined): readonly KnownStudent[] {
 }
 
 /** The export may be gone, or be the next lab's by now, so the folder's own gradebook is filled in again. */
-function gradebookToFill({ out, gradebook, forget }: AdjustOptions, { written }: EarlierGrading): Choices {
+function gradebookToFill({ out, gradebook, forget }: AdjustOptions, { written, memory }: EarlierGrading): Choices {
   if (gradebook !== undefined || forget?.includes("gradebook")) return {};
   const own = [GRADEBOOK_FILE, CANVAS_FILE].filter((name) => written.has(name)).map((name) => join(out, name));
-  return choicesIn({ gradebook: own.find(isFile) });
+  return choicesIn({ gradebook: own.find(isFile) ?? (memory!.choices.gradebook && join(out, GRADEBOOK_FILE)) });
 }
 
 /** A folder remembers this as an option only if it didn't come from the settings. */

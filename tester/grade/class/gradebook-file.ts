@@ -7,9 +7,12 @@ import { readTable } from "../roster/roster-options";
 import { tellSummary, type Listener } from "../listener";
 import { Roster, type RosterOptions } from "../roster/roster";
 import { spreadsheetIn } from "../roster/spreadsheet";
-import { TableError } from "../roster/table/sheet";
+import { inQuotes, TableError } from "../roster/table/sheet";
 import { Table, type TableSource } from "../roster/table/table";
 import type { Choices } from "../options";
+import { revocableGrades } from "../comparison";
+import type { EarlierGrading } from "../folder/graded-folder";
+import { Confirmed } from "../roster/match/confirmed";
 
 /**
  * Checks that a gradebook can be filled in, before anything is graded.
@@ -59,14 +62,35 @@ export function filledGradebook(exported: string, grades: readonly Grade[], aske
   return readTable(exported, "gradebook", (source) => fillGradebook(source, grades, asked)).table;
 }
 
+/** Returns the grades that the folder's last gradebook may have to give up, with the matches that placed them. */
+export function filledEarlier(
+  { before, memory }: EarlierGrading,
+  grades: readonly Grade[],
+  held: GradebookOptions["held"] = [],
+): GradebookOptions["earlier"] {
+  if (before === undefined || memory === undefined) return undefined;
+  const { match, gradebookMatch } = memory.choices;
+  return {
+    grades: revocableGrades(before.grades, grades),
+    held: new Confirmed("--match", match).addedTo(held),
+    gradebookMatch,
+  };
+}
+
 /** Returns a line for each student whose cell in `csv` differs from that in the file that it replaces. */
 export function changedCells(file: string, csv: string, asked: GradebookOptions): string[] {
   if (!isFile(file)) return [];
   try {
     const old = cellsIn(spreadsheetIn(file).source, asked);
-    return [...cellsIn(csv, asked)]
-      .filter(([label, text]) => text !== (old.get(label) ?? ""))
-      .map(([label, text]) => `The cell of ${label} was ${old.get(label) || "empty"}, and is now ${text || "empty"}.`);
+    const { name, cells } = cellsIn(csv, asked);
+    const lines = [...cells]
+      .filter(([label, text]) => text !== (old.cells.get(label) ?? ""))
+      .map(
+        ([label, text]) =>
+          `The cell of ${label} was ${old.cells.get(label) || "empty"}, and is now ${text || "empty"}.`,
+      );
+    const renamed = `The column was ${inQuotes(old.name)}, and is now ${inQuotes(name)}. Check that it is the right one.`;
+    return name === old.name ? lines : [renamed, ...lines];
   } catch {
     return ["The two files can't be compared, so any cell may have changed."];
   }

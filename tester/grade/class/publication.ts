@@ -25,14 +25,14 @@ import { pageFolder } from "../pages/markup";
 import { withoutNames, reportFiles } from "../pages/reports";
 import { type GradesFile, testsOf, type Grade } from "../result";
 import { otherTimelines, removeOtherTimelines, TIMELINES, type WantedTimeline } from "../pages/timelines";
-import { changedCells, filledGradebook } from "./gradebook-file";
+import { changedCells, filledEarlier, filledGradebook } from "./gradebook-file";
 import { type Listener, tellList, tellSummary, noteOlderDefaults } from "../listener";
 import { type Choices, namesWith } from "../options";
 import { tellDeadline } from "../roster/roster-options";
 import { someNames } from "../intake/handed-in";
 import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
 
-interface PublishedContents extends Pick<GradebookOptions, "held" | "undecided" | "withdrawn"> {
+interface PublishedContents extends Pick<GradebookOptions, "held" | "undecided"> {
   graded: GradesFile;
   /** If absent, the folder's timelines stay as they are. */
   timelines?: readonly WantedTimeline[];
@@ -54,6 +54,8 @@ const SHOWN_MAX = 10;
 /** How many tests of a lab part explain a changed total. `--compare` lists them all. */
 const TESTS_SHOWN = 3;
 
+const MOODLE_SKIPS =
+  "Moodle skips every student who was graded after you downloaded the worksheet, even by your own upload. In that case, download it again, and add --gradebook FILE.";
 const REASSIGNED = "These students' totals have changed with the roster, the teams or the matches:";
 
 export class Publication {
@@ -86,10 +88,11 @@ export class Publication {
     this.backup = new Backup(out);
     this.outputs = new Outputs(out, past.written, this.backup, inputs);
     const hasLateRoster = graded.absent !== undefined && (graded.provenance?.late?.percentADay ?? 0) > 0;
+    const earlier = filledEarlier(past, graded.grades, known.held);
     this.gradebook =
       options.gradebook === undefined
         ? undefined
-        : filledGradebook(options.gradebook, graded.grades, { ...options, ...known, hasLateRoster });
+        : filledGradebook(options.gradebook, graded.grades, { ...options, ...known, earlier, hasLateRoster });
     this.changedCells = this.gradebook ? changedCells(join(out, GRADEBOOK_FILE), this.gradebook.csv, options) : [];
     this.files = new Map([
       [MEMORY_FILE, memoryText(memory, out)],
@@ -145,6 +148,7 @@ export class Publication {
     if (this.gradebook === undefined) return;
     for (const note of this.gradebook.notes) this.listener.result(`gradebook: ${note}`);
     for (const each of this.gradebook.guesses) this.listener.result(`gradebook: ${each}`);
+    if (this.gradebook.isForMoodle && this.changedCells.length > 0) this.listener.result(`gradebook: ${MOODLE_SKIPS}`);
     const file = join(out, GRADEBOOK_FILE);
     this.listener.result(
       `gradebook: ${this.gradebook.filled} of ${counted(this.graded.grades.length, "grade")} filled in: ${file}`,

@@ -86,3 +86,8 @@ describe("with files", () => {
     for (const typed of [{}, { labs: ["2a"] }]) expect(inherit(same, typed)).toBeUndefined();
   });
 });
+
+test("a gradebook is inherited if its matches decide who owns a submission", () => {
+  const choices = { roster: "class.csv", gradebook: "canvas.csv", gradebookMatch: ["x=ada"] };
+  expect(inherit(pastWith(choices))?.choices).toEqual(choices);
+});

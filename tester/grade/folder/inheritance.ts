@@ -10,7 +10,7 @@ import { partsIn, partsInWords, partsOf } from "./one-assignment";
 import { withOrigins } from "./resubmissions";
 import type { MemoryAsked, FolderOptions } from "./saved-options";
 import { adjustmentsFileIn, adjustmentsFrom } from "./folder-adjustments";
-import { choicesIn, namesWith } from "../options";
+import { choicesIn, namesWith, type ChoiceName, type Choices } from "../options";
 import { classListOf } from "./class-list";
 import { huntFrom } from "../hunt/hunt-grade";
 import { withAdjustments } from "./absentees";
@@ -32,7 +32,11 @@ export function inheritedFrom(
     listener.note(
       `The table of adjustments in ${folder} may have changed since that grading. To apply it as it is now, copy it into the new folder and add --forget adjustments.`,
     );
-  const choices = choicesIn(memory.choices, [...namesWith("rule"), ...namesWith("inherited")]);
+  const choices = choicesIn(memory.choices, [
+    ...namesWith("rule"),
+    ...namesWith("inherited"),
+    ...ownershipOptions(memory.choices),
+  ]);
   // Without a deadline, a roster that an old version didn't record can't change a total.
   const unnamed = choices.due === undefined ? [] : (memory.unnamed ?? []);
   return {
@@ -46,6 +50,11 @@ export function inheritedFrom(
       carried: adjustmentsOf(withOrigins(before)),
     },
   };
+}
+
+/** A gradebook is only an output, unless its matches also give submissions to the roster's students. */
+function ownershipOptions({ roster, gradebookMatch }: Choices): ChoiceName[] {
+  return roster && gradebookMatch ? ["gradebook", "gradebookColumn", "gradebookStudent", "gradebookMatch"] : [];
 }
 
 /** Whether the folder's grades have the adjustments that its table has now. */

@@ -76,6 +76,8 @@ export function studentsIn(exported: TableSource, options: MatchOptions): Map<st
   const { gradebookMatch, held = [] } = options;
   const directory = new Directory(openGradebook(exported, options).entries);
   const settled = new Confirmed("--gradebook-match", gradebookMatch);
+  const names = held.map(({ name }) => name);
+  settled.checkStudents(names, directory, "gradebook");
   const students = new Map<string, InGradebook>();
   for (const each of held) {
     const confirmed = settled.of(each.name);
@@ -152,7 +154,6 @@ export function assign(
   const directory = new Directory(entries);
   const confirmed = new Confirmed("--gradebook-match", texts);
   const names = [...held.map(({ name }) => name), ...grades.map(({ submission }) => submission)];
-  confirmed.checkStudents(names, directory, "gradebook");
   const start = sharedStart([...new Set(names)].filter((name) => !name.startsWith(NO_SUBMISSION)));
   const authorInfo = indexBy(held, "name");
   const strays: Grade[] = [];

@@ -151,9 +151,7 @@ describe("matching a roster student to the gradebook", () => {
   test("the instructor's explicit match wins if that student is in the gradebook", () => {
     expect(fill("Lee Kim,7,999,klee2", { gradebookMatch: ["work=klee2"] })).toEqual([1, undefined]);
     expect(fill("Lee Kim,7,201,kim", { gradebookMatch: ["work="] })).toEqual([-1, undefined]);
-    expect(() => fill("Lee Kim,7,,", { gradebookMatch: ["work=kim"] })).toThrow(
-      'no student matches "kim" in the gradebook',
-    );
+    expect(fill("Lee Kim,7,,", { gradebookMatch: ["work=kim"] })).toEqual([-1, undefined]);
   });
 });
 

@@ -1,5 +1,5 @@
 /** Fills in one column of a gradebook that a platform exported, so that it can be imported again. */
-import type { Grade } from "../result";
+import { hasTotal, type Grade } from "../result";
 import { fullLabelOf } from "../roster/match/match";
 import { IDENTITY } from "../roster/table/columns";
 import { csvText } from "../roster/table/csv";
@@ -28,8 +28,8 @@ export interface GradebookOptions extends MatchOptions {
   gradebookColumn?: string | undefined;
   /** Whether the grades are scaled to the column's maximum. By default, the course's `defaults` decide. */
   isScaled?: boolean | undefined;
-  /** The grades that an earlier command filled in, and that no longer count. Their cells are emptied. */
-  withdrawn?: readonly Grade[] | undefined;
+  /** Grades that an earlier command filled in, with its matches. A student who has lost hers gets an empty cell. */
+  earlier?: (MatchOptions & { grades: readonly Grade[] }) | undefined;
 }
 
 export interface FilledGradebook {
@@ -41,6 +41,7 @@ export interface FilledGradebook {
   guesses: string[];
   /** The number of grades written. A team's grade counts once. */
   filled: number;
+  isForMoodle: boolean;
 }
 
 /** The column to fill, and what the gradebook says about it. */
@@ -76,10 +77,12 @@ export function fillGradebook(
   const worksheet = Worksheet.in(table, column, student);
   const points = new ColumnPoints(table, column, worksheet?.maximum ?? table.columnsOf("most").at(0), isScaled);
   const target = { table, column, points, worksheet };
-  const emptied = ownersOf(options.withdrawn ?? [], entries, options);
+  const earlier = earlierGrades(entries, options);
   const { strays, guesses } = assign(grades, entries, options);
   const fill = (entry: GradebookEntry, row: Row) =>
-    emptied.includes(entry) && whyNoGrade(entry) ? emptiedRow(entry, row, target) : filledRow(entry, row, target);
+    earlier.has(entry) && !entry.grades.some(hasTotal)
+      ? emptiedRow(entry, row, earlier.get(entry)!, target)
+      : filledRow(entry, row, target);
   const rows = entries.flatMap((entry) => entry.rows.map((row) => ({ entry, row, ...fill(entry, row) })));
   const written = rows.filter(({ texts }) => texts.size > 0);
   const identity = student
@@ -96,30 +99,35 @@ export function fillGradebook(
       ...grades.slice(0, 1).flatMap((grade) => otherLabNotes(column, grade)),
     ],
     guesses,
+    isForMoodle: worksheet !== undefined,
     filled: new Set(written.filter(({ entry }) => !whyNoGrade(entry)).map(({ entry }) => entry.grades[0])).size,
   };
 }
 
-/** Returns the text in the assignment's column, by each student's label. @throws TableError */
-export function cellsIn(source: TableSource, options: GradebookOptions): Map<string, string> {
+/** Returns the name of the assignment's column, and its text by each student's label. @throws TableError */
+export function cellsIn(source: TableSource, options: GradebookOptions): { name: string; cells: Map<string, string> } {
   const { table, student, entries } = openGradebook(source, options);
   const column = columnToFill(table, options.gradebookColumn, student);
-  return new Map(entries.map((entry) => [fullLabelOf(entry), table.peek(entry.rows[0], column)]));
+  const cells = new Map(entries.map((entry) => [fullLabelOf(entry), table.peek(entry.rows[0], column)]));
+  return { name: column.name, cells };
 }
 
-function ownersOf(
-  grades: readonly Grade[],
-  entries: readonly GradebookEntry[],
-  options: MatchOptions,
-): GradebookEntry[] {
-  const copies = entries.map((entry) => ({ ...entry, grades: [], unconfirmed: [] }));
-  assign(grades, copies, options);
-  return entries.filter((_, i) => whyNoGrade(copies[i]) === undefined);
+function earlierGrades(entries: readonly GradebookEntry[], { earlier }: GradebookOptions): Map<GradebookEntry, Grade> {
+  const copies = entries.map((entry): GradebookEntry => ({ ...entry, grades: [], unconfirmed: [] }));
+  if (earlier !== undefined) assign(earlier.grades, copies, earlier);
+  return new Map(copies.flatMap((copy, i) => (whyNoGrade(copy) ? [] : [[entries[i], copy.grades[0]]])));
 }
 
-function emptiedRow(entry: GradebookEntry, row: Row, target: TargetColumn): Pick<FilledRow, "texts" | "notes"> {
-  const { column, points, worksheet } = target;
-  if (Number.isNaN(points.earlierAt(row))) return filledRow(entry, row, target);
+/** Any other value than the lost grade was entered on the platform, and stays. */
+function emptiedRow(
+  entry: GradebookEntry,
+  row: Row,
+  lost: Grade,
+  target: TargetColumn,
+): Pick<FilledRow, "texts" | "notes"> {
+  const { table, column, points, worksheet } = target;
+  if (table.peek(row, column) !== "" && points.earlierAt(row) !== points.valueAt(row, sheetOf(lost)))
+    return filledRow(entry, row, target);
   const texts = new Map([[column.index, ""]]);
   const feedback = worksheet?.feedback?.index;
   if (feedback !== undefined) texts.set(feedback, withSheet(row.cells.at(feedback)?.text ?? "", []));

@@ -17,6 +17,7 @@ import { studentKey } from "../student";
 import type { Grading } from "../class/resolve-options";
 import type { Choices } from "../options";
 import { UsageError } from "../../base/usage-error";
+import { checkMatchesAgree } from "../class/match-conflicts";
 
 export interface Ledger {
   /** The whole class, even if only one shard is graded. */
@@ -46,8 +47,10 @@ export function ledgerOf(
   new Confirmed("--gradebook-match", typedMatches?.gradebookMatch).checkSubmissions(names);
   const matches = new Confirmed("--match", options.match);
   const submissions = withGradebook(matches.addedTo(held.submissions), options, listener, late);
-  if (roster !== undefined) matches.checkStudents(names, roster.directory, "roster");
-  else if (options.match !== undefined)
+  if (roster !== undefined) {
+    matches.checkStudents(names, roster.directory, "roster");
+    checkMatchesAgree(submissions, roster);
+  } else if (options.match !== undefined)
     throw new UsageError("--match needs --roster. For a gradebook, use --gradebook-match.");
   const settled = new Confirmed("--gradebook-match", options.gradebookMatch);
   const unclaimed = unclaimedIn(

@@ -10,6 +10,7 @@ import { tellRoster } from "../roster/roster-options";
 import { studentKey } from "../student";
 import type { ClassGrades } from "./grades";
 import type { Grading } from "../class/resolve-options";
+import { checkSavedMatches } from "../class/match-conflicts";
 
 /** Returns the exit codes for the grades and for the timelines. */
 export async function writeOutputs(
@@ -19,6 +20,7 @@ export async function writeOutputs(
   { confinement, signal, listener }: ExecutorContext,
 ): Promise<number[]> {
   const { out, jobs, showHiddenRuns: showHidden, timelines: choice } = grading.options;
+  checkSavedMatches(graded.grades, grading);
   const timelines = wantedTimelines(graded.grades, graderKit(), { choice, showHidden });
   const contents = { graded, timelines, held: ledger.submissions, undecided: [...attributed.undecided.keys()] };
   const publication = new Publication(contents, grading, grading.past, listener);

@@ -1,0 +1,116 @@
+/** After any correction, a grade is in the cells of its owners and in no others, or else the command stops. */
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { UNCONFINED } from "../../run/sandbox/sandbox";
+import { filesIn, folderWith, put } from "../folder/files.fixture";
+import { noListener } from "../listener";
+import { adjustClass } from "./adjust-class";
+import { gradeClass } from "./grade-class";
+import type { GradeOptions } from "./resolve-options";
+
+const BOOK = "Student,SIS Login ID,Raft (41)\nPoints Possible,,3\nAnn A,ann,\nBob B,bob,\nCyd C,cyd,\n";
+const ROSTER = "name,login,team\nAnn A,ann,\nBob B,bob,\nCyd C,cyd,\n";
+const ADJUSTMENTS = "student,add,reason\nwork,2,By hand\n";
+
+/** Returns a course whose only submission, "work", has 2 points. */
+function courseWith(files: Record<string, string> = {}) {
+  const root = folderWith({
+    "class/work/raft.py": "",
+    "out/adjustments.csv": ADJUSTMENTS,
+    "roster.csv": ROSTER,
+    "book.csv": BOOK,
+    ...files,
+  });
+  const out = join(root, "out");
+  const gradebook = join(root, "book.csv");
+  const hear = jest.fn();
+  const listener = { ...noListener, note: hear, result: hear };
+  const usual = { out, gradebook, roster: join(root, "roster.csv"), labs: ["2a/lone-server"], seeds: 1, env: {} };
+  const machine = { jobs: 1, timeoutMs: 600_000, confined: { confinement: UNCONFINED } };
+  return {
+    root,
+    gradebook,
+    grade: (options: Partial<GradeOptions> = {}) =>
+      gradeClass(join(root, "class"), { ...usual, ...machine, ...options }, listener),
+    adjust: (options: Partial<GradeOptions> = {}) => adjustClass({ out, env: {}, ...options }, listener),
+    importAndExport: () => put(root, { "book.csv": filesIn(out)["gradebook.csv"] }),
+    cells: () => filesIn(out)["gradebook.csv"]?.match(/\w+,\d$/gm),
+    said: () => hear.mock.calls.join("\n"),
+  };
+}
+
+test.each([
+  ["match", "match"],
+  ["gradebookMatch", "gradebookMatch"],
+  ["gradebookMatch", "match"],
+])("points that %s gave to one student leave her cell if %s gives them to another", async (first, second) => {
+  const course = courseWith();
+  await course.grade({ [first]: ["work=ann"] });
+  course.importAndExport();
+  await course.grade({ [second]: ["work=bob"] });
+  expect(course.cells()).toEqual(["bob,2"]);
+  expect(course.said()).toContain("Ann A no longer has a grade");
+});
+
+test("a grade that was entered on the platform stays, and so does that of a missing submission", async () => {
+  const course = courseWith({ "class/cyd/raft.py": "" });
+  await course.grade({ match: ["work=ann"] });
+  put(course.root, { "book.csv": BOOK.replace("ann,", "ann,1").replace("cyd,", "cyd,0") });
+  rmSync(join(course.root, "class/cyd"), { recursive: true });
+  await course.grade({ match: ["work=bob"] });
+  expect(course.cells()).toEqual(["ann,1", "bob,2", "cyd,0"]);
+});
+
+test("an absent student's points leave a new export once her row is removed", async () => {
+  const course = courseWith({ "out/adjustments.csv": `${ADJUSTMENTS}bob,1,Oral exam` });
+  await course.grade({ match: ["work=ann"] });
+  course.importAndExport();
+  put(course.root, { "out/adjustments.csv": ADJUSTMENTS });
+  course.adjust({ gradebook: course.gradebook });
+  expect(course.cells()).toEqual(["ann,2"]);
+});
+
+test("matches that contradict each other or the gradebook are refused", async () => {
+  const { grade } = courseWith();
+  await expect(grade({ match: ["work=ann"], gradebookMatch: ["work=bob"] })).rejects.toThrow("name the same student");
+  await expect(grade({ gradebookMatch: ["work=kim"] })).rejects.toThrow('no student matches "kim" in the gradebook');
+});
+
+test("a team's saved match must be given again after the team has changed", async () => {
+  const course = courseWith({ "roster.csv": ROSTER.replace(/(ann|bob),/g, "$&work") });
+  await course.grade({ gradebookMatch: ["work=ann+bob"] });
+  put(course.root, { "roster.csv": ROSTER.replace(/,$/gm, ",work") });
+  await expect(course.grade()).rejects.toThrow("was saved for Ann A (ann) and Bob B (bob)");
+  await course.grade({ gradebookMatch: ["work=ann+bob+cyd"] });
+  expect(course.cells()).toEqual(["ann,2", "bob,2", "cyd,2"]);
+});
+
+test("a complaint can't forget a match, and isn't blocked by one whose student has left", async () => {
+  const course = courseWith();
+  await course.grade({ gradebookMatch: ["work=ann"] });
+  expect(() => course.adjust({ forget: ["gradebook"] })).toThrow("needs the folder of submissions");
+  put(course.root, { "book.csv": BOOK.replace("Ann A,ann,\n", "") });
+  course.adjust({ gradebook: course.gradebook });
+  expect(course.said()).toContain("work matches no student in the gradebook");
+});
+
+test("the next assignment's export is reported by a regrade, and never read by a complaint", async () => {
+  const course = courseWith();
+  await course.grade({ match: ["work=ann"] });
+  put(course.root, { "book.csv": BOOK.replace("Raft (41)", "Paxos (42)") });
+  await course.grade();
+  expect(course.said()).toContain('The column was "Raft (41)", and is now "Paxos (42)".');
+  rmSync(join(course.root, "out/gradebook.csv"));
+  course.adjust();
+  expect(course.cells()).toBeUndefined();
+  expect(course.said()).toContain("To get a file to import");
+});
+
+test("a complaint says that Moodle needs a new worksheet", async () => {
+  const course = courseWith({ "book.csv": "Identifier,Full name,Grade,Maximum Grade\nParticipant 7,Ann A,,3\n" });
+  await course.grade({ match: ["work=ann"] });
+  expect(course.said()).not.toContain("Moodle skips");
+  put(course.root, { "out/adjustments.csv": `${ADJUSTMENTS}work,1,Complaint` });
+  course.adjust();
+  expect(course.said()).toContain("Moodle skips");
+});

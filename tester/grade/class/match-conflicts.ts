@@ -1,0 +1,41 @@
+/** Stops a `--gradebook-match` that would put a grade into the cell of someone who doesn't own it. */
+import { indexBy } from "../../base/group-by";
+import { UsageError } from "../../base/usage-error";
+import type { HandedIn } from "../intake/handed-in";
+import type { Grade } from "../result";
+import { Confirmed } from "../roster/match/confirmed";
+import { fullLabelsOf, isExact } from "../roster/match/match";
+import { sameStudent } from "../roster/match/same-student";
+import type { Roster } from "../roster/roster";
+import { inQuotes } from "../roster/table/sheet";
+import { Teams } from "../roster/teams";
+import { haveSameStudents } from "../comparison";
+import type { Grading } from "./resolve-options";
+
+/** @throws UsageError if `--match` and `--gradebook-match` name different students of the roster */
+export function checkMatchesAgree(submissions: readonly HandedIn[], roster: Roster): void {
+  const teams = new Teams(roster, submissions);
+  for (const each of submissions.filter(({ confirmed, inGradebook }) => confirmed && inGradebook?.isConfirmed)) {
+    const { owners } = teams.ownershipOf(each);
+    const matches = each.inGradebook!.students.map((student) => sameStudent(roster.directory, student));
+    const named = matches.flatMap((match) => match.owners);
+    if (matches.every(isExact) && !named.some((student) => owners.includes(student)))
+      throw new UsageError(
+        `--match gives ${inQuotes(each.name)} to ${fullLabelsOf(owners)}, but --gradebook-match gives it to ${fullLabelsOf(named)}: name the same student in both.`,
+      );
+  }
+}
+
+/** @throws UsageError if a submission's owners have changed since its `--gradebook-match` was saved */
+export function checkSavedMatches(grades: readonly Grade[], { options, typedMatches, past }: Grading): void {
+  const all = new Confirmed("--gradebook-match", options.gradebookMatch);
+  const typed = new Confirmed("--gradebook-match", typedMatches.gradebookMatch);
+  const earlier = indexBy(past.before?.grades ?? [], "submission");
+  for (const grade of grades.filter(({ submission }) => all.of(submission) && !typed.of(submission))) {
+    const was = earlier.get(grade.submission);
+    if (was?.students === undefined || grade.students === undefined || haveSameStudents(was, grade)) continue;
+    throw new UsageError(
+      `${inQuotes(grade.submission)} now belongs to ${fullLabelsOf(grade.students)}, but its --gradebook-match was saved for ${fullLabelsOf(was.students)}: pass that option again with the right students, or add --forget gradebook-match.`,
+    );
+  }
+}
