@@ -84,11 +84,10 @@ export function tellRoster(attributed: Attributed, listener: Listener): void {
 }
 
 function tellDoubles({ doubles }: Attributed, listener: Listener): void {
-  for (const { student, submissions } of doubles) {
+  for (const { student, submissions, isByTeam } of doubles) {
+    const who = isByTeam ? `The team of ${labelOf(student)}` : labelOf(student);
     const many = submissions.length === 2 ? "two" : submissions.length;
-    listener.result(
-      `${labelOf(student)} has ${many} submissions, so there is no grade: ${listOf(submissions.map(showName))}.`,
-    );
+    listener.result(`${who} has ${many} submissions, so there is no grade: ${listOf(submissions.map(showName))}.`);
   }
   if (doubles.length > 0) listener.result("Remove the submissions that don't count, and run the command again.");
   if (doubles.some(({ isByTeam }) => isByTeam))

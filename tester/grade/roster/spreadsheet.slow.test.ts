@@ -112,6 +112,18 @@ test.each([
   expect(rowsIn(build([{ name: "A", data: [["id"], [{ t: "n", v, z }]], options: {} }]))).toEqual([[text]]);
 });
 
+test("a used column's rounded numbers are reported", () => {
+  const cell = (v: number, z: string) => ({ t: "n", v, z });
+  const data = [
+    ["id", "add", "other"],
+    [cell(71234, "000-0000"), cell(2.5, "0"), cell(2.5, "0")],
+    [cell(7, "0000"), cell(100 - 99.9, "General")],
+  ];
+  writeFileSync(file, build([{ name: "A", data, options: {} }]));
+  const table = new Table(spreadsheetIn(file).source);
+  expect(table.summary(table.columns.slice(0, 2)).at(-1)).toMatch(/show them: 3 in B2 \(rounded from 2.5\)\.$/);
+});
+
 test("a workbook's cell that spans rows belongs to each of them", () => {
   const sheet = `${column("<c><v>4</v></c>", "<c/>")}<mergeCells><mergeCell ref="A2:A3"/></mergeCells>`;
   expect(rowsIn(workbook(sheet))).toEqual([["4"], ["4"]]);

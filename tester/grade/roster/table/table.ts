@@ -182,7 +182,7 @@ export class Table {
     return this.errorAt(row, column, `differs from ${cell}: keep only one of the two`);
   }
 
-  /** Returns sentences that report which columns were used, and which columns and rows were ignored. */
+  /** Returns sentences that report which columns were used, what was ignored, and which numbers were rounded. */
   summary(used: readonly Column[]): string[] {
     const nameOf = ({ name, index }: Column): string => name || `column ${lettersOf(index)}`;
     const isThere = (column: Column): boolean => column.name !== "" || this.hasCell(column, /./s);
@@ -197,7 +197,17 @@ export class Table {
       ...listUnder("Columns ignored", listOf(ignored.map(nameOf))),
       ...listUnder("Rows skipped", listOf(skipped)),
       ...listUnder('Sheets ignored, because they have no column "name", "id" or "login"', listOf(sheets)),
+      ...listUnder("Numbers that count as their cells show them", few(this.roundedIn(taken), COLUMNS_SHOWN).join(", ")),
     ];
+  }
+
+  private roundedIn(columns: readonly Column[]): string[] {
+    return this.rows.flatMap(({ cells, number }) =>
+      columns.flatMap(({ index }) => {
+        const { text, unrounded } = cells.at(index) ?? {};
+        return unrounded === undefined ? [] : `${text} in ${lettersOf(index)}${number} (rounded from ${unrounded})`;
+      }),
+    );
   }
 
   private isSkipped(row: Row): boolean {

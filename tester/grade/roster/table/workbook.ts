@@ -4,11 +4,13 @@
  */
 import { zipSync, Unzip, UnzipInflate } from "fflate";
 import type { Range, SheetJSWorkSheet } from "node-xlsx";
-import { CELLS_MAX, overLimit, TableError, type CsvLayout, type Row, type TableSheet } from "./sheet";
+import { CELLS_MAX, overLimit, TableError, type Cell, type CsvLayout, type Row, type TableSheet } from "./sheet";
 import { sumBy } from "../../../base/sum";
 
 /** The CSV layout for writing a gradebook that was read from a workbook. */
 const LAYOUT: CsvLayout = { mark: "", separator: ",", lineEnd: "\n", closing: "\n" };
+
+const FLOAT_ERROR = 1e-6;
 
 /** A cell as SheetJS returns it. */
 interface CellValue {
@@ -61,10 +63,7 @@ function rowsOf(sheet: SheetJSWorkSheet, size: WorkbookSize): Row[] {
   fillMerged(values, sheet["!merges"] ?? [], size);
   return Object.entries(values).map(([index, row]) => {
     size.add(row.length);
-    const cells = Array.from(row, (value: CellValue | undefined) => ({
-      text: value ? formatCell(value) : "",
-      quoted: false,
-    }));
+    const cells = Array.from(row, cellOf);
     for (const { text } of cells) size.add(0, text.length);
     return { number: Number(index) + 1, cells };
   });
@@ -79,6 +78,14 @@ function fillMerged(values: CellValue[][], merges: readonly Range[], size: Workb
     size.add(below.length);
     below.forEach((row) => (row[start.c] = value));
   }
+}
+
+function cellOf(value: CellValue | undefined): Cell {
+  const text = value ? formatCell(value) : "";
+  const number = typeof value?.v === "number" ? value.v : NaN;
+  // A percentage and an id such as 007-1234 differ from their numbers in other ways.
+  const isRounded = /^[-+]?[\d.]+[\p{L} ]*$/u.test(text) && Math.abs(parseFloat(text) - number) > FLOAT_ERROR;
+  return { text, quoted: false, unrounded: isRounded ? number : undefined };
 }
 
 function formatCell({ t: type, v: value, w: shown = "", f: formula }: CellValue): string {
