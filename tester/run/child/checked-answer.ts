@@ -70,6 +70,7 @@ const reply = z.object({
 const message = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("reply"), reply, residentMb: z.number().nonnegative() }),
   z.object({ kind: z.literal("unloadable"), text: text() }),
+  z.object({ kind: z.literal("fault"), text: text() }),
   z.object({ kind: z.literal("follow-up"), edits: text() }),
   z.object({ kind: z.literal("progress") }),
 ]) satisfies z.ZodType<FromChild | Notice>;
