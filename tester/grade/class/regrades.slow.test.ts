@@ -111,6 +111,8 @@ class Course {
     this.said = "";
     adjustClass({ out: this.out, env: {} }, this.listener);
     this.checkGradebook();
+    // A merge reads the export again.
+    put(this.root, { "book.csv": GRADEBOOKS[this.term.gradebook] });
   }
 
   private upload(earned: number, isRecorded: boolean): void {
