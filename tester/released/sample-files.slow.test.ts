@@ -37,6 +37,7 @@ const VERSIONS = [
   { version: "0.5", totals: [1.8, 2], shardTotals: [2, 0] },
   { version: "0.6", totals: [1.8, 2], shardTotals: [2, 0] },
   { version: "0.7", totals: [1.8, 2], shardTotals: [2, 0] },
+  { version: "0.8", totals: [1.8, 2], shardTotals: [2, 0] },
 ];
 
 function totalsOf({ grades }: GradesFile): number[] {
@@ -122,9 +123,26 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals }) =
       const [{ lab, scenario, runs }] = jsonOf<Results>("walk.json").scenarios;
       const { edited, trace } = await play(await toyOf("bob"), runs[0].token);
       expect(trace.events[0]).toMatchObject({ lab, scenario });
-      expect(edited.all).toMatchObject([{ kind: "walk", version: 7 }]);
+      expect(edited.all).toMatchObject([{ kind: "walk", version: Number(version.slice(2)) }]);
       expect(Trace.parse(readSample("trace-walk.jsonl")).events).toMatchObject(linesOf("trace-walk.jsonl"));
     });
+
+  if (!["0.5", "0.6", "0.7"].includes(version)) {
+    test("a grade keeps its counterexample, which still breaks the same law", async () => {
+      const stored = gradesFileIn(at("rare-graded"));
+      expect(stored).toMatchObject(jsonOf("rare-graded/grades.json"));
+      const { counterexample, violation } = stored.grades[0].labs[0].tests[0].failure!;
+      const program = await programOf({ "raft.ts": jsonOf<Record<string, string>>("rare.json")["dee/raft.ts"] });
+      expect((await play(program, counterexample!.token)).outcome.violation?.law).toBe(violation.law);
+    });
+
+    test("an exported counterexample still breaks the same law", async () => {
+      const folder = folderWith(jsonOf<Record<string, string>>("my-tests.json"));
+      const own = loadOwnTest("2a", "my-exported", compileOwn(folder, "2a/exported.ts"));
+      const { outcome } = await runOnce(new LoadedProgram(await toyOf("ada")), own, 1, "");
+      expect(outcome.violation?.law).toBe(jsonOf("fixed.json").law);
+    });
+  }
 
   test("a saved failure keeps every field, and its program still fails in the same way", async () => {
     // Other suites save this failure too, so use a seed that none of them runs.

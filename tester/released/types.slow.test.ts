@@ -11,6 +11,8 @@ import course4 from "./files/0.4/course.json";
 import course5 from "./files/0.5/course.json";
 import course6 from "./files/0.6/course.json";
 import course7 from "./files/0.7/course.json";
+import course8 from "./files/0.8/course.json";
+import exported8 from "./files/0.8/my-tests.json";
 
 const COMMITS = {
   "0.1": "dee4477",
@@ -21,7 +23,14 @@ const COMMITS = {
   "0.6": "80e2fd33",
   "0.7": "30fb20d04",
 };
-const COURSES = { "0.3": course3, "0.4": course4, "0.5": course5, "0.6": course6, "0.7": course7 };
+const COURSES = {
+  "0.3": course3,
+  "0.4": course4,
+  "0.5": course5,
+  "0.6": course6,
+  "0.7": course7,
+  "0.8": { ...course8, ...exported8 },
+};
 const ENTRIES = {
   raftlab: "tester/api.ts",
   "raftlab/settings": "tester/settings.ts",

@@ -18,7 +18,7 @@ const FAILURE = "2a/initial-election/1";
 const AUDITS = {
   pairs: "2c/vote-outlives-crash/1+q4.7.stale-deposal.lost-compaction",
   stalls: "2c/vote-outlives-crash/1+q4.7.stalls.5-8",
-  walk: "2a/random-faults/1+g3.17v7",
+  walk: "2a/random-faults/1+g3.17v8.outage120",
 };
 
 const CAMPAIGN = `setTimeout(() => {
@@ -33,7 +33,11 @@ const ALL_LEAD = toyRaft(CAMPAIGN)
   .replace("return { term: 0, isLeader: false }", "return { ...this.state }")
   .replace("return args", "return { term: 1, voteGranted: true }");
 
+/** Some servers never campaign. With one server, that shows on a secret seed, but not on the public ones. */
+const MOST_LEAD = ALL_LEAD.replace("setTimeout", "if (Math.random() < 0.8) $&");
+
 const CLASS = {
+  "rare/dee/raft.ts": MOST_LEAD,
   "class/ada/raft.ts": ALL_LEAD,
   "class/bob/raft.ts": toyRaft(""),
   "class/cyd.zip": "This archive is damaged.\n",
@@ -85,6 +89,15 @@ function writeStudentFiles(): void {
   raftlab(`search 2a/initial-election ${impl} --jobs 1 --minutes 1 --json ${out}/search.json`);
   for (const [name, token] of Object.entries(AUDITS))
     raftlab(`replay ${token} --impl ${WORK}/class/bob --trace ${out}/trace-${name}.jsonl --json ${out}/${name}.json`);
+}
+
+/** Writes a grade that hands over a counterexample, and a counterexample that was exported as a test. */
+function writeCounterexamples(): void {
+  raftlab("grade rare --out rare-graded --labs 2a/lone-server --seeds 6 --timelines none --jobs 1");
+  keep("rare-graded", "grades.json");
+  writeFolder("rare");
+  raftlab(`export ${FAILURE} --impl ${WORK}/class/ada --to test --out ${WORK}/my-tests/2a/exported.ts`);
+  writeFolder("my-tests");
 }
 
 function writeJson(name: string, value: object): void {
@@ -153,6 +166,7 @@ function writeSamples(): void {
   writeFolder("course");
   writeGrades();
   writeStudentFiles();
+  writeCounterexamples();
 }
 
 // This throws if the folder exists, so the script never deletes somebody's files.
