@@ -44,17 +44,6 @@ export function changedGrades(before: readonly Grade[], after: readonly Grade[])
   return pairGrades(before, after).flatMap(({ was, is }) => (is && !(was && isSame(was, is)) ? is : []));
 }
 
-/**
- * Returns the earlier grades whose points must not stay in the cell of a student who has no grade now: they may have
- * gone to someone else, or they came from an adjustment that was removed. A submission that is merely missing, or is
- * waiting for a regrade, keeps its published grade.
- */
-export function revocableGrades(before: readonly Grade[], after: readonly Grade[]): Grade[] {
-  const isRevocable = (was: Grade, is: Grade | undefined): boolean =>
-    is === undefined ? was.isAbsent === true : hasTotal(is) || !areSame(was.adjustments, is.adjustments);
-  return pairGrades(before, after).flatMap(({ was, is }) => (was && isRevocable(was, is) ? was : []));
-}
-
 /** The maximum counts too, because a gradebook gets the share of it. */
 function haveSameTotal(was: Grade | undefined, is: Grade | undefined): boolean {
   return totalOf(was) === totalOf(is) && (!totalOf(is) || sheetOf(was!).points === sheetOf(is!).points);
@@ -112,7 +101,7 @@ export function pairGrades(before: readonly Grade[], after: readonly Grade[]): P
   return [...pairs, ...[...gone].map((was) => ({ submission: was.submission, was }))];
 }
 
-export function haveSameStudents(one: Grade, other: Grade): boolean {
+function haveSameStudents(one: Grade, other: Grade): boolean {
   const [first, second] = [one, other].map(({ students = [] }) => students.map(studentKey).sort().join("\n"));
   return first !== "" && first === second;
 }

@@ -23,6 +23,15 @@ export function studentKey({ login, id, name }: Pick<Student, "name" | "id" | "l
   return login || id || name;
 }
 
+/** Whether all of `students` are among `others`. The two may come from rosters with different columns. */
+export function areAmong(students: readonly Student[], others: readonly Student[]): boolean {
+  const isSame = (one: Student, other: Student): boolean => {
+    const field = (["id", "login", "name"] as const).find((each) => one[each] !== "" && other[each] !== "");
+    return field !== undefined && one[field] === other[field];
+  };
+  return students.every((student) => others.some((other) => isSame(student, other)));
+}
+
 export const NO_SUBMISSION = "no-submission-";
 
 /** Returns what stands for the submission's name if a student submitted nothing. */

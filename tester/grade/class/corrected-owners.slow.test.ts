@@ -50,6 +50,26 @@ test.each([
   await course.grade({ [second]: ["work=bob"] });
   expect(course.cells()).toEqual(["bob,2"]);
   expect(course.said()).toContain("Ann A no longer has a grade");
+  await course.grade();
+  expect(course.cells()).toEqual(["bob,2"]);
+});
+
+test("points leave their old cell even if the new owner has another submission", async () => {
+  const course = courseWith({ "class/bob/raft.py": "other" });
+  await course.grade({ match: ["work=ann"] });
+  course.importAndExport();
+  await course.grade({ match: ["work=bob"] });
+  expect(course.cells()).toEqual(["bob,0"]);
+});
+
+test("a cell stays if its owner is named in another way, gets a login, or loses her gradebook match", async () => {
+  const course = courseWith({ "roster.csv": "name,id\nAnnie Z,1001\n" });
+  await course.grade({ match: ["work=1001"], gradebookMatch: ["work=ann"] });
+  put(course.root, { "roster.csv": "name,id,login\nAnnie Z,1001,az\n" });
+  await course.grade({ match: ["work=Annie Z"] });
+  course.importAndExport();
+  await course.grade({ forget: ["gradebookMatch"] });
+  expect(course.cells()).toEqual(["ann,2"]);
 });
 
 test("a grade that was entered on the platform stays, and so does that of a missing submission", async () => {
@@ -80,7 +100,7 @@ test("a team's saved match must be given again after the team has changed", asyn
   const course = courseWith({ "roster.csv": ROSTER.replace(/(ann|bob),/g, "$&work") });
   await course.grade({ gradebookMatch: ["work=ann+bob"] });
   put(course.root, { "roster.csv": ROSTER.replace(/,$/gm, ",work") });
-  await expect(course.grade()).rejects.toThrow("was saved for Ann A (ann) and Bob B (bob)");
+  await expect(course.grade()).rejects.toThrow("and Cyd C (cyd), so the saved --gradebook-match is out of date");
   await course.grade({ gradebookMatch: ["work=ann+bob+cyd"] });
   expect(course.cells()).toEqual(["ann,2", "bob,2", "cyd,2"]);
 });

@@ -10,9 +10,6 @@ import { spreadsheetIn } from "../roster/spreadsheet";
 import { inQuotes, TableError } from "../roster/table/sheet";
 import { Table, type TableSource } from "../roster/table/table";
 import type { Choices } from "../options";
-import { revocableGrades } from "../comparison";
-import type { EarlierGrading } from "../folder/graded-folder";
-import { Confirmed } from "../roster/match/confirmed";
 
 /**
  * Checks that a gradebook can be filled in, before anything is graded.
@@ -60,21 +57,6 @@ function timesIn(
 /** Fills in a gradebook that a platform exported. @throws UsageError */
 export function filledGradebook(exported: string, grades: readonly Grade[], asked: GradebookOptions): FilledGradebook {
   return readTable(exported, "gradebook", (source) => fillGradebook(source, grades, asked)).table;
-}
-
-/** Returns the grades that the folder's last gradebook may have to give up, with the matches that placed them. */
-export function filledEarlier(
-  { before, memory }: EarlierGrading,
-  grades: readonly Grade[],
-  held: GradebookOptions["held"] = [],
-): GradebookOptions["earlier"] {
-  if (before === undefined || memory === undefined) return undefined;
-  const { match, gradebookMatch } = memory.choices;
-  return {
-    grades: revocableGrades(before.grades, grades),
-    held: new Confirmed("--match", match).addedTo(held),
-    gradebookMatch,
-  };
 }
 
 /** Returns a line for each student whose cell in `csv` differs from that in the file that it replaces. */

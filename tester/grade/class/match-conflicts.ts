@@ -9,7 +9,7 @@ import { sameStudent } from "../roster/match/same-student";
 import type { Roster } from "../roster/roster";
 import { inQuotes } from "../roster/table/sheet";
 import { Teams } from "../roster/teams";
-import { haveSameStudents } from "../comparison";
+import { areAmong } from "../student";
 import type { Grading } from "./resolve-options";
 
 /** @throws UsageError if `--match` and `--gradebook-match` name different students of the roster */
@@ -27,15 +27,22 @@ export function checkMatchesAgree(submissions: readonly HandedIn[], roster: Rost
 }
 
 /** @throws UsageError if a submission's owners have changed since its `--gradebook-match` was saved */
-export function checkSavedMatches(grades: readonly Grade[], { options, typedMatches, past }: Grading): void {
+export function checkSavedMatches(grades: readonly Grade[], { options, typedMatches, past, compared }: Grading): void {
   const all = new Confirmed("--gradebook-match", options.gradebookMatch);
   const typed = new Confirmed("--gradebook-match", typedMatches.gradebookMatch);
-  const earlier = indexBy(past.before?.grades ?? [], "submission");
-  for (const grade of grades.filter(({ submission }) => all.of(submission) && !typed.of(submission))) {
-    const was = earlier.get(grade.submission);
-    if (was?.students === undefined || grade.students === undefined || haveSameStudents(was, grade)) continue;
-    throw new UsageError(
-      `${inQuotes(grade.submission)} now belongs to ${fullLabelsOf(grade.students)}, but its --gradebook-match was saved for ${fullLabelsOf(was.students)}: pass that option again with the right students, or add --forget gradebook-match.`,
-    );
-  }
+  const earlier = indexBy((past.before ?? compared)?.grades ?? [], "submission");
+  const outdated = grades.filter(({ submission, students }) => {
+    const who = all.of(submission);
+    const old = earlier.get(submission)?.students;
+    if (!who || typed.of(submission) || old === undefined || students === undefined) return false;
+    // A match that names one member also covers a new teammate.
+    return !areAmong(old, students) || (who.includes("+") && !areAmong(students, old));
+  });
+  if (outdated.length === 0) return;
+  const owners = outdated.map(
+    ({ submission, students }) => `${inQuotes(submission)} now belongs to ${fullLabelsOf(students!)}`,
+  );
+  throw new UsageError(
+    `${owners.join(", and ")}, so the saved --gradebook-match is out of date: repeat this command with a new one for each such submission.`,
+  );
 }

@@ -25,12 +25,13 @@ import { pageFolder } from "../pages/markup";
 import { withoutNames, reportFiles } from "../pages/reports";
 import { type GradesFile, testsOf, type Grade } from "../result";
 import { otherTimelines, removeOtherTimelines, TIMELINES, type WantedTimeline } from "../pages/timelines";
-import { changedCells, filledEarlier, filledGradebook } from "./gradebook-file";
+import { changedCells, filledGradebook } from "./gradebook-file";
 import { type Listener, tellList, tellSummary, noteOlderDefaults } from "../listener";
 import { type Choices, namesWith } from "../options";
 import { tellDeadline } from "../roster/roster-options";
 import { someNames } from "../intake/handed-in";
 import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
+import { revokedGrades } from "./revoked-grades";
 
 interface PublishedContents extends Pick<GradebookOptions, "held" | "undecided"> {
   graded: GradesFile;
@@ -87,15 +88,11 @@ export class Publication {
     this.timelines = timelines;
     this.backup = new Backup(out);
     this.outputs = new Outputs(out, past.written, this.backup, inputs);
-    const hasLateRoster = graded.absent !== undefined && (graded.provenance?.late?.percentADay ?? 0) > 0;
-    const earlier = filledEarlier(past, graded.grades, known.held);
-    this.gradebook =
-      options.gradebook === undefined
-        ? undefined
-        : filledGradebook(options.gradebook, graded.grades, { ...options, ...known, earlier, hasLateRoster });
+    this.gradebook = this.fillGradebook(known);
+    const { lostPoints } = this.gradebook ?? past.memory ?? {};
     this.changedCells = this.gradebook ? changedCells(join(out, GRADEBOOK_FILE), this.gradebook.csv, options) : [];
     this.files = new Map([
-      [MEMORY_FILE, memoryText(memory, out)],
+      [MEMORY_FILE, memoryText({ ...memory, lostPoints }, out)],
       [GRADES_FILE, jsonFile(graded)],
       ["grades.csv", gradesCsv(graded.grades, graded.absent)],
       ...(graded.ledger === undefined ? [] : [[LEDGER_FILE, ledgerCsv(graded.ledger)] as const]),
@@ -158,6 +155,18 @@ export class Publication {
   /** Writes all outputs, with links to the timelines that exist now. */
   writeOutputs(): void {
     this.outputs.replace(this.allFiles(new Set()));
+  }
+
+  private fillGradebook(known: Pick<GradebookOptions, "held" | "undecided">): FilledGradebook | undefined {
+    const { graded, past } = this;
+    const options = { ...this.options, ...known };
+    if (options.gradebook === undefined) return undefined;
+    return filledGradebook(options.gradebook, graded.grades, {
+      ...options,
+      revoked: revokedGrades(past, graded.grades, options),
+      lostPoints: past.memory?.lostPoints,
+      hasLateRoster: graded.absent !== undefined && (graded.provenance?.late?.percentADay ?? 0) > 0,
+    });
   }
 
   /** Backs up a student's page with its timelines, because she may have been sent them. */

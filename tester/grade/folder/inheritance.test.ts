@@ -87,7 +87,11 @@ describe("with files", () => {
   });
 });
 
-test("a gradebook is inherited if its matches decide who owns a submission", () => {
-  const choices = { roster: "class.csv", gradebook: "canvas.csv", gradebookMatch: ["x=ada"] };
-  expect(inherit(pastWith(choices))?.choices).toEqual(choices);
+test("a gradebook's matches are inherited if the command has a gradebook, and are otherwise reported", () => {
+  const choices = { roster: "class.csv", gradebookMatch: ["x=ada"] };
+  const past = pastWith({ ...choices, gradebook: "canvas.csv" });
+  expect(inherit(past, { gradebook: "new.csv" })?.choices).toEqual(choices);
+  const note = jest.fn();
+  inherit(past, {}, { ...noListener, note });
+  expect(note).toHaveBeenCalledWith(expect.stringContaining("decides who owns"));
 });

@@ -10,7 +10,7 @@ import { partsIn, partsInWords, partsOf } from "./one-assignment";
 import { withOrigins } from "./resubmissions";
 import type { MemoryAsked, FolderOptions } from "./saved-options";
 import { adjustmentsFileIn, adjustmentsFrom } from "./folder-adjustments";
-import { choicesIn, namesWith, type ChoiceName, type Choices } from "../options";
+import { choicesIn, namesWith } from "../options";
 import { classListOf } from "./class-list";
 import { huntFrom } from "../hunt/hunt-grade";
 import { withAdjustments } from "./absentees";
@@ -32,11 +32,13 @@ export function inheritedFrom(
     listener.note(
       `The table of adjustments in ${folder} may have changed since that grading. To apply it as it is now, copy it into the new folder and add --forget adjustments.`,
     );
-  const choices = choicesIn(memory.choices, [
-    ...namesWith("rule"),
-    ...namesWith("inherited"),
-    ...ownershipOptions(memory.choices),
-  ]);
+  // The old export may be gone, or be the next lab's by now, so only its matches are taken over.
+  const matching = typed.gradebook === undefined ? [] : (["gradebookStudent", "gradebookMatch"] as const);
+  if (typed.gradebook === undefined && memory.choices.roster && memory.choices.gradebookMatch)
+    listener.note(
+      `In ${folder}, --gradebook-match decides who owns some submissions. To keep that, grade into a new folder with --gradebook FILE.`,
+    );
+  const choices = choicesIn(memory.choices, [...namesWith("rule"), ...namesWith("inherited"), ...matching]);
   // Without a deadline, a roster that an old version didn't record can't change a total.
   const unnamed = choices.due === undefined ? [] : (memory.unnamed ?? []);
   return {
@@ -50,11 +52,6 @@ export function inheritedFrom(
       carried: adjustmentsOf(withOrigins(before)),
     },
   };
-}
-
-/** A gradebook is only an output, unless its matches also give submissions to the roster's students. */
-function ownershipOptions({ roster, gradebookMatch }: Choices): ChoiceName[] {
-  return roster && gradebookMatch ? ["gradebook", "gradebookColumn", "gradebookStudent", "gradebookMatch"] : [];
 }
 
 /** Whether the folder's grades have the adjustments that its table has now. */

@@ -9,6 +9,7 @@ import { withFile } from "../../base/machine-error";
 import { adjustmentSchema, objectionIn } from "../result";
 import { CHOICES, textsOf, withValues, optionOf, type Choices, type ChoiceName, namesWith } from "../options";
 import type { Adjustment } from "../../score/corrections";
+import type { LostPoints } from "../formats/gradebook-revoked";
 
 export const MEMORY_FILE = "grading.json";
 const FORMAT = "raftlab/grading/1";
@@ -31,6 +32,8 @@ export interface RememberedOptions {
   firstParts?: readonly string[] | undefined;
   /** The adjustments that `--compare` or `merge` took from other folders, by submission. */
   carried?: ReadonlyMap<string, readonly Adjustment[]> | undefined;
+  /** Keeps an export from bringing back a grade that was taken away. */
+  lostPoints?: LostPoints | undefined;
 }
 
 const fileSchema = z.object({
@@ -47,6 +50,7 @@ const fileSchema = z.object({
   unnamed: z.array(z.string()).optional(),
   firstParts: z.array(z.string()).optional(),
   carried: z.array(z.tuple([z.string(), z.array(adjustmentSchema)])).optional(),
+  lostPoints: z.array(z.tuple([z.string(), z.number()])).optional(),
 });
 
 /**
@@ -55,7 +59,7 @@ const fileSchema = z.object({
  * @param folder must exist
  */
 export function memoryText(
-  { choices, fromSettings, writtenDue, salt, unnamed, firstParts, carried }: RememberedOptions,
+  { choices, fromSettings, writtenDue, salt, unnamed, firstParts, carried, lostPoints }: RememberedOptions,
   folder: string,
 ): string {
   const texts = textsOf(choices);
@@ -75,6 +79,7 @@ export function memoryText(
     unnamed,
     firstParts,
     carried: carried?.size ? [...carried] : undefined,
+    lostPoints: lostPoints?.size ? [...lostPoints] : undefined,
   });
 }
 
@@ -108,7 +113,17 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     throw new MachineFault(
       `${file} is damaged (${objectionIn(read.error)}). Remove it, and run the command again with all its options.`,
     );
-  const { choices: texts, nearby, fromSettings, writtenDue, salt, unnamed = [], firstParts, carried } = read.data;
+  const {
+    choices: texts,
+    nearby,
+    fromSettings,
+    writtenDue,
+    salt,
+    unnamed = [],
+    firstParts,
+    carried,
+    lostPoints,
+  } = read.data;
   const choices = storedChoices(texts, file, dropped);
   for (const name of namesWith("file")) {
     const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);
@@ -125,5 +140,6 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     unnamed: CHOICES.filter((name) => unnamed.includes(name)),
     firstParts,
     carried: carried && new Map(carried),
+    lostPoints: lostPoints && new Map(lostPoints),
   };
 }

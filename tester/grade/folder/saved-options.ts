@@ -25,7 +25,6 @@ import { isFile } from "../../base/disk";
 import { UsageError } from "../../base/usage-error";
 import { type Listener, tellSummary } from "../listener";
 import type { RegradeOptions } from "./regrading";
-import { studentKey } from "../student";
 
 /** The things that `--forget` can drop. */
 export type Forgettable = ChoiceName | "salt" | "adjustments";
@@ -162,7 +161,12 @@ export class SavedOptions<T extends MemoryAsked> {
         "--labs has no effect, because the saved --hunt names the lab part. To use it, add --forget hunt.",
       );
     if (remembered.gradebookMatch !== undefined)
-      remembered.gradebookMatch = withoutReassigned(remembered.gradebookMatch, this.earlierMatches(), typed.match);
+      remembered.gradebookMatch = withoutReassigned(
+        remembered.gradebookMatch,
+        remembered.match,
+        typed.match,
+        this.past.before?.grades,
+      );
     if (remembered.gradebookMatch?.length === 0) delete remembered.gradebookMatch;
     if (remembered.due === undefined) return;
     const { choices, writtenDue } = saved.memory!;
@@ -173,14 +177,6 @@ export class SavedOptions<T extends MemoryAsked> {
         `${saved.folder} has the deadline ${remembered.due}, which another time zone or date order may change: pass --due again.`,
       );
     remembered.due = writtenDue;
-  }
-
-  /** Returns the owners so far, as values of --match. */
-  private earlierMatches(): string[] {
-    const graded = (this.past.before?.grades ?? []).flatMap(({ submission, students }) =>
-      students?.length === 1 ? `${submission}=${studentKey(students[0])}` : [],
-    );
-    return [...graded, ...(this.remembered.match ?? [])];
   }
 
   private isOldSetting(name: ChoiceName): boolean {

@@ -1,5 +1,5 @@
 /** Fills in one column of a gradebook that a platform exported, so that it can be imported again. */
-import { hasTotal, type Grade } from "../result";
+import type { Grade } from "../result";
 import { fullLabelOf } from "../roster/match/match";
 import { IDENTITY } from "../roster/table/columns";
 import { csvText } from "../roster/table/csv";
@@ -20,16 +20,15 @@ import { LabNames } from "../roster/table/lab-columns";
 import { currentCourse } from "../../course/course";
 import { labNames } from "../../course/registry";
 import { labsIn } from "../../course/choose-tests";
+import { lostPointsOf, type LostPoints, type RevokedOptions } from "./gradebook-revoked";
 
 export { studentsIn } from "./gradebook-students";
 
-export interface GradebookOptions extends MatchOptions {
+export interface GradebookOptions extends MatchOptions, RevokedOptions {
   /** The column to fill. A Canvas column can be specified by either its name or its number. */
   gradebookColumn?: string | undefined;
   /** Whether the grades are scaled to the column's maximum. By default, the course's `defaults` decide. */
   isScaled?: boolean | undefined;
-  /** Grades that an earlier command filled in, with its matches. A student who has lost hers gets an empty cell. */
-  earlier?: (MatchOptions & { grades: readonly Grade[] }) | undefined;
 }
 
 export interface FilledGradebook {
@@ -42,6 +41,7 @@ export interface FilledGradebook {
   /** The number of grades written. A team's grade counts once. */
   filled: number;
   isForMoodle: boolean;
+  lostPoints: LostPoints;
 }
 
 /** The column to fill, and what the gradebook says about it. */
@@ -77,12 +77,15 @@ export function fillGradebook(
   const worksheet = Worksheet.in(table, column, student);
   const points = new ColumnPoints(table, column, worksheet?.maximum ?? table.columnsOf("most").at(0), isScaled);
   const target = { table, column, points, worksheet };
-  const earlier = earlierGrades(entries, options);
   const { strays, guesses } = assign(grades, entries, options);
-  const fill = (entry: GradebookEntry, row: Row) =>
-    earlier.has(entry) && !entry.grades.some(hasTotal)
-      ? emptiedRow(entry, row, earlier.get(entry)!, target)
-      : filledRow(entry, row, target);
+  const lostPoints = lostPointsOf(entries, points, options);
+  const fill = (entry: GradebookEntry, row: Row) => {
+    const label = fullLabelOf(entry);
+    const isNewlyLost = lostPoints.has(label) && !options.lostPoints?.has(label);
+    // Any other value was entered on the platform, and stays.
+    const isLost = table.peek(row, column) === "" ? isNewlyLost : points.earlierAt(row) === lostPoints.get(label);
+    return isLost ? emptiedRow(entry, row, target) : filledRow(entry, row, target);
+  };
   const rows = entries.flatMap((entry) => entry.rows.map((row) => ({ entry, row, ...fill(entry, row) })));
   const written = rows.filter(({ texts }) => texts.size > 0);
   const identity = student
@@ -99,6 +102,7 @@ export function fillGradebook(
       ...grades.slice(0, 1).flatMap((grade) => otherLabNotes(column, grade)),
     ],
     guesses,
+    lostPoints,
     isForMoodle: worksheet !== undefined,
     filled: new Set(written.filter(({ entry }) => !whyNoGrade(entry)).map(({ entry }) => entry.grades[0])).size,
   };
@@ -112,22 +116,8 @@ export function cellsIn(source: TableSource, options: GradebookOptions): { name:
   return { name: column.name, cells };
 }
 
-function earlierGrades(entries: readonly GradebookEntry[], { earlier }: GradebookOptions): Map<GradebookEntry, Grade> {
-  const copies = entries.map((entry): GradebookEntry => ({ ...entry, grades: [], unconfirmed: [] }));
-  if (earlier !== undefined) assign(earlier.grades, copies, earlier);
-  return new Map(copies.flatMap((copy, i) => (whyNoGrade(copy) ? [] : [[entries[i], copy.grades[0]]])));
-}
-
-/** Any other value than the lost grade was entered on the platform, and stays. */
-function emptiedRow(
-  entry: GradebookEntry,
-  row: Row,
-  lost: Grade,
-  target: TargetColumn,
-): Pick<FilledRow, "texts" | "notes"> {
-  const { table, column, points, worksheet } = target;
-  if (table.peek(row, column) !== "" && points.earlierAt(row) !== points.valueAt(row, sheetOf(lost)))
-    return filledRow(entry, row, target);
+function emptiedRow(entry: GradebookEntry, row: Row, target: TargetColumn): Pick<FilledRow, "texts" | "notes"> {
+  const { column, worksheet } = target;
   const texts = new Map([[column.index, ""]]);
   const feedback = worksheet?.feedback?.index;
   if (feedback !== undefined) texts.set(feedback, withSheet(row.cells.at(feedback)?.text ?? "", []));

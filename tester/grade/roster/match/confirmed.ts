@@ -2,7 +2,8 @@
 import { nearest, UsageError } from "../../../base/usage-error";
 import { shownLine } from "../../../base/text/shown";
 import type { AuthorInfo } from "../../intake/author-info";
-import type { Directory, KnownStudent } from "./directory";
+import type { Grade } from "../../result";
+import { Directory, type KnownStudent } from "./directory";
 import { confirmedOwners } from "./owners";
 
 /**
@@ -22,14 +23,21 @@ export function latestOf(texts: readonly string[]): string[] {
   return [...bySubmission(texts).values()];
 }
 
-/** Drops the values for the submissions to which `now` gives another student than `before` did. */
+/** Drops the values for the submissions to which `now` gives another student than their `grades` have, or else `before`. */
 export function withoutReassigned(
   texts: readonly string[],
   before: readonly string[] = [],
   now: readonly string[] = [],
+  grades: readonly Pick<Grade, "submission" | "students">[] = [],
 ): string[] {
   const old = new Map(before.map(partsOf));
-  const reassigned = new Map(now.map(partsOf).filter(([submission, who]) => (old.get(submission) ?? who) !== who));
+  const owners = new Map(grades.map(({ submission, students }) => [keyOf(submission), students]));
+  const isReassigned = ([submission, who]: [string, string]): boolean => {
+    const students = owners.get(submission);
+    if (students === undefined || old.get(submission) === who) return (old.get(submission) ?? who) !== who;
+    return confirmedOwners(new Directory(students), who).length === 0;
+  };
+  const reassigned = new Map(now.map(partsOf).filter(isReassigned));
   return texts.filter((text) => !reassigned.has(partsOf(text)[0]));
 }
 

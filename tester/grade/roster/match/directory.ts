@@ -33,7 +33,7 @@ function indexOf<T>(
   return (text) => (text === "" ? [] : ((lists ??= built()).get(keyFor(text)) ?? []));
 }
 
-function handlesOf({ id, login, handles = [id, login] }: KnownStudent): readonly string[] {
+function handlesOf({ id, login, aliases = [], handles = [id, login, ...aliases] }: KnownStudent): readonly string[] {
   return handles;
 }
 
