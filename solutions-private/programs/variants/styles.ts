@@ -166,6 +166,8 @@ export const styles: readonly Variant[] = [
     const votes = new Set<number>();`,
       },
       { find: `    if (this.isMajority(votes.size)) this.becomeLeader();\n    for (`, replace: `    for (` },
+      // A leader may get its own request again, which must not start its election timer.
+      { find: `    if (voteGranted) {`, replace: `    if (voteGranted && this.role !== "leader") {` },
       { find: `    this.matchIndex[this.me] = this.lastLogIndex();\n    clearTimeout`, replace: `    clearTimeout` },
       {
         find: `    this.role = "follower";\n    this.resetElectionTimer();\n    return true`,

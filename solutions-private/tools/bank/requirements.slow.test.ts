@@ -8,7 +8,7 @@ import { SearchBudget } from "../../../tester/run/search/budget";
 import { walkEventsOf } from "../../../tester/run/search/walks";
 import { shrinkRun } from "../../../tester/search/shrink/counterexample";
 import { REQUIREMENTS } from "../../../tester/stories/requirements/list";
-import { REFERENCE } from "../../programs/bank";
+import { allVariants, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Change, Changed } from "../../programs/change";
 import { PROOFS } from "../../programs/story-proofs";
@@ -126,6 +126,17 @@ test.each(["g3.1v7.delay9", "g2.1v8.delay9", "g3.1v8.restarts9"])("%s has no ver
   const program = new LoadedProgram(await buildProgram(REFERENCE, "raft"));
   const { outcome } = await runOnce(program, findScenario("2b", "random-faults")!, 1, edits);
   expect(outcome).toMatchObject({ verdict: "unknown", reason: expect.stringContaining("This extra run can't have") });
+});
+
+test.each([
+  ["v7", true],
+  ["v8", false],
+])("a walk of %s repeats a server's calls to itself: %s", async (version, repeats) => {
+  const source = allVariants.find(({ name }) => name === "calls-itself")!;
+  const program = new LoadedProgram(await buildProgram(source, "raft"));
+  const { trace, outcome } = await runOnce(program, findScenario("2a", "random-faults")!, 1, `g1.73515${version}`);
+  expect(trace.events.some((event) => event.kind === "deliver" && event.copy > 0)).toBe(repeats);
+  expect(outcome.verdict).toBe("pass");
 });
 
 test("a killed server's replies reach nobody", async () => {

@@ -35,7 +35,7 @@ function drawSchedule(context: StoryContext, isWide: boolean, extent: Extent | u
     context,
     mix: isSlow ? { ...mix, network: withDelay(mix.network, extent.size) } : mix,
     moves: drawMoves(context),
-    late: new LateMessages(context, nodes),
+    late: new LateMessages(context, nodes, isWide),
     // An operation costs several times as much as a command.
     burstsLeft: extent ? 0 : cluster.hasService ? 1 : 2,
     isWide,

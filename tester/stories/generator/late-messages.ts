@@ -22,10 +22,14 @@ export class LateMessages {
   /** The nodes whose messages may be held, or undefined for all. */
   private readonly nodes: readonly NodeId[] | undefined;
 
-  /** @param among the nodes whose messages may be late, or undefined for all */
+  /**
+   * @param among the nodes whose messages may be late, or undefined for all
+   * @param sparesLoopback whether a server's calls to itself arrive only once, as under the network's random faults
+   */
   constructor(
     private readonly context: StoryContext,
     among: readonly NodeId[] | undefined,
+    private readonly sparesLoopback: boolean,
   ) {
     this.sent = context.cluster.capture({ from: among, to: among }).seen;
     // A clerk may wait seconds for a held message, and the servers' heartbeats make that expensive.
@@ -79,7 +83,9 @@ export class LateMessages {
   repeat(target: NodeId): Promise<void> {
     const { cluster, rng } = this.context;
     const isAimed = rng.chance(EVENLY);
-    const requests = this.sent.filter(({ part, to }) => part === "request" && (to === target || !isAimed));
+    const requests = this.sent
+      .filter(({ part, to }) => part === "request" && (to === target || !isAimed))
+      .filter(({ from, to }) => from !== to || !this.sparesLoopback);
     const distinct = [...new Map(requests.map((each) => [`${each.to} ${each.text}`, each])).values()];
     return repeatSome(cluster, distinct.slice(rng.pick([0, -RECENT])));
   }
