@@ -26,8 +26,10 @@ export function studentKey({ login, id, name }: Pick<Student, "name" | "id" | "l
 /** Whether all of `students` are among `others`. The two may come from rosters with different columns. */
 export function areAmong(students: readonly Student[], others: readonly Student[]): boolean {
   const isSame = (one: Student, other: Student): boolean => {
-    const field = (["id", "login", "name"] as const).find((each) => one[each] !== "" && other[each] !== "");
-    return field !== undefined && one[field] === other[field];
+    const shared = (["id", "login"] as const).filter((field) => one[field] !== "" && other[field] !== "");
+    return shared.length === 0
+      ? one.name !== "" && one.name === other.name
+      : shared.some((field) => one[field] === other[field]);
   };
   return students.every((student) => others.some((other) => isSame(student, other)));
 }

@@ -50,8 +50,22 @@ test.each([
   await course.grade({ [second]: ["work=bob"] });
   expect(course.cells()).toEqual(["bob,2"]);
   expect(course.said()).toContain("Ann A no longer has a grade");
+  course.adjust();
   await course.grade();
   expect(course.cells()).toEqual(["bob,2"]);
+});
+
+test("forgetting a wrong match empties its cell, but only until an export no longer has the points", async () => {
+  const course = courseWith({ "class/bob/raft.py": "" });
+  await course.grade({ roster: undefined!, gradebookMatch: ["bob=ann"] });
+  course.importAndExport();
+  await course.grade({ roster: undefined!, forget: ["gradebookMatch"] });
+  expect(course.cells()).toEqual(["bob,0"]);
+  for (const book of [BOOK, BOOK.replace("ann,", "ann,0")]) {
+    put(course.root, { "book.csv": book });
+    course.adjust({ gradebook: course.gradebook });
+  }
+  expect(course.cells()).toEqual(["ann,0", "bob,0"]);
 });
 
 test("points leave their old cell even if the new owner has another submission", async () => {

@@ -31,7 +31,6 @@ import { type Choices, namesWith } from "../options";
 import { tellDeadline } from "../roster/roster-options";
 import { someNames } from "../intake/handed-in";
 import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
-import { revokedGrades } from "./revoked-grades";
 
 interface PublishedContents extends Pick<GradebookOptions, "held" | "undecided"> {
   graded: GradesFile;
@@ -89,7 +88,9 @@ export class Publication {
     this.backup = new Backup(out);
     this.outputs = new Outputs(out, past.written, this.backup, inputs);
     this.gradebook = this.fillGradebook(known);
-    const { lostPoints } = this.gradebook ?? past.memory ?? {};
+    // A complaint fills in the folder's own gradebook, which doesn't show what the export has.
+    const unseen = options.gradebook === memory.choices.gradebook ? undefined : past.memory?.lostPoints;
+    const lostPoints = new Map([...(unseen ?? []), ...(this.gradebook?.lostPoints ?? [])]);
     this.changedCells = this.gradebook ? changedCells(join(out, GRADEBOOK_FILE), this.gradebook.csv, options) : [];
     this.files = new Map([
       [MEMORY_FILE, memoryText({ ...memory, lostPoints }, out)],
@@ -163,7 +164,7 @@ export class Publication {
     if (options.gradebook === undefined) return undefined;
     return filledGradebook(options.gradebook, graded.grades, {
       ...options,
-      revoked: revokedGrades(past, graded.grades, options),
+      earlier: past.before && { grades: past.before.grades, choices: past.memory?.choices ?? {} },
       lostPoints: past.memory?.lostPoints,
       hasLateRoster: graded.absent !== undefined && (graded.provenance?.late?.percentADay ?? 0) > 0,
     });

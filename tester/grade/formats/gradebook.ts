@@ -8,14 +8,7 @@ import { listOf, type Column, type TableSource, type Table } from "../roster/tab
 import { sheetLines, sheetOf } from "../sheet";
 import { columnsBeside, columnToFill, ColumnPoints } from "./gradebook-column";
 import { withSheet, Worksheet } from "./gradebook-moodle";
-import {
-  assign,
-  openGradebook,
-  teamNotes,
-  whyNoGrade,
-  type GradebookEntry,
-  type MatchOptions,
-} from "./gradebook-students";
+import { assign, openGradebook, teamNotes, whyNoGrade, type GradebookEntry } from "./gradebook-students";
 import { LabNames } from "../roster/table/lab-columns";
 import { currentCourse } from "../../course/course";
 import { labNames } from "../../course/registry";
@@ -24,7 +17,7 @@ import { lostPointsOf, type LostPoints, type RevokedOptions } from "./gradebook-
 
 export { studentsIn } from "./gradebook-students";
 
-export interface GradebookOptions extends MatchOptions, RevokedOptions {
+export interface GradebookOptions extends RevokedOptions {
   /** The column to fill. A Canvas column can be specified by either its name or its number. */
   gradebookColumn?: string | undefined;
   /** Whether the grades are scaled to the column's maximum. By default, the course's `defaults` decide. */
@@ -41,6 +34,7 @@ export interface FilledGradebook {
   /** The number of grades written. A team's grade counts once. */
   filled: number;
   isForMoodle: boolean;
+  /** The lost points that the export still has. */
   lostPoints: LostPoints;
 }
 
@@ -78,12 +72,12 @@ export function fillGradebook(
   const points = new ColumnPoints(table, column, worksheet?.maximum ?? table.columnsOf("most").at(0), isScaled);
   const target = { table, column, points, worksheet };
   const { strays, guesses } = assign(grades, entries, options);
-  const lostPoints = lostPointsOf(entries, points, options);
+  const lostPoints = lostPointsOf(grades, entries, points, options);
+  // Any other value was entered on the platform, and stays.
+  const stale = entries.filter((entry) => points.earlierAt(entry.rows[0]) === lostPoints.get(fullLabelOf(entry)));
   const fill = (entry: GradebookEntry, row: Row) => {
-    const label = fullLabelOf(entry);
-    const isNewlyLost = lostPoints.has(label) && !options.lostPoints?.has(label);
-    // Any other value was entered on the platform, and stays.
-    const isLost = table.peek(row, column) === "" ? isNewlyLost : points.earlierAt(row) === lostPoints.get(label);
+    const isNewlyLost = lostPoints.has(fullLabelOf(entry)) && !options.lostPoints?.has(fullLabelOf(entry));
+    const isLost = stale.includes(entry) || (isNewlyLost && table.peek(row, column) === "");
     return isLost ? emptiedRow(entry, row, target) : filledRow(entry, row, target);
   };
   const rows = entries.flatMap((entry) => entry.rows.map((row) => ({ entry, row, ...fill(entry, row) })));
@@ -102,7 +96,7 @@ export function fillGradebook(
       ...grades.slice(0, 1).flatMap((grade) => otherLabNotes(column, grade)),
     ],
     guesses,
-    lostPoints,
+    lostPoints: new Map(stale.map((entry) => [fullLabelOf(entry), points.earlierAt(entry.rows[0])])),
     isForMoodle: worksheet !== undefined,
     filled: new Set(written.filter(({ entry }) => !whyNoGrade(entry)).map(({ entry }) => entry.grades[0])).size,
   };

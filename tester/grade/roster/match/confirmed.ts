@@ -23,7 +23,7 @@ export function latestOf(texts: readonly string[]): string[] {
   return [...bySubmission(texts).values()];
 }
 
-/** Drops the values for the submissions to which `now` gives another student than their `grades` have, or else `before`. */
+/** Drops the values for the submissions to which `now` gives another student than `grades` or `before` did. */
 export function withoutReassigned(
   texts: readonly string[],
   before: readonly string[] = [],
@@ -34,7 +34,7 @@ export function withoutReassigned(
   const owners = new Map(grades.map(({ submission, students }) => [keyOf(submission), students]));
   const isReassigned = ([submission, who]: [string, string]): boolean => {
     const students = owners.get(submission);
-    if (students === undefined || old.get(submission) === who) return (old.get(submission) ?? who) !== who;
+    if (students?.length !== 1 || old.get(submission) === who) return (old.get(submission) ?? who) !== who;
     return confirmedOwners(new Directory(students), who).length === 0;
   };
   const reassigned = new Map(now.map(partsOf).filter(isReassigned));
