@@ -79,6 +79,19 @@ test("a story says that a leader steps down after the faults end", async () => {
   expect(storyOf(events).join(" ")).toContain("S2 steps down.");
 });
 
+test("a story ends with a healthy leader's loss of its term, after the heartbeats that repeat", async () => {
+  const events = await eventsOf(REFERENCE, "2a/re-election", listText(election("requestVote"), "ecalm.0-1-2."));
+  const { n, atUs } = events.pop()!;
+  const leader = events.filter((event) => event.kind === "state").findLast(({ isLeader }) => isLeader)!.server;
+  const rival = (leader + 1) % 3;
+  events.push(
+    { n, atUs, kind: "state", server: rival, term: 9, isLeader: false },
+    { n: n + 1, atUs, kind: "state", server: leader, term: 9, isLeader: false },
+    { n: n + 2, atUs, kind: "unmet", demand: "calm", servers: [leader], expected: "", got: "" },
+  );
+  expect(storyOf(events).at(-1)).toBe(`Then S${leader} steps down, because S${rival} has begun term 9.`);
+});
+
 test("export replaces no file, and takes no list with too many servers", async () => {
   const options = ["--impl", REFERENCE, "--to", "test", "--out", join(folders.add(toyRaft("")), "raft.ts")];
   expect((await raftlab(["export", "2a/re-election/1+y3.0.0", ...options])).stderr).toContain("already exists");

@@ -62,7 +62,29 @@ export function waitLines(run: StoryRun, check: TraceEvent): StoryLine[] {
   const repeated = repeatedLines(run, sends);
   const traffic = `${when}, ${sends.length === 0 ? "no request is" : counted(sends.length, "request is", "requests are")} sent.`;
   texts.push(repeated.length === 0 ? traffic : silenceText(run, sends, when));
-  return [...texts.filter(Boolean).map((text) => ({ text, actions: [] })), ...repeated];
+  return [...texts.filter(Boolean).map((text) => ({ text, actions: [] })), ...repeated, ...deposalLines(run)];
+}
+
+/** If the run fails because a healthy leader loses its term, returns the state with which it does. */
+function deposalIn({ events, states }: StoryRun): EventOf<"state"> | undefined {
+  const end = events.at(-1)!;
+  if (end.kind !== "unmet" || end.demand !== "calm") return undefined;
+  const own = states.filter(({ server }) => server === end.servers[0]);
+  return own.at(-2)?.isLeader && !own.at(-1)!.isLeader ? own.at(-1) : undefined;
+}
+
+/** What repeats in such a run is healthy, so the story must go on to the failure. */
+function deposalLines(run: StoryRun): StoryLine[] {
+  const deposal = deposalIn(run);
+  if (deposal === undefined) return [];
+  const { server, term } = deposal;
+  const first = run.states.find((state) => state.term === term)!;
+  const hasLedIt = run.states.some((state) => state.server === server && state.term === term && state.isLeader);
+  const cause =
+    hasLedIt || first.server === server
+      ? ""
+      : `, because ${run.name(first.server)} has begun ${run.numbers.term} ${term}`;
+  return [{ text: `Then ${run.name(server)} steps down${cause}.`, actions: [] }];
 }
 
 function restartsIn(run: StoryRun, wait: readonly TraceEvent[]): string {
@@ -74,7 +96,7 @@ function restartsIn(run: StoryRun, wait: readonly TraceEvent[]): string {
 function resignationsIn(run: StoryRun, check: TraceEvent): string[] {
   return leadersAtEnd(run.events.slice(0, check.n)).flatMap(({ server }) => {
     const next = run.states.find((state) => state.n > check.n && state.server === server);
-    return next === undefined || next.isLeader ? [] : `${run.name(server)} steps down.`;
+    return next === undefined || next.isLeader || next === deposalIn(run) ? [] : `${run.name(server)} steps down.`;
   });
 }
 
