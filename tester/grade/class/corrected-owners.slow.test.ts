@@ -34,7 +34,7 @@ function courseWith(files: Record<string, string> = {}) {
       gradeClass(join(root, "class"), { ...usual, ...machine, ...options }, listener),
     adjust: (options: Partial<GradeOptions> = {}) => adjustClass({ out, env: {}, ...options }, listener),
     importAndExport: () => put(root, { "book.csv": filesIn(out)["gradebook.csv"] }),
-    cells: () => filesIn(out)["gradebook.csv"]?.match(/\w+,\d$/gm),
+    cells: () => filesIn(out)["gradebook.csv"]?.match(/\w+,[\d.]+$/gm),
     said: () => hear.mock.calls.join("\n"),
   };
 }
@@ -49,10 +49,19 @@ test.each([
   course.importAndExport();
   await course.grade({ [second]: ["work=bob"] });
   expect(course.cells()).toEqual(["bob,2"]);
-  expect(course.said()).toContain("Ann A no longer has a grade");
+  expect(course.said()).toContain("Ann A (ann) no longer has a grade");
   course.adjust();
   await course.grade();
   expect(course.cells()).toEqual(["bob,2"]);
+});
+
+test("a folder that takes over from another one empties the same cells", async () => {
+  const course = courseWith();
+  await course.grade({ match: ["work=ann"] });
+  course.importAndExport();
+  const out = join(course.root, "new");
+  await course.grade({ out, compare: join(course.root, "out"), match: ["work=bob"] });
+  expect(filesIn(out)["gradebook.csv"]).toBe(BOOK.replace("bob,", "bob,2"));
 });
 
 test("forgetting a wrong match empties its cell, but only until an export no longer has the points", async () => {
@@ -89,10 +98,11 @@ test("a cell stays if its owner is named in another way, gets a login, or loses 
 test("a grade that was entered on the platform stays, and so does that of a missing submission", async () => {
   const course = courseWith({ "class/cyd/raft.py": "" });
   await course.grade({ match: ["work=ann"] });
-  put(course.root, { "book.csv": BOOK.replace("ann,", "ann,1").replace("cyd,", "cyd,0") });
+  put(course.root, { "book.csv": BOOK.replace("ann,", "ann,1").replace("cyd,", "cyd,0.00") });
   rmSync(join(course.root, "class/cyd"), { recursive: true });
   await course.grade({ match: ["work=bob"] });
-  expect(course.cells()).toEqual(["ann,1", "bob,2", "cyd,0"]);
+  expect(course.cells()).toEqual(["ann,1", "bob,2", "cyd,0.00"]);
+  expect(course.said()).not.toContain("The cell of Cyd");
 });
 
 test("an absent student's points leave a new export once her row is removed", async () => {

@@ -10,6 +10,7 @@ import { spreadsheetIn } from "../roster/spreadsheet";
 import { inQuotes, TableError } from "../roster/table/sheet";
 import { Table, type TableSource } from "../roster/table/table";
 import type { Choices } from "../options";
+import { numberIn } from "../formats/gradebook-column";
 
 /**
  * Checks that a gradebook can be filled in, before anything is graded.
@@ -66,7 +67,7 @@ export function changedCells(file: string, csv: string, asked: GradebookOptions)
     const old = cellsIn(spreadsheetIn(file).source, asked);
     const { name, cells } = cellsIn(csv, asked);
     const lines = [...cells]
-      .filter(([label, text]) => text !== (old.cells.get(label) ?? ""))
+      .filter(([label, text]) => !isSameCell(text, old.cells.get(label) ?? ""))
       .map(
         ([label, text]) =>
           `The cell of ${label} was ${old.cells.get(label) || "empty"}, and is now ${text || "empty"}.`,
@@ -76,4 +77,9 @@ export function changedCells(file: string, csv: string, asked: GradebookOptions)
   } catch {
     return ["The two files can't be compared, so any cell may have changed."];
   }
+}
+
+/** A platform exports 30 as 30.00. */
+function isSameCell(one: string, other: string): boolean {
+  return one === other || numberIn(one) === numberIn(other);
 }

@@ -27,13 +27,13 @@ export function checkMatchesAgree(submissions: readonly HandedIn[], roster: Rost
 }
 
 /** @throws UsageError if a submission's owners have changed since its `--gradebook-match` was saved */
-export function checkSavedMatches(grades: readonly Grade[], { options, typedMatches, past, compared }: Grading): void {
+export function checkSavedMatches(grades: readonly Grade[], { options, typedMatches, earlier }: Grading): void {
   const all = new Confirmed("--gradebook-match", options.gradebookMatch);
   const typed = new Confirmed("--gradebook-match", typedMatches.gradebookMatch);
-  const earlier = indexBy((past.before ?? compared)?.grades ?? [], "submission");
+  const before = indexBy(earlier.before?.grades ?? [], "submission");
   const outdated = grades.filter(({ submission, students }) => {
     const who = all.of(submission);
-    const old = earlier.get(submission)?.students;
+    const old = before.get(submission)?.students;
     if (!who || typed.of(submission) || old === undefined || students === undefined) return false;
     // A match that names one member also covers a new teammate.
     return !areAmong(old, students) || (who.includes("+") && !areAmong(students, old));

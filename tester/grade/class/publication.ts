@@ -45,6 +45,8 @@ export interface WantedOutputs {
   options: Choices & { out: string; showHiddenRuns: boolean; canvas?: string };
   memory: RememberedOptions;
   context: FormatContext;
+  /** The grading whose gradebook may have been imported. By default, it is the last one in this folder. */
+  earlier?: EarlierGrading;
 }
 
 const ANONYMOUS = "anonymous";
@@ -75,7 +77,7 @@ export class Publication {
   /** Prepares the outputs without writing them. @throws UsageError if the gradebook can't be filled in */
   constructor(
     { graded, timelines, sent = new Map(), ...known }: PublishedContents,
-    { options, memory, context }: WantedOutputs,
+    { options, memory, context, earlier }: WantedOutputs,
     private readonly past: EarlierGrading,
     private readonly listener: Listener,
   ) {
@@ -87,7 +89,7 @@ export class Publication {
     this.timelines = timelines;
     this.backup = new Backup(out);
     this.outputs = new Outputs(out, past.written, this.backup, inputs);
-    this.gradebook = this.fillGradebook(known);
+    this.gradebook = this.fillGradebook(known, earlier ?? past);
     // A complaint fills in the folder's own gradebook, which doesn't show what the export has.
     const unseen = options.gradebook === memory.choices.gradebook ? undefined : past.memory?.lostPoints;
     const lostPoints = new Map([...(unseen ?? []), ...(this.gradebook?.lostPoints ?? [])]);
@@ -158,8 +160,11 @@ export class Publication {
     this.outputs.replace(this.allFiles(new Set()));
   }
 
-  private fillGradebook(known: Pick<GradebookOptions, "held" | "undecided">): FilledGradebook | undefined {
-    const { graded, past } = this;
+  private fillGradebook(
+    known: Pick<GradebookOptions, "held" | "undecided">,
+    past: EarlierGrading,
+  ): FilledGradebook | undefined {
+    const { graded } = this;
     const options = { ...this.options, ...known };
     if (options.gradebook === undefined) return undefined;
     return filledGradebook(options.gradebook, graded.grades, {
@@ -267,9 +272,9 @@ export function tellComparison(before: GradesFile, after: GradesFile, listener: 
     listener.result(totalsOf(change));
     for (const sentence of change.because) listener.result(`    ${sentence}`);
   }
-  tellSummary(REASSIGNED, reassignments(before, after), listener.result);
   const all = pairGrades(before.grades, after.grades);
   listener.result(`${changes.length} of ${counted(all.length, "grade")} changed.`);
+  tellSummary(REASSIGNED, reassignments(before, after), listener.result);
 }
 
 /** With defaults before 0.6 there is no preview, so students see nothing of a lab part that wasn't run. */

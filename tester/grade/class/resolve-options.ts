@@ -41,6 +41,8 @@ export interface Grading extends WantedOutputs {
   /** The matches of this command alone. Only they are checked, because a saved one may name a lost submission. */
   typedMatches: Pick<Choices, "match" | "gradebookMatch">;
   past: EarlierGrading;
+  /** The same, or for a new folder, the grading whose options it takes over. */
+  earlier: EarlierGrading;
   /** The grades that --compare names. */
   compared: GradesFile | undefined;
   check: AssignmentCheck;
@@ -79,6 +81,7 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
     options,
     typedMatches: choicesIn(typed, ["match", "gradebookMatch"]),
     past,
+    earlier,
     compared,
     check,
     hunt,
@@ -88,7 +91,7 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
     roster,
     late,
     // If a lab part has been removed from the settings, it keeps its weight from the previous grading.
-    worth: hunt ? {} : { ...earlier?.grades.at(0)?.worth, ...courseSettings().grading.labs },
+    worth: hunt ? {} : { ...earlier.before?.grades.at(0)?.worth, ...courseSettings().grading.labs },
     memory,
     context: contextFrom(tests, options, typed.env),
   };
@@ -98,12 +101,12 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
 function savedOptionsFor(
   typed: GradeOptions,
   listener: Listener,
-): { past: EarlierGrading; earlier: EarlierGrading["before"]; savedOptions: SavedOptions<GradeOptions> } {
+): { past: EarlierGrading; earlier: EarlierGrading; savedOptions: SavedOptions<GradeOptions> } {
   const { out, compare, forget = [] } = typed;
   const dropped = [...forget, ...Object.keys(choicesIn(typed))];
   const past = pastOf(out, listener, dropped);
   const compared = past.memory === undefined && compare !== undefined ? pastOf(compare, listener, dropped) : undefined;
   const saved = compared && inheritedFrom(compare!, compared, typed, listener);
-  const earlier = saved === undefined ? past.before : compared!.before;
+  const earlier = saved === undefined ? past : compared!;
   return { past, earlier, savedOptions: new SavedOptions(typed, past, listener, saved) };
 }

@@ -95,7 +95,7 @@ type Total = Pick<GradeSheet, "earned" | "points" | "share">;
 /**
  * Parses a number as Canvas and Moodle do: the last comma or point starts the decimals. Returns NaN for any other text.
  */
-function numberIn(text: string): number {
+export function numberIn(text: string): number {
   const digits = text.normalize("NFKC").replace(/[\s'’]/g, "");
   return /^-?[\d.,]*\d(E[+-]?\d+)?$/.test(digits)
     ? Number(digits.replace(/[.,](?=.*[.,])/g, "").replace(",", "."))

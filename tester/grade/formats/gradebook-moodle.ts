@@ -110,7 +110,8 @@ const END = "(End of the score sheet)";
 /** Returns the comment with these lines in place of an earlier sheet, or else at its end. All other text is kept. */
 export function withSheet(comment: string, lines: readonly string[]): string {
   // The export turns the end of a paragraph into spaces, but drops a line break.
-  const sheet = [START, ...lines.map((line) => escape(line.trim())), END].map((line) => `<p>${line}</p>`).join("");
+  const marked = lines.length === 0 ? [] : [START, ...lines.map((line) => escape(line.trim())), END];
+  const sheet = marked.map((line) => `<p>${line}</p>`).join("");
   const end = comment.lastIndexOf(END);
   const start = end < 0 ? -1 : comment.lastIndexOf(START, end);
   if (start < 0) return comment + sheet;

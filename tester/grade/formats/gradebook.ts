@@ -115,7 +115,7 @@ function emptiedRow(entry: GradebookEntry, row: Row, target: TargetColumn): Pick
   const texts = new Map([[column.index, ""]]);
   const feedback = worksheet?.feedback?.index;
   if (feedback !== undefined) texts.set(feedback, withSheet(row.cells.at(feedback)?.text ?? "", []));
-  const note = `${entry.label} no longer has a grade, so the cell is now empty. If you imported the old one, remove it on the platform.`;
+  const note = `${fullLabelOf(entry)} no longer has a grade, so the cell is now empty. If you imported the old one, remove it on the platform. To give this student other points, such as those that it replaced, use adjustments.csv.`;
   return { texts, notes: [note] };
 }
 

@@ -101,7 +101,7 @@ const [ADA, BOB] = ["Ada", "Bob"].map((name) => ({ name, id: "", login: "", sect
 test.each<[Partial<Attributed>, string[]]>([
   [{}, []],
   [{ absent: [ADA, BOB], undecided: new Map([["x", [BOB]]]) }, ["1 student submitted nothing: Ada.", "below: Bob."]],
-  [{ strangers: ["x"] }, ["Not on the roster: x."]],
+  [{ strangers: ["x"] }, ["Not on the roster: x.", "add --match"]],
   [{ shared: ["x"] }, ["teammates: x."]],
   [{ disputes: ["x: late."] }, ["the first one named counts", "x: late."]],
   [{ remote: ["x"] }, ["many months from the deadline: x."]],

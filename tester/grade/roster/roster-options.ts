@@ -76,6 +76,8 @@ export function tellRoster(attributed: Attributed, listener: Listener): void {
     listOf(waiting.map(labelOf)),
   );
   tellList(listener.result, "Not on the roster", listOf(strangers.map(showName)));
+  if (strangers.some((name) => !undecided.has(name)))
+    listener.result("To give one to a student, add --match SUBMISSION=LOGIN.");
   for (const each of guesses) listener.result(each);
   tellList(listener.result, "These submissions also count for their authors' teammates", listOf(shared.map(showName)));
   tellDoubles(attributed, listener);

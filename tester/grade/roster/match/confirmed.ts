@@ -87,7 +87,9 @@ export class Confirmed {
       if (!who || confirmedOwners(directory, who).length > 0) continue;
       const { length } = directory.lookUp(who);
       const problem = length > 1 ? `${length} students match "${who}"` : `no student matches "${who}"`;
-      throw new UsageError(`${this.option} ${name}=${who}: ${problem} in the ${table}. Use an id or a login.`);
+      throw new UsageError(
+        `${this.option} ${name}=${who}: ${problem} in the ${table}. Use an id or a login, or end it with "=" for nobody.`,
+      );
     }
   }
 }
