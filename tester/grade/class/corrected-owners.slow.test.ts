@@ -7,6 +7,7 @@ import { noListener } from "../listener";
 import { adjustClass } from "./adjust-class";
 import { gradeClass } from "./grade-class";
 import type { GradeOptions } from "./resolve-options";
+import { mergeFolders } from "./merge-folders";
 
 const BOOK = "Student,SIS Login ID,Raft (41)\nPoints Possible,,3\nAnn A,ann,\nBob B,bob,\nCyd C,cyd,\n";
 const ROSTER = "name,login,team\nAnn A,ann,\nBob B,bob,\nCyd C,cyd,\n";
@@ -62,6 +63,26 @@ test("a folder that takes over from another one empties the same cells", async (
   const out = join(course.root, "new");
   await course.grade({ out, compare: join(course.root, "out"), match: ["work=bob"] });
   expect(filesIn(out)["gradebook.csv"]).toBe(BOOK.replace("bob,", "bob,2"));
+});
+
+test("a first merge takes no grade away", async () => {
+  const course = courseWith({ "class/bob/raft.py": "", "book.csv": BOOK.replace("bob,", "bob,0") });
+  await course.grade({ roster: undefined!, gradebookMatch: ["bob=ann"] });
+  const out = join(course.root, "merged");
+  mergeFolders([join(course.root, "out")], { out }, noListener);
+  expect(filesIn(out)["gradebook.csv"]).toContain("bob,0");
+});
+
+test("an open submission's cell is emptied if its total is replaced by added points", async () => {
+  const course = courseWith({
+    "class/bob.zip": "damaged",
+    "out/adjustments.csv": "student,total,reason\nbob,3,By hand",
+  });
+  await course.grade({ match: ["work=ann"] });
+  expect(course.cells()).toContain("bob,3");
+  put(course.root, { "out/adjustments.csv": "student,add,reason\nbob,1,Bonus" });
+  course.adjust();
+  expect(course.cells()).toEqual(["ann,0"]);
 });
 
 test("forgetting a wrong match empties its cell, but only until an export no longer has the points", async () => {

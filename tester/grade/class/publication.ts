@@ -91,7 +91,8 @@ export class Publication {
     this.outputs = new Outputs(out, past.written, this.backup, inputs);
     this.gradebook = this.fillGradebook(known, earlier ?? past);
     // A complaint fills in the folder's own gradebook, which doesn't show what the export has.
-    const unseen = options.gradebook === memory.choices.gradebook ? undefined : past.memory?.lostPoints;
+    const isExportRead = this.gradebook !== undefined && options.gradebook === memory.choices.gradebook;
+    const unseen = isExportRead ? undefined : (earlier ?? past).memory?.lostPoints;
     const lostPoints = new Map([...(unseen ?? []), ...(this.gradebook?.lostPoints ?? [])]);
     this.changedCells = this.gradebook ? changedCells(join(out, GRADEBOOK_FILE), this.gradebook.csv, options) : [];
     this.files = new Map([
@@ -169,7 +170,7 @@ export class Publication {
     if (options.gradebook === undefined) return undefined;
     return filledGradebook(options.gradebook, graded.grades, {
       ...options,
-      earlier: past.before && { grades: past.before.grades, choices: past.memory?.choices ?? {} },
+      earlier: past.before && { grades: past.before.grades, choices: past.memory?.choices ?? this.options },
       lostPoints: past.memory?.lostPoints,
       hasLateRoster: graded.absent !== undefined && (graded.provenance?.late?.percentADay ?? 0) > 0,
     });

@@ -41,11 +41,15 @@ export function lostPointsOf(
       const [was] = before[i].grades;
       const is = current.get(was.submission);
       const hasMoved = inNewRows.has(was.submission) || isTakenAway(was, is, options);
-      const isLost = namesIn(entry).includes(was.submission) ? was.adjustments && !is!.adjustments : hasMoved;
+      const isLost = namesIn(entry).includes(was.submission) ? hasSetTotal(was) && !hasSetTotal(is!) : hasMoved;
       if (isLost) lost.set(fullLabelOf(entry), points.valueAt(entry.rows[0], sheetOf(was)));
     }
   }
   return lost;
+}
+
+function hasSetTotal({ adjustments = [] }: Grade): boolean {
+  return adjustments.some(({ kind }) => kind === "total");
 }
 
 function namesIn({ grades }: GradebookEntry): string[] {
