@@ -109,7 +109,8 @@ class Course {
     this.writeAdjustments("add");
     put(this.root, { "book.csv": "the next lab's" });
     this.said = "";
-    adjustClass({ out: this.out, env: {} }, this.listener);
+    adjustClass({ out: this.out, env: {}, forget: this.forget }, this.listener);
+    this.forget = [];
     this.checkGradebook();
     // A merge reads the export again.
     put(this.root, { "book.csv": GRADEBOOKS[this.term.gradebook] });
