@@ -16,6 +16,10 @@ export function isHandGraded({ isByHand, because }: LabGrade): boolean {
   return isByHand ?? because === "The instructor graded this submission by hand.";
 }
 
+export function hasSetTotal({ adjustments = [] }: Grade): boolean {
+  return adjustments.some(({ kind }) => kind === "total");
+}
+
 /**
  * Settles each open submission that has a total for its files, and reopens one whose total was
  * withdrawn.
@@ -26,7 +30,7 @@ export function withHandGrades(file: GradesFile): GradesFile {
   const changes = new Map<string, Pick<LedgerRow, "state" | "reason">>();
   const grades = file.grades.map((grade): Grade => {
     const { submission, labs, adjustments = [], students } = grade;
-    const hasTotal = adjustments.some(({ kind }) => kind === "total");
+    const hasTotal = hasSetTotal(grade);
     const open = whyOpen(grade);
     // Nobody has looked at an upload that came after the total.
     if (open !== undefined && adjustments.some(({ madeFor }) => madeFor !== undefined)) return grade;

@@ -11,6 +11,7 @@ import { sheetOf } from "../sheet";
 import { areAmong } from "../student";
 import type { ColumnPoints } from "./gradebook-column";
 import { assign, whyNoGrade, type GradebookEntry, type MatchOptions } from "./gradebook-students";
+import { hasSetTotal } from "../hand-graded";
 
 /** The points that students had in the gradebook before they lost their grades, by each student's label. */
 export type LostPoints = ReadonlyMap<string, number>;
@@ -46,10 +47,6 @@ export function lostPointsOf(
     }
   }
   return lost;
-}
-
-function hasSetTotal({ adjustments = [] }: Grade): boolean {
-  return adjustments.some(({ kind }) => kind === "total");
 }
 
 function namesIn({ grades }: GradebookEntry): string[] {
