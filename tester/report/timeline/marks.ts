@@ -38,7 +38,7 @@ export function marksOf(events: readonly TraceEvent[], runReport: RunReport): Ti
     const unused = more.filter(({ n }) => keyEvents.every((mark) => mark.n !== n));
     if (missing > 0) keyEvents = withoutRepeats(keyEvents, narrator.marks(unused).slice(-missing));
   }
-  return shorten(mergeFaults(keyEvents, events), needed, KEY_EVENTS_MAX).map((mark) => ({
+  return shorten(mergeFaults(keyEvents, events), needed).map((mark) => ({
     ...mark,
     text: capitalizeArticle(mark.text),
   }));
@@ -179,10 +179,10 @@ function mergeFaults(keyEvents: readonly TimelineMark[], events: readonly TraceE
  * Shortens the key events to `most` steps by dropping those furthest from the `needed` steps. In a tie, the earlier
  * step is dropped.
  */
-function shorten(keyEvents: readonly TimelineMark[], needed: readonly TimelineMark[], most: number): TimelineMark[] {
+function shorten(keyEvents: readonly TimelineMark[], needed: readonly TimelineMark[]): TimelineMark[] {
   const anchors = keyEvents.flatMap((mark, i) => (needed.includes(mark) ? [i] : []));
   const distance = (i: number): number => Math.min(...anchors.map((anchor) => Math.abs(anchor - i)));
-  const kept = [...keyEvents.keys()].sort((a, b) => distance(a) - distance(b) || b - a).slice(0, most);
+  const kept = [...keyEvents.keys()].sort((a, b) => distance(a) - distance(b) || b - a).slice(0, KEY_EVENTS_MAX);
   return keyEvents.filter((_, i) => kept.includes(i));
 }
 
