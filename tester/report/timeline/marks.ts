@@ -176,7 +176,7 @@ function mergeFaults(keyEvents: readonly TimelineMark[], events: readonly TraceE
 }
 
 /**
- * Shortens the key events to `most` steps by dropping those furthest from the `needed` steps. In a tie, the earlier
+ * Shortens the key events to their limit by dropping those furthest from the `needed` steps. In a tie, the earlier
  * step is dropped.
  */
 function shorten(keyEvents: readonly TimelineMark[], needed: readonly TimelineMark[]): TimelineMark[] {
