@@ -10,7 +10,8 @@ export const INTERRUPTED = 130;
 
 /**
  * Returns a signal that aborts on the first SIGINT or SIGTERM, so that the command can report partial results. The
- * process exits `shutdownMs` later in any case, or immediately on a second signal.
+ * process exits `shutdownMs` later in any case, or immediately on a second signal. Call it before you offer Ctrl-C,
+ * because until then that kills the process.
  */
 export function interruptSignal(shutdownMs = SHUTDOWN_MS): AbortSignal {
   const controller = new AbortController();

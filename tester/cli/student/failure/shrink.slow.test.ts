@@ -35,6 +35,13 @@ async function runShrink(
   }
 }
 
+/** Returns an environment in which a command first runs this script. */
+function preloading(script: string): NodeJS.ProcessEnv {
+  const preload = join(folders.add(), "preload.cjs");
+  writeFileSync(preload, script);
+  return { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ""} --require=${JSON.stringify(preload)}` };
+}
+
 interface ShrinkJson {
   smaller: { token: string; law: string; delivered: number; faults: number; commands: number };
 }
@@ -59,10 +66,16 @@ test("a program that never elects a leader still fails the leader demand after s
   expect(json.smaller.law).toBe("leader");
 });
 
+/** Presses Ctrl-C at the very moment when the command offers that. */
+const CTRL_C = `const write = process.stdout.write.bind(process.stdout);
+  process.stdout.write = (text, ...more) => {
+    if (text.includes("Press Ctrl-C")) process.kill(process.pid, "SIGINT");
+    return write(text, ...more);
+  };`;
+
 test("Ctrl-C stops shrinking with the best result so far", async () => {
-  const { stdout, code } = await raftlab(["shrink", TOKEN, "--impl", nobodyLeads, "--budget", "900"], {
-    when: "Searching",
-  });
+  const args = ["shrink", TOKEN, "--impl", nobodyLeads, "--budget", "900"];
+  const { stdout, code } = await raftlab(args, { env: preloading(CTRL_C) });
   expect(stdout).toMatch(/interrupted/);
   expect(code).toBe(1);
 });
@@ -86,22 +99,13 @@ test("shrinking a passing run prints a short message, and isn't an error", async
   expect(code).toBe(0);
 });
 
-/**
- * Returns an environment that extends the time limit for shrinking, because a busy machine may find nothing within it.
- */
-function withMoreTime(): NodeJS.ProcessEnv {
-  const preload = join(folders.add(), "more-time.cjs");
-  writeFileSync(
-    preload,
-    `const real = setTimeout;
-    globalThis.setTimeout = (f, ms, ...args) => real(f, ms === ${SHRINK_WITHIN_S * 1_000} ? 120_000 : ms, ...args);`,
-  );
-  return { NODE_OPTIONS: `${process.env.NODE_OPTIONS ?? ""} --require=${JSON.stringify(preload)}` };
-}
+/** Extends the time limit for shrinking, because a busy machine may find nothing within it. */
+const MORE_TIME = `const real = setTimeout;
+  globalThis.setTimeout = (f, ms, ...args) => real(f, ms === ${SHRINK_WITHIN_S * 1_000} ? 120_000 : ms, ...args);`;
 
 test("with --all, only a lab's first failure is shrunk, and --no-shrink disables that", async () => {
   const asked = ["test", "2c/random-faults", "2c/figure-8", "--seed", "1", "--all", "--impl", everyoneLeads];
-  const { stdout } = await raftlab(asked, { env: withMoreTime() });
+  const { stdout } = await raftlab(asked, { env: preloading(MORE_TIME) });
   const [, printedTest] = /Replay: +npx raftlab replay (2c\/[\w-]+)\/1 /.exec(stdout)!;
   expect(stdout.match(/Smaller: .*/g)).toEqual([expect.stringContaining(` ${printedTest}/`)]);
   expect((await raftlab([...asked, "--no-shrink"])).stdout).not.toContain("Smaller:");

@@ -45,13 +45,9 @@ export async function shrink(token: string, options: ShrinkOptions): Promise<num
   chooseJobs(options.jobs);
   const program = await compiledFor(name.lab, impl, name.protocol);
   if (program === undefined) return EXIT.fail;
+  const signal = interruptSignal(FINISH_MS);
   sayWrapped(line`Searching for a counterexample. Press Ctrl-C to see the smallest so far.`);
-  const { searched, diagnosed } = await searchAndKeep(name, {
-    impl,
-    program,
-    seconds,
-    signal: interruptSignal(FINISH_MS),
-  });
+  const { searched, diagnosed } = await searchAndKeep(name, { impl, program, seconds, signal });
   if (diagnosed === undefined) showNone(searched, impl);
   else showCounterexample(searched, diagnosed, impl);
   const { outcome } = searched.original;
