@@ -79,17 +79,38 @@ test("a story says that a leader steps down after the faults end", async () => {
   expect(storyOf(events).join(" ")).toContain("S2 steps down.");
 });
 
-test("a story ends with a healthy leader's loss of its term, after the heartbeats that repeat", async () => {
+test("a story names the server whose message deposes a healthy leader", async () => {
+  const list = listText(
+    election("requestVote"),
+    "t1.0.5000.send.requestVote._t1.0.5000.send.requestVote._ecalm.0-1-2.",
+  );
+  const events = await eventsOf(REFERENCE, "2a/re-election", list);
+  const { n, atUs } = events.find((event) => event.kind === "state" && event.server === 2 && event.term === 2)!;
+  events.splice(n + 1, Infinity, {
+    n: n + 1,
+    atUs,
+    kind: "unmet",
+    demand: "calm",
+    servers: [2],
+    expected: "",
+    got: "",
+  });
+  expect(storyOf(events).at(-1)).toBe("Then S2 steps down, because S1 has reached term 2.");
+});
+
+test("a story doesn't blame a server whose term the leader hasn't heard of", async () => {
   const events = await eventsOf(REFERENCE, "2a/re-election", listText(election("requestVote"), "ecalm.0-1-2."));
   const { n, atUs } = events.pop()!;
   const leader = events.filter((event) => event.kind === "state").findLast(({ isLeader }) => isLeader)!.server;
   const rival = (leader + 1) % 3;
   events.push(
-    { n, atUs, kind: "state", server: rival, term: 9, isLeader: false },
-    { n: n + 1, atUs, kind: "state", server: leader, term: 9, isLeader: false },
-    { n: n + 2, atUs, kind: "unmet", demand: "calm", servers: [leader], expected: "", got: "" },
+    { n, atUs, kind: "fire", server: rival, timer: 1 },
+    { n: n + 1, atUs, kind: "state", server: rival, term: 9, isLeader: false },
+    { n: n + 2, atUs, kind: "fire", server: leader, timer: 1 },
+    { n: n + 3, atUs, kind: "state", server: leader, term: 9, isLeader: false },
+    { n: n + 4, atUs, kind: "unmet", demand: "calm", servers: [leader], expected: "", got: "" },
   );
-  expect(storyOf(events).at(-1)).toBe(`Then S${leader} steps down, because S${rival} has begun term 9.`);
+  expect(storyOf(events).at(-1)).toBe(`Then S${leader} steps down.`);
 });
 
 test("export replaces no file, and takes no list with too many servers", async () => {

@@ -77,14 +77,17 @@ function deposalIn({ events, states }: StoryRun): EventOf<"state"> | undefined {
 function deposalLines(run: StoryRun): StoryLine[] {
   const deposal = deposalIn(run);
   if (deposal === undefined) return [];
-  const { server, term } = deposal;
-  const first = run.states.find((state) => state.term === term)!;
-  const hasLedIt = run.states.some((state) => state.server === server && state.term === term && state.isLeader);
+  const rival = deposerOf(run, deposal);
   const cause =
-    hasLedIt || first.server === server
-      ? ""
-      : `, because ${run.name(first.server)} has begun ${run.numbers.term} ${term}`;
-  return [{ text: `Then ${run.name(server)} steps down${cause}.`, actions: [] }];
+    rival === undefined ? "" : `, because ${run.name(rival)} has reached ${run.numbers.term} ${deposal.term}`;
+  return [{ text: `Then ${run.name(deposal.server)} steps down${cause}.`, actions: [] }];
+}
+
+/** Returns the server whose message brings a leader into a later term. A leader may also start that term itself. */
+function deposerOf(run: StoryRun, deposal: EventOf<"state">): NodeId | undefined {
+  const sending = run.sendingOf(run.turnOf(deposal)?.trigger);
+  const isLater = deposal.term > run.stateBefore(deposal.server, deposal)!.term;
+  return isLater && sending && run.termAsOf(sending) === deposal.term ? sending.server : undefined;
 }
 
 function restartsIn(run: StoryRun, wait: readonly TraceEvent[]): string {

@@ -62,6 +62,11 @@ export class StoryRun extends TraceIndex {
     return this.states.findLast((state) => state.server === node && state.n < n);
   }
 
+  /** Returns the sender's term when it sent a message, or Infinity if it has none. */
+  termAsOf(send: EventOf<"send" | "answer">): number {
+    return this.states.findLast((state) => state.server === send.server && this.isUpTo(state, send))?.term ?? Infinity;
+  }
+
   /** Returns the servers that share a log with this one. */
   groupOf(server: NodeId): readonly NodeId[] {
     return this.run.facts.groups?.find(({ servers }) => servers.includes(server))?.servers ?? this.ids;
@@ -93,12 +98,8 @@ export class StoryRun extends TraceIndex {
     return state.term > term || (kind === "return" && election === "ask" && state.isLeader);
   }
 
-  private termAsOf(send: EventOf<"send">): number {
-    return this.states.findLast((state) => state.server === send.server && this.isUpTo(state, send))?.term ?? Infinity;
-  }
-
   /** A turn's `state` event comes after its sends, even if the change came first. */
-  private isUpTo(state: EventOf<"state">, send: EventOf<"send">): boolean {
+  private isUpTo(state: EventOf<"state">, send: TraceEvent): boolean {
     return state.n < send.n || this.turnOf(state) === this.turnOf(send);
   }
 }
