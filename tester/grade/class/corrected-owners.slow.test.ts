@@ -98,6 +98,29 @@ test("forgetting a wrong match empties its cell, but only until an export no lon
   expect(course.cells()).toEqual(["ann,0", "bob,0"]);
 });
 
+test("lost points leave a later export, although the export at the time was older than their import", async () => {
+  const course = courseWith({ "out/adjustments.csv": `${ADJUSTMENTS}cyd,1,Oral exam` });
+  await course.grade({ match: ["work=ann"] });
+  const imported = filesIn(join(course.root, "out"))["gradebook.csv"];
+  put(course.root, { "out/adjustments.csv": ADJUSTMENTS });
+  course.adjust();
+  await course.grade({ match: ["work=bob"] });
+  put(course.root, { "book.csv": imported });
+  course.adjust({ gradebook: course.gradebook });
+  expect(course.cells()).toEqual(["bob,2"]);
+});
+
+test("a complaint reaches a team that only a column of the Canvas export names", async () => {
+  const course = courseWith({
+    "book.csv":
+      "Student,SIS Login ID,Section,Team,Raft (41)\nPoints Possible,,,,3\nAnn A,ann,A,work,\nBob B,bob,B,work,\n",
+  });
+  await course.grade({ roster: undefined! });
+  put(course.root, { "out/adjustments.csv": `${ADJUSTMENTS}work,1,Complaint` });
+  course.adjust();
+  expect(course.cells()).toEqual(["work,3", "work,3"]);
+});
+
 test("points leave their old cell even if the new owner has another submission", async () => {
   const course = courseWith({ "class/bob/raft.py": "other" });
   await course.grade({ match: ["work=ann"] });

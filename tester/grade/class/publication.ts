@@ -89,11 +89,9 @@ export class Publication {
     this.timelines = timelines;
     this.backup = new Backup(out);
     this.outputs = new Outputs(out, past.written, this.backup, inputs);
-    this.gradebook = this.fillGradebook(known, earlier ?? past);
-    // A complaint fills in the folder's own gradebook, which doesn't show what the export has.
-    const isExportRead = this.gradebook !== undefined && options.gradebook === memory.choices.gradebook;
-    const unseen = isExportRead ? undefined : (earlier ?? past).memory?.lostPoints;
-    const lostPoints = new Map([...(unseen ?? []), ...(this.gradebook?.lostPoints ?? [])]);
+    const isOwnOutput = options.gradebook !== memory.choices.gradebook;
+    this.gradebook = this.fillGradebook({ ...known, isOwnOutput }, earlier ?? past);
+    const lostPoints = this.gradebook?.lostPoints ?? (earlier ?? past).memory?.lostPoints;
     this.changedCells = this.gradebook ? changedCells(join(out, GRADEBOOK_FILE), this.gradebook.csv, options) : [];
     this.files = new Map([
       [MEMORY_FILE, memoryText({ ...memory, lostPoints }, out)],
@@ -162,7 +160,7 @@ export class Publication {
   }
 
   private fillGradebook(
-    known: Pick<GradebookOptions, "held" | "undecided">,
+    known: Pick<GradebookOptions, "held" | "undecided" | "isOwnOutput">,
     past: EarlierGrading,
   ): FilledGradebook | undefined {
     const { graded } = this;

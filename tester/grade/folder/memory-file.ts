@@ -50,7 +50,7 @@ const fileSchema = z.object({
   unnamed: z.array(z.string()).optional(),
   firstParts: z.array(z.string()).optional(),
   carried: z.array(z.tuple([z.string(), z.array(adjustmentSchema)])).optional(),
-  lostPoints: z.array(z.tuple([z.string(), z.number()])).optional(),
+  lostPoints: z.array(z.tuple([z.string(), z.object({ points: z.number(), wasExported: z.boolean() })])).optional(),
 });
 
 /**

@@ -69,19 +69,21 @@ const FOR_IMPORTER = ["endoflineindicator", "lastdownloadedfromthiscourse"];
 /**
  * Returns the columns that an import needs beside the assignment's. Any other column would overwrite newer grades or
  * notes on the platform with those of the export.
+ *
+ * @param isRoster whether only this table says who owns some submission
  */
-export function columnsBeside(table: Table, assignment: Column): Column[] {
+export function columnsBeside(table: Table, assignment: Column, isRoster: boolean): Column[] {
   const { columns, rows } = table;
   const section = table.columnsOf("section").at(0);
-  // Canvas reads the columns up to the section by their position (lib/gradebook_importer.rb).
-  if (assignmentIn(assignment.name) !== undefined && section !== undefined)
-    return columns.filter(
-      (column) => isIdentity(column) || (column.index <= section.index && !assignmentIn(column.name)),
-    );
-  // Blackboard translates the names of the student's columns, which come before the first grade.
-  const firstGrade = columns.findIndex(({ name }) => BLACKBOARD.test(name));
   // A complaint fills in the written file again, so that needs the teams and the maximum.
   const read = [...PERSONAL, "most" as const].flatMap((meaning) => table.columnsOf(meaning));
+  if (assignmentIn(assignment.name) !== undefined && section !== undefined) {
+    // Canvas reads the columns up to the section by their position, and imports the rest (lib/gradebook_importer.rb).
+    const isKept = (column: Column): boolean => column.index <= section.index || (isRoster && read.includes(column));
+    return columns.filter((column) => isIdentity(column) || (isKept(column) && !assignmentIn(column.name)));
+  }
+  // Blackboard translates the names of the student's columns, which come before the first grade.
+  const firstGrade = columns.findIndex(({ name }) => BLACKBOARD.test(name));
   const isNeeded = (column: Column): boolean =>
     column.index < firstGrade ||
     read.includes(column) ||

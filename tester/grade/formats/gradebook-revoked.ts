@@ -13,8 +13,15 @@ import type { ColumnPoints } from "./gradebook-column";
 import { assign, whyNoGrade, type GradebookEntry, type MatchOptions } from "./gradebook-students";
 import { hasSetTotal } from "../hand-graded";
 
-/** The points that students had in the gradebook before they lost their grades, by each student's label. */
-export type LostPoints = ReadonlyMap<string, number>;
+interface LostGrade {
+  /** What the student had in the gradebook. */
+  points: number;
+  /** Whether an export has had these points since she lost them. */
+  wasExported: boolean;
+}
+
+/** By each student's label. */
+export type LostPoints = ReadonlyMap<string, LostGrade>;
 
 export interface RevokedOptions extends MatchOptions, Pick<Choices, "match"> {
   /** The folder's last grades, and the options that placed them. */
@@ -43,10 +50,22 @@ export function lostPointsOf(
       const is = current.get(was.submission);
       const hasMoved = inNewRows.has(was.submission) || isTakenAway(was, is, options);
       const isLost = namesIn(entry).includes(was.submission) ? hasSetTotal(was) && !hasSetTotal(is!) : hasMoved;
-      if (isLost) lost.set(fullLabelOf(entry), points.valueAt(entry.rows[0], sheetOf(was)));
+      if (isLost)
+        lost.set(fullLabelOf(entry), { points: points.valueAt(entry.rows[0], sheetOf(was)), wasExported: false });
     }
   }
   return lost;
+}
+
+/**
+ * Returns the losses to remember after an export. One is settled when its points have been in an export and are gone.
+ * An export that merely lacks them may be older than their import.
+ *
+ * @param exported the labels of the students whose cells have the lost points
+ */
+export function unsettled(lost: LostPoints, exported: readonly string[]): LostPoints {
+  const open = [...lost].filter(([label, { wasExported }]) => exported.includes(label) || !wasExported);
+  return new Map(open.map(([label, { points }]) => [label, { points, wasExported: exported.includes(label) }]));
 }
 
 function namesIn({ grades }: GradebookEntry): string[] {

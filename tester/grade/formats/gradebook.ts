@@ -13,7 +13,7 @@ import { LabNames } from "../roster/table/lab-columns";
 import { currentCourse } from "../../course/course";
 import { labNames } from "../../course/registry";
 import { labsIn } from "../../course/choose-tests";
-import { lostPointsOf, type LostPoints, type RevokedOptions } from "./gradebook-revoked";
+import { lostPointsOf, unsettled, type LostPoints, type RevokedOptions } from "./gradebook-revoked";
 
 export { studentsIn } from "./gradebook-students";
 
@@ -22,6 +22,8 @@ export interface GradebookOptions extends RevokedOptions {
   gradebookColumn?: string | undefined;
   /** Whether the grades are scaled to the column's maximum. By default, the course's `defaults` decide. */
   isScaled?: boolean | undefined;
+  /** True if the file is the folder's own gradebook, which doesn't show what the platform has. */
+  isOwnOutput?: boolean;
 }
 
 export interface FilledGradebook {
@@ -34,7 +36,7 @@ export interface FilledGradebook {
   /** The number of grades written. A team's grade counts once. */
   filled: number;
   isForMoodle: boolean;
-  /** The lost points that the export still has. */
+  /** The lost points that the platform may still have. */
   lostPoints: LostPoints;
 }
 
@@ -74,7 +76,9 @@ export function fillGradebook(
   const { strays, guesses } = assign(grades, entries, options);
   const lostPoints = lostPointsOf(grades, entries, points, options);
   // Any other value was entered on the platform, and stays.
-  const stale = entries.filter((entry) => points.earlierAt(entry.rows[0]) === lostPoints.get(fullLabelOf(entry)));
+  const stale = entries.filter(
+    (entry) => points.earlierAt(entry.rows[0]) === lostPoints.get(fullLabelOf(entry))?.points,
+  );
   const fill = (entry: GradebookEntry, row: Row) => {
     const isNewlyLost = lostPoints.has(fullLabelOf(entry)) && !options.lostPoints?.has(fullLabelOf(entry));
     const isLost = stale.includes(entry) || (isNewlyLost && table.peek(row, column) === "");
@@ -85,8 +89,9 @@ export function fillGradebook(
   const identity = student
     ? [student]
     : [...IDENTITY, "team" as const, "submission" as const].flatMap((each) => table.columnsOf(each));
+  const isRoster = entries.some((entry) => entry.grades.some(({ students = [] }) => students.length === 0));
   return {
-    csv: csvWith(table, columnsToWrite(target, student), written),
+    csv: csvWith(table, columnsToWrite(target, student, isRoster), written),
     summary: table.summary([...identity, column, ...table.columnsOf("most"), ...(worksheet?.columns ?? [])]),
     notes: [
       ...grades.slice(0, 1).flatMap((grade) => points.notesFor(sheetOf(grade))),
@@ -96,7 +101,7 @@ export function fillGradebook(
       ...grades.slice(0, 1).flatMap((grade) => otherLabNotes(column, grade)),
     ],
     guesses,
-    lostPoints: new Map(stale.map((entry) => [fullLabelOf(entry), points.earlierAt(entry.rows[0])])),
+    lostPoints: options.isOwnOutput ? lostPoints : unsettled(lostPoints, stale.map(fullLabelOf)),
     isForMoodle: worksheet !== undefined,
     filled: new Set(written.filter(({ entry }) => !whyNoGrade(entry)).map(({ entry }) => entry.grades[0])).size,
   };
@@ -197,11 +202,15 @@ function outdatedNotes(entries: readonly GradebookEntry[]): string[] {
   ];
 }
 
-function columnsToWrite({ table, column, worksheet }: TargetColumn, student: Column | undefined): readonly Column[] {
+function columnsToWrite(
+  { table, column, worksheet }: TargetColumn,
+  student: Column | undefined,
+  isRoster: boolean,
+): readonly Column[] {
   // Moodle's worksheet and GitHub Classroom's export have only one assignment.
   const isWorksheet = worksheet !== undefined && worksheet.columns.length > 0;
   if (isWorksheet || (column.meaning === "grade" && table.columnsOf("most").length === 1)) return table.columns;
-  const kept = new Set([column, student, ...columnsBeside(table, column)]);
+  const kept = new Set([column, student, ...columnsBeside(table, column, isRoster)]);
   return table.columns.filter((each) => kept.has(each));
 }
 
