@@ -1,6 +1,5 @@
 import { programOf, raftWith } from "../engine/realm/lone-server.fixture";
 import { LoadedProgram } from "../engine/realm/realm";
-import type { ExplainedResult } from "../explain/explain";
 import { Tally } from "../run/order/tally";
 import { perform } from "../run/perform";
 import { outcomeWith, resultWith, VIOLATION } from "../run/result.fixture";
@@ -31,7 +30,7 @@ async function runsWithin(cpuMs: number): Promise<number> {
     { seeds: [1] },
     { rules: { credit: "all" }, stopsAt: "any failure" },
   );
-  const shrink = firstFailureShrinker(([first]) => first, SILENT);
+  const shrink = firstFailureShrinker(() => true, SILENT);
   await shrink([tally.resultOf(reply)], runner, cpuMs);
   return runs;
 }
@@ -42,8 +41,8 @@ test("the search times out even if no run is ever scheduled", async () => {
   const stuck: Runner = { run: () => new Promise(() => undefined), beside: () => stuck, close: () => undefined };
   const shown = outcomeWith({ verdict: "fail", violation: VIOLATION, cpuMs: 1 });
   const failed = resultWith([shown], { trace: "" });
-  const shrink = firstFailureShrinker(() => failed as ExplainedResult, SILENT);
-  expect(await shrink([], stuck, 20)).toBeUndefined();
+  const shrink = firstFailureShrinker(() => true, SILENT);
+  expect(await shrink([failed], stuck, 20)).toBeUndefined();
 });
 
 test("shrinking stops when its CPU time is spent, and doesn't begin without time for one run", async () => {

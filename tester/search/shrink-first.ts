@@ -4,13 +4,12 @@ import { GivenUp } from "../base/fault";
 import { SHRINK_TRACE_MAX, SHRINK_WITHIN_S } from "../run/limits";
 import { isStuck } from "../run/order/early-stop";
 import { SearchBudget } from "../run/search/budget";
-import type { Smaller } from "../run/result";
+import type { ScenarioResult, Smaller } from "../run/result";
 import type { FailureShrinker } from "../run/suite/options";
 import type { Runner } from "../run/runner";
 import type { SearchPlan } from "../run/search/search";
 import { parseToken } from "../course/token";
 import type { RunName } from "../course/run-name";
-import { withRunReport, type ExplainedResult } from "../explain/explain";
 
 /** Once the time is up, the smallest list so far gets this share of it to be confirmed. */
 const CONFIRMING_SHARE = 0.2;
@@ -21,16 +20,16 @@ interface ShrinkListener {
 }
 
 /**
- * Returns a shrinker that handles only one failure: the one that `choose` picks in the first failing lab part. The
+ * Returns a shrinker that handles only one failure: the one that `isChosen` picks in the first failing lab part. The
  * search ends after {@link SHRINK_WITHIN_S}.
  */
 export function firstFailureShrinker(
-  choose: (failed: readonly ExplainedResult[]) => ExplainedResult | undefined,
+  isChosen: (failed: ScenarioResult) => boolean,
   listener: ShrinkListener,
 ): FailureShrinker {
   let isFirst = true;
   return async (failed, pool, cpuMs) => {
-    const chosen = isFirst ? choose(failed.map(withRunReport)) : undefined;
+    const chosen = isFirst ? failed.find(isChosen) : undefined;
     isFirst = false;
     const { shown, trace } = chosen ?? {};
     // An endless loop needs no explanation, and long traces take too long to shrink.
@@ -43,7 +42,7 @@ export function firstFailureShrinker(
     const smaller = await shrinkInTime(parseToken(shown.token)!, pool, cpuMs);
     if (smaller === undefined) return undefined;
     listener.foundSmaller(smaller.token);
-    return { ...failed.find((each) => each.shown === shown)!, smaller };
+    return { ...chosen!, smaller };
   };
 }
 

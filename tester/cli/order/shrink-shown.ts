@@ -15,7 +15,7 @@ function note(text: Shown): void {
 
 /** @param first returns the failure that is shown to the student */
 export function shrinkShown(first: () => ScenarioResult | undefined): FailureShrinker {
-  const shrink = firstFailureShrinker((failed) => failed.find(({ shown }) => shown?.token === first()?.shown?.token), {
+  const shrink = firstFailureShrinker(({ shown }) => shown?.token === first()?.shown?.token, {
     begins: () => note(line`Looking for a counterexample for up to ${SHRINK_WITHIN_S} s …`),
     foundSmaller: (token) => keepToken(token, failuresFolder()),
   });
