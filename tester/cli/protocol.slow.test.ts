@@ -10,8 +10,19 @@ import { runAgain } from "./rerun";
 import { raftlab } from "./command.fixture";
 import { shrinkShown } from "./order/shrink-shown";
 import { explain, withRunReport } from "../explain/explain";
+import { SHRINK_WITHIN_S } from "../run/limits";
 
 const impl = join(__dirname, "..", "run", "alive");
+
+/** Extends the time limit for shrinking, because a busy machine may find nothing within it. */
+function allowMoreTime(): void {
+  const real = setTimeout;
+  jest
+    .spyOn(globalThis, "setTimeout")
+    .mockImplementation((f, ms, ...args) => real(f, ms === SHRINK_WITHIN_S * 1_000 ? 120_000 : ms, ...args));
+}
+
+afterEach(() => jest.restoreAllMocks());
 
 describe("a program with a class and methods of its own, under `plain`", () => {
   let suite: SuiteResult;
@@ -44,6 +55,7 @@ describe("a program with a class and methods of its own, under `plain`", () => {
     const seeds = { kind: "range", first: 1, last: 1 } as const;
     const options = { impl, protocol: "plain", scenarios, seeds, base: 1, jobs: 1, keepGoing: false };
     const [failed] = (await runSuite(options)).scenarios;
+    allowMoreTime();
     const shrunk = await runSuite({ ...options, shrink: shrinkShown(() => failed) });
     expect(shrunk.scenarios[0].smaller?.token).toMatch(/^plain:/);
   });

@@ -1,8 +1,16 @@
 /** Settings for the kit's own suites that jest's configuration can't hold. */
 import { optimizeLate } from "../base/platform/optimize-late";
+import { IS_LONG } from "./sample.fixture";
 
 // jest has one `testTimeout` for all projects, and the students' tests need a shorter one.
 jest.setTimeout(600_000);
 
 // Each suite loads its modules anew. V8's other options are in the npm script `jest:kit`.
 optimizeLate();
+
+// Only a long run draws new inputs, so that a commit that passes CI once passes it always.
+jest.doMock("fast-check", () => {
+  const fc = jest.requireActual<typeof import("fast-check")>("fast-check");
+  if (!IS_LONG) fc.configureGlobal({ seed: 1 });
+  return fc;
+});
