@@ -65,6 +65,16 @@ test("a folder that takes over from another one empties the same cells", async (
   expect(filesIn(out)["gradebook.csv"]).toBe(BOOK.replace("bob,", "bob,2"));
 });
 
+test("a merged folder empties the same cells as its shards", async () => {
+  const course = courseWith();
+  await course.grade({ match: ["work=ann"] });
+  course.importAndExport();
+  await course.grade({ match: ["work=bob"] });
+  const out = join(course.root, "merged");
+  mergeFolders([join(course.root, "out")], { out }, noListener);
+  expect(filesIn(out)["gradebook.csv"]).toBe(BOOK.replace("bob,", "bob,2"));
+});
+
 test("a first merge takes no grade away", async () => {
   const course = courseWith({ "class/bob/raft.py": "", "book.csv": BOOK.replace("bob,", "bob,0") });
   await course.grade({ roster: undefined!, gradebookMatch: ["bob=ann"] });
@@ -85,7 +95,7 @@ test("an open submission's cell is emptied if its total is replaced by added poi
   expect(course.cells()).toEqual(["ann,0"]);
 });
 
-test("forgetting a wrong match empties its cell, but only until an export no longer has the points", async () => {
+test("forgetting a wrong match empties its cell, but only until the points have left the exports", async () => {
   const course = courseWith({ "class/bob/raft.py": "" });
   await course.grade({ roster: undefined!, gradebookMatch: ["bob=ann"] });
   course.importAndExport();
@@ -110,15 +120,16 @@ test("lost points leave a later export, although the export at the time was olde
   expect(course.cells()).toEqual(["bob,2"]);
 });
 
-test("a complaint reaches a team that only a column of the Canvas export names", async () => {
-  const course = courseWith({
-    "book.csv":
-      "Student,SIS Login ID,Section,Team,Raft (41)\nPoints Possible,,,,3\nAnn A,ann,A,work,\nBob B,bob,B,work,\n",
-  });
-  await course.grade({ roster: undefined! });
+test.each([
+  ["work", { roster: undefined! }],
+  ["Kites", { gradebookMatch: ["work=Kites"] }],
+])("a complaint reaches the team %s, which only a column of the Canvas export names", async (team, options) => {
+  const header = "Student,SIS Login ID,Section,Team,Raft (41)\nPoints Possible,,,,3\n";
+  const course = courseWith({ "book.csv": `${header}Ann A,ann,A,${team},\nBob B,bob,B,${team},\n` });
+  await course.grade(options);
   put(course.root, { "out/adjustments.csv": `${ADJUSTMENTS}work,1,Complaint` });
   course.adjust();
-  expect(course.cells()).toEqual(["work,3", "work,3"]);
+  expect(course.cells()).toEqual([`${team},3`, `${team},3`]);
 });
 
 test("points leave their old cell even if the new owner has another submission", async () => {
@@ -147,6 +158,7 @@ test("a grade that was entered on the platform stays, and so does that of a miss
   await course.grade({ match: ["work=bob"] });
   expect(course.cells()).toEqual(["ann,1", "bob,2", "cyd,0.00"]);
   expect(course.said()).not.toContain("The cell of Cyd");
+  expect(course.said()).toContain("Ann A has no submission, so the cell is unchanged. It still has 1 point.");
 });
 
 test("an absent student's points leave a new export once her row is removed", async () => {

@@ -60,7 +60,8 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     const contents = { graded, timelines, held: authorsIn(graded, memory.choices) };
     // A table of adjustments may have changed since the shards were graded.
     const before = now.before ?? { ...graded, grades: found.grades };
-    const publication = new Publication(contents, wanted, { ...now, before }, listener);
+    const earlier = { ...now, before, memory: now.memory ?? memory };
+    const publication = new Publication(contents, wanted, earlier, listener);
     gatherSubmissions(folders, held.copies.path, grades);
     const journal = new GradeJournal(join(out, JOURNAL_FILE));
     for (const folder of folders) journal.takeOver(join(folder, JOURNAL_FILE));
@@ -77,12 +78,13 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   }
 }
 
-/** The merged folder remembers the first shard's options, and the matches of all shards. */
+/** The merged folder remembers the first shard's options, and the matches and lost grades of all shards. */
 function memoryOf(shards: readonly Shard[]): RememberedOptions {
   const first = shards[0].memory!;
   const matches = joinLists(shards.map(({ memory }) => memory!.choices));
   return {
     ...first,
+    lostPoints: new Map(shards.flatMap(({ memory }) => [...(memory!.lostPoints ?? [])])),
     choices: choicesIn({ ...first.choices, ...matches, shard: undefined, showHiddenRuns: undefined }),
   };
 }

@@ -168,7 +168,7 @@ export class Publication {
     if (options.gradebook === undefined) return undefined;
     return filledGradebook(options.gradebook, graded.grades, {
       ...options,
-      earlier: past.before && { grades: past.before.grades, choices: past.memory?.choices ?? this.options },
+      earlier: past.before && { grades: past.before.grades, choices: past.memory!.choices },
       lostPoints: past.memory?.lostPoints,
       hasLateRoster: graded.absent !== undefined && (graded.provenance?.late?.percentADay ?? 0) > 0,
     });

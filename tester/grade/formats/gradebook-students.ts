@@ -178,6 +178,16 @@ export function assign(
   return { strays, guesses };
 }
 
+/** Whether only the gradebook says who owns one of the grades in its entries, or who is on that team. */
+export function servesAsRoster(entries: readonly GradebookEntry[], { gradebookMatch }: MatchOptions): boolean {
+  const directory = new Directory(entries);
+  const confirmed = new Confirmed("--gradebook-match", gradebookMatch);
+  const isTeam = (who: string | undefined): boolean => who !== undefined && directory.team(who).length > 0;
+  return entries
+    .flatMap(({ grades }) => grades)
+    .some(({ submission, students = [] }) => students.length === 0 || isTeam(confirmed.of(submission)));
+}
+
 /** Marks the entries of the students who have several submissions in the roster. */
 function countSubmissions(
   directory: Directory<GradebookEntry>,

@@ -33,7 +33,7 @@ test("canvas.csv: one column is filled, and the other assignments are dropped", 
   expect(filled).toBe(2);
   expect(notes).toEqual([
     'Hopper, "Amazing" Grace had 3, which is replaced by 100.',
-    "תלמיד has no grade yet, so the cell is unchanged.",
+    "תלמיד has no grade yet, so the cell is unchanged. It still has 7 points.",
     "Late Comer has no submission, so the cell is unchanged.",
     "The submission nobody matches no student in the gradebook.",
   ]);

@@ -8,12 +8,20 @@ import { listOf, type Column, type TableSource, type Table } from "../roster/tab
 import { sheetLines, sheetOf } from "../sheet";
 import { columnsBeside, columnToFill, ColumnPoints } from "./gradebook-column";
 import { withSheet, Worksheet } from "./gradebook-moodle";
-import { assign, openGradebook, teamNotes, whyNoGrade, type GradebookEntry } from "./gradebook-students";
+import {
+  assign,
+  openGradebook,
+  servesAsRoster,
+  teamNotes,
+  whyNoGrade,
+  type GradebookEntry,
+} from "./gradebook-students";
 import { LabNames } from "../roster/table/lab-columns";
 import { currentCourse } from "../../course/course";
 import { labNames } from "../../course/registry";
 import { labsIn } from "../../course/choose-tests";
 import { lostPointsOf, unsettled, type LostPoints, type RevokedOptions } from "./gradebook-revoked";
+import { counted } from "../../base/text/counted";
 
 export { studentsIn } from "./gradebook-students";
 
@@ -89,9 +97,8 @@ export function fillGradebook(
   const identity = student
     ? [student]
     : [...IDENTITY, "team" as const, "submission" as const].flatMap((each) => table.columnsOf(each));
-  const isRoster = entries.some((entry) => entry.grades.some(({ students = [] }) => students.length === 0));
   return {
-    csv: csvWith(table, columnsToWrite(target, student, isRoster), written),
+    csv: csvWith(table, columnsToWrite(target, student, servesAsRoster(entries, options)), written),
     summary: table.summary([...identity, column, ...table.columnsOf("most"), ...(worksheet?.columns ?? [])]),
     notes: [
       ...grades.slice(0, 1).flatMap((grade) => points.notesFor(sheetOf(grade))),
@@ -138,7 +145,10 @@ function filledRow(entry: GradebookEntry, row: Row, target: TargetColumn): Pick<
   const { column, points, worksheet } = target;
   const { label, grades } = entry;
   const left = whyLeft(entry, row, target);
-  if (left !== undefined) return { texts: new Map(), notes: [left] };
+  if (left !== undefined) {
+    const kept = points.earlierAt(row);
+    return { texts: new Map(), notes: [kept > 0 ? `${left} It still has ${counted(kept, "point")}.` : left] };
+  }
   const sheet = sheetOf(grades[0]);
   const value = points.valueAt(row, sheet);
   const maximum = points.maximumAt(row) ?? sheet.points;
