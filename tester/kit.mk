@@ -49,10 +49,11 @@ test: packages ## run make check, and the main tasks end to end
 test-all: packages ## run make test and the slow tests, as CI does
 	@npm run --silent test -- $(ARGS) --selectProjects slow
 
-# The long suites, and those that otherwise run only a sample of their cases.
+# The long suites, and those that otherwise run only a sample of their cases or a fixed seed.
 test-long: build ## run the tests that are too slow for CI
 	@LONG_TESTS=1 $(JEST) $(ARGS) --findRelatedTests tester/dev/sample.fixture.ts \
-	  $$(find tester solutions-private -name '*.long.test.ts')
+	  $$(find tester solutions-private -name '*.long.test.ts') \
+	  $$(grep -rl --include='*.test.ts' '"fast-check"' tester solutions-private)
 
 check-judge: build ## run the fast tests of the code that decides a grade
 	@$(JEST) 'tester/(score|engine|laws|protocols|stories|course|submission|run|go|grade)/' \

@@ -8,7 +8,7 @@ jest.setTimeout(600_000);
 // Each suite loads its modules anew. V8's other options are in the npm script `jest:kit`.
 optimizeLate();
 
-// Only a long run draws new inputs, so that a commit that passes CI once passes it always.
+// Only a long run draws new inputs, so that CI's result doesn't depend on chance.
 jest.doMock("fast-check", () => {
   const fc = jest.requireActual<typeof import("fast-check")>("fast-check");
   if (!IS_LONG) fc.configureGlobal({ seed: 1 });
