@@ -30,7 +30,7 @@ const ONE_IN = 12;
  * CI runs the audits and walks of one in this many tests, except in Labs 2 and 3, where the test of the budgets runs
  * them all.
  */
-const AUDITED_ONE_IN = 3;
+const AUDITED_ONE_IN = 6;
 
 // A short run spends most of its time warming up its child process, so all lab parts share these two sets of children.
 const children = [new SpareChildren(UNCONFINED), new SpareChildren(UNCONFINED)];

@@ -1,21 +1,26 @@
-/** Runs each Go service once. versioned.long.test.ts has the remaining tests. */
+/** Runs a sample of the Go services once. versioned.long.test.ts has the remaining tests. */
 import { HAS_GO } from "../forms.fixture";
 import { controller, importing, replica, rsm } from "./form-files";
 import { outcomeOf } from "./runs.fixture";
 import { WRONG_FORMS } from "./wrong-forms";
-import { extraTest } from "../../../tester/dev/sample.fixture";
+import { extraTest, sampleOf } from "../../../tester/dev/sample.fixture";
 
 const withGo = HAS_GO ? test : test.skip;
 const extraWithGo = HAS_GO ? extraTest : test.skip;
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
-withGo.each([
-  [2026, "1a/lost-reply/1"],
-  [2025, "1b/lost-reply-of-acquire/1"],
-  [2025, "4a/leader-partition/1"],
-  [2026, "4c/restart/1"],
-  [2025, "5b/lost-replies-of-the-store/1"],
-] as const)("the %i edition passes %s", async (year, token) => {
+withGo.each(
+  sampleOf(
+    [
+      [2026, "1a/lost-reply/1"],
+      [2025, "1b/lost-reply-of-acquire/1"],
+      [2025, "4a/leader-partition/1"],
+      [2026, "4c/restart/1"],
+      [2025, "5b/lost-replies-of-the-store/1"],
+    ] as const,
+    2,
+  ),
+)("the %i edition passes %s", async (year, token) => {
   const { verdict, violation } = await outcomeOf(year, token);
   expect([verdict, violation]).toEqual(["pass", undefined]);
 });

@@ -69,7 +69,8 @@ test("a program that fails less often in shared realms, and in another way, gain
   expect(await gradeWith(moody("Object.isFrozen(Object)"))).toEqual(await gradeWith(moody("Object.isFrozen({})")));
 });
 
-describe.each([24, 26])("on Node %i", (major) => {
+// That suite already runs on this Node.
+describe.each([24, 26].filter((major) => major !== parseInt(process.versions.node)))("on Node %i", (major) => {
   const node = join(kitRoot(), ".raftlab", "nodes", "node_modules", `node${major}`, "bin", "node");
 
   (existsSync(node) ? test : test.skip)("a Raft that never saves finds no place to stash its state", () => {

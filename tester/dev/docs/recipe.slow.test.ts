@@ -6,7 +6,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { toyRaft } from "../../run/toy.fixture";
-import { sampleOf } from "../sample.fixture";
+import { longTests } from "../sample.fixture";
 import { KitCopy } from "./kit-copy";
 import { examplesIn, follow, recipeIn } from "./recipe";
 
@@ -52,7 +52,6 @@ beforeAll(() => {
   addToy("idle", toyRaft(""));
   addToy("eager", toyRaft("").replace("kill()", "campaign(ms: number): void { console.log(ms + 1); }\n  kill()"));
   addToy("bold", toyRaft("").replace("isLeader: false };", "isLeader: true };"));
-  execFileSync("npm", ["run", "--silent", "build"], { cwd: copy.root });
 });
 afterAll(() => copy.remove());
 
@@ -90,4 +89,10 @@ const USES: [title: string, args: string[], printed: RegExp][] = [
   ["a replica lacks the method", ["replay", "2b/severed/1", "--impl", "idle"], /class Raft has no method campaign/],
 ];
 
-test.each(sampleOf(USES, 2))("%s", (_title, args, printed) => expect(raftlab(...args)).toMatch(printed));
+longTests(() => {
+  beforeAll(() => {
+    execFileSync("npm", ["run", "--silent", "build"], { cwd: copy.root });
+  });
+
+  test.each(USES)("%s", (_title, args, printed) => expect(raftlab(...args)).toMatch(printed));
+});

@@ -1,9 +1,8 @@
 /** Tests that `raftlab fixed` distinguishes patches that fix a bug from patches that hide it. */
-import { sampleOf } from "../../../tester/dev/sample.fixture";
 import { allMutants } from "../../programs/bank";
 import { askAboutPatches, PATCHES, wordsSummary } from "./patched.fixture";
 
-test.each(sampleOf(["heartbeat-not-checked", "two-votes-a-term"], 2))(
+test.each(["heartbeat-not-checked", "two-votes-a-term"])(
   "raftlab fixed correctly classifies three patches to %s",
   async (name) => {
     const mutant = allMutants.find((each) => each.name === name)!;
