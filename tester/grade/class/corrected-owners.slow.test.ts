@@ -95,7 +95,7 @@ test("an open submission's cell is emptied if its total is replaced by added poi
   expect(course.cells()).toEqual(["ann,0"]);
 });
 
-test("forgetting a wrong match empties its cell, but only until the points have left the exports", async () => {
+test("forgetting a wrong match empties its cell, in whatever order the exports are read", async () => {
   const course = courseWith({ "class/bob/raft.py": "" });
   await course.grade({ roster: undefined!, gradebookMatch: ["bob=ann"] });
   course.importAndExport();
@@ -105,7 +105,7 @@ test("forgetting a wrong match empties its cell, but only until the points have 
     put(course.root, { "book.csv": book });
     course.adjust({ gradebook: course.gradebook });
   }
-  expect(course.cells()).toEqual(["ann,0", "bob,0"]);
+  expect(course.cells()).toEqual(["bob,0"]);
 });
 
 test("lost points leave a later export, although the export at the time was older than their import", async () => {
@@ -130,6 +130,44 @@ test.each([
   put(course.root, { "out/adjustments.csv": `${ADJUSTMENTS}work,1,Complaint` });
   course.adjust();
   expect(course.cells()).toEqual([`${team},3`, `${team},3`]);
+});
+
+type Course = ReturnType<typeof courseWith>;
+
+test.each<[string, (course: Course) => unknown]>([
+  [
+    "its points have changed",
+    ({ root, adjust }) => {
+      put(root, { "out/adjustments.csv": `${ADJUSTMENTS}work,1,Complaint` });
+      adjust();
+    },
+  ],
+  ["it was unmatched", ({ grade }) => grade({ forget: ["match"] })],
+  [
+    "it has moved without a gradebook",
+    ({ grade }) => grade({ gradebook: undefined!, forget: ["gradebook"], match: ["work=bob"] }),
+  ],
+])("an imported grade leaves the wrong cell although %s in between", async (_, between) => {
+  const course = courseWith();
+  await course.grade({ match: ["work=ann"] });
+  course.importAndExport();
+  await between(course);
+  await course.grade({ match: ["work=bob"] });
+  expect(course.cells()).toEqual([expect.stringMatching(/^bob,/)]);
+});
+
+test("a second merge names the options that it replaces", async () => {
+  const course = courseWith({ "newer.csv": BOOK });
+  await course.grade({ match: ["work=ann"] });
+  const out = join(course.root, "merged");
+  const note = jest.fn();
+  const merge = () => mergeFolders([join(course.root, "out")], { out }, { ...noListener, note });
+  merge();
+  merge();
+  expect(note.mock.calls.join()).not.toContain("replace");
+  course.adjust({ out, gradebook: join(course.root, "newer.csv") });
+  merge();
+  expect(note.mock.calls.join()).toContain("replace this folder's own: --gradebook");
 });
 
 test("points leave their old cell even if the new owner has another submission", async () => {

@@ -5,7 +5,7 @@ import { realPath } from "../../base/real-path";
 import { UsageError } from "../../base/usage-error";
 import { writeWholeFile } from "../../base/whole-file";
 import { withAdjustments } from "../folder/absentees";
-import { choicesIn } from "../options";
+import { argumentsOf, type Choices, choicesIn } from "../options";
 import type { RememberedOptions } from "../folder/memory-file";
 import { graderKit } from "../execute/grader-kit";
 import { mergeGrades, namesOf, type Merged } from "../merge";
@@ -60,7 +60,9 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     const contents = { graded, timelines, held: authorsIn(graded, memory.choices) };
     // A table of adjustments may have changed since the shards were graded.
     const before = now.before ?? { ...graded, grades: found.grades };
-    const earlier = { ...now, before, memory: now.memory ?? memory };
+    const placements = [...shards, now].flatMap((each) => each.memory?.placements ?? []);
+    const earlier = { ...now, before, memory: { ...(now.memory ?? memory), placements } };
+    tellReplacedOptions(now.memory?.choices ?? {}, memory.choices, listener);
     const publication = new Publication(contents, wanted, earlier, listener);
     gatherSubmissions(folders, held.copies.path, grades);
     const journal = new GradeJournal(join(out, JOURNAL_FILE));
@@ -78,15 +80,21 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   }
 }
 
-/** The merged folder remembers the first shard's options, and the matches and lost grades of all shards. */
+/** The merged folder remembers the first shard's options, and the matches of all shards. */
 function memoryOf(shards: readonly Shard[]): RememberedOptions {
   const first = shards[0].memory!;
   const matches = joinLists(shards.map(({ memory }) => memory!.choices));
   return {
     ...first,
-    lostPoints: new Map(shards.flatMap(({ memory }) => [...(memory!.lostPoints ?? [])])),
     choices: choicesIn({ ...first.choices, ...matches, shard: undefined, showHiddenRuns: undefined }),
   };
+}
+
+/** A command in the merged folder may have chosen a newer export, or corrected a match. */
+function tellReplacedOptions(own: Choices, merged: Choices, listener: Listener): void {
+  const [before, after] = [own, merged].map((choices) => argumentsOf(choices).map((words) => words.join(" ")));
+  const replaced = before.filter((option) => !after.includes(option));
+  tellList(listener.note, "The shards' options replace this folder's own", replaced.join(", "));
 }
 
 /** @throws UsageError if the folders belong to different classes, or if a shard is missing */

@@ -89,12 +89,11 @@ export class Publication {
     this.timelines = timelines;
     this.backup = new Backup(out);
     this.outputs = new Outputs(out, past.written, this.backup, inputs);
-    const isOwnOutput = options.gradebook !== memory.choices.gradebook;
-    this.gradebook = this.fillGradebook({ ...known, isOwnOutput }, earlier ?? past);
-    const lostPoints = this.gradebook?.lostPoints ?? (earlier ?? past).memory?.lostPoints;
+    this.gradebook = this.fillGradebook(known, earlier ?? past);
+    const placements = this.gradebook?.placements ?? (earlier ?? past).memory?.placements;
     this.changedCells = this.gradebook ? changedCells(join(out, GRADEBOOK_FILE), this.gradebook.csv, options) : [];
     this.files = new Map([
-      [MEMORY_FILE, memoryText({ ...memory, lostPoints }, out)],
+      [MEMORY_FILE, memoryText({ ...memory, placements }, out)],
       [GRADES_FILE, jsonFile(graded)],
       ["grades.csv", gradesCsv(graded.grades, graded.absent)],
       ...(graded.ledger === undefined ? [] : [[LEDGER_FILE, ledgerCsv(graded.ledger)] as const]),
@@ -160,7 +159,7 @@ export class Publication {
   }
 
   private fillGradebook(
-    known: Pick<GradebookOptions, "held" | "undecided" | "isOwnOutput">,
+    known: Pick<GradebookOptions, "held" | "undecided">,
     past: EarlierGrading,
   ): FilledGradebook | undefined {
     const { graded } = this;
@@ -169,7 +168,7 @@ export class Publication {
     return filledGradebook(options.gradebook, graded.grades, {
       ...options,
       earlier: past.before && { grades: past.before.grades, choices: past.memory!.choices },
-      lostPoints: past.memory?.lostPoints,
+      placements: past.memory?.placements,
       hasLateRoster: graded.absent !== undefined && (graded.provenance?.late?.percentADay ?? 0) > 0,
     });
   }

@@ -9,7 +9,7 @@ import { withFile } from "../../base/machine-error";
 import { adjustmentSchema, objectionIn } from "../result";
 import { CHOICES, textsOf, withValues, optionOf, type Choices, type ChoiceName, namesWith } from "../options";
 import type { Adjustment } from "../../score/corrections";
-import type { LostPoints } from "../formats/gradebook-revoked";
+import { placementSchema, type Placement } from "../formats/gradebook-placements";
 
 export const MEMORY_FILE = "grading.json";
 const FORMAT = "raftlab/grading/1";
@@ -33,7 +33,7 @@ export interface RememberedOptions {
   /** The adjustments that `--compare` or `merge` took from other folders, by submission. */
   carried?: ReadonlyMap<string, readonly Adjustment[]> | undefined;
   /** Keeps an export from bringing back a grade that was taken away. */
-  lostPoints?: LostPoints | undefined;
+  placements?: readonly Placement[] | undefined;
 }
 
 const fileSchema = z.object({
@@ -50,7 +50,7 @@ const fileSchema = z.object({
   unnamed: z.array(z.string()).optional(),
   firstParts: z.array(z.string()).optional(),
   carried: z.array(z.tuple([z.string(), z.array(adjustmentSchema)])).optional(),
-  lostPoints: z.array(z.tuple([z.string(), z.object({ points: z.number(), wasExported: z.boolean() })])).optional(),
+  placements: z.array(placementSchema).optional(),
 });
 
 /**
@@ -59,7 +59,7 @@ const fileSchema = z.object({
  * @param folder must exist
  */
 export function memoryText(
-  { choices, fromSettings, writtenDue, salt, unnamed, firstParts, carried, lostPoints }: RememberedOptions,
+  { choices, fromSettings, writtenDue, salt, unnamed, firstParts, carried, placements }: RememberedOptions,
   folder: string,
 ): string {
   const texts = textsOf(choices);
@@ -79,7 +79,7 @@ export function memoryText(
     unnamed,
     firstParts,
     carried: carried?.size ? [...carried] : undefined,
-    lostPoints: lostPoints?.size ? [...lostPoints] : undefined,
+    placements: placements?.length ? placements : undefined,
   });
 }
 
@@ -122,7 +122,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     unnamed = [],
     firstParts,
     carried,
-    lostPoints,
+    placements,
   } = read.data;
   const choices = storedChoices(texts, file, dropped);
   for (const name of namesWith("file")) {
@@ -140,6 +140,6 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     unnamed: CHOICES.filter((name) => unnamed.includes(name)),
     firstParts,
     carried: carried && new Map(carried),
-    lostPoints: lostPoints && new Map(lostPoints),
+    placements,
   };
 }

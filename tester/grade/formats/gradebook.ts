@@ -20,18 +20,16 @@ import { LabNames } from "../roster/table/lab-columns";
 import { currentCourse } from "../../course/course";
 import { labNames } from "../../course/registry";
 import { labsIn } from "../../course/choose-tests";
-import { lostPointsOf, unsettled, type LostPoints, type RevokedOptions } from "./gradebook-revoked";
+import { updatedPlacements, withdrawnPoints, type Placement, type PlacementOptions } from "./gradebook-placements";
 import { counted } from "../../base/text/counted";
 
 export { studentsIn } from "./gradebook-students";
 
-export interface GradebookOptions extends RevokedOptions {
+export interface GradebookOptions extends PlacementOptions {
   /** The column to fill. A Canvas column can be specified by either its name or its number. */
   gradebookColumn?: string | undefined;
   /** Whether the grades are scaled to the column's maximum. By default, the course's `defaults` decide. */
   isScaled?: boolean | undefined;
-  /** True if the file is the folder's own gradebook, which doesn't show what the platform has. */
-  isOwnOutput?: boolean;
 }
 
 export interface FilledGradebook {
@@ -44,8 +42,7 @@ export interface FilledGradebook {
   /** The number of grades written. A team's grade counts once. */
   filled: number;
   isForMoodle: boolean;
-  /** The lost points that the platform may still have. */
-  lostPoints: LostPoints;
+  placements: Placement[];
 }
 
 /** The column to fill, and what the gradebook says about it. */
@@ -82,14 +79,12 @@ export function fillGradebook(
   const points = new ColumnPoints(table, column, worksheet?.maximum ?? table.columnsOf("most").at(0), isScaled);
   const target = { table, column, points, worksheet };
   const { strays, guesses } = assign(grades, entries, options);
-  const lostPoints = lostPointsOf(grades, entries, points, options);
-  // Any other value was entered on the platform, and stays.
-  const stale = entries.filter(
-    (entry) => points.earlierAt(entry.rows[0]) === lostPoints.get(fullLabelOf(entry))?.points,
-  );
+  const placements = updatedPlacements(grades, entries, points, options);
   const fill = (entry: GradebookEntry, row: Row) => {
-    const isNewlyLost = lostPoints.has(fullLabelOf(entry)) && !options.lostPoints?.has(fullLabelOf(entry));
-    const isLost = stale.includes(entry) || (isNewlyLost && table.peek(row, column) === "");
+    const lost = whyNoGrade(entry) === undefined ? [] : withdrawnPoints(entry, placements);
+    const isNewlyLost = lost.length > withdrawnPoints(entry, options.placements).length;
+    // Any other value was entered on the platform, and stays.
+    const isLost = lost.includes(points.earlierAt(row)) || (isNewlyLost && table.peek(row, column) === "");
     return isLost ? emptiedRow(entry, row, target) : filledRow(entry, row, target);
   };
   const rows = entries.flatMap((entry) => entry.rows.map((row) => ({ entry, row, ...fill(entry, row) })));
@@ -108,7 +103,7 @@ export function fillGradebook(
       ...grades.slice(0, 1).flatMap((grade) => otherLabNotes(column, grade)),
     ],
     guesses,
-    lostPoints: options.isOwnOutput ? lostPoints : unsettled(lostPoints, stale.map(fullLabelOf)),
+    placements,
     isForMoodle: worksheet !== undefined,
     filled: new Set(written.filter(({ entry }) => !whyNoGrade(entry)).map(({ entry }) => entry.grades[0])).size,
   };
@@ -127,7 +122,7 @@ function emptiedRow(entry: GradebookEntry, row: Row, target: TargetColumn): Pick
   const texts = new Map([[column.index, ""]]);
   const feedback = worksheet?.feedback?.index;
   if (feedback !== undefined) texts.set(feedback, withSheet(row.cells.at(feedback)?.text ?? "", []));
-  const note = `${fullLabelOf(entry)} no longer has a grade, so the cell is now empty. If you imported the old one, remove it on the platform. To give this student other points, such as those that it replaced, use adjustments.csv.`;
+  const note = `${fullLabelOf(entry)} no longer has a grade, so the cell is now empty. If you imported the old one, remove it on the platform. To give this student points, such as those that it replaced, use adjustments.csv.`;
   return { texts, notes: [note] };
 }
 
