@@ -95,7 +95,7 @@ test("a story names the server whose message deposes a healthy leader", async ()
     expected: "",
     got: "",
   });
-  expect(storyOf(events).at(-1)).toBe("Then S2 steps down, because S1 has reached term 2.");
+  expect(storyOf(events).at(-1)).toBe("Then S2, which leads term 1, steps down, because S1 has reached term 2.");
 });
 
 test("a story doesn't blame a server whose term the leader hasn't heard of", async () => {
@@ -110,7 +110,7 @@ test("a story doesn't blame a server whose term the leader hasn't heard of", asy
     { n: n + 3, atUs, kind: "state", server: leader, term: 9, isLeader: false },
     { n: n + 4, atUs, kind: "unmet", demand: "calm", servers: [leader], expected: "", got: "" },
   );
-  expect(storyOf(events).at(-1)).toBe(`Then S${leader} steps down.`);
+  expect(storyOf(events).at(-1)).toBe(`Then S${leader}, which leads term 1, steps down.`);
 });
 
 test("export replaces no file, and takes no list with too many servers", async () => {

@@ -80,7 +80,9 @@ function deposalLines(run: StoryRun): StoryLine[] {
   const rival = deposerOf(run, deposal);
   const cause =
     rival === undefined ? "" : `, because ${run.name(rival)} has reached ${run.numbers.term} ${deposal.term}`;
-  return [{ text: `Then ${run.name(deposal.server)} steps down${cause}.`, actions: [] }];
+  const { term } = run.stateBefore(deposal.server, deposal)!;
+  const leader = `${run.name(deposal.server)}, which leads ${run.numbers.term} ${term},`;
+  return [{ text: `Then ${leader} steps down${cause}.`, actions: [] }];
 }
 
 /** Returns the server whose message brings a leader into a later term. A leader may also start that term itself. */
