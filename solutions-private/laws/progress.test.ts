@@ -89,6 +89,7 @@ describe("a server that isn't the leader has 1 s to reply, and 100 ms for a late
     ["got a request as a non-leader", 10, [DELIVER, { kind: "kill", server: G1, atMs: 10_500 }]],
     ["stopped being leader of term 3", 20, [LEADS, DELIVER, at(20_000, state(G1, 4, false))]],
     ["stopped being leader of term 3", 20, [LEADS, DELIVER, at(20_000, state(G1, 4, true))]],
+    ["stopped being leader of term 3", 20, [DELIVER, LEADS, at(20_000, state(G1, 4, false)), state(G1, 5, true)]],
     ["was killed", 20, [LEADS, DELIVER, { kind: "kill", server: G1, atMs: 20_000 }]],
     [
       "got a request as a non-leader",
@@ -114,6 +115,7 @@ describe("a server that isn't the leader has 1 s to reply, and 100 ms for a late
 
   test.each<[string, TimedEventData[], string]>([
     ["it leads", [LEADS, DELIVER, { kind: "resume", server: G1 }], "S.put"],
+    ["it becomes leader in time", [DELIVER, LEADS], "S.put"],
     ["it has replied", [DELIVER, { kind: "answer", server: G1, to: C0, call: 0, reply: "{}" }], "S.put"],
     ["it has crashed", [DELIVER, crash(G1)], "S.put"],
     ["it has restarted", [DELIVER, boot(G1)], "S.put"],

@@ -75,3 +75,11 @@ test("the version-based linearizability check agrees with the general search", (
   expect(wrong).toBeGreaterThan(200);
   expect(wrong).toBeLessThan(1_300);
 });
+
+test("it accepts every linearizable history whose puts guess their versions, as those of a walk do", () => {
+  const guess = fc.tuple(step, fc.integer({ min: -3, max: 1 })).map(([each, age]) => ({ ...each, age }));
+  const histories = fc
+    .sample(fc.array(guess, { minLength: 60, maxLength: 90 }), { numRuns: 500, seed: 1 })
+    .map((steps) => historyOf(steps.filter(({ fault }) => fault > 2)));
+  expect(histories.find((history) => breaks(versionsAreLinearizable(), history))).toBeUndefined();
+});

@@ -64,6 +64,7 @@ describe("a clerk's result", () => {
   test.each([
     put(["ErrWrongLeader", "OK"], "OK"),
     put(["ErrNoKey"], "ErrNoKey"),
+    put(["(OK)", "ErrNoKey"], "ErrNoKey"),
     put(["ErrVersion"], "ErrVersion"),
     put(["(OK)", "ErrVersion"], "ErrMaybe"),
     put(["ErrNoKey", "ErrNoKey"], "ErrMaybe"),

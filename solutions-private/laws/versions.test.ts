@@ -12,6 +12,13 @@ class Key extends Script {
     return this.begin(C0, "put", "k", value, version).end(C0, result);
   }
 
+  /** The first attempt is still in the network when the second finds no key. */
+  retriedPut(value: string, version: number): this {
+    const args = { key: "k", value, version };
+    this.begin(C0, "put", "k", value, version).send(C0, STORE, "Store.put", args);
+    return this.call(C0, STORE, "Store.put", args, NO_KEY).end(C0, "ErrNoKey");
+  }
+
   get(value?: string, version = 1): this {
     return this.begin(C1, "get", "k").end(C1, value === undefined ? NO_KEY : { ...OK, value, version });
   }
@@ -30,6 +37,8 @@ test.each([
   ["a put on a missing key", empty().put("a", 1, "ErrNoKey").get()],
   ["puts with an old and a future version", written().put("b", 0, "ErrVersion").put("c", 5, "ErrVersion").get("a")],
   ["an uncertain put that takes effect late", maybe().get().get("a")],
+  ["a delayed attempt that finds the key after all", empty().retriedPut("b", 1).put("a", 0).get("b", 2)],
+  ["a put that loses to such an attempt", empty().retriedPut("b", 1).put("a", 0).put("c", 1, "ErrVersion")],
   ["an uncertain put that has no effect", maybe().put("b", 0).get("b")],
   ["a put on top of an uncertain one", maybe().put("b", 1)],
   ["a put that is seen before it returns", empty().slowPut("a", 0).get("a").end(C2, "OK")],
@@ -74,6 +83,11 @@ test.each([
     `returned "x" at version 1, but no put wrote that value at that version. | the value of a put with version 0`,
     written().get("a").get("x"),
     "a?",
+  ],
+  [
+    "had returned ErrNoKey. | a rejected put has no effect",
+    empty().put("b", 1, "ErrNoKey").put("a", 0).get("b", 2),
+    "b?",
   ],
   ["had returned ErrVersion. | a rejected put has no effect", maybe().put("b", 0, "ErrVersion").get("b"), "b?"],
   [

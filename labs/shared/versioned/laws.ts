@@ -83,7 +83,7 @@ function isWellFormed({ op, result }: Operation): boolean {
 }
 
 /**
- * Checks linearizability with versions. ErrVersion and ErrNoKey guarantee that a put had no effect; ErrMaybe doesn't.
+ * Checks linearizability with versions. A put had no effect if it returns ErrVersion, or ErrNoKey without a retry.
  */
 export function versionsAreLinearizable(locateKey = NOWHERE): ReturnType<typeof lawOnHistory> {
   return lawOnHistory("Each key has one history of versions", (history) => {
@@ -157,7 +157,7 @@ function attemptsOf({ op, args: [key], calls }: Operation, server?: string): Cal
 
 /**
  * Checks that a clerk returns what a server replied. It may return ErrMaybe only when justified, and must never report
- * failure for a write that took effect.
+ * ErrVersion for a write that took effect.
  */
 export function clerksReportTheReply(server: string, locateKey = NOWHERE): ReturnType<typeof lawOnHistory> {
   return lawOnHistory(
@@ -198,7 +198,7 @@ function contradictionToReport({ op, args, result }: Operation, attempts: readon
   if (result === "ErrMaybe") return contradictionToMaybe(attempts, heard("ErrVersion") || heard("ErrNoKey"));
   if (!["OK", "ErrVersion", "ErrNoKey"].includes(result as string) || !heard(result))
     return { what: "no server had returned that result.", expected: "a server's OK, ErrNoKey or ErrVersion" };
-  if (result === "OK" || !attempts.some(({ answers }) => answers.some(({ reply }) => reply.status === "OK")))
+  if (result !== "ErrVersion" || !attempts.some(({ answers }) => answers.some(({ reply }) => reply.status === "OK")))
     return undefined;
   return { what: "one of its attempts had succeeded.", expected: "ErrMaybe" };
 }

@@ -72,6 +72,8 @@ export function lawForFailedCheck({
 /** The READMEs allow 1 s. The extra 100 ms are for a 1 s timer that fires a little late. */
 const RETURN_US = (SETTLE_MS + 100) * 1_000;
 
+const NOT_LEADER = "got a request as a non-leader";
+
 /** A request that a server has received but not replied to. */
 interface Pending {
   request: EventOf<"send">;
@@ -90,6 +92,11 @@ class Handlers {
 
   giveUp(why: string, sinceUs: number): undefined {
     for (const each of this.pending.values()) each.hopeless ??= { why, sinceUs };
+  }
+
+  /** A new leader may execute the requests that arrived just before, for example while it was paused. */
+  takeOver(): void {
+    for (const each of this.pending.values()) if (each.hopeless?.why === NOT_LEADER) delete each.hopeless;
   }
 
   /** Restarts the time limits after a pause, because the server couldn't reply while it was paused. */
@@ -138,14 +145,14 @@ export function nonLeadersReplyPromptly(...methods: string[]): ReturnType<typeof
         deliver({ server, call, copy, atUs }) {
           const request = copy === 0 ? requests.get(call) : undefined;
           if (request !== undefined) all[server].pending.set(call, { request });
-          if (request !== undefined && all[server].leadsTerm === undefined)
-            all[server].giveUp("got a request as a non-leader", atUs);
+          if (request !== undefined && all[server].leadsTerm === undefined) all[server].giveUp(NOT_LEADER, atUs);
           return look(server, atUs);
         },
         answer: ({ server, call }) => void all[server].pending.delete(call),
         state({ server, term, isLeader, atUs }) {
           const { leadsTerm } = all[server];
           all[server].leadsTerm = isLeader ? term : undefined;
+          if (isLeader) all[server].takeOver();
           return leadsTerm === undefined
             ? undefined
             : all[server].giveUp(`stopped being leader of term ${leadsTerm}`, atUs);

@@ -20,6 +20,8 @@ export interface Contradiction {
 const valueOf = (put: Operation): unknown => put.args[1];
 const versionOf = (put: Operation): number => put.args[2] as number;
 const isRefused = ({ result }: Operation): boolean => result === "ErrVersion" || result === "ErrNoKey";
+/** A clerk may return ErrNoKey after a retry. A delayed attempt can still succeed, once others have created the key. */
+const mayWrite = (put: Operation): boolean => !isRefused(put) || (put.result === "ErrNoKey" && put.calls.length > 1);
 
 export class Register {
   /** All operations on the key, in the order in which they started. */
@@ -62,7 +64,7 @@ export class Register {
         witnesses: this.putsAt(seen - 1),
       };
     }
-    const put = same.find((each) => !isRefused(each));
+    const put = same.find(mayWrite);
     if (put !== undefined) return this.recordVersion(seen, put, get, shows);
     const what = `${shows}, but the put of that value had returned ${showResult(same[0].result)}.`;
     return { what, expected: "a rejected put has no effect", witnesses: same };
@@ -100,10 +102,7 @@ export class Register {
     const floor = this.floors.get(put)!;
     const returned = `returned ${showResult(put.result)}`;
     const known = this.writers.get(version + 1);
-    if (
-      known?.put === put &&
-      !this.putsAt(version).some((each) => !isRefused(each) && valueOf(each) === valueOf(put))
-    ) {
+    if (known?.put === put && !this.putsAt(version).some((each) => mayWrite(each) && valueOf(each) === valueOf(put))) {
       const what = `${returned}, but a get had already returned its value.`;
       return { what, expected: "OK or ErrMaybe", witnesses: [known.shownBy] };
     }
@@ -130,7 +129,7 @@ export class Register {
     const expected =
       operation.op === "get" ? `${value}version ${floor}, or a later one` : `the key at version ${floor} or later`;
     const what = `${shows}, but the key had reached version ${floor} before the operation started.`;
-    const writes = known === undefined ? this.putsAt(floor - 1).filter((put) => !isRefused(put)) : [known.put];
+    const writes = known === undefined ? this.putsAt(floor - 1).filter(mayWrite) : [known.put];
     return { what, expected, witnesses: [this.proofs[floor - 1], ...writes.slice(-2)], isLost: true };
   }
 
@@ -139,7 +138,7 @@ export class Register {
    * proven.
    */
   private canReach(version: number): boolean {
-    return version === 0 || this.putsAt(version - 1).some((put) => !isRefused(put) && this.floors.get(put)! < version);
+    return version === 0 || this.putsAt(version - 1).some((put) => mayWrite(put) && this.floors.get(put)! < version);
   }
 
   private prove(version: number, by: Operation): void {
