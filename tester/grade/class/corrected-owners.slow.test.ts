@@ -1,5 +1,5 @@
 /** After any correction, a grade is in the cells of its owners and in no others, or else the command stops. */
-import { rmSync } from "node:fs";
+import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
@@ -154,6 +154,49 @@ test.each<[string, (course: Course) => unknown]>([
   await between(course);
   await course.grade({ match: ["work=bob"] });
   expect(course.cells()).toEqual([expect.stringMatching(/^bob,/)]);
+});
+
+test("the points of a replaced attempt go with those of the next one", async () => {
+  const course = courseWith({ "out/adjustments.csv": "student,add,reason\n" });
+  await course.grade({ match: ["work=ann"] });
+  course.importAndExport();
+  renameSync(join(course.root, "class/work"), join(course.root, "class/again"));
+  await course.grade({ match: ["again=ann"], forget: ["match"] });
+  await course.grade({ match: ["again=bob"] });
+  expect(course.cells()).toEqual(["bob,0"]);
+});
+
+test("a shard empties no cell, because another shard may have that student's grade", async () => {
+  const course = courseWith({ "class/other/raft.py": "other" });
+  const shard = { number: 1, of: 2 };
+  await course.grade({ shard, match: ["work=ann", "other=bob"] });
+  course.importAndExport();
+  await course.grade({ shard, match: ["work=bob", "other=ann"] });
+  expect(course.cells()).toHaveLength(2);
+  expect(course.said()).not.toMatch(/no longer has a grade|has no submission, so/);
+});
+
+test("removing the total of an open submission leaves the points that its tests had earned", async () => {
+  const course = courseWith({ "class/bob/raft.py": "other" });
+  await course.grade({ match: ["work=ann"] });
+  course.importAndExport();
+  rmSync(join(course.root, "class/bob"), { recursive: true });
+  put(course.root, { "class/bob.zip": "damaged", "out/adjustments.csv": "student,total,reason\nbob,3,By hand" });
+  await course.grade();
+  put(course.root, { "out/adjustments.csv": ADJUSTMENTS });
+  await course.grade();
+  expect(course.cells()).toEqual(["ann,2", "bob,0"]);
+});
+
+test("the export of another section takes no grade away", async () => {
+  const course = courseWith({ "class/cyd/raft.py": "other", "section.csv": BOOK.replace("Ann A,ann,\n", "") });
+  await course.grade({ gradebookMatch: ["work=ann"] });
+  course.importAndExport();
+  course.adjust({ gradebook: join(course.root, "section.csv") });
+  for (const path of ["class/work", "out/adjustments.csv"]) rmSync(join(course.root, path), { recursive: true });
+  await course.grade({ forget: ["adjustments"], gradebook: join(course.root, "section.csv") });
+  course.adjust({ gradebook: course.gradebook });
+  expect(course.cells()).toContain("ann,2");
 });
 
 test("a second merge names the options that it replaces", async () => {

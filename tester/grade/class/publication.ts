@@ -165,10 +165,12 @@ export class Publication {
     const { graded } = this;
     const options = { ...this.options, ...known };
     if (options.gradebook === undefined) return undefined;
+    const here = new Set(graded.grades.map(({ submission }) => submission));
     return filledGradebook(options.gradebook, graded.grades, {
       ...options,
       earlier: past.before && { grades: past.before.grades, choices: past.memory!.choices },
       placements: past.memory?.placements,
+      isPartial: (graded.provenance?.submissions ?? []).some(({ name }) => !here.has(name)),
       hasLateRoster: graded.absent !== undefined && (graded.provenance?.late?.percentADay ?? 0) > 0,
     });
   }

@@ -76,7 +76,11 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
     rosterFrom(options.roster, { ...late, labs, isIndividual: hunt !== undefined }, listener) ?? hunt?.roster;
   const check = new AssignmentCheck(typed.out, past, partsOf(tests.labs, hunt?.id));
   check.checkOptions(savedOptions.reused, roster);
-  const memory = { ...savedOptions.memory(tests.salt, late.dueMs), firstParts: check.firstParts };
+  const memory = {
+    ...savedOptions.memory(tests.salt, late.dueMs),
+    firstParts: check.firstParts,
+    placements: earlier.memory?.placements,
+  };
   return {
     options,
     typedMatches: choicesIn(typed, ["match", "gradebookMatch"]),

@@ -34,7 +34,7 @@ export function inheritedFrom(
     );
   // The old export may be gone, or be the next lab's by now, so only its matches are taken over.
   const matching = typed.gradebook === undefined ? [] : (["gradebookStudent", "gradebookMatch"] as const);
-  if (typed.gradebook === undefined && memory.choices.roster && memory.choices.gradebookMatch)
+  if (typed.gradebook === undefined && memory.choices.gradebookMatch)
     listener.note(
       `In ${folder}, --gradebook-match decides who owns some submissions. To keep that, grade into a new folder with --gradebook FILE.`,
     );

@@ -18,7 +18,7 @@ export const placementSchema = z.object({
   /** The label of the student in the gradebook. */
   row: z.string(),
   submission: z.string(),
-  /** Each value that this submission has put into her cell. */
+  /** Each value that this submission, or one that it replaced, has put into her cell. */
   points: z.array(z.number()),
   /** The submission's rows, and its students on the roster, when it last did that. */
   allRows: z.array(z.string()),
@@ -33,6 +33,8 @@ export interface PlacementOptions extends MatchOptions, Pick<Choices, "match"> {
   /** The folder's last grades, and the options that placed them. An older folder has no other record. */
   earlier?: { grades: readonly Grade[]; choices: Choices } | undefined;
   placements?: readonly Placement[] | undefined;
+  /** True if some submissions are graded in another shard. Any student may have a grade there. */
+  isPartial?: boolean;
 }
 
 /**
@@ -49,11 +51,10 @@ export function updatedPlacements(
   const current = indexBy(grades, "submission");
   const rows = rowsBySubmission(entries);
   const earlier = [...(options.placements ?? []), ...placementsIn(earlierEntries(entries, options), points)];
-  const marked = earlier.map((was) => ({
-    ...was,
-    isWithdrawn:
-      was.isWithdrawn || isTakenAway(was, current.get(was.submission), rows.get(was.submission) ?? [], options),
-  }));
+  const known = new Set(options.isPartial ? [] : entries.map(fullLabelOf));
+  const isLost = (was: Placement): boolean =>
+    known.has(was.row) && isTakenAway(was, current.get(was.submission), rows.get(was.submission) ?? [], options);
+  const marked = earlier.map((was) => ({ ...was, isWithdrawn: was.isWithdrawn || isLost(was) }));
   return joined([...marked, ...placementsIn(entries, points)]);
 }
 
@@ -90,9 +91,9 @@ function rowsBySubmission(entries: readonly GradebookEntry[]): Map<string, strin
   return rows;
 }
 
-/** Keeps the latest placement of each submission in each row, with all the points that it ever had there. */
+/** Folds a row's placements into its latest one. A total set by hand stays apart, since it can be removed alone. */
 function joined(placements: readonly Placement[]): Placement[] {
-  const groups = groupBy(placements, ({ row, submission }) => JSON.stringify([row, submission]));
+  const groups = groupBy(placements, (each) => JSON.stringify([each.row, each.isWithdrawn, each.hasSetTotal]));
   return [...groups.keys()].sort().map((key) => {
     const all = groups.get(key)!;
     return { ...all.at(-1)!, points: [...new Set(all.flatMap(({ points }) => points))] };

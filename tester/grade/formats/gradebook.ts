@@ -51,6 +51,7 @@ interface TargetColumn {
   column: Column;
   points: ColumnPoints;
   worksheet: Worksheet | undefined;
+  isPartial: boolean;
 }
 
 interface FilledRow {
@@ -72,12 +73,12 @@ export function fillGradebook(
   grades: readonly Grade[],
   options: GradebookOptions = {},
 ): FilledGradebook {
-  const { gradebookColumn, isScaled = currentCourse().routesAgree } = options;
+  const { gradebookColumn, isPartial = false, isScaled = currentCourse().routesAgree } = options;
   const { table, student, entries } = openGradebook(exported, options);
   const column = columnToFill(table, gradebookColumn, student);
   const worksheet = Worksheet.in(table, column, student);
   const points = new ColumnPoints(table, column, worksheet?.maximum ?? table.columnsOf("most").at(0), isScaled);
-  const target = { table, column, points, worksheet };
+  const target = { table, column, points, worksheet, isPartial };
   const { strays, guesses } = assign(grades, entries, options);
   const placements = updatedPlacements(grades, entries, points, options);
   const fill = (entry: GradebookEntry, row: Row) => {
@@ -180,7 +181,8 @@ function changeNotes(label: string, row: Row, value: number, target: TargetColum
 /** Returns why a student's cell stays unchanged, or undefined if it gets a grade. */
 function whyLeft(entry: GradebookEntry, row: Row, target: TargetColumn): string | undefined {
   const why = whyNoGrade(entry) ?? whyRefused(entry.grades[0], row, target);
-  if (why !== undefined) return `${entry.label} ${why}, so the cell is unchanged.`;
+  const where = target.isPartial && entry.grades.length === 0 ? " in this folder" : "";
+  if (why !== undefined) return `${entry.label} ${why}${where}, so the cell is unchanged.`;
   if (!entry.isUntimed) return undefined;
   const advice = `Match ${inQuotes(entry.grades[0].submission)} to a student on the roster.`;
   return `${entry.label} may have been late, so the cell is unchanged. ${advice}`;
