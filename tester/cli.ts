@@ -86,6 +86,10 @@ the URL, so it is never sent to a server.
 Exit codes: 0 printed; 1 no link, or bad usage; 3 an error in raftlab or the
 machine.`;
 
+const SHRINK_EXIT_CODES = `
+Exit codes are those of the run, also after Ctrl-C: 0 passed; 1 failed, not
+started or bad usage; 2 unknown; 3 an error in raftlab or the machine.`;
+
 const EXPORT_EXIT_CODES = `
 Exit codes: 0 exported, even if the run failed; 1 no run to export, or bad
 usage; 2 interrupted; 3 an error in raftlab or the machine.`;
@@ -317,7 +321,7 @@ function addShrinkCommand(raftlab: Command): void {
     .option("--budget <seconds>", "how long to search, in CPU seconds of a typical machine", String(SHRINK_BUDGET_S))
     .option(jobsOf("runs")[0], "has no effect: the search plays one run at a time")
     .option(...RESULT_FILE)
-    .addHelpText("after", EXIT_CODES)
+    .addHelpText("after", SHRINK_EXIT_CODES)
     .action(exitsWith(() => load.shrink().shrink));
 }
 

@@ -90,6 +90,6 @@ function oldTimer(end: Ending, fire: EventOf<"fire">, { delivery }: ObservedCall
   const alike = pending.filter(({ delayUs }) => delayUs >= GAP_US).length;
   // A single long timer that is never cleared may belong to a correct loop that sleeps and then checks a flag.
   if (alike === 1 && end.eventsOf("disarm").length === 0) return undefined;
-  const more = alike > 1 ? `. ${end.name(fire.server)} had ${alike} such timers pending` : "";
+  const more = alike > 1 ? `. ${end.name(fire.server)} had ${alike} long timers pending` : "";
   return `Its ${ms(timer.delayUs)} timer was set before that message arrived, and was never cleared${more}`;
 }
