@@ -176,6 +176,16 @@ test("a shard empties no cell, because another shard may have that student's gra
   expect(course.said()).not.toMatch(/no longer has a grade|has no submission, so/);
 });
 
+test("a merge withdraws the grade that a shard has left, and says so once", async () => {
+  const { root, grade } = courseWith({ "class/cyd/raft.py": "other" });
+  const shards = ["one", "two"].map((name) => join(root, name));
+  for (const match of ["work=ann", "work=bob"])
+    for (const [i, out] of shards.entries()) await grade({ out, shard: { number: i + 1, of: 2 }, match: [match] });
+  const result = jest.fn();
+  for (let i = 0; i < 2; i++) mergeFolders(shards, { out: join(root, "merged") }, { ...noListener, result });
+  expect(result.mock.calls.join().match(/\(\w+\) no longer/g)).toEqual(["(ann) no longer"]);
+});
+
 test("removing the total of an open submission leaves the points that its tests had earned", async () => {
   const course = courseWith({ "class/bob/raft.py": "other" });
   await course.grade({ match: ["work=ann"] });

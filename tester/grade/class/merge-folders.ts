@@ -27,6 +27,7 @@ import { classListOf } from "../folder/class-list";
 import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { folderName, folderWithin, olderFolderName } from "../candidate/folder-name";
 import { PAGE_FOLDERS, timelineFor } from "../pages/markup";
+import type { Placement } from "../formats/gradebook-placements";
 
 export interface MergeOptions {
   showHiddenRuns?: boolean;
@@ -60,7 +61,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     const contents = { graded, timelines, held: authorsIn(graded, memory.choices) };
     // A table of adjustments may have changed since the shards were graded.
     const before = now.before ?? { ...graded, grades: found.grades };
-    const placements = [...shards, now].flatMap((each) => each.memory?.placements ?? []);
+    const placements = placementsOf(shards, now.memory?.placements);
     const earlier = { ...now, before, memory: { ...(now.memory ?? memory), placements } };
     tellReplacedOptions(now.memory?.choices ?? {}, memory.choices, listener);
     const publication = new Publication(contents, wanted, earlier, listener);
@@ -88,6 +89,14 @@ function memoryOf(shards: readonly Shard[]): RememberedOptions {
     ...first,
     choices: choicesIn({ ...first.choices, ...matches, shard: undefined, showHiddenRuns: undefined }),
   };
+}
+
+/** A shard withdraws no grade, so its record may still have one that an earlier merge has withdrawn. */
+function placementsOf(shards: readonly Shard[], own: readonly Placement[] = []): Placement[] {
+  const withdrawn = own.filter(({ isWithdrawn }) => isWithdrawn);
+  const isOutdated = ({ row, submission, hasSetTotal }: Placement): boolean =>
+    withdrawn.some((each) => each.row === row && each.submission === submission && each.hasSetTotal === hasSetTotal);
+  return [...shards.flatMap(({ memory }) => memory!.placements ?? []).filter((each) => !isOutdated(each)), ...own];
 }
 
 /** A command in the merged folder may have chosen a newer export, or corrected a match. */

@@ -1,6 +1,7 @@
 /**
  * Records which points were written into whose cell. Any gradebook may have been imported, so any later export may have
- * them. A submission that is merely missing, unmatched or waiting for a regrade keeps its published grade.
+ * them. A submission that is merely missing, unmatched or waiting for a regrade keeps its published grade, until
+ * another one replaces it.
  */
 import * as z from "zod";
 import { groupBy, indexBy } from "../../base/group-by";
