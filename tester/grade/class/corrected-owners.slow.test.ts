@@ -166,6 +166,51 @@ test("the points of a replaced attempt go with those of the next one", async () 
   expect(course.cells()).toEqual(["bob,0"]);
 });
 
+test("a replaced attempt's total that was set by hand goes with the next attempt too", async () => {
+  const course = courseWith({ "out/adjustments.csv": "student,total,reason\nwork,3,By hand" });
+  await course.grade({ match: ["work=ann"] });
+  course.importAndExport();
+  renameSync(join(course.root, "class/work"), join(course.root, "class/again"));
+  put(course.root, { "out/adjustments.csv": "student,total,reason\n" });
+  await course.grade({ match: ["again=ann"], forget: ["match"] });
+  await course.grade({ match: ["again=bob"] });
+  expect(course.cells()).toEqual(["bob,0"]);
+});
+
+test("lost points leave the cell of a student who has changed her name", async () => {
+  const course = courseWith();
+  await course.grade({ match: ["work=ann"] });
+  await course.grade({ match: ["work=bob"] });
+  put(course.root, { "book.csv": BOOK.replace("Ann A,ann,", "Ann Smith,ann,2") });
+  course.adjust({ gradebook: course.gradebook });
+  expect(course.cells()).toEqual(["bob,2"]);
+});
+
+test.each([
+  ["takes her off the team", "work", ["bob,2"]],
+  ["has no teams", "", ["ann,2", "bob,2"]],
+])("without a roster, an export that %s decides whether a member keeps the points", async (_, team, cells) => {
+  const header = "Student,Team,SIS Login ID,Raft (41)\nPoints Possible,,,3\n";
+  const course = courseWith({ "book.csv": `${header}Ann A,work,ann,\nBob B,work,bob,\n` });
+  await course.grade({ roster: undefined! });
+  put(course.root, { "book.csv": `${header}Ann A,,ann,2\nBob B,${team},bob,2\n` });
+  await course.grade({ roster: undefined! });
+  expect(course.cells()).toEqual(cells);
+});
+
+test("a removed adjustment leaves the gradebook of a merge that lacks a shard", async () => {
+  const { root, grade, adjust } = courseWith({ "class/bob/raft.py": "other" });
+  const [shard, out] = ["one", "merged"].map((name) => join(root, name));
+  await grade({ out: shard, shard: { number: 1, of: 2 }, match: ["work=ann"] });
+  mergeFolders([shard], { out, allowMissing: true }, noListener);
+  const cells = ["cyd,1,Oral exam", ""].map((row) => {
+    put(out, { "adjustments.csv": `student,add,reason\n${row}` });
+    adjust({ out });
+    return /cyd,.*/.exec(filesIn(out)["gradebook.csv"])![0];
+  });
+  expect(cells).toEqual(["cyd,1", "cyd,"]);
+});
+
 test("a shard empties no cell, because another shard may have that student's grade", async () => {
   const course = courseWith({ "class/other/raft.py": "other" });
   const shard = { number: 1, of: 2 };

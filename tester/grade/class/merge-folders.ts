@@ -91,7 +91,7 @@ function memoryOf(shards: readonly Shard[]): RememberedOptions {
   };
 }
 
-/** A shard withdraws no grade, so its record may still have one that an earlier merge has withdrawn. */
+/** A shard's record may still have a grade that has changed owners, and that an earlier merge has withdrawn. */
 function placementsOf(shards: readonly Shard[], own: readonly Placement[] = []): Placement[] {
   const withdrawn = own.filter(({ isWithdrawn }) => isWithdrawn);
   const isOutdated = ({ row, submission, hasSetTotal }: Placement): boolean =>

@@ -171,6 +171,7 @@ export class Publication {
       earlier: past.before && { grades: past.before.grades, choices: past.memory!.choices },
       placements: past.memory?.placements,
       isPartial: (graded.provenance?.submissions ?? []).some(({ name }) => !here.has(name)),
+      absent: graded.absent,
       hasLateRoster: graded.absent !== undefined && (graded.provenance?.late?.percentADay ?? 0) > 0,
     });
   }

@@ -10,13 +10,13 @@ import type { Grade } from "../result";
 import { Confirmed } from "../roster/match/confirmed";
 import { fullLabelOf } from "../roster/match/match";
 import { sheetOf } from "../sheet";
-import { areAmong, NO_SUBMISSION, studentSchema } from "../student";
+import { absenteeName, areAmong, NO_SUBMISSION, studentKey, studentSchema, type Student } from "../student";
 import type { ColumnPoints } from "./gradebook-column";
 import { assign, whyNoGrade, type GradebookEntry, type MatchOptions } from "./gradebook-students";
 import { hasSetTotal } from "../hand-graded";
 
 export const placementSchema = z.object({
-  /** The label of the student in the gradebook. */
+  /** The student in the gradebook: her login, or else her id or name. */
   row: z.string(),
   submission: z.string(),
   /** Each value that this submission, or one that it replaced, has put into her cell. */
@@ -36,6 +36,8 @@ export interface PlacementOptions extends MatchOptions, Pick<Choices, "match"> {
   placements?: readonly Placement[] | undefined;
   /** True if some submissions are graded in another shard. Any student may have a grade there. */
   isPartial?: boolean;
+  /** The students who have no submission in any shard. */
+  absent?: readonly Student[] | undefined;
 }
 
 /**
@@ -50,33 +52,49 @@ export function updatedPlacements(
   options: PlacementOptions,
 ): Placement[] {
   const current = indexBy(grades, "submission");
-  const rows = rowsBySubmission(entries);
+  const owners = ownersBySubmission(entries);
+  const students = new Map(entries.map((entry) => [keyOf(entry), entry]));
+  const isLost = (was: Placement): boolean => {
+    const student = students.get(was.row);
+    const now = { grade: current.get(was.submission), owners: owners.get(was.submission) ?? [] };
+    return student !== undefined && isTakenAway(was, student, now, options);
+  };
   const earlier = [...(options.placements ?? []), ...placementsIn(earlierEntries(entries, options), points)];
-  const known = new Set(options.isPartial ? [] : entries.map(fullLabelOf));
-  const isLost = (was: Placement): boolean =>
-    known.has(was.row) && isTakenAway(was, current.get(was.submission), rows.get(was.submission) ?? [], options);
   const marked = earlier.map((was) => ({ ...was, isWithdrawn: was.isWithdrawn || isLost(was) }));
-  return joined([...marked, ...placementsIn(entries, points)]);
+  const placed = placementsIn(entries, points);
+  const byRow = indexBy(placed, "row");
+  return joined([...marked.map((was) => passedOn(was, byRow.get(was.row))), ...placed]);
+}
+
+/** A student's name may change between two exports, so it is the last choice. */
+function keyOf(entry: GradebookEntry): string {
+  return studentKey(entry) || fullLabelOf(entry);
+}
+
+/** Ties a row's earlier points to the submission that now fills it, so that they are withdrawn together. */
+function passedOn(was: Placement, now: Placement | undefined): Placement {
+  if (was.isWithdrawn || now === undefined) return was;
+  return { ...now, points: was.points, hasSetTotal: was.hasSetTotal && now.hasSetTotal };
 }
 
 /** Returns the points that a student has lost, unless a submission that is still hers has given her the same. */
 export function withdrawnPoints(entry: GradebookEntry, placements: readonly Placement[] = []): number[] {
-  const label = fullLabelOf(entry);
-  const own = placements.filter(({ row }) => row === label);
+  const key = keyOf(entry);
+  const own = placements.filter(({ row }) => row === key);
   const kept = own.flatMap(({ points, isWithdrawn }) => (isWithdrawn ? [] : points));
   return own.flatMap(({ points }) => points).filter((value) => !kept.includes(value));
 }
 
 function placementsIn(entries: readonly GradebookEntry[], points: ColumnPoints): Placement[] {
-  const rows = rowsBySubmission(entries);
+  const owners = ownersBySubmission(entries);
   const graded = entries.filter((entry) => whyNoGrade(entry) === undefined);
   return graded.map((entry) => {
     const [grade] = entry.grades;
     return {
-      row: fullLabelOf(entry),
+      row: keyOf(entry),
       submission: grade.submission,
       points: [points.valueAt(entry.rows[0], sheetOf(grade))],
-      allRows: rows.get(grade.submission)!,
+      allRows: owners.get(grade.submission)!.map(keyOf),
       students: grade.students,
       hasSetTotal: hasSetTotal(grade),
       isWithdrawn: false,
@@ -84,12 +102,11 @@ function placementsIn(entries: readonly GradebookEntry[], points: ColumnPoints):
   });
 }
 
-function rowsBySubmission(entries: readonly GradebookEntry[]): Map<string, string[]> {
-  const rows = new Map<string, string[]>();
+function ownersBySubmission(entries: readonly GradebookEntry[]): Map<string, GradebookEntry[]> {
+  const owners = new Map<string, GradebookEntry[]>();
   for (const entry of entries)
-    for (const { submission } of entry.grades)
-      rows.set(submission, [...(rows.get(submission) ?? []), fullLabelOf(entry)]);
-  return rows;
+    for (const { submission } of entry.grades) owners.set(submission, [...(owners.get(submission) ?? []), entry]);
+  return owners;
 }
 
 /** Folds a row's placements into its latest one. A total set by hand stays apart, since it can be removed alone. */
@@ -117,21 +134,31 @@ function earlierEntries(
   return copies;
 }
 
-/**
- * Whether a grade has left a row by the instructor's decision: through the roster, a match or an adjustment.
- *
- * @param rows the rows that the submission now belongs to
- */
+/** Whether a grade has left a student by the instructor's decision: through a table, a match or an adjustment. */
 function isTakenAway(
   was: Placement,
-  is: Grade | undefined,
-  rows: readonly string[],
-  { match, gradebookMatch }: PlacementOptions,
+  student: GradebookEntry,
+  { grade, owners }: { grade: Grade | undefined; owners: readonly GradebookEntry[] },
+  options: PlacementOptions,
 ): boolean {
-  if (is === undefined) return was.submission.startsWith(NO_SUBMISSION);
-  if (rows.includes(was.row)) return was.hasSetTotal && !hasSetTotal(is);
+  const { match, gradebookMatch, isPartial } = options;
+  if (grade === undefined) return hasLostAdjustment(was, options);
+  const rows = owners.map(keyOf);
+  if (rows.includes(was.row)) return was.hasSetTotal && !hasSetTotal(grade);
+  if (isPartial) return false;
   if (rows.some((row) => !was.allRows.includes(row))) return true;
-  if (was.students && is.students && !areAmong(was.students, is.students)) return true;
-  if (new Confirmed("--match", match).of(is.submission) === "") return true;
-  return new Confirmed("--gradebook-match", gradebookMatch).of(is.submission) !== undefined;
+  if (was.students && grade.students && !areAmong(was.students, grade.students)) return true;
+  if (!was.students?.length && hasLeftTeam(student, owners)) return true;
+  if (new Confirmed("--match", match).of(grade.submission) === "") return true;
+  return new Confirmed("--gradebook-match", gradebookMatch).of(grade.submission) !== undefined;
+}
+
+/** Whether a grade that is gone was an absent student's, and no other shard can have replaced it. */
+function hasLostAdjustment({ submission }: Placement, { isPartial, absent = [] }: PlacementOptions): boolean {
+  return isPartial ? absent.map(absenteeName).includes(submission) : submission.startsWith(NO_SUBMISSION);
+}
+
+/** An export that lacks the column of teams doesn't show that anyone has left. */
+function hasLeftTeam(student: GradebookEntry, members: readonly GradebookEntry[]): boolean {
+  return members.length > 0 && members.every(({ team }) => team !== "" && team !== student.team);
 }
