@@ -69,7 +69,7 @@ test("a program that fails less often in shared realms, and in another way, gain
   expect(await gradeWith(moody("Object.isFrozen(Object)"))).toEqual(await gradeWith(moody("Object.isFrozen({})")));
 });
 
-// That suite already runs on this Node.
+// shared-realms.slow.test.ts already runs on this Node.
 describe.each([24, 26].filter((major) => major !== parseInt(process.versions.node)))("on Node %i", (major) => {
   const node = join(kitRoot(), ".raftlab", "nodes", "node_modules", `node${major}`, "bin", "node");
 
