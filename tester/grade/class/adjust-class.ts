@@ -79,10 +79,12 @@ function adjust(stored: GradesFile, typed: AdjustOptions, listener: Listener): n
   const { grades } = graded;
   const changed = changedGrades(stored.grades, grades);
   const unchanged = grades.filter((grade) => !changed.includes(grade));
+  const kept = indexBy(unchanged, "submission");
   const contents = {
     graded,
     held: authorsIn(graded, memory.choices),
     sent: pagesIn(out, unchanged),
+    adjusted: stored.grades.map(({ submission }) => submission).filter((name) => !kept.has(name)),
   };
   const showHiddenRuns = memory.choices.showHiddenRuns ?? showedHiddenRuns(stored);
   const own = gradebookToFill(typed, past);

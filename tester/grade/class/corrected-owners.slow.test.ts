@@ -177,25 +177,67 @@ test("a replaced attempt's total that was set by hand goes with the next attempt
   expect(course.cells()).toEqual(["bob,0"]);
 });
 
-test("lost points leave the cell of a student who has changed her name", async () => {
-  const course = courseWith();
-  await course.grade({ match: ["work=ann"] });
-  await course.grade({ match: ["work=bob"] });
-  put(course.root, { "book.csv": BOOK.replace("Ann A,ann,", "Ann Smith,ann,2") });
-  course.adjust({ gradebook: course.gradebook });
-  expect(course.cells()).toEqual(["bob,2"]);
+test.each([{}, { gradebookStudent: "Student" }])(
+  "lost points leave a renamed student's cell, with %j",
+  async (options) => {
+    const course = courseWith();
+    await course.grade({ ...options, match: ["work=ann"] });
+    await course.grade({ match: ["work=bob"] });
+    put(course.root, { "book.csv": BOOK.replace("Ann A,ann,", "Ann Smith,ann,2") });
+    course.adjust({ gradebook: course.gradebook });
+    expect(course.cells()).toEqual(["bob,2"]);
+  },
+);
+
+test("points move between two students who have the same login", async () => {
+  const course = courseWith({ "book.csv": "name,login,id,grade\nAnn A,guest,1001,\nBob B,guest,1002,\n" });
+  await course.grade({ roster: undefined!, gradebookColumn: "grade", gradebookMatch: ["work=1001"] });
+  course.importAndExport();
+  await course.grade({ roster: undefined!, gradebookMatch: ["work=1002"] });
+  expect(course.cells()).toEqual(["1002,2"]);
 });
 
 test.each([
-  ["takes her off the team", "work", ["bob,2"]],
-  ["has no teams", "", ["ann,2", "bob,2"]],
-])("without a roster, an export that %s decides whether a member keeps the points", async (_, team, cells) => {
+  ["takes Ann off the team", "", "Team 1", ["bob,0"]],
+  ["spells her team differently", "Team1", "Team 1", ["ann,0", "bob,0"]],
+  ["has no teams", "", "", ["ann,0", "bob,0"]],
+])("without a roster, a team's points follow an export that %s", async (_, ann, bob, cells) => {
   const header = "Student,Team,SIS Login ID,Raft (41)\nPoints Possible,,,3\n";
-  const course = courseWith({ "book.csv": `${header}Ann A,work,ann,\nBob B,work,bob,\n` });
+  const book = `${header}Ann A,Team 1,ann,\nBob B,Team 1,bob,\n`;
+  const course = courseWith({ "class/Team 1/raft.py": "other", "book.csv": book });
   await course.grade({ roster: undefined! });
-  put(course.root, { "book.csv": `${header}Ann A,,ann,2\nBob B,${team},bob,2\n` });
+  put(course.root, { "book.csv": `${header}Ann A,${ann},ann,0\nBob B,${bob},bob,0\n` });
   await course.grade({ roster: undefined! });
   expect(course.cells()).toEqual(cells);
+});
+
+test("a merge that lacks a shard leaves the points from that shard's adjustments", async () => {
+  const { root, grade, adjust } = courseWith({
+    "class/bob/raft.py": "other",
+    "two/adjustments.csv": "student,add,reason\ncyd,1,Oral exam",
+    "book.csv": BOOK.replace("cyd,", "cyd,1"),
+  });
+  const [out, ...shards] = ["merged", "one", "two"].map((name) => join(root, name));
+  for (const [i, shard] of shards.entries()) await grade({ out: shard, shard: { number: i + 1, of: 2 } });
+  mergeFolders(shards, { out }, noListener);
+  mergeFolders([shards[0]], { out, allowMissing: true }, noListener);
+  adjust({ out });
+  expect(filesIn(out)["gradebook.csv"]).toContain("cyd,1");
+});
+
+test("the points of a replaced attempt go with the next one, even if that is in another shard", async () => {
+  const { root, grade } = courseWith({ "class/cyd/raft.py": "other", "book.csv": BOOK.replace("ann,", "ann,0") });
+  const [merged, ...shards] = ["merged", "one", "two"].map((name) => join(root, name));
+  const gradeAndMerge = async (match: string) => {
+    for (const [i, out] of shards.entries())
+      await grade({ out, shard: { number: i + 1, of: 2 }, match: [match], forget: ["match"] });
+    mergeFolders(shards, { out: merged }, noListener);
+  };
+  await gradeAndMerge("work=ann");
+  renameSync(join(root, "class/work"), join(root, "class/again"));
+  await gradeAndMerge("again=ann");
+  await gradeAndMerge("again=bob");
+  expect(filesIn(merged)["gradebook.csv"]).toContain("ann,\n");
 });
 
 test("a removed adjustment leaves the gradebook of a merge that lacks a shard", async () => {
@@ -211,7 +253,7 @@ test("a removed adjustment leaves the gradebook of a merge that lacks a shard", 
   expect(cells).toEqual(["cyd,1", "cyd,"]);
 });
 
-test("a shard empties no cell, because another shard may have that student's grade", async () => {
+test("a shard leaves a former owner's cell, because another shard may have her grade", async () => {
   const course = courseWith({ "class/other/raft.py": "other" });
   const shard = { number: 1, of: 2 };
   await course.grade({ shard, match: ["work=ann", "other=bob"] });

@@ -91,12 +91,14 @@ function memoryOf(shards: readonly Shard[]): RememberedOptions {
   };
 }
 
-/** A shard's record may still have a grade that has changed owners, and that an earlier merge has withdrawn. */
+/** A shard can't tell what became of its points, so the merged folder's own record of them comes first. */
 function placementsOf(shards: readonly Shard[], own: readonly Placement[] = []): Placement[] {
-  const withdrawn = own.filter(({ isWithdrawn }) => isWithdrawn);
-  const isOutdated = ({ row, submission, hasSetTotal }: Placement): boolean =>
-    withdrawn.some((each) => each.row === row && each.submission === submission && each.hasSetTotal === hasSetTotal);
-  return [...shards.flatMap(({ memory }) => memory!.placements ?? []).filter((each) => !isOutdated(each)), ...own];
+  const isNew = (row: string, value: number): boolean =>
+    !own.some((each) => each.row === row && each.points.includes(value));
+  const added = shards
+    .flatMap(({ memory }) => memory!.placements ?? [])
+    .map((each) => ({ ...each, points: each.points.filter((value) => isNew(each.row, value)) }));
+  return [...added.filter(({ points }) => points.length > 0), ...own];
 }
 
 /** A command in the merged folder may have chosen a newer export, or corrected a match. */

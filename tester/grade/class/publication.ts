@@ -32,7 +32,7 @@ import { tellDeadline } from "../roster/roster-options";
 import { someNames } from "../intake/handed-in";
 import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
 
-interface PublishedContents extends Pick<GradebookOptions, "held" | "undecided"> {
+interface PublishedContents extends Pick<GradebookOptions, "held" | "undecided" | "adjusted"> {
   graded: GradesFile;
   /** If absent, the folder's timelines stay as they are. */
   timelines?: readonly WantedTimeline[];
@@ -159,7 +159,7 @@ export class Publication {
   }
 
   private fillGradebook(
-    known: Pick<GradebookOptions, "held" | "undecided">,
+    known: Pick<GradebookOptions, "held" | "undecided" | "adjusted">,
     past: EarlierGrading,
   ): FilledGradebook | undefined {
     const { graded } = this;
@@ -171,7 +171,6 @@ export class Publication {
       earlier: past.before && { grades: past.before.grades, choices: past.memory!.choices },
       placements: past.memory?.placements,
       isPartial: (graded.provenance?.submissions ?? []).some(({ name }) => !here.has(name)),
-      absent: graded.absent,
       hasLateRoster: graded.absent !== undefined && (graded.provenance?.late?.percentADay ?? 0) > 0,
     });
   }

@@ -8,15 +8,15 @@ import { groupBy, indexBy } from "../../base/group-by";
 import type { Choices } from "../options";
 import type { Grade } from "../result";
 import { Confirmed } from "../roster/match/confirmed";
-import { fullLabelOf } from "../roster/match/match";
+import { teamKey } from "../roster/table/person";
 import { sheetOf } from "../sheet";
-import { absenteeName, areAmong, NO_SUBMISSION, studentKey, studentSchema, type Student } from "../student";
+import { areAmong, NO_SUBMISSION, studentSchema } from "../student";
 import type { ColumnPoints } from "./gradebook-column";
 import { assign, whyNoGrade, type GradebookEntry, type MatchOptions } from "./gradebook-students";
 import { hasSetTotal } from "../hand-graded";
 
 export const placementSchema = z.object({
-  /** The student in the gradebook: her login, or else her id or name. */
+  /** The key of the student in the gradebook. */
   row: z.string(),
   submission: z.string(),
   /** Each value that this submission, or one that it replaced, has put into her cell. */
@@ -24,6 +24,8 @@ export const placementSchema = z.object({
   /** The submission's rows, and its students on the roster, when it last did that. */
   allRows: z.array(z.string()),
   students: z.array(studentSchema).optional(),
+  /** Her team in the gradebook at that time, or "". */
+  team: z.string(),
   hasSetTotal: z.boolean(),
   isWithdrawn: z.boolean(),
 });
@@ -36,8 +38,8 @@ export interface PlacementOptions extends MatchOptions, Pick<Choices, "match"> {
   placements?: readonly Placement[] | undefined;
   /** True if some submissions are graded in another shard. Any student may have a grade there. */
   isPartial?: boolean;
-  /** The students who have no submission in any shard. */
-  absent?: readonly Student[] | undefined;
+  /** The submissions whose adjustments this command has changed, if it changes nothing else. */
+  adjusted?: readonly string[];
 }
 
 /**
@@ -53,8 +55,9 @@ export function updatedPlacements(
 ): Placement[] {
   const current = indexBy(grades, "submission");
   const owners = ownersBySubmission(entries);
-  const students = new Map(entries.map((entry) => [keyOf(entry), entry]));
+  const students = indexBy(entries, "key");
   const isLost = (was: Placement): boolean => {
+    if (options.isPartial && !options.adjusted?.includes(was.submission)) return false;
     const student = students.get(was.row);
     const now = { grade: current.get(was.submission), owners: owners.get(was.submission) ?? [] };
     return student !== undefined && isTakenAway(was, student, now, options);
@@ -66,11 +69,6 @@ export function updatedPlacements(
   return joined([...marked.map((was) => passedOn(was, byRow.get(was.row))), ...placed]);
 }
 
-/** A student's name may change between two exports, so it is the last choice. */
-function keyOf(entry: GradebookEntry): string {
-  return studentKey(entry) || fullLabelOf(entry);
-}
-
 /** Ties a row's earlier points to the submission that now fills it, so that they are withdrawn together. */
 function passedOn(was: Placement, now: Placement | undefined): Placement {
   if (was.isWithdrawn || now === undefined) return was;
@@ -79,8 +77,7 @@ function passedOn(was: Placement, now: Placement | undefined): Placement {
 
 /** Returns the points that a student has lost, unless a submission that is still hers has given her the same. */
 export function withdrawnPoints(entry: GradebookEntry, placements: readonly Placement[] = []): number[] {
-  const key = keyOf(entry);
-  const own = placements.filter(({ row }) => row === key);
+  const own = placements.filter(({ row }) => row === entry.key);
   const kept = own.flatMap(({ points, isWithdrawn }) => (isWithdrawn ? [] : points));
   return own.flatMap(({ points }) => points).filter((value) => !kept.includes(value));
 }
@@ -91,11 +88,12 @@ function placementsIn(entries: readonly GradebookEntry[], points: ColumnPoints):
   return graded.map((entry) => {
     const [grade] = entry.grades;
     return {
-      row: keyOf(entry),
+      row: entry.key,
       submission: grade.submission,
       points: [points.valueAt(entry.rows[0], sheetOf(grade))],
-      allRows: owners.get(grade.submission)!.map(keyOf),
+      allRows: owners.get(grade.submission)!.map(({ key }) => key),
       students: grade.students,
+      team: teamKey(entry.team),
       hasSetTotal: hasSetTotal(grade),
       isWithdrawn: false,
     };
@@ -139,26 +137,21 @@ function isTakenAway(
   was: Placement,
   student: GradebookEntry,
   { grade, owners }: { grade: Grade | undefined; owners: readonly GradebookEntry[] },
-  options: PlacementOptions,
+  { match, gradebookMatch, isPartial }: PlacementOptions,
 ): boolean {
-  const { match, gradebookMatch, isPartial } = options;
-  if (grade === undefined) return hasLostAdjustment(was, options);
-  const rows = owners.map(keyOf);
+  if (grade === undefined) return was.submission.startsWith(NO_SUBMISSION);
+  const rows = owners.map(({ key }) => key);
   if (rows.includes(was.row)) return was.hasSetTotal && !hasSetTotal(grade);
   if (isPartial) return false;
   if (rows.some((row) => !was.allRows.includes(row))) return true;
   if (was.students && grade.students && !areAmong(was.students, grade.students)) return true;
-  if (!was.students?.length && hasLeftTeam(student, owners)) return true;
+  if (!was.students?.length && hasLeftTeam(was.team, student, owners)) return true;
   if (new Confirmed("--match", match).of(grade.submission) === "") return true;
   return new Confirmed("--gradebook-match", gradebookMatch).of(grade.submission) !== undefined;
 }
 
-/** Whether a grade that is gone was an absent student's, and no other shard can have replaced it. */
-function hasLostAdjustment({ submission }: Placement, { isPartial, absent = [] }: PlacementOptions): boolean {
-  return isPartial ? absent.map(absenteeName).includes(submission) : submission.startsWith(NO_SUBMISSION);
-}
-
-/** An export that lacks the column of teams doesn't show that anyone has left. */
-function hasLeftTeam(student: GradebookEntry, members: readonly GradebookEntry[]): boolean {
-  return members.length > 0 && members.every(({ team }) => team !== "" && team !== student.team);
+/** The others must still be on that team, because an export without teams doesn't show that anyone has left. */
+function hasLeftTeam(team: string, student: GradebookEntry, others: readonly GradebookEntry[]): boolean {
+  const isMember = (entry: GradebookEntry): boolean => team !== "" && teamKey(entry.team) === team;
+  return others.some(isMember) && !isMember(student);
 }

@@ -52,6 +52,8 @@ export interface GradebookEntry extends Person {
   /** A student may be listed once for each section. */
   rows: Row[];
   label: string;
+  /** Identifies the student from one export to the next. */
+  key: string;
   grades: Grade[];
   /** The submissions that may belong to this student, but that the instructor must confirm. */
   unconfirmed: string[];
@@ -118,7 +120,13 @@ function entryIn(table: Table, row: Row, student: Column | undefined): Gradebook
   if (person === undefined && hasIdentity) return [];
   const found = student === undefined ? person! : knownBy(student, table.text(row, student), person);
   const label = person?.name || person?.handles[0] || found.handles[0];
-  return label === "" ? [] : [{ ...found, rows: [row], label, grades: [], unconfirmed: [] }];
+  const key = stableIdOf(person ?? found) || label;
+  return label === "" ? [] : [{ ...found, rows: [row], label, key, grades: [], unconfirmed: [] }];
+}
+
+/** Prefers the platform's own number, which outlasts a change of name or login. */
+function stableIdOf(person: Person): string {
+  return person.canvasId || participantNumberOf(person) || `${person.id} ${person.login}`.trim();
 }
 
 /** Returns a student who is identified only by the chosen column, so that values in other columns can't match. */
