@@ -42,8 +42,21 @@ test("a run of many slow events is never sampled or called stuck", async () => {
   expect(reports).toEqual(Array.from({ length: 10 }, (_, atUs) => ({ server: 0, atUs, goesOn: true })));
 });
 
-test("a run near its heap limit is sampled, but never called stuck", async () => {
+test("an event that starts near the heap limit is sampled, but never called stuck", async () => {
   const { reports } = await afterOneEvent(4_000, 1);
   expect(reports.at(-1)!.frames).toHaveLength(1);
   expect(reports.filter(({ goesOn }) => !goesOn)).toEqual([]);
+});
+
+test.each([
+  [100, 900, undefined],
+  [900, 100, true],
+])("if %i ms of other events and %i ms of one fill the heap, goesOn is %s", async (beforeMs, eventMs, goesOn) => {
+  const resident = jest.spyOn(process.memoryUsage, "rss").mockReturnValue(0);
+  const { watch, reports } = await afterOneEvent(beforeMs, 1);
+  watch.atUs = 5;
+  await jest.advanceTimersByTimeAsync(eventMs);
+  resident.mockRestore();
+  await jest.advanceTimersByTimeAsync(1_000);
+  expect(reports.at(-1)).toEqual({ server: 0, atUs: 5, frames: ["tick (submission.js:1:1)"], goesOn });
 });

@@ -34,6 +34,7 @@ const SCRIPT = "submission.js";
 
 const { memory, heapMb } = workerData as { memory: SharedArrayBuffer; heapMb: number };
 const watch = new Watch(memory);
+const watchBeganMs = cpuMs();
 /** The event that the last tick saw, and the CPU time at which it was first seen. */
 let event = { server: NaN, atUs: NaN };
 let eventBeganMs = 0;
@@ -51,11 +52,14 @@ function tick(): void {
   }
   const residentMb = process.memoryUsage.rss() / 1_048_576;
   const isNearHeapLimit = residentMb >= heapMb * SAMPLE_AT_HEAP;
-  const isLongEvent = cpuMs() - eventBeganMs >= SAMPLE_AT_CPU_MS;
+  const eventMs = cpuMs() - eventBeganMs;
+  const isLongEvent = eventMs >= SAMPLE_AT_CPU_MS;
   if (isSampled || !(isLongEvent || isNearHeapLimit)) return;
   isSampled = true;
-  // Near the heap limit, the debugger or the garbage collector may hold up an event that would end.
-  const position: PositionReport = isNearHeapLimit ? { ...event, frames: [], goesOn: true } : event;
+  // Near the heap limit, the debugger or the garbage collector may hold up an event that would end. So it
+  // counts as stuck only if it has already taken longer than everything before it.
+  const mayEnd = isNearHeapLimit && eventMs <= eventBeganMs - watchBeganMs;
+  const position: PositionReport = mayEnd ? { ...event, frames: [], goesOn: true } : event;
   report(position);
   void sampleStacks(position);
 }
