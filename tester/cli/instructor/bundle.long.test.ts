@@ -27,7 +27,13 @@ afterAll(() => rmSync(ROOT, { recursive: true, force: true }));
 
 /** Runs a script as the platform does, with an almost empty environment. */
 function bash(script: string): Promise<{ code: number; said: string }> {
-  const env = { PATH: process.env.PATH, HOME: ROOT, AUTOGRADER_ROOT: ROOT };
+  // npm may need this machine's certificates to reach its registry.
+  const env = {
+    PATH: process.env.PATH,
+    NODE_EXTRA_CA_CERTS: process.env.SSL_CERT_FILE,
+    HOME: ROOT,
+    AUTOGRADER_ROOT: ROOT,
+  };
   return new Promise((resolve) => {
     const child = execFile("bash", [script], { cwd: ROOT, env }, (_, stdout, stderr) =>
       resolve({ code: child.exitCode ?? -1, said: stdout + stderr }),
