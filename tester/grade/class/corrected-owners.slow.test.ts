@@ -189,6 +189,15 @@ test.each([{}, { gradebookStudent: "Student" }])(
   },
 );
 
+test("a student's new name is no change to her cell", async () => {
+  const course = courseWith();
+  await course.grade({ match: ["work=ann"] });
+  put(course.root, { "book.csv": BOOK.replace("Ann A", "Ann Smith") });
+  course.adjust({ gradebook: course.gradebook });
+  expect(course.cells()).toEqual(["ann,2"]);
+  expect(course.said()).not.toContain("The cell of");
+});
+
 test("points move between two students who have the same login", async () => {
   const course = courseWith({ "book.csv": "name,login,id,grade\nAnn A,guest,1001,\nBob B,guest,1002,\n" });
   await course.grade({ roster: undefined!, gradebookColumn: "grade", gradebookMatch: ["work=1001"] });

@@ -66,12 +66,10 @@ export function changedCells(file: string, csv: string, asked: GradebookOptions)
   try {
     const old = cellsIn(spreadsheetIn(file).source, asked);
     const { name, cells } = cellsIn(csv, asked);
-    const lines = [...cells]
-      .filter(([label, text]) => !isSameCell(text, old.cells.get(label) ?? ""))
-      .map(
-        ([label, text]) =>
-          `The cell of ${label} was ${old.cells.get(label) || "empty"}, and is now ${text || "empty"}.`,
-      );
+    const lines = [...cells].flatMap(([key, { label, text }]) => {
+      const was = old.cells.get(key)?.text ?? "";
+      return isSameCell(text, was) ? [] : `The cell of ${label} was ${was || "empty"}, and is now ${text || "empty"}.`;
+    });
     const renamed = `The column was ${inQuotes(old.name)}, and is now ${inQuotes(name)}. Check that it is the right one.`;
     return name === old.name ? lines : [renamed, ...lines];
   } catch {

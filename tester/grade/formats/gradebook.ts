@@ -110,11 +110,21 @@ export function fillGradebook(
   };
 }
 
-/** Returns the name of the assignment's column, and its text by each student's label. @throws TableError */
-export function cellsIn(source: TableSource, options: GradebookOptions): { name: string; cells: Map<string, string> } {
+interface StudentCell {
+  label: string;
+  text: string;
+}
+
+/** Returns the name of the assignment's column, and its cells by each student's key. @throws TableError */
+export function cellsIn(
+  source: TableSource,
+  options: GradebookOptions,
+): { name: string; cells: Map<string, StudentCell> } {
   const { table, student, entries } = openGradebook(source, options);
   const column = columnToFill(table, options.gradebookColumn, student);
-  const cells = new Map(entries.map((entry) => [fullLabelOf(entry), table.peek(entry.rows[0], column)]));
+  const cells = new Map(
+    entries.map((entry) => [entry.key, { label: fullLabelOf(entry), text: table.peek(entry.rows[0], column) }]),
+  );
   return { name: column.name, cells };
 }
 
