@@ -103,7 +103,15 @@ export function openGradebook(exported: TableSource, options: MatchOptions): Gra
   const entries = table.rows.flatMap((row) => entryIn(table, row, student));
   const repeats = groupBy(entries, (entry) => identityOf(entry, personIn(table, entry.rows[0])));
   const merged = [...repeats.values()].map((all) => ({ ...all[0], rows: all.flatMap(({ rows }) => rows) }));
-  return { table, student, entries: merged };
+  return { table, student, entries: withDistinctKeys(merged) };
+}
+
+/** Several students may have the same login, such as a placeholder. */
+function withDistinctKeys(entries: readonly GradebookEntry[]): GradebookEntry[] {
+  const byKey = groupBy(entries, ({ key }) => key);
+  return entries.map((entry) =>
+    byKey.get(entry.key)!.length === 1 ? entry : { ...entry, key: [entry.label, ...entry.handles].join(" ") },
+  );
 }
 
 /** Returns what the rows of one student share. A name isn't enough, because two students may have the same. */
@@ -120,13 +128,13 @@ function entryIn(table: Table, row: Row, student: Column | undefined): Gradebook
   if (person === undefined && hasIdentity) return [];
   const found = student === undefined ? person! : knownBy(student, table.text(row, student), person);
   const label = person?.name || person?.handles[0] || found.handles[0];
-  const key = stableIdOf(person ?? found) || label;
+  const key = stableIdOf(person ?? found) || found.handles[0] || label;
   return label === "" ? [] : [{ ...found, rows: [row], label, key, grades: [], unconfirmed: [] }];
 }
 
 /** Prefers the platform's own number, which outlasts a change of name or login. */
 function stableIdOf(person: Person): string {
-  return person.canvasId || participantNumberOf(person) || `${person.id} ${person.login}`.trim();
+  return person.canvasId || person.participant || person.login || person.id;
 }
 
 /** Returns a student who is identified only by the chosen column, so that values in other columns can't match. */
