@@ -17,7 +17,7 @@ test.each([
   ["Student,ID,SIS Login ID", "Ann A,51,ann", "Ann Smith,51,smith"],
   ["Identifier,Full name,Email address", "Participant 7,Ann A,a@example.edu", "Participant 7,Ann S,s@example.edu"],
   ["name,id,login", "Ann A,,ann", "Ann Smith,51,ann"],
-  ["name,Kennung", "Ann A,k1", "Ann Smith,k1"],
+  ["name,Kennung", "Ann A,repo1", "Ann A,repo2"],
 ])("with the columns %s, a student keeps her key if %j becomes %j", (header, before, after) => {
   expect(keysIn(header, after)).toEqual([keysIn(header, before)[0]]);
 });

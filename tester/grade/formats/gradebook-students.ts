@@ -128,7 +128,7 @@ function entryIn(table: Table, row: Row, student: Column | undefined): Gradebook
   if (person === undefined && hasIdentity) return [];
   const found = student === undefined ? person! : knownBy(student, table.text(row, student), person);
   const label = person?.name || person?.handles[0] || found.handles[0];
-  const key = stableIdOf(person ?? found) || found.handles[0] || label;
+  const key = stableIdOf(person ?? found) || label;
   return label === "" ? [] : [{ ...found, rows: [row], label, key, grades: [], unconfirmed: [] }];
 }
 
