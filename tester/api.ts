@@ -161,20 +161,32 @@ export function todo(lab: string, what: string): never {
   throw new Todo(lab, what);
 }
 
-/** The global key of the simulator's optional hook, which gets each message and returns how long to delay it, in ms. */
+/** The global keys of the simulator's optional hooks. */
+const ON_CHANNEL = Symbol.for("raftlab.onChannel");
 const ON_APPLY = Symbol.for("raftlab.onApply");
+
+interface Hooks {
+  /** Gets each new channel. */
+  [ON_CHANNEL]?: (channel: object) => void;
+  /** Gets each message, and returns how long to delay it, in ms. */
+  [ON_APPLY]?: (msg: ApplyMsg, channel: object) => number;
+}
 
 /**
  * The channel from Raft to the service (Lab 3): `for await (const msg of channel)`. It has one reader. Delivery may
- * lag.
+ * lag. The tester watches only the channel that you give to Raft.
  */
 export class ApplyChannel implements ApplyCh, AsyncIterable<ApplyMsg> {
   private readonly queue: ApplyMsg[] = [];
   private wake: (() => void) | undefined;
   private isHeld = false;
 
+  constructor() {
+    (globalThis as Hooks)[ON_CHANNEL]?.(this);
+  }
+
   send(msg: ApplyMsg): void {
-    const lateMs = (globalThis as { [ON_APPLY]?: (msg: ApplyMsg) => number })[ON_APPLY]?.(msg) ?? 0;
+    const lateMs = (globalThis as Hooks)[ON_APPLY]?.(msg, this) ?? 0;
     this.queue.push(msg);
     if (this.isHeld) return;
     this.isHeld = lateMs > 0;

@@ -1,21 +1,8 @@
 /** Reports the entries and snapshots that Raft applies. */
 import { isSafeInteger } from "./builtins";
-import { currentTimeUs } from "./clock";
 import { toJson } from "./json";
 import { emit } from "./outbox";
 import { misuse, show } from "./thrown";
-import { node } from "./node";
-
-export function slowDown(leftUs: number): void {
-  node.slowUntilUs = currentTimeUs() + leftUs;
-}
-
-/** Called when a message is sent to an ApplyChannel. Returns how long the channel's reader must wait, in ms. */
-export function onChannel(msg: unknown): number {
-  if (!node.reportsChannels) return 0;
-  onApply(msg);
-  return (node.slowUntilUs - currentTimeUs()) / 1000;
-}
 
 function checkIndex(name: string, index: unknown): void {
   if (isSafeInteger(index) && (index as number) >= 1) return;

@@ -8,7 +8,7 @@
  */
 import type { Boot, EventIn } from "../mailbox";
 import type { WireField } from "../wire";
-import { slowDown } from "./apply";
+import { slowDown } from "./channels";
 import { apply, parse } from "./builtins";
 import { setNow } from "./clock";
 import { takePlaces } from "./console";

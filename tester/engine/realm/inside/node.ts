@@ -90,10 +90,13 @@ export class NodeState {
   readonly intervals = new MapBuiltin<number, Timer>();
   lastTimer = 0;
 
-  // Used by clock.ts and apply.ts.
+  // Used by clock.ts and channels.ts.
   bootUs = 0;
-  /** Whether its ApplyChannels report to the tester, as those of a service's server do. */
+  /** Whether the replica's ApplyChannel reports to the tester, as it does in a service's server. */
   reportsChannels = false;
+  /** The ApplyChannels that were created before the server's constructor returned, and the replica's own. */
+  readonly bootChannels: object[] = [];
+  applyChannel: object | undefined;
   slowUntilUs = 0;
 
   // Used by random.ts.

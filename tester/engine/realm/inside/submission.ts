@@ -17,7 +17,8 @@ import {
   realm,
 } from "./builtins";
 import { changedFields } from "./inspection/all-fields";
-import { onApply, onChannel } from "./apply";
+import { onApply } from "./apply";
+import { findChannelOf, watchChannels } from "./channels";
 import { requireClass, requireMethods, requiredClass, isViolation, newViolation, type RequiredClass } from "./contract";
 import { markBoot, currentTimeUs } from "./clock";
 import { notePlaces } from "./console";
@@ -56,7 +57,6 @@ let showsAllFields = false;
 
 /** The global key under which the submission's script finds {@link receive}. */
 const LOAD = Symbol.for("raftlab.load");
-const ON_APPLY = Symbol.for("raftlab.onApply");
 
 /** Installs the hook that the submission's script calls once, in its only statement. */
 export function installLoader(): void {
@@ -72,7 +72,7 @@ export function installLoader(): void {
     demand = requiredClass(demanded);
     field = demanded.field;
     openCallsTo(demanded.className, served && serverNamesOf(served));
-    if (served !== undefined) watchApplyChannels();
+    if (served !== undefined) watchChannels();
     setInspectedFields(demanded);
     showsAllFields = own(demanded, "showsAllFields") === true;
     deleteProperty(realm, LOAD);
@@ -103,20 +103,6 @@ function newReplica(exports: SubmissionExports, boot: Boot): void {
   put(node.targets, demand.className, made);
 }
 
-/**
- * Installs the hook through which each ApplyChannel reports its messages. It is read-only, so the submission can't
- * remove it.
- */
-function watchApplyChannels(): void {
-  defineProperty(realm, ON_APPLY, {
-    __proto__: null,
-    writable: false,
-    configurable: false,
-    enumerable: false,
-    value: onChannel,
-  } as PropertyDescriptor);
-}
-
 function newServer(exports: SubmissionExports, boot: Boot): void {
   const runs = own(boot, "runs");
   const demanded: ServerClass = runs === undefined ? service!.server : own(service!, "otherServers")![runs]!;
@@ -142,6 +128,7 @@ function newServer(exports: SubmissionExports, boot: Boot): void {
     throw newViolation(`class ${className} must store its ${demand.className} in a field named ${field}`);
   }
   requireMethods(inner, demand);
+  findChannelOf(inner);
   node.replica = inner as Replica;
   node.server = made as Pick<Replica, "kill">;
   put(node.targets, demand.className, inner);
