@@ -36,6 +36,11 @@ export function matching(form: RegExp, wanted: string): FieldRule {
   return { wanted, fits: (value) => typeof value === "string" && form.test(value) };
 }
 
+export function oneOf(values: readonly string[]): FieldRule {
+  const wanted = `one of ${values.map((value) => JSON.stringify(value)).join(", ")}`;
+  return { wanted, fits: (value) => values.includes(value as string) };
+}
+
 export function optional({ wanted, fits }: FieldRule): FieldRule {
   return { wanted, fits: (value) => value === undefined || fits(value) };
 }

@@ -3,7 +3,7 @@ import { isUsageError, UsageError } from "../base/usage-error";
 import { nameOf, type Group, type EventData, type NodeId } from "../engine/trace/event";
 import { groupsIn } from "../engine/trace/groups";
 import { EVENT_KINDS } from "../engine/trace/shape";
-import type { ViolationDetails, Law } from "../laws/law";
+import { CHECK_KINDS, type CheckKind, type Law, type ViolationDetails } from "../laws/law";
 import {
   checkDefinition,
   checkFields,
@@ -15,6 +15,7 @@ import {
   listOf,
   NAME,
   OBJECT,
+  oneOf,
   optional,
   TEXT,
   TITLE,
@@ -37,6 +38,12 @@ export interface LawData {
    * test's points.
    */
   isSafety?: boolean;
+  /**
+   * What a violation proves. The default, `"wrong result"`, costs points at once. Use `"other"` for an inference, a
+   * count or a size, and `"deadline"` for a law that describes a demand that timed out. In an audit or a walk, these
+   * two cost points only if harm follows, or if they keep happening.
+   */
+  kind?: CheckKind;
 }
 
 /** The run that a law checks. All laws of a run get the same object, so they can use it as a key for shared state. */
@@ -85,7 +92,13 @@ export type LawHandlers<Event = TraceEvent> = {
 /** The handlers as a run calls them: every fault has its details. */
 export type RunHandlers = LawHandlers<{ n: number; atUs: number } & EventData>;
 
-const DATA = { id: optional(NAME), source: optional(TEXT), often: optional(TEXT), isSafety: optional(FLAG) };
+const DATA = {
+  id: optional(NAME),
+  source: optional(TEXT),
+  often: optional(TEXT),
+  isSafety: optional(FLAG),
+  kind: optional(oneOf(CHECK_KINDS)),
+};
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
 
@@ -112,7 +125,7 @@ export function law(title: string, data: LawData, watch: (run: LawContext) => Ru
   checkDefinition(owner, data, DATA);
   checkValue(owner, "the third argument", watch, FUNCTION);
   checkEarly(owner, watch);
-  const { id = nameFrom(title), source = "", often = "", isSafety } = data;
+  const { id = nameFrom(title), source = "", often = "", isSafety, kind } = data;
   const fold: Law["fold"] = (run) => {
     if (!contexts.has(run))
       contexts.set(run, { ...contextOf(run.servers, groupsIn(run)), hasOwnMessages: run.facts.hasOwnMessages });
@@ -125,7 +138,7 @@ export function law(title: string, data: LawData, watch: (run: LawContext) => Ru
       return hasEnded ? undefined : callHandler(owner, handlers, event);
     };
   };
-  return { name: id, title, source, often, isSafety, fold };
+  return { name: id, title, source, often, isSafety, kind, fold };
 }
 
 /** Validates the handlers, so that a misspelled event kind fails when the course loads, not in a student's run. */

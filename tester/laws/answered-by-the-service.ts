@@ -20,7 +20,8 @@ export const answeredByTheService: Law = {
   name: "answered-by-the-service",
   title: "A clerk's answer comes from the service",
   source: "Raft §5.3, §8",
-  kinds: ["invoke", "ok"],
+  kind: "other",
+  watches: ["invoke", "ok"],
   fold: ({ servers }, before, majority) => {
     const open = new Map<number, PendingOperation>();
     return (event) => {

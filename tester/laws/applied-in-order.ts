@@ -23,7 +23,8 @@ export const appliedInOrder: Law = {
   name: "applied-in-order",
   title: "Entries are applied in order, each once",
   source: "Raft §5.3, §7",
-  kinds: ["boot", "snapshot", "save", "apply", "applySnapshot"],
+  kind: "wrong result",
+  watches: ["boot", "snapshot", "save", "apply", "applySnapshot"],
   fold: ({ servers, role }) => {
     const progress = new Map<NodeId, ApplyProgress>();
     const indices = new Map<string, number>();

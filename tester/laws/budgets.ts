@@ -10,7 +10,8 @@ export const budgets: Law = {
   title: "A server stays within its budget",
   source: "",
   isSafety: false,
-  kinds: ["overrun"],
+  kind: "other",
+  watches: ["overrun"],
   fold:
     ({ servers }) =>
     (event) => {

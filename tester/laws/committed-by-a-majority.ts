@@ -21,7 +21,8 @@ export const committedByAMajority: Law = {
   name: "committed-by-a-majority",
   title: "An entry is applied only after a majority stores it",
   source: "Raft §5.3",
-  kinds: ["start", "return", "apply"],
+  kind: "other",
+  watches: ["start", "return", "apply"],
   fold: ({ servers, role }, before, majority) => {
     if (role !== "raft") return () => undefined;
     const starts = new Map<string, Start[]>();

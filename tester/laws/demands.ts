@@ -1,11 +1,12 @@
 import type { DemandName } from "../engine/trace/event";
-import type { Law } from "./law";
+import type { CheckKind, Law } from "./law";
 
 /** A kind of demand, with the text that is printed when a cluster doesn't meet it. */
 interface Demand {
   title: string;
   source: string;
   what: string;
+  kind: CheckKind;
   /** See {@link Law.isSafety}. */
   isSafety: boolean;
 }
@@ -15,108 +16,126 @@ export const DEMANDS: Readonly<Record<DemandName, Demand>> = {
     title: "A healthy majority elects a leader in time",
     source: "Raft §5.2",
     what: "A majority is up and connected, but it has no leader.",
+    kind: "deadline",
     isSafety: false,
   },
   "same-term": {
     title: "Every server learns the leader's term",
     source: "Raft §5.1, §5.2",
     what: "A leader was elected, but some healthy servers are in another term.",
+    kind: "deadline",
     isSafety: false,
   },
   calm: {
     title: "A healthy leader stays leader",
     source: "Raft §5.2",
     what: "The leader stopped leading its term although nothing was wrong.",
+    kind: "other",
     isSafety: false,
   },
   "no-leader-without-majority": {
     title: "No leader without a majority",
     source: "Raft §5.2",
     what: "A server became leader although it can't reach a majority.",
+    kind: "other",
     isSafety: true,
   },
   "no-commit-without-majority": {
     title: "Nothing is committed without a majority",
     source: "Raft §5.3",
     what: "An entry was applied although no majority could have stored it.",
+    kind: "other",
     isSafety: true,
   },
   agreement: {
     title: "A healthy majority reaches agreement in time",
     source: "Raft §5.3",
     what: "A majority is up and connected, but a command isn't applied on every server that should have it.",
+    kind: "deadline",
     isSafety: false,
   },
   traffic: {
     title: "Servers send only as many messages as Raft needs",
     source: "Raft §5.2, §5.3",
     what: "The servers send too many messages.",
+    kind: "other",
     isSafety: false,
   },
   "index-of-start": {
     title: "start returns the index that the command will have",
     source: "Raft §5.3",
     what: "The call to start() returned an index that the command can't have.",
+    kind: "other",
     isSafety: true,
   },
   "state-size": {
     title: "A snapshot makes the log shorter",
     source: "Raft §7",
     what: "Raft's saved state is too large. Snapshots should keep it small.",
+    kind: "other",
     isSafety: false,
   },
   "snapshot-size": {
     title: "A snapshot holds the state, not its history",
     source: "Raft §7",
     what: "A snapshot is too large for the data that the service holds.",
+    kind: "other",
     isSafety: false,
   },
   "no-snapshot": {
     title: "No snapshot if there is no size limit",
     source: "",
     what: "A server saved a snapshot although its maxRaftState says that there is no limit.",
+    kind: "other",
     isSafety: false,
   },
   operation: {
     title: "A healthy majority answers its clients in time",
     source: "Raft §8",
     what: "A majority is up and connected, but an operation isn't answered.",
+    kind: "deadline",
     isSafety: false,
   },
   "no-answer-without-majority": {
     title: "No answer without a majority",
     source: "Raft §8",
     what: "A client got an answer although it can't reach a majority.",
+    kind: "other",
     isSafety: true,
   },
   "longest-wait": {
     title: "No client waits too long",
     source: "Raft §8",
     what: "A client waited too long although a majority could have served it.",
+    kind: "other",
     isSafety: false,
   },
   "operation-speed": {
     title: "An operation takes much less time than a heartbeat interval",
     source: "Raft §8",
     what: "Operations on a healthy network are slow.",
+    kind: "other",
     isSafety: false,
   },
   recovery: {
     title: "A restarted replica recovers in time",
     source: "VR §4.3",
     what: "A majority still has the log and a primary, but a restarted replica executes nothing new.",
+    kind: "deadline",
     isSafety: false,
   },
   own: {
     title: "The test's own check must pass",
     source: "",
     what: "A check made with demands.that() failed.",
+    kind: "wrong result",
     isSafety: false,
   },
   end: {
     title: "The test finishes in time",
     source: "",
     what: "This test didn't finish within an hour of virtual time, because the program is slow at every step.",
+    kind: "other",
     isSafety: false,
   },
 };
@@ -131,7 +150,7 @@ export const demands: Law = {
   name: "demand",
   title: "",
   source: "",
-  kinds: ["unmet"],
+  watches: ["unmet"],
   fold: () => (event) => {
     if (event.kind !== "unmet") return undefined;
     const { demand, servers, expected, got } = event;

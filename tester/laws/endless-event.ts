@@ -20,7 +20,8 @@ export const endlessEvent: Law = {
   source: "",
   often: ENDLESS,
   isSafety: false,
-  kinds: ["throw"],
+  kind: "wrong result",
+  watches: ["throw"],
   fold:
     ({ servers }) =>
     (event) => {

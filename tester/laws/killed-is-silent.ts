@@ -9,7 +9,8 @@ export const killedIsSilent: Law = {
   name: "killed-is-silent",
   title: "A killed server is silent",
   source: "",
-  kinds: ["kill", "boot", "send", "save", "apply"],
+  kind: "other",
+  watches: ["kill", "boot", "send", "save", "apply"],
   fold: ({ servers }) => {
     const killedAt = new Map<NodeId, number>();
     return (event) => {

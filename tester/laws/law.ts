@@ -13,6 +13,19 @@ export type ViolationDetails = Pick<LawResult, "servers" | "what" | "expected" |
 /** A violation. If `isUnchecked` is set, the event broke only laws that the program's course doesn't check. */
 export type Judgment = LawResult & { isUnchecked?: true };
 
+/**
+ * What a violation proves, which decides whether it costs points in an audit or a walk.
+ *
+ * - `wrong result`: the trace shows it directly, as with two leaders in a term. It costs points at once.
+ * - `deadline`: a demand for progress timed out. It costs points if the cluster stays stuck.
+ * - `other`: an inference, a count or a size. It costs points if a wrong result follows.
+ *
+ * The last two also cost points if they keep happening.
+ */
+export type CheckKind = (typeof CHECK_KINDS)[number];
+
+export const CHECK_KINDS = ["wrong result", "deadline", "other"] as const;
+
 /** A property that holds at every event of every run of a correct program. */
 export interface Law {
   /** The law's name in JSON reports. */
@@ -23,6 +36,8 @@ export interface Law {
   source: string;
   /** A likely cause, shown after "Often:". Give one only if it is the cause in most cases. */
   often?: string | undefined;
+  /** The default is `wrong result`. */
+  kind?: CheckKind | undefined;
   /**
    * False for a law about progress or efficiency. Any other law is a safety law, which costs more than its test's
    * points.
@@ -36,7 +51,7 @@ export interface Law {
   /** @internal True if the law applies only until the first kill. */
   endsAtKill?: boolean | undefined;
   /** @internal The kinds of events that `fold` receives. By default it receives all of them. */
-  kinds?: readonly TraceEvent["kind"][] | undefined;
+  watches?: readonly TraceEvent["kind"][] | undefined;
   /**
    * Creates the checker for one run. The checker receives each event in order, and returns a violation if it finds one.
    * `before` tracks what each node can know, and has already processed that event.
@@ -53,26 +68,26 @@ export interface Law {
 /**
  * Returns a function that checks each event of one run against all laws, and returns the first violation.
  *
- * @param without the name of a law or demand to turn off
+ * @param without the names of the laws and demands to turn off
  * @param voting the protocol's definition of a majority
  * @param unchecked the laws and clauses after whose violation the function can be given further events
  */
 export function judge(
   laws: readonly Law[],
   run: EventOf<"run">,
-  without?: string,
+  without: readonly string[] = [],
   voting?: Voting,
   unchecked: readonly string[] = [],
 ): (event: TraceEvent) => Judgment | undefined {
   const before = new HappenedBefore(run);
   const majority = new Majority(run.servers, voting);
   let folds = laws
-    .filter(({ name }) => name !== without)
+    .filter(({ name }) => !without.includes(name))
     .map((law) => ({ law, fold: law.fold(run, before, majority) }));
   const hasGroups = run.facts.groups !== undefined;
   const ofKind = new Map<TraceEvent["kind"], typeof folds>();
   const foldsOf = (kind: TraceEvent["kind"]): typeof folds => {
-    const own = folds.filter(({ law: { kinds } }) => kinds === undefined || kinds.includes(kind));
+    const own = folds.filter(({ law: { watches } }) => watches === undefined || watches.includes(kind));
     ofKind.set(kind, own);
     return own;
   };
@@ -84,7 +99,7 @@ export function judge(
       folds = folds.filter(({ law }) => !(kind === "stall" ? law.endsAtStall : law.endsAtKill));
       ofKind.clear();
     }
-    if (kind === "unmet" && event.demand === without) return undefined;
+    if (kind === "unmet" && without.includes(event.demand)) return undefined;
     let lesser: Judgment | undefined;
     for (const { law, fold } of ofKind.get(kind) ?? foldsOf(kind)) {
       const finding = fold(event);

@@ -35,19 +35,19 @@ test("disabling a law or a demand leaves the others active", () => {
   const run: EventOf<"run"> = { n: 0, atUs: 0, ...runEvent() };
   const unmet: TraceEvent = { n: 1, atUs: 1, kind: "unmet", demand: "leader", servers: [], expected: "", got: "" };
   expect(judge(laws, run)(unmet)).toMatchObject({ law: "leader" });
-  expect(judge(laws, run, "calm")(unmet)).toMatchObject({ law: "leader" });
-  expect(judge(laws, run, "leader")(unmet)).toBeUndefined();
-  expect(judge(laws, run, "demand")(unmet)).toBeUndefined();
+  expect(judge(laws, run, ["calm"])(unmet)).toMatchObject({ law: "leader" });
+  expect(judge(laws, run, ["leader"])(unmet)).toBeUndefined();
+  expect(judge(laws, run, ["demand"])(unmet)).toBeUndefined();
 });
 
 test("a law receives only the event kinds that it lists, or all events if it lists none", () => {
   const heard: string[] = [];
-  const spy = (name: string, kinds?: Law["kinds"]): Law => ({
+  const spy = (name: string, watches?: Law["watches"]): Law => ({
     name,
     title: "",
     source: "",
     often: "",
-    kinds,
+    watches,
     fold: () => (event) => void heard.push(`${name} ${event.kind}`),
   });
   violationIn([state(0, 1, true), END], [spy("some", ["end"]), spy("all")]);

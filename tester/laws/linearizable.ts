@@ -53,7 +53,8 @@ export function linearizabilityLaw<Input>(judging: Judging<Input>): Law & { ofte
     title: "Every operation takes effect once, at one instant",
     source: "Raft §8",
     often: "",
-    kinds: ["invoke", "ok", "end", "unmet"],
+    kind: "wrong result",
+    watches: ["invoke", "ok", "end", "unmet"],
     fold: ({ servers }) => {
       const seen = new OperationLog(judging, servers);
       return (event) => {

@@ -6,7 +6,8 @@ export const oneLeaderATerm: Law = {
   name: "one-leader-a-term",
   title: "At most one leader per term",
   source: "Raft §5.2",
-  kinds: ["state"],
+  kind: "wrong result",
+  watches: ["state"],
   fold: ({ servers }) => {
     const leaderOf = new Map<number, { server: NodeId; atUs: number }>();
     return (event) => {

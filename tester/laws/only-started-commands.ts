@@ -12,7 +12,8 @@ export const onlyStartedCommands: Law = {
   name: "only-started-commands",
   title: "Only commands that were started are applied",
   source: "Raft §5.3",
-  kinds: ["start", "apply"],
+  kind: "wrong result",
+  watches: ["start", "apply"],
   fold: foldWith([]),
 };
 

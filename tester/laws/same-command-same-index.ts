@@ -8,7 +8,8 @@ export const sameCommandSameIndex: Law = {
   name: "same-command-same-index",
   title: "All servers apply the same command at the same index",
   source: "Raft §5.4.3",
-  kinds: ["apply"],
+  kind: "wrong result",
+  watches: ["apply"],
   fold: ({ servers }) => {
     const first = new Map<number, EventOf<"apply">>();
     return (event) => {

@@ -16,7 +16,8 @@ export const showsItsPoint: Law = {
   title: "The tested behavior must occur",
   source: "",
   isSafety: false,
-  kinds: ["boot", "state", "start", "started", "apply", "save", "invoke", "ok", "step", "end"],
+  kind: "other",
+  watches: ["boot", "state", "start", "started", "apply", "save", "invoke", "ok", "step", "end"],
   fold: foldOf(BEHAVIORS),
 };
 

@@ -10,7 +10,8 @@ export const snapshotsCoverWhatWasApplied: Law = {
   name: "snapshots-cover-what-was-applied",
   title: "Raft keeps each snapshot unchanged and with the right index",
   source: "Raft §7",
-  kinds: ["snapshot", "applySnapshot", "save"],
+  kind: "wrong result",
+  watches: ["snapshot", "applySnapshot", "save"],
   fold: ({ servers, role }) => {
     const indices = new Map<string, number>();
     if (role !== "raft") return () => undefined;

@@ -34,6 +34,7 @@ export const startKeepsItsPromise: Law = {
   name: "start-keeps-its-promise",
   title: "start keeps its promise",
   source: "Raft §5.3",
+  kind: "other",
   fold: ({ servers }) => {
     const known = new Map<NodeId, ServerRecord>();
     /** The servers whose latest input was a call to `start`. */

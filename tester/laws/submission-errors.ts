@@ -18,7 +18,8 @@ export const submissionErrors: Law = {
   name: "submission",
   title: "The submission's code must run without errors",
   source: "",
-  kinds: ["send", "deliver", "throw"],
+  kind: "wrong result",
+  watches: ["send", "deliver", "throw"],
   fold: ({ servers }) => {
     const callers = [] as NodeId[];
     const current = new Map<number, number>();

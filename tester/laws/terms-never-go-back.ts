@@ -8,7 +8,8 @@ export const termsNeverGoBack: Law = {
   name: "terms-never-go-back",
   title: "A server's term never goes back",
   source: "",
-  kinds: ["boot", "state"],
+  kind: "other",
+  watches: ["boot", "state"],
   fold: ({ servers }) => {
     const shown = new Map<NodeId, number>();
     return (event) => {

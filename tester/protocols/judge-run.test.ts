@@ -24,10 +24,10 @@ const C0 = 4;
 
 function judgeEvents(events: TimedEventData[], fields: Partial<EventOf<"run">> = {}, without?: string) {
   const run = { n: 0, atUs: 0, ...runEvent({ servers: 4, role: "kv", facts: { groups: GROUPS }, ...fields }) };
-  return firstViolation(judgeRun(protocolOf(run.protocol), [keyValueLaw], run, without), [
-    ...[0, 1, 2, 3].map((id) => boot(id, 1)),
-    ...events,
-  ]);
+  return firstViolation(
+    judgeRun(protocolOf(run.protocol), [keyValueLaw], run, without === undefined ? [] : [without]),
+    [...[0, 1, 2, 3].map((id) => boot(id, 1)), ...events],
+  );
 }
 
 const elect = (server: number, voter: number): TimedEventData[] => [

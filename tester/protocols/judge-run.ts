@@ -22,14 +22,14 @@ export function isLawOfReplicas(protocol: Protocol, name: string): boolean {
 }
 
 /**
- * @param without the name of a law or demand to turn off
+ * @param without the names of the laws and demands to turn off
  * @param unchecked the laws and clauses that the program's course doesn't check
  */
 export function judgeRun(
   protocol: Protocol,
   ofLab: readonly Law[],
   run: EventOf<"run">,
-  without?: string,
+  without?: readonly string[],
   unchecked?: readonly string[],
 ): Judge {
   const all = lawsOf(protocol, ofLab);

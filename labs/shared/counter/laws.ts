@@ -9,29 +9,33 @@ import { lawForFailedCheck } from "../versioned/progress";
 export const SUBMIT = "CounterServer.submit";
 const LOOK = "CounterServer.look";
 
-export const ownResults = lawOnHistory("A submit returns the result of its own request", ({ run }) => ({
-  answered({ method, args }, { server, reply }) {
-    if (method !== SUBMIT || reply.status === "ErrWrongLeader") return undefined;
-    const submit = `${run.nameOf(server)}'s submit of ${show(args.id)}`;
-    const { id, count } = fieldsOf(reply.result);
-    if (reply.status !== "OK" || id === undefined || !isCount(count))
+export const ownResults = lawOnHistory(
+  "A submit returns the result of its own request",
+  ({ run }) => ({
+    answered({ method, args }, { server, reply }) {
+      if (method !== SUBMIT || reply.status === "ErrWrongLeader") return undefined;
+      const submit = `${run.nameOf(server)}'s submit of ${show(args.id)}`;
+      const { id, count } = fieldsOf(reply.result);
+      if (reply.status !== "OK" || id === undefined || !isCount(count))
+        return {
+          what: `${submit} returned neither a result nor ErrWrongLeader.`,
+          expected: '{ status: "OK", result } with the return value of execute, or { status: "ErrWrongLeader" }',
+          got: show({ ...reply, countHere: undefined }, 120),
+        };
+      if (id !== args.id)
+        return {
+          what: `${submit} returned the result of ${show(id)}.`,
+          expected: "its own result, or ErrWrongLeader",
+          got: show(reply.result, 120),
+        };
+      if ((reply.countHere as number) >= (count as number)) return undefined;
       return {
-        what: `${submit} returned neither a result nor ErrWrongLeader.`,
-        expected: '{ status: "OK", result } with the return value of execute, or { status: "ErrWrongLeader" }',
-        got: show({ ...reply, countHere: undefined }, 120),
+        what: `${submit} returned count ${show(count)}, but that server has executed only ${show(reply.countHere)} requests.`,
       };
-    if (id !== args.id)
-      return {
-        what: `${submit} returned the result of ${show(id)}.`,
-        expected: "its own result, or ErrWrongLeader",
-        got: show(reply.result, 120),
-      };
-    if ((reply.countHere as number) >= (count as number)) return undefined;
-    return {
-      what: `${submit} returned count ${show(count)}, but that server has executed only ${show(reply.countHere)} requests.`,
-    };
-  },
-}));
+    },
+  }),
+  { kind: "wrong result" },
+);
 
 /** A request's position in the execution order, and the reply that revealed it. */
 interface Place {
@@ -97,7 +101,7 @@ export const oneOrder = lawOnHistory(
       },
     };
   },
-  { id: "all-servers-carry-out-the-same-requests-in-the-same-order" },
+  { id: "all-servers-carry-out-the-same-requests-in-the-same-order", kind: "wrong result" },
 );
 
 export const allGetResults = lawForFailedCheck({

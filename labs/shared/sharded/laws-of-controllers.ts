@@ -81,7 +81,7 @@ export const oneConfigPerNumber = lawOnMessages(
       },
     };
   },
-  { id: "shards-move-for-only-one-configuration-of-each-number" },
+  { id: "shards-move-for-only-one-configuration-of-each-number", kind: "other" },
 );
 
 function needless(history: History, step: Step): LawFinding {
@@ -131,6 +131,7 @@ export const stepsComeInOrder = lawOnMessages(
       },
     };
   },
+  { kind: "other" },
 );
 
 function onPublication(
@@ -174,7 +175,7 @@ export const numbersCountUp = lawOnMessages(
       };
     },
   }),
-  { otherwise: queriesCountUp },
+  { otherwise: queriesCountUp, kind: "wrong result" },
 );
 
 /** Checks that a controller doesn't return too early. */
@@ -259,5 +260,5 @@ export const changesAreFinished = lawOnMessages(
       ended: (operation) => (isChange(operation) ? returns.judge(operation) : undefined),
     };
   },
-  { otherwise: queriesShowChanges },
+  { otherwise: queriesShowChanges, kind: "other" },
 );

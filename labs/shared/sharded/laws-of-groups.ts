@@ -24,25 +24,29 @@ function frozenBy(moves: Moves, shard: number, group: string): { step: Step; ans
   return step && { step, answer: moves.firstOk(shard, { verb: "freeze", group, num: step.num })! };
 }
 
-export const onlyOwnersAnswer = lawOnMessages("A group answers only for the shards that it serves", (history) => ({
-  answered(call, answer) {
-    if (!isOnKey(call) || !RESULTS.includes(answer.reply.status)) return undefined;
-    const moves = movesIn(history);
-    const key = call.args.key as string;
-    const group = moves.groupOf(answer.server);
-    const shard = shardOf(key);
-    const frozen = frozenBy(moves, shard, group);
-    const installs = moves.stepsOf(shard, { verb: "install", group });
-    const isNew =
-      group !== FIRST_GROUP && installs.every(({ call }) => call.delivered.length + call.answers.length === 0);
-    if (!isNew && (frozen === undefined || frozen.answer.n > answer.delivered.n)) return undefined;
-    const why = isNew ? "has never received" : `had frozen for configuration ${frozen!.step.num}`;
-    const asked = `${history.run.nameOf(answer.server)} served a ${call.method.slice(-3)} of ${show(key)}`;
-    const what = `${asked} from shard ${shard}, which ${group} ${why}.${isNew ? locateKey(history, key).sentence : ""}`;
-    const line = history.lineOfCall(call);
-    return moves.about(shard, { what, expected: "ErrWrongGroup", got: showResult(answer.reply) }, [line]);
-  },
-}));
+export const onlyOwnersAnswer = lawOnMessages(
+  "A group answers only for the shards that it serves",
+  (history) => ({
+    answered(call, answer) {
+      if (!isOnKey(call) || !RESULTS.includes(answer.reply.status)) return undefined;
+      const moves = movesIn(history);
+      const key = call.args.key as string;
+      const group = moves.groupOf(answer.server);
+      const shard = shardOf(key);
+      const frozen = frozenBy(moves, shard, group);
+      const installs = moves.stepsOf(shard, { verb: "install", group });
+      const isNew =
+        group !== FIRST_GROUP && installs.every(({ call }) => call.delivered.length + call.answers.length === 0);
+      if (!isNew && (frozen === undefined || frozen.answer.n > answer.delivered.n)) return undefined;
+      const why = isNew ? "has never received" : `had frozen for configuration ${frozen!.step.num}`;
+      const asked = `${history.run.nameOf(answer.server)} served a ${call.method.slice(-3)} of ${show(key)}`;
+      const what = `${asked} from shard ${shard}, which ${group} ${why}.${isNew ? locateKey(history, key).sentence : ""}`;
+      const line = history.lineOfCall(call);
+      return moves.about(shard, { what, expected: "ErrWrongGroup", got: showResult(answer.reply) }, [line]);
+    },
+  }),
+  { kind: "other" },
+);
 
 /**
  * Describes how `data` fails to reflect a successful put. Returns undefined if it contains that write or a later one.
@@ -113,14 +117,18 @@ function onWrite(history: History, put: Call, { server }: Answer): LawFinding | 
   return moves.about(shard, { what, ...difference }, [history.lineOfCall(put)]);
 }
 
-export const freezesReturnEverything = lawOnMessages("A freeze returns every write to its shard", (history) => ({
-  answered(call, answer) {
-    if (answer.reply.status !== "OK") return undefined;
-    if (call.method === "ShardServer.put") return onWrite(history, call, answer);
-    const step = movesIn(history).stepOf(call);
-    return step?.verb === "freeze" ? onFreeze(history, step, answer) : undefined;
-  },
-}));
+export const freezesReturnEverything = lawOnMessages(
+  "A freeze returns every write to its shard",
+  (history) => ({
+    answered(call, answer) {
+      if (answer.reply.status !== "OK") return undefined;
+      if (call.method === "ShardServer.put") return onWrite(history, call, answer);
+      const step = movesIn(history).stepOf(call);
+      return step?.verb === "freeze" ? onFreeze(history, step, answer) : undefined;
+    },
+  }),
+  { kind: "other" },
+);
 
 export const oldNumbersAreStale = lawOnMessages(
   "A group rejects old configuration numbers, and only those",
@@ -149,7 +157,7 @@ export const oldNumbersAreStale = lawOnMessages(
       return moves.about(shard, { what, expected: "OK", got: "ErrStale" }, kept);
     },
   }),
-  { id: "a-group-refuses-old-numbers-and-only-those" },
+  { id: "a-group-refuses-old-numbers-and-only-those", kind: "other" },
 );
 
 export const changesGoThroughTheLog = lawOnMessages(
@@ -180,5 +188,5 @@ export const changesGoThroughTheLog = lawOnMessages(
       },
     };
   },
-  { id: "a-group-answers-a-change-after-it-has-applied-it" },
+  { id: "a-group-answers-a-change-after-it-has-applied-it", kind: "other" },
 );

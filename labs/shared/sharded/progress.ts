@@ -53,5 +53,5 @@ export const operationsEnd = lawOnHistory(
       },
     };
   },
-  { id: "every-operation-ends-in-time", isSafety: false },
+  { id: "every-operation-ends-in-time", isSafety: false, kind: "deadline" },
 );

@@ -68,7 +68,7 @@ export function messagesKeepTheirForm(forms: Readonly<Record<string, Form>>): Re
         };
       },
     }),
-    { id: "messages-have-the-form-of-the-handout" },
+    { id: "messages-have-the-form-of-the-handout", kind: "wrong result" },
   );
 }
 
@@ -86,43 +86,47 @@ function isWellFormed({ op, result }: Operation): boolean {
  * Checks linearizability with versions. A put had no effect if it returns ErrVersion, or ErrNoKey without a retry.
  */
 export function versionsAreLinearizable(locateKey = NOWHERE): ReturnType<typeof lawOnHistory> {
-  return lawOnHistory("Each key has one history of versions", (history) => {
-    const registers = new Map<unknown, Register>();
-    // Keys to skip, because another kind of operation, such as an acquire, may write them with puts that this law
-    // doesn't see.
-    const foreign = new Set<unknown>();
-    const restores = new Restores(history.run);
-    return {
-      ...restores.watcher,
-      began(operation) {
-        if (!isOnKey(operation)) {
-          foreign.add(operation.args[0]);
+  return lawOnHistory(
+    "Each key has one history of versions",
+    (history) => {
+      const registers = new Map<unknown, Register>();
+      // Keys to skip, because another kind of operation, such as an acquire, may write them with puts that this law
+      // doesn't see.
+      const foreign = new Set<unknown>();
+      const restores = new Restores(history.run);
+      return {
+        ...restores.watcher,
+        began(operation) {
+          if (!isOnKey(operation)) {
+            foreign.add(operation.args[0]);
+            return;
+          }
+          const [key] = operation.args;
+          if (!registers.has(key)) registers.set(key, new Register());
+          registers.get(key)!.begin(operation);
           return;
-        }
-        const [key] = operation.args;
-        if (!registers.has(key)) registers.set(key, new Register());
-        registers.get(key)!.begin(operation);
-        return;
-      },
-      ended(operation) {
-        if (foreign.has(operation.args[0])) return undefined;
-        const register = isOnKey(operation) && isWellFormed(operation) ? registers.get(operation.args[0]) : undefined;
-        const contradiction = register?.end(operation);
-        if (contradiction === undefined) return undefined;
-        const { sentence, lines } = locateKey(history, operation.args[0] as string);
-        const restore = restoreBehind(contradiction, operation, restores);
-        const earlier = register!.operations.filter((each) => each !== operation && each.ended !== undefined);
-        const context = contradiction.witnesses.some((each) => each !== operation) ? [] : earlier.slice(-1);
-        const kept = [operation, ...contradiction.witnesses, ...context].flatMap((each) => linesOf(each, history));
-        return {
-          what: `${history.tell(operation)} ${contradiction.what}${sentence}`,
-          expected: contradiction.expected,
-          got: showResult(operation.result),
-          ...history.evidence(lines, restore === undefined ? kept : [...kept, restore]),
-        };
-      },
-    };
-  });
+        },
+        ended(operation) {
+          if (foreign.has(operation.args[0])) return undefined;
+          const register = isOnKey(operation) && isWellFormed(operation) ? registers.get(operation.args[0]) : undefined;
+          const contradiction = register?.end(operation);
+          if (contradiction === undefined) return undefined;
+          const { sentence, lines } = locateKey(history, operation.args[0] as string);
+          const restore = restoreBehind(contradiction, operation, restores);
+          const earlier = register!.operations.filter((each) => each !== operation && each.ended !== undefined);
+          const context = contradiction.witnesses.some((each) => each !== operation) ? [] : earlier.slice(-1);
+          const kept = [operation, ...contradiction.witnesses, ...context].flatMap((each) => linesOf(each, history));
+          return {
+            what: `${history.tell(operation)} ${contradiction.what}${sentence}`,
+            expected: contradiction.expected,
+            got: showResult(operation.result),
+            ...history.evidence(lines, restore === undefined ? kept : [...kept, restore]),
+          };
+        },
+      };
+    },
+    { kind: "wrong result" },
+  );
 }
 
 /** If a write was lost, returns the evidence line for the replying server's last snapshot restore since that write. */
@@ -174,7 +178,7 @@ export function clerksReportTheReply(server: string, locateKey = NOWHERE): Retur
         return { ...contradiction, what, ...history.evidence(lines, kept) };
       },
     }),
-    { id: "a-clerk-reports-what-a-server-has-answered" },
+    { id: "a-clerk-reports-what-a-server-has-answered", kind: "wrong result" },
   );
 }
 

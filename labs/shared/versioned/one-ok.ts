@@ -11,27 +11,31 @@ import { STORE } from "./store";
  * and sharded stores, so for them this law checks only the single-server store.
  */
 export function oneOkPerVersion(server: string): ReturnType<typeof lawOnHistory> {
-  return lawOnHistory("A version is accepted only once", (history) => {
-    if (history.run.hasOwnMessages && server !== STORE.className) return {};
-    const accepted = new Map<string, Line>();
-    return {
-      answered(call, answer) {
-        if (call.method !== `${server}.put` || answer.reply.status !== "OK") return undefined;
-        const { key, version } = call.args;
-        if (typeof key !== "string" || typeof version !== "number") return undefined;
-        const line = history.lineOfCall(call);
-        const earlier = accepted.get(JSON.stringify([key, version]));
-        if (earlier === undefined) {
-          accepted.set(JSON.stringify([key, version]), line);
-          return;
-        }
-        return {
-          what: `${history.run.nameOf(answer.server)} accepted a second put of ${show(key)} with version ${show(version)}.`,
-          expected: "ErrVersion",
-          got: "OK",
-          ...history.evidence([], [earlier, { ...line, text: `${line.text} again` }]),
-        };
-      },
-    };
-  });
+  return lawOnHistory(
+    "A version is accepted only once",
+    (history) => {
+      if (history.run.hasOwnMessages && server !== STORE.className) return {};
+      const accepted = new Map<string, Line>();
+      return {
+        answered(call, answer) {
+          if (call.method !== `${server}.put` || answer.reply.status !== "OK") return undefined;
+          const { key, version } = call.args;
+          if (typeof key !== "string" || typeof version !== "number") return undefined;
+          const line = history.lineOfCall(call);
+          const earlier = accepted.get(JSON.stringify([key, version]));
+          if (earlier === undefined) {
+            accepted.set(JSON.stringify([key, version]), line);
+            return;
+          }
+          return {
+            what: `${history.run.nameOf(answer.server)} accepted a second put of ${show(key)} with version ${show(version)}.`,
+            expected: "ErrVersion",
+            got: "OK",
+            ...history.evidence([], [earlier, { ...line, text: `${line.text} again` }]),
+          };
+        },
+      };
+    },
+    { kind: "wrong result" },
+  );
 }

@@ -52,7 +52,7 @@ export const operationsEnd = lawOnHistory(
       };
     },
   }),
-  { id: "every-operation-ends-in-time", isSafety: false },
+  { id: "every-operation-ends-in-time", isSafety: false, kind: "deadline" },
 );
 
 /**
@@ -64,7 +64,7 @@ export function lawForFailedCheck({
   title,
   what,
 }: Record<"id" | "title" | "what", string>): ReturnType<typeof law> {
-  return law(title, { id, isSafety: false }, () => ({
+  return law(title, { id, isSafety: false, kind: "wrong result" }, () => ({
     unmet: (event) => (event.law === id ? { what, expected: event.expected, got: event.got } : undefined),
   }));
 }
@@ -119,7 +119,7 @@ class Handlers {
 export function nonLeadersReplyPromptly(...methods: string[]): ReturnType<typeof law> {
   return law(
     "A server that isn't the leader doesn't keep requests waiting",
-    { id: "a-server-without-the-lead-lets-nobody-wait", isSafety: false },
+    { id: "a-server-without-the-lead-lets-nobody-wait", isSafety: false, kind: "other" },
     ({ servers, nameOf, hasOwnMessages }) => {
       if (hasOwnMessages) return {};
       const all = Array.from({ length: servers }, () => new Handlers());

@@ -17,7 +17,8 @@ export const begunByAMajority: Law = {
   name: "begun-by-a-majority",
   title: "A new view needs logs from a majority",
   source: "VR §4.2",
-  kinds: ["state", "crash"],
+  kind: "other",
+  watches: ["state", "crash"],
   fold: ({ servers }, before, majority) => {
     const joined = new Map<number, Joined[]>();
     const hidden: Joined[] = [];

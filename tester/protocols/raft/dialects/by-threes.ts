@@ -15,7 +15,8 @@ const termsGrowByThree: Law = {
   source: "specific to this course",
   often: "your code still adds 1 to a candidate's term, as in the paper.",
   endsAtStall: true,
-  kinds: ["state", "crash"],
+  kind: "other",
+  watches: ["state", "crash"],
   fold: ({ servers }) => {
     let highest = 0;
     let isHidden = false;

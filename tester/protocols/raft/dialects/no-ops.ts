@@ -53,7 +53,8 @@ const termsBeginWithANoOp: Law = {
   title: "A leader begins its term with a no-op",
   source: "specific to this course",
   often: "your code still appends nothing when a server becomes leader.",
-  kinds: ["boot", "start", "started", "apply", "applySnapshot"],
+  kind: "other",
+  watches: ["boot", "start", "started", "apply", "applySnapshot"],
   fold: ({ servers }) => {
     const first = new FirstCommands();
     const applied = new Map<NodeId, LastApplied>();

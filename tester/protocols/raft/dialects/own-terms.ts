@@ -9,7 +9,8 @@ const termsHaveOwners: Law = {
   title: "A server leads only its own terms",
   source: "specific to this course",
   often: "your code still adds 1 to a candidate's term, as in the paper.",
-  kinds: ["state"],
+  kind: "wrong result",
+  watches: ["state"],
   fold: ({ servers }) => {
     return (event) => {
       if (event.kind !== "state" || !event.isLeader || event.term % servers === event.server) return undefined;

@@ -22,7 +22,8 @@ const messagesHaveTheirNames: Law = {
   title: "Messages use this course's names",
   source: "specific to this course",
   often: "your code still uses the paper's names.",
-  kinds: ["send", "answer"],
+  kind: "wrong result",
+  watches: ["send", "answer"],
   fold: ({ servers }) => {
     const found = (server: NodeId, does: string, got: string, expected: string) => ({
       what: `${nameOf(server, servers)} ${does} ${got}, which is called ${expected} in this course.`,

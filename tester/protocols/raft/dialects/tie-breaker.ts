@@ -12,7 +12,8 @@ const server0BreaksTies: Law = {
   source: "specific to this course",
   often: "your code still requires a strict majority, as in the paper.",
   isSafety: false,
-  kinds: ["unmet"],
+  kind: "deadline",
+  watches: ["unmet"],
   fold: () => (event) => {
     if (event.kind !== "unmet" || !event.isTie) return undefined;
     const { servers, expected, got } = event;

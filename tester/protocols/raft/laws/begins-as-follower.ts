@@ -18,7 +18,8 @@ export const beginsAsFollower: Law = {
   name: "begins-as-follower",
   title: "A server begins as a follower",
   source: "Raft §5.2, Figure 2",
-  kinds: ["boot", "state", "send", "answer", "apply"],
+  kind: "other",
+  watches: ["boot", "state", "send", "answer", "apply"],
   fold: ({ servers }, _, majority) => {
     const incarnations = new Map<NodeId, number>();
     const reigns = new Map<string, Reign>();

@@ -97,7 +97,8 @@ export const electedByAMajority: Law = {
   title: "A leader is elected by a majority",
   source: "Raft §5.2",
   endsAtStall: true,
-  kinds: ["boot", "send", "state", "crash", "end"],
+  kind: "other",
+  watches: ["boot", "send", "state", "crash", "end"],
   fold: ({ servers }, before, majority) => {
     const standings = new Map<NodeId, Standing>();
     /**
