@@ -4,11 +4,14 @@
  */
 import { ofKind, type Edit } from "../engine/trace/edit";
 
-/** The minor version that last changed what a walk does. Every walk's token ends in it: `g3.17v8`. */
-export const WALK_VERSION = 8;
+/** The minor version that last changed what a walk does. Every walk's token ends in it: `g3.17v9`. */
+export const WALK_VERSION = 9;
 
 /** The walks of this version demand only progress, in one shape of network, and are all small. */
 export const NARROW_WALK_VERSION = 7;
+
+/** The first version whose walks may keep commands from a server. */
+export const STARVING_WALK_VERSION = 9;
 
 /** The names under which `raftlab search` played its walks until 0.6. */
 export const OLD_WALKS = /^walk-[345]$/;
@@ -30,7 +33,7 @@ const COMMITS: Readonly<Partial<Record<string, string>>> = { "0.5": "22279ba5", 
 /** Says which version can repeat this run, or returns undefined if this one can. */
 export function whyUnrepeatable(test: string, edits: readonly Edit[], token: string): string | undefined {
   const walks = ofKind(edits, "walk").filter(
-    ({ version }) => version !== WALK_VERSION && version !== NARROW_WALK_VERSION,
+    ({ version }) => version === undefined || version < NARROW_WALK_VERSION || version > WALK_VERSION,
   );
   const stories = ofKind(edits, "continuation").flatMap(({ names }) =>
     names.flatMap((name) => RETIRED.get(name) ?? []),

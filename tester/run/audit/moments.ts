@@ -17,6 +17,7 @@ export const SYMPTOMS = [
   "applied an entry that few servers had saved",
   "acknowledged without saving",
   "voted for a lagging candidate",
+  "dropped a committed entry",
 ] as const;
 type Symptom = (typeof SYMPTOMS)[number];
 
@@ -78,6 +79,8 @@ class MomentReader {
   /** The highest index that any server has applied so far, and that server's term at the time. */
   private highest = 0;
   private highestTerm = -1;
+  /** The servers that haven't been told the command at that index. */
+  private unaware: TracedServer[] = [];
   /** Whether any save so far has contained a command as plain text. */
   private isReadable = false;
 
@@ -100,13 +103,11 @@ class MomentReader {
     switch (kind) {
       case "send":
         this.requests.set(event.call, event.args);
-        return;
+        return this.sends(server, event);
       case "deliver":
-        server.heard.push(this.requests.get(event.call) ?? "");
-        return;
+        return this.hears(server, this.requests.get(event.call) ?? "");
       case "return":
-        server.heard.push(this.replies.get(event.call) ?? "");
-        return;
+        return this.hears(server, this.replies.get(event.call) ?? "");
       case "start":
         if (!this.startedAt.has(event.command)) this.startedAt.set(event.command, event.n);
         server.heard.push(event.command);
@@ -115,9 +116,7 @@ class MomentReader {
         this.replies.set(event.call, event.reply);
         return event.reply.includes("true") ? this.agrees(server, event) : undefined;
       case "save":
-        server.saved = event.state;
-        server.savedAt = event.n;
-        return event.snapshot === undefined ? undefined : this.note(event, "snapshot", [server.id], this.leader());
+        return this.saves(server, event);
       case "apply":
       case "applySnapshot":
         return this.applies(server, event);
@@ -139,6 +138,38 @@ class MomentReader {
     return this.servers.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term)[0]?.id;
   }
 
+  private hears(server: TracedServer, text: string): void {
+    server.heard.push(text);
+    if (this.unaware.includes(server) && text.includes(this.commands[this.highest]))
+      this.unaware = this.unaware.filter((each) => each !== server);
+  }
+
+  private saves(server: TracedServer, event: EventOf<"save">): void {
+    const before = server.saved;
+    server.saved = event.state;
+    server.savedAt = event.n;
+    if (event.snapshot !== undefined) return this.note(event, "snapshot", [server.id], this.leader());
+    const command = this.commands[this.highest];
+    if (this.isNeeded(server) && !contains(event.state, command) && contains(before, command))
+      this.drops(server, event);
+  }
+
+  /** If saves are unreadable, a server that is sent an entry for the second time may have dropped it. */
+  private sends(sender: TracedServer, event: EventOf<"send">): void {
+    const to = this.servers[event.to] as TracedServer | undefined;
+    if (this.isReadable || !sender.isLeader || to === undefined || to === sender) return;
+    if (this.isNeeded(to) && event.args.includes(this.commands[this.highest])) this.drops(to, event);
+  }
+
+  /** Whether the server has been told the latest committed command, and a majority would lack it otherwise. */
+  private isNeeded(server: TracedServer): boolean {
+    return this.unaware.length > 0 && this.unaware.length + 1 >= this.majority && !this.unaware.includes(server);
+  }
+
+  private drops(server: TracedServer, event: TraceEvent): void {
+    this.note(event, "dropped a committed entry", idsOf([...this.unaware, server]));
+  }
+
   private changes(server: TracedServer, event: EventOf<"state">): void {
     const isElected = event.isLeader && !server.isLeader;
     const isInNewTerm = event.term > server.term;
@@ -151,12 +182,14 @@ class MomentReader {
   private applies(server: TracedServer, event: EventOf<"apply" | "applySnapshot">): void {
     const { servers } = this;
     server.applied = Math.max(server.applied, event.index);
+    if (event.index >= this.highest) this.unaware = this.unaware.filter((each) => each !== server);
     if (event.kind === "applySnapshot" || event.index <= this.highest) return;
     const lacking = this.disksWithout(event.command);
     const behind = lacking ?? servers.filter(({ applied }) => applied < this.highest);
     const isThin = lacking !== undefined && servers.length - lacking.length < this.majority;
     const usual = server.term > this.highestTerm ? "first applied in a term" : "applied";
     this.note(event, isThin ? "applied an entry that few servers had saved" : usual, idsOf(behind), server.id);
+    this.unaware = lacking ?? servers.filter((each) => this.lacks(each, event.command));
     this.highest = event.index;
     this.highestTerm = server.term;
   }

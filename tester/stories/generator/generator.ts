@@ -4,7 +4,7 @@
  */
 import type { Server } from "../../engine/cluster/server";
 import { reliable, withDelay } from "../../engine/net/profile";
-import { ALL_PPM } from "../../engine/sim/random";
+import { ALL_PPM, percent } from "../../engine/sim/random";
 import { ELECTION_MS, EVENLY, HEARTBEAT_MS, RARELY, SOMETIMES, USUALLY, type NodeId, type StoryContext } from "../kit";
 import { check, checkMajority, recover } from "./check";
 import { LateMessages } from "./late-messages";
@@ -13,7 +13,8 @@ import { drawMoves, type Schedule } from "./moves";
 import type { Extent } from "../../engine/trace/dimensions";
 import type { EditOf } from "../../engine/trace/edit";
 import { REQUIREMENTS } from "../requirements/list";
-import { NARROW_WALK_VERSION } from "../versions";
+import { SERVERS_MIN } from "../story";
+import { NARROW_WALK_VERSION, STARVING_WALK_VERSION } from "../versions";
 import { GROWTHS } from "./dimensions/list";
 import { interruptCatchingUp } from "./catching-up";
 
@@ -21,6 +22,9 @@ const DRAW_MAX = 1_000_000_000;
 
 /** The chance that work is a burst. It is higher while a server is missing, which then has much to catch up on. */
 const BURST_PPM = { whole: RARELY / 2, divided: 2 * RARELY };
+
+/** The share of the walks that starve a server of commands, among those that may. */
+const STARVING_PPM = percent(40);
 
 /** Rounds cost more in a large walk, so it has only this many before it grows, and as many afterward. */
 const ROUNDS_AROUND_GROWTH = 3;
@@ -52,7 +56,9 @@ export async function generate(context: StoryContext, walk: EditOf<"walk">): Pro
   if (rng.chance(USUALLY)) await context.leaderOf();
   cluster.become(mix.network);
   if (traits.subject === "log" && rng.chance(RARELY)) void pollFollowers(context);
-  await (extent ? playLarge(schedule, extent) : playRounds(schedule, mix.rounds));
+  if (extent) await playLarge(schedule, extent);
+  else if (mayStarve(context, walk) && rng.chance(STARVING_PPM)) await playStarved(schedule);
+  else await playRounds(schedule, mix.rounds);
   await step(context, ALL_PPM, () => nextMessages(schedule));
   await step(context, 2 * RARELY, () => checkMajority(schedule));
   const leader = context.latestLeader() ?? servers[0];
@@ -95,6 +101,28 @@ async function playLarge(schedule: Schedule, { dimension, size }: Extent): Promi
   await GROWTHS[dimension].play(schedule, await recover(schedule), size);
   context.cluster.become(schedule.mix.network);
   await playRounds(schedule, ROUNDS_AROUND_GROWTH);
+}
+
+/** In a larger cluster, starving finds far fewer bugs for its cost. */
+function mayStarve({ traits, servers }: StoryContext, { version = 0 }: EditOf<"walk">): boolean {
+  return version >= STARVING_WALK_VERSION && traits.subject === "log" && servers.length === SERVERS_MIN;
+}
+
+/**
+ * Plays the rounds while one server gets every message but those with a command. It still votes, and each entry rests
+ * on a bare majority, so one server's mistake is enough to lose it. No progress is owed meanwhile.
+ */
+async function playStarved(schedule: Schedule): Promise<void> {
+  const { context, mix } = schedule;
+  const { cluster, servers, past } = context;
+  const leader = await context.leaderOf();
+  const starved = context.except(...context.majorityWith([leader]));
+  const commands = cluster.hold({ from: servers, to: starved, where: ({ text }) => text.includes(past.label) });
+  await context.commit(leader, 1);
+  const stepPpm = { ...mix.stepPpm, check: 0, work: ALL_PPM };
+  // Without checks and bursts, a round costs about half as much.
+  await playRounds({ ...schedule, burstsLeft: 0, mix: { ...mix, stepPpm } }, 2 * mix.rounds);
+  commands.drop();
 }
 
 async function playRound(schedule: Schedule): Promise<void> {
