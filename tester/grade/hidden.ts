@@ -5,6 +5,8 @@
 import { redactViolation } from "../report/redaction";
 import { parseToken } from "../course/token";
 import { familyOf } from "../run/audit/family";
+import { harmlessWarning, type SeenWarning } from "../run/outcome";
+import { wordsOfLaw } from "../explain/law-words";
 import type { Family } from "../score/families";
 import type { Grade, TestGrade, LabGrade } from "./result";
 
@@ -29,9 +31,16 @@ function isHiddenToken(token: string, seedsPlanned: number): boolean {
   return token === HIDDEN_TOKEN || (seed !== undefined && seed > seedsPlanned);
 }
 
-/** Drops the warnings and the missed goals of hidden runs, since a program controls their text. */
+/** A hidden run's warning keeps only the kit's own title of the law, if it is about one. */
+function publicWarning(warning: SeenWarning, { seedsPlanned }: TestGrade): SeenWarning[] {
+  const { law, token } = warning;
+  if (!isHiddenToken(token, seedsPlanned)) return [warning];
+  return law === undefined ? [] : [harmlessWarning({ law, title: wordsOfLaw(law).title }, HIDDEN_TOKEN)];
+}
+
+/** Drops what a program could write into the warnings and the missed goals of hidden runs. */
 function withPublicRemarks({ warnings = [], notExercised, ...test }: TestGrade): TestGrade {
-  const open = warnings.filter(({ token }) => !isHiddenToken(token, test.seedsPlanned));
+  const open = warnings.flatMap((each) => publicWarning(each, test));
   const isPublic = test.openSeeds?.planned === test.seedsPlanned;
   return { ...test, ...(open.length > 0 && { warnings: open }), ...(isPublic && notExercised && { notExercised }) };
 }

@@ -105,9 +105,17 @@ const plainTestSchema = z.strictObject({
    * lack it.
    */
   isUnrepeatable: z.literal(true).optional(),
-  /** Findings that cost no points. Students see only those from public seeds. */
+  /** Findings that cost no points. Of those from hidden seeds, students see only the law. */
   warnings: z
-    .array(z.object({ file: z.string().optional(), line: z.number().optional(), text: z.string(), token: z.string() }))
+    .array(
+      z.object({
+        file: z.string().optional(),
+        line: z.number().optional(),
+        law: z.string().optional(),
+        text: z.string(),
+        token: z.string(),
+      }),
+    )
     .optional(),
   /**
    * A SHA-256 in hex, which is the same for identical runs. It covers the statistics of each passing run, and the

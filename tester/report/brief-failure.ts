@@ -17,6 +17,7 @@ import {
   violationLines,
   type FailureOptions,
 } from "./failure";
+import { harmNote } from "./harm-note";
 import { isListed } from "./story/listed-run";
 import { storyLines } from "./story/story-text";
 import { clipToRows, leadingPart, rowsOf, sentencesPart, shareRows, wholePart, type ReportPart } from "./terminal/rows";
@@ -69,6 +70,7 @@ function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptio
     printed: (rows: number) => clipToRows(lastPrinted(failure), rows, width),
     stack: leadingPart(frames, width),
     compared: wholePart(compared, width),
+    harm: wholePart(indentLines([harmNote(run)]), width),
     evidence: (rows: number) => evidenceSection(failure, options, rows + 1).slice(1),
   };
 }
@@ -144,6 +146,7 @@ function claimsOf({ violation: { law } }: Failure, { source }: BestSentences, fr
     ["page"],
     ["frame"],
     ["test"],
+    ["harm"],
     ["what"],
     ["facts"],
     ["stack", 4],

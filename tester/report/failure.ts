@@ -10,6 +10,7 @@ import type { CodeContext } from "./code-context";
 import { codeFrame } from "./code-frame";
 import { auditNote } from "./audit-note";
 import { bestSentences } from "./best-sentence";
+import { harmNote } from "./harm-note";
 import type { Story } from "./story/story";
 import { storyLines } from "./story/story-text";
 import type { Paint } from "./terminal/paint";
@@ -168,7 +169,7 @@ function failureLines(run: RunReport["run"], failure: Failure, options: FailureO
   const sections: Shown[][] = [
     textSection([what, ...frames, ...compared], width),
     textSection(stormLines(failure, options), width),
-    textSection(indentLines([auditNote(run)]), width),
+    textSection(indentLines([auditNote(run), harmNote(run)]), width),
     textSection([...indentLines([failure.rule]), ...originLines(failure), ...indentLines(facts)], width),
     // This list can be long, so it comes after the first broken rule.
     evidenceSection(failure, options),

@@ -1,6 +1,6 @@
 /** Formats the warnings of a suite's runs. */
 import { line, listed, paragraph, shown, type Shown } from "../base/text/shown";
-import { warningsIn } from "../run/outcome";
+import { warningsIn, type SeenWarning } from "../run/outcome";
 import type { SuiteResult } from "../run/result";
 import { THREAD, untriedLocksIn } from "../engine/trace/stalls";
 import { warningsText } from "./problems";
@@ -8,9 +8,17 @@ import { warningsText } from "./problems";
 /** More warnings would push the results off the screen. */
 const SHOWN_MAX = 2;
 
-/** Returns a paragraph with the first warning for each line, or nothing if there are no warnings. */
-export function runWarnings({ scenarios }: SuiteResult, impl: string, width: number): Shown[] {
-  const first = warningsIn(scenarios.flatMap(({ runs }) => runs)).map((each) => ({
+export function warningsOfSuite({ scenarios }: SuiteResult): SeenWarning[] {
+  return warningsIn(scenarios.flatMap(({ runs }) => runs));
+}
+
+/** Returns a paragraph with the first warning for each line and each law, or nothing if there are no warnings. */
+export function runWarnings(suite: SuiteResult, impl: string, width: number): Shown[] {
+  return warningsParagraph(warningsOfSuite(suite), impl, width);
+}
+
+export function warningsParagraph(warnings: readonly SeenWarning[], impl: string, width: number): Shown[] {
+  const first = warnings.map((each) => ({
     ...each,
     text: `warning: ${each.text} (Seen in ${each.token}.)`,
   }));

@@ -18,10 +18,11 @@ import {
 } from "../engine/trace/event";
 import type { Inspected } from "../engine/trace/inspected";
 import { Trace } from "../engine/trace/trace";
+import { checksOfKind } from "../laws/check-kinds";
 import type { Judgment } from "../laws/law";
 import type { LawResult } from "../laws/violation";
 import { judgeRun } from "../protocols/judge-run";
-import { protocolOf } from "../protocols/protocols";
+import { lawsOf, protocolOf } from "../protocols/protocols";
 import { languageOf } from "../submission/languages";
 import { playAudit } from "./audit/takeover";
 import { walkedTest, whyUnwalkable } from "../course/walks";
@@ -71,8 +72,8 @@ interface HandledEvent {
 export type MailboxWrapper = (realm: Mailbox, trace: Trace) => Mailbox;
 
 /**
- * The options of a run. All except `without`, `ignoresUnchecked`, `candidate` and `isShared` only observe the run, and
- * don't change it.
+ * The options of a run. All except `without`, `goesOnAtUs`, `ignoresUnchecked`, `candidate` and `isShared` only observe
+ * the run, and don't change it.
  */
 export interface RunOptions {
   watch?: HandledEvent | undefined;
@@ -82,6 +83,11 @@ export interface RunOptions {
   skipsHash?: boolean | undefined;
   /** A law or demand to disable, in order to measure what it catches. Such a run is never used for a verdict. */
   without?: string | undefined;
+  /**
+   * The time of the run's violation, if the run should go on from there (harm.ts). It then fails only on a wrong result
+   * or an extended deadline.
+   */
+  goesOnAtUs?: number | undefined;
   /** Whether a run passes if it breaks only laws that the program's course doesn't check. */
   ignoresUnchecked?: boolean | undefined;
   candidate?: Candidate | undefined;
@@ -196,7 +202,9 @@ export class Execution {
     const first = firstEvent(scenario, { seed, edits, servers: this.servers }, loaded.program);
     const run = this.trace.record(0, first) as EventOf<"run">;
     const unchecked = uncheckedIn(scenario, loaded.program);
-    this.judged = judgeRun(protocolOf(loaded.program.protocol), scenario.laws ?? [], run, options.without, unchecked);
+    const protocol = protocolOf(loaded.program.protocol);
+    const without = options.goesOnAtUs === undefined ? [] : checksOfKind("other", lawsOf(protocol, scenario.laws));
+    this.judged = judgeRun(protocol, scenario.laws ?? [], run, without.concat(options.without ?? []), unchecked);
   }
 
   /** The violation to report. One that ended the run comes first, because only that can cost the test its points. */
@@ -249,7 +257,8 @@ export class Execution {
   }
 
   private async play(body: (context: ScenarioContext) => Promise<unknown>): Promise<void> {
-    await play(this.cluster, { ...this.scenario, body: body as Scenario["body"] }, this.record, () => this.isBroken);
+    const isBroken = (): boolean => this.isBroken || this.options.goesOnAtUs !== undefined;
+    await play(this.cluster, { ...this.scenario, body: body as Scenario["body"] }, this.record, isBroken);
     if (!this.isBroken && this.edited.all.length === 0)
       this.warnings = this.realmsToRelease.flatMap((realm) => realm.review?.() ?? []);
     for (const realm of this.realmsToRelease.splice(0)) realm.release!();
@@ -327,6 +336,8 @@ export class Execution {
     // stalls.
     if (stalls!.servers.length > 0) return true;
     if (runaway.kind !== "overrun") return false;
+    // The budgets bound the cost of a run, so even one that goes on ends here. Its history is still checked.
+    if (this.options.goesOnAtUs !== undefined) return true;
     if (stalls!.isOn && runaway.budget === "events") return true;
     // A list may be longer than any test, so the budgets of a whole run prove nothing.
     if (this.playback !== undefined && RUN_BUDGETS.includes(runaway.budget)) return true;
@@ -376,6 +387,7 @@ export class Execution {
       correctsTerms: uncheckedIn(scenario, loaded.program).includes("term-of-start"),
       hasRanges: (scenario.walkable ?? scenario).abilities?.hasRanges,
       dropsExcessPrints: this.isHeavy || this.isWalkOrList,
+      overtimeFromUs: this.options.goesOnAtUs,
       unreachableMaxMs: unreachableMaxMs(role),
       differences: protocolOf(loaded.program.protocol).differences,
       voting: protocolOf(loaded.program.protocol).voting,

@@ -7,14 +7,16 @@ import { locksOf } from "../engine/trace/stalls";
 import { languageOf } from "../submission/languages";
 import { mergeGoals } from "../laws/goals/goal";
 import { isFailure } from "../score/run";
-import { Auditor } from "./audit/auditor";
+import { Auditor, type AuditorOptions } from "./audit/auditor";
 import { familyOf } from "./audit/family";
 import { withFailedAudit, withUnfinishedAudit } from "./audit/stall-warnings";
 import type { FollowUpPlan } from "./child/child-messages";
+import { WARNINGS_MAX } from "./limits";
 import type { RunOutcome } from "./outcome";
 import type { RunOptions } from "./execution";
 import { runOnce, type Run } from "./run";
 import { searchByWalks, walkEventsOf, type WalkOptions } from "./search/walks";
+import { Suspicions } from "./suspicions";
 import { worstOf } from "./worst";
 
 /**
@@ -61,12 +63,15 @@ interface FurtherRuns {
 const NONE: FurtherRuns = { failed: [], runs: 0 };
 
 /**
- * Returns a follow-up that doesn't pass, or else the original run. The outcome includes the count and CPU time of all
- * follow-ups, and the families that failed. The result is a pure function of the passing run's token and the options.
+ * Returns a follow-up that counts against the program, or else the original run. The outcome includes the count and CPU
+ * time of all follow-ups, their warnings, and the families that failed. The result is a pure function of the passing
+ * run's token and the options.
  */
 export async function followUp(loaded: Bootable, scenario: Scenario, own: Run, asked: FollowUpOptions): Promise<Run> {
   const { passed, unchecked } = withoutUnchecked(own);
-  const options = stopping({ ...asked, ignoresUnchecked: unchecked.length > 0 });
+  const plan = stopping({ ...asked, ignoresUnchecked: unchecked.length > 0 });
+  const suspicions = new Suspicions(loaded, scenario, own.outcome.seed, plan);
+  const options = { ...plan, suspicions };
   const isAudited = scenario.abilities?.isAudited === true;
   const hasWalks = passed.edited.all.length === 0 && walkEventsOf(scenario) > 0;
   if (!hasAudits(loaded, scenario) && !hasWalks) return own;
@@ -83,11 +88,13 @@ export async function followUp(loaded: Bootable, scenario: Scenario, own: Run, a
   const shown = worstOf(failed) ?? noting(passed, { ...stalls, unfinished });
   const spentMs = passed.outcome.cpuMs + cpuMs() - before;
   const { goals } = passed.outcome;
+  const warnings = [...suspicions.warnings, ...(shown.outcome.warnings ?? [])].slice(0, WARNINGS_MAX);
   return {
     ...shown,
     outcome: {
       ...shown.outcome,
       ...(goals && { goals }),
+      ...(warnings.length > 0 && { warnings }),
       ...audits.reported,
       ...stalls.reported,
       ...familiesOf(failed),
@@ -124,7 +131,7 @@ function hasAudits({ program }: Bootable, { abilities }: Scenario): boolean {
   return abilities?.isAudited === true || (abilities?.race !== undefined && languageOf(program)?.hasThreads === true);
 }
 
-async function stall(loaded: Bootable, scenario: Scenario, passed: Run, options: RunOptions): Promise<FurtherRuns> {
+async function stall(loaded: Bootable, scenario: Scenario, passed: Run, options: AuditorOptions): Promise<FurtherRuns> {
   if (!hasAudits(loaded, scenario) || passed.edited.all.some(isAudit)) return NONE;
   const auditor = new Auditor(loaded, scenario, passed.outcome.seed, options);
   return {
@@ -149,7 +156,7 @@ async function audit(
   loaded: Bootable,
   scenario: Scenario,
   passed: Run,
-  options: FollowUpOptions,
+  options: AuditorOptions & FollowUpPlan,
 ): Promise<FurtherRuns> {
   const { seed } = passed.outcome;
   const plain = passed.edited.all.filter((edit) => !isAudit(edit));

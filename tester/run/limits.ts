@@ -36,6 +36,8 @@ export const REPLAY_TRACE_MAX = 2 * TRACE_MAX;
 export const SHRINK_TRACE_MAX = 10_000_000;
 /** A failure with more events than this takes seconds to explain or to draw, so the kit does that for few of them. */
 export const LONG_EVENTS = 15_000;
+/** The most warnings that one outcome may have. */
+export const WARNINGS_MAX = 20;
 /** How often the parent checks a child's resource usage. */
 export const WATCH_INTERVAL_MS = 100;
 

@@ -6,6 +6,7 @@ import { MARK_CHARS_MAX, MARKS_MAX } from "../engine/cluster/marks";
 import { count, list, text, texts } from "../engine/trace/bounded";
 import { LOCKS_MAX } from "../engine/trace/stalls";
 import { FAMILIES } from "../score/families";
+import { WARNINGS_MAX } from "./limits";
 
 export { violationSchema } from "../laws/violation";
 
@@ -44,6 +45,11 @@ export const outcomeSchema = z.object({
   language: text(20).optional(),
   /** Set if the violated law is a safety law. Older files lack this field. */
   breaksSafety: z.literal(true).optional(),
+  /**
+   * For an audit or a walk whose violation is no wrong result itself: what happens if the run goes on. It is `repeated`
+   * if nothing does, but the same law failed in several extra runs. A grade counts `none` as a warning.
+   */
+  harm: z.enum(["wrong result", "stuck", "repeated", "none"]).optional(),
   /** Why the verdict is `unknown`, in one sentence. */
   reason: text().optional(),
   /** `story` has one line for each relevant event before the violation. `logs` has the servers' output. */
@@ -83,12 +89,18 @@ export const outcomeSchema = z.object({
   /** How many of the events are prints, if any. */
   prints: count.optional(),
   /**
-   * Likely mistakes that a passing run showed, such as leaked threads. They cost no points. `token` names an audit that
-   * showed it.
+   * Likely mistakes that a passing run showed, such as leaked threads. They cost no points. `token` names an audit or a
+   * walk that showed it, and `law` is the law that it broke without harm.
    */
   warnings: list(
-    z.object({ file: text(500).optional(), line: count.optional(), text: text(500), token: text().optional() }),
-    20,
+    z.object({
+      file: text(500).optional(),
+      line: count.optional(),
+      law: text(200).optional(),
+      text: text(500),
+      token: text().optional(),
+    }),
+    WARNINGS_MAX,
   ).optional(),
   /** The hex SHA-256 of the trace's JSONL. Empty if the run was killed, or if it passed and nobody needs the hash. */
   traceHash: z.string(),

@@ -1,6 +1,7 @@
 /** A run's outcome and its warnings. outcome-schema.ts documents the fields. */
 // Import only the schemas' types, so that a child process doesn't load zod.
 import type * as z from "zod";
+import type { Violation } from "../laws/violation";
 import { BYTES_AN_EVENT } from "./limits";
 import type { outcomeSchema, statsSchema, verdictSchema } from "./outcome-schema";
 
@@ -28,15 +29,34 @@ export function workOf({ stats: { events, bytes }, prints = 0 }: RunOutcome): nu
   return EVENTS_A_RUN + events - prints + bytes / BYTES_AN_EVENT;
 }
 
-/** A warning with the run that shows it. */
-type SeenWarning = NonNullable<RunOutcome["warnings"]>[number] & { token: string };
+export type Harm = NonNullable<RunOutcome["harm"]>;
 
-export function firstOfEachLine(all: readonly SeenWarning[]): SeenWarning[] {
-  return all.filter((one, i) => all.findIndex(({ file, line }) => file === one.file && line === one.line) === i);
+/** A law costs points without any harm once this many independent audits and walks of one seed have broken it. */
+export const REPEATS_MIN = 3;
+
+/** Whether the run is an audit or a walk whose violation, taken alone, costs no points. */
+export function isHarmless({ harm }: RunOutcome): boolean {
+  return harm === "none";
+}
+
+export type OutcomeWarning = NonNullable<RunOutcome["warnings"]>[number];
+
+/** A warning with the run that shows it. */
+export type SeenWarning = OutcomeWarning & { token: string };
+
+/** Returns the warning for an audit or a walk that broke a law without harm. */
+export function harmlessWarning({ law, title }: Pick<Violation, "law" | "title">, token: string): SeenWarning {
+  return { law, text: `an extra run broke the law "${title}", but the tester saw no harm.`, token };
+}
+
+/** Keeps the first warning about each source line, and about each law. */
+export function distinctWarnings(all: readonly SeenWarning[]): SeenWarning[] {
+  const keys = all.map(({ file, line, law }) => JSON.stringify([file, line, law]));
+  return all.filter((_, i) => keys.indexOf(keys[i]) === i);
 }
 
 export function warningsIn(runs: readonly RunOutcome[]): SeenWarning[] {
-  return firstOfEachLine(
+  return distinctWarnings(
     runs.flatMap(({ token, warnings = [] }) => warnings.map((each) => ({ ...each, token: each.token ?? token }))),
   );
 }

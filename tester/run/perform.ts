@@ -7,6 +7,7 @@ import { runSizeOf } from "./run-size";
 import type { Notice, RunReply, RunRequest } from "./child/child-messages";
 import { findScenario } from "../course/registry";
 import { followUp } from "./follow-up";
+import { isExtraRun, withHarm } from "./harm";
 import type { RunOptions } from "./execution";
 import { runOnce, type Run } from "./run";
 import { passesChecked } from "../score/run";
@@ -57,7 +58,9 @@ export async function perform(
   const plain = { watch, without, advances, isShared, skipsHash };
   if (request.candidate)
     return playCandidate(program, scenario, seed, edits, { ...plain, candidate: request.candidate });
-  const run = await runOnce(log ?? program, scenario, seed, edits, { ...plain, states });
+  const played = await runOnce(log ?? program, scenario, seed, edits, { ...plain, states });
+  const isWeighed = !inspects && (request.asExtraRun ?? isExtraRun(played));
+  const run = isWeighed ? await withHarm(program, scenario, played, plain) : played;
   const goesOn = followUpPlan && (edits === "" ? passesChecked(run.outcome) : run.outcome.verdict === "pass");
   const shown = goesOn ? await followUp(log ?? program, scenario, run, { ...plain, ...followUpPlan, begins }) : run;
   const answer = answerTo(request, shown);

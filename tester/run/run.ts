@@ -43,7 +43,7 @@ interface Played {
   last: Execution;
 }
 
-async function playRun(...run: ConstructorParameters<typeof Execution>): Promise<Played> {
+export async function playRun(...run: ConstructorParameters<typeof Execution>): Promise<Played> {
   const [, , , , { states }] = run;
   const first = new Execution(...run);
   await first.fromTheStart();

@@ -169,7 +169,7 @@ export class ClerkWorkload implements Workload {
       const taken = steps();
       const hasMoved = (): boolean =>
         before.some((each) => this.operations.hasEnded(each) || !cluster.isUp(each.server)) || steps() > taken;
-      if (await cluster.until(hasMoved, limitMs)) continue;
+      if (await cluster.until(hasMoved, cluster.deadlineMs(limitMs))) continue;
       const [late] = open();
       const expected = `an answer to ${cluster.name(late.server)}'s ${formatCall(late)} within ${limitMs} ms`;
       const standing = new Demands(cluster).standing(this.servers);

@@ -6,6 +6,7 @@ import { isInEdition } from "../../course/editions";
 import { labPart, pointsElsewhere } from "../../course/registry";
 import type { Program } from "../../engine/realm/program";
 import { planHash } from "../../grade/plan";
+import { warningsOfSuite, warningsParagraph } from "../../report/run-warnings";
 import { progressOn } from "../../report/terminal/progress";
 import { labName } from "../../report/terminal/test-lines";
 import { SpareChildren } from "../../run/child/spare-children";
@@ -13,7 +14,7 @@ import { compiledHash } from "../../run/gate/compiled-hash";
 import { gate } from "../../run/gate/gate";
 import { chooseJobs } from "../../run/jobs";
 import { kitHashes } from "../../run/kit-identity";
-import { EXIT } from "../../run/outcome";
+import { distinctWarnings, EXIT } from "../../run/outcome";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { exitCodeOf } from "../../run/verdict";
 import { chooseProtocol, protocolOfParts } from "../choose";
@@ -21,7 +22,7 @@ import { chooseGradedScope } from "../choose-scope";
 import { checkLabsSupported, editionAt } from "../course-numbers";
 import { interruptSignal } from "../interrupt";
 import { terminalReport } from "../output";
-import { paintOfOutput, print, say, sayWrapped } from "../say";
+import { paintOfOutput, print, say, sayWrapped, widthOfOutput } from "../say";
 import { checkImpl } from "../submission";
 import { FINISH_MS } from "./failure/find-counterexample";
 import { loadRehearsal, nextKey, rehearsalFile, saveRehearsal, TRIALS } from "./rehearse/saved-rehearsal";
@@ -97,9 +98,12 @@ export async function rehearsePart(lab: string, setup: TrialSetup): Promise<numb
       return code;
     }
     rehearsal.passed++;
+    rehearsal.warnings = distinctWarnings([...(rehearsal.warnings ?? []), ...warningsOfSuite(suite)]);
     saveRehearsal(file, rehearsal);
   }
   if (!hasBar) say(line``);
+  for (const text of warningsParagraph(rehearsal.warnings ?? [], setup.impl, widthOfOutput()))
+    say(paintOfOutput().doubt(text));
   showPass(lab);
   return EXIT.pass;
 }

@@ -49,6 +49,9 @@ export const REAL_PATIENCE = 3;
 /** Multiplies the time limits on a walk's slow links, which makes them those of a lossy network. */
 export const SLOW_LINKS_PATIENCE = 4;
 
+/** An audit or a walk that misses a deadline runs on to this multiple of the limit, to see whether it stays stuck. */
+export const OVERTIME_FACTOR = 4;
+
 /** The longest delay between two retries that docs/students/limits.md allows. */
 export const BACK_OFF_MAX_MS = 2_000;
 

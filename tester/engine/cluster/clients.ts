@@ -100,7 +100,7 @@ export class Clients {
     for (const { id } of whom) this.demandReach(id, members);
     const limitMs = operationWithinMs(cluster, cluster.servers, members);
     const waiting = (): Clerk[] => whom.filter(({ open }) => open !== undefined);
-    if (await cluster.until(() => waiting().length === 0, limitMs)) return;
+    if (await cluster.until(() => waiting().length === 0, cluster.deadlineMs(limitMs))) return;
     const late = waiting();
     const expected = `an answer to ${late.map((clerk) => clerk.tell(cluster)).join(", ")} within ${limitMs} ms`;
     cluster.unmet("operation", [...late.map(({ id }) => id), ...members], expected, this.demands.standing(members), {

@@ -13,7 +13,7 @@ import type { DemandName, EventOf, Fault, Group, JsonText, NodeId, Role, TraceEv
 import { nameOf } from "../trace/event";
 import { Majority, type Voting } from "../trace/majority";
 import type { Recorder } from "../trace/trace";
-import { REAL_BOOT_MS, REAL_PATIENCE, SLOW_LINKS_PATIENCE, UNAPPLIED_MAX } from "./bounds";
+import { OVERTIME_FACTOR, REAL_BOOT_MS, REAL_PATIENCE, SLOW_LINKS_PATIENCE, UNAPPLIED_MAX } from "./bounds";
 import { Clerk } from "./clerk";
 import type { Differences } from "./protocol-differences";
 import { healthyMajority } from "./healthy-majority";
@@ -85,6 +85,8 @@ export interface ClusterOptions extends ClusterSetting {
   hasRanges?: boolean | undefined;
   dropsExcessPrints?: boolean | undefined;
   correctsTerms?: boolean | undefined;
+  /** Deadlines that expire at this time or later are extended. */
+  overtimeFromUs?: number | undefined;
   unreachableMaxMs: number;
   differences?: Differences | undefined;
   voting?: Voting | undefined;
@@ -245,6 +247,16 @@ export class ClusterEngine implements Cluster {
   get patience(): number {
     if (this.options.real !== undefined) return REAL_PATIENCE;
     return this.network.profile.isSlow ? SLOW_LINKS_PATIENCE : 1;
+  }
+
+  /**
+   * Returns how long to wait for a deadline of `limitMs` that started `spentMs` ago. Deadlines before the overtime keep
+   * their length, because a timeout may have led to another attempt, and the run must take the same path again.
+   */
+  deadlineMs(limitMs: number, spentMs = 0): number {
+    const { overtimeFromUs = Infinity } = this.options;
+    const isExtended = Math.ceil(this.nowMs + limitMs - spentMs) * 1_000 >= overtimeFromUs;
+    return (isExtended ? OVERTIME_FACTOR : 1) * limitMs - spentMs;
   }
 
   /**

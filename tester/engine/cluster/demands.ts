@@ -103,7 +103,7 @@ export class Demands {
       await cluster.waitUpTo(graceMs, () => cluster.claimant(cluster.healthy(this.servers)) !== undefined);
     const members = this.owing();
     const withinMs = this.leaderWithinMs();
-    const found = await cluster.until(() => cluster.claimant(members) !== undefined, withinMs);
+    const found = await cluster.until(() => cluster.claimant(members) !== undefined, cluster.deadlineMs(withinMs));
     const whose = members.length < this.majority ? ` of ${this.nameOfFew(members)}` : "";
     if (!found)
       cluster.unmet("leader", members, `a leader${whose} within ${withinMs} ms`, `none: ${this.terms(members)}`, {
@@ -126,7 +126,8 @@ export class Demands {
     const astray = (): NodeId[] =>
       cluster.differences.ownTerms === undefined ? members.filter((id) => cluster.server(id).term !== term) : [];
     // A leader that has replaced the first one may have won just now, so it gets the same time to announce its term.
-    if (term !== firstTerm && astray().length > 0) await cluster.waitUpTo(SETTLE_MS, () => astray().length === 0);
+    const leftMs = term === firstTerm ? cluster.deadlineMs(SETTLE_MS, SETTLE_MS) : cluster.deadlineMs(SETTLE_MS);
+    if (leftMs > 0 && astray().length > 0) await cluster.waitUpTo(leftMs, () => astray().length === 0);
     if (astray().length > 0 && !this.isWaived("command", "wait")) {
       const expected = `all servers to be in term ${term} (${cluster.name(leader)}'s term) within ${SETTLE_MS} ms of the election`;
       cluster.unmet("same-term", astray(), expected, this.terms(members));
@@ -203,7 +204,7 @@ export class Demands {
     const whoApplies = options.by === "majority" ? "a majority applies" : "all healthy servers apply";
     cluster.step(`submit ${JSON.stringify(label)} and wait until ${whoApplies} it`);
     const limitMs = this.agreeWithinMs(members);
-    const endsAtMs = cluster.nowMs + limitMs;
+    const endsAtMs = cluster.nowMs + cluster.deadlineMs(limitMs);
     // Use whole microseconds. A remainder that rounded to zero would make the loop spin without advancing the clock.
     const leftUs = (): number => Math.round((endsAtMs - cluster.nowMs) * 1_000);
     const attempts: Started[] = [];
@@ -242,7 +243,7 @@ export class Demands {
     const ledTerm = (): number =>
       Math.max(-1, ...members.map((id) => cluster.server(id)).map(({ isLeader, term }) => (isLeader ? term : -1)));
     const before = ledTerm();
-    if (await cluster.until(() => behind().length === 0 || isExcused(), limitMs)) return;
+    if (await cluster.until(() => behind().length === 0 || isExcused(), cluster.deadlineMs(limitMs))) return;
     if (cluster.hasService && ledTerm() > before && this.hasLeaderChanged)
       return this.appliedAfterElection(index, members, isExcused);
     if (before >= 0 && ledTerm() > before) {

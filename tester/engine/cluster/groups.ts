@@ -52,7 +52,7 @@ export class Groups {
       const limitMs = 2 * Math.max(...by.map((name) => this.operationMs(name, clerks)));
       const before = steps();
       const isOn = (): boolean => steps() !== before || waiting().length === 0;
-      if (await this.cluster.until(isOn, limitMs)) continue;
+      if (await this.cluster.until(isOn, this.cluster.deadlineMs(limitMs))) continue;
       const late = waiting();
       const expected = `an answer to ${late.map((clerk) => clerk.tell(this.cluster)).join(", ")} within ${limitMs} ms`;
       this.cluster.unmet(

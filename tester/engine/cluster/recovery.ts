@@ -28,6 +28,7 @@ interface RecoveryCluster extends Pick<Cluster, "size" | "nowMs" | "claimant" | 
   server(id: NodeId): Readonly<Server>;
   majorityOf(): Majority;
   healthy(): NodeId[] | undefined;
+  deadlineMs(limitMs: number): number;
   until(condition: () => boolean, withinMs: number): Promise<boolean>;
   startAgain(id: NodeId, command: unknown): ReturnType<Host["start"]>;
   unmet(demand: "recovery" | "leader", servers: readonly NodeId[], expected: string, got: string): void;
@@ -95,7 +96,7 @@ export class Recoveries {
     const helpers = this.helpersOf(id)!;
     const isOver = (): boolean =>
       this.remembers(id) || this.helpersOf(id)?.join() !== helpers.join() || this.leadershipKey(id) !== undefined;
-    if ((await cluster.until(isOver, leaderWithinMs)) || isOver()) return false;
+    if ((await cluster.until(isOver, cluster.deadlineMs(leaderWithinMs))) || isOver()) return false;
     if (cluster.claimant(cluster.healthy()) === undefined) {
       const got = `none, so ${cluster.name(id)} can't recover`;
       cluster.unmet("leader", helpers, `a leader within ${leaderWithinMs} ms`, got);
@@ -113,7 +114,7 @@ export class Recoveries {
     if (await cluster.until(isOver, PROBE_AFTER_MS)) return false;
     const probe = this.takesCommands ? await cluster.startAgain(leader, cluster.command("set restart_seq")) : undefined;
     const before = cluster.server(leader).applied;
-    if ((await cluster.until(isOver, withinMs)) || isOver()) return false;
+    if ((await cluster.until(isOver, cluster.deadlineMs(withinMs))) || isOver()) return false;
     const owed = Math.min(cluster.server(leader).applied, Math.max(before, probe?.index ?? 0));
     const { applied, appliedBefore, incarnation, disk } = cluster.server(id);
     // The tester can't read a service's snapshot, so it assumes that the snapshot covers all entries applied before the

@@ -146,13 +146,22 @@ const STATUS: Readonly<Record<TestGrade["verdict"], Status>> = {
   "not-run": "not-run",
 };
 
+function warningLines({ warnings = [] }: Displayed<TestGrade>): Shown[] {
+  return warnings
+    .filter(({ law }) => law !== undefined)
+    .map(
+      ({ text, token }) =>
+        line`Warning, which costs no points: ${text}${token === HIDDEN_TOKEN ? "" : line` (Seen in ${token}.)`}`,
+    );
+}
+
 function testMessage(test: Displayed<TestGrade>): Shown {
   const { verdict, seedsPlanned, seedsPassed, seedsRun, earned, failure, reason } = test;
   if (test.hidden && verdict !== "unknown")
     return line`${verdict === "pass" ? line`Passed` : line`Not passed`}. ${shown(HIDDEN_TEST_WORDS)}`;
   switch (verdict) {
     case "pass":
-      return line`Passed with ${counted(seedsPlanned, "seed")}.`;
+      return paragraph([line`Passed with ${counted(seedsPlanned, "seed")}.`, ...warningLines(test)]);
     case "unknown":
       return line`Unknown: ${reason ?? "it wasn't judged"}. The test neither failed nor passed: it must be graded again.`;
     case "not-run":

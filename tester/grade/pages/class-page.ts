@@ -10,6 +10,7 @@ import { attentionSection } from "./sections/attention-section";
 import { causesSection } from "./sections/causes-section";
 import { clustersOf } from "./failure-clusters";
 import { heatSection, lawsSection, testsSection } from "./sections/tests-section";
+import { warningsSection } from "./sections/warnings-section";
 import { pointsSection } from "./sections/points-section";
 import { classDataOf, columnsOf } from "./test-column";
 import { BANNER } from "./markup";
@@ -56,6 +57,7 @@ export function classPage(
     ["tests", "Tests", testsSection(tests)],
     ["laws", "Laws", lawsSection(grades)],
     ["heat", "Heat map", heatSection(grades.length, tests)],
+    ["warnings", "Warnings", warningsSection(grades)],
     ["goals", "Not exercised", goalsSection(grades)],
     reference,
     ["left-out", "Missing results", leftOutSection(grades)],

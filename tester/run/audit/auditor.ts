@@ -21,7 +21,8 @@ import { goalsOfAudit } from "./goals";
 import { continuationAuditOf } from "./place";
 import { chainsOf, stallsOf, type Chain } from "./plan";
 import { Execution, type RunOptions } from "../execution";
-import { confirmFailure, type Run } from "../run";
+import type { Run } from "../run";
+import type { Suspicions } from "../suspicions";
 import { auditsOf, lengthWithoutPrints, type AuditOptions } from "./choose";
 import { withFewestStalls } from "./fewest-stalls";
 import { auditsOfGroups } from "./group-audit";
@@ -41,6 +42,8 @@ const SAMPLED_RUNS_OF_GROUPS_PPM = 250_000;
 
 /** The maximum number of audits that try to reach a continuation's goals. */
 const ATTEMPTS = 8;
+
+export type AuditorOptions = RunOptions & { suspicions: Suspicions };
 
 /** The run that an audit continues. */
 interface Base {
@@ -64,7 +67,7 @@ export class Auditor {
     private readonly loaded: Bootable,
     private readonly scenario: Scenario,
     private readonly seed: number,
-    private readonly options: RunOptions,
+    private readonly options: AuditorOptions,
     private readonly sample?: number,
   ) {
     this.rng = randomnessOf(seed).stream("audits");
@@ -99,14 +102,17 @@ export class Auditor {
     }
   }
 
-  /** Plays a chain until it has reached its goals. */
+  /** Plays a chain until it has reached its goals. After a harmless violation, it uses all its attempts. */
   private async pursue(chain: Chain, base: Base, rng: Stream): Promise<Run | undefined> {
+    const { suspicions } = this.options;
+    const before = suspicions.count;
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
       const audit = continuationAuditOf(base.events, this.scenario, rng, chain);
       if (audit === undefined) return undefined;
       const played = await this.play(audit, base);
       const failed = await this.judge(played, audit, base);
       if (failed !== undefined) return failed;
+      if (suspicions.count > before) continue;
       const results = goalsOfAudit(played.trace.events, audit).flat();
       this.goals.push(...results);
       const missed = missedGoals(this.goals);
@@ -145,13 +151,12 @@ export class Auditor {
 
   /** Plays an audit with stalls. If it fails, returns a run with as few of them as possible. */
   private async makeWithStalls(audit: ContinuationAudit, before: readonly Edit[]): Promise<Run | undefined> {
-    const { loaded, scenario, seed, options } = this;
     const failing = await withFewestStalls(audit, async (tried) => {
       const played = await this.play(tried, { events: [], edits: before });
       this.locks.push(...played.cluster.stalls!.locks.values());
       return played.failure && { ...begunIn(played.trace.events, tried), only: played.cluster.stalls!.played };
     });
-    return failing && confirmFailure(loaded, scenario, seed, printEdits([...before, failing]), options);
+    return failing && this.options.suspicions.charge(printEdits([...before, failing]));
   }
 
   private choose(events: readonly TraceEvent[], powerFails: AuditOptions["powerFails"]): Audit[] {
@@ -199,7 +204,6 @@ export class Auditor {
 
   /** Returns the audit's run if it has failed, or else a power cut within it that fails. */
   private async judge(played: Execution, audit: AnyAudit, base: Base): Promise<Run | undefined> {
-    const { loaded, scenario, seed, options } = this;
     // The token and the failure must name only the continuations that actually started.
     const editsUpTo = (n: number): Edit[] => [
       ...base.edits,
@@ -209,7 +213,7 @@ export class Auditor {
       const edits = printEdits(editsUpTo(Infinity));
       // Two traces of a heavy load may not fit in memory.
       discard(played.trace.events);
-      return confirmFailure(loaded, scenario, seed, edits, options);
+      return this.options.suspicions.charge(edits);
     }
     const powerFails = this.powerFails(base.events);
     if (audit.kind === "powerCut" || powerFails === "nowhere") return undefined;

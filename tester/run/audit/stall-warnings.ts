@@ -1,7 +1,7 @@
 /** Adds a warning to a passing run whose audit with stalls or with a heavy load didn't pass, but costs no points. */
 import { brief } from "../../engine/trace/brief";
 import { stallsIn, THREAD } from "../../engine/trace/stalls";
-import type { RunOutcome } from "../outcome";
+import type { OutcomeWarning, RunOutcome } from "../outcome";
 import type { Trace } from "../../engine/trace/trace";
 import { hasStalls, parseEdits } from "../../engine/trace/edit";
 
@@ -14,7 +14,7 @@ const UNFINISHED =
 
 const OVERLOADED = "a check with many commands exceeded a limit, so it has no result. Look for retries that pile up.";
 
-function withWarning(passed: RunOutcome, warning: NonNullable<RunOutcome["warnings"]>[number]): RunOutcome {
+function withWarning(passed: RunOutcome, warning: OutcomeWarning): RunOutcome {
   return { ...passed, warnings: [warning, ...(passed.warnings ?? [])] };
 }
 

@@ -34,6 +34,8 @@ export interface RunRequest extends RunName {
   choices?: { within: number; mayCrash: boolean };
   /** Set for a list of steps that the shrinker tries. The reply then has only a brief outcome, and `played`. */
   candidate?: Candidate;
+  /** Requests a failure's `harm` even if the run is no audit or walk, such as the counterexample of one. */
+  asExtraRun?: true | undefined;
   /** Requests the run's size. */
   runSize?: true;
   /** Requests the abstract states that the run reached. */

@@ -11,10 +11,11 @@ import type { TraceEvent } from "../../engine/trace/event";
 import { withoutTimers } from "../../engine/trace/timers";
 import { NARROW_WALK_VERSION, WALK_VERSION } from "../../stories/versions";
 import { languageOf } from "../../submission/languages";
-import { Auditor } from "../audit/auditor";
-import { Execution, type RunOptions } from "../execution";
+import { Auditor, type AuditorOptions } from "../audit/auditor";
+import { Execution } from "../execution";
 import type { FollowUpPlan } from "../child/child-messages";
-import { confirmFailure, type Run } from "../run";
+import type { Run } from "../run";
+import { Suspicions } from "../suspicions";
 import { walkDimensionsOf, walkedEndsOf } from "../../course/walks";
 import { DIMENSIONS, type DimensionName, type Extent } from "../../engine/trace/dimensions";
 import { STORIES } from "../../stories/library";
@@ -48,7 +49,7 @@ const HALVINGS_MAX = 4;
 
 const DRAW_MAX = 999_999;
 
-export type WalkOptions = RunOptions & Pick<FollowUpPlan, "walks">;
+export type WalkOptions = Partial<AuditorOptions> & Pick<FollowUpPlan, "walks">;
 
 export function walkEventsOf({ abilities }: Pick<Scenario, "abilities">): number {
   return abilities?.walkEvents ?? 0;
@@ -102,7 +103,7 @@ function allowedIn({ abilities }: Scenario, sizes: readonly number[]): number[] 
 }
 
 /**
- * Runs walks and audits their suspicious events. Returns the first run that doesn't pass, if any, the number of runs,
+ * Runs walks and audits their suspicious events. Returns the first run that counts, if any, the number of runs,
  * and the token of a walk that ended early.
  */
 export async function searchByWalks(
@@ -111,7 +112,8 @@ export async function searchByWalks(
   seed: number,
   options: WalkOptions,
 ): Promise<{ failed: Run | undefined; runs: number; unfinished: string | undefined }> {
-  const auditor = new Auditor(loaded, test, seed, options, 0);
+  const { suspicions = new Suspicions(loaded, test, seed, options) } = options;
+  const auditor = new Auditor(loaded, test, seed, { ...options, suspicions }, 0);
   const weight = languageOf(loaded.program)?.eventWeight ?? 1;
   let runs = 0;
   let left = budgetOf(test, options.walks);
@@ -124,7 +126,7 @@ export async function searchByWalks(
     const { events } = walk.trace;
     const audits = auditor.count;
     auditor.noteEnd(walk, edits);
-    if (walk.failure !== undefined) failed = await confirmFailure(loaded, test, seed, edits, options);
+    if (walk.failure !== undefined) failed = await suspicions.charge(edits);
     else if (test.abilities?.isAudited) failed = await auditor.audit(events, [edit]);
     const cost =
       withoutTimers(events).reduce((sum, { kind }) => sum + (COSTS[kind] ?? 1), walk.cluster.volume / BYTES_A_UNIT) *
@@ -138,5 +140,8 @@ export async function searchByWalks(
   for (const size of allowedIn(test, test.abilities?.hasRanges && test.groups === undefined ? ENDS : []))
     if (failed === undefined) await run(drawSmallWalk(test, rng.restart(size), [size]));
   for (const edit of largestWalks(test, rng.restart(0, 1), options.walks)) if (failed === undefined) await run(edit);
+  // Only a grade's walks can tell the student whether a warning would cost points.
+  if (failed === undefined && options.walks === "quick" && suspicions.count > 0)
+    return searchByWalks(loaded, test, seed, { ...options, suspicions, walks: "grade" });
   return { failed, runs: runs + auditor.count, unfinished: auditor.unfinished };
 }

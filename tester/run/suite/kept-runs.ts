@@ -4,7 +4,7 @@ import { findScenario } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import { listOf } from "../../engine/trace/edit";
 import type { RunReply } from "../child/child-messages";
-import { workOf, type RunOutcome } from "../outcome";
+import { isHarmless, workOf, type RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";
 import type { Runner } from "../runner";
 
@@ -23,7 +23,8 @@ export async function playKept(runs: readonly RunName[], runner: Runner): Promis
   for (const run of runs) {
     try {
       const reply = await runner.run({ ...run, trace: "unless passed", skipsHash: true });
-      if (reply.outcome.verdict === "fail") return { failure: resultOfFailure(reply), spent };
+      if (reply.outcome.verdict === "fail" && !isHarmless(reply.outcome))
+        return { failure: resultOfFailure(reply), spent };
       if (isSpent(reply.outcome)) spent.push(run);
     } catch (error) {
       if (error instanceof GivenUp || error instanceof MachineFault) break;

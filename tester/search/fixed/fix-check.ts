@@ -10,7 +10,7 @@ import { explain } from "../../explain/explain";
 import type { RunReport } from "../../explain/run-report";
 import { batchesOf } from "../../run/search/search";
 import { isStuck } from "../../run/order/early-stop";
-import { workOf, type RunOutcome } from "../../run/outcome";
+import { isHarmless, warningsIn, workOf, type RunOutcome } from "../../run/outcome";
 import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "../../run/child/child-messages";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import type { Shrunk } from "../shrink/counterexample";
@@ -22,9 +22,10 @@ import { likenessOf, type Likeness } from "./same-cause";
  * `fixed`: the old code fails, every run of the new code passes, and the steps of any counterexample still apply.
  * `masked`: the failed run ends differently now, but another run fails in the original way.
  * `unchanged`: the failed run fails as before. `broken elsewhere`: no run fails in the original way, but one violates
- * another law or has another cause, which may hide the first.
+ * another law or has another cause, which may hide the first. `warning`: a run still breaks the original law, but
+ * nothing fails in a way that would cost points.
  */
-export type FixVerdict = "fixed" | "masked" | "unchanged" | "broken elsewhere";
+export type FixVerdict = "fixed" | "masked" | "unchanged" | "broken elsewhere" | "warning";
 
 export interface FixFinding {
   answer: FixVerdict;
@@ -35,6 +36,8 @@ export interface FixFinding {
   now: RunOutcome;
   /** A run in which the new code fails. It is absent if the failure is fixed. */
   shows?: RunOutcome;
+  /** The token of a run that still breaks the original law, if the answer is `warning`. */
+  warned?: string;
   /** Whether `shows` provably has the original cause. */
   isSameCause?: boolean;
   /** The number of runs with the new code, not counting audits and walks. */
@@ -128,13 +131,15 @@ class FixCheck {
   /** Plays the counterexample, or else the failed test, on several seeds. */
   private async playFailure(): Promise<Doubt | undefined> {
     const { request, programs } = this;
+    const walks = ofKind(parseEdits(request.edits), "walk");
     const found = listOf(request.edits) === undefined ? await programs.counterexample() : request;
     if (typeof found === "object") {
       this.counterexample = found;
-      return doubtAbout(await this.playSeeds({ ...found, trace: "unless passed" }, programs.before));
+      const asExtraRun = this.original.run.auditedAtUs !== undefined || walks.length > 0 || undefined;
+      return doubtAbout(await this.playSeeds({ ...found, trace: "unless passed", asExtraRun }, programs.before));
     }
     // A walk's edit selects its faults. Other edits fit only their own seed.
-    const edits = printEdits(ofKind(parseEdits(request.edits), "walk"));
+    const edits = printEdits(walks);
     const isRare = doubtAbout(await this.playSeeds({ ...request, edits }, programs.before)) !== undefined;
     return isRare || found === "not repeated" ? "none found" : undefined;
   }
@@ -177,7 +182,12 @@ function reportOn({ outcome, trace }: RunReply): RunReport {
 }
 
 function ends({ run, likeness }: Tried): boolean {
-  return likeness !== "different" || (run.verdict === "fail" && isStuck({ shown: run }));
+  return counts(run) && (likeness !== "different" || isStuck({ shown: run }));
+}
+
+/** Whether a grade would charge for the run. */
+function counts(run: RunOutcome): boolean {
+  return run.verdict === "fail" && !isHarmless(run);
 }
 
 /** Only a passing run shows that the law holds. A run that ends early may not have gotten far enough to violate it. */
@@ -185,15 +195,17 @@ function answerFrom(failed: RunOutcome, tried: readonly Tried[]): FixFinding | N
   const runs = tried.map(({ run }) => run);
   const facts = { failed, now: runs[0], runs: runs.length };
   const alike = tried.find(({ likeness }) => likeness !== "different");
-  if (alike !== undefined) {
+  const other = runs.find(counts);
+  if (alike !== undefined && other !== undefined) {
     // If the edits differ, the run itself passes now, and a different audit of it fails.
     const answer = alike === tried[0] && alike.run.edits === failed.edits ? "unchanged" : "masked";
     return { ...facts, answer, shows: alike.run, isSameCause: alike.likeness === "same" };
   }
-  const other = runs.find(({ verdict }) => verdict === "fail");
   if (other !== undefined) return { ...facts, answer: "broken elsewhere", shows: other };
   const open = runs.find((run) => !isJudged(run));
   if (open !== undefined) return { why: "not judged", run: open };
+  const warned = alike?.run ?? warningsIn(runs).find(({ law }) => law !== undefined && law === failed.violation?.law);
+  if (warned !== undefined) return { ...facts, answer: "warning", warned: warned.token };
   // Without the old code, nothing shows that the run ever failed. The token may be mistyped.
   return failed.verdict === "fail" ? { ...facts, answer: "fixed" } : { why: "no failure seen", run: failed };
 }

@@ -38,7 +38,8 @@ async function demandReplies({ cluster, past, workload }: StoryContext, begunAt:
       n = past.events.length;
       return added.some(isSettling);
     };
-    if (!cluster.server(to).isLeader || (await cluster.until(isSettled, HANDLER_WITHIN_MS))) continue;
+    if (!cluster.server(to).isLeader || (await cluster.until(isSettled, cluster.deadlineMs(HANDLER_WITHIN_MS))))
+      continue;
     const expected = `a reply to the ${methodName(request.method)} request that ${cluster.name(clerk)} sent at ${secondsOf(request.atUs)}`;
     const got = `${cluster.name(to)} has been the leader ever since, but its handler hasn't returned`;
     return cluster.unmet("operation", [clerk, to], expected, got, { withinMs: HANDLER_WITHIN_MS });

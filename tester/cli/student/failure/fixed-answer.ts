@@ -8,7 +8,7 @@ import { wrapHanging } from "../../../report/terminal/wrap";
 import { labName } from "../../../report/terminal/test-lines";
 import { replayCommand } from "../../../report/run-commands";
 import { isOwnError } from "../../../run/order/simplicity";
-import type { RunOutcome } from "../../../run/outcome";
+import { isHarmless, REPEATS_MIN, type RunOutcome } from "../../../run/outcome";
 
 /** Names a run at the start of a sentence. A counterexample's token is too long for that. */
 export function subjectOf({ token, edits }: Pick<RunOutcome, "token" | "edits">): Shown {
@@ -60,7 +60,8 @@ export function answerText(found: FixFinding, impl: string, isSameCode: boolean,
   const head = answer === "masked" && !isSameCause ? line`Still failing.` : line`${HEAD[answer]}`;
   const lines = [head, wrapHanging(line`  ${sentenceFor(found)}`, width, 2)];
   if (isSameCode) lines.push(line`  The code is the same as when it failed.`);
-  if (shows !== undefined) lines.push(line``, line`  Replay:    ${replayCommand(shows.token, impl)}`);
+  const token = shows?.token ?? found.warned;
+  if (token !== undefined) lines.push(line``, line`  Replay:    ${replayCommand(token, impl)}`);
   return paragraph(lines);
 }
 
@@ -69,6 +70,7 @@ const HEAD = {
   masked: "Masked, not fixed.",
   unchanged: "Unchanged.",
   "broken elsewhere": "Broken elsewhere.",
+  warning: "Only a warning.",
 } as const;
 
 /** Describes a failure that isn't the original one. */
@@ -85,7 +87,8 @@ function otherFailure(run: RunOutcome, failed: RunOutcome): Record<"how" | "diff
 function sentenceFor({ answer, failed, now, shows, isSameCause, runs, counterexample }: FixFinding): Shown {
   const token = subjectOf(failed);
   const isPassing = now.verdict === "pass" || now.edits !== failed.edits;
-  const state = isPassing ? line`${token} passes now` : line`${token} ${otherFailure(now, failed).how} now`;
+  const how = isHarmless(now) ? line`only gives a warning` : otherFailure(now, failed).how;
+  const state = isPassing ? line`${token} passes now` : line`${token} ${how} now`;
   switch (answer) {
     case "unchanged":
       return line`${token} still breaks the same law: ${titleIn(failed)}.`;
@@ -101,6 +104,8 @@ function sentenceFor({ answer, failed, now, shows, isSameCause, runs, counterexa
       const other = shows === now && !isPassing ? state : line`${state}, but ${otherRun(shows!, failed)} ${how}`;
       return line`${other}: ${difference}, but the new failure may hide the old one. Fix this failure next.`;
     }
+    case "warning":
+      return line`A run still breaks this law: ${titleIn(failed)}. But the tester sees no harm in it, and all tests of Lab ${labName(failed.lab)} pass on fresh seeds. A grade charges for it only if harm follows, or if ${REPEATS_MIN} extra runs break that law.`;
     case "fixed": {
       const tests = line`All tests of Lab ${labName(failed.lab)} pass on fresh seeds (${counted(runs, "run")} in total).`;
       if (counterexample === undefined)

@@ -64,7 +64,7 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
   }
   say(answerText(found, impl, kept?.program.hash === program.hash, width));
   writeJson(options.json, jsonOf(found));
-  return found.answer === "fixed" ? EXIT.pass : EXIT.fail;
+  return found.shows === undefined ? EXIT.pass : EXIT.fail;
 }
 
 async function checkWithProgress(
@@ -93,13 +93,14 @@ async function checkWithProgress(
  * Builds the `--json` output. `runsBefore` is always 1: it counts only the failed run. `failedBefore` is
  * 0 if that run was never seen to fail.
  */
-function jsonOf({ answer, failed, shows, runs }: FixFinding): unknown {
+function jsonOf({ answer, failed, shows, warned, runs }: FixFinding): unknown {
   return {
     format: "raftlab/fixed/1",
     token: failed.token,
     law: failed.violation?.law,
     answer,
     shows: shows && { token: shows.token, law: shows.violation?.law },
+    warned,
     runs,
     runsBefore: 1,
     failedBefore: failed.verdict === "fail" ? 1 : 0,

@@ -8,6 +8,7 @@ import { sha256 } from "../../../base/platform/sha256";
 import { readTextOrEmpty } from "../../../base/read-text";
 import { parsedJson } from "../../../base/text/json";
 import { writeWholeFile } from "../../../base/whole-file";
+import type { SeenWarning } from "../../../run/outcome";
 
 /** If a grade fails with probability p, ten pass and the next fails with p(1 - p)^10, which is always below 4 %. */
 export const TRIALS = 10;
@@ -19,6 +20,8 @@ export interface Rehearsal {
   salt: string;
   /** The number of trials that have passed. */
   passed: number;
+  /** The warnings of those trials. */
+  warnings?: SeenWarning[];
 }
 
 export function rehearsalFile(impl: string, lab: string): string {
@@ -28,9 +31,10 @@ export function rehearsalFile(impl: string, lab: string): string {
 /** Returns a new rehearsal if the file is missing, is damaged or has another subject. */
 export function loadRehearsal(file: string, subject: string): Rehearsal {
   const saved = (parsedJson(readTextOrEmpty(file)) ?? {}) as Partial<Rehearsal>;
-  const { salt, passed = NaN } = saved;
+  const { salt, passed = NaN, warnings } = saved;
   const isCount = Number.isInteger(passed) && passed >= 0 && passed <= TRIALS;
-  if (saved.subject === subject && typeof salt === "string" && isCount) return { subject, salt, passed };
+  if (saved.subject === subject && typeof salt === "string" && isCount)
+    return { subject, salt, passed, ...(Array.isArray(warnings) && { warnings }) };
   return { subject, salt: randomBytes(16).toString("hex"), passed: 0 };
 }
 

@@ -9,13 +9,14 @@ import { isRounding } from "../../../score/scale";
 import { roundPoints } from "../../../score/round-points";
 import { type Grade, type LabGrade, testsOf } from "../../result";
 import { EXTRA_RUN_WORDS, extraRunName, ownPath } from "../../feedback";
+import { HIDDEN_TOKEN } from "../../hidden";
 import type { GradeSheet } from "../../sheet";
 import { easiestToStudy, explainTests, runName, type FailedTestOptions } from "./failed-tests";
 import { lossesOf, type FailedTests, type LoneDeduction, type Loss, type UntestedLabs } from "./losses";
 import { shownCorrections } from "./total-table";
 import { labAnchor, labsInWords, pointsInWords, testAnchor, weightInWords } from "./words";
 import { section, replayMarkup } from "../markup";
-import { firstOfEachLine } from "../../../run/outcome";
+import { distinctWarnings } from "../../../run/outcome";
 
 /** Returns nothing if nothing went wrong. */
 export function lossesSection(grade: Grade, sheet: GradeSheet, options: FailedTestOptions): string[] {
@@ -141,9 +142,11 @@ function labsArticle({ cost, labs }: UntestedLabs, folder: string): string {
 
 export function warningsSection(labs: readonly LabGrade[], impl: string, folder: string): string[] {
   const all = testsOf({ labs }).flatMap(({ warnings = [] }) => warnings);
-  const items = firstOfEachLine(all).map(
-    ({ file, line, text, token }) =>
-      `<p>${file === undefined ? "" : `<code>${escape(`${ownPath(folder, file)}:${line}`)}</code>: `}${isolate(text)}<br>Replay: ${replayMarkup(token, impl)}</p>`,
-  );
+  const replayableFirst = all.toSorted((a, b) => Number(a.token === HIDDEN_TOKEN) - Number(b.token === HIDDEN_TOKEN));
+  const items = distinctWarnings(replayableFirst).map(({ file, line, text, token }) => {
+    const place = file === undefined ? "Warning" : `<code>${escape(`${ownPath(folder, file)}:${line}`)}</code>`;
+    const replay = token === HIDDEN_TOKEN ? "This run’s seed is hidden." : `Replay: ${replayMarkup(token, impl)}`;
+    return `<p>${place}: ${isolate(text)}<br>${replay}</p>`;
+  });
   return items.length === 0 ? [] : [section("warnings", "Warnings", "<p>These cost no points.</p>", ...items)];
 }
