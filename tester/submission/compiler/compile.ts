@@ -28,7 +28,7 @@ import { kitRoot } from "../../base/kit-root";
 import type { Compiled, NotCompiled, Problem } from "./problem";
 import type { Program } from "../../engine/realm/program";
 import { withoutComments, type Mapped } from "./comments";
-import { instrument } from "./instrument";
+import { instrument, instrumentForDebugger } from "./instrument";
 
 export type { Origin } from "../sources";
 export type { Role } from "../../engine/realm/entries";
@@ -73,10 +73,9 @@ function scriptOf(
   return { ...wrapped(counted), inspected: wrapped(probed), branches, probes };
 }
 
-/** Like {@link scriptOf}, but without instrumentation, so that a debugger stops only in the student's own code. */
+/** Like {@link scriptOf}, but without counts and probes, so that a debugger stops only in the student's own code. */
 function uncountedScriptOf(
-  modules: string,
-  map: string,
+  { script: modules, map }: Mapped,
   replica: ReplicaClass,
   service?: ServiceInterface,
 ): CompiledScript {
@@ -274,7 +273,7 @@ export async function compile(
     );
     const inspected = { ...replica, showsAllFields: !isSecret && !isHunt };
     const script = isDebugged
-      ? uncountedScriptOf(modules, map, replica, service)
+      ? uncountedScriptOf(instrumentForDebugger({ script: modules, map }), replica, service)
       : scriptOf({ script: modules, map }, inspected, service, new Set(Object.keys(texts)), isSecret);
     const own = { files: [...files.keys()].sort(), hash: hashOf(files), texts };
     return {

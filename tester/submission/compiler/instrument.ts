@@ -9,6 +9,7 @@ import { BranchNotes } from "./branch-notes";
 import type { Mapped } from "./comments";
 import { withInsertions, type Insertion } from "./insertions";
 import { catchNotes } from "./catch-notes";
+import { constructorNotes } from "./constructor-notes";
 import { Probes } from "./probes";
 import { stepCounts } from "./step-count";
 
@@ -40,11 +41,28 @@ export function instrument({ script, map }: Mapped, shown: ReadonlySet<string>, 
   const positions = new Positions(map);
   const notes = new BranchNotes(tree, name, positions);
   const probing = new Probes(tree, script, name, positions, shown, notes.holders);
-  const counting = [...notes.insertions, ...stepCounts(tree, script, name), ...catchNotes(tree, name)];
-  const inserting = (insertions: Insertion[]): Mapped => {
-    const { text, shifts } = withInsertions(script, insertions);
-    return { script: text, map: withShifts(map, shifts) };
+  const counting = [
+    ...notes.insertions,
+    ...stepCounts(tree, script, name),
+    ...catchNotes(tree, name),
+    ...constructorNotes(tree),
+  ];
+  const probed = inserting({ script, map }, [...counting, ...probing.insertions]);
+  return {
+    counted: inserting({ script, map }, counting),
+    probed,
+    name,
+    branches: notes.branches,
+    probes: probing.probes,
   };
-  const probed = inserting([...counting, ...probing.insertions]);
-  return { counted: inserting(counting), probed, name, branches: notes.branches, probes: probing.probes };
+}
+
+/** Inserts only what a run needs in order to have the same events. */
+export function instrumentForDebugger(modules: Mapped): Mapped {
+  return inserting(modules, constructorNotes(parse(modules.script, { ecmaVersion: 2022 })));
+}
+
+function inserting({ script, map }: Mapped, insertions: Insertion[]): Mapped {
+  const { text, shifts } = withInsertions(script, insertions);
+  return { script: text, map: withShifts(map, shifts) };
 }

@@ -3,20 +3,21 @@
  * likes, for example to pass each entry on to a waiting handler.
  */
 import { onApply } from "./apply";
-import { defineProperty, keys, put, realm } from "./builtins";
+import { defineProperty, getPrototypeOf, put, realm, weakAdd, weakHas } from "./builtins";
 import { currentTimeUs } from "./clock";
-import { dataOf } from "./inspection/replica";
 import { node } from "./node";
 
 const ON_CHANNEL = Symbol.for("raftlab.onChannel");
+const ON_NEW = Symbol.for("raftlab.onNew");
 const ON_APPLY = Symbol.for("raftlab.onApply");
 
-/** Installs the hooks that each ApplyChannel calls. They are read-only, so the submission can't remove them. */
+/** Installs the hooks that channels and constructors call. They are read-only, so the submission can't remove them. */
 export function watchChannels(): void {
   const install = (key: symbol, value: unknown): void => {
     defineProperty(realm, key, { __proto__: null, value } as PropertyDescriptor);
   };
   install(ON_CHANNEL, onChannel);
+  install(ON_NEW, onNew);
   install(ON_APPLY, onSend);
 }
 
@@ -25,23 +26,28 @@ export function slowDown(leftUs: number): void {
 }
 
 function onChannel(channel: object): void {
-  if (node.reportsChannels && node.replica === undefined) put(node.bootChannels, node.bootChannels.length, channel);
+  weakAdd(node.channels, channel);
 }
 
-/**
- * Picks the oldest channel among the replica's fields, since the one that it was given existed before any of its own.
- */
+/** While the server boots, any object that a constructor gets as its fourth argument may be the replica's `applyCh`. */
+function onNew(target: { prototype: unknown }, given: unknown): void {
+  if (!node.reportsChannels || node.replica !== undefined || typeof given !== "object" || given === null) return;
+  put(node.constructed, node.constructed.length, { prototype: target.prototype, given });
+  if (weakHas(node.channels, given)) node.applyChannel = given;
+}
+
+/** Settles on the channel that the replica's own constructor got. */
 export function findChannelOf(replica: object): void {
-  const names = keys(replica);
-  for (let i = node.bootChannels.length - 1; i >= 0; i--)
-    for (let j = 0; j < names.length; j++)
-      if (dataOf(replica, names[j]!)?.value === node.bootChannels[i]) node.applyChannel = node.bootChannels[i];
+  for (let i = 0; i < node.constructed.length; i++) {
+    const { prototype, given } = node.constructed[i]!;
+    if (prototype === getPrototypeOf(replica) && weakHas(node.channels, given)) node.applyChannel = given;
+  }
 }
 
 /** Returns how long the channel's reader must wait, in ms. */
 function onSend(msg: unknown, channel: object): number {
-  if (!node.reportsChannels) return 0;
-  // A replica may hide its channel, as in a closure. An entry still gets there before the service can pass it on.
+  if (!node.reportsChannels || (node.replica === undefined && node.constructed.length === 0)) return 0;
+  // If the replica got a wrapper, an entry still reaches its channel before the service can pass it on.
   node.applyChannel ??= channel;
   if (channel !== node.applyChannel) return 0;
   onApply(msg);

@@ -94,8 +94,9 @@ export class NodeState {
   bootUs = 0;
   /** Whether the replica's ApplyChannel reports to the tester, as it does in a service's server. */
   reportsChannels = false;
-  /** The ApplyChannels that were created before the server's constructor returned, and the replica's own. */
-  readonly bootChannels: object[] = [];
+  readonly channels = new WeakSetBuiltin<object>();
+  /** The classes that got an object as their constructor's fourth argument while the server booted. */
+  readonly constructed: { prototype: unknown; given: object }[] = [];
   applyChannel: object | undefined;
   slowUntilUs = 0;
 

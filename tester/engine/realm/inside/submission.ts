@@ -110,6 +110,7 @@ function newServer(exports: SubmissionExports, boot: Boot): void {
   const required = { file, className, methods: ["kill"] };
   const Server = requireClass(exports[runs === undefined ? "server" : "server_" + runs]!, required);
   const group = own(boot, "group");
+  node.reportsChannels = own(demanded, "isPlain") !== true;
   const made =
     group === undefined
       ? new Server(peersOf(boot.servers), boot.me, persisterOf(boot), boot.maxRaftState)
@@ -121,7 +122,7 @@ function newServer(exports: SubmissionExports, boot: Boot): void {
           group.name,
           connectAmong(boot.servers),
         );
-  if (own(demanded, "isPlain") === true) return put(node.targets, className, made);
+  if (!node.reportsChannels) return put(node.targets, className, made);
   requireMethods(made, required);
   const inner = (made as Record<string, unknown>)[field];
   if (typeof inner !== "object" || inner === null) {
@@ -171,7 +172,6 @@ export function boot(setup: Boot): void {
   }
   const mark = markEffects();
   try {
-    node.reportsChannels = setup.role !== "raft" && setup.role !== "clerk";
     const exports = load!(stepOver, noteNow, firstBranchCount(), probe, noteCaught);
     if (setup.role === "raft") newReplica(exports, setup);
     else if (setup.role === "clerk") newClerk(exports, setup);

@@ -1,0 +1,16 @@
+/**
+ * Shows the kit each constructor's fourth argument. A service constructs its replica itself, and that is how the kit
+ * learns which ApplyChannel the replica got (inside/channels.ts).
+ */
+import type { MethodDefinition, Node } from "acorn";
+import { childrenOf, type Insertion } from "./insertions";
+
+const NOTE = 'globalThis[Symbol.for("raftlab.onNew")]?.(new.target,arguments[3]);';
+
+export function constructorNotes(node: Node): Insertion[] {
+  const inner = childrenOf(node).flatMap(([, child]) => constructorNotes(child));
+  if (node.type !== "MethodDefinition" || (node as MethodDefinition).kind !== "constructor") return inner;
+  const { params, body } = (node as MethodDefinition).value;
+  if (params.length < 4 && params.at(-1)?.type !== "RestElement") return inner;
+  return [...inner, { from: body.start + 1, to: body.start + 1, text: NOTE, opensAt: node.start }];
+}
