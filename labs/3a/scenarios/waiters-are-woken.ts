@@ -110,6 +110,8 @@ async function deposeWhileWaiting(
   lingerMs: number,
 ): Promise<{ deposed: NodeId; unawareMs: number }> {
   for (const clerk of [writer, reader, other]) await clients.append(clerk, "x", `(${cluster.command("a")})`);
+  // The limit is only for the calls that wait during the partition.
+  for (const clerk of [writer, reader, other]) clerk.longestMs = 0;
   const deposed = await demands.leader();
   cluster.partition([deposed, writer.id, reader.id], [...cluster.except(deposed), other.id]);
   const beganAtMs = cluster.nowMs;

@@ -20,7 +20,7 @@ export default scenario(
     const first = await clients.clerk();
     await put(context, first, "k", 0);
     await untilSnapshots(context, first);
-    const beforeBytes = Math.max(...cluster.servers.map((id) => cluster.server(id).disk.snapshot?.length ?? 0));
+    const beforeBytes = Math.max(...cluster.servers.map((id) => demands.snapshotBytes(id)));
     for (let version = 1; version <= 20; version++) await put(context, await clients.clerk(), "k", version);
     await snapshotsServe(context, first, ["k"]);
     const why = `it was ${beforeBytes} bytes before 20 more clerks wrote, and they added no keys`;

@@ -393,16 +393,23 @@ export class Demands {
     this.small("snapshot-size", ({ snapshot }) => snapshot, limitBytes, expected);
   }
 
+  /** Returns the size of a server's saved snapshot, as `smallSnapshot` measures it. */
+  snapshotBytes(id: NodeId): number {
+    return this.savedBytes(id, ({ snapshot }) => snapshot);
+  }
+
+  private savedBytes(id: NodeId, of: (disk: Disk) => string | undefined): number {
+    const { disk, realm } = this.cluster.server(id);
+    return (realm?.sizeOf ?? utf8Bytes)(of(disk) ?? "");
+  }
+
   private small(
     demand: DemandName,
     of: (disk: Disk) => string | undefined,
     limitBytes: number,
     expected: string,
   ): void {
-    const sizeOf = (id: NodeId): number => {
-      const { disk, realm } = this.cluster.server(id);
-      return (realm?.sizeOf ?? utf8Bytes)(of(disk) ?? "");
-    };
+    const sizeOf = (id: NodeId): number => this.savedBytes(id, of);
     const large = this.owing().filter((id) => sizeOf(id) > limitBytes);
     const got = large.map((id) => `${this.cluster.name(id)} has ${sizeOf(id)} bytes`).join(", ");
     if (large.length > 0 && !this.isWaived("fault", "command", "wait"))
