@@ -54,6 +54,7 @@ test.each<[Part[], string[], string[]]>([
   ],
 ])("the safety laws and the progress laws of %j", (parts, safety, progress) => {
   for (const laws of parts.map(lawsOf)) {
+    expect(laws.filter(({ kind }) => kind === undefined)).toEqual([]);
     expect(laws.filter(({ isSafety }) => isSafety !== false).map(({ name }) => name)).toEqual(safety);
     expect(laws.filter(({ isSafety }) => isSafety === false).map(({ name }) => name)).toEqual(progress);
   }

@@ -108,6 +108,12 @@ export const PROOFS: Readonly<Record<string, Proof>> = {
 
 /** Wrong programs that need no story, because the walks of a grade catch them. Each is named after its faults. */
 export const WALK_PROOFS: Readonly<Record<string, Proof>> = {
+  "starved-server": changed("2b", {
+    find: "    if (!this.matches(args.prevLogIndex, args.prevLogTerm)) {",
+    replace: `    if (!this.matches(args.prevLogIndex, args.prevLogTerm)) {
+      if (args.prevLogIndex <= this.lastLogIndex()) this.log = [];
+      this.persist();`,
+  }),
   "commands-for-followers": changed("2b", {
     find: "  start(command: Json): StartResult {",
     replace: `  start(command: Json): StartResult {

@@ -17,6 +17,7 @@ const NO_LAWS = [
   "made-trace.fixture",
   "behaviors",
   "safety",
+  "check-kinds",
   "index",
   "violation",
 ];

@@ -74,8 +74,12 @@ test("only Multi-Paxos and one dialect may apply no-ops", () => {
 
 test("Raft must keep a term across a restart, but Viewstamped Replication needn't", () => {
   const events: TimedEventData[] = [
-    state(0, 5, false),
-    { kind: "send", server: 0, to: 1, call: 1, method: "x", args: "1", atMs: 2_000 },
+    ...[4, 5].flatMap((term): TimedEventData[] => [
+      state(0, term, false),
+      { kind: "send", server: 1, to: 0, call: term, method: "x", args: "1" },
+      { kind: "answer", server: 0, to: 1, call: term, reply: `${term}`, atMs: 1_000 * term },
+      { kind: "return", server: 1, from: 0, call: term },
+    ]),
     { kind: "boot", server: 0, incarnation: 2 },
     state(0, 0, false),
   ];

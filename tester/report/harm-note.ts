@@ -1,11 +1,10 @@
 /** Says why a violation in an audit or a walk costs points, or that it doesn't. */
 import { line, type Shown } from "../base/text/shown";
-import { OVERTIME_FACTOR } from "../engine/cluster/bounds";
 import { REPEATS_MIN, type Harm, type RunOutcome } from "../run/outcome";
 
 const NOTES: Readonly<Record<Harm, Shown>> = {
   "wrong result": line`If the tester lets this run go on, it ends in a wrong result.`,
-  stuck: line`If the tester lets this run go on, the cluster is still stuck after ${OVERTIME_FACTOR} times the limit.`,
+  stuck: line`If the tester lets this run go on, the cluster stays stuck.`,
   repeated: line`This run alone would only be a warning, but ${REPEATS_MIN} extra runs broke the same law.`,
   none: line`If the tester lets this run go on, it sees no harm. In a grade, that is only a warning, unless ${REPEATS_MIN} extra runs break the same law.`,
 };

@@ -368,7 +368,7 @@ export class Execution {
 
   private newCluster(edits: Edits, durable: DurableState | undefined): ClusterEngine {
     const { loaded, scenario, seed, servers, trace, record } = this;
-    const { watch, around = (realm) => realm, states } = this.options;
+    const { watch, around = (realm) => realm, states, goesOnAtUs } = this.options;
     const inspection = states && new InspectionLog(states);
     const { role = "raft" } = scenario;
     return new ClusterEngine({
@@ -384,10 +384,10 @@ export class Execution {
       role,
       hasOwnMessages: loaded.program.hasOwnMessages,
       leniencies: loaded.program.leniencies,
-      correctsTerms: uncheckedIn(scenario, loaded.program).includes("term-of-start"),
+      correctsTerms: goesOnAtUs !== undefined || uncheckedIn(scenario, loaded.program).includes("term-of-start"),
       hasRanges: (scenario.walkable ?? scenario).abilities?.hasRanges,
       dropsExcessPrints: this.isHeavy || this.isWalkOrList,
-      overtimeFromUs: this.options.goesOnAtUs,
+      overtimeFromUs: goesOnAtUs,
       unreachableMaxMs: unreachableMaxMs(role),
       differences: protocolOf(loaded.program.protocol).differences,
       voting: protocolOf(loaded.program.protocol).voting,

@@ -9,9 +9,8 @@ import { mergeGoals } from "../laws/goals/goal";
 import { isFailure } from "../score/run";
 import { Auditor, type AuditorOptions } from "./audit/auditor";
 import { familyOf } from "./audit/family";
-import { withFailedAudit, withUnfinishedAudit } from "./audit/stall-warnings";
+import { withFailedAudit, withUnfinishedAudit, withWarning } from "./audit/stall-warnings";
 import type { FollowUpPlan } from "./child/child-messages";
-import { WARNINGS_MAX } from "./limits";
 import type { RunOutcome } from "./outcome";
 import type { RunOptions } from "./execution";
 import { runOnce, type Run } from "./run";
@@ -88,13 +87,11 @@ export async function followUp(loaded: Bootable, scenario: Scenario, own: Run, a
   const shown = worstOf(failed) ?? noting(passed, { ...stalls, unfinished });
   const spentMs = passed.outcome.cpuMs + cpuMs() - before;
   const { goals } = passed.outcome;
-  const warnings = [...suspicions.warnings, ...(shown.outcome.warnings ?? [])].slice(0, WARNINGS_MAX);
   return {
     ...shown,
     outcome: {
-      ...shown.outcome,
+      ...suspicions.warnings.reduceRight(withWarning, shown.outcome),
       ...(goals && { goals }),
-      ...(warnings.length > 0 && { warnings }),
       ...audits.reported,
       ...stalls.reported,
       ...familiesOf(failed),

@@ -5,9 +5,12 @@
 import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/realm/mailbox";
+import type { TraceEvent } from "../engine/trace/event";
 import { kindOfCheck } from "../laws/check-kinds";
+import type { Law } from "../laws/law";
+import type { Violation } from "../laws/violation";
 import { lawsOf, protocolOf } from "../protocols/protocols";
-import type { RunOptions } from "./execution";
+import type { Execution, RunOptions } from "./execution";
 import type { Harm } from "./outcome";
 import { playRun, type Run } from "./run";
 
@@ -29,9 +32,18 @@ export async function withHarm(loaded: Bootable, scenario: Scenario, run: Run, o
     isShared: false,
     goesOnAtUs: violation!.atUs,
   });
-  const { failure } = last;
-  let harm: Harm = "none";
-  if (failure !== undefined && failure.unknown === undefined)
-    harm = kindOfCheck(failure.law, laws) === "deadline" ? "stuck" : "wrong result";
+  const harm = harmIn(last, violation!, laws);
   return { ...run, outcome: { ...outcome, harm, cpuMs: outcome.cpuMs + cpuMs() - before } };
+}
+
+/** @param first the violation that the run went on from */
+function harmIn({ failure, isCutShort, trace }: Execution, first: Violation, laws: readonly Law[]): Harm {
+  const isDeadline = ({ law }: Violation): boolean => kindOfCheck(law, laws) === "deadline";
+  if (failure !== undefined && failure.unknown === undefined) return isDeadline(failure) ? "stuck" : "wrong result";
+  // A cluster that retries in vain may exceed a budget before its extended deadline.
+  return isCutShort && isDeadline(first) && !trace.events.slice(first.n).some(isProgress) ? "stuck" : "none";
+}
+
+function isProgress(event: TraceEvent): boolean {
+  return ["apply", "applySnapshot", "ok"].includes(event.kind) || (event.kind === "state" && event.isLeader);
 }

@@ -59,13 +59,17 @@ export async function perform(
   if (request.candidate)
     return playCandidate(program, scenario, seed, edits, { ...plain, candidate: request.candidate });
   const played = await runOnce(log ?? program, scenario, seed, edits, { ...plain, states });
-  const isWeighed = !inspects && (request.asExtraRun ?? isExtraRun(played));
-  const run = isWeighed ? await withHarm(program, scenario, played, plain) : played;
+  const run = needsHarm(request, played) ? await withHarm(program, scenario, played, plain) : played;
   const goesOn = followUpPlan && (edits === "" ? passesChecked(run.outcome) : run.outcome.verdict === "pass");
   const shown = goesOn ? await followUp(log ?? program, scenario, run, { ...plain, ...followUpPlan, begins }) : run;
   const answer = answerTo(request, shown);
   const isDrawn = !goesOn && (answer.trace !== undefined || request.trace === "never");
   return { ...answer, branches: log?.times(), states: isDrawn ? states : undefined };
+}
+
+/** An inspected run only repeats one whose outcome is known. */
+function needsHarm({ inspects, asExtraRun }: ResolvedRequest, run: Run): boolean {
+  return !inspects && (asExtraRun ?? isExtraRun(run));
 }
 
 function requestedTest(lab: string, name: string): Scenario {

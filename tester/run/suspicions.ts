@@ -3,6 +3,7 @@ import { getOrInsert } from "../base/get-or-insert";
 import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/realm/mailbox";
 import { ofKind, printEdits } from "../engine/trace/edit";
+import { placeOfLastStall } from "./audit/stall-warnings";
 import type { RunOptions } from "./execution";
 import { withHarm } from "./harm";
 import { harmlessWarning, isHarmless, REPEATS_MIN, type OutcomeWarning } from "./outcome";
@@ -46,7 +47,7 @@ export class Suspicions {
     if (!isHarmless(run.outcome)) return run;
     const { violation, token } = run.outcome;
     this.count++;
-    const first = harmlessWarning(violation!, token);
+    const first = { ...placeOfLastStall(run.trace), ...harmlessWarning(violation!, token) };
     const { origins } = getOrInsert(this.byLaw, violation!.law, () => ({ first, origins: new Set<string>() }));
     origins.add(originOf(run));
     return origins.size < REPEATS_MIN ? undefined : { ...run, outcome: { ...run.outcome, harm: "repeated" } };

@@ -8,7 +8,7 @@ import type { Listener } from "../../grade/listener";
 import { withSettings } from "../../grade/rules";
 import { keyOf, newSalt } from "../../grade/salt";
 import { rowsOf } from "../../report/terminal/rows";
-import { PASSED_RESULT, suiteWith } from "../../run/result.fixture";
+import { outcomeWith, PASSED_RESULT, resultWith, suiteWith } from "../../run/result.fixture";
 import { ToyFolders, toyRaft } from "../../run/toy.fixture";
 import { raftlab } from "../command.fixture";
 import { keptFileOf } from "../order/kept-tokens";
@@ -43,6 +43,22 @@ test("a rehearsal resumes with the trial that didn't pass, and starts over on ne
   expect(plans()[2]).toBe(plans()[1]);
   await rehearse("new");
   expect(new Set(plans()).size).toBe(20);
+});
+
+test("a rehearsal passes despite a warning, and shows it once at the end, also after resuming", async () => {
+  const write = jest.spyOn(process.stdout, "write").mockReturnValue(true);
+  const setup = { impl: folders.add(), program: { script: "warns" } as Program } as TrialSetup;
+  const warnings = [{ law: "calm", text: "it wobbled.", token: "2a/x/5+g3.1v9" }];
+  const warned = suiteWith([resultWith([outcomeWith({ warnings })])]);
+  const passed = suiteWith([PASSED_RESULT]);
+  const play = jest.mocked(playTrial).mockResolvedValue(passed);
+  play
+    .mockResolvedValueOnce(warned)
+    .mockResolvedValueOnce(warned)
+    .mockResolvedValueOnce({ ...passed, isInterrupted: true });
+
+  expect([await rehearsePart("2a", setup), await rehearsePart("2a", setup)]).toEqual([2, 0]);
+  expect(write.mock.calls.join("").match(/it wobbled\. \(Seen in 2a\/x\/5\+g3\.1v9/g)).toHaveLength(1);
 });
 
 test.each(["", "null", '{"subject":"s","salt":"x","passed":11}'])("the damaged file %j counts no trial", (text) => {

@@ -69,3 +69,24 @@ test("voting for a candidate that lacks an entry the voter has applied is suspic
 test("events after a kill are ignored", () => {
   expect(symptoms([start(0, `"a"`), save(1, `["a"]`), { kind: "kill", server: 2 }, apply(0, 1, `"a"`)])).toEqual([]);
 });
+
+describe("a server that drops a committed entry", () => {
+  const DROPPED = ["dropped a committed entry: 2 1"];
+  const told = (to: number) => call(to, 0, to, `["a"]`, "1");
+
+  test("is suspicious if a majority then lacks it", () => {
+    expect(symptoms([...FIRST, save(1, "[]")])).toEqual(DROPPED);
+    expect(symptoms([...FIRST, ...told(2), save(1, "[]")])).toEqual([]);
+  });
+
+  test("isn't suspicious if a snapshot replaces the entry", () => {
+    const snapshot = { ...save(1, "[]"), snapshot: "s" };
+    expect(symptoms([...FIRST, snapshot, save(1, "[]")])).toEqual([]);
+  });
+
+  test("shows, without saves, in that it is sent the entry again", () => {
+    const committed = [start(0, `"a"`), ...told(1), apply(0, 1, `"a"`)];
+    expect(symptoms([...committed, ...told(1)], false)).toEqual(DROPPED);
+    expect(symptoms([...committed, ...told(2), ...told(1)], false)).toEqual([]);
+  });
+});

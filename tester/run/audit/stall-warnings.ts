@@ -1,6 +1,7 @@
 /** Adds a warning to a passing run whose audit with stalls or with a heavy load didn't pass, but costs no points. */
 import { brief } from "../../engine/trace/brief";
 import { stallsIn, THREAD } from "../../engine/trace/stalls";
+import { WARNINGS_MAX } from "../limits";
 import type { OutcomeWarning, RunOutcome } from "../outcome";
 import type { Trace } from "../../engine/trace/trace";
 import { hasStalls, parseEdits } from "../../engine/trace/edit";
@@ -14,8 +15,8 @@ const UNFINISHED =
 
 const OVERLOADED = "a check with many commands exceeded a limit, so it has no result. Look for retries that pile up.";
 
-function withWarning(passed: RunOutcome, warning: OutcomeWarning): RunOutcome {
-  return { ...passed, warnings: [warning, ...(passed.warnings ?? [])] };
+export function withWarning(passed: RunOutcome, warning: OutcomeWarning): RunOutcome {
+  return { ...passed, warnings: [warning, ...(passed.warnings ?? [])].slice(0, WARNINGS_MAX) };
 }
 
 /** @param token the audit or walk that couldn't finish */
@@ -30,9 +31,14 @@ export function withUnfinishedAudit(passed: RunOutcome, token: string): RunOutco
 export function withFailedAudit(passed: RunOutcome, { token, violation }: RunOutcome, trace: Trace): RunOutcome {
   if (violation === undefined) return withUnfinishedAudit(passed, token);
   const what = brief(violation.what, WHAT_MAX);
-  const last = stallsIn(trace.events).at(-1);
-  if (last === undefined) return withWarning(passed, { text: `a run with extra faults fails. ${what}`, token });
+  const place = placeOfLastStall(trace);
+  const when = place === undefined ? "a run with extra faults fails" : `a run fails if a ${THREAD} is delayed here`;
+  return withWarning(passed, { ...place, text: `${when}. ${what}`, token });
+}
+
+export function placeOfLastStall({ events }: Trace): { file: string; line: number } | undefined {
+  const last = stallsIn(events).at(-1);
+  if (last === undefined) return undefined;
   const [, file, line] = /^([^]*):(\d+)$/.exec(last.stall.place)!;
-  const text = `a run fails if a ${THREAD} is delayed here. ${what}`;
-  return withWarning(passed, { file, line: Number(line), text, token });
+  return { file, line: Number(line) };
 }

@@ -98,6 +98,10 @@ function usualSizes(test: Scenario): number[] {
   return allowedIn(test, subject === "elections" ? SIZES.without : SIZES.withCommands);
 }
 
+function endSizes(test: Scenario): number[] {
+  return allowedIn(test, test.abilities?.hasRanges && test.groups === undefined ? ENDS : []);
+}
+
 function allowedIn({ abilities }: Scenario, sizes: readonly number[]): number[] {
   return sizes.filter((size) => abilities?.servers?.includes(size) ?? true);
 }
@@ -137,7 +141,7 @@ export async function searchByWalks(
   };
   const rng = randomnessOf(seed).stream("search");
   while (left > 0 && failed === undefined) await run(drawWalk(test, rng));
-  for (const size of allowedIn(test, test.abilities?.hasRanges && test.groups === undefined ? ENDS : []))
+  for (const size of endSizes(test))
     if (failed === undefined) await run(drawSmallWalk(test, rng.restart(size), [size]));
   for (const edit of largestWalks(test, rng.restart(0, 1), options.walks)) if (failed === undefined) await run(edit);
   // Only a grade's walks can tell the student whether a warning would cost points.

@@ -9,7 +9,10 @@ const NAME: RunName = { lab: "2a", scenario: "s", seed: 7, edits: "" };
 const LIST: RunName = { ...NAME, seed: 1, edits: "y3.0.1_x0" };
 const counterexample = () => Promise.resolve(LIST);
 
-/** Returns the outcome of a run: the name of a violated law, a verdict, or `skip` for a pass that skips a step. */
+/**
+ * Returns the outcome of a run: the name of a violated law, a verdict, `skip` for a pass that skips a step, `harmless`
+ * for a violation without harm, or `warned` for a pass with a warning.
+ */
 type FakeOutcome = (run: RunName) => string;
 
 const always: FakeOutcome = () => "a-law";
@@ -23,6 +26,10 @@ const inOtherTest =
 function outcomeOf(run: RunName, behaviour: FakeOutcome): RunOutcome {
   const end = behaviour(run);
   if (end === "skip") return outcomeWith({ ...run, skippedSteps: 1 });
+  if (end === "harmless")
+    return outcomeWith({ ...run, verdict: "fail", violation: { ...VIOLATION, law: "a-law" }, harm: "none" });
+  if (end === "warned")
+    return outcomeWith({ ...run, warnings: [{ law: "a-law", text: "", token: "2a/other/19+g3.1v9" }] });
   const verdict = (["pass", "unknown", "not-started"] as const).find((each) => each === end);
   return outcomeWith({
     ...run,
@@ -147,4 +154,30 @@ test("unchanged: an async function threw the error before, and a handler throws 
   };
   expect(await answerAfter("S1 threw Error: no entry")).toBe("unchanged");
   expect(await answerAfter("S1 threw Error: no snapshot")).toBe("broken elsewhere");
+});
+
+describe("a violation without harm", () => {
+  const isOriginal = ({ scenario, seed, edits }: RunName) => scenario === "s" && seed === 7 && edits === "";
+  const harmlessly =
+    (otherwise: FakeOutcome): FakeOutcome =>
+    (run) =>
+      isOriginal(run) ? "harmless" : otherwise(run);
+
+  test("is only a warning, as in a grade", async () => {
+    const found = await ask(always, harmlessly(never));
+    expect(found).toMatchObject({ answer: "warning", warned: expect.stringMatching(/\/7$/) });
+    expect(found).not.toHaveProperty("shows");
+  });
+
+  test("isn't fixed while the lab part warns of the same law", async () => {
+    expect(await ask(always, inOtherTest("warned"))).toMatchObject({ answer: "warning", warned: "2a/other/19+g3.1v9" });
+  });
+
+  test("is unchanged if the lab part still fails", async () => {
+    expect(await ask(always, harmlessly(inOtherTest("a-law")))).toMatchObject({ answer: "unchanged" });
+  });
+
+  test("of another law doesn't keep a fix from counting", async () => {
+    expect(await ask(() => "b-law", harmlessly(never))).toMatchObject({ answer: "fixed" });
+  });
 });

@@ -31,15 +31,10 @@ test("reports a term that decreases", () => {
   expect(wordsOf(violationIn([state(2, 5, false), state(2, 4, false)], [termsNeverGoBack]))).toEqual(BACK);
 });
 
-test("reports a term lost in a restart if the server was still replying long after entering it", () => {
-  const events = [state(2, 5, false), answer(2, 2_000), crash(2), boot(2), state(2, 4, false)];
-  expect(wordsOf(violationIn(events, [termsNeverGoBack]))).toEqual(BACK);
-});
-
-test("a crash may lose a term that no other server has seen", () => {
+test("a crash may lose a term that no other server has seen, however long the server has had it", () => {
   expect(violationIn([state(2, 5, false), crash(2), boot(2), state(2, 4, false)], [termsNeverGoBack])).toBeUndefined();
   expect(
-    violationIn([state(2, 5, false), answer(2, 150), crash(2), boot(2), state(2, 4, false)], [termsNeverGoBack]),
+    violationIn([state(2, 5, false), answer(2, 9_000), crash(2), boot(2), state(2, 4, false)], [termsNeverGoBack]),
   ).toBeUndefined();
 });
 
@@ -56,6 +51,8 @@ function answers(server: number, reply: unknown): TimedEventData[] {
     { kind: "return", server: to, from: server, call },
   ];
 }
+
+const reveals = (...terms: number[]) => terms.flatMap((term) => [state(2, term, false), ...answers(2, { term })]);
 
 describe("a term sent just before a crash", () => {
   const lives = (...events: TimedEventData[]): object | undefined => wordsOf(violationIn(events, [termsNeverGoBack]));
@@ -94,22 +91,6 @@ test("a term may stay the same, jump or be lower on another server", () => {
   ).toBeUndefined();
 });
 
-test.each([
-  [1_099, undefined],
-  [1_100, BACK],
-])("a term from 100 ms must be saved after one second: a message at %i ms", (atMs, words) => {
-  const events = [
-    { ...state(2, 0, false), atMs: 0 },
-    state(2, 5, false),
-    state(2, 5, true),
-    answer(2, atMs),
-    { ...crash(2), atMs: 9_000 },
-    boot(2),
-    state(2, 4, false),
-  ];
-  expect(wordsOf(violationIn(events, [termsNeverGoBack]))).toEqual(words);
-});
-
 test("a reply from a turn that a crash cut short reveals no term", () => {
   const cut = [...answers(2, { era: 5 }), crashMidTurn(2)].map((each) => ({ ...each, atMs: 900 }));
   const events = [
@@ -127,26 +108,17 @@ test("a server that has sent nothing may restart in term 0", () => {
   expect(violationIn([state(2, 1, false), crash(2), boot(2), state(2, 0, false)], [termsNeverGoBack])).toBeUndefined();
 });
 
-test.each([
-  [2, undefined],
-  [1, BACK],
-])("a stall excuses a late save only on its own server: S%i", (server, words) => {
-  const events = [state(2, 5, false), stall(server), answer(2, 2_000), crash(2), boot(2), state(2, 4, false)];
-  expect(wordsOf(violationIn(events, [termsNeverGoBack]))).toEqual(words);
-});
-
 test.each<[string, TimedEventData[]]>([
   ["a stall", [stall(2)]],
   ["a restart that reports no state", [crash(2), boot(2)]],
 ])("a revealed term must survive a crash after %s", (_, between) => {
-  const revealed = [4, 5].flatMap((term) => [state(2, term, false), ...answers(2, { term })]);
   expect(
-    wordsOf(violationIn([...revealed, ...between, crash(2), boot(2, 3), state(2, 4, false)], [termsNeverGoBack])),
+    wordsOf(violationIn([...reveals(4, 5), ...between, crash(2), boot(2, 3), state(2, 4, false)], [termsNeverGoBack])),
   ).toEqual(BACK);
 });
 
 test("a term that must be saved stays required when a later one is lost", () => {
-  const events = [state(2, 5, false), answer(2, 2_000), state(2, 6, false), crash(2), boot(2)];
+  const events = [...reveals(4, 5), state(2, 6, false), crash(2), boot(2)];
   expect(wordsOf(violationIn([...events, state(2, 4, false)], [termsNeverGoBack]))).toEqual(BACK);
   expect(violationIn([...events, state(2, 5, false)], [termsNeverGoBack])).toBeUndefined();
 });
@@ -160,19 +132,6 @@ test.each([
     const see = termsNeverGoBack.fold(...facts);
     return (event) => [see(event)].find((found) => found?.clause !== "lower-term");
   };
-  const events = [state(2, 6, false), answer(2, 2_000), state(2, 4, false), crash(2), boot(2), state(2, term, false)];
+  const events = [...reveals(5, 6), state(2, 4, false), crash(2), boot(2), state(2, term, false)];
   expect(violationIn(events, [{ ...termsNeverGoBack, fold }])?.got).toBe(got);
-});
-
-test.each([
-  [2_000, undefined],
-  [2_899, undefined],
-  [2_901, BACK],
-])("a paused server can't save, so that time doesn't count: a reply at %i ms", (atMs, words) => {
-  const pause: TimedEventData[] = [
-    { kind: "pause", server: 2, atMs: 200 },
-    { kind: "resume", server: 2, atMs: 2_000 },
-  ];
-  const events = [state(2, 5, false), ...pause, answer(2, atMs), crash(2), boot(2), state(2, 4, false)];
-  expect(wordsOf(violationIn(events, [termsNeverGoBack]))).toEqual(words);
 });
