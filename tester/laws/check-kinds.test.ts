@@ -26,7 +26,7 @@ test.each([
 });
 
 test("the deadlines are the demands that wait for progress", () => {
-  expect(checksOfKind("deadline", laws)).toEqual(["leader", "same-term", "agreement", "operation", "recovery"]);
+  expect(checksOfKind("deadline", laws)).toEqual(["leader", "agreement", "operation", "recovery"]);
 });
 
 test("a course's law counts as a wrong result, unless it says otherwise", () => {

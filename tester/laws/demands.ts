@@ -23,7 +23,8 @@ export const DEMANDS: Readonly<Record<DemandName, Demand>> = {
     title: "Every server learns the leader's term",
     source: "Raft §5.1, §5.2",
     what: "A leader was elected, but some healthy servers are in another term.",
-    kind: "deadline",
+    // One more election breaks it too, and no wait would help then.
+    kind: "other",
     isSafety: false,
   },
   calm: {

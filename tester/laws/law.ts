@@ -14,13 +14,9 @@ export type ViolationDetails = Pick<LawResult, "servers" | "what" | "expected" |
 export type Judgment = LawResult & { isUnchecked?: true };
 
 /**
- * What a violation proves, which decides whether it costs points in an audit or a walk.
- *
- * - `wrong result`: the trace shows it directly, as with two leaders in a term. It costs points at once.
- * - `deadline`: a demand for progress timed out. It costs points if the cluster stays stuck.
- * - `other`: an inference, a count or a size. It costs points if a wrong result follows.
- *
- * The last two also cost points if they keep happening.
+ * What a violation proves. In an audit or a walk, a `wrong result` that the trace shows directly costs points at once.
+ * A missed `deadline`, and any `other` violation such as an inference or a count, costs points only if it leads to harm
+ * or keeps happening.
  */
 export type CheckKind = (typeof CHECK_KINDS)[number];
 

@@ -203,7 +203,7 @@ export class Execution {
     const run = this.trace.record(0, first) as EventOf<"run">;
     const unchecked = uncheckedIn(scenario, loaded.program);
     const protocol = protocolOf(loaded.program.protocol);
-    const without = options.goesOnAtUs === undefined ? [] : checksOfKind("other", lawsOf(protocol, scenario.laws));
+    const without = this.goesOn ? checksOfKind("other", lawsOf(protocol, scenario.laws)) : [];
     this.judged = judgeRun(protocol, scenario.laws ?? [], run, without.concat(options.without ?? []), unchecked);
   }
 
@@ -257,8 +257,14 @@ export class Execution {
   }
 
   private async play(body: (context: ScenarioContext) => Promise<unknown>): Promise<void> {
-    const isBroken = (): boolean => this.isBroken || this.options.goesOnAtUs !== undefined;
-    await play(this.cluster, { ...this.scenario, body: body as Scenario["body"] }, this.record, isBroken);
+    await play(
+      this.cluster,
+      { ...this.scenario, body: body as Scenario["body"] },
+      this.record,
+      () => this.isBroken || this.goesOn,
+    );
+    // A story may throw after a violation that it didn't expect to outlive. The history must still be checked.
+    if (this.goesOn) this.record({ kind: "end" });
     if (!this.isBroken && this.edited.all.length === 0)
       this.warnings = this.realmsToRelease.flatMap((realm) => realm.review?.() ?? []);
     for (const realm of this.realmsToRelease.splice(0)) realm.release!();
@@ -320,6 +326,10 @@ export class Execution {
     return undefined;
   }
 
+  private get goesOn(): boolean {
+    return this.options.goesOnAtUs !== undefined;
+  }
+
   private get isWalkOrList(): boolean {
     return this.edited.last("walk") !== undefined || this.playback !== undefined;
   }
@@ -336,8 +346,8 @@ export class Execution {
     // stalls.
     if (stalls!.servers.length > 0) return true;
     if (runaway.kind !== "overrun") return false;
-    // The budgets bound the cost of a run, so even one that goes on ends here. Its history is still checked.
-    if (this.options.goesOnAtUs !== undefined) return true;
+    // These budgets bound the cost of a run that goes on. It ignores the others.
+    if (this.goesOn && [...RUN_BUDGETS, "effects"].includes(runaway.budget)) return true;
     if (stalls!.isOn && runaway.budget === "events") return true;
     // A list may be longer than any test, so the budgets of a whole run prove nothing.
     if (this.playback !== undefined && RUN_BUDGETS.includes(runaway.budget)) return true;
@@ -384,9 +394,9 @@ export class Execution {
       role,
       hasOwnMessages: loaded.program.hasOwnMessages,
       leniencies: loaded.program.leniencies,
-      correctsTerms: goesOnAtUs !== undefined || uncheckedIn(scenario, loaded.program).includes("term-of-start"),
+      correctsTerms: this.goesOn || uncheckedIn(scenario, loaded.program).includes("term-of-start"),
       hasRanges: (scenario.walkable ?? scenario).abilities?.hasRanges,
-      dropsExcessPrints: this.isHeavy || this.isWalkOrList,
+      dropsExcessPrints: this.isHeavy || this.isWalkOrList || this.goesOn,
       overtimeFromUs: goesOnAtUs,
       unreachableMaxMs: unreachableMaxMs(role),
       differences: protocolOf(loaded.program.protocol).differences,

@@ -14,7 +14,7 @@ import type { FollowUpPlan } from "./child/child-messages";
 import type { RunOutcome } from "./outcome";
 import type { RunOptions } from "./execution";
 import { runOnce, type Run } from "./run";
-import { searchByWalks, walkEventsOf, type WalkOptions } from "./search/walks";
+import { searchByWalks, walkEventsOf } from "./search/walks";
 import { Suspicions } from "./suspicions";
 import { worstOf } from "./worst";
 
@@ -118,9 +118,18 @@ function listOf(run: Run | undefined): Run[] {
   return run === undefined ? [] : [run];
 }
 
-async function walk(loaded: Bootable, scenario: Scenario, passed: Run, options: WalkOptions): Promise<FurtherRuns> {
-  const walked = await searchByWalks(loaded, scenario, passed.outcome.seed, options);
-  return { ...walked, failed: listOf(walked.failed) };
+async function walk(
+  loaded: Bootable,
+  scenario: Scenario,
+  passed: Run,
+  options: AuditorOptions & FollowUpPlan,
+): Promise<FurtherRuns> {
+  const { seed } = passed.outcome;
+  const walked = await searchByWalks(loaded, scenario, seed, options);
+  if (walked.failed !== undefined || !options.checksWarnings || options.suspicions.count === 0)
+    return { ...walked, failed: listOf(walked.failed) };
+  const graded = await searchByWalks(loaded, scenario, seed, { ...options, walks: "grade" });
+  return { ...graded, failed: listOf(graded.failed), runs: walked.runs + graded.runs };
 }
 
 /** A test with a race has only the audit with stalls. */

@@ -26,6 +26,8 @@ export async function withHarm(loaded: Bootable, scenario: Scenario, run: Run, o
   const laws = lawsOf(protocolOf(loaded.program.protocol), scenario.laws);
   if (verdict !== "fail" || kindOfCheck(violation!.law, laws) === "wrong result") return run;
   const before = cpuMs();
+  // The second run needs CPU time of its own.
+  options.advances?.();
   // An error in shared realms would prove nothing.
   const { last } = await playRun(loaded, scenario, seed, edits, {
     ...options,

@@ -3,7 +3,7 @@ import { getOrInsert } from "../base/get-or-insert";
 import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/realm/mailbox";
 import { ofKind, printEdits } from "../engine/trace/edit";
-import { placeOfLastStall } from "./audit/stall-warnings";
+import { atLastStall } from "./audit/stall-warnings";
 import type { RunOptions } from "./execution";
 import { withHarm } from "./harm";
 import { harmlessWarning, isHarmless, REPEATS_MIN, type OutcomeWarning } from "./outcome";
@@ -20,7 +20,8 @@ interface Suspicion {
  * audits all continue the test's own run.
  */
 function originOf({ edited }: Run): string {
-  return printEdits(ofKind(edited.all, "walk", "continuation").slice(0, 1));
+  const first = ofKind(edited.all, "walk", "continuation").at(0);
+  return first?.kind === "continuation" ? `${first.draw} ${first.names[0]}` : printEdits(first ? [first] : []);
 }
 
 export class Suspicions {
@@ -47,7 +48,7 @@ export class Suspicions {
     if (!isHarmless(run.outcome)) return run;
     const { violation, token } = run.outcome;
     this.count++;
-    const first = { ...placeOfLastStall(run.trace), ...harmlessWarning(violation!, token) };
+    const first = atLastStall(harmlessWarning(violation!, token), run.trace);
     const { origins } = getOrInsert(this.byLaw, violation!.law, () => ({ first, origins: new Set<string>() }));
     origins.add(originOf(run));
     return origins.size < REPEATS_MIN ? undefined : { ...run, outcome: { ...run.outcome, harm: "repeated" } };

@@ -1,122 +1,133 @@
 /** Tests, with whole programs, that an audit or a walk costs points only for harm. */
-import { law } from "../../../tester/course/lab-law";
 import { findScenario } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
-import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
+import type { CheckKind, Law } from "../../../tester/laws/law";
+import { QUICK_FOLLOW_UPS, type FollowUpPlan, type RunRequest } from "../../../tester/run/child/child-messages";
+import { followUp } from "../../../tester/run/follow-up";
 import { perform } from "../../../tester/run/perform";
+import { runOnce } from "../../../tester/run/run";
 import type { Runner } from "../../../tester/run/runner";
-import { searchByWalks } from "../../../tester/run/search/walks";
 import { playKept } from "../../../tester/run/suite/kept-runs";
-import { Suspicions } from "../../../tester/run/suspicions";
 import { bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Change } from "../../programs/change";
 
-const load = async (...changes: Change[]) => new LoadedProgram(await buildProgram({ ...REFERENCE, changes }, "raft"));
+const load = async (changes: Change[], role = "raft") =>
+  new LoadedProgram(await buildProgram({ ...REFERENCE, changes }, role));
 
 const after = (find: string, code: string): Change => ({ find, replace: `${find}\n${code}` });
 
-/** Each seed has one walk on seven servers, so these bugs show in a single extra run. */
-const ON_SEVEN = "this.peers.length === 7";
-
 const electsAfter = (ms: number) =>
+  after("  private startElection(): void {", `if (performance.now() < ${ms}) return this.resetElectionTimer();`);
+
+const floodsAt = (ms: number) =>
   after(
-    "  private startElection(): void {",
-    `if (${ON_SEVEN} && performance.now() < ${ms}) return this.resetElectionTimer();`,
+    "    this.readPersist();",
+    `setTimeout(() => { for (let i = 0; i < 21_000; i++) clearTimeout(setTimeout(() => 0, 1)); }, ${ms});`,
   );
 
-const startNamesAnotherTerm = (when: string): Change => ({
-  find: "return { index: this.lastLogIndex(), term, isLeader: true };",
-  replace: `return { index: this.lastLogIndex(), term: term + Number(${when}), isLeader: true };`,
+const clerkBeginsAfter = (ms: number): Change => ({
+  file: "client.ts",
+  find: "tries = 1; ; tries++",
+  replace: `tries = 1; Date.now() > Date.UTC(2020, 0) + ${ms} || (await sleep(${ms}), true); tries++`,
 });
 
-const THROWS_LATER = after(
-  "  getState(): RaftState {",
-  `if (${ON_SEVEN} && this.lastApplied > 0) throw new Error("later");`,
-);
-
-const play = async (program: LoadedProgram, token: string, followsUp = true) => {
-  const followUpPlan = followsUp ? QUICK_FOLLOW_UPS : undefined;
-  return (await perform(program, { ...parseToken(token)!, trace: "never", isShared: true, followUpPlan })).outcome;
+const START_NAMES_ANOTHER_TERM: Change = {
+  find: "return { index: this.lastLogIndex(), term, isLeader: true };",
+  replace: "return { index: this.lastLogIndex(), term: term + 1, isLeader: true };",
 };
 
-test("a leader that comes late is a warning, whose token shows the violation and isn't kept", async () => {
-  const program = await load(electsAfter(18_000));
-  const { verdict, warnings, failedFamilies } = await play(program, "2a/random-faults/1");
-  expect([verdict, failedFamilies]).toEqual(["pass", undefined]);
-  expect(warnings).toEqual([
-    { law: "leader", text: expect.stringContaining("elects a leader"), token: expect.stringContaining("+g7.") },
-  ]);
+const THROWS_LATER = after("  getState(): RaftState {", 'if (this.lastApplied > 0) throw new Error("later");');
 
-  const token = warnings![0].token!;
-  expect(await play(program, token, false)).toMatchObject({
-    verdict: "fail",
-    violation: { law: "leader" },
-    harm: "none",
-  });
-  const runner = { run: (request: Parameters<typeof perform>[1]) => perform(program, request), close: () => undefined };
-  expect(await playKept([parseToken(token)!], runner as Runner)).toEqual({ spent: [parseToken(token)] });
+const FLOODS_FOR_GOOD = after(
+  "  private resetElectionTimer(): void {",
+  "if (performance.now() > 45_000) for (let i = 0; i < 101_000; i++) setTimeout(() => 0, 1);",
+);
+
+const play = async (program: LoadedProgram, token: string, followUpPlan?: FollowUpPlan) =>
+  (await perform(program, { ...parseToken(token)!, trace: "never", isShared: true, followUpPlan })).outcome;
+
+const ELECTIONS = "2a/random-faults/1+g3.1v9";
+const COMMANDS = "2b/random-faults/1+g3.1v9";
+const OPERATIONS = "3a/random-faults/1+g3.1v9";
+const PROMISE = "start-keeps-its-promise";
+
+test.each<[string, Change[], string, string, string]>([
+  ["a late leader", [electsAfter(45_000)], ELECTIONS, "leader", "none"],
+  ["no leader after four times the limit", [electsAfter(90_000)], ELECTIONS, "leader", "stuck"],
+  ["no leader until a budget ends the run", [electsAfter(Infinity), FLOODS_FOR_GOOD], ELECTIONS, "leader", "stuck"],
+  ["a late answer", [clerkBeginsAfter(50_000)], OPERATIONS, "operation", "none"],
+  ["no answer after four times the limit", [clerkBeginsAfter(200_000)], OPERATIONS, "operation", "stuck"],
+  ["a broken inference", [START_NAMES_ANOTHER_TERM], COMMANDS, PROMISE, "none"],
+  [
+    "a broken inference, and then an error",
+    [START_NAMES_ANOTHER_TERM, THROWS_LATER],
+    COMMANDS,
+    PROMISE,
+    "wrong result",
+  ],
+  ["an exceeded budget", [floodsAt(200)], ELECTIONS, "budget", "none"],
+  ["an exceeded budget, and then no leader", [floodsAt(200), electsAfter(Infinity)], ELECTIONS, "budget", "stuck"],
+])("a walk's token shows %s", async (_, changes, token, law, harm) => {
+  const program = await load(changes, token === OPERATIONS ? "kv" : "raft");
+  expect(await play(program, token)).toMatchObject({ verdict: "fail", violation: { law }, harm });
 });
 
-test("a cluster that is still stuck after four times the limit costs points", async () => {
-  expect(await play(await load(electsAfter(40_000)), "2a/random-faults/1")).toMatchObject({
-    verdict: "fail",
-    violation: { law: "leader", expected: "a leader within 5000 ms" },
-    harm: "stuck",
-    failedFamilies: ["random faults"],
-  });
+test("a test's own run fails on a late leader", async () => {
+  const { verdict, violation, harm } = await play(await load([electsAfter(7_000)]), "2a/initial-election/1");
+  expect([verdict, violation?.law, harm]).toEqual(["fail", "leader", undefined]);
 });
 
-test("a cluster that exceeds a budget during its extra time is stuck", async () => {
-  const floods = `if (${ON_SEVEN} && performance.now() > 17_000) for (let i = 0; i < 30_000; i++) setTimeout(() => 0, 1);`;
-  const program = await load(electsAfter(Infinity), after("  private resetElectionTimer(): void {", floods));
-  expect(await play(program, "2a/random-faults/1")).toMatchObject({ violation: { law: "leader" }, harm: "stuck" });
+test("a kept run that is only worth a warning doesn't fail the tests", async () => {
+  const program = await load([electsAfter(45_000)]);
+  const runner = { run: (request: RunRequest) => perform(program, request) } as Runner;
+  expect(await playKept([parseToken(ELECTIONS)!], runner)).toEqual({ spent: [parseToken(ELECTIONS)] });
 });
 
-test("a test's own run fails on a leader that comes late", async () => {
-  const outcome = await play(await load(electsAfter(7_000)), "2a/many-elections/1");
-  expect([outcome.verdict, outcome.violation?.law, outcome.harm]).toEqual(["fail", "leader", undefined]);
-});
+describe("a law that the first walks on seven servers break", () => {
+  const usual = findScenario("2a", "random-faults")!;
 
-describe("an inferred law", () => {
-  const LAW = "start-keeps-its-promise";
-  const test2b = findScenario("2b", "random-faults")!;
-  const walked = { ...test2b, abilities: { ...test2b.abilities!, walkEvents: 1_000, hasWideWalks: false } };
-
-  async function walk(program: LoadedProgram, test = walked) {
-    const suspicions = new Suspicions(program, test, 1, { isShared: true });
-    const { failed } = await searchByWalks(program, test, 1, { walks: "quick", isShared: true, suspicions });
-    return { ...failed?.outcome, warned: suspicions.warnings.map((each) => each.law), count: suspicions.count };
+  async function follow(kind: CheckKind | undefined, walks: number, plan = QUICK_FOLLOW_UPS) {
+    const broken = new Set<string>();
+    const fold: Law["fold"] = ({ edits }) => {
+      if (/^g7[^,]*$/.test(edits) && broken.size < walks) broken.add(edits);
+      return () => (broken.has(edits) ? { servers: [], what: "Broken.", expected: "", got: "" } : undefined);
+    };
+    const laws = [{ name: "rare", title: "Rarely true", source: "", kind, fold }];
+    const test = { ...usual, laws, abilities: { ...usual.abilities!, walkEvents: 1_000, hasWideWalks: false } };
+    const program = await load([]);
+    const options = { ...plan, isShared: true };
+    return (await followUp(program, test, await runOnce(program, test, 1, "", options), options)).outcome;
   }
 
-  test("is a warning if nothing follows", async () => {
-    expect(await walk(await load(startNamesAnotherTerm(ON_SEVEN)))).toEqual({ warned: [LAW], count: 2 });
+  test("is one warning with a token, after two walks", async () => {
+    const { verdict, failedFamilies, warnings } = await follow("other", 2);
+    expect([verdict, failedFamilies]).toEqual(["pass", undefined]);
+    expect(warnings).toEqual([
+      { law: "rare", text: expect.stringContaining("Rarely true"), token: expect.stringContaining("+g7.") },
+    ]);
   });
 
-  test("costs points if a wrong result follows", async () => {
-    const found = await walk(await load(startNamesAnotherTerm(ON_SEVEN), THROWS_LATER));
-    expect(found).toMatchObject({ violation: { law: LAW }, harm: "wrong result", warned: [] });
+  test("costs points after three", async () => {
+    const outcome = await follow("other", 3);
+    expect(outcome).toMatchObject({ verdict: "fail", harm: "repeated", failedFamilies: ["random faults"] });
+    expect(outcome.warnings).toBeUndefined();
   });
 
-  test("costs points in the third walk that breaks it", async () => {
-    const found = await walk(await load(startNamesAnotherTerm("true")));
-    expect(found).toMatchObject({ violation: { law: LAW }, harm: "repeated", warned: [], count: 3 });
+  test("costs points at once if it has no kind, like a course's own law", async () => {
+    expect(await follow(undefined, 1)).toMatchObject({ verdict: "fail", failedFamilies: ["random faults"] });
   });
 
-  test.each([
-    [undefined, "fail"],
-    ["other" as const, undefined],
-  ])("of a course, with the kind %s, gives the verdict %s", async (kind, verdict) => {
-    const own = law("Not seven", { ...(kind && { kind }) }, ({ servers }) => ({
-      end: () => (servers === 7 ? "Seven." : undefined),
-    }));
-    expect((await walk(await load(), { ...walked, laws: [own] })).verdict).toBe(verdict);
+  test("brings a grade's walks to a student's command, but no more to a grade", async () => {
+    const [student, grade] = [await follow("other", 1), await follow("other", 1, { audits: "all", walks: "quick" })];
+    expect(student.followUps).toBeGreaterThan(2 * grade.followUps!);
   });
 });
 
 test("a story is played again until it has broken the same law three times", async () => {
   const source = bankOf("raft").mutants.find(({ name }) => name === "older-term-in-reply-adopted")!;
-  const outcome = await play(new LoadedProgram(await buildProgram(source, "raft")), "2a/initial-election/1");
+  const program = new LoadedProgram(await buildProgram(source, "raft"));
+  const outcome = await play(program, "2a/initial-election/1", QUICK_FOLLOW_UPS);
   expect(outcome).toMatchObject({ edits: expect.stringMatching(/^q/), harm: "repeated" });
 });

@@ -11,13 +11,20 @@ import type { Changed } from "../../programs/change";
 import { WALK_PROOFS } from "../../programs/story-proofs";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { searchByWalks, walkEventsOf } from "../../../tester/run/search/walks";
+import { Suspicions } from "../../../tester/run/suspicions";
+import type { Scenario } from "../../../tester/course/scenario";
 import { sampleOf } from "../../../tester/dev/sample.fixture";
+
+async function search(program: LoadedProgram, test: Scenario, options: { walks: "quick" | "grade"; isShared?: true }) {
+  const suspicions = new Suspicions(program, test, 1, options);
+  return { ...(await searchByWalks(program, test, 1, { ...options, suspicions })), warnings: suspicions.warnings };
+}
 
 /** Plays the walks of a lab part, with a student's budget or with the grader's. */
 async function walk(source: Changed, lab: string, walks: "quick" | "grade" = "quick") {
   const program = new LoadedProgram(await buildProgram(source, labPart(lab).role));
   const test = scenariosOf(lab).find((each) => walkEventsOf(each) > 0)!;
-  return searchByWalks(program, test, 1, { walks, isShared: true });
+  return search(program, test, { walks, isShared: true });
 }
 
 const VERSIONED: Changed = { name: "versioned", isElective: true, changes: [] };
@@ -30,7 +37,7 @@ test.each([
   ["vr-2", bankOf("vr").variants[0]],
   ["px-2", bankOf("px").variants[0]],
 ])("the reference passes the walks of %s", async (lab, source) => {
-  expect((await walk(source, lab)).failed).toBeUndefined();
+  expect(await walk(source, lab)).toMatchObject({ failed: undefined, warnings: [] });
 });
 
 test.each(sampleOf(Object.keys(WALK_PROOFS), 2))(
@@ -61,7 +68,7 @@ test("each operation of a burst has its own deadline", async () => {
   const program = new LoadedProgram(
     await buildProgram({ name: "slow", changes: [{ file: "client.ts", ...change }] }, "kv"),
   );
-  const { failed } = await searchByWalks(program, findScenario("3a", "random-faults")!, 1, {
+  const { failed } = await search(program, findScenario("3a", "random-faults")!, {
     walks: "grade",
     isShared: true,
   });
@@ -114,12 +121,12 @@ test.each([1, 2, 7])(
     const source: Changed = { name: "one-size", changes: [{ file: "client.ts", ...change }] };
     const program = new LoadedProgram(await buildProgram(source, "kv"));
     const test = findScenario("3a", "random-faults")!;
-    const { failed } = await searchByWalks(program, test, 1, { walks: "quick" });
+    const { failed } = await search(program, test, { walks: "quick" });
     expect(failed?.outcome).toMatchObject({
       edits: expect.stringMatching(`^g${size}`),
       violation: { law: "operation" },
     });
     const older = { ...test, abilities: { ...test.abilities!, hasRanges: false, walkEvents: 1 } };
-    expect((await searchByWalks(program, older, 1, { walks: "quick" })).failed).toBeUndefined();
+    expect((await search(program, older, { walks: "quick" })).failed).toBeUndefined();
   },
 );

@@ -250,13 +250,12 @@ export class ClusterEngine implements Cluster {
   }
 
   /**
-   * Returns how long to wait for a deadline of `limitMs` that started `spentMs` ago. Deadlines before the overtime keep
+   * Returns how long to wait for a deadline of `limitMs` that starts now. Deadlines before the overtime keep
    * their length, because a timeout may have led to another attempt, and the run must take the same path again.
    */
-  deadlineMs(limitMs: number, spentMs = 0): number {
+  deadlineMs(limitMs: number): number {
     const { overtimeFromUs = Infinity } = this.options;
-    const isExtended = Math.ceil(this.nowMs + limitMs - spentMs) * 1_000 >= overtimeFromUs;
-    return (isExtended ? OVERTIME_FACTOR : 1) * limitMs - spentMs;
+    return Math.ceil(this.nowMs + limitMs) * 1_000 < overtimeFromUs ? limitMs : OVERTIME_FACTOR * limitMs;
   }
 
   /**

@@ -126,8 +126,7 @@ export class Demands {
     const astray = (): NodeId[] =>
       cluster.differences.ownTerms === undefined ? members.filter((id) => cluster.server(id).term !== term) : [];
     // A leader that has replaced the first one may have won just now, so it gets the same time to announce its term.
-    const leftMs = term === firstTerm ? cluster.deadlineMs(SETTLE_MS, SETTLE_MS) : cluster.deadlineMs(SETTLE_MS);
-    if (leftMs > 0 && astray().length > 0) await cluster.waitUpTo(leftMs, () => astray().length === 0);
+    if (term !== firstTerm && astray().length > 0) await cluster.waitUpTo(SETTLE_MS, () => astray().length === 0);
     if (astray().length > 0 && !this.isWaived("command", "wait")) {
       const expected = `all servers to be in term ${term} (${cluster.name(leader)}'s term) within ${SETTLE_MS} ms of the election`;
       cluster.unmet("same-term", astray(), expected, this.terms(members));

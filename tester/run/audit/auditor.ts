@@ -151,12 +151,18 @@ export class Auditor {
 
   /** Plays an audit with stalls. If it fails, returns a run with as few of them as possible. */
   private async makeWithStalls(audit: ContinuationAudit, before: readonly Edit[]): Promise<Run | undefined> {
-    const failing = await withFewestStalls(audit, async (tried) => {
+    let first: ContinuationAudit | undefined;
+    const fewest = await withFewestStalls(audit, async (tried) => {
       const played = await this.play(tried, { events: [], edits: before });
       this.locks.push(...played.cluster.stalls!.locks.values());
-      return played.failure && { ...begunIn(played.trace.events, tried), only: played.cluster.stalls!.played };
+      const failing = played.failure && { ...begunIn(played.trace.events, tried), only: played.cluster.stalls!.played };
+      first ??= failing;
+      return failing;
     });
-    return failing && this.options.suspicions.charge(printEdits([...before, failing]));
+    if (fewest === undefined) return undefined;
+    const charge = (failing: ContinuationAudit) => this.options.suspicions.charge(printEdits([...before, failing]));
+    // The stalls that were removed may be those that do the harm.
+    return (await charge(fewest)) ?? (fewest === first ? undefined : charge(first!));
   }
 
   private choose(events: readonly TraceEvent[], powerFails: AuditOptions["powerFails"]): Audit[] {

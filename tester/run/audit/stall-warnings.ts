@@ -36,7 +36,13 @@ export function withFailedAudit(passed: RunOutcome, { token, violation }: RunOut
   return withWarning(passed, { ...place, text: `${when}. ${what}`, token });
 }
 
-export function placeOfLastStall({ events }: Trace): { file: string; line: number } | undefined {
+/** Adds the line of the run's last stall, if it has one. */
+export function atLastStall(warning: OutcomeWarning, trace: Trace): OutcomeWarning {
+  const place = placeOfLastStall(trace);
+  return place ? { ...warning, ...place, text: `${warning.text} A ${THREAD} was delayed here.` } : warning;
+}
+
+function placeOfLastStall({ events }: Trace): { file: string; line: number } | undefined {
   const last = stallsIn(events).at(-1);
   if (last === undefined) return undefined;
   const [, file, line] = /^([^]*):(\d+)$/.exec(last.stall.place)!;

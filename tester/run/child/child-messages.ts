@@ -18,12 +18,14 @@ export interface FollowUpPlan {
   audits: "until one fails" | "all";
   /** The budget of the walks. A grade's budget starts with the same walks as the quick one. */
   walks: "quick" | "grade";
+  /** Whether a grade's walks follow after a warning, to tell the student whether it would cost points. */
+  checksWarnings?: boolean | undefined;
   /** The number of the first follow-up that isn't run, counted from 1. */
   stopsBefore?: number | undefined;
 }
 
 /** The follow-ups of a student's usual command. */
-export const QUICK_FOLLOW_UPS: FollowUpPlan = { audits: "until one fails", walks: "quick" };
+export const QUICK_FOLLOW_UPS: FollowUpPlan = { audits: "until one fails", walks: "quick", checksWarnings: true };
 
 /** A run, and the data that its reply should have. `resolveRequest` in perform.ts fills in the defaults. */
 export interface RunRequest extends RunName {

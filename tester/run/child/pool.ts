@@ -16,6 +16,7 @@ import { crashedOutcome, isEndedFromOutside, runawayOutcome, unknownOutcome, unl
 import { UNCONFINED, type Confinement } from "../sandbox/sandbox";
 import { ChildRunner, type ChildEnding } from "./child-runner";
 import type { SpareChildren } from "./spare-children";
+import { isHarmless } from "../outcome";
 import type { Runner } from "../runner";
 import { worstOf } from "../worst";
 
@@ -225,8 +226,9 @@ export class Pool implements Runner {
     }
     if (failed !== undefined && isFailed(ending)) return this.blameNoReply(request, failed, ending);
     const reply = await this.replyOf(request, ending);
-    // Runs are deterministic, so a violation in the repeated run is real. An unchecked one doesn't explain the excess.
-    if (before === undefined || !passesChecked(reply.outcome)) return reply;
+    // Runs are deterministic, so a violation in the repeated run is real. An unchecked or a harmless one doesn't explain the excess.
+    const isExplained = !passesChecked(reply.outcome) && !isHarmless(reply.outcome);
+    if (before === undefined || isExplained) return reply;
     return { outcome: unknownOutcome(before.kind, reply.outcome, language) };
   }
 

@@ -15,7 +15,6 @@ import { Auditor, type AuditorOptions } from "../audit/auditor";
 import { Execution } from "../execution";
 import type { FollowUpPlan } from "../child/child-messages";
 import type { Run } from "../run";
-import { Suspicions } from "../suspicions";
 import { walkDimensionsOf, walkedEndsOf } from "../../course/walks";
 import { DIMENSIONS, type DimensionName, type Extent } from "../../engine/trace/dimensions";
 import { STORIES } from "../../stories/library";
@@ -49,7 +48,10 @@ const HALVINGS_MAX = 4;
 
 const DRAW_MAX = 999_999;
 
-export type WalkOptions = Partial<AuditorOptions> & Pick<FollowUpPlan, "walks">;
+/** The number of walks like it that follow a walk with a harmless violation. */
+const WALKS_ALIKE = 4;
+
+export type WalkOptions = AuditorOptions & Pick<FollowUpPlan, "walks">;
 
 export function walkEventsOf({ abilities }: Pick<Scenario, "abilities">): number {
   return abilities?.walkEvents ?? 0;
@@ -87,6 +89,11 @@ function largestWalks(test: Scenario, rng: Stream, tier: WalkOptions["walks"]): 
   return all.filter(({ extent }) => tier === "grade" || quick.includes(extent.dimension));
 }
 
+/** Returns other walks of the same size. A seed may have only one of a rare size, and a law couldn't recur in that. */
+function walksLike(walk: EditOf<"walk">): EditOf<"walk">[] {
+  return Array.from({ length: WALKS_ALIKE }, (_, i) => ({ ...walk, draw: ((walk.draw + i) % DRAW_MAX) + 1 }));
+}
+
 function budgetOf(test: Scenario, tier: WalkOptions["walks"]): number {
   if (tier !== "grade") return walkEventsOf(test);
   return walkEventsOf(test) * (GRADED_TIMES - (walkedEndsOf(test).length > 0 ? TIMES_FOR_ENDS : 0));
@@ -116,13 +123,13 @@ export async function searchByWalks(
   seed: number,
   options: WalkOptions,
 ): Promise<{ failed: Run | undefined; runs: number; unfinished: string | undefined }> {
-  const { suspicions = new Suspicions(loaded, test, seed, options) } = options;
-  const auditor = new Auditor(loaded, test, seed, { ...options, suspicions }, 0);
+  const { suspicions } = options;
+  const auditor = new Auditor(loaded, test, seed, options, 0);
   const weight = languageOf(loaded.program)?.eventWeight ?? 1;
   let runs = 0;
   let left = budgetOf(test, options.walks);
   let failed: Run | undefined;
-  const run = async (edit: EditOf<"walk">): Promise<void> => {
+  const play = async (edit: EditOf<"walk">): Promise<void> => {
     // Bypass `runOnce`, since a passing walk needs no outcome or trace hash.
     const edits = printEdits([edit]);
     const walk = new Execution(loaded, test, seed, edits, options);
@@ -139,13 +146,15 @@ export async function searchByWalks(
     left -= cost * (1 + (auditor.count - audits) / 2);
     runs++;
   };
+  const run = async (edit: EditOf<"walk">): Promise<void> => {
+    const before = suspicions.count;
+    await play(edit);
+    if (suspicions.count > before) for (const alike of walksLike(edit)) if (failed === undefined) await play(alike);
+  };
   const rng = randomnessOf(seed).stream("search");
   while (left > 0 && failed === undefined) await run(drawWalk(test, rng));
   for (const size of endSizes(test))
     if (failed === undefined) await run(drawSmallWalk(test, rng.restart(size), [size]));
   for (const edit of largestWalks(test, rng.restart(0, 1), options.walks)) if (failed === undefined) await run(edit);
-  // Only a grade's walks can tell the student whether a warning would cost points.
-  if (failed === undefined && options.walks === "quick" && suspicions.count > 0)
-    return searchByWalks(loaded, test, seed, { ...options, suspicions, walks: "grade" });
   return { failed, runs: runs + auditor.count, unfinished: auditor.unfinished };
 }

@@ -62,10 +62,11 @@ export class SeedRuns {
   private followUpPlan(tally: Tally, seed: number): FollowUpPlan | undefined {
     const { edits, seeds, walksLess, takesSpares } = this.options;
     if (edits !== undefined || !tally.followsUp(seed)) return undefined;
-    const isGrade = seeds.kind === "tier" && seeds.tier === "grade";
+    const isGrade = seeds.kind === "tier" && seeds.tier === "grade" && !walksLess;
     return {
       audits: takesSpares ? "all" : "until one fails",
-      walks: isGrade && !walksLess && tally.walksFurther(seed) ? "grade" : "quick",
+      walks: isGrade && tally.walksFurther(seed) ? "grade" : "quick",
+      checksWarnings: !isGrade,
     };
   }
 

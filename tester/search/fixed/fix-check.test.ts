@@ -177,6 +177,22 @@ describe("a violation without harm", () => {
     expect(await ask(always, harmlessly(inOtherTest("a-law")))).toMatchObject({ answer: "unchanged" });
   });
 
+  test("is unchanged if the follow-ups of its own seed repeat it", async () => {
+    const programs: Programs = {
+      counterexample,
+      before: (run) => Promise.resolve({ outcome: outcomeOf(run, () => "harmless") }),
+      after: (run) =>
+        Promise.resolve({ outcome: outcomeOf(run, ({ edits }) => (edits === "" ? "a-law" : "harmless")) }),
+      labPart: () => Promise.resolve(suiteWith([resultWith([outcomeOf(NAME, never)])])),
+    };
+    expect(await checkFix({ ...NAME, edits: "g3.1v9" }, programs)).toMatchObject({ answer: "unchanged" });
+  });
+
+  test("gives way to a failure of another law that costs points", async () => {
+    const found = await ask(always, harmlessly(inOtherTest("b-law")));
+    expect(found).toMatchObject({ answer: "masked", shows: { violation: { law: "b-law" } } });
+  });
+
   test("of another law doesn't keep a fix from counting", async () => {
     expect(await ask(() => "b-law", harmlessly(never))).toMatchObject({ answer: "fixed" });
   });

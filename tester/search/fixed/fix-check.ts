@@ -107,6 +107,7 @@ class FixCheck {
   async answer(edited: RunReply): Promise<FixFinding | NoAnswer> {
     const failed = this.original.run;
     this.tried.push(this.judge(reportOn(edited)));
+    if (isHarmless(edited.outcome)) await this.playFollowUps();
     const doubt = this.isDecided ? undefined : await this.playFailure();
     const isWhole = this.isDecided || (await this.playLabPart());
     const found = answerFrom(failed, this.tried);
@@ -128,6 +129,12 @@ class FixCheck {
     return { run, likeness: likeness === "different" && old ? likenessOf(reportOn(old), report) : likeness };
   }
 
+  /** A harmless violation still costs points if other audits or walks of its seed repeat it. */
+  private async playFollowUps(): Promise<void> {
+    const reply = await this.programs.after({ ...this.request, edits: "", followUpPlan: QUICK_FOLLOW_UPS });
+    this.tried.push(this.judge(reportOn(reply)));
+  }
+
   /** Plays the counterexample, or else the failed test, on several seeds. */
   private async playFailure(): Promise<Doubt | undefined> {
     const { request, programs } = this;
@@ -135,7 +142,10 @@ class FixCheck {
     const found = listOf(request.edits) === undefined ? await programs.counterexample() : request;
     if (typeof found === "object") {
       this.counterexample = found;
-      const asExtraRun = this.original.run.auditedAtUs !== undefined || walks.length > 0 || undefined;
+      const { auditedAtUs, harm } = this.original.run;
+      const isExtraRun = auditedAtUs !== undefined || walks.length > 0;
+      // A counterexample ends at the violation, so it can't show a wrong result that came later.
+      const asExtraRun = (isExtraRun && harm !== "wrong result") || undefined;
       return doubtAbout(await this.playSeeds({ ...found, trace: "unless passed", asExtraRun }, programs.before));
     }
     // A walk's edit selects its faults. Other edits fit only their own seed.
@@ -196,11 +206,14 @@ function answerFrom(failed: RunOutcome, tried: readonly Tried[]): FixFinding | N
   const facts = { failed, now: runs[0], runs: runs.length };
   const alike = tried.find(({ likeness }) => likeness !== "different");
   const other = runs.find(counts);
-  if (alike !== undefined && other !== undefined) {
+  const counted = tried.find(({ run, likeness }) => likeness !== "different" && counts(run));
+  if (counted !== undefined) {
     // If the edits differ, the run itself passes now, and a different audit of it fails.
     const answer = alike === tried[0] && alike.run.edits === failed.edits ? "unchanged" : "masked";
-    return { ...facts, answer, shows: alike.run, isSameCause: alike.likeness === "same" };
+    return { ...facts, answer, shows: counted.run, isSameCause: counted.likeness === "same" };
   }
+  if (alike !== undefined && other !== undefined)
+    return { ...facts, answer: "masked", shows: other, isSameCause: false };
   if (other !== undefined) return { ...facts, answer: "broken elsewhere", shows: other };
   const open = runs.find((run) => !isJudged(run));
   if (open !== undefined) return { why: "not judged", run: open };

@@ -9,6 +9,7 @@ import { parseToken } from "../../course/token";
 import type { Program } from "../../engine/realm/program";
 import { listOf, ofKind, parseEdits } from "../../engine/trace/edit";
 import { Pool } from "../../run/child/pool";
+import type { RunOutcome } from "../../run/outcome";
 import { runSuiteWith } from "../../run/suite/suite";
 import { shrinkBudget, shrinkRun, WORK_A_SECOND } from "../shrink/counterexample";
 import { checkFix, type FixFinding, type NoAnswer, type Programs } from "./fix-check";
@@ -24,7 +25,7 @@ export interface FixPlan {
   progress?: (done: number, total: number) => void;
   /** Called during a search for a counterexample, with the share of its budget that is spent. */
   shrinking?: (share: number) => void;
-  foundCounterexample?: (token: string) => void;
+  foundCounterexample?: (token: string, original: RunOutcome) => void;
 }
 
 const SHRINK_WORK = 5 * WORK_A_SECOND;
@@ -39,14 +40,14 @@ async function counterexampleOf(old: Pool | undefined, plan: FixPlan): ReturnTyp
   if (smaller !== undefined && listOf(smaller.edits) !== undefined) return smaller;
   if (old === undefined) return "no failure";
   const budget = shrinkBudget(SHRINK_WORK);
-  const { counterexample, whyNone } = await shrinkRun(failed, {
+  const { counterexample, original, whyNone } = await shrinkRun(failed, {
     run: (request) => old.run(request),
     budgets: [budget],
     progress: () => plan.shrinking?.(Math.min(1, budget.spent / SHRINK_WORK)),
   });
   if (counterexample === undefined) return whyNone;
   const { token } = counterexample.reply.outcome;
-  plan.foundCounterexample?.(token);
+  plan.foundCounterexample?.(token, original.outcome);
   return parseToken(token);
 }
 

@@ -105,7 +105,7 @@ function sentenceFor({ answer, failed, now, shows, isSameCause, runs, counterexa
       return line`${other}: ${difference}, but the new failure may hide the old one. Fix this failure next.`;
     }
     case "warning":
-      return line`A run still breaks this law: ${titleIn(failed)}. But the tester sees no harm in it, and all tests of Lab ${labName(failed.lab)} pass on fresh seeds. A grade charges for it only if harm follows, or if ${REPEATS_MIN} extra runs break that law.`;
+      return line`A run still breaks this law: ${titleIn(failed)}. But the tester sees no harm in it, and all tests of Lab ${labName(failed.lab)} pass on fresh seeds. A grade charges for it only if harm follows, or if ${REPEATS_MIN} extra runs of one seed break that law.`;
     case "fixed": {
       const tests = line`All tests of Lab ${labName(failed.lab)} pass on fresh seeds (${counted(runs, "run")} in total).`;
       if (counterexample === undefined)

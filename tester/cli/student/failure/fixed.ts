@@ -4,7 +4,7 @@ import type { Program } from "../../../engine/realm/program";
 import { problemsText } from "../../../report/problems";
 import { progressOn } from "../../../report/terminal/progress";
 import { chooseJobs } from "../../../run/jobs";
-import { EXIT } from "../../../run/outcome";
+import { EXIT, isHarmless } from "../../../run/outcome";
 import { gate } from "../../../run/gate/gate";
 import { parseToken, tokenOf } from "../../../course/token";
 import { chooseRun } from "../../choose";
@@ -45,9 +45,9 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
     seeds: { kind: "tier", tier: "grade" },
     jobs,
     signal: interruptSignal(),
-    foundCounterexample: (smaller) => {
+    foundCounterexample: (smaller, original) => {
       keepFailure({ verdict: "fail", shown: { token }, smaller: { token: smaller } }, kept?.program);
-      keepRun(impl, smaller);
+      if (!isHarmless(original)) keepRun(impl, smaller);
     },
   });
   if (found.answer === undefined) {

@@ -7,6 +7,7 @@ import { replayLine } from "../../../report/failure";
 import { ownTestCommand } from "../../../report/run-commands";
 import { BEST_EVIDENCE, counterexampleLines, evidenceIn } from "../../../report/story/counterexample";
 import type { RunReply } from "../../../run/child/child-messages";
+import { isHarmless } from "../../../run/outcome";
 import type { Inspector } from "../../../run/suite/inspector";
 import { resultOfFailure } from "../../../run/suite/kept-runs";
 import { writeTimeline } from "../../failure-files";
@@ -35,7 +36,8 @@ export async function keepCounterexample(
   const smaller = { token };
   // Save it first, because a second Ctrl-C may end the command during the diagnosis.
   keepFailure({ verdict: "fail", shown: searched.original.outcome, smaller }, program);
-  keepRun(impl, token);
+  // A kept run fails the tests, which a warning must not do.
+  if (!isHarmless(searched.original.outcome)) keepRun(impl, token);
   keepLastShown({ token, impl });
   const result = await diagnose(reply, inspector);
   const original = await originalIfBetter(searched, result, inspector);
