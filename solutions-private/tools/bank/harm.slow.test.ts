@@ -120,7 +120,8 @@ describe("a law that the first walks on seven servers break", () => {
   });
 
   test("brings a grade's walks to a student's command, but no more to a grade", async () => {
-    const [student, grade] = [await follow("other", 1), await follow("other", 1, { audits: "all", walks: "quick" })];
+    const student = await follow("other", 1);
+    const grade = await follow("other", 1, { audits: "all", walks: "quick" });
     expect(student.followUps).toBeGreaterThan(2 * grade.followUps!);
   });
 });

@@ -226,7 +226,8 @@ export class Pool implements Runner {
     }
     if (failed !== undefined && isFailed(ending)) return this.blameNoReply(request, failed, ending);
     const reply = await this.replyOf(request, ending);
-    // Runs are deterministic, so a violation in the repeated run is real. An unchecked or a harmless one doesn't explain the excess.
+    // Runs are deterministic, so a violation in the repeated run is real. An unchecked or a harmless one doesn't
+    // explain the excess.
     const isExplained = !passesChecked(reply.outcome) && !isHarmless(reply.outcome);
     if (before === undefined || isExplained) return reply;
     return { outcome: unknownOutcome(before.kind, reply.outcome, language) };
