@@ -1,6 +1,6 @@
 /** Finds the totals that differ between two gradings, and explains why. */
 import { isHandGraded } from "./hand-graded";
-import { studentKey, type Student } from "./student";
+import { studentKey } from "./student";
 import { fullLabelOf, fullLabelsOf } from "./roster/match/match";
 import { counted } from "../base/text/counted";
 import { hasTotal, isUnsettled, whyOpen, type Grade, type GradesFile, type LabGrade, type TestGrade } from "./result";
@@ -8,7 +8,7 @@ import { sheetOf, deductionsInWords, deductionsOf } from "./sheet";
 import { adjustmentInWords, latenessInWords } from "../score/corrections";
 import { LAB_POINTS } from "../score/rules";
 import type { Deduction } from "../score/part-score";
-import { indexBy } from "../base/group-by";
+import { groupBy, indexBy } from "../base/group-by";
 import { areSame } from "./folder/adjustments-file";
 
 /** A total that changed. `undefined` means no grade. */
@@ -37,10 +37,13 @@ export function compare(before: readonly Grade[], after: readonly Grade[], tests
   }));
 }
 
-/** Returns the grades that are new, or have other files, other adjustments or another total. */
+/** Returns the grades that are new, or have other students, other files, other adjustments or another total. */
 export function changedGrades(before: readonly Grade[], after: readonly Grade[]): Grade[] {
   const isSame = (was: Grade, is: Grade): boolean =>
-    haveSameTotal(was, is) && was.submissionHash === is.submissionHash && areSame(was.adjustments, is.adjustments);
+    haveSameTotal(was, is) &&
+    was.submissionHash === is.submissionHash &&
+    areSame(was.adjustments, is.adjustments) &&
+    keysOf(was) === keysOf(is);
   return pairGrades(before, after).flatMap(({ was, is }) => (is && !(was && isSame(was, is)) ? is : []));
 }
 
@@ -52,13 +55,10 @@ function haveSameTotal(was: Grade | undefined, is: Grade | undefined): boolean {
 /** Returns a line for each student whose total has changed in a way that no submission's change shows. */
 export function reassignments(before: GradesFile, after: GradesFile): string[] {
   const students = [...before.grades, ...after.grades].flatMap((grade) => grade.students ?? []);
-  // A new roster may have other columns, so prefer one that both have.
-  const field = (["login", "id"] as const).find((name) => students.every((each) => each[name] !== ""));
-  const keyOf = (student: Student): string => (field === undefined ? studentKey(student) : student[field]);
-  const [old, now] = [before, after].map(({ grades }) => gradesByStudent(grades, keyOf));
+  const [old, now] = [before, after].map(({ grades }) => gradesByStudent(grades));
   const pairs = indexBy(pairGrades(before.grades, after.grades), "submission");
   const haveRosters = before.absent !== undefined && after.absent !== undefined;
-  return [...new Map(students.map((each) => [keyOf(each), each]))].flatMap(([key, student]) => {
+  return [...new Map(students.map((each) => [studentKey(each), each]))].flatMap(([key, student]) => {
     const was = old.get(key);
     const is = now.get(key);
     if (haveSameTotal(was, is)) return [];
@@ -74,11 +74,11 @@ export function reassignments(before: GradesFile, after: GradesFile): string[] {
 }
 
 /** Leaves out the students who have several submissions, because none of those counts. */
-function gradesByStudent(grades: readonly Grade[], keyOf: (student: Student) => string): Map<string, Grade> {
+function gradesByStudent(grades: readonly Grade[]): Map<string, Grade> {
   const byStudent = new Map<string, Grade>();
   for (const grade of grades)
     for (const student of grade.students ?? [])
-      if (student.submissions === undefined) byStudent.set(keyOf(student), grade);
+      if (student.submissions === undefined) byStudent.set(studentKey(student), grade);
   return byStudent;
 }
 
@@ -92,18 +92,19 @@ interface Pair {
 export function pairGrades(before: readonly Grade[], after: readonly Grade[]): Pair[] {
   const [old, now] = [before, after].map((grades) => indexBy(grades, "submission"));
   const gone = new Set(before.filter(({ submission }) => !now.has(submission)));
+  const byStudents = groupBy(gone, keysOf);
+  byStudents.delete("");
   const pairs: Pair[] = [];
   for (const is of after) {
-    const was = old.get(is.submission) ?? [...gone].find((each) => haveSameStudents(each, is));
+    const was = old.get(is.submission) ?? byStudents.get(keysOf(is))?.shift();
     if (was !== undefined) gone.delete(was);
     pairs.push({ submission: is.submission, was, is });
   }
   return [...pairs, ...[...gone].map((was) => ({ submission: was.submission, was }))];
 }
 
-function haveSameStudents(one: Grade, other: Grade): boolean {
-  const [first, second] = [one, other].map(({ students = [] }) => students.map(studentKey).sort().join("\n"));
-  return first !== "" && first === second;
+function keysOf({ students = [] }: Grade): string {
+  return students.map(studentKey).sort().join("\n");
 }
 
 function totalOf(grade: Grade | undefined): number | undefined {

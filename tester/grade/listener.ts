@@ -11,6 +11,8 @@ export interface Listener {
   result: (sentence: string) => void;
   /** Reports a minor detail, such as what was read, ignored or replaced. */
   note: (sentence: string) => void;
+  /** Keeps a sentence for the class report. Use it through {@link warning}. */
+  keep?: (sentence: string) => void;
   /** Called when a long step starts. The step reports its progress to the returned object. */
   progress(what: "lab parts" | "previews" | "timelines"): Progress;
   /** Called when a lab part has been graded. `done` includes the parts that were already in the journal. */
@@ -23,6 +25,26 @@ export const noListener: Listener = {
   progress: () => noProgress,
   graded: () => undefined,
 };
+
+/** Returns a listener for warnings: whatever it is told also appears in the first section of the class report. */
+export function warning(listener: Listener): Listener {
+  const { keep, ...plain } = listener;
+  const kept = (tell: Listener["note"]) => (sentence: string) => {
+    keep?.(sentence);
+    tell(sentence);
+  };
+  return { ...plain, result: kept(listener.result), note: kept(listener.note) };
+}
+
+/** A warning, followed by the indented lines that belong to it. */
+export type Caution = readonly string[];
+
+/** Returns a listener that adds each warning to `cautions`. */
+export function keeping(cautions: Caution[], listener: Listener): Listener {
+  const keep = (sentence: string): void =>
+    void cautions.push(sentence.startsWith(" ") ? [...(cautions.pop() ?? []), sentence.trim()] : [sentence]);
+  return { ...listener, keep };
+}
 
 /** Reports indented sentences under a heading, unless there are none. */
 export function tellSummary(heading: string, summary: readonly string[], tell: Listener["note"]): void {

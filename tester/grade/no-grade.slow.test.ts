@@ -1,6 +1,6 @@
 import { autolab } from "./formats/autolab";
 import { githubSummary } from "./formats/github";
-import { fillGradebook } from "./formats/gradebook";
+import { fillGradebook } from "./formats/gradebook.fixture";
 import { FAULT_LAB, gradeOf } from "./grade.fixture";
 import { studentPage } from "./pages/student-page";
 import { classDataOf } from "./pages/test-column";

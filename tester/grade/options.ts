@@ -131,7 +131,7 @@ const TABLE = {
   },
   match: {
     argument: "submission=student",
-    help: "assign a submission to a student in the roster; repeatable",
+    help: "give a submission to a student, or to nobody with SUBMISSION=; repeatable",
     text: list,
     traits: ["inherited", "assignment", "list"],
     needs: "roster",
@@ -181,13 +181,13 @@ const TABLE = {
   },
   gradebook: {
     argument: "csv",
-    help: "fill in a gradebook exported from your learning platform, and write it to OUT/gradebook.csv",
+    help: "fill in a gradebook exported from your learning platform, and write it to OUT/gradebook.csv; without --roster, it also lists the class",
     text: plain,
     traits: ["assignment", "file"],
   },
   gradebookColumn: {
     argument: "name",
-    help: "the column to fill, if there is more than one assignment",
+    help: "the column to fill (default: the only assignment, or the columns named after the graded lab parts)",
     text: plain,
     traits: ["assignment"],
     needs: "gradebook",
@@ -200,7 +200,7 @@ const TABLE = {
   },
   gradebookMatch: {
     argument: "submission=student",
-    help: "like --match, but for the gradebook; repeatable",
+    help: "another name for --match",
     text: list,
     traits: ["assignment", "list"],
     needs: "gradebook",

@@ -12,12 +12,15 @@ import { roundPoints } from "../score/round-points";
 import type { Adjustment, Lateness } from "../score/corrections";
 import { OPEN_KINDS } from "./candidate/candidate";
 import { EXIT } from "../run/outcome";
+import { studentRowSchema } from "./students/table";
 
 export const adjustmentSchema = z.object({
   kind: z.enum(["add", "total"]),
   points: z.number(),
   reason: z.string(),
   madeFor: z.string().optional(),
+  /** The lab part whose column in a gradebook gets the points. */
+  lab: z.string().optional(),
 }) satisfies z.ZodType<Adjustment>;
 
 const count = z.number().int().nonnegative();
@@ -255,6 +258,8 @@ const gradeSchema = z.strictObject({
   submitters: z.array(studentSchema.pick({ name: true, id: true, login: true })).optional(),
   /** Set if the student submitted nothing, and has this grade only because of an adjustment. */
   isAbsent: z.literal(true).optional(),
+  /** Set if the instructor has matched the submission to nobody. */
+  isForNobody: z.literal(true).optional(),
   /** Absent if the submission was on time. */
   lateness: latenessSchema.optional(),
   /** When the submission was made and when it was due, after any extension, in ISO 8601 and the class's zone. */
@@ -285,9 +290,17 @@ export const gradesFileSchema = z.strictObject({
   absent: z.array(absentSchema).optional(),
   /** Each entry of the download, for the whole class. Absent in files from an older kit. */
   ledger: z.array(ledgerRowSchema).optional(),
+  /** The table of students, for the whole class. Absent without a roster or a gradebook, and in older files. */
+  students: z.array(studentRowSchema).optional(),
 });
 
 export type GradesFile = z.infer<typeof gradesFileSchema>;
+
+/** Returns the submissions that another shard grades. */
+export function ungradedIn({ grades, provenance }: GradesFile): string[] {
+  const graded = new Set(grades.map(({ submission }) => submission));
+  return provenance?.submissions.map(({ name }) => name).filter((name) => !graded.has(name)) ?? [];
+}
 
 /** Returns whether the submission has a grade. It has none after a fault, or if a test with points has no verdict. */
 export function isGraded({ labs }: Pick<Grade, "labs">): boolean {

@@ -8,6 +8,8 @@ export const studentSchema = z.object({
   section: z.string(),
   /** The roster's further ids and logins, such as an email address. Absent if it has none, and in older grades. */
   aliases: z.array(z.string()).optional(),
+  /** Her key in the table of students. Absent if it is what {@link studentKey} would return anyway. */
+  key: z.string().optional(),
   /**
    * How many submissions the student has. Set only if there are several, in which case none counts as the student's
    * grade.
@@ -18,26 +20,17 @@ export const studentSchema = z.object({
 /** A field is empty if the roster doesn't have it. */
 export type Student = z.infer<typeof studentSchema>;
 
-/** Returns the best available key to distinguish a student from the rest of the class. */
-export function studentKey({ login, id, name }: Pick<Student, "name" | "id" | "login">): string {
-  return login || id || name;
-}
+type Keyed = Pick<Student, "name" | "id" | "login" | "key">;
 
-/** Whether all of `students` are among `others`. The two may come from rosters with different columns. */
-export function areAmong(students: readonly Student[], others: readonly Student[]): boolean {
-  const isSame = (one: Student, other: Student): boolean => {
-    const shared = (["id", "login"] as const).filter((field) => one[field] !== "" && other[field] !== "");
-    return shared.length === 0
-      ? one.name !== "" && one.name === other.name
-      : shared.some((field) => one[field] === other[field]);
-  };
-  return students.every((student) => others.some((other) => isSame(student, other)));
+/** Returns the key that distinguishes a student from the rest of the class. */
+export function studentKey({ key, login, id, name }: Keyed): string {
+  return key ?? (login || id || name);
 }
 
 export const NO_SUBMISSION = "no-submission-";
 
 /** Returns what stands for the submission's name if a student submitted nothing. */
-export function absenteeName(student: Pick<Student, "name" | "id" | "login">): string {
+export function absenteeName(student: Keyed): string {
   return NO_SUBMISSION + studentKey(student);
 }
 

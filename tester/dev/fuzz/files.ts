@@ -5,7 +5,8 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { readExpected } from "../../cli/student/failure/expect";
 import { contextFrom, classFiles, FORMAT_NAMES } from "../../grade/formats/formats";
-import { filledGradebook } from "../../grade/class/gradebook-file";
+import { fillGradebook } from "../../grade/formats/gradebook.fixture";
+import { readTable } from "../../grade/roster/roster-options";
 import { gradesFileIn } from "../../grade/folder/grades-file";
 import { mergeFolders } from "../../grade/class/merge-folders";
 import { say } from "../../cli/say";
@@ -56,7 +57,9 @@ const READERS = {
     text: () => CANVAS,
     read(text: string, folder: string): void {
       writeFileSync(join(folder, "book.csv"), text);
-      const { csv, notes } = filledGradebook(join(folder, "book.csv"), GRADES, {});
+      const { csv, notes } = readTable(join(folder, "book.csv"), "gradebook", (source) =>
+        fillGradebook(source, GRADES),
+      ).table;
       writeFileSync(join(folder, "gradebook.csv"), csv);
       for (const note of notes) say(shown(note));
     },

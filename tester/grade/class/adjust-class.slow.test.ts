@@ -44,7 +44,7 @@ test.each(FOLDERS)("in %s, a row changes one grade, and removing it restores the
   expect(filesIn(out)[`students/${submission}/index.html`]).toContain("Complaint");
   put(out, { "adjustments.csv": table });
   expect(adjust(out)).toContain("The adjustment was removed.");
-  expect(gradesFileIn(out)).toEqual(stored);
+  expect({ ...gradesFileIn(out), students: undefined }).toEqual(stored);
   expect(pointsIn(out).slice(0, published.length)).toEqual(published);
 });
 
@@ -122,7 +122,8 @@ describe("a class whose download and roster are gone", () => {
     expect(pointsIn(merged)).toEqual(["0", "2"]);
     put(out, rows(""));
     expect(adjust(out)).toContain("2 → no grade. The adjustment was removed.");
-    for (const table of ["grades.csv", "gradebook.csv"]) expect(filesIn(out)[table]).toBe(published[table]);
+    expect(filesIn(out)["grades.csv"]).toBe(published["grades.csv"]);
+    expect(filesIn(out)["gradebook.csv"]).toBe(`${published["gradebook.csv"]}Bo Ek,bo,\n`);
   });
 
   test("a complaint says if it read no export, and a new export keeps an excuse", async () => {
@@ -130,17 +131,18 @@ describe("a class whose download and roster are gone", () => {
     expect(adjust(out)).toContain("No export was read");
     const gradebook = join(folderWith({ "book.csv": BOOK.replace("ada,", "ada,EX") }), "book.csv");
     const said = adjust(out, { gradebook });
-    expect(said).toContain("Ada Lee (ada) was 0, and is now EX.");
+    expect(said).toContain("Ada Lee is excused");
+    expect(filesIn(out)["gradebook.csv"]).not.toContain("ada");
     expect(said).not.toContain("No export was read");
   });
 
   test("a regrade names the changed cells and pages", async () => {
     const out = await grade(CLASS);
-    put(out, { ...rows("ada,1,Complaint"), "gradebook.csv": BOOK.replace("bo,", "bo,2") });
+    put(out, rows("ada,1,Complaint"));
     const hear = jest.fn();
     await grade(CLASS, out, { ...noListener, note: hear, result: hear });
-    expect(hear).toHaveBeenCalledWith("  The cell of Bo Ek (bo) was 2, and is now empty.");
-    expect(hear).toHaveBeenCalledWith(`  ${join(out, "students/ada/index.html")}`);
+    expect(hear).toHaveBeenCalledWith("  The cell of Ada Lee (ada) was 0, and is now 1.");
+    expect(hear).toHaveBeenCalledWith(`  ${join(out, "students/ada/index.html")}, to Ada Lee (ada)`);
   });
 
   test("a match can't be corrected, since it also decides lateness and the cells that are filled in", async () => {

@@ -3,31 +3,28 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import { isFile } from "../../base/disk";
-import { indexBy } from "../../base/group-by";
 import { UsageError } from "../../base/usage-error";
 import { withDefaults } from "../../course/course";
 import { RELEASES } from "../../course/defaults";
 import { changedGrades } from "../comparison";
 import { withAdjustments } from "../folder/absentees";
-import { classListOf, type ClassList } from "../folder/class-list";
+import { classListOf } from "../folder/class-list";
 import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
 import { HeldFolder, pastOf, type EarlierGrading } from "../folder/graded-folder";
 import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
 import type { RememberedOptions } from "../folder/memory-file";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
-import { CANVAS_FILE, GRADEBOOK_FILE } from "../folder/outputs";
+import { ownGradebook } from "../folder/older-students";
 import { markOutdated, tellOutdated } from "../folder/resubmissions";
 import { joinLists, reusedChoices } from "../folder/saved-options";
 import { withHandGrades } from "../hand-graded";
-import { noListener, type Listener } from "../listener";
-import { CHOICES, choicesIn, optionOf, type Choices } from "../options";
+import { keeping, warning, type Caution, type Listener } from "../listener";
+import { CHOICES, choicesIn, optionOf } from "../options";
 import { defaultsOf } from "../provenance";
-import { hasTotal, type Grade, type GradesFile } from "../result";
-import type { KnownStudent } from "../roster/match/directory";
-import { rosterFrom } from "../roster/roster-options";
+import { hasTotal, ungradedIn, type Grade, type GradesFile } from "../result";
 import { pageOf, Publication } from "./publication";
 import type { GradeOptions } from "./resolve-options";
-import { authorsIn, wantedBy } from "./stored-class";
+import { wantedBy, withGradebook, type ExportSource } from "./stored-class";
 
 type AdjustOptions = Omit<GradeOptions, "jobs" | "timeoutMs" | "confined">;
 
@@ -46,7 +43,7 @@ export function adjustClass(typed: AdjustOptions, listener: Listener): number {
     held.copies.restore();
     const stored = gradesFileIn(typed.out);
     const defaults = RELEASES.find((each) => each === (stored.provenance && defaultsOf(stored.provenance)));
-    return withDefaults(defaults, () => adjust(stored, typed, listener));
+    return withDefaults(defaults, () => adjust(typed, listener));
   } finally {
     held.release();
   }
@@ -67,37 +64,37 @@ function checkOptions(typed: AdjustOptions): void {
     );
 }
 
-function adjust(stored: GradesFile, typed: AdjustOptions, listener: Listener): number {
+function adjust(typed: AdjustOptions, plain: Listener): number {
   const { out, env } = typed;
+  const cautions: Caution[] = [];
+  const listener = keeping(cautions, plain);
   const past = pastOf(out, listener);
+  const stored = past.before!;
   listener.note(`Adjusting the grades in ${out}. Changes to files, the roster or the settings need the class folder.`);
   const check = new AssignmentCheck(out, past, partsIn(stored));
   const folder = { out, memory: memoryAfter(typed, past.memory!) };
-  const list = listOf(stored, [join(out, GRADEBOOK_FILE), folder.memory.choices.roster]);
-  const { adjustments, memory } = adjustmentsIn(folder, list, check, listener);
-  const graded = withHandGrades(markOutdated(withAdjustments(stored, adjustments), [stored]));
+  const { choices } = folder.memory;
+  const { graded: joined, book } = withGradebook(stored, exportFor(typed, past), choices, listener);
+  const { adjustments, memory } = adjustmentsIn(folder, classListOf(joined, ungradedIn(joined)), check, listener);
+  const graded = withHandGrades(markOutdated(withAdjustments(joined, adjustments), [stored]));
   const { grades } = graded;
-  const changed = changedGrades(stored.grades, grades);
-  const unchanged = grades.filter((grade) => !changed.includes(grade));
-  const kept = indexBy(unchanged, "submission");
-  const contents = {
-    graded,
-    held: authorsIn(graded, memory.choices),
-    sent: pagesIn(out, unchanged),
-    adjusted: stored.grades.map(({ submission }) => submission).filter((name) => !kept.has(name)),
-  };
-  const showHiddenRuns = memory.choices.showHiddenRuns ?? showedHiddenRuns(stored);
-  const own = gradebookToFill(typed, past);
-  const wanted = wantedBy(memory, grades, { out, env, showHiddenRuns, ...own }, listener);
-  const publication = new Publication(contents, wanted, past, listener);
+  const changed = new Set(changedGrades(stored.grades, grades));
+  const sent = pagesIn(
+    out,
+    grades.filter((grade) => !changed.has(grade)),
+  );
+  const showHiddenRuns = choices.showHiddenRuns ?? showedHiddenRuns(stored);
+  const wanted = { ...wantedBy(memory, grades, { out, env, showHiddenRuns }), book };
+  const publication = new Publication({ graded, sent, cautions }, wanted, past, listener);
   publication.write();
   const code = tellGrades(grades, out, listener);
   if (!grades.every(hasTotal)) listener.result("To grade a submission again, add the class folder to the command.");
-  tellUnusedAdjustments(adjustments, grades, listener);
-  tellOutdated(grades, stored, listener);
-  publication.tell();
-  if (own.gradebook !== undefined) listener.result(`gradebook: ${isFile(own.gradebook) ? MAY_UNDO : NO_GRADEBOOK}`);
-  if (changed.length === 0 && grades.length === stored.grades.length) listener.result("No adjustment has changed.");
+  tellUnusedAdjustments(adjustments, grades, warning(listener));
+  tellOutdated(grades, stored, warning(listener));
+  if (typed.gradebook === undefined && (book ?? choices.gradebook) !== undefined)
+    warning(listener).result(`gradebook: ${book === undefined ? NO_GRADEBOOK : MAY_UNDO}`);
+  publication.finish();
+  if (changed.size === 0 && grades.length === stored.grades.length) listener.result("No adjustment has changed.");
   return code;
 }
 
@@ -116,26 +113,10 @@ function memoryAfter(typed: AdjustOptions, memory: RememberedOptions): Remembere
   };
 }
 
-/** Older grades store no aliases, so these come from the tables that are still readable. */
-function listOf(stored: GradesFile, tables: readonly (string | undefined)[]): ClassList {
-  const graded = indexBy(stored.grades, "submission");
-  const inOtherShards = stored.provenance?.submissions.map(({ name }) => name).filter((name) => !graded.has(name));
-  return classListOf(stored, inOtherShards, tables.flatMap(studentsIn));
-}
-
-function studentsIn(table: string | undefined): readonly KnownStudent[] {
-  try {
-    return rosterFrom(table, {}, noListener)?.students ?? [];
-  } catch {
-    return [];
-  }
-}
-
-/** The export may be gone, or be the next lab's by now, so the folder's own gradebook is filled in again. */
-function gradebookToFill({ out, gradebook, forget }: AdjustOptions, { written, memory }: EarlierGrading): Choices {
-  if (gradebook !== undefined || forget?.includes("gradebook")) return {};
-  const own = [GRADEBOOK_FILE, CANVAS_FILE].filter((name) => written.has(name)).map((name) => join(out, name));
-  return choicesIn({ gradebook: own.find(isFile) ?? (memory!.choices.gradebook && join(out, GRADEBOOK_FILE)) });
+/** The export may be gone, or be the next lab's by now, so the folder's own copy is filled in again. */
+function exportFor({ out, gradebook, forget }: AdjustOptions, { written, memory }: EarlierGrading): ExportSource {
+  if (gradebook !== undefined || forget?.includes("gradebook")) return { file: gradebook };
+  return memory!.exported === undefined ? { file: ownGradebook(out, written) } : { text: memory!.exported };
 }
 
 /** A folder remembers this as an option only if it didn't come from the settings. */

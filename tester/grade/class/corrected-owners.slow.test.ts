@@ -1,6 +1,8 @@
 /** After any correction, a grade is in the cells of its owners and in no others, or else the command stops. */
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
+import { parse } from "csv-parse/sync";
+import { stringify } from "csv-stringify/sync";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
 import { noListener } from "../listener";
@@ -28,14 +30,21 @@ function courseWith(files: Record<string, string> = {}) {
   const listener = { ...noListener, note: hear, result: hear };
   const usual = { out, gradebook, roster: join(root, "roster.csv"), labs: ["2a/lone-server"], seeds: 1, env: {} };
   const machine = { jobs: 1, timeoutMs: 600_000, confined: { confinement: UNCONFINED } };
+  /** Returns what the platform has after an import. A row of the file replaces the last cell of the same student. */
+  const imported = (folder = out): string => {
+    const rows = parse(filesIn(folder)["gradebook.csv"]);
+    const cellOf = (row: string[]) => rows.find(([name]) => name === row[0])?.at(-1) ?? row.at(-1);
+    return stringify(parse(filesIn(root)["book.csv"]).map((row) => [...row.slice(0, -1), cellOf(row)]));
+  };
   return {
     root,
     gradebook,
+    imported,
     grade: (options: Partial<GradeOptions> = {}) =>
       gradeClass(join(root, "class"), { ...usual, ...machine, ...options }, listener),
     adjust: (options: Partial<GradeOptions> = {}) => adjustClass({ out, env: {}, ...options }, listener),
-    importAndExport: () => put(root, { "book.csv": filesIn(out)["gradebook.csv"] }),
-    cells: () => filesIn(out)["gradebook.csv"]?.match(/\w+,[\d.]+$/gm),
+    importAndExport: () => put(root, { "book.csv": imported() }),
+    cells: () => imported().match(/\w+,[\d.]+$/gm),
     said: () => hear.mock.calls.join("\n"),
   };
 }
@@ -61,8 +70,11 @@ test("a folder that takes over from another one empties the same cells", async (
   await course.grade({ match: ["work=ann"] });
   course.importAndExport();
   const out = join(course.root, "new");
-  await course.grade({ out, compare: join(course.root, "out"), match: ["work=bob"] });
-  expect(filesIn(out)["gradebook.csv"]).toBe(BOOK.replace("bob,", "bob,2"));
+  const options = { out, compare: join(course.root, "out"), match: ["work=bob"] };
+  await expect(course.grade(options)).rejects.toThrow("where it belonged to Ann A (ann)");
+  put(out, { "adjustments.csv": ADJUSTMENTS });
+  await course.grade(options);
+  expect(course.imported(out)).toBe(BOOK.replace("bob,", "bob,2"));
 });
 
 test("a merged folder empties the same cells as its shards", async () => {
@@ -72,7 +84,7 @@ test("a merged folder empties the same cells as its shards", async () => {
   await course.grade({ match: ["work=bob"] });
   const out = join(course.root, "merged");
   mergeFolders([join(course.root, "out")], { out }, noListener);
-  expect(filesIn(out)["gradebook.csv"]).toBe(BOOK.replace("bob,", "bob,2"));
+  expect(course.imported(out)).toBe(BOOK.replace("bob,", "bob,2"));
 });
 
 test("a first merge takes no grade away", async () => {
@@ -80,7 +92,7 @@ test("a first merge takes no grade away", async () => {
   await course.grade({ roster: undefined!, gradebookMatch: ["bob=ann"] });
   const out = join(course.root, "merged");
   mergeFolders([join(course.root, "out")], { out }, noListener);
-  expect(filesIn(out)["gradebook.csv"]).toContain("bob,0");
+  expect(course.imported(out)).toContain("bob,0");
 });
 
 test("an open submission's cell is emptied if its total is replaced by added points", async () => {
@@ -95,11 +107,12 @@ test("an open submission's cell is emptied if its total is replaced by added poi
   expect(course.cells()).toEqual(["ann,0"]);
 });
 
-test("forgetting a wrong match empties its cell, in whatever order the exports are read", async () => {
+test("correcting a wrong match empties its cell, in whatever order the exports are read", async () => {
   const course = courseWith({ "class/bob/raft.py": "" });
   await course.grade({ roster: undefined!, gradebookMatch: ["bob=ann"] });
   course.importAndExport();
-  await course.grade({ roster: undefined!, forget: ["gradebookMatch"] });
+  await expect(course.grade({ roster: undefined!, forget: ["match"] })).rejects.toThrow("add --match bob=bob");
+  await course.grade({ roster: undefined!, match: ["bob=bob"] });
   expect(course.cells()).toEqual(["bob,0"]);
   for (const book of [BOOK, BOOK.replace("ann,", "ann,0")]) {
     put(course.root, { "book.csv": book });
@@ -111,7 +124,7 @@ test("forgetting a wrong match empties its cell, in whatever order the exports a
 test("lost points leave a later export, although the export at the time was older than their import", async () => {
   const course = courseWith({ "out/adjustments.csv": `${ADJUSTMENTS}cyd,1,Oral exam` });
   await course.grade({ match: ["work=ann"] });
-  const imported = filesIn(join(course.root, "out"))["gradebook.csv"];
+  const imported = course.imported();
   put(course.root, { "out/adjustments.csv": ADJUSTMENTS });
   course.adjust();
   await course.grade({ match: ["work=bob"] });
@@ -142,7 +155,7 @@ test.each<[string, (course: Course) => unknown]>([
       adjust();
     },
   ],
-  ["it was unmatched", ({ grade }) => grade({ forget: ["match"] })],
+  ["it was given to nobody", ({ grade }) => grade({ match: ["work="] })],
   [
     "it has moved without a gradebook",
     ({ grade }) => grade({ gradebook: undefined!, forget: ["gradebook"], match: ["work=bob"] }),
@@ -207,21 +220,24 @@ test("points move between two students who have the same login", async () => {
 });
 
 test.each([
-  ["takes Ann off the team", "", "Team 1", ["bob,0"]],
-  ["spells her team differently", "Team1", "Team 1", ["ann,0", "bob,0"]],
-  ["has no teams", "", "", ["ann,0", "bob,0"]],
-])("without a roster, a team's points follow an export that %s", async (_, ann, bob, cells) => {
+  ["takes Ann off the team", "", "Team 1", 'Ann A (ann): "Team 1" now belongs to Bob B (bob)'],
+  ["has no teams", "", "", 'Bob B (bob): "Team 1" now belongs to nobody'],
+])("without a roster, an export that %s stops the command", async (_, ann, bob, sentence) => {
   const header = "Student,Team,SIS Login ID,Raft (41)\nPoints Possible,,,3\n";
-  const book = `${header}Ann A,Team 1,ann,\nBob B,Team 1,bob,\n`;
-  const course = courseWith({ "class/Team 1/raft.py": "other", "book.csv": book });
-  await course.grade({ roster: undefined! });
+  const course = courseWith({ "class/Team 1/raft.py": "other" });
+  for (const team of ["Team 1", "Team1"]) {
+    put(course.root, { "book.csv": `${header}Ann A,${team},ann,\nBob B,Team 1,bob,\n` });
+    await course.grade({ roster: undefined! });
+    expect(course.cells()).toEqual(["ann,0", "bob,0"]);
+  }
   put(course.root, { "book.csv": `${header}Ann A,${ann},ann,0\nBob B,${bob},bob,0\n` });
-  await course.grade({ roster: undefined! });
-  expect(course.cells()).toEqual(cells);
+  await expect(course.grade({ roster: undefined! })).rejects.toThrow(sentence);
+  await course.grade({ roster: undefined!, match: ["Team 1=bob"] });
+  expect(course.cells()).toEqual(["bob,0"]);
 });
 
 test("a merge that lacks a shard leaves the points from that shard's adjustments", async () => {
-  const { root, grade, adjust } = courseWith({
+  const { root, grade, adjust, imported } = courseWith({
     "class/bob/raft.py": "other",
     "two/adjustments.csv": "student,add,reason\ncyd,1,Oral exam",
     "book.csv": BOOK.replace("cyd,", "cyd,1"),
@@ -231,7 +247,7 @@ test("a merge that lacks a shard leaves the points from that shard's adjustments
   mergeFolders(shards, { out }, noListener);
   mergeFolders([shards[0]], { out, allowMissing: true }, noListener);
   adjust({ out });
-  expect(filesIn(out)["gradebook.csv"]).toContain("cyd,1");
+  expect(imported(out)).toContain("cyd,1");
 });
 
 test("the points of a replaced attempt go with the next one, even if that is in another shard", async () => {
@@ -272,13 +288,13 @@ test("a shard leaves a former owner's cell, because another shard may have her g
   expect(course.said()).not.toMatch(/no longer has a grade|has no submission, so/);
 });
 
-test("a merge withdraws the grade that a shard has left, and says so once", async () => {
+test("a merge withdraws the grade that a shard has left", async () => {
   const { root, grade } = courseWith({ "class/cyd/raft.py": "other" });
   const shards = ["one", "two"].map((name) => join(root, name));
   for (const match of ["work=ann", "work=bob"])
     for (const [i, out] of shards.entries()) await grade({ out, shard: { number: i + 1, of: 2 }, match: [match] });
   const result = jest.fn();
-  for (let i = 0; i < 2; i++) mergeFolders(shards, { out: join(root, "merged") }, { ...noListener, result });
+  mergeFolders(shards, { out: join(root, "merged") }, { ...noListener, result });
   expect(result.mock.calls.join().match(/\(\w+\) no longer/g)).toEqual(["(ann) no longer"]);
 });
 
@@ -299,8 +315,7 @@ test("the export of another section takes no grade away", async () => {
   await course.grade({ gradebookMatch: ["work=ann"] });
   course.importAndExport();
   course.adjust({ gradebook: join(course.root, "section.csv") });
-  for (const path of ["class/work", "out/adjustments.csv"]) rmSync(join(course.root, path), { recursive: true });
-  await course.grade({ forget: ["adjustments"], gradebook: join(course.root, "section.csv") });
+  await course.grade({ gradebook: join(course.root, "section.csv") });
   course.adjust({ gradebook: course.gradebook });
   expect(course.cells()).toContain("ann,2");
 });
@@ -337,15 +352,48 @@ test("a cell stays if its owner is named in another way, gets a login, or loses 
   expect(course.cells()).toEqual(["ann,2"]);
 });
 
-test("a grade that was entered on the platform stays, and so does that of a missing submission", async () => {
-  const course = courseWith({ "class/cyd/raft.py": "" });
+test("a grade that was entered on the platform stays", async () => {
+  const course = courseWith();
   await course.grade({ match: ["work=ann"] });
-  put(course.root, { "book.csv": BOOK.replace("ann,", "ann,1").replace("cyd,", "cyd,0.00") });
-  rmSync(join(course.root, "class/cyd"), { recursive: true });
+  put(course.root, { "book.csv": BOOK.replace("ann,", "ann,1") });
   await course.grade({ match: ["work=bob"] });
-  expect(course.cells()).toEqual(["ann,1", "bob,2", "cyd,0.00"]);
-  expect(course.said()).not.toContain("The cell of Cyd");
-  expect(course.said()).toContain("Ann A has no submission, so the cell is unchanged. It still has 1 point.");
+  expect(course.cells()).toEqual(["ann,1", "bob,2"]);
+  expect(course.said()).toContain(
+    "Ann A has no submission, and is left out of the file to import. The cell still has 1",
+  );
+});
+
+test("a lost submission changes nothing until its grade is withdrawn, and a new one of that name counts", async () => {
+  const course = courseWith({ "class/cyd/raft.py": "other" });
+  await course.grade({ match: ["work=ann"] });
+  course.importAndExport();
+  const published = filesIn(join(course.root, "out"));
+  renameSync(join(course.root, "class/cyd"), join(course.root, "aside"));
+  await expect(course.grade()).rejects.toThrow('Cyd C (cyd): "cyd" is gone. To withdraw that grade, add --match cyd=');
+  expect(filesIn(join(course.root, "out"))).toEqual(published);
+  await course.grade({ match: ["cyd="] });
+  expect(course.cells()).toEqual(["ann,2"]);
+  renameSync(join(course.root, "aside"), join(course.root, "class/cyd"));
+  await course.grade();
+  expect(course.cells()).toEqual(["ann,2", "cyd,0"]);
+});
+
+test("a match that overrules a login must be repeated for new files", async () => {
+  const course = courseWith({ "class/cyd/raft.py": "" });
+  await course.grade({ match: ["cyd=bob"] });
+  put(course.root, { "class/cyd/raft.ts": "export class Raft {" });
+  await expect(course.grade()).rejects.toThrow("If they belong to Cyd C (cyd), add --match cyd=cyd");
+});
+
+test("the report's first section has the lab, the date, a stray submission and the warnings, after a complaint too", async () => {
+  const course = courseWith({ "class/Bob B/raft.py": "other" });
+  for (const command of [course.grade, course.adjust]) {
+    await command();
+    const [section] = /<section id="attention">.*?<\/section>/s.exec(filesIn(join(course.root, "out"))["report.html"])!;
+    expect(section).toMatch(
+      /<h2>.* Lab 2A, as of \d+ \w+ 20\d\d<.*No student: 1.*>work<.*goes to Bob B.*Cyd C has no/s,
+    );
+  }
 });
 
 test("an absent student's points leave a new export once her row is removed", async () => {
@@ -359,17 +407,22 @@ test("an absent student's points leave a new export once her row is removed", as
 
 test("matches that contradict each other or the gradebook are refused", async () => {
   const { grade } = courseWith();
-  await expect(grade({ match: ["work=ann"], gradebookMatch: ["work=bob"] })).rejects.toThrow("name the same student");
-  await expect(grade({ gradebookMatch: ["work=kim"] })).rejects.toThrow('no student matches "kim" in the gradebook');
+  await expect(grade({ match: ["work=ann"], gradebookMatch: ["work=bob"] })).rejects.toThrow("only the right one");
+  await expect(grade({ gradebookMatch: ["work=kim"] })).rejects.toThrow('no student matches "kim"');
 });
 
-test("a team's saved match must be given again after the team has changed", async () => {
+test("a saved match covers a new teammate", async () => {
   const course = courseWith({ "roster.csv": ROSTER.replace(/(ann|bob),/g, "$&work") });
   await course.grade({ gradebookMatch: ["work=ann+bob"] });
   put(course.root, { "roster.csv": ROSTER.replace(/,$/gm, ",work") });
-  await expect(course.grade()).rejects.toThrow("and Cyd C (cyd), so the saved --gradebook-match is out of date");
-  await course.grade({ gradebookMatch: ["work=ann+bob+cyd"] });
+  await course.grade();
   expect(course.cells()).toEqual(["ann,2", "bob,2", "cyd,2"]);
+});
+
+test("teammates' copies need the same adjustments if a third member could get either", async () => {
+  const files = { "class/ann/raft.py": "", "class/bob/raft.py": "", "roster.csv": ROSTER.replace(/,$/gm, ",owls") };
+  const course = courseWith({ ...files, "out/adjustments.csv": "student,add,reason\nbob,1,Report" });
+  await expect(course.grade()).rejects.toThrow("each could count for Cyd C (cyd)");
 });
 
 test("a complaint can't forget a match, and isn't blocked by one whose student has left", async () => {
@@ -378,7 +431,7 @@ test("a complaint can't forget a match, and isn't blocked by one whose student h
   expect(() => course.adjust({ forget: ["gradebook"] })).toThrow("needs the folder of submissions");
   put(course.root, { "book.csv": BOOK.replace("Ann A,ann,\n", "") });
   course.adjust({ gradebook: course.gradebook });
-  expect(course.said()).toContain("work matches no student in the gradebook");
+  expect(course.said()).toContain('1 student has no row: "Ann A (ann)"');
 });
 
 test("the next assignment's export is reported by a regrade, and never read by a complaint", async () => {
@@ -387,10 +440,9 @@ test("the next assignment's export is reported by a regrade, and never read by a
   put(course.root, { "book.csv": BOOK.replace("Raft (41)", "Paxos (42)") });
   await course.grade();
   expect(course.said()).toContain('The column was "Raft (41)", and is now "Paxos (42)".');
-  rmSync(join(course.root, "out/gradebook.csv"));
+  put(course.root, { "book.csv": BOOK.replace("Raft (41)", "Quiz (43)") });
   course.adjust();
-  expect(course.cells()).toBeUndefined();
-  expect(course.said()).toContain("To get a file to import");
+  expect(filesIn(join(course.root, "out"))["gradebook.csv"]).toContain("Paxos (42)");
 });
 
 test("a complaint says that Moodle needs a new worksheet", async () => {

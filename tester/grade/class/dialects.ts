@@ -2,7 +2,7 @@
 import { defaultProtocol } from "../../course/registry";
 import type { Candidate } from "../candidate/candidate";
 import type { HandedIn } from "../intake/handed-in";
-import type { Roster } from "../roster/roster";
+import type { Enrollment } from "../roster/roster";
 import { Teams } from "../roster/teams";
 import { dialects as all } from "../../protocols/protocols";
 import type { Dialect } from "../../protocols/raft/dialects/dialect";
@@ -24,7 +24,7 @@ export function dialectNamed(name: string): Dialect {
  */
 export function withDialects(
   candidates: readonly Candidate[],
-  roster: Roster | undefined,
+  roster: Enrollment | undefined,
   held: readonly HandedIn[] = [],
 ): readonly Candidate[] {
   if (roster === undefined) return candidates;

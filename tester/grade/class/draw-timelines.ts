@@ -16,7 +16,7 @@ import type { PlannedScenario } from "../../run/order/tally";
 import { codeContextOf } from "../../report/code-context";
 import { pageOfRun } from "../../report/timeline/run-page";
 import { pageParts } from "../../report/page-parts";
-import { type Listener, tellLines } from "../listener";
+import { type Listener, tellLines, warning } from "../listener";
 import type { SuiteOptions } from "../../run/suite/options";
 import type { Compiled } from "../../submission/compiler/problem";
 import pLimit from "p-limit";
@@ -45,16 +45,18 @@ export async function drawTimelines(wanted: readonly WantedTimeline[], context: 
   const drawn = wanted.filter(({ file }) => existsSync(join(out, file))).length;
   if (wanted.some(({ isCodeOnly }) => !isCodeOnly)) listener.result(summary(drawn, wanted, out));
   if (drawn < made)
-    listener.note(`${counted(made - drawn, "run is", "runs are")} too long to draw. A replay with --html draws one.`);
+    warning(listener).note(
+      `${counted(made - drawn, "run is", "runs are")} too long to draw. A replay with --html draws one.`,
+    );
   for (const { wanted, fault } of missed) {
     const what = `${wanted.token} of ${showName(wanted.submission)}`;
     if (fault === undefined && !wanted.isCodeOnly)
-      listener.note(`There is no timeline for ${what}, because the run didn't fail in the same way again.`);
+      warning(listener).note(`There is no timeline for ${what}, because the run didn't fail in the same way again.`);
   }
   const faults = new Set(missed.flatMap(({ fault }) => fault ?? []));
-  for (const fault of faults) tellLines(`raftlab: ${fault}`, listener);
+  for (const fault of faults) tellLines(`raftlab: ${fault}`, warning(listener));
   const isWhole = made + missed.length === wanted.length && faults.size === 0;
-  if (!isWhole) listener.note("Stopped before all timelines were drawn. Run the same command to continue.");
+  if (!isWhole) warning(listener).note("Stopped before all timelines were drawn. Run the same command to continue.");
   return faults.size > 0 ? EXIT.testerError : isWhole ? EXIT.pass : EXIT.unknown;
 }
 

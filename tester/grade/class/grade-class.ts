@@ -2,10 +2,9 @@
 import { isWithin } from "../../base/real-path";
 import { EXIT, worstExitCode } from "../../run/outcome";
 import { verifySample } from "./class-tests";
-import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
+import { adjustmentsIn } from "../folder/folder-adjustments";
 import { HeldFolder, makeOut } from "../folder/graded-folder";
-import { tellOutdated } from "../folder/resubmissions";
-import { noListener, type Listener, tellLines } from "../listener";
+import { keeping, noListener, type Caution, type Listener, tellLines, warning } from "../listener";
 import { OptionError } from "../options";
 import type { GradesFile } from "../result";
 import { downloadIn } from "../stages/download";
@@ -16,6 +15,7 @@ import { planOf } from "../stages/plan";
 import { resultsOf } from "../stages/results";
 import { tellComparison } from "./publication";
 import { resolveOptions, type GradeOptions } from "./resolve-options";
+import { withCurrentMatches } from "../folder/saved-options";
 
 interface GradedClass {
   /** The contents of grades.json, or undefined if the grading was stopped before all submissions were tested. */
@@ -40,26 +40,27 @@ export async function gradeClass(
 ): Promise<GradedClass> {
   const download = downloadIn(folder);
   checkOut(folder, typed.out);
-  const grading = resolveOptions(typed, listener);
-  const { options, past, compared, tests } = grading;
+  const cautions = { lasting: [] as Caution[], passing: [] as Caution[] };
+  const [aboutClass, aboutCommand] = [cautions.lasting, cautions.passing].map((kept) => keeping(kept, listener));
+  const grading = resolveOptions(typed, aboutClass);
+  const { options, past, compared, tests, students } = grading;
   const { out, confined, verify: sample } = options;
-  const ledger = ledgerOf(download, grading, listener);
+  const ledger = ledgerOf(download, grading, aboutClass);
   const plan = planOf(ledger, grading, listener);
-  const { adjustments, memory } = adjustmentsIn({ out, memory: grading.memory }, plan.list, grading.check, listener);
+  const own = { out, memory: withCurrentMatches(grading.memory, grading.typedMatches, ledger.submissions), students };
+  const { adjustments, memory } = adjustmentsIn(own, plan.list, grading.check, aboutCommand);
   // The folder also remembers the adjustments that it carries over, which depend on the class.
   grading.memory = memory;
   makeOut(out);
-  tellLines(confined.notice, listener);
+  tellLines(confined.notice, warning(aboutClass));
   const context = { options, confinement: confined.confinement, signal, listener };
   const held = new HeldFolder(out, listener);
   try {
-    const results = await resultsOf(plan, grading, held.copies.path, context);
+    const results = await resultsOf(plan, grading, held.copies.path, { ...context, listener: aboutClass });
     if (results === undefined) return { graded: undefined, exitCode: EXIT.unknown };
     const grades = gradesOf(results, grading, adjustments, [past.before, compared]);
-    const codes = await writeOutputs(grades, grading, held.copies, context);
-    tellUnusedAdjustments(adjustments, grades.graded.grades, listener);
+    const codes = await writeOutputs(grades, { grading, adjustments, cautions }, held.copies, context);
     if (compared !== undefined) tellComparison(compared, grades.graded, listener);
-    tellOutdated(grades.graded.grades, past.before ?? compared, listener);
     const isVerified = sample === undefined || (await verifySample(results, tests, sample, context));
     return { graded: grades.graded, exitCode: worstExitCode([...codes, isVerified ? EXIT.pass : EXIT.unknown]) };
   } finally {

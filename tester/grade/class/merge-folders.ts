@@ -11,7 +11,7 @@ import { graderKit } from "../execute/grader-kit";
 import { mergeGrades, namesOf, type Merged } from "../merge";
 import { withHandGrades } from "../hand-graded";
 import { possibleTimelines, TIMELINES, removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
-import { authorsIn, wantedBy } from "./stored-class";
+import { wantedBy, withGradebook } from "./stored-class";
 import { adjustmentsIn, tellUnusedAdjustments, adjustmentsOfShards, type Shard } from "../folder/folder-adjustments";
 import { markOutdated, tellOutdated } from "../folder/resubmissions";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
@@ -19,15 +19,17 @@ import { HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
 import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
 import { JOURNAL_FILE } from "../folder/outputs";
 import { Publication } from "./publication";
-import { noListener, type Listener, tellList } from "../listener";
+import { keeping, noListener, type Caution, type Listener, tellList, warning } from "../listener";
 import { GradeJournal } from "../execute/journal";
-import type { Grade } from "../result";
+import type { Grade, GradesFile } from "../result";
 import { joinLists } from "../folder/saved-options";
 import { classListOf } from "../folder/class-list";
 import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { folderName, folderWithin, olderFolderName } from "../candidate/folder-name";
 import { PAGE_FOLDERS, timelineFor } from "../pages/markup";
-import type { Placement } from "../formats/gradebook-placements";
+import { Confirmed } from "../roster/match/confirmed";
+import { mergeTables } from "../students/merge-tables";
+import { withLossesSettled } from "../students/published";
 
 export interface MergeOptions {
   showHiddenRuns?: boolean;
@@ -36,45 +38,47 @@ export interface MergeOptions {
   allowMissing?: boolean;
 }
 
-export function mergeFolders(folders: readonly string[], options: MergeOptions, listener: Listener): number {
+export function mergeFolders(folders: readonly string[], options: MergeOptions, plain: Listener): number {
+  const cautions: Caution[] = [];
+  const listener = keeping(cautions, plain);
   const { out, env = {}, showHiddenRuns: showHidden = false } = options;
-  const found = mergeShards(folders, options, listener);
+  const found = mergeShards(folders, options, warning(listener));
   if (folders.some((folder) => realPath(folder) === realPath(out)))
     throw new UsageError(`--out ${out} is one of the folders to merge. Choose a different output folder.`);
-  const { missing, ...stored } = found;
   const shards = folders.filter(hasGrades).map((folder) => ({ folder, ...pastOf(folder, listener) }));
-  const list = classListOf(found, missing);
-  const fromShards = adjustmentsOfShards(shards, list, listener);
   const past = pastOf(out, noListener);
+  const saved = memoryOf(shards);
+  const stored = withStudents(found, shards, past.before, saved.choices);
+  const { graded: joined, book } = withGradebook(stored, { file: saved.choices.gradebook }, saved.choices, listener);
+  const list = classListOf(joined, found.missing);
+  const fromShards = adjustmentsOfShards(shards, list, listener);
   const check = new AssignmentCheck(out, past, partsIn(found));
-  const { adjustments, memory } = adjustmentsIn({ out, memory: memoryOf(shards), fromShards }, list, check, listener);
-  const file = withAdjustments({ format: "raftlab/grades/1", ...stored }, adjustments);
+  const { adjustments, memory } = adjustmentsIn({ out, memory: saved, fromShards }, list, check, listener);
+  const file = withAdjustments(joined, adjustments);
   const graded = withHandGrades(markOutdated(file, [past.before, found]));
   const { grades } = graded;
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
   const timelines = possibleTimelines(grades, found.provenance?.kit ?? graderKit(), showHidden);
-  const wanted = wantedBy(memory, grades, { out, env, showHiddenRuns: showHidden }, listener);
+  const wanted = { ...wantedBy(memory, grades, { out, env, showHiddenRuns: showHidden }), book };
   makeOut(out);
   const held = new HeldFolder(out, listener);
   try {
     const now = pastOf(out, listener);
-    const contents = { graded, timelines, held: authorsIn(graded, memory.choices) };
+    const contents = { graded, timelines, cautions, isMerge: true };
     // A table of adjustments may have changed since the shards were graded.
-    const before = now.before ?? { ...graded, grades: found.grades };
-    const placements = placementsOf(shards, now.memory?.placements);
-    const earlier = { ...now, before, memory: { ...(now.memory ?? memory), placements } };
-    tellReplacedOptions(now.memory?.choices ?? {}, memory.choices, listener);
+    const before = now.before ?? { ...graded, grades: joined.grades };
+    const earlier = { ...now, before, memory: now.memory ?? memory };
+    tellReplacedOptions(now.memory?.choices ?? {}, memory.choices, warning(listener));
     const publication = new Publication(contents, wanted, earlier, listener);
     gatherSubmissions(folders, held.copies.path, grades);
     const journal = new GradeJournal(join(out, JOURNAL_FILE));
     for (const folder of folders) journal.takeOver(join(folder, JOURNAL_FILE));
     publication.write(held.copies);
     const code = tellGrades(grades, out, listener);
-    tellUnusedAdjustments(adjustments, grades, listener);
-    tellOutdated(grades, past.before, listener);
+    tellUnusedAdjustments(adjustments, grades, warning(listener));
+    tellOutdated(grades, past.before, warning(listener));
     gatherTimelines(folders, found, timelines, out);
-    publication.writeOutputs();
-    publication.tell();
+    publication.finish();
     return code;
   } finally {
     held.release();
@@ -85,20 +89,33 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
 function memoryOf(shards: readonly Shard[]): RememberedOptions {
   const first = shards[0].memory!;
   const matches = joinLists(shards.map(({ memory }) => memory!.choices));
+  const cautions = shards.flatMap(({ memory }) => memory!.cautions ?? []);
   return {
     ...first,
     choices: choicesIn({ ...first.choices, ...matches, shard: undefined, showHiddenRuns: undefined }),
+    cautions: [...new Map(cautions.map((lines) => [lines.join("\n"), lines])).values()],
   };
 }
 
-/** A shard can't tell what became of its points, so the merged folder's own record of them comes first. */
-function placementsOf(shards: readonly Shard[], own: readonly Placement[] = []): Placement[] {
-  const isNew = (row: string, value: number): boolean =>
-    !own.some((each) => each.row === row && each.points.includes(value));
-  const added = shards
-    .flatMap(({ memory }) => memory!.placements ?? [])
-    .map((each) => ({ ...each, points: each.points.filter((value) => isNew(each.row, value)) }));
-  return [...added.filter(({ points }) => points.length > 0), ...own];
+/** Returns the merged grades with one table of students. @throws UsageError if a published grade would be lost */
+function withStudents(
+  { missing, ...merged }: Merged,
+  shards: readonly Shard[],
+  own: GradesFile | undefined,
+  choices: Choices,
+): GradesFile {
+  const files = shards.flatMap(({ before }) => before ?? []);
+  const rows = mergeTables(files, own?.students);
+  const matches = new Confirmed(choices);
+  const students =
+    rows &&
+    withLossesSettled(rows, {
+      names: new Set([...merged.grades.map(({ submission }) => submission), ...missing]),
+      isDecided: (name) => matches.of(name) !== undefined,
+      wordFor: () => "LOGIN",
+      advice: "Only the shards' matches count in a merge. Correct the shards, or merge into a new folder.",
+    });
+  return { format: "raftlab/grades/1", ...merged, students };
 }
 
 /** A command in the merged folder may have chosen a newer export, or corrected a match. */

@@ -1,6 +1,6 @@
 /** Writes all outputs of a grades folder, and reports what it replaces. */
 import { dirname, join } from "node:path";
-import type { FilledGradebook, GradebookOptions } from "../formats/gradebook";
+import { fillGradebook, type FilledGradebook } from "../formats/gradebook";
 import { isFile, namesIn } from "../../base/disk";
 import { counted } from "../../base/text/counted";
 import { few } from "../../base/text/few";
@@ -23,17 +23,27 @@ import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
 import { waysToDiffer } from "../provenance";
 import { pageFolder } from "../pages/markup";
 import { withoutNames, reportFiles } from "../pages/reports";
-import { type GradesFile, testsOf, type Grade } from "../result";
+import { type GradesFile, testsOf, type Grade, ungradedIn } from "../result";
 import { otherTimelines, removeOtherTimelines, TIMELINES, type WantedTimeline } from "../pages/timelines";
-import { changedCells, filledGradebook } from "./gradebook-file";
-import { type Listener, tellList, tellSummary, noteOlderDefaults } from "../listener";
+import { type Caution, type Listener, tellList, tellSummary, noteOlderDefaults, warning } from "../listener";
 import { type Choices, namesWith } from "../options";
 import { tellDeadline } from "../roster/roster-options";
 import { someNames } from "../intake/handed-in";
 import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
+import type { Gradebook } from "../roster/gradebook-rows";
+import { fullLabelsOf } from "../roster/match/match";
+import { listOf } from "../roster/table/table";
+import { withGradesPublished } from "../students/published";
+import { partsIn, partsInWords } from "../folder/one-assignment";
+import { gradedPartsOf } from "./stored-class";
+import { todayIn } from "../time/zone";
 
-interface PublishedContents extends Pick<GradebookOptions, "held" | "undecided" | "adjusted"> {
+interface PublishedContents {
   graded: GradesFile;
+  /** This command's own warnings. The listener adds to them until the last report is written. */
+  cautions: readonly Caution[];
+  /** Set if the grades come from shards, so that the folder's last grades may have had others. */
+  isMerge?: boolean;
   /** If absent, the folder's timelines stay as they are. */
   timelines?: readonly WantedTimeline[];
   /** The pages that stay as they were sent, by path. */
@@ -45,8 +55,8 @@ export interface WantedOutputs {
   options: Choices & { out: string; showHiddenRuns: boolean; canvas?: string };
   memory: RememberedOptions;
   context: FormatContext;
-  /** The grading whose gradebook may have been imported. By default, it is the last one in this folder. */
-  earlier?: EarlierGrading;
+  /** The export to fill in. Its students are in the grades' table. */
+  book: Gradebook | undefined;
 }
 
 const ANONYMOUS = "anonymous";
@@ -69,15 +79,16 @@ export class Publication {
   private readonly outputs: Outputs;
   private readonly gradebook: FilledGradebook | undefined;
   private readonly changedCells: readonly string[];
+  private readonly cautions: readonly (readonly Caution[])[];
   /**
    * All outputs except the new pages. Those are built later, because they link only to timelines that exist by then.
    */
   private readonly files: ReadonlyMap<string, string>;
 
-  /** Prepares the outputs without writing them. @throws UsageError if the gradebook can't be filled in */
+  /** Prepares the outputs without writing them. */
   constructor(
-    { graded, timelines, sent = new Map(), ...known }: PublishedContents,
-    { options, memory, context, earlier }: WantedOutputs,
+    { graded: unpublished, timelines, sent = new Map(), cautions, isMerge }: PublishedContents,
+    { options, memory, context, book }: WantedOutputs,
     private readonly past: EarlierGrading,
     private readonly listener: Listener,
   ) {
@@ -85,15 +96,25 @@ export class Publication {
     this.options = options;
     const inputs = namesWith("file").flatMap((name) => memory.choices[name] ?? []);
     this.context = context;
-    this.graded = graded;
     this.timelines = timelines;
     this.backup = new Backup(out);
     this.outputs = new Outputs(out, past.written, this.backup, inputs);
-    this.gradebook = this.fillGradebook(known, earlier ?? past);
-    const placements = this.gradebook?.placements ?? (earlier ?? past).memory?.placements;
-    this.changedCells = this.gradebook ? changedCells(join(out, GRADEBOOK_FILE), this.gradebook.csv, options) : [];
+    this.cautions = [memory.cautions ?? [], cautions];
+    const { grades, provenance } = unpublished;
+    const history = { before: isMerge ? [] : past.before?.grades, isPartial: ungradedIn(unpublished).length > 0 };
+    const students = unpublished.students && withGradesPublished(unpublished.students, grades, history);
+    const asked = {
+      ...options,
+      parts: gradedPartsOf(unpublished),
+      chargesLateness: (provenance?.late?.percentADay ?? 0) > 0,
+    };
+    this.gradebook = book && fillGradebook(book, { grades, students: students ?? [] }, asked);
+    const graded = { ...unpublished, students: this.gradebook?.students ?? students };
+    this.graded = graded;
+    this.changedCells =
+      this.gradebook && past.written.has(GRADEBOOK_FILE) ? changesIn(this.gradebook, past.before) : [];
     this.files = new Map([
-      [MEMORY_FILE, memoryText({ ...memory, placements }, out)],
+      [MEMORY_FILE, memoryText({ ...memory, exported: this.gradebook?.whole }, out)],
       [GRADES_FILE, jsonFile(graded)],
       ["grades.csv", gradesCsv(graded.grades, graded.absent)],
       ...(graded.ledger === undefined ? [] : [[LEDGER_FILE, ledgerCsv(graded.ledger)] as const]),
@@ -113,7 +134,7 @@ export class Publication {
       copies?.settle(this.backup, this.past.isOfSubmission);
       if (timelines !== undefined) removeOtherTimelines(timelines, options.out);
       this.tellNewTotals();
-      tellSummary(`Changes since the last ${GRADEBOOK_FILE}:`, this.changedCells, this.listener.note);
+      tellSummary(`Changes since the last ${GRADEBOOK_FILE}:`, this.changedCells, warning(this.listener).note);
     });
     if (this.backup.path !== undefined) this.listener.note(`The previous files are saved in ${this.backup.path}.`);
     tellList(
@@ -122,15 +143,21 @@ export class Publication {
       few(edited, SHOWN_MAX).join(", "),
     );
     if (edited.some((path) => path.endsWith(".csv") || path === GRADES_FILE))
-      this.listener.note(
-        "Those edits change no grade, because each command rewrites its tables. Enter them in adjustments.csv.",
+      warning(this.listener).note(
+        "Edits to the tables that raftlab wrote change no grade, because each command rewrites them. Enter them in adjustments.csv.",
       );
     if (this.gradebook === undefined && [GRADEBOOK_FILE, CANVAS_FILE].some((path) => this.past.written.has(path)))
-      this.listener.note("The old gradebook was removed, because this command has no --gradebook.");
+      warning(this.listener).note("The old gradebook was removed, because this command has no --gradebook.");
+  }
+
+  /** Reports the outputs, and writes them again: with links to the timelines that exist now, and with all warnings. */
+  finish(): void {
+    this.tell();
+    this.outputs.replace(this.allFiles(new Set()));
   }
 
   /** Reports the late rule, missed goals, the changed pages, and where the optional outputs are. */
-  tell(): void {
+  private tell(): void {
     const { out, anonymous, format: formats = [] } = this.options;
     tellDeadline(this.options, this.graded.grades, this.listener);
     const missed = this.graded.grades.filter((grade) => testsOf(grade).some((each) => each.notExercised));
@@ -141,38 +168,18 @@ export class Publication {
     if (anonymous) this.listener.result(`The report without names: ${join(out, ANONYMOUS, "report.html")}`);
     for (const name of formats) this.tellFormat(name);
     const changed = this.past.before ? changedGrades(this.past.before.grades, this.graded.grades) : [];
-    const pages = changed.map((grade) => join(out, pageOf(grade)));
+    const pages = changed.map((grade) => join(out, pageOf(grade)) + recipientsOf(grade));
     tellSummary("Send these pages again:", pages, this.listener.result);
     if (this.gradebook === undefined) return;
-    for (const note of this.gradebook.notes) this.listener.result(`gradebook: ${note}`);
-    for (const each of this.gradebook.guesses) this.listener.result(`gradebook: ${each}`);
-    if (this.gradebook.isForMoodle && this.changedCells.length > 0) this.listener.result(`gradebook: ${MOODLE_SKIPS}`);
+    const { notes, isForMoodle, columns } = this.gradebook;
+    const skips = isForMoodle && this.changedCells.length > 0 ? [MOODLE_SKIPS] : [];
+    for (const note of [...notes, ...skips]) warning(this.listener).result(`gradebook: ${note}`);
+    if (columns.length > 1)
+      this.listener.result(`gradebook: Each of ${listOf(columns)} gets the lab part that it names.`);
     const file = join(out, GRADEBOOK_FILE);
     this.listener.result(
       `gradebook: ${this.gradebook.filled} of ${counted(this.graded.grades.length, "grade")} filled in: ${file}`,
     );
-  }
-
-  /** Writes all outputs, with links to the timelines that exist now. */
-  writeOutputs(): void {
-    this.outputs.replace(this.allFiles(new Set()));
-  }
-
-  private fillGradebook(
-    known: Pick<GradebookOptions, "held" | "undecided" | "adjusted">,
-    past: EarlierGrading,
-  ): FilledGradebook | undefined {
-    const { graded } = this;
-    const options = { ...this.options, ...known };
-    if (options.gradebook === undefined) return undefined;
-    const here = new Set(graded.grades.map(({ submission }) => submission));
-    return filledGradebook(options.gradebook, graded.grades, {
-      ...options,
-      earlier: past.before && { grades: past.before.grades, choices: past.memory!.choices },
-      placements: past.memory?.placements,
-      isPartial: (graded.provenance?.submissions ?? []).some(({ name }) => !here.has(name)),
-      hasLateRoster: graded.absent !== undefined && (graded.provenance?.late?.percentADay ?? 0) > 0,
-    });
   }
 
   /** Backs up a student's page with its timelines, because she may have been sent them. */
@@ -186,7 +193,13 @@ export class Publication {
   /** @param outdated the timelines that no page may use */
   private allFiles(outdated: ReadonlySet<string>): Map<string, string> {
     const { grades, absent, provenance } = this.graded;
-    const facts = { gradebook: this.gradebook && GRADEBOOK_FILE, shard: provenance?.shard };
+    const facts = {
+      gradebook: this.gradebook && GRADEBOOK_FILE,
+      shard: provenance?.shard,
+      heading: `${partsInWords(partsIn(this.graded))}, as of ${todayIn(this.options.timeZone)}`,
+      cautions: this.cautions.flat(),
+      knowsStudents: this.graded.students?.some(({ listedBy }) => listedBy.length > 0),
+    };
     const options = { showHidden: this.options.showHiddenRuns, absent, facts, version: provenance?.kit.version };
     const pages = reportFiles(grades, this.options.out, {
       ...options,
@@ -201,9 +214,9 @@ export class Publication {
     const {
       graded: { grades },
       context,
-      listener,
     } = this;
-    listener.result(`${name}: ${join(this.options.out, name)}`);
+    this.listener.result(`${name}: ${join(this.options.out, name)}`);
+    const listener = warning(this.listener);
     const unwritten = grades.filter((grade) => !canWrite(name, grade)).map(({ submission }) => submission);
     if (unwritten.length > 0)
       listener.result(
@@ -250,8 +263,23 @@ export class Publication {
       (change) => `${totalsOf(change)}. ${change.because.join(" ")}`,
     );
     tellSummary(`The total has changed for ${counted(lines.length, "submission")}:`, lines, this.listener.note);
-    tellSummary(REASSIGNED, reassignments(before, this.graded), this.listener.note);
+    tellSummary(REASSIGNED, reassignments(before, this.graded), warning(this.listener).note);
   }
+}
+
+/** Returns how a gradebook differs from the last one. */
+function changesIn({ columns, changes }: FilledGradebook, before: GradesFile | undefined): string[] {
+  const old = new Set(before?.students?.flatMap(({ published }) => Object.keys(published?.cells ?? {})));
+  if (old.size === 0 || columns.some((name) => old.has(name))) return changes;
+  return [
+    `The column was ${listOf([...old])}, and is now ${listOf(columns)}. Check that it is the right one.`,
+    ...changes,
+  ];
+}
+
+/** A page's path has the submission's name, which need not be its student's. */
+function recipientsOf({ students }: Grade): string {
+  return students === undefined ? "" : `, to ${fullLabelsOf(students)}`;
 }
 
 export function pageOf({ submission }: Grade): string {

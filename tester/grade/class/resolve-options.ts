@@ -1,5 +1,4 @@
 /** Resolves a class's options from the command's own, the folder's saved ones and the course's settings. */
-import { UsageError } from "../../base/usage-error";
 import { labNames, protocolBuiltIn } from "../../course/registry";
 import { labsIn } from "../../course/choose-tests";
 import type { Confined } from "../../run/sandbox/choose-confinement";
@@ -9,10 +8,10 @@ import { gradesFileIn } from "../folder/grades-file";
 import { inheritedFrom } from "../folder/inheritance";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";
 import { SavedOptions, type MemoryAsked } from "../folder/saved-options";
-import type { Listener } from "../listener";
+import { warning, type Listener } from "../listener";
 import type { GradingPlan } from "../plan";
 import type { LateRule } from "../time/deadline";
-import type { Roster } from "../roster/roster";
+import type { Roster, RosterOptions } from "../roster/roster";
 import { lateRuleFrom, type Defaults } from "../rules";
 import { rosterFrom } from "../roster/roster-options";
 import { courseSettings } from "../settings";
@@ -23,6 +22,8 @@ import type { WantedOutputs } from "./publication";
 import { choicesIn, type Choices } from "../options";
 import type { GradesFile } from "../result";
 import { type Hunt, huntFrom } from "../hunt/hunt-grade";
+import type { StudentRow } from "../students/table";
+import { gradebookFrom } from "./gradebook-file";
 
 /**
  * The options of `raftlab grade`. Omitted options default to those that the folder remembers, or to the course's
@@ -51,7 +52,11 @@ export interface Grading extends WantedOutputs {
   protocol: string | undefined;
   substitute: SubstituteReplica | undefined;
   roster: Roster | undefined;
+  /** The last table of students. */
+  students: readonly StudentRow[];
   late: LateRule;
+  /** How to read a table's times and teams. */
+  reading: RosterOptions;
   /** The weight of each lab part in the total. */
   worth: Readonly<Record<string, number>>;
 }
@@ -63,23 +68,24 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
   const asked = savedOptions.options;
   const hunt = asked.hunt === undefined ? undefined : huntFrom(asked.hunt);
   const { salt = typed.env.RAFTLAB_SALT } = typed;
-  const tests = planFrom({ ...asked, labs: hunt?.labs ?? asked.labs, salt }, listener);
+  const tests = planFrom({ ...asked, labs: hunt?.labs ?? asked.labs, salt }, warning(listener));
   savedOptions.check(tests);
   const { options } = savedOptions;
-  tellOfUnusedCredit(typed.credit, options, listener);
-  if (typed.gradebookMatch !== undefined && options.gradebook === undefined)
-    throw new UsageError("--gradebook-match needs --gradebook. For a roster, use --match.");
+  tellOfUnusedCredit(typed.credit, options, warning(listener));
   const late = lateRuleFrom(options, savedOptions.zone);
   const labs = { graded: labsIn(tests.labs), all: labNames() };
 
-  const roster =
-    rosterFrom(options.roster, { ...late, labs, isIndividual: hunt !== undefined }, listener) ?? hunt?.roster;
+  const reading = { ...late, labs, isIndividual: hunt !== undefined };
+  const roster = rosterFrom(options.roster, reading, listener) ?? hunt?.roster;
+  const book =
+    options.gradebook === undefined
+      ? undefined
+      : gradebookFrom(options.gradebook, { ...options, parts: labs.graded }, listener);
   const check = new AssignmentCheck(typed.out, past, partsOf(tests.labs, hunt?.id));
   check.checkOptions(savedOptions.reused, roster);
   const memory = {
     ...savedOptions.memory(tests.salt, late.dueMs),
     firstParts: check.firstParts,
-    placements: earlier.memory?.placements,
   };
   return {
     options,
@@ -93,7 +99,10 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
     protocol: protocolBuiltIn(labs.graded),
     substitute: replicaFrom(options.replica, tests),
     roster,
+    book,
+    students: earlier.before?.students ?? [],
     late,
+    reading,
     // If a lab part has been removed from the settings, it keeps its weight from the previous grading.
     worth: hunt ? {} : { ...earlier.before?.grades.at(0)?.worth, ...courseSettings().grading.labs },
     memory,

@@ -1,14 +1,17 @@
 /** Gives a command that has only stored grades what a grading takes from its download and its plan. */
 import { isFile } from "../../base/disk";
-import { indexBy } from "../../base/group-by";
+import { labsIn } from "../../course/choose-tests";
 import type { RememberedOptions } from "../folder/memory-file";
 import { contextFor } from "../formats/formats";
-import type { GradebookOptions } from "../formats/gradebook";
-import { readNames } from "../intake/platform";
-import type { Listener } from "../listener";
+import { warning, type Listener } from "../listener";
 import type { Choices } from "../options";
 import { testsOf, type Grade, type GradesFile } from "../result";
+import { openGradebook, type Gradebook } from "../roster/gradebook-rows";
 import { Confirmed } from "../roster/match/confirmed";
+import { explainingErrors } from "../roster/roster-options";
+import { summaryOf } from "../formats/gradebook";
+import { withExport } from "../students/stored";
+import { gradebookFrom } from "./gradebook-file";
 import type { WantedOutputs } from "./publication";
 
 /** Returns the outputs that the folder remembers, unless the command asks for others. */
@@ -16,35 +19,48 @@ export function wantedBy(
   memory: RememberedOptions,
   grades: readonly Grade[],
   { env, ...asked }: Choices & { out: string; env: Readonly<NodeJS.ProcessEnv> },
-  listener: Listener,
-): WantedOutputs {
+): Omit<WantedOutputs, "book"> {
   const options = { showHiddenRuns: false, ...memory.choices, ...asked };
-  if (options.gradebook !== undefined && !isFile(options.gradebook)) {
-    listener.note(`${options.gradebook} doesn't exist, so no gradebook is filled in.`);
-    delete options.gradebook;
-  }
   const hasHiddenTests = grades.flatMap(testsOf).some(({ hidden }) => hidden);
   const context = contextFor({ hasHidden: memory.salt !== undefined, hasHiddenTests }, options, env);
   return { options, memory, context };
 }
 
-/** Returns the class's submissions, with what the ledger's file names and the saved matches say about their authors. */
-export function authorsIn(
-  { grades, provenance, ledger = [] }: GradesFile,
-  { match }: Choices,
-): GradebookOptions["held"] {
-  const entries = ledger.map(({ entry }) => entry);
-  const read = readNames(entries, undefined);
-  const rows = indexBy(
-    ledger.filter(({ state }) => state === "graded"),
-    "submission",
-  );
-  const byName = indexBy(grades, "submission");
-  const names = provenance?.submissions.map(({ name }) => name) ?? [...byName.keys()];
-  const submissions = names.map((name) => {
-    const { platform, author } = read.get(rows.get(name)?.entry ?? "") ?? {};
-    const { times, submitters } = byName.get(name) ?? {};
-    return { name, platform, author, submitters, submittedAtMs: times && Date.parse(times.submitted) };
-  });
-  return new Confirmed("--match", match).addedTo(submissions);
+export function gradedPartsOf({ provenance, grades }: GradesFile): string[] {
+  return labsIn(provenance?.labs ?? grades.at(0)?.labs ?? []);
+}
+
+/** An export's path, or the text that a folder has kept of it. */
+export type ExportSource = { file: string | undefined } | { text: string };
+
+/** Reads a gradebook, if there is one, and joins its students into the grades' table. @throws UsageError */
+export function withGradebook(
+  stored: GradesFile,
+  source: ExportSource,
+  choices: Choices,
+  listener: Listener,
+): { graded: GradesFile; book: Gradebook | undefined } {
+  const book = bookIn(source, { ...choices, parts: gradedPartsOf(stored) }, listener);
+  if (book === undefined) return { graded: stored, book };
+  const { graded, guesses } = withExport(stored, book.entries, new Confirmed(choices));
+  for (const guess of guesses) warning(listener).result(guess);
+  return { graded, book };
+}
+
+function bookIn(
+  source: ExportSource,
+  options: Choices & { parts: string[] },
+  listener: Listener,
+): Gradebook | undefined {
+  if ("text" in source)
+    return explainingErrors("The last export", "gradebook", () => {
+      const book = openGradebook(source.text, options);
+      summaryOf(book, options);
+      return book;
+    });
+  const { file } = source;
+  if (file === undefined) return undefined;
+  if (isFile(file)) return gradebookFrom(file, options, listener);
+  warning(listener).note(`${file} doesn't exist, so no gradebook is filled in.`);
+  return undefined;
 }

@@ -1,10 +1,14 @@
 /** A student who submitted nothing has a grade for as long as an adjustment names her. */
 import type { Absent, Grade, GradesFile, LabGrade } from "../result";
 import { absenteeName } from "../student";
-import { applyAdjustments, type Adjustments } from "./adjustments-file";
+import { applyAdjustments, areSame, type Adjustments } from "./adjustments-file";
+import { labelOfRow } from "../students/table";
+import { listOf } from "../roster/table/table";
+import { UsageError } from "../../base/usage-error";
 
-/** Returns the class with these adjustments instead of its old ones. */
+/** Returns the class with these adjustments instead of its old ones. @throws UsageError */
 export function withAdjustments(file: GradesFile, adjustments: Adjustments): GradesFile {
+  checkCopies(file, adjustments);
   const submitted = file.grades.filter(({ isAbsent }) => !isAbsent);
   const earlier = file.grades.flatMap(({ isAbsent, students = [] }) => (isAbsent ? students : []));
   const absent: Absent[] = [...earlier, ...(file.absent ?? [])];
@@ -17,6 +21,18 @@ export function withAdjustments(file: GradesFile, adjustments: Adjustments): Gra
     grades: applyAdjustments(grades, adjustments),
     absent: file.absent && absent.filter((student) => !named.includes(student)),
   };
+}
+
+/** A student without a copy of her own could get any of her teammates', so they need the same adjustments. */
+function checkCopies({ students = [] }: GradesFile, adjustments: Adjustments): void {
+  for (const row of students)
+    for (const { name, matchedBy, copies = [] } of row.submissions) {
+      if (matchedBy !== "teammate" || copies.every((copy) => areSame(adjustments.get(copy), adjustments.get(name))))
+        continue;
+      throw new UsageError(
+        `${listOf([name, ...copies].sort())} have the same files, and each could count for ${labelOfRow(row)}: give them the same adjustments, or keep only one.`,
+      );
+    }
 }
 
 /** Returns 0 points for the lab parts that a classmate was graded on. */

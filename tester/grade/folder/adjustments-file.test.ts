@@ -89,7 +89,7 @@ test("an adjustment may have two decimals, and keeps the grade's other notes", (
 
 test("a submission that is named after one member adjusts the whole team, with a warning", () => {
   const list = new ClassList([{ submission: "2", students: [student("Bob", "2"), student("Cyd", "3")] }]);
-  expect(new AdjustmentsTable("student,add,reason\n2,1,x", list).summary).toContain(
+  expect(new AdjustmentsTable("student,add,reason\n2,1,x", list).cautions).toContain(
     '"2" selects the submission of a whole team: Bob (2) and Cyd (3).',
   );
 });
@@ -99,14 +99,33 @@ test("a missing column is named", () => {
   expect(() => read("student,add\naq1,5")).toThrow('it has no column "reason"');
 });
 
-test("the summary lists the columns, and a login that is also another student's name", () => {
-  const entries = [
-    { submission: "a", students: [student("Lin Ing", "1", "li")] },
-    { submission: "b", students: [student("Li", "2", "l11")] },
+describe("a word that could mean two students", () => {
+  const list = new ClassList([
+    { submission: "ivo", students: [student("Noor Haddad", "1", "noor")] },
+    { submission: "noor", students: [student("Ivo Petrov", "2", "ivo")] },
+    { submission: "a", students: [student("Lin Ing", "3", "li")] },
+    { submission: "b", students: [student("Li", "4", "l11")] },
+  ]);
+  const meant = (column: string, word: string) => [
+    ...new AdjustmentsTable(`${column},add,reason\n${word},1,x`, list).adjustments.keys(),
   ];
-  expect(new AdjustmentsTable("student,add,reason,by\nLi,1,x,me", new ClassList(entries, [])).summary).toEqual([
-    'Columns used: "student", "add", "reason".',
-    'Columns ignored: "by".',
-    '"Li" selects the submission of Lin Ing (li), not that of Li (l11).',
+
+  test.each([
+    ["Li", 'write "Lin Ing" for Lin Ing (li), or "l11" for Li (l11)'],
+    ["NOOR", 'belongs to Ivo Petrov (ivo): write "Noor Haddad" for Noor Haddad (noor), or "submissions/noor" for'],
+  ])("%s is refused", (word, advice) => expect(() => meant("student", word)).toThrow(advice));
+
+  test.each([
+    ["student", "Noor Haddad", "ivo"],
+    ["student", "submissions/noor", "noor"],
+    ["login", "noor", "ivo"],
+    ["submission", "noor", "noor"],
+  ])("in the column %s, %s means %s", (column, word, name) => expect(meant(column, word)).toEqual([name]));
+});
+
+test("added points may name their lab part", () => {
+  expect(read("student,add,lab,reason\naq1,1,Lab 2B,x\naq1,2,,y").get("quillada_77")).toMatchObject([
+    { lab: "2b" },
+    {},
   ]);
 });

@@ -3,7 +3,7 @@ import type { Grade } from "../result";
 import { keyOf } from "../roster/table/columns";
 import { inQuotes, lettersOf, RowError, TableError, type Row } from "../roster/table/sheet";
 import { listOf, Table, type Column, type TableSource } from "../roster/table/table";
-import type { ClassList, NameLookup } from "./class-list";
+import type { ClassList, NameKind, NameLookup } from "./class-list";
 import { adjustmentInWords, type Adjustment } from "../../score/corrections";
 
 export const ADJUSTMENTS_FILES = ["adjustments.csv", "adjustments.xlsx"];
@@ -19,10 +19,12 @@ export class AdjustmentsTable {
   readonly adjustments = new Map<string, Adjustment[]>();
   /** Messages that report which parts of the file were used and which were ignored. */
   readonly summary: readonly string[];
+  readonly cautions: readonly string[];
   private readonly table: Table;
   private readonly who: readonly Column[];
   private readonly amounts: readonly Column[];
   private readonly reason: Column;
+  private readonly lab: Column | undefined;
 
   /** @throws TableError */
   constructor(
@@ -34,10 +36,11 @@ export class AdjustmentsTable {
     this.who = this.requireColumns([...this.findColumns(SUBMISSION), ...people], '"student"');
     this.amounts = this.requireColumns([...this.findColumns("add"), ...this.findColumns("total")], '"add" or "total"');
     [this.reason] = this.requireColumns(this.findColumns("reason"), '"reason"');
+    this.lab = this.findColumns("lab").at(0);
     for (const row of this.table.rows) this.enter(row);
     const names = new Set(this.table.rows.flatMap((row) => this.who.map((column) => this.table.text(row, column))));
-    const cautions = [...names].flatMap((name) => list.cautionFor(name));
-    this.summary = [...this.table.summary([...this.who, ...this.amounts, this.reason]), ...cautions];
+    this.cautions = [...names].flatMap((name) => list.cautionFor(name));
+    this.summary = this.table.summary([...this.who, ...this.amounts, this.reason, ...(this.lab ? [this.lab] : [])]);
   }
 
   private findColumns(key: string): Column[] {
@@ -71,7 +74,14 @@ export class AdjustmentsTable {
         `is a second adjustment for ${inQuotes(submission)}, but a "total" can't be combined with other adjustments`,
       );
     const reason = this.table.text(row, this.reason).replace(/\s+/g, " ");
-    earlier.push({ kind, points, reason });
+    const lab =
+      this.lab && kind === "add"
+        ? this.table
+            .text(row, this.lab)
+            .toLowerCase()
+            .replace(/^lab ?/, "")
+        : "";
+    earlier.push({ kind, points, reason, ...(lab !== "" && { lab }) });
     this.adjustments.set(submission, earlier);
   }
 
@@ -85,8 +95,8 @@ export class AdjustmentsTable {
 
   private submissionIn(row: Row): string {
     const columns = this.findFilled(row, this.who, "enter the student or the submission");
-    const meant = columns.map((column) => this.list.meantBy(this.table.text(row, column)));
-    // If several students have the same name, use the id or login in another column to tell them apart.
+    const meant = columns.map((column) => this.list.meantBy(this.table.text(row, column), kindOf(column)));
+    // If a name has several meanings, another column may tell them apart.
     const [sure] = meant.flatMap((each) => ("entries" in each ? each.entries : []));
     const names = meant.map((each, i) =>
       "among" in each && each.among?.includes(sure) ? sure.submission : this.submissionAt(row, columns[i], each),
@@ -121,6 +131,10 @@ export class AdjustmentsTable {
       );
     return Number(digits.replace(",", ".")) * (sign === "" || sign === "+" ? 1 : -1);
   }
+}
+
+function kindOf({ name, meaning }: Column): NameKind {
+  return keyOf(name) === SUBMISSION ? "submission" : meaning === "name" ? "either" : "student";
 }
 
 export function areSame(one: readonly Adjustment[] = [], other: readonly Adjustment[] = []): boolean {

@@ -1,10 +1,12 @@
-/** Finds a submission by its name, or by a student's name, id or login. */
+/** Finds the submission that an instructor means: by its name, or by a student's name, id or login. */
 import { groupBy } from "../../base/group-by";
-import { aliasesOf, Directory, type KnownStudent } from "../roster/match/directory";
-import { handleOf } from "../roster/match/spellings";
-import type { GradesFile, Grade } from "../result";
+import type { GradesFile } from "../result";
+import { Directory, type KnownStudent } from "../roster/match/directory";
 import { fullLabelsOf } from "../roster/match/match";
-import { absenteeName } from "../student";
+import { handleOf } from "../roster/match/spellings";
+import { absenteeName, studentKey } from "../student";
+import { withTable } from "../students/convert";
+import { personOf } from "../students/table";
 
 interface ClassEntry {
   submission: string;
@@ -17,42 +19,40 @@ export type NameLookup =
   | {
       objection: string;
       isUnknown?: true;
-      /** If several students have this name, their submissions. */ among?: readonly ClassEntry[];
+      /** If the name has several meanings, their submissions. */ among?: readonly ClassEntry[];
     };
 
-type ListedStudent = KnownStudent & { entries: ClassEntry[] };
+/** What a table's column says about a name in it. */
+export type NameKind = "submission" | "student" | "either";
 
-function keyOf({ name, id, login }: KnownStudent): string {
-  return JSON.stringify([name, id, login]);
-}
+/** Marks a name as that of a submission. The graded folder has its copy under the same path. */
+const PREFIX = "submissions/";
 
 export class ClassList {
-  private readonly directory: Directory<ListedStudent>;
-  private readonly absent: readonly KnownStudent[];
+  private readonly directory: Directory<KnownStudent>;
   private readonly bySubmission: ReadonlyMap<string, ClassEntry[]>;
+  private readonly byStudent = new Map<KnownStudent, ClassEntry[]>();
 
-  /** @param enrolled the students on the roster, or at least those who submitted nothing */
+  /**
+   * @param absent the students who submitted nothing, and may get points by an adjustment
+   * @param others further students, whose names could be confused with those
+   */
   constructor(
     private readonly entries: readonly ClassEntry[],
-    enrolled: readonly KnownStudent[] = [],
+    private readonly absent: readonly KnownStudent[] = [],
+    private readonly others: readonly KnownStudent[] = [],
   ) {
-    const students = new Map<string, ListedStudent>();
-    const listed = (student: KnownStudent): ListedStudent => {
-      const { name, id, login, handles = [id, login, ...aliasesOf(student)] } = student;
-      const key = keyOf(student);
-      if (!students.has(key)) students.set(key, { name, id, login, handles, entries: [] });
-      return students.get(key)!;
-    };
-    for (const entry of entries) for (const student of entry.students) listed(student).entries.push(entry);
-    this.absent = enrolled.filter((student) => listed(student).entries.length === 0);
+    for (const student of [...absent, ...others]) this.byStudent.set(student, []);
+    for (const entry of entries)
+      for (const student of entry.students) this.byStudent.set(student, [...this.entriesOf(student), entry]);
     this.bySubmission = groupBy(entries, ({ submission }) => handleOf(submission));
-    this.directory = new Directory([...students.values()]);
+    this.directory = new Directory([...this.byStudent.keys()]);
   }
 
   /** Returns the list with an entry for each student who submitted nothing. */
   withAbsentees(): ClassList {
     const added = this.absent.map((student) => ({ submission: absenteeName(student), students: [student] }));
-    return added.length === 0 ? this : new ClassList([...this.entries, ...added]);
+    return added.length === 0 ? this : new ClassList([...this.entries, ...added], [], this.others);
   }
 
   /** All known names, for "did you mean" suggestions. */
@@ -62,58 +62,93 @@ export class ClassList {
     return [...this.entries.map(({ submission }) => submission), ...own].filter(Boolean);
   }
 
-  /**
-   * Returns a warning if the text selects one student's submission but is also another student's full name, or selects
-   * a team by one member.
-   */
-  cautionFor(text: string): string[] {
-    const meant = this.meantBy(text);
-    const entries = "entries" in meant ? meant.entries : [];
-    const owners = entries.flatMap(({ students }) => students);
-    if (
-      entries.length === 1 &&
-      owners.length > 1 &&
-      this.directory.lookUp(text).some((each) => each.entries.includes(entries[0]))
-    )
-      return [`"${text}" selects the submission of a whole team: ${fullLabelsOf(owners)}.`];
-    const named = this.directory.byName(text);
-    if (owners.length === 0 || named.length === 0) return [];
-    if (named.some((student) => student.entries.some((entry) => entries.includes(entry)))) return [];
-
-    return [`"${text}" selects the submission of ${fullLabelsOf(owners)}, not that of ${fullLabelsOf(named)}.`];
+  studentsOf(submission: string): readonly KnownStudent[] | undefined {
+    return this.submissionsNamed(submission).find((entry) => entry.submission === submission)?.students;
   }
 
-  /**
-   * Looks for an exact submission name, then for a student, then for a submission name ignoring case. It never guesses.
-   */
-  meantBy(text: string): NameLookup {
+  /** Returns the submissions of the students with these keys. */
+  submissionsOf(keys: readonly string[]): string[] {
+    const own = this.entries.filter(({ students }) => students.some((student) => keys.includes(studentKey(student))));
+    return own.map(({ submission }) => submission);
+  }
+
+  /** Returns a warning if the text selects a team by one member. */
+  cautionFor(text: string): string[] {
+    const meant = this.meantBy(text);
+    const [entry, other] = "entries" in meant ? meant.entries : [];
+    if (entry === undefined || other !== undefined || entry.students.length < 2) return [];
+    if (this.directory.lookUp(text).length === 0) return [];
+    return [`"${text}" selects the submission of a whole team: ${fullLabelsOf(entry.students)}.`];
+  }
+
+  /** It never guesses: a text that could mean two students gets an objection. */
+  meantBy(text: string, kind: NameKind = "either"): NameLookup {
+    if (text.startsWith(PREFIX)) return this.meantBy(text.slice(PREFIX.length), "submission");
+    const named = this.submissionsNamed(text);
+    const called = this.directory.lookUp(text);
+    const own = called.flatMap((student) => this.entriesOf(student));
+    if (named.length === 1 && (kind === "submission" || called.length === 0))
+      return { entries: named, isByStudent: false };
+    if (called.length > 1)
+      return {
+        objection: `matches ${called.length} students: ${this.adviceFor(called, named)}`,
+        among: [...own, ...named],
+      };
+    if (called.length === 0)
+      return { objection: "matches no submission and no student on the roster", isUnknown: true };
+    if (named.length === 1 && own.includes(named[0])) return { entries: named, isByStudent: false };
+    if (named.length === 1 && kind === "either") {
+      const owners = fullLabelsOf(named[0].students) || "nobody";
+      const objection = `is ${fullLabelsOf(called)}, but the submission of that name belongs to ${owners}`;
+      return { objection: `${objection}: ${this.adviceFor(called, named)}`, among: [...own, ...named] };
+    }
+    if (own.length > 0) return { entries: own, isByStudent: true };
+    return {
+      objection: this.others.includes(called[0]) ? "submitted nothing, and isn't on the roster" : "submitted nothing",
+    };
+  }
+
+  private entriesOf(student: KnownStudent): ClassEntry[] {
+    return this.byStudent.get(student) ?? [];
+  }
+
+  /** Case counts only if it tells two submissions apart. */
+  private submissionsNamed(text: string): ClassEntry[] {
     const alike = this.bySubmission.get(handleOf(text)) ?? [];
     const exact = alike.filter(({ submission }) => submission === text);
-    if (exact.length > 0) return { entries: exact, isByStudent: false };
-    const called = this.directory.lookUp(text);
-    const entries = called.flatMap((student) => student.entries);
-    if (called.length > 1)
-      return { objection: `matches ${called.length} students: name the submission`, among: entries };
-    if (entries.length > 0) return { entries, isByStudent: true };
-    if (called.length > 0) return { objection: "submitted nothing" };
-    if (alike.length === 1) return { entries: alike, isByStudent: false };
-    return { objection: "matches no submission and no student on the roster", isUnknown: true };
+    return exact.length > 0 ? exact : alike;
+  }
+
+  /** Returns a clause with a text for each meaning that has no other. */
+  private adviceFor(students: readonly KnownStudent[], named: readonly ClassEntry[]): string {
+    const isClear = (text: string): boolean =>
+      text !== "" && this.directory.lookUp(text).length === 1 && this.submissionsNamed(text).length === 0;
+    const choices = students.slice(0, CHOICES_SHOWN).map((student) => {
+      const { login, name, id, handles = [] } = student;
+      const own = this.entriesOf(student).at(0)?.submission ?? absenteeName(student);
+      return `"${[login, name, id, ...handles].find(isClear) ?? PREFIX + own}" for ${fullLabelsOf([student])}`;
+    });
+    const files = named.map(({ submission }) => `"${PREFIX}${submission}" for that submission`);
+    return `write ${[...choices, ...files].join(", or ")}`;
   }
 }
 
-/**
- * @param ungraded further submissions, whose students are unknown
- * @param roster adds further ids and logins to the stored students who have none
- */
-export function classListOf(
-  { grades, absent }: Pick<GradesFile, "grades" | "absent">,
-  ungraded: readonly string[] = [],
-  roster: readonly KnownStudent[] = [],
-): ClassList {
-  const known = new Map(roster.map((student) => [keyOf(student), student]));
-  const inFull = (student: KnownStudent): KnownStudent =>
-    student.aliases ? student : (known.get(keyOf(student)) ?? student);
-  const all: Pick<Grade, "submission" | "students">[] = [...grades, ...ungraded.map((submission) => ({ submission }))];
-  const entries = all.map(({ submission, students = [] }) => ({ submission, students: students.map(inFull) }));
-  return new ClassList(entries, absent?.map(inFull));
+const CHOICES_SHOWN = 3;
+
+/** @param ungraded further submissions, such as those of other shards */
+export function classListOf(file: GradesFile, ungraded: readonly string[] = []): ClassList {
+  const { grades, absent = [], students = [] } = withTable(file);
+  const submitted = grades.filter(({ isAbsent }) => !isAbsent).map(({ submission }) => submission);
+  const entries = new Map([...submitted, ...ungraded].map((submission) => [submission, [] as KnownStudent[]]));
+  const people = students.map((row) => ({ ...personOf(row), key: row.key, submissions: row.submissions }));
+  for (const person of people) for (const { name } of person.submissions) entries.get(name)?.push(person);
+  const absentees = new Set(
+    [...absent, ...grades.flatMap((grade) => (grade.isAbsent && grade.students) || [])].map(studentKey),
+  );
+  const without = people.filter(({ submissions }) => !submissions.some(({ name }) => entries.has(name)));
+  return new ClassList(
+    [...entries].map(([submission, own]) => ({ submission, students: own })),
+    without.filter(({ key }) => absentees.has(key)),
+    without.filter(({ key }) => !absentees.has(key)),
+  );
 }

@@ -7,9 +7,9 @@ import { groupBy, indexBy } from "../../base/group-by";
 import { isFile, namesIn } from "../../base/disk";
 import { realPath } from "../../base/real-path";
 import { UsageError } from "../../base/usage-error";
-import { type Listener, noListener, tellList, tellSummary } from "../listener";
+import { type Listener, noListener, tellList, tellSummary, warning } from "../listener";
 import { hasTotal, type Grade } from "../result";
-import { NO_SUBMISSION } from "../student";
+import { NO_SUBMISSION, studentKey } from "../student";
 import { listOf, Table } from "../roster/table/table";
 import { areSame, type Adjustments, adjustmentsOf, ADJUSTMENTS_FILES, AdjustmentsTable } from "./adjustments-file";
 import type { RememberedOptions } from "./memory-file";
@@ -24,6 +24,8 @@ import { spreadsheetIn } from "../roster/spreadsheet";
 import { keyOf } from "../roster/table/columns";
 import { type Choices, namesWith } from "../options";
 import { CANVAS_FILE, GRADEBOOK_FILE, listedOutputs } from "./outputs";
+import { labelOfRow, rowsBySubmission, type StudentRow } from "../students/table";
+import type { Adjustment } from "../../score/corrections";
 
 const TABLE = /\.(csv|tsv|xls[xmb]?|f?ods|numbers|gsheet)(\.txt)?$|^adjustments?(\.txt)?$/i;
 /** Matches hidden files, and the lock file of an open workbook. */
@@ -50,7 +52,7 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
     );
   }
   tellList(
-    listener.note,
+    warning(listener).note,
     `These tables in ${folder} change no grade, because they are not adjustments.csv, the --roster or the --gradebook`,
     listOf(others),
   );
@@ -60,12 +62,13 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
 /** Reads a table of adjustments, if there is one. @throws UsageError */
 export function adjustmentsFrom(file: string | undefined, list: ClassList, listener: Listener): Adjustments {
   if (file === undefined || (isFile(file) && statSync(file).size === 0)) return new Map();
-  const { table, summary } = readTable(
+  const { table, summary, cautions } = readTable(
     file,
     "table of adjustments",
     (source) => new AdjustmentsTable(source, list.withAbsentees()),
   );
   tellSummary(`Adjustments ${file}: ${counted(table.adjustments.size, "grade")}.`, summary, listener.note);
+  tellSummary("In the adjustments:", cautions, warning(listener).note);
   return table.adjustments;
 }
 
@@ -99,6 +102,8 @@ interface Folder {
   memory: RememberedOptions;
   /** In a merge, the shards' adjustments, which belong to the grades that they come with. */
   fromShards?: Adjustments;
+  /** The table of students from before this command, if it may have changed whose the submissions are. */
+  students?: readonly StudentRow[];
 }
 
 /**
@@ -108,7 +113,7 @@ interface Folder {
  * @throws UsageError
  */
 export function adjustmentsIn(
-  { out, memory, fromShards }: Folder,
+  { out, memory, fromShards, students = [] }: Folder,
   list: ClassList,
   check: AssignmentCheck,
   listener: Listener,
@@ -116,7 +121,7 @@ export function adjustmentsIn(
   const file = adjustmentsFileIn(out, memory.choices, listener);
   const own = adjustmentsFrom(file, list, listener);
   check.checkAdjustments(own, `move ${file} out of this one`);
-  const old = [...(fromShards ?? memory.carried ?? [])];
+  const old = followingStudents(fromShards ?? memory.carried ?? new Map(), own, students, list);
   const carried = new Map(old.filter(([name]) => !own.has(name)));
   if (fromShards === undefined) check.checkAdjustments(carried, "add --forget adjustments");
   const replaced = old.filter(([name, each]) => own.has(name) && !areSame(own.get(name), each)).map(([name]) => name);
@@ -124,6 +129,32 @@ export function adjustmentsIn(
     listener.note(`Adjustments are carried over from another folder for ${listOf([...carried.keys()])}.`);
   if (replaced.length > 0) listener.note(`The table replaces another folder's adjustments for ${listOf(replaced)}.`);
   return { adjustments: new Map([...carried, ...own]), memory: { ...memory, carried } };
+}
+
+/**
+ * Returns carried adjustments under the names that their students' submissions have now.
+ *
+ * @throws UsageError if a submission has passed to another student, because its adjustment could be meant for either
+ */
+function followingStudents(
+  carried: Adjustments,
+  own: Adjustments,
+  students: readonly StudentRow[],
+  list: ClassList,
+): [string, readonly Adjustment[]][] {
+  const earlier = rowsBySubmission(students);
+  return [...carried].map(([name, adjustments]) => {
+    const rows = earlier.get(name) ?? [];
+    const [now, other] = list.submissionsOf(rows.map(({ key }) => key));
+    const owners = list.studentsOf(name);
+    if (owners === undefined)
+      return [now !== undefined && other === undefined && !carried.has(now) ? now : name, adjustments];
+    const isTheirs = owners.some((student) => rows.some(({ key }) => key === studentKey(student)));
+    if (isTheirs || rows.length === 0 || owners.length === 0 || own.has(name)) return [name, adjustments];
+    throw new UsageError(
+      `"${name}" has an adjustment from another folder, where it belonged to ${rows.map(labelOfRow).join(" and ")}: enter the adjustments in this folder's table, and add --forget adjustments.`,
+    );
+  });
 }
 
 /** Reports the adjustments that reach no total. */
@@ -154,7 +185,7 @@ export function adjustmentsOfShards(shards: readonly Shard[], list: ClassList, l
   for (const { shard, rows } of tables) {
     const lost = rows.filter(([name, each]) => !areSame(all.get(name), each)).map(([name]) => name);
     tellList(
-      listener.note,
+      warning(listener).note,
       `These adjustments in ${shard.folder} have no effect, because another shard's replace them`,
       listOf(lost),
     );
@@ -169,9 +200,9 @@ function currentIn({ folder, before, memory }: Shard, list: ClassList, listener:
   try {
     return new Map([...(memory?.carried ?? []), ...adjustmentsFrom(file, list, noListener)]);
   } catch (error) {
-    // The table may be valid: it can name a student in a way that only the roster knows, and merging reads no roster.
+    // The table may be valid: older grades don't know all of a student's ids and logins.
     if (!(error instanceof UsageError)) throw error;
-    listener.note(`${error.message} The shard keeps the adjustments that it was graded with.`);
+    warning(listener).note(`${error.message} The shard keeps the adjustments that it was graded with.`);
     return stored;
   }
 }

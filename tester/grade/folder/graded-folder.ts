@@ -22,9 +22,10 @@ import { writeWholeFile } from "../../base/whole-file";
 import { gradesFileIn, hasGrades } from "./grades-file";
 import { type Listener, tellLines } from "../listener";
 import { OptionError } from "../options";
+import { ownGradebook, withOlderStudents } from "./older-students";
 
 export interface EarlierGrading {
-  /** The previous grades. Absent if no grading has finished in the folder. */
+  /** The previous grades, with a table of students. Absent if no grading has finished in the folder. */
   before: GradesFile | undefined;
   memory: RememberedOptions | undefined;
   written: WrittenHashes;
@@ -43,7 +44,12 @@ export function pastOf(out: string, listener: Listener, dropped: readonly string
   const isOfSubmission = submissionsEverIn(out, before);
   const written = listedOutputs(out) ?? unlistedOutputs(out, before, isOfSubmission);
   const memory = recorded ?? (before && inferredMemory(before, out, [...written.keys()]));
-  return { before, memory, written, isOfSubmission };
+  return {
+    before: before && withOlderStudents(before, memory!, ownGradebook(out, written)),
+    memory,
+    written,
+    isOfSubmission,
+  };
 }
 
 /** Reads the previous grades. A damaged grades.json isn't fatal, because grading again is the way to repair it. */

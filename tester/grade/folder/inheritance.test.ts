@@ -93,5 +93,5 @@ test("a gradebook's matches are inherited if the command has a gradebook, and ar
   expect(inherit(past, { gradebook: "new.csv" })?.choices).toEqual(choices);
   const note = jest.fn();
   inherit(past, {}, { ...noListener, note });
-  expect(note).toHaveBeenCalledWith(expect.stringContaining("decides who owns"));
+  expect(note).toHaveBeenCalledWith(expect.stringContaining("whose a submission is"));
 });

@@ -1,7 +1,7 @@
 /** What a new folder takes over from the one that `--compare` names, so that only the tests can change a total. */
 import { UsageError } from "../../base/usage-error";
 import { chooseScenarios } from "../../course/choose-tests";
-import { noListener, type Listener } from "../listener";
+import { noListener, warning, type Listener } from "../listener";
 import type { GradesFile } from "../result";
 import { adjustmentsOf, areSame } from "./adjustments-file";
 import type { RememberedOptions } from "./memory-file";
@@ -29,14 +29,15 @@ export function inheritedFrom(
     return undefined;
   }
   if (!isTableApplied(folder, before, memory))
-    listener.note(
+    warning(listener).note(
       `The table of adjustments in ${folder} may have changed since that grading. To apply it as it is now, copy it into the new folder and add --forget adjustments.`,
     );
   // The old export may be gone, or be the next lab's by now, so only its matches are taken over.
   const matching = typed.gradebook === undefined ? [] : (["gradebookStudent", "gradebookMatch"] as const);
-  if (typed.gradebook === undefined && memory.choices.gradebookMatch)
-    listener.note(
-      `In ${folder}, --gradebook-match decides who owns some submissions. To keep that, grade into a new folder with --gradebook FILE.`,
+  const { roster, gradebook, gradebookMatch } = memory.choices;
+  if (typed.gradebook === undefined && (gradebookMatch || (gradebook && !roster && !typed.roster)))
+    warning(listener).note(
+      `In ${folder}, the gradebook helps to decide whose a submission is, and how late. To keep that, add --gradebook FILE.`,
     );
   const choices = choicesIn(memory.choices, [...namesWith("rule"), ...namesWith("inherited"), ...matching]);
   // Without a deadline, a roster that an old version didn't record can't change a total.

@@ -9,7 +9,8 @@ import { withFile } from "../../base/machine-error";
 import { adjustmentSchema, objectionIn } from "../result";
 import { CHOICES, textsOf, withValues, optionOf, type Choices, type ChoiceName, namesWith } from "../options";
 import type { Adjustment } from "../../score/corrections";
-import { placementSchema, type Placement } from "../formats/gradebook-placements";
+import { placementSchema, type Placement } from "../students/convert";
+import type { Caution } from "../listener";
 
 export const MEMORY_FILE = "grading.json";
 const FORMAT = "raftlab/grading/1";
@@ -32,7 +33,11 @@ export interface RememberedOptions {
   firstParts?: readonly string[] | undefined;
   /** The adjustments that `--compare` or `merge` took from other folders, by submission. */
   carried?: ReadonlyMap<string, readonly Adjustment[]> | undefined;
-  /** Keeps an export from bringing back a grade that was taken away. */
+  /** The last export with its cells filled in, as CSV. A complaint fills it in again. */
+  exported?: string | undefined;
+  /** The last grading's warnings about the class, for the report. */
+  cautions?: readonly Caution[] | undefined;
+  /** Only version 0.8 wrote these. */
   placements?: readonly Placement[] | undefined;
 }
 
@@ -50,6 +55,8 @@ const fileSchema = z.object({
   unnamed: z.array(z.string()).optional(),
   firstParts: z.array(z.string()).optional(),
   carried: z.array(z.tuple([z.string(), z.array(adjustmentSchema)])).optional(),
+  exported: z.string().optional(),
+  cautions: z.array(z.array(z.string())).optional(),
   placements: z.array(placementSchema).optional(),
 });
 
@@ -59,7 +66,7 @@ const fileSchema = z.object({
  * @param folder must exist
  */
 export function memoryText(
-  { choices, fromSettings, writtenDue, salt, unnamed, firstParts, carried, placements }: RememberedOptions,
+  { choices, fromSettings, writtenDue, salt, unnamed, firstParts, carried, exported, cautions }: RememberedOptions,
   folder: string,
 ): string {
   const texts = textsOf(choices);
@@ -79,7 +86,8 @@ export function memoryText(
     unnamed,
     firstParts,
     carried: carried?.size ? [...carried] : undefined,
-    placements: placements?.length ? placements : undefined,
+    exported,
+    cautions: cautions?.length ? cautions : undefined,
   });
 }
 
@@ -122,6 +130,8 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     unnamed = [],
     firstParts,
     carried,
+    exported,
+    cautions,
     placements,
   } = read.data;
   const choices = storedChoices(texts, file, dropped);
@@ -140,6 +150,8 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     unnamed: CHOICES.filter((name) => unnamed.includes(name)),
     firstParts,
     carried: carried && new Map(carried),
+    exported,
+    cautions,
     placements,
   };
 }

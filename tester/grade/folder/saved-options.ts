@@ -15,7 +15,7 @@ import {
 } from "../options";
 import { SOME_SALT, type RememberedOptions } from "./memory-file";
 import { hasOtherHiddenSeeds, areHiddenSeedsUnknown } from "./inferred-memory";
-import { latestOf, withoutReassigned } from "../roster/match/confirmed";
+import { Confirmed, latestOf, matchesFor, type Matches } from "../roster/match/confirmed";
 import { deadlineFrom, momentFrom, instantOf } from "../time/parse-date";
 import { machineZoneName, zoneNamed } from "../time/zone";
 import type { GradingPlan } from "../plan";
@@ -23,7 +23,7 @@ import type { EarlierGrading } from "./graded-folder";
 import { withSettings, type Defaults, pinDeadline } from "../rules";
 import { isFile } from "../../base/disk";
 import { UsageError } from "../../base/usage-error";
-import { type Listener, tellSummary } from "../listener";
+import { type Listener, tellSummary, warning } from "../listener";
 import type { RegradeOptions } from "./regrading";
 
 /** The things that `--forget` can drop. */
@@ -82,7 +82,7 @@ export class SavedOptions<T extends MemoryAsked> {
     this.checkSalt(plan);
     this.checkUnnamed();
     if (this.remembered.due !== undefined && this.saved.memory!.choices.timeZone === undefined && !this.typed.timeZone)
-      this.listener.note(
+      warning(this.listener).note(
         `The old grades don't record their time zone. If it wasn't ${this.zoneName}, use --time-zone.`,
       );
   }
@@ -113,7 +113,7 @@ export class SavedOptions<T extends MemoryAsked> {
   private tellOtherSalt(fingerprint: string | undefined): void {
     if (this.saved.memory?.salt === undefined || fingerprint !== undefined) return;
     const folder = this.saved.folder;
-    this.listener.note(
+    warning(this.listener).note(
       `${folder} was graded with a salt. Without it, totals may change: set RAFTLAB_SALT or use --salt.`,
     );
   }
@@ -157,17 +157,17 @@ export class SavedOptions<T extends MemoryAsked> {
   private followCorrections(): void {
     const { typed, remembered, saved } = this;
     if (remembered.hunt !== undefined && typed.labs !== undefined)
-      this.listener.note(
+      warning(this.listener).note(
         "--labs has no effect, because the saved --hunt names the lab part. To use it, add --forget hunt.",
       );
-    if (remembered.gradebookMatch !== undefined)
-      remembered.gradebookMatch = withoutReassigned(
-        remembered.gradebookMatch,
-        remembered.match,
-        typed.match,
-        this.past.before?.grades,
-      );
-    if (remembered.gradebookMatch?.length === 0) delete remembered.gradebookMatch;
+    // A new match replaces the submission's old ones under both names of the option.
+    const corrected = new Confirmed(typed);
+    for (const name of namesWith("list")) {
+      const own = new Confirmed({ [name]: typed[name] });
+      const isKept = (each: string): boolean => corrected.of(each) === undefined || own.of(each) !== undefined;
+      remembered[name] = matchesFor(remembered[name] ?? [], isKept);
+      if (remembered[name].length === 0) delete remembered[name];
+    }
     if (remembered.due === undefined) return;
     const { choices, writtenDue } = saved.memory!;
     const { timeZone = this.zoneName, dateOrder = typed.dateOrder } = choices;
@@ -234,7 +234,7 @@ export class SavedOptions<T extends MemoryAsked> {
         name === "safetyCap" && this.remembered[name] === "none"
           ? "The folder was graded without a safety cap, but the course's settings now have one."
           : `The course's settings now give --${option} a different value.`;
-      this.listener.note(`${change} To use it, add --forget ${option}.`);
+      warning(this.listener).note(`${change} To use it, add --forget ${option}.`);
     }
   }
 }
@@ -245,6 +245,20 @@ export function joinLists(commands: readonly Choices[]): Choices {
     (name) => [name, latestOf(commands.flatMap((each) => each[name] ?? []))] as const,
   );
   return Object.fromEntries(lists.filter(([, texts]) => texts.length > 0));
+}
+
+/** Drops the matches that only withdrew the grade of a lost submission, so that a new one of that name counts. */
+export function withCurrentMatches(
+  memory: RememberedOptions,
+  typed: Matches,
+  submissions: readonly { name: string }[],
+): RememberedOptions {
+  const gone = new Confirmed(typed).unknownAmong(submissions.map(({ name }) => name));
+  const lists = namesWith("list").map((name) => {
+    const kept = matchesFor(memory.choices[name] ?? [], (submission) => !gone.has(submission));
+    return [name, kept.length === 0 ? undefined : kept];
+  });
+  return { ...memory, choices: choicesIn({ ...memory.choices, ...(Object.fromEntries(lists) as Choices) }) };
 }
 
 /** Returns the choices with paths relative to the working directory, where that is shorter. */
@@ -281,6 +295,7 @@ export function reusedChoices(
   const isDropped = (name: ChoiceName): boolean =>
     (typed[name] !== undefined && !OPTIONS[name].traits?.includes("list")) ||
     forgotten.some((each) => each === name || each === OPTIONS[name].needs) ||
+    (name === "gradebookMatch" && forgotten.includes("match")) ||
     (hasOtherLabs && fromSettings.includes(name) && (name === "due" || name === "latePenalty"));
   return choicesIn(
     choices,

@@ -1,8 +1,8 @@
-/** Chooses the column of a gradebook to fill in, reads and writes its numbers, and scales a total to its maximum. */
+/** Knows the columns that an import needs, reads and writes a column's numbers, and scales a total to its maximum. */
 import { assignmentIn, IDENTITY, keyOf } from "../roster/table/columns";
 import { PERSONAL } from "../roster/table/person";
 import { inQuotes, TableError, type Row } from "../roster/table/sheet";
-import { listOf, type Column, type Table } from "../roster/table/table";
+import type { Column, Table } from "../roster/table/table";
 import { roundPoints } from "../../score/round-points";
 import type { GradeSheet } from "../sheet";
 
@@ -13,52 +13,14 @@ import type { GradeSheet } from "../sheet";
 const CALCULATED =
   /\[[^[\]:：]*[:：]\s*\p{L}[^[\]]*\d[^[\]]*\] ?\|\d+$|(Final Grade|Subtotal) (Numerator|Denominator)$/u;
 /** Matches the ending that Blackboard and Brightspace give to a column of grades. */
-const PLATFORM_ENDING = /\|\d+$|<[^<>]+>$/;
-
-/** @throws TableError */
-export function columnNamed(table: Table, wanted: string): Column {
-  const found = table.columns.filter(({ name }) => name !== "" && keyOf(name) === keyOf(wanted));
-  if (found.length === 1) return found[0];
-  if (found.length > 1)
-    throw new TableError(`it has ${found.length} columns named ${inQuotes(wanted)}: remove all but one`);
-  throw new TableError(`it has no column ${inQuotes(wanted)}; its columns are ${namesOf(table.columns)}`);
-}
-
-function namesOf(columns: readonly Column[]): string {
-  return listOf(columns.map(({ name }) => name).filter(Boolean));
-}
-
-/** Canvas has a column for each assignment. The other platforms have a single grade column. */
-function gradeColumn(table: Table, wanted: string | undefined, student: Column | undefined): Column {
-  const assignments = table.columns.filter(({ name }) => assignmentIn(name) !== undefined);
-  const candidates = assignments.length > 0 ? assignments : table.columnsOf("grade");
-  const namesFor = ({ name }: Column): string[] => [name, ...(assignmentIn(name) ?? [])];
-  const exact = candidates.filter((column) => wanted === undefined || namesFor(column).includes(wanted.trim()));
-  const near = candidates.filter((column) => namesFor(column).some((name) => keyOf(name) === keyOf(wanted ?? name)));
-  const chosen = exact.length > 0 ? exact : near;
-  if (chosen.length === 1) return chosen[0];
-  if (wanted !== undefined && assignments.length === 0) return columnNamed(table, wanted);
-  const problem = `it doesn't have exactly one assignment${wanted === undefined ? "" : ` named ${inQuotes(wanted)}`}`;
-  const allowed = table.columns.filter((column) => objectionTo(column, student) === undefined);
-  const likely = [candidates, allowed.filter(({ name }) => PLATFORM_ENDING.test(name)), allowed];
-  const list = namesOf(likely.find(({ length }) => length > 0) ?? []);
-  if (list === "") throw new TableError("it has no column for grades: create the assignment, and export it again");
-  throw new TableError(`${problem}: use --gradebook-column to choose one of ${list}`);
-}
-
-/** @param student the column that --gradebook-student names @throws TableError */
-export function columnToFill(table: Table, wanted: string | undefined, student: Column | undefined): Column {
-  const column = gradeColumn(table, wanted, student);
-  const objection = objectionTo(column, student);
-  if (objection === undefined) return column;
-  throw new TableError(`its column ${inQuotes(column.name)} ${objection}: choose another column to fill in`);
-}
+export const PLATFORM_ENDING = /\|\d+$|<[^<>]+>$/;
 
 function isIdentity({ meaning }: Column): boolean {
   return meaning !== undefined && IDENTITY.includes(meaning);
 }
 
-function objectionTo(column: Column, student: Column | undefined): string | undefined {
+/** Returns why a column can't take grades. @param student the column that --gradebook-student names */
+export function objectionTo(column: Column, student: Column | undefined): string | undefined {
   if (column === student || isIdentity(column)) return "identifies the students";
   return CALCULATED.test(column.name) ? "is calculated by the platform" : undefined;
 }
@@ -66,29 +28,45 @@ function objectionTo(column: Column, student: Column | undefined): string | unde
 /** Brightspace requires the first column. With the second, Moodle refuses to overwrite a newer grade. */
 const FOR_IMPORTER = ["endoflineindicator", "lastdownloadedfromthiscourse"];
 
+const BRIGHTSPACE_KEYS = ["orgdefinedid", "username"];
+
+export function isBrightspace(table: Table, column: Column): boolean {
+  return BRIGHTSPACE.test(column.name) || table.columns.some(({ name }) => keyOf(name) === FOR_IMPORTER[0]);
+}
+
 /**
- * Returns the columns that an import needs beside the assignment's. Any other column would overwrite newer grades or
- * notes on the platform with those of the export.
+ * Returns the columns to keep beside the assignment's. In an import, any other column would overwrite newer grades or
+ * notes on the platform with those of the export. The folder's own copy also needs the names, the teams and the
+ * maximum.
  *
- * @param isRoster whether only this table says who owns some submission
+ * @param student the column that --gradebook-student names
  */
-export function columnsBeside(table: Table, assignment: Column, isRoster: boolean): Column[] {
+export function columnsBeside(
+  table: Table,
+  assignment: Column,
+  student: Column | undefined,
+  { isForImport }: { isForImport: boolean },
+): Column[] {
   const { columns, rows } = table;
   const section = table.columnsOf("section").at(0);
-  // A complaint fills in the written file again, so that needs the teams and the maximum.
-  const read = [...PERSONAL, "most" as const].flatMap((meaning) => table.columnsOf(meaning));
+  const read = [student, ...[...PERSONAL, "most" as const].flatMap((meaning) => table.columnsOf(meaning))];
   if (assignmentIn(assignment.name) !== undefined && section !== undefined) {
     // Canvas reads the columns up to the section by their position, and imports the rest (lib/gradebook_importer.rb).
-    const isKept = (column: Column): boolean => column.index <= section.index || (isRoster && read.includes(column));
+    const isKept = (column: Column): boolean =>
+      column.index <= section.index || (!isForImport && read.includes(column));
     return columns.filter((column) => isIdentity(column) || (isKept(column) && !assignmentIn(column.name)));
   }
+  const isForImporter = (column: Column): boolean =>
+    FOR_IMPORTER.includes(keyOf(column.name)) ||
+    (rows.length > 0 && rows.every((row) => table.peek(row, column) === "#"));
+  // D2L's help on importing grades says to leave out names and email addresses.
+  const keys = columns.filter(({ name }) => BRIGHTSPACE_KEYS.includes(keyOf(name)));
+  if (isForImport && isBrightspace(table, assignment) && keys.length > 0)
+    return [...keys, ...columns.filter(isForImporter)];
   // Blackboard translates the names of the student's columns, which come before the first grade.
   const firstGrade = columns.findIndex(({ name }) => BLACKBOARD.test(name));
   const isNeeded = (column: Column): boolean =>
-    column.index < firstGrade ||
-    read.includes(column) ||
-    FOR_IMPORTER.includes(keyOf(column.name)) ||
-    (rows.length > 0 && rows.every((row) => table.peek(row, column) === "#"));
+    column.index < firstGrade || read.includes(column) || isForImporter(column);
   return columns.filter((column) => isNeeded(column) && !PLATFORM_ENDING.test(column.name));
 }
 

@@ -3,7 +3,7 @@ import { parse } from "csv-parse/sync";
 import { stringify } from "csv-stringify/sync";
 import { gradeWith, labWith, testWith } from "../grade.fixture";
 import type { Grade } from "../result";
-import { fillGradebook, type GradebookOptions } from "./gradebook";
+import { fillGradebook, type GradebookOptions } from "./gradebook.fixture";
 
 /** 62.64 of 100 points. */
 const GRADE = gradeWith([labWith([testWith({ points: 100, earned: 69.6 })])], {
@@ -15,14 +15,14 @@ function totalOf(points: number, reason = "Regraded"): Grade {
   return { ...GRADE, adjustments: [{ kind: "total", points, reason }] };
 }
 
-/** Returns the last row of the filled gradebook. */
+/** Returns the last row of the filled gradebook, even if the file to import leaves it out. */
 function fillLastRow(
   rows: string[][],
   grade = GRADE,
   options: GradebookOptions = {},
 ): { row: string[]; notes: string[] } {
-  const { csv, notes } = fillGradebook(stringify(rows), [grade], { isScaled: true, ...options });
-  return { row: parse(csv).at(-1)!, notes };
+  const { whole, notes } = fillGradebook(stringify(rows), [grade], { isScaled: true, ...options });
+  return { row: parse(whole).at(-1)!, notes };
 }
 
 test.each([
@@ -31,7 +31,7 @@ test.each([
     ['These grades are for Lab 2A. Check that "Lab 2B (41)" is the right column before you import them.'],
   ],
   ["Lab 2A (41)", []],
-  ["Lab 2 (41)", []],
+  ["Lab 2 (41)", [expect.stringContaining("is the right column")]],
   ["Raft (41)", []],
 ])("grades of Lab 2A in the column %s get the notes %j", (header, notes) => {
   const rows = [
@@ -39,7 +39,7 @@ test.each([
     ["    Points Possible", "", "", "100"],
     ["Rita Holm", "91", "7001", ""],
   ];
-  expect(fillLastRow(rows).notes).toEqual(notes);
+  expect(fillLastRow(rows, GRADE, { gradebookColumn: header }).notes).toEqual(notes);
 });
 
 describe("Canvas", () => {
@@ -92,7 +92,7 @@ describe("Canvas", () => {
     ["B+", "31.32", "had B+, which is replaced by 31.32."],
     ["31.320", "31.32", ""],
     ["ex", "ex", "is excused"],
-    ["N/A", "N/A", "would be skipped"],
+    ["N/A", "N/A", "isn't assigned"],
   ])("a cell with %s gets %s", (before, after, note) => {
     const { row, notes } = fillLastRow(book("50.00", before));
     expect(row.at(-1)).toBe(after);
@@ -158,7 +158,7 @@ describe("a maximum in the header", () => {
       ["Username", "Grade"],
       ["7001", cell],
     ]);
-    expect([row[1], notes.at(-1)]).toEqual([cell, "7001 is excused, so the cell is unchanged."]);
+    expect([row[1], notes.at(-1)]).toEqual([cell, "7001 is excused, and is left out of the file to import."]);
   });
 });
 

@@ -6,7 +6,7 @@ import { gradeWith, labWith, testWith, UNJUDGED_GRADE } from "../grade.fixture";
 import type { Grade } from "../result";
 import type { Student } from "../student";
 import { anyText } from "./any-grade.fixture";
-import { fillGradebook, type GradebookOptions } from "./gradebook";
+import { fillGradebook, type GradebookOptions } from "./gradebook.fixture";
 import { golden } from "./golden-file.fixture";
 
 const HALF = gradeWith([labWith([testWith(), testWith({ points: 80, earned: 0, verdict: "fail" })])], {
@@ -33,8 +33,8 @@ test("canvas.csv: one column is filled, and the other assignments are dropped", 
   expect(filled).toBe(2);
   expect(notes).toEqual([
     'Hopper, "Amazing" Grace had 3, which is replaced by 100.',
-    "תלמיד has no grade yet, so the cell is unchanged. It still has 7 points.",
-    "Late Comer has no submission, so the cell is unchanged.",
+    "תלמיד has no grade yet, and is left out of the file to import. The cell still has 7 points.",
+    "Late Comer has no submission, and is left out of the file to import.",
     "The submission nobody matches no student in the gradebook.",
   ]);
 });
@@ -53,8 +53,10 @@ const worth = (submission: string, earned: number, students?: Student[]): Grade 
 
 /** Checks a filled gradebook. In `book`, `_` precedes each grade that should be filled in. @returns the notes */
 function expectFilled(book: string, grades: Grade[], options?: GradebookOptions): string[] {
-  const { csv, notes } = fillGradebook(book.replace(/(?<=[,;])_("[\d,]+"|[\d.]+)/g, ""), grades, options);
-  expect(csv).toBe(book.replace(/(?<=[,;])_/g, ""));
+  const { csv, whole, notes } = fillGradebook(book.replace(/(?<=[,;])_("[\d,]+"|[\d.]+)/g, ""), grades, options);
+  const withoutMarks = (text: string): string => text.replace(/(?<=[,;])_/g, "");
+  const decided = book.split(/(?<=\n)/).filter((row, i) => i === 0 || withoutMarks(row) !== row);
+  expect([csv, whole]).toEqual([decided.join(""), book].map(withoutMarks));
   return notes.filter((note) => !note.includes("has no maximum"));
 }
 
@@ -120,19 +122,18 @@ test("Canvas identifies one team member and the roster supplies the rest, whatev
 test("the cell of a student with two submissions stays empty, and so does that of an excused one", () => {
   const book = CANVAS.replace("@", "").replace("@", "EX");
   expect(expectFilled(book, [worth("al1", 70), worth("Ada Lovelace", 20), worth("at3", 5)])).toEqual([
-    'Lovelace, Ada has two submissions, "al1", "Ada Lovelace", so the cell is unchanged.',
-    "Turing, Alan is excused, so the cell is unchanged.",
+    'Lovelace, Ada has two submissions, "al1", "Ada Lovelace", and is left out of the file to import.',
+    "Turing, Alan is excused, and is left out of the file to import.",
   ]);
-  expect(expectFilled(book, [worth("al1", 0), worth("al1-1", 70)])[0]).toMatch(/may also have submitted "al1-1"/);
-  expect(expectFilled(book, [worth("al1", 70, [{ ...ADA, submissions: 2 }])])[0]).toMatch(/has two submissions/);
+  expect(expectFilled(book, [worth("al1", 0), worth("al1-1", 70)])[0]).toMatch(/may have made a submission/);
 });
 
 describe("matching a roster student to the gradebook", () => {
   const KIM = { name: "Kim Lee", id: "201", login: "kim", section: "" };
   const fill = (rows: string, options?: GradebookOptions) => {
     const book = `Student,ID,SIS User ID,SIS Login ID,Raft (17)\n${rows.replaceAll(";", ",\n")},\n`;
-    const { csv, guesses } = fillGradebook(book, [worth("work", 70, [KIM])], options);
-    return [csv.split("\n").findIndex((row) => row.endsWith(",70")), guesses.at(0)?.replace(/.* because /, "")];
+    const { whole, guesses } = fillGradebook(book, [worth("work", 70, [KIM])], options);
+    return [whole.split("\n").findIndex((row) => row.endsWith(",70")), guesses.at(0)?.replace(/.* because /, "")];
   };
 
   test.each([
@@ -149,9 +150,8 @@ describe("matching a roster student to the gradebook", () => {
   ])("%s", (rows, row, because) => expect(fill(rows)).toEqual([row, because]));
 
   test("the instructor's explicit match wins if that student is in the gradebook", () => {
-    expect(fill("Lee Kim,7,999,klee2", { gradebookMatch: ["work=klee2"] })).toEqual([1, undefined]);
-    expect(fill("Lee Kim,7,201,kim", { gradebookMatch: ["work="] })).toEqual([-1, undefined]);
-    expect(fill("Lee Kim,7,,", { gradebookMatch: ["work=kim"] })).toEqual([-1, undefined]);
+    expect(fill("Lee Kim,7,999,klee2", { gradebookMatch: ["work=klee2"] })[0]).toBe(1);
+    expect(fill("Lee Kim,7,999,klee2", { match: ["work=klee2"] })[0]).toBe(1);
   });
 });
 
@@ -185,7 +185,7 @@ test.each([
 const anyCell = anyText.map((text) => text.replace(/\p{Cs}/gu, ""));
 const anyName = anyCell.map((text) => `n${text}`.replace(/\s+$/, ""));
 
-test("for any names, a gradebook with no matching students is returned byte for byte", () => {
+test("for any names, the folder's copy of a gradebook with no matching students is the same byte for byte", () => {
   // `##` and `#REF!` are spreadsheet errors, which stop the command.
   const anyRow = fc
     .array(anyCell, { minLength: 4, maxLength: 4 })
@@ -203,7 +203,7 @@ test("for any names, a gradebook with no matching students is returned byte for 
           record_delimiter: eol,
           bom: hasMark,
         });
-        expect(fillGradebook(text, []).csv).toBe(text);
+        expect(fillGradebook(text, []).whole).toBe(text);
       },
     ),
   );
@@ -234,12 +234,67 @@ test("ids that look like Moodle's don't keep the other assignments", () => {
   const { csv } = fillGradebook("id,login,Raft,Quiz\nstudent01,ada,,4\nstudent02,grace,,7\n", [ALL], {
     gradebookColumn: "Raft",
   });
-  expect(csv).toBe("id,login,Raft\nstudent01,ada,\nstudent02,grace,100\n");
+  expect(csv).toBe("id,login,Raft\nstudent02,grace,100\n");
 });
 
-test("a match that names several members of a team leaves out the others", () => {
-  const students = ["ann", "bob", "cyd"].map((login) => ({ name: "", id: "", login, section: "" }));
-  const options = { gradebookColumn: "Raft", gradebookMatch: ["grace=ann+bob"] };
-  const { csv } = fillGradebook("login,Raft\nann,\nbob,\ncyd,\n", [{ ...ALL, students }], options);
-  expect(csv).toBe("login,Raft\nann,100\nbob,100\ncyd,\n");
+const twoParts = (changes: Partial<Grade> = {}): Grade[] => [
+  gradeWith(
+    [
+      labWith([testWith({ points: 100, earned: 100 })]),
+      labWith([testWith({ points: 100, earned: 40 })], { lab: "2b" }),
+    ],
+    changes,
+  ),
+];
+
+/** Returns Ada's cells under these headers, which are all out of 10. A dash stands for a column that is dropped. */
+function cellsUnder(headers: string[], grades = twoParts(), options: GradebookOptions = {}): string {
+  const names = headers.map((header, i) => `${header} (${i + 1})`);
+  const book = stringify([
+    ["Student", ...names],
+    ["Points Possible", ...names.map(() => "10")],
+    ["Ada", ...names.map(() => "")],
+  ]);
+  const row = parse<Record<string, string>>(fillGradebook(book, grades, { isScaled: true, ...options }).csv, {
+    columns: true,
+  })[1];
+  return names.map((name) => row[name] ?? "-").join(" ");
+}
+
+test.each([
+  [["Lab 2A", "Quiz 2A", "Lab 2B", "Lab 2C"], "10 - 4 -"],
+  [["Lab 2A"], "10"],
+  [["Raft 2B: the log"], "4"],
+  [["Lab 2"], "7"],
+  [["Raft"], "7"],
+  [["Lab 2A-2C"], "7"],
+  [["Lab 2A/B", "Lab 2C/D"], "7 -"],
+  [["Lab 2AB"], "7"],
+  [["Lab 2B and 2C"], "4"],
+])("the columns %j get %s for Labs 2A and 2B", (headers, cells) => expect(cellsUnder(headers)).toBe(cells));
+
+test.each([
+  [["Lab 2A", "Quiz"], "use --gradebook-column"],
+  [["Lab 2A", "Lab 2A report", "Lab 2B"], "use --gradebook-column"],
+  [["Lab 2C"], "is for Lab 2C, but these grades are for Lab 2A, 2B"],
+])("the columns %j need the instructor's choice", (headers, advice) =>
+  expect(() => cellsUnder(headers)).toThrow(advice),
+);
+
+test.each<[Partial<Grade>, string]>([
+  [{ lateness: { days: 1, percent: 10 } }, "9 3.6"],
+  [{ adjustments: [{ kind: "add", points: -20, reason: "x" }] }, "9 3"],
+  [{ adjustments: [{ kind: "add", points: 20, reason: "x", lab: "2b" }] }, "10 6"],
+  [{ adjustments: [{ kind: "total", points: 100, reason: "x" }] }, "5 5"],
+])("with %j, the columns of two parts get %s", (changes, cells) => {
+  expect(cellsUnder(["Lab 2A", "Lab 2B"], twoParts(changes))).toBe(cells);
+});
+
+test("Brightspace gets no names, and its cap is reported", () => {
+  const column = "Raft Points Grade <Numeric MaxPoints:100>";
+  const book = `OrgDefinedId,Username,Last Name,First Name,Email,${column},End-of-Line Indicator\n#7,#ada,Lee,Ada,a@x.edu,,#\n`;
+  const grade = { ...worth("ada", 100), adjustments: [{ kind: "add" as const, points: 5, reason: "x" }] };
+  const { csv, notes } = fillGradebook(book, [grade], { gradebookColumn: column });
+  expect(csv).toBe(`OrgDefinedId,Username,${column},End-of-Line Indicator\n#7,#ada,105,#\n`);
+  expect(notes).toEqual([expect.stringContaining("Can Exceed")]);
 });

@@ -1,243 +1,262 @@
-/** Fills in one column of a gradebook that a platform exported, so that it can be imported again. */
-import type { Grade } from "../result";
-import { fullLabelOf } from "../roster/match/match";
+/** Fills in a gradebook that a platform exported, so that it can be imported again. The table says whose each row is. */
+import { counted } from "../../base/text/counted";
+import { currentCourse } from "../../course/course";
+import { hasTotal, noGradeWords, type Grade } from "../result";
+import type { Gradebook, GradebookEntry } from "../roster/gradebook-rows";
+import { fullLabelOf, labelOf } from "../roster/match/match";
+import { mayBeOne } from "../roster/match/spellings";
 import { IDENTITY } from "../roster/table/columns";
 import { csvText } from "../roster/table/csv";
 import { inQuotes, type Row } from "../roster/table/sheet";
-import { listOf, type Column, type TableSource, type Table } from "../roster/table/table";
-import { sheetLines, sheetOf } from "../sheet";
-import { columnsBeside, columnToFill, ColumnPoints } from "./gradebook-column";
-import { withSheet, Worksheet } from "./gradebook-moodle";
-import {
-  assign,
-  openGradebook,
-  servesAsRoster,
-  teamNotes,
-  whyNoGrade,
-  type GradebookEntry,
-} from "./gradebook-students";
-import { LabNames } from "../roster/table/lab-columns";
-import { currentCourse } from "../../course/course";
-import { labNames } from "../../course/registry";
-import { labsIn } from "../../course/choose-tests";
-import { updatedPlacements, withdrawnPoints, type Placement, type PlacementOptions } from "./gradebook-placements";
-import { counted } from "../../base/text/counted";
+import { listOf, type Column } from "../roster/table/table";
+import { sheetOf } from "../sheet";
+import type { OlderRecords } from "../students/convert";
+import { signatureOf } from "../students/join";
+import { gradeFinder, isByHand, pointsOfBoth, UNPUBLISHED } from "../students/published";
+import { labelOfRow, rowsBySubmission, type StudentRow } from "../students/table";
+import { Cells, NO_CHANGE, type CellChange } from "./gradebook-cells";
+import { columnsBeside, numberIn } from "./gradebook-column";
+import { generalAdjustments, sheetFor, singleColumn, targetsIn } from "./gradebook-targets";
 
-export { studentsIn } from "./gradebook-students";
-
-export interface GradebookOptions extends PlacementOptions {
+export interface GradebookOptions {
+  /** The graded lab parts. */
+  parts: readonly string[];
   /** The column to fill. A Canvas column can be specified by either its name or its number. */
   gradebookColumn?: string | undefined;
   /** Whether the grades are scaled to the column's maximum. By default, the course's `defaults` decide. */
   isScaled?: boolean | undefined;
+  /** True if there is a late penalty. */
+  chargesLateness?: boolean | undefined;
 }
 
 export interface FilledGradebook {
+  /** The file to import. It has only the rows with a new or an emptied cell. */
   csv: string;
-  /** Messages that report which parts of the file were used and which were ignored. */
-  summary: string[];
-  /** Sentences for the instructor, such as who wasn't found, and which cells were replaced or left unchanged. */
+  /** The same with all rows, and with all that identifies a student. A later command can fill it in again. */
+  whole: string;
+  /** Sentences for the instructor, such as who was left out, and which cells were replaced. */
   notes: string[];
-  guesses: string[];
+  /** A sentence for each cell that differs from the one written last. */
+  changes: string[];
+  /** The headers of the columns that were filled in. */
+  columns: string[];
   /** The number of grades written. A team's grade counts once. */
   filled: number;
   isForMoodle: boolean;
-  placements: Placement[];
+  /** The table, with what is now published. */
+  students: StudentRow[];
 }
 
-/** The column to fill, and what the gradebook says about it. */
-interface TargetColumn {
-  table: Table;
-  column: Column;
-  points: ColumnPoints;
-  worksheet: Worksheet | undefined;
-  isPartial: boolean;
+interface GradedClass {
+  grades: readonly Grade[];
+  students: readonly StudentRow[];
 }
 
-interface FilledRow {
+/** A student, and what happens to each of her cells. */
+interface Decision {
+  student: StudentRow;
   entry: GradebookEntry;
-  row: Row;
-  /** The new texts, by the index of their column. Empty if the row is unchanged. */
-  texts: ReadonlyMap<number, string>;
-  notes: string[];
+  /** Absent if none counts for her. */
+  grade: Grade | undefined;
+  changes: (CellChange & { row: Row; column: Column })[];
+}
+
+/** @throws TableError */
+function cellsIn(book: Gradebook, options: GradebookOptions): Cells[] {
+  const { parts, gradebookColumn, isScaled = currentCourse().routesAgree } = options;
+  return targetsIn(book, parts, gradebookColumn).map((target) => new Cells(book, target, isScaled));
+}
+
+/** Checks that a gradebook can be filled in. @returns which columns are used and which ignored @throws TableError */
+export function summaryOf(book: Gradebook, options: GradebookOptions): string[] {
+  const { table, student } = book;
+  const identity = [...IDENTITY, "team" as const, "submission" as const].flatMap((each) => table.columnsOf(each));
+  const filled = cellsIn(book, options).flatMap(({ target, worksheet }) => [
+    target.column,
+    ...(worksheet?.columns ?? []),
+  ]);
+  return table.summary([...(student ? [student] : []), ...identity, ...filled, ...table.columnsOf("most")]);
+}
+
+/** @throws TableError */
+export function fillGradebook(book: Gradebook, graded: GradedClass, options: GradebookOptions): FilledGradebook {
+  const all = cellsIn(book, options);
+  const decisions = decisionsFor(book, all, graded, options);
+  const written = decisions.filter(({ changes }) => changes.some(({ texts }) => texts.size > 0));
+  const published = new Map(written.map((each) => [each.student, withCells(each)]));
+  const [first] = graded.grades;
+  return {
+    csv: csvWith(book, columnsToWrite(book, all, { isForImport: true }), written, written),
+    whole: csvWith(book, columnsToWrite(book, all, { isForImport: false }), written, decisions),
+    notes: [
+      ...all.flatMap(({ points, target }) => (first ? points.notesFor(sheetFor(first, target.parts).sheet) : [])),
+      ...new Set(decisions.flatMap(({ changes }) => changes.flatMap(({ notes }) => notes))),
+      ...written.flatMap((each) => [...teamNotes(each), ...adjustmentNotes(each, all)]),
+      ...outdatedNotes(written.filter(({ entry }) => entry.rows.some((row) => all[0].worksheet?.seemsOutdated(row)))),
+      ...strayNotes(graded),
+      ...all.flatMap(({ target }) => target.notes),
+    ],
+    changes: [...published].flatMap(([was, is]) => changesOf(was, is)),
+    columns: all.map(({ target }) => target.column.name),
+    filled: new Set(written.flatMap(({ grade }) => grade ?? [])).size,
+    isForMoodle: all[0].worksheet !== undefined,
+    students: graded.students.map((row) => published.get(row) ?? row),
+  };
+}
+
+function decisionsFor(
+  { entries }: Gradebook,
+  all: readonly Cells[],
+  { grades, students }: GradedClass,
+  { chargesLateness = false }: GradebookOptions,
+): Decision[] {
+  const listed = students.filter(({ listedBy }) => listedBy.includes("gradebook"));
+  const rows = new Map(listed.map((row) => [signatureOf(row.gradebook!), row]));
+  const needsRoster = chargesLateness && students.some(({ listedBy }) => listedBy.includes("roster"));
+  const gradeOf = gradeFinder(grades);
+  return entries.map((entry) => {
+    const student = rows.get(signatureOf(entry.person))!;
+    const found = gradeOf(student);
+    const why = whyNoGrade(student, found, needsRoster);
+    const grade = why === undefined ? found : undefined;
+    const label = labelOf(entry.person);
+    // Another shard decides about a student whose submission it has.
+    const isElsewhere = found === undefined && student.submissions.length === 1 && !student.isWaiting;
+    const changeOf = (cells: Cells, row: Row): CellChange => {
+      if (isElsewhere) return NO_CHANGE;
+      if (grade !== undefined) return cells.filled(label, row, grade);
+      return cells.isWithdrawn(row, student)
+        ? cells.emptied(fullLabelOf(entry.person), row)
+        : cells.left(label, row, why!);
+    };
+    const changes = entry.rows.flatMap((row) =>
+      all.map((cells) => ({ ...changeOf(cells, row), row, column: cells.target.column })),
+    );
+    return { student, entry, grade, changes };
+  });
 }
 
 /**
- * Fills in the assignment's column and Moodle's feedback, and drops the other assignments. It also drops any title
- * rows above the header, because no platform imports them.
+ * Returns why no grade counts for a student, as a clause that follows the name, or undefined if one does.
  *
- * @throws TableError
+ * @param needsRoster whether only the roster knows who was late
  */
-export function fillGradebook(
-  exported: TableSource,
-  grades: readonly Grade[],
-  options: GradebookOptions = {},
-): FilledGradebook {
-  const { gradebookColumn, isPartial = false, isScaled = currentCourse().routesAgree } = options;
-  const { table, student, entries } = openGradebook(exported, options);
-  const column = columnToFill(table, gradebookColumn, student);
-  const worksheet = Worksheet.in(table, column, student);
-  const points = new ColumnPoints(table, column, worksheet?.maximum ?? table.columnsOf("most").at(0), isScaled);
-  const target = { table, column, points, worksheet, isPartial };
-  const { strays, guesses } = assign(grades, entries, options);
-  const placements = updatedPlacements(grades, entries, points, options);
-  const fill = (entry: GradebookEntry, row: Row) => {
-    const lost = whyNoGrade(entry) === undefined ? [] : withdrawnPoints(entry, placements);
-    const isNewlyLost = lost.length > withdrawnPoints(entry, options.placements).length;
-    // Any other value was entered on the platform, and stays.
-    const isLost = lost.includes(points.earlierAt(row)) || (isNewlyLost && table.peek(row, column) === "");
-    return isLost ? emptiedRow(entry, row, target) : filledRow(entry, row, target);
-  };
-  const rows = entries.flatMap((entry) => entry.rows.map((row) => ({ entry, row, ...fill(entry, row) })));
-  const written = rows.filter(({ texts }) => texts.size > 0);
-  const identity = student
-    ? [student]
-    : [...IDENTITY, "team" as const, "submission" as const].flatMap((each) => table.columnsOf(each));
-  return {
-    csv: csvWith(table, columnsToWrite(target, student, servesAsRoster(entries, options)), written),
-    summary: table.summary([...identity, column, ...table.columnsOf("most"), ...(worksheet?.columns ?? [])]),
-    notes: [
-      ...grades.slice(0, 1).flatMap((grade) => points.notesFor(sheetOf(grade))),
-      ...rows.flatMap(({ notes }) => notes),
-      ...outdatedNotes(written.filter(({ row }) => worksheet?.seemsOutdated(row)).map(({ entry }) => entry)),
-      ...strays.map(({ submission }) => `The submission ${submission} matches no student in the gradebook.`),
-      ...grades.slice(0, 1).flatMap((grade) => otherLabNotes(column, grade)),
-    ],
-    guesses,
-    placements,
-    isForMoodle: worksheet !== undefined,
-    filled: new Set(written.filter(({ entry }) => !whyNoGrade(entry)).map(({ entry }) => entry.grades[0])).size,
-  };
+function whyNoGrade(student: StudentRow, grade: Grade | undefined, needsRoster: boolean): string | undefined {
+  const { submissions, isWaiting, listedBy } = student;
+  const count = submissions.length === 2 ? "two" : submissions.length;
+  if (submissions.length > 1) return `has ${count} submissions, ${listOf(submissions.map(({ name }) => name))}`;
+  if (isWaiting) return "may have made a submission that you haven't matched";
+  if (grade === undefined) return "has no submission";
+  if (sheetOf(grade).certainty !== "final") return `has ${noGradeWords(grade)}`;
+  const isUntimed = needsRoster && !listedBy.includes("roster") && (grade.times ?? grade.lateness?.days) === undefined;
+  return isUntimed ? "isn't on the roster and may have been late" : undefined;
 }
 
-interface StudentCell {
-  label: string;
-  text: string;
+function withCells({ student, grade, changes }: Decision): StudentRow {
+  const was = student.published ?? UNPUBLISHED;
+  const written = changes.filter(({ texts }) => texts.size > 0);
+  const cells = Object.fromEntries(written.map(({ column, texts }) => [column.name, texts.get(column.index)!]));
+  const state = grade && isByHand(grade) ? ("by hand" as const) : ("tested" as const);
+  const added = written.flatMap(({ value }) => (value === undefined ? [] : [{ value, state }]));
+  return { ...student, published: { ...was, cells, points: pointsOfBoth(added, was.points) } };
 }
 
-/** Returns the name of the assignment's column, and its cells by each student's key. @throws TableError */
-export function cellsIn(
-  source: TableSource,
-  options: GradebookOptions,
-): { name: string; cells: Map<string, StudentCell> } {
-  const { table, student, entries } = openGradebook(source, options);
-  const column = columnToFill(table, options.gradebookColumn, student);
-  const cells = new Map(
-    entries.map((entry) => [entry.key, { label: fullLabelOf(entry), text: table.peek(entry.rows[0], column) }]),
-  );
-  return { name: column.name, cells };
+function changesOf(was: StudentRow, is: StudentRow): string[] {
+  const before = new Map(Object.entries(was.published?.cells ?? {}));
+  const cells = Object.entries(is.published!.cells);
+  return cells.flatMap(([column, text]) => {
+    const old = before.get(column) ?? (cells.length === 1 && before.size === 1 ? [...before.values()][0] : "");
+    // A platform exports 30 as 30.00.
+    if (old === text || numberIn(old) === numberIn(text)) return [];
+    const place = cells.length > 1 ? ` in ${inQuotes(column)}` : "";
+    return `The cell of ${labelOfRow(is)}${place} was ${old || "empty"}, and is now ${text || "empty"}.`;
+  });
 }
 
-function emptiedRow(entry: GradebookEntry, row: Row, target: TargetColumn): Pick<FilledRow, "texts" | "notes"> {
-  const { column, worksheet } = target;
-  const texts = new Map([[column.index, ""]]);
-  const feedback = worksheet?.feedback?.index;
-  if (feedback !== undefined) texts.set(feedback, withSheet(row.cells.at(feedback)?.text ?? "", []));
-  const note = `${fullLabelOf(entry)} no longer has a grade, so the cell is now empty. If you imported the old one, remove it on the platform. To give this student points, such as those that it replaced, use adjustments.csv.`;
-  return { texts, notes: [note] };
-}
-
-/** Warns about a column that names only other lab parts. It is no error, because a course may number its labs anew. */
-function otherLabNotes(column: Column, { labs }: Grade): string[] {
-  const graded = labsIn(labs);
-  const names = new LabNames({ graded, all: labNames() });
-  if (!names.isSpecial(column) || names.isForGraded(column)) return [];
+/** Canvas names a team's files after the team and one member, so only that member can be matched. */
+function teamNotes({ entry: { person }, grade }: Decision): string[] {
+  const suffix = `_${person.canvasId}`;
+  if (person.canvasId === "" || !grade?.submission.endsWith(suffix) || (grade.students?.length ?? 0) > 1) return [];
+  if (mayBeOne(person.name, grade.submission.slice(0, -suffix.length))) return [];
   return [
-    `These grades are for Lab ${graded.join(", ").toUpperCase()}. Check that ${inQuotes(column.name)} is the right column before you import them.`,
+    `Only ${person.name} gets the grade for ${grade.submission}. For a team, use a --roster with a "team" column.`,
   ];
 }
 
-function filledRow(entry: GradebookEntry, row: Row, target: TargetColumn): Pick<FilledRow, "texts" | "notes"> {
-  const { column, points, worksheet } = target;
-  const { label, grades } = entry;
-  const left = whyLeft(entry, row, target);
-  if (left !== undefined) {
-    const kept = points.earlierAt(row);
-    return { texts: new Map(), notes: [kept > 0 ? `${left} It still has ${counted(kept, "point")}.` : left] };
-  }
-  const sheet = sheetOf(grades[0]);
-  const value = points.valueAt(row, sheet);
-  const maximum = points.maximumAt(row) ?? sheet.points;
-  const texts = new Map([[column.index, points.formatPoints(value)]]);
-  // Moodle would still import the feedback, which would then contradict the grade.
-  if (worksheet?.maximum !== undefined && value > maximum) {
-    const note = `Moodle will skip ${label}, because ${value} is above the maximum of ${maximum}. Lower the total in adjustments.csv, or enter the grade by hand.`;
-    return { texts, notes: [note] };
-  }
-  if (worksheet?.feedback !== undefined) {
-    const { index } = worksheet.feedback;
-    const scaled = value === sheet.earned ? [] : [`In this gradebook: ${value} of ${maximum} points`];
-    texts.set(index, withSheet(row.cells.at(index)?.text ?? "", [...sheetLines(grades[0], sheet), ...scaled]));
-  }
-  return { texts, notes: [...changeNotes(label, row, value, target), ...teamNotes(entry)] };
+function adjustmentNotes({ entry, grade }: Decision, all: readonly Cells[]): string[] {
+  if (grade === undefined || generalAdjustments(grade).length === 0) return [];
+  if (all[0].target.parts.length >= grade.labs.length) return [];
+  return [
+    `The lab parts share the adjustment of ${labelOf(entry.person)}, in proportion to their points. To add points to one part, name it in a column "lab" of adjustments.csv.`,
+  ];
 }
 
-/** Returns a sentence if a new value replaces an earlier grade, or if it may fail to. */
-function changeNotes(label: string, row: Row, value: number, target: TargetColumn): string[] {
-  const { table, column, points, worksheet } = target;
-  const earlier = points.earlierAt(row);
-  const text = table.peek(row, column);
-  const isEmpty = ["", "-"].includes(text);
-  if (earlier === value) return [];
-  // Newer versions of mod/assign/feedback/offline take a 0 for an empty cell.
-  if (worksheet !== undefined && value === 0)
-    return [
-      `Moodle may skip ${label}, because the grade is 0. Enter it by hand${isEmpty ? "" : `, or the grade stays ${text}`}.`,
-    ];
-  const change = value < earlier ? "lowered to" : "replaced by";
-  return isEmpty ? [] : [`${label} had ${text}, which is ${change} ${points.formatPoints(value)}.`];
-}
-
-/** Returns why a student's cell stays unchanged, or undefined if it gets a grade. */
-function whyLeft(entry: GradebookEntry, row: Row, target: TargetColumn): string | undefined {
-  const why = whyNoGrade(entry) ?? whyRefused(entry.grades[0], row, target);
-  const where = target.isPartial && entry.grades.length === 0 ? " in this folder" : "";
-  if (why !== undefined) return `${entry.label} ${why}${where}, so the cell is unchanged.`;
-  if (!entry.isUntimed) return undefined;
-  const advice = `Match ${inQuotes(entry.grades[0].submission)} to a student on the roster.`;
-  return `${entry.label} may have been late, so the cell is unchanged. ${advice}`;
-}
-
-/** Returns why the platform takes no grade for a student, as a clause that follows the name. */
-function whyRefused(grade: Grade, row: Row, { table, column, worksheet }: TargetColumn): string | undefined {
-  const text = table.peek(row, column).toUpperCase();
-  if (["EX", "EXCUSED", "EXEMPT"].includes(text)) return "is excused";
-  if (text === "N/A" && worksheet === undefined)
-    return "would be skipped on import, because the assignment is unassigned or still anonymous (N/A)";
-  if (worksheet?.isLocked(row)) return "has a grade that is locked or overridden in Moodle";
-  const { earned, points } = sheetOf(grade);
-  if (worksheet?.isOnScale(row, String(earned), points) === false)
-    return `has ${earned} of ${points} points, which isn't on the assignment's scale in Moodle`;
-  return undefined;
-}
-
-function outdatedNotes(entries: readonly GradebookEntry[]): string[] {
-  if (entries.length === 0) return [];
-  const names = listOf(entries.map(({ label }) => label));
+function outdatedNotes(decisions: readonly Decision[]): string[] {
+  if (decisions.length === 0) return [];
+  const names = listOf(decisions.map(({ entry }) => labelOf(entry.person)));
   return [
     `Moodle will skip ${names}, because it can't read the translated date of their last grade. When you upload the file, allow it to update records that were modified more recently.`,
   ];
 }
 
-function columnsToWrite(
-  { table, column, worksheet }: TargetColumn,
-  student: Column | undefined,
-  isRoster: boolean,
-): readonly Column[] {
+/** Returns a sentence for each grade that reaches no cell, because the gradebook lacks its student. */
+function strayNotes({ grades, students }: GradedClass): string[] {
+  const owners = rowsBySubmission(students);
+  const gradeOf = gradeFinder(grades);
+  const strays = grades.filter((grade) => !grade.isAbsent && hasTotal(grade) && !owners.has(grade.submission));
+  const missing = students.filter((row) => !row.listedBy.includes("gradebook") && gradeOf(row) !== undefined);
+  const advice = "If a row is theirs, add --match SUBMISSION=LOGIN with its login, or put that login on the roster.";
+  return [
+    ...strays.map(({ submission }) => `The submission ${submission} matches no student in the gradebook.`),
+    ...(missing.length === 0
+      ? []
+      : [
+          `${counted(missing.length, "student has", "students have")} no row: ${listOf(missing.map(labelOfRow))}. ${advice}`,
+        ]),
+  ];
+}
+
+function columnsToWrite(book: Gradebook, all: readonly Cells[], purpose: { isForImport: boolean }): readonly Column[] {
+  const { table, student } = book;
+  const [{ target, worksheet }] = all;
   // Moodle's worksheet and GitHub Classroom's export have only one assignment.
   const isWorksheet = worksheet !== undefined && worksheet.columns.length > 0;
-  if (isWorksheet || (column.meaning === "grade" && table.columnsOf("most").length === 1)) return table.columns;
-  const kept = new Set([column, student, ...columnsBeside(table, column, isRoster)]);
+  if (isWorksheet || (target.column.meaning === "grade" && table.columnsOf("most").length === 1)) return table.columns;
+  const filled = all.map((cells) => cells.target.column);
+  const kept = new Set([...filled, ...columnsBeside(table, target.column, student, purpose)]);
   return table.columns.filter((each) => kept.has(each));
 }
 
-function csvWith(table: Table, columns: readonly Column[], written: readonly FilledRow[]): string {
-  const texts = new Map(written.map((each) => [each.row, each.texts]));
-  const rows = table.sheet.rows.filter(({ number }) => number >= table.header.number);
+/** Writes the header, Canvas's rows about the assignments, and these students. No platform imports a title row. */
+function csvWith(
+  { table, entries }: Gradebook,
+  columns: readonly Column[],
+  written: readonly Decision[],
+  listed: readonly Decision[],
+): string {
+  const texts = new Map<Row, Map<number, string>>();
+  for (const { row, texts: own } of written.flatMap(({ changes }) => changes))
+    texts.set(row, new Map([...(texts.get(row) ?? []), ...own]));
+  const handles = [...table.columnsOf("id"), ...table.columnsOf("login")];
+  const ofStudents = new Set(entries.flatMap(({ rows }) => rows));
+  const kept = new Set(listed.flatMap(({ entry }) => entry.rows));
+  const isKept = (row: Row): boolean =>
+    ofStudents.has(row) ? kept.has(row) : handles.every((column) => table.peek(row, column) === "");
   const cellsOf = (row: Row) =>
     columns.map(({ index }) => {
       const { text, quoted } = row.cells.at(index) ?? { text: "", quoted: false };
       return { text: texts.get(row)?.get(index) ?? text, quoted };
     });
-  return csvText(rows.map(cellsOf), table.sheet.layout);
+  return csvText([table.header, ...table.rows.filter(isKept)].map(cellsOf), table.sheet.layout);
+}
+
+/** Returns each student's cell in a gradebook that an older version filled in. @throws TableError */
+export function lastCellsIn({ table, entries }: Gradebook, wanted: string | undefined): OlderRecords["written"] {
+  const column = singleColumn(table, wanted);
+  return new Map(
+    entries.map((entry) => {
+      const text = column === undefined ? "" : table.peek(entry.rows[0], column);
+      return [entry, { column: column?.name ?? "", text, value: numberIn(text) }];
+    }),
+  );
 }

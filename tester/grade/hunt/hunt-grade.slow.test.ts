@@ -118,6 +118,8 @@ describe("points", () => {
 test("a submission's owner is found by name, number or login", () => {
   const bob = { ...EXERCISE, student: { name: "Bob B", id: "7", login: "bb1", section: "" }, folder: "bb1" };
   const key = { format: "raftlab/hunt/1" as const, lab: "2a", salt: "", exercises: [EXERCISE, bob] };
-  const found = ["ada", "bbob", "bb1", "7", "eve"].map((name) => exerciseOf(name, key, rosterOf(key))?.folder);
+  const found = ["ada", "bbob", "bb1", "7", "eve"].map(
+    (name) => exerciseOf(rosterOf(key).ownersOf(name), key, rosterOf(key))?.folder,
+  );
   expect(found).toEqual(["ada", "bb1", "bb1", "bb1", undefined]);
 });

@@ -20,7 +20,8 @@ import { earnedBySeeds } from "../../score/test-score";
 import type { PartRules } from "../../score/rules";
 import type { Candidate } from "../candidate/candidate";
 import type { HandedIn } from "../intake/handed-in";
-import type { Roster } from "../roster/roster";
+import type { Enrollment, Roster } from "../roster/roster";
+import { matchOf } from "../roster/match/owners";
 
 export const HUNT_POINTS = { fix: 70, rule: 30 } as const;
 
@@ -151,18 +152,27 @@ export interface Hunt {
   /** A hash that identifies the answer key. */
   id: string;
   /** Turns the results of the tests into the hunt's grades. */
-  judged: (tested: readonly Grade[], candidates: readonly Candidate[], held: readonly HandedIn[]) => readonly Grade[];
+  judged: (
+    tested: readonly Grade[],
+    candidates: readonly Candidate[],
+    held: readonly HandedIn[],
+    table?: Enrollment,
+  ) => readonly Grade[];
 }
 
 /** @param file the hunt's key @throws UsageError */
 export function huntFrom(file: string): Hunt {
   const key = huntKeyIn(file);
   const roster = rosterOf(key);
-  const judged: Hunt["judged"] = (tested, candidates, held) => {
+  const judged: Hunt["judged"] = (tested, candidates, held, table = roster) => {
     const authors = indexBy(held, "name");
     const copies = indexBy(candidates, "name");
     return tested.map((grade) => {
-      const exercise = exerciseOf(grade.submission, key, roster, authors.get(grade.submission));
+      const exercise = exerciseOf(
+        matchOf(table.directory, grade.submission, authors.get(grade.submission)).owners,
+        key,
+        roster,
+      );
       return huntGrade(grade, exercise, copies.get(grade.submission)!.impl);
     });
   };

@@ -8,10 +8,11 @@ import { typedText } from "../../base/typed-path";
 import { UsageError } from "../../base/usage-error";
 import { stringify } from "csv-stringify/sync";
 import * as z from "zod";
-import type { AuthorInfo } from "../intake/author-info";
 import { Roster } from "../roster/roster";
 import { STUDENT_COLUMNS, studentSchema, type Student } from "../student";
 import { objectionIn } from "../result";
+import type { KnownStudent } from "../roster/match/directory";
+import { sameStudent } from "../roster/match/same-student";
 
 const exerciseSchema = z.strictObject({
   student: studentSchema,
@@ -55,18 +56,14 @@ export function rosterOf({ exercises }: Pick<HuntKey, "exercises">): Roster {
   );
 }
 
-/**
- * Returns the exercise assigned to the submission's author, or undefined if the submission doesn't have exactly one
- * author.
- */
+/** Returns the exercise assigned to a submission's author, or undefined unless it has exactly one. */
 export function exerciseOf(
-  submission: string,
+  authors: readonly KnownStudent[],
   { exercises }: HuntKey,
   roster: Roster,
-  authorInfo?: AuthorInfo,
 ): Exercise | undefined {
-  const [owner, ...others] = roster.ownersOf(submission, authorInfo);
-  if (owner === undefined || others.length > 0) return undefined;
+  const owner = authors.length === 1 ? sameStudent(roster.directory, authors[0]).owners.at(0) : undefined;
+  if (owner === undefined) return undefined;
   const isOwner = ({ name, id, login }: Student): boolean =>
     name === owner.name && id === owner.id && login === owner.login;
   return exercises.find(({ student }) => isOwner(student));

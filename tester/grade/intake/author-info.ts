@@ -6,15 +6,6 @@ import { groupBy } from "../../base/group-by";
 /** A field is empty if the platform doesn't provide it. */
 export type Submitter = Pick<Student, "name" | "id" | "login">;
 
-export interface InGradebook {
-  /**
-   * The gradebook's students whom `--gradebook-match` names, or else the one whose id or login is in the submission's
-   * name.
-   */
-  students: readonly Submitter[];
-  isConfirmed: boolean;
-}
-
 export interface AuthorInfo {
   /** The platform that named the submission. */
   platform?: PlatformName["platform"] | undefined;
@@ -22,7 +13,6 @@ export interface AuthorInfo {
   author?: string | undefined;
   /** The authors, as Gradescope lists them. */
   submitters?: readonly Submitter[] | undefined;
-  inGradebook?: InGradebook | undefined;
   /** The prefix that most submission names share, which is probably the assignment's name. */
   start?: string | undefined;
   /** The student whom the instructor named with --match. "" means no one. */

@@ -18,7 +18,7 @@ import { byEntry } from "./ledger";
 import type { LedgerRow } from "../result";
 import type { OpenKind } from "../candidate/candidate";
 import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
-import { type Listener, tellList } from "../listener";
+import { type Listener, tellList, warning } from "../listener";
 
 export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs"> {
   /** The submission's name, without an archive's extension. */
@@ -55,9 +55,9 @@ export function handedIn(download: Download, { roster, protocol }: IntakeOptions
   );
   const owners = groupBy(
     entries.filter(({ dismissal }) => dismissal === undefined),
-    ({ owner }) => owner,
+    (entry) => accountOf(entry, roster),
   );
-  const start = sharedStart([...owners.keys()]);
+  const start = sharedStart([...owners.values()].map(([{ owner }]) => owner));
   const submissions: HandedIn[] = [];
   for (const own of owners.values()) {
     const choice = chooseAttempt(own, protocol);
@@ -70,13 +70,21 @@ export function handedIn(download: Download, { roster, protocol }: IntakeOptions
   return { submissions: submissions.sort(byName), rows: rows.sort(byEntry) };
 }
 
+/** Returns who uploaded an entry. Canvas's files keep a student's number if her name changes. */
+function accountOf({ owner, platform }: DownloadEntry, roster: IntakeOptions["roster"]): string | KnownStudent {
+  const number = platform === "Canvas" && !owner.startsWith("anon_") ? owner.slice(owner.lastIndexOf("_") + 1) : "";
+  const holders = roster?.byCanvasId(number) ?? [];
+  return holders.length === 1 ? holders[0] : owner;
+}
+
 /** Whether a folder from Gradescope is missing from its metadata, so that its author is unknown. */
 export function isUnlisted({ name }: HandedIn): boolean {
   return isExportedName(name);
 }
 
 function submissionOf({ attempt: { entries, path }, open, openKind }: ChosenAttempt, start: string): HandedIn {
-  const [{ name: entry, owner, attempt, isWhole, submittedAtMs, datesMs, submitters, platform, author }] = entries;
+  const { owner } = entries.at(-1)!;
+  const [{ name: entry, attempt, isWhole, submittedAtMs, datesMs, submitters, platform, author }] = entries;
   // A dated folder or archive keeps its own name, which saved matches and adjustments may use.
   const name = attempt !== undefined && isWhole ? withoutArchiveEnding(entry) : (attempt ?? owner);
   const isLate = entries.some((each) => each.isLate && !isLooseDocument(each));
@@ -103,14 +111,14 @@ export function tellLeftOut({ rows, submissions }: Inventory, listener: Listener
   const entries = (wanted: LedgerRow["state"]): string =>
     someNames(rows.filter(({ entry, state }) => state === wanted && !isHousekeeping(entry)).map(({ entry }) => entry));
   tellList(
-    listener.note,
+    warning(listener).note,
     "These entries were ignored, because they have no uploaded code",
     entries("not a submission"),
   );
   tellList(listener.note, "These entries were replaced by a newer or identical attempt", entries("replaced"));
   const unlisted = someNames(submissions.filter(isUnlisted).map(({ name }) => name));
   tellList(
-    listener.note,
+    warning(listener).note,
     `These submissions have no entry in ${METADATA_FILE}, so their authors are unknown`,
     unlisted,
   );

@@ -3,7 +3,7 @@ import { basename } from "node:path";
 import { showName } from "../../submission/file-name";
 import type { Listener } from "../listener";
 import { isAssignmentName, matchOf } from "../roster/match/owners";
-import type { Enrolled, Roster } from "../roster/roster";
+import type { Enrolled, Enrollment } from "../roster/roster";
 import { studentKey } from "../student";
 import { Teams } from "../roster/teams";
 import type { Submitter } from "./author-info";
@@ -51,7 +51,7 @@ class InnerDownloads {
 
   constructor(
     private readonly all: readonly HandedIn[],
-    private readonly roster: Roster | undefined,
+    private readonly roster: Enrollment | undefined,
   ) {
     this.teams = new Teams(roster, all);
   }
@@ -84,8 +84,8 @@ class InnerDownloads {
   }
 
   hasAuthor(entry: HandedIn): boolean {
-    const { platform, submitters, confirmed, inGradebook } = entry;
-    return (platform ?? submitters ?? confirmed ?? inGradebook ?? this.ownersOf(entry).at(0)) !== undefined;
+    const { platform, submitters, confirmed } = entry;
+    return (platform ?? submitters ?? confirmed ?? this.ownersOf(entry).at(0)) !== undefined;
   }
 
   /** An entry with a known author is never a download. */
@@ -118,7 +118,11 @@ class InnerDownloads {
 }
 
 /** Opens each inner download, and withholds the grades of its students. It only reports what may be one. */
-export function innerDownloadsIn(all: readonly HandedIn[], roster: Roster | undefined, listener: Listener): Unclaimed {
+export function innerDownloadsIn(
+  all: readonly HandedIn[],
+  roster: Enrollment | undefined,
+  listener: Listener,
+): Unclaimed {
   const found: Unclaimed = { submissions: new Map(), students: new Map() };
   const downloads = new InnerDownloads(all, roster);
   for (const each of all) {

@@ -3,7 +3,7 @@ import { few } from "../../base/text/few";
 import { showName } from "../../submission/file-name";
 import { labelOf, shellWord } from "../roster/match/match";
 import { matchOf } from "../roster/match/owners";
-import type { Enrolled, Roster } from "../roster/roster";
+import type { Enrolled, Enrollment } from "../roster/roster";
 import { studentKey } from "../student";
 import { Teams } from "../roster/teams";
 import { isUnlisted, type HandedIn } from "./handed-in";
@@ -27,18 +27,13 @@ function question(name: string, students: readonly Enrolled[]): string {
   return `${showName(name)} may belong to ${who}. To settle this, add --match ${shellWord(`${name}=STUDENT`)} (empty for nobody), and keep one submission per student.`;
 }
 
-/** @param isInGradebook whether the gradebook identifies the author, who then needn't be on the roster */
-export function unclaimedIn(
-  all: readonly HandedIn[],
-  roster: Roster | undefined,
-  isInGradebook: (submission: HandedIn) => boolean,
-): Unclaimed {
+export function unclaimedIn(all: readonly HandedIn[], roster: Enrollment | undefined): Unclaimed {
   const found: Unclaimed = { submissions: new Map(), students: new Map() };
   if (roster === undefined) return found;
   const teams = new Teams(roster, all);
   const owned = new Map<Enrolled, HandedIn[]>(roster.students.map((student) => [student, []]));
   for (const each of all) for (const owner of teams.ownershipOf(each).owners) owned.get(owner)!.push(each);
-  const absent = roster.students.filter((student) => owned.get(student)!.length === 0);
+  const absent = roster.students.filter((student) => owned.get(student)!.length === 0 && !student.isOffRoster);
   for (const each of all.filter(({ confirmed }) => confirmed === undefined)) {
     const { owners } = teams.ownershipOf(each);
     const isPossible = (student: Enrolled): boolean =>
@@ -51,7 +46,7 @@ export function unclaimedIn(
     if (possible.length === 0) continue;
     const reason = question(each.name, possible);
     for (const student of possible) found.students.set(studentKey(student), reason);
-    if (owners.length > 0 || isInGradebook(each)) continue;
+    if (owners.length > 0) continue;
     for (const { name } of [each, ...possible.flatMap((student) => owned.get(student)!)])
       found.submissions.set(name, reason);
   }

@@ -51,7 +51,7 @@ export function classPage(
   // A small class gets no histograms, so the table of submissions moves up to take their place.
   const [distribution, reference] = points[2] === "" ? [submissions, points] : [points, submissions];
   const all: Listed[] = [
-    ["attention", "Attention", grades.length === 0 ? "" : attentionSection(grades, named)],
+    ["attention", "Attention", grades.length === 0 ? "" : attentionSection(grades, named, facts)],
     distribution,
     ["causes", "Mistakes", causesSection(clusters, { grades, implOf })],
     ["tests", "Tests", testsSection(tests)],

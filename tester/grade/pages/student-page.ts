@@ -12,6 +12,7 @@ import { labSection } from "./student/lab-section";
 import { lossesSection, warningsSection } from "./student/losses-section";
 import { noGradeSection } from "./student/no-grade-section";
 import { shownCorrections, totalTable } from "./student/total-table";
+import { fullLabelOf } from "../roster/match/match";
 
 interface StudentPageOptions extends Omit<FailedTestOptions, "impl" | "folder"> {
   /** The grader's copy of the files. Only the instructor's page has it. */
@@ -32,12 +33,15 @@ export function studentPage(all: Grade, options: StudentPageOptions): string {
   const isInstructor = options.impl !== undefined;
   const said = hasTotal(grade) ? `${sheet.earned} of ${sheet.points} points` : noGradeWords(grade);
   const hasResults = labs.some(({ status }) => status !== "fault");
+  const owners = (grade.students ?? []).map(fullLabelOf).filter(Boolean);
+  const names = owners.length === 0 ? [submission] : owners;
   const header = [
-    `<h1>${nameMarkup(submission)}: ${said}</h1>`,
+    `<h1>${names.map(nameMarkup).join(" and ")}: ${said}</h1>`,
     ...noGradeSection(grade, { isInstructor }),
     ...(hasResults ? [totalTable(labs, sheet)] : []),
     ...otherNotes(grade, sheet).map((note) => `<p>${isolate(note)}</p>`),
     ...timesLine(grade),
+    ...(isInstructor && owners.length > 0 ? [`<p class="faint">The submission is ${nameMarkup(submission)}.</p>`] : []),
     ...(isInstructor && grade.timeDispute ? [`<p>The time is disputed: ${escape(grade.timeDispute)}.</p>`] : []),
   ];
   const footer = [
@@ -60,7 +64,7 @@ ${main.join("\n")}
 <footer>
 ${footer.join("\n")}
 </footer>`;
-  return documentOf({ title: `${visibleName(submission)}: ${said}`, style: options.style, body });
+  return documentOf({ title: `${names.map(visibleName).join(" and ")}: ${said}`, style: options.style, body });
 }
 
 /** Returns the notes, except for those whose facts the page states in another place. */

@@ -129,7 +129,7 @@ test("a name that two students share goes to neither, and the instructor is aske
 test("the instructor is warned of a match that overrules a login, but not of one that settles a guess", () => {
   const guessesFor = (name: string) =>
     attribute([], [{ ...makeSubmission(name), confirmed: "gh2" }], { late: RULE, roster: ROSTER }).guesses;
-  expect(guessesFor("al1")).toEqual([expect.stringContaining("its id or login belongs to Ada Lovelace")]);
+  expect(guessesFor("al1")).toEqual([expect.stringContaining("is named after Ada Lovelace")]);
   expect(guessesFor("mallory")).toEqual([]);
 });
 

@@ -3,17 +3,20 @@ import { showName } from "../../submission/file-name";
 import type { HandedIn } from "../intake/handed-in";
 import type { LateRule } from "../time/deadline";
 import type { Grade } from "../result";
-import { aliasesOf } from "./match/directory";
-import { isExact, matchInWords, overruledInWords } from "./match/match";
+import type { Directory } from "./match/directory";
+import { fullLabelsOf, isExact, matchInWords } from "./match/match";
 import { matchOf } from "./match/owners";
-import type { Enrolled, Roster } from "./roster";
-import { type Student, severalSubmissionsInWords } from "../student";
+import type { Enrolled, Enrollment } from "./roster";
+import { type Student, studentKey, severalSubmissionsInWords } from "../student";
 import { NEAR_MS } from "./table/time-column";
 import { Teams, type Ownership } from "./teams";
 import { longestExtension, timesOf, timingOf } from "./timing";
 import { unusedCells } from "./unused-cells";
 import { withCircumstances } from "../sheet";
 import { indexBy } from "../../base/group-by";
+import { studentOf as listed, type Attempt } from "../students/table";
+import { inQuotes } from "./table/sheet";
+import { pageFolder } from "../pages/markup";
 
 interface Double {
   student: Student;
@@ -29,6 +32,12 @@ export interface Attributed {
   absent: Student[] | undefined;
   /** Submissions that match no student on the roster. */
   strangers: string[];
+  /** Students with a submission whom only the gradebook or an earlier grading knows. */
+  offRoster: Student[];
+  /** Each student's submissions, by her key. */
+  attempts: Map<string, Attempt[]>;
+  /** Submissions that have the same files as a teammate's. */
+  copies: string[];
   /** Submissions that may belong to these students too, if the instructor confirms it. */
   undecided: Map<string, Student[]>;
   /** Lines that describe each inexact match. */
@@ -49,7 +58,7 @@ export interface Attributed {
 /** The inputs to a grade that don't come from the tests. */
 interface CourseRecords {
   late: LateRule;
-  roster?: Roster | undefined;
+  roster?: Enrollment | undefined;
   /** The weight of each lab part in the total. A part that isn't listed is worth its own points. */
   worth?: Readonly<Record<string, number>>;
   /** The hash of each submission's files. */
@@ -66,7 +75,10 @@ export function attribute(
 ): Attributed {
   const teams = new Teams(roster, held);
   const owned = held.map((each) => ({ ...each, ...teams.ownershipOf(each) }));
-  const byStudent = submissionsByStudent(owned, hashes);
+  const daysLateOf = (each: Owned): number =>
+    timingOf(each, each.authors, longestExtension(each.owners, late), late).lateness?.days ?? 0;
+  const shares = sharesOf(owned);
+  const byStudent = new Map([...shares].map(([student, own]) => [student, counting(student, own, hashes, daysLateOf)]));
   const all = owned.map((each) => {
     const students = each.owners.filter((owner) => byStudent.get(owner)!.includes(each));
     return { ...each, students, timing: timingOf(each, students, longestExtension(each.owners, late), late) };
@@ -74,36 +86,42 @@ export function attribute(
   const byName = indexBy(all, "name");
   const submissionsOf = (student: Enrolled): typeof all =>
     byStudent.get(student)?.map(({ name }) => byName.get(name)!) ?? [];
-  const studentOf = (enrolled: Enrolled): Student => {
-    const { name, id, login, section } = enrolled;
-    const { length } = submissionsOf(enrolled);
-    const aliases = aliasesOf(enrolled);
-    return {
-      name,
-      id,
-      login,
-      section,
-      ...(aliases.length > 0 && { aliases }),
-      ...(length > 1 ? { submissions: length } : {}),
-    };
-  };
+  const studentOf = (enrolled: Enrolled): Student => listed(enrolled, submissionsOf(enrolled).length);
+  const attemptsOf = (student: Enrolled): Attempt[] =>
+    submissionsOf(student).map((each) => {
+      const others = shares.get(student)!.filter((other) => !byStudent.get(student)!.includes(other));
+      return {
+        name: each.name,
+        hash: hashes.get(each.name) ?? "",
+        time: timesOf(each.timing, late).times?.submitted,
+        matchedBy: matchedBy(student, each, roster!.directory),
+        ...(others.length > 0 && { copies: others.map(({ name }) => name) }),
+      };
+    });
+  const attempts = new Map([...byStudent.keys()].map((student) => [studentKey(student), attemptsOf(student)]));
   const namesOf = (isWanted: (each: (typeof all)[number]) => boolean): string[] =>
     all.filter(isWanted).map(({ name }) => name);
   return {
     grades: grades.map((grade) => {
-      const { students, timing, submitters } = byName.get(grade.submission)!;
+      const { students, timing, submitters, confirmed } = byName.get(grade.submission)!;
       const counted = { ...withCircumstances(grade, timing.lateness, worth), ...timesOf(timing, late) };
       return withStudents(
         {
           ...counted,
           ...(submitters && { submitters: [...submitters] }),
+          ...(confirmed === "" && { isForNobody: true as const }),
           ...(timing.dispute && { timeDispute: timing.dispute }),
         },
         students.map(studentOf),
       );
     }),
-    absent: roster?.students.filter((student) => !byStudent.has(student)).map(studentOf),
-    strangers: roster === undefined ? [] : namesOf(({ owners }) => owners.length === 0),
+    absent: roster?.students.filter((student) => !byStudent.has(student) && !student.isOffRoster).map(studentOf),
+    offRoster: [...byStudent.keys()].filter(({ isOffRoster }) => isOffRoster).map(studentOf),
+    attempts,
+    copies: [
+      ...new Set([...attempts.values()].flat().flatMap(({ name, copies }) => (copies ? [name, ...copies] : []))),
+    ].sort(),
+    strangers: roster === undefined ? [] : namesOf(({ owners, confirmed }) => owners.length === 0 && confirmed !== ""),
     undecided: new Map(
       all
         .filter(({ candidates }) => candidates.length > 0)
@@ -120,22 +138,33 @@ export function attribute(
   };
 }
 
+function sharesOf(all: readonly Owned[]): Map<Enrolled, Owned[]> {
+  const shares = new Map<Enrolled, Owned[]>();
+  for (const each of all) for (const owner of each.owners) shares.set(owner, [...(shares.get(owner) ?? []), each]);
+  return shares;
+}
+
 /**
  * If teammates hand in the same files, there is nothing to choose: authors keep their own copies, and the others get
- * the first.
+ * the one with the fewest late days.
  */
-function submissionsByStudent(all: readonly Owned[], hashes: ReadonlyMap<string, string>): Map<Enrolled, Owned[]> {
-  const byStudent = new Map<Enrolled, Owned[]>();
-  for (const each of all)
-    for (const owner of each.owners) byStudent.set(owner, [...(byStudent.get(owner) ?? []), each]);
-  for (const [student, submissions] of byStudent) {
-    // An open submission may hold newer work than its hash shows.
-    if (submissions.some(({ open }) => open !== undefined)) continue;
-    if (new Set(submissions.map(({ name }) => hashes.get(name) ?? name)).size > 1) continue;
-    const own = submissions.filter(({ authors }) => authors.includes(student));
-    byStudent.set(student, own.length > 0 ? own : submissions.slice(0, 1));
-  }
-  return byStudent;
+function counting(
+  student: Enrolled,
+  submissions: Owned[],
+  hashes: ReadonlyMap<string, string>,
+  daysLateOf: (submission: Owned) => number,
+): Owned[] {
+  // An open submission may hold newer work than its hash shows.
+  if (submissions.length === 1 || submissions.some(({ open }) => open !== undefined)) return submissions;
+  if (new Set(submissions.map(({ name }) => hashes.get(name) ?? name)).size > 1) return submissions;
+  const own = submissions.filter(({ authors }) => authors.includes(student));
+  return own.length > 0 ? own : [...submissions].sort((a, b) => daysLateOf(a) - daysLateOf(b)).slice(0, 1);
+}
+
+function matchedBy(student: Enrolled, submission: Owned, directory: Directory<Enrolled>): Attempt["matchedBy"] {
+  if (!submission.authors.includes(student)) return "teammate";
+  if (submission.confirmed !== undefined) return "match";
+  return isExact(matchOf(directory, submission.name, submission)) ? "id" : "guess";
 }
 
 function doublesIn(byStudent: ReadonlyMap<Enrolled, Owned[]>, studentOf: (each: Enrolled) => Student): Double[] {
@@ -152,13 +181,23 @@ function isRemote({ submittedAtMs }: HandedIn, { dueMs }: LateRule): boolean {
   return submittedAtMs !== undefined && dueMs !== undefined && Math.abs(submittedAtMs - dueMs) > NEAR_MS;
 }
 
-function guessesIn(held: readonly HandedIn[], { directory }: Roster): string[] {
+/** Returns the students whom a submission is named after, if a match has taken it from them. */
+export function overruledBy<T extends Enrolled>(directory: Directory<T>, submission: HandedIn): readonly T[] {
+  if (submission.confirmed === undefined) return [];
+  const own = matchOf(directory, submission.name, { ...submission, confirmed: undefined });
+  const { owners } = matchOf(directory, submission.name, submission);
+  if (own.owners.length === 0) return directory.byHandle(submission.name).filter((each) => !owners.includes(each));
+  return own.owners.some((each) => owners.includes(each)) ? [] : own.owners;
+}
+
+function guessesIn(held: readonly HandedIn[], { directory }: Enrollment): string[] {
   return held.flatMap((each) => {
     const match = matchOf(directory, each.name, each);
-    if (each.confirmed === undefined) return matchInWords(each.name, match, { directory, option: "--match" });
-    // Ignore the gradebook here, because conflicts with its ids are reported later, when the gradebook is filled in.
-    const own = matchOf(directory, each.name, { ...each, confirmed: undefined, inGradebook: undefined });
-    return overruledInWords(each.name, match.owners, isExact(own) ? own.owners : []);
+    if (each.confirmed === undefined) return matchInWords(each.name, match, directory);
+    const named = overruledBy(directory, each);
+    if (named.length === 0 || match.owners.length === 0) return [];
+    const owners = fullLabelsOf(match.owners);
+    return `${inQuotes(each.name)} is credited to ${owners}, although it is named after ${fullLabelsOf(named)}. Send ${pageFolder("students", each.name)} to ${owners}.`;
   });
 }
 

@@ -70,10 +70,11 @@ test("the command says what it read, who has two submissions, and whose time is 
   tellRoster(attribute([], held, { late, roster: rosterFrom(file, late, listener) }), listener);
   expect(said).toEqual([
     expect.stringMatching(/^Roster .+class\.csv: 1 student\.$/),
-    expect.stringContaining("was read as Windows-1252"),
     '  Columns used: "name", "login".',
     '  Columns ignored: "room".',
     '  Rows skipped: "Systems 2026".',
+    "In the roster:",
+    expect.stringContaining("was read as Windows-1252"),
     '"Zoë Lee" goes to Zoë Lee, because the name is the same.',
     '  To confirm it, add --match "Zoë Lee=zl1"',
     "Zoë Lee has two submissions, so there is no grade: zl1; Zoë Lee.",
@@ -101,7 +102,7 @@ const [ADA, BOB] = ["Ada", "Bob"].map((name) => ({ name, id: "", login: "", sect
 test.each<[Partial<Attributed>, string[]]>([
   [{}, []],
   [{ absent: [ADA, BOB], undecided: new Map([["x", [BOB]]]) }, ["1 student submitted nothing: Ada.", "below: Bob."]],
-  [{ strangers: ["x"] }, ["Not on the roster: x.", "add --match"]],
+  [{ strangers: ["x"] }, ["match no student: x.", "add --match"]],
   [{ shared: ["x"] }, ["teammates: x."]],
   [{ disputes: ["x: late."] }, ["the first one named counts", "x: late."]],
   [{ remote: ["x"] }, ["many months from the deadline: x."]],
@@ -117,7 +118,7 @@ test.each<[Partial<Attributed>, string[]]>([
 
 test("a table in UTF-8 gets no warning, and isn't blamed for an error in the kit", () => {
   writeFileSync(file, "login\nada\n");
-  expect(readTable(file, "roster", () => ({ summary: [] })).summary).toEqual([]);
+  expect(readTable(file, "roster", () => ({ summary: [] })).cautions).toEqual([]);
   const broken = (): never => {
     throw new TypeError("a bug");
   };

@@ -9,29 +9,16 @@ import type { TableSource } from "./table/table";
 import { counted } from "../../base/text/counted";
 import { few } from "../../base/text/few";
 import { UsageError } from "../../base/usage-error";
-import { type Listener, tellSummary, tellList } from "../listener";
+import { type Listener, tellSummary, tellList, warning } from "../listener";
 import type { Choices } from "../options";
 import type { Grade } from "../result";
 import { deadlineInWords } from "../rules";
 import { labelOf } from "./match/match";
 
-/**
- * Reads a table from a file. The returned `summary` also warns if the encoding was guessed.
- *
- * @param kind the kind of table, for error messages
- * @throws UsageError
- */
-export function readTable<T extends { summary: readonly string[] }>(
-  file: string,
-  kind: string,
-  read: (source: TableSource) => T,
-): { table: T; summary: string[] } {
+/** Turns an error in a table into a sentence about its file. @param kind the kind of table @throws UsageError */
+export function explainingErrors<T>(file: string, kind: string, read: () => T): T {
   try {
-    const { source, isLegacy } = spreadsheetIn(file);
-    const table = read(source);
-    const guess =
-      "The file isn't in UTF-8, so it was read as Windows-1252. If names look wrong, save it as “CSV UTF-8”.";
-    return { table, summary: [...(isLegacy ? [guess] : []), ...table.summary] };
+    return read();
   } catch (error) {
     if (error instanceof RowError) throw new UsageError(`${file}, ${error.message}.`);
     if (error instanceof TableError) throw new UsageError(`${file} can't be used as a ${kind}: ${error.message}.`);
@@ -39,13 +26,35 @@ export function readTable<T extends { summary: readonly string[] }>(
   }
 }
 
+const GUESSED_ENCODING =
+  "The file isn't in UTF-8, so it was read as Windows-1252. If names look wrong, save it as “CSV UTF-8”.";
+
+/** Reads a table from a file. `cautions` also warns if the encoding was guessed. @throws UsageError */
+export function readTable<T extends { summary: readonly string[]; cautions?: readonly string[] }>(
+  file: string,
+  kind: string,
+  read: (source: TableSource) => T,
+): { table: T; summary: readonly string[]; cautions: string[] } {
+  return explainingErrors(file, kind, () => {
+    const { source, isLegacy } = spreadsheetIn(file);
+    const table = read(source);
+    const { summary, cautions = [] } = table;
+    return { table, summary, cautions: [...(isLegacy ? [GUESSED_ENCODING] : []), ...cautions] };
+  });
+}
+
 /** Reads the roster, if a file is given. @throws UsageError if the file isn't a valid roster */
 export function rosterFrom(file: string | undefined, options: RosterOptions, listener: Listener): Roster | undefined {
   if (file === undefined) return undefined;
   // oxlint-disable-next-line raftlab/deterministic -- the clock is used only to warn about submission times in the future
   const nowMs = Date.now();
-  const { table: roster, summary } = readTable(file, "roster", (source) => new Roster(source, { nowMs, ...options }));
+  const {
+    table: roster,
+    summary,
+    cautions,
+  } = readTable(file, "roster", (source) => new Roster(source, { nowMs, ...options }));
   tellSummary(`Roster ${file}: ${counted(roster.students.length, "student")}.`, summary, listener.note);
+  tellSummary("In the roster:", cautions, warning(listener).note);
   return roster;
 }
 
@@ -64,25 +73,32 @@ function listOf(names: readonly string[]): string {
 
 /** Reports missing and duplicate submissions, guessed matches, missing or suspicious times, and unused cells. */
 export function tellRoster(attributed: Attributed, listener: Listener): void {
-  const { undecided, strangers, guesses, shared } = attributed;
+  const { undecided, strangers, guesses, shared, offRoster, copies } = attributed;
   const suggested = new Set([...undecided.values()].flat().map(studentKey));
   const isSuggested = (student: Student): boolean => suggested.has(studentKey(student));
   const absent = attributed.absent?.filter((student) => !isSuggested(student)) ?? [];
   const waiting = attributed.absent?.filter(isSuggested) ?? [];
   tellList(listener.result, `${counted(absent.length, "student")} submitted nothing`, listOf(absent.map(labelOf)));
+  const warner = warning(listener);
   tellList(
-    listener.result,
+    warner.result,
     "These students have no submission unless you confirm a match below",
     listOf(waiting.map(labelOf)),
   );
-  tellList(listener.result, "Not on the roster", listOf(strangers.map(showName)));
+  tellList(listener.result, "These submissions match no student", listOf(strangers.map(showName)));
   if (strangers.some((name) => !undecided.has(name)))
     listener.result("To give one to a student, add --match SUBMISSION=LOGIN.");
-  for (const each of guesses) listener.result(each);
+  tellList(warner.result, "These students have a submission, but aren't on the roster", listOf(offRoster.map(labelOf)));
+  for (const each of guesses) warner.result(each);
   tellList(listener.result, "These submissions also count for their authors' teammates", listOf(shared.map(showName)));
-  tellDoubles(attributed, listener);
-  tellTimes(attributed, listener);
-  tellSummary("These cells of the roster have no effect:", attributed.unused, listener.result);
+  tellList(
+    warner.result,
+    "Teammates submitted the same files, and each copy has its own time and adjustments",
+    listOf(copies.map(showName)),
+  );
+  tellDoubles(attributed, warner);
+  tellTimes(attributed, warner);
+  tellSummary("These cells of the roster have no effect:", attributed.unused, warner.result);
 }
 
 function tellDoubles({ doubles }: Attributed, listener: Listener): void {

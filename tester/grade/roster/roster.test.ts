@@ -158,6 +158,6 @@ test.each([
 test("a row that is commented out gives nobody its extension, but Brightspace's # in every row is ignored", () => {
   const commented = new Roster("login,extension\n#ada,3 days\nbob,\n");
   expect(commented.ownersOf("ada")).toEqual([]);
-  expect(commented.summary).toContain('Left out as comments: "#ada".');
+  expect(commented.cautions).toContain('Left out as comments: "#ada".');
   expect(ownersIn("login,extension\n#ada,3 days\n#bob,\n", "ada")).toEqual(["#ada"]);
 });

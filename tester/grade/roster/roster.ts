@@ -15,7 +15,17 @@ import { listUnder } from "../listener";
 export interface Enrolled extends Person, Times {
   /** The student's dialect of Raft, or "" for the course's default. */
   dialect: string;
+  /** Her key in the table of students. */
+  key?: string;
+  /** Set if only the gradebook or an earlier grading knows her, although there is a roster. */
+  isOffRoster?: boolean;
 }
+
+/** What a table says about a class. */
+export type RosterFacts = Pick<Roster, "students" | "grouping" | "unreadTimes">;
+
+/** The students whom submissions are matched to. */
+export type Enrollment = RosterFacts & { directory: Directory<Enrolled> };
 
 /** Matches staff roles. Anyone with another role counts as a student. */
 const STAFF =
@@ -35,6 +45,8 @@ export class Roster {
   readonly students: readonly Enrolled[];
   /** Messages that report which parts of the file were used and which were ignored. */
   readonly summary: readonly string[];
+  /** Messages about what may be a mistake in the file. */
+  readonly cautions: readonly string[];
   readonly directory: Directory<Enrolled>;
   /** The time columns that weren't parsed. Each has one cell per student, in the order of `students`. */
   readonly unreadTimes: readonly UnreadColumn[];
@@ -67,6 +79,9 @@ export class Roster {
     this.summary = [
       ...table.summary([...used, ...times.columns]),
       ...listUnder("Left out as staff", listOf(staff.map((each) => each.name || each.login))),
+      ...times.zoneNotes,
+    ];
+    this.cautions = [
       ...listUnder("Left out as comments", listOf(comments.map(markedHandleOf))),
       ...ownerlessCells(table),
       ...times.end(),
@@ -90,7 +105,7 @@ function commentsAmong(all: readonly RosterRow[]): RosterRow[] {
   return 2 * marked.length <= all.length ? marked : [];
 }
 
-function groupingOf(table: Table): Roster["grouping"] {
+export function groupingOf(table: Table): Roster["grouping"] {
   if (teamColumns(table).length > 0) return "teams";
   return table.columnsOf("team").length > 0 ? "groups" : "none";
 }

@@ -99,29 +99,21 @@ test("a workbook's days, times, numbers, errors and formulas keep their meaning"
 
 test.each([
   [0.8, "0%", "80%"],
-  [2.46, "0.0", "2.5"],
+  [0.805, "0%", "80.5%"],
+  [2.46, "0.0", "2.46"],
+  [2.5, "0", "2.5"],
+  [2.5, '0 "days"', "2.5 days"],
+  [7, "0000", "0007"],
   [100 - 99.9, "General", "0.1"],
   [71234, "000-0000", "007-1234"],
   [71234, "#,##0", "71234"],
   [48, '0 "hours"', "48 hours"],
   [2, "[h]:mm", "48:00"],
   [-5, "0;[Red]0", "-5"],
-  [-5, "0.00_);(0.00)", "-5.00"],
+  [-5, "0.00_);(0.00)", "-5"],
   [5, ";;;", "5"],
 ])("a workbook's %d in the format %s is %s", (v, z, text) => {
   expect(rowsIn(build([{ name: "A", data: [["id"], [{ t: "n", v, z }]], options: {} }]))).toEqual([[text]]);
-});
-
-test("a used column's rounded numbers are reported", () => {
-  const cell = (v: number, z: string) => ({ t: "n", v, z });
-  const data = [
-    ["id", "add", "other"],
-    [cell(71234, "000-0000"), cell(2.5, "0"), cell(2.5, "0")],
-    [cell(7, "0000"), cell(100 - 99.9, "General")],
-  ];
-  writeFileSync(file, build([{ name: "A", data, options: {} }]));
-  const table = new Table(spreadsheetIn(file).source);
-  expect(table.summary(table.columns.slice(0, 2)).at(-1)).toMatch(/show them: 3 in B2 \(rounded from 2.5\)\.$/);
 });
 
 test("a workbook's cell that spans rows belongs to each of them", () => {

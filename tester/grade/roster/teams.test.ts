@@ -1,4 +1,4 @@
-import { fillGradebook } from "../formats/gradebook";
+import { fillGradebook } from "../formats/gradebook.fixture";
 import { gradeOf } from "../grade.fixture";
 import { attribute, type Attributed } from "./attribution";
 import type { LateRule } from "../time/deadline";
@@ -150,7 +150,8 @@ test("overridden cells, cells without a student and other sheets are reported", 
     rows: rows.map((row, i) => ({ number: i + 1, cells: cellsOf(row) })),
   });
   const students = sheet("Class", "login,extension,due,team", `a,1,${on(9)},`, `b,,${on(6)},`, ",,,owls");
-  expect(new Roster([students, sheet("Late", "a,3 days"), sheet("Empty")], RULE).summary).toEqual(
+  const { summary, cautions } = new Roster([students, sheet("Late", "a,3 days"), sheet("Empty")], RULE);
+  expect([...summary, ...cautions]).toEqual(
     expect.arrayContaining([
       'Sheets ignored, because they have no column "name", "id" or "login": "Late".',
       'Cells ignored, because their rows have no student: "owls".',
@@ -180,23 +181,36 @@ test.each([
   expect(() => new Roster(`login,${header}\na,x,y`, { labs: { graded: ["2a", "2b"], all: [] } })).toThrow(advice);
 });
 
-test.each(["2", "2b, 2c"])("a gradebook uses the teams of --labs %s", (labs) => {
+test.each(["2a", "2b,2c"])("a gradebook uses the teams of the lab parts %s", (labs) => {
   const { csv } = fillGradebook("login,Team (3A),Team (Lab 2),grade\na,owls,,\nb,,owls,\n", [gradeOf("owls")], {
-    labs: labs.split(","),
+    parts: labs.split(","),
   });
-  expect(csv).toMatch(/\na,.*,\nb,.*,20\n$/);
+  expect(csv).toMatch(/grade\nb,.*,20\n$/);
 });
 
 test("a hunt's gradebook may have other teams for each lab part", () => {
-  const options = { labs: ["2a", "2b"], hunt: "key.json" };
+  const options = { parts: ["2a", "2b"], hunt: "key.json" };
   expect(fillGradebook("login,Team (2A),Team (2B),grade\na,x,y,\n", [gradeOf("a")], options).filled).toBe(1);
 });
 
 test.each(["login,Raft,Points available\nowls,,50\n", "login,Lab 2A team,Raft\na,owls,\n"])(
-  "a complaint fills in the written gradebook as it would the export %j",
+  "a complaint fills in the folder's copy as it would the export %j",
   (book) => {
-    const fill = (text: string, grades = [gradeOf("owls")]): string =>
-      fillGradebook(text, grades, { labs: ["2a"], gradebookColumn: "Raft" }).csv;
-    expect(fill(fill(book, []))).toBe(fill(book));
+    const fill = (text: string, grades = [gradeOf("owls")]) =>
+      fillGradebook(text, grades, { parts: ["2a"], gradebookColumn: "Raft" });
+    expect(fill(fill(book, []).whole).csv).toBe(fill(book).csv);
+    expect(fill(book).filled).toBe(1);
   },
 );
+
+test.each([
+  [8, 7],
+  [7, 8],
+])("a third member gets the punctual one of two copies from days %d and %d", (a, b) => {
+  const table = `login,team,submitted\na,x,${on(a)}\nb,x,${on(b)}\nc,x,`;
+  const { grades, copies } = gradeTeams(table, ["a", "b"], { hashes: { a: "same", b: "same" } });
+  expect(grades.filter(({ students }) => students!.length === 2)).toEqual([
+    expect.not.objectContaining({ lateness: expect.anything() }),
+  ]);
+  expect(copies).toEqual(["a", "b"]);
+});

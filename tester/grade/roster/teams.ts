@@ -3,7 +3,7 @@ import { groupBy } from "../../base/group-by";
 import type { AuthorInfo } from "../intake/author-info";
 import { NOBODY } from "./match/match";
 import { matchOf } from "./match/owners";
-import type { Enrolled, Roster } from "./roster";
+import type { Enrolled, Enrollment } from "./roster";
 import { isNoTeam, teamKey } from "./table/person";
 
 type NamedAuthor = AuthorInfo & { name: string };
@@ -27,7 +27,7 @@ export class Teams {
 
   /** @param held the whole class, even if only one shard is graded */
   constructor(
-    private readonly roster: Roster | undefined,
+    private readonly roster: Enrollment | undefined,
     held: readonly NamedAuthor[],
   ) {
     const joined = roster?.students.filter(({ team }) => !isNoTeam(team));

@@ -3,7 +3,7 @@ import { few } from "../../base/text/few";
 import { groupBy } from "../../base/group-by";
 import type { LateRule } from "../time/deadline";
 import { fullLabelOf } from "./match/match";
-import type { Enrolled, Roster } from "./roster";
+import type { Enrolled, RosterFacts } from "./roster";
 import { isNoTeam } from "./table/person";
 import { inQuotes } from "./table/sheet";
 import type { Ownership, Teams } from "./teams";
@@ -56,7 +56,7 @@ const FIELDS: Readonly<Record<string, RosterField>> = {
 const NAMES_SHOWN = 5;
 
 /** Returns one sentence for each column and reason. */
-export function unusedCells({ students, unreadTimes }: Roster, books: Books): string[] {
+export function unusedCells({ students, unreadTimes }: RosterFacts, books: Books): string[] {
   const whyUnread = books.late.dueMs === undefined ? NO_DEADLINE : "the column is for another lab part";
   return [
     ...Object.entries(FIELDS).flatMap(([name, field]) =>

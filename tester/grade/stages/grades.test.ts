@@ -5,6 +5,7 @@ import type { GradesFile } from "../result";
 import { Roster } from "../roster/roster";
 import { gradesOf } from "./grades";
 import { sheetOf } from "../sheet";
+import { tableOf } from "../students/table.fixture";
 
 const NAMES = ["ada", "bob"];
 
@@ -16,7 +17,7 @@ function gradeTeammates(
 ): GradesFile {
   const submissions = NAMES.map((name) => ({ name, path: name, isLate: false, submittedAtMs: 1 }));
   const roster = new Roster("login,team\nada,red\nbob,red\ncy,\n");
-  const ledger = { submissions, rows: [], waiting: new Map(), roster };
+  const ledger = { submissions, rows: [], waiting: new Map(), table: tableOf(roster) };
   const provenance = provenanceWith([], { submissions: NAMES.map((name, i) => ({ name, hash: hashes[i] })) });
   return gradesOf(
     { ledger, candidates: [], tested: NAMES.map((name) => gradeOf(name)), provenance },

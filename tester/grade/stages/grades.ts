@@ -23,21 +23,21 @@ interface GradesOptions extends Pick<Grading, "worth" | "late"> {
 
 /** @param earlier the gradings that show which files the adjustments were made for */
 export function gradesOf(
-  { ledger, candidates, tested, provenance }: ClassResults,
+  { ledger, candidates, tested, provenance, students }: ClassResults,
   { hunt, worth, late }: GradesOptions,
   adjustments: Adjustments,
   earlier: readonly (GradesFile | undefined)[] = [],
 ): ClassGrades {
-  const { submissions, roster } = ledger;
+  const { submissions, table: roster } = ledger;
   const hashes = new Map(provenance.submissions.map(({ name, hash }) => [name, hash]));
-  const attributed = attribute(hunt?.judged(tested, candidates, submissions) ?? tested, submissions, {
+  const attributed = attribute(hunt?.judged(tested, candidates, submissions, roster) ?? tested, submissions, {
     late,
     roster,
     worth,
     hashes,
   });
   const file = withAdjustments(
-    { format: "raftlab/grades/1", provenance, grades: attributed.grades, ...recordOf(ledger, attributed) },
+    { format: "raftlab/grades/1", provenance, grades: attributed.grades, ...recordOf(ledger, attributed), students },
     adjustments,
   );
   return { ledger, attributed, graded: withHandGrades(markOutdated(file, earlier)) };

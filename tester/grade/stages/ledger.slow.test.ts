@@ -14,6 +14,7 @@ import { Roster } from "../roster/roster";
 import { Teams } from "../roster/teams";
 import { ledgerOf, type Ledger } from "./ledger";
 import { choicesIn } from "../options";
+import { matchOf } from "../roster/match/owners";
 
 const scratch = join(folderWith(), "class");
 
@@ -37,7 +38,7 @@ function outcomeOf({ path, open }: HandedIn): string {
 
 function checkBooks(truth: Truth): void {
   const { files, roster: table, owed } = downloadOf(truth);
-  const { rows, submissions, roster } = ledgerFor(files, table);
+  const { rows, submissions, table: roster } = ledgerFor(files, table);
   const teams = new Teams(roster, submissions);
   const entries = new Set([".keep", ...Object.keys(files).map((path) => path.split("/")[0])]);
   expect(rows.map(({ entry }) => entry)).toEqual([...entries].sort());
@@ -139,8 +140,11 @@ test("a finished Raft is no rival of another protocol's untouched starter", () =
 
 test("the roster shows that names aren't Canvas's", () => {
   const files = { "cs_4510_7001_ines/raft.ts": OLD, "cs_4510_7002_omar/raft.ts": NEW };
-  const { submissions, roster } = ledgerFor(files, "id,login\n7001,ines\n7002,omar");
-  expect(submissions.map((each) => roster!.ownersOf(each.name, each)[0].login)).toEqual(["ines", "omar"]);
+  const { submissions, table } = ledgerFor(files, "id,login\n7001,ines\n7002,omar");
+  expect(submissions.map((each) => matchOf(table!.directory, each.name, each).owners[0].login)).toEqual([
+    "ines",
+    "omar",
+  ]);
 });
 
 test("an unclaimed submission withholds the grade of a possible author's team", () => {

@@ -1,64 +1,50 @@
-/**
- * The second stage of grading a class: decides what the submissions are, and gathers information about their authors.
- */
-import { withGradebook } from "../class/gradebook-file";
+/** The second stage of grading a class: decides what the submissions are, and joins them into the table of students. */
+import { UsageError } from "../../base/usage-error";
+import { listingOf, timesIn } from "../class/gradebook-file";
+import type { Grading } from "../class/resolve-options";
 import type { Download } from "../intake/download";
 import { handedIn, type HandedIn, tellLeftOut } from "../intake/handed-in";
 import { innerDownloadsIn } from "../intake/inner-downloads";
 import { reopenRows } from "../intake/ledger";
-import type { LedgerRow, GradesFile } from "../result";
 import { unclaimedIn, type Unclaimed } from "../intake/unclaimed";
-import type { Listener } from "../listener";
-import type { Roster, RosterOptions } from "../roster/roster";
-import { Confirmed } from "../roster/match/confirmed";
-import type { Attributed } from "../roster/attribution";
-import { labelOf } from "../roster/match/match";
-import { studentKey } from "../student";
-import type { Grading } from "../class/resolve-options";
+import { warning, type Listener } from "../listener";
 import type { Choices } from "../options";
-import { UsageError } from "../../base/usage-error";
-import { checkMatchesAgree } from "../class/match-conflicts";
+import type { LedgerRow, GradesFile } from "../result";
+import type { Attributed } from "../roster/attribution";
+import { Confirmed } from "../roster/match/confirmed";
+import { labelOf } from "../roster/match/match";
+import { matchOf } from "../roster/match/owners";
+import type { RosterOptions } from "../roster/roster";
+import { studentKey } from "../student";
+import { changesIn, classTableOf, NO_LISTING, type ClassTable, type Listing } from "../students/enrollment";
+import { joinStudents, signatureOf } from "../students/join";
+import { linkInWords, linksBy } from "../students/links";
+import type { StudentRow } from "../students/table";
 
 export interface Ledger {
   /** The whole class, even if only one shard is graded. */
   submissions: readonly HandedIn[];
   rows: readonly LedgerRow[];
   waiting: Unclaimed["students"];
-  roster: Roster | undefined;
+  /** Undefined without a roster or a gradebook. */
+  table: ClassTable | undefined;
 }
 
-interface LedgerOptions extends Pick<Grading, "roster" | "protocol"> {
+interface LedgerOptions extends Pick<Grading, "roster" | "protocol">, Partial<Pick<Grading, "book" | "typedMatches">> {
   options: Choices;
-  typedMatches?: Grading["typedMatches"];
   /** How to read the gradebook's times. */
-  late?: RosterOptions;
+  reading?: RosterOptions;
+  /** The folder's last table. */
+  students?: readonly StudentRow[];
 }
 
 /** @throws UsageError if a match or the gradebook doesn't fit the class */
-export function ledgerOf(
-  download: Download,
-  { roster, options, typedMatches, protocol, late }: LedgerOptions,
-  listener: Listener,
-): Ledger {
-  const held = handedIn(download, { roster: roster?.directory, protocol });
-  tellLeftOut(held, listener);
-  const names = held.submissions.map(({ name }) => name);
-  new Confirmed("--match", typedMatches?.match).checkSubmissions(names);
-  new Confirmed("--gradebook-match", typedMatches?.gradebookMatch).checkSubmissions(names);
-  const matches = new Confirmed("--match", options.match);
-  const submissions = withGradebook(matches.addedTo(held.submissions), options, listener, late);
-  if (roster !== undefined) {
-    matches.checkStudents(names, roster.directory, "roster");
-    checkMatchesAgree(submissions, roster);
-  } else if (options.match !== undefined)
-    throw new UsageError("--match needs --roster. For a gradebook, use --gradebook-match.");
-  const settled = new Confirmed("--gradebook-match", options.gradebookMatch);
-  const unclaimed = unclaimedIn(
-    submissions,
-    roster,
-    ({ name, inGradebook }) => (inGradebook ?? settled.of(name)) !== undefined,
-  );
-  const inner = innerDownloadsIn(submissions, roster, listener);
+export function ledgerOf(download: Download, asked: LedgerOptions, listener: Listener): Ledger {
+  const warner = warning(listener);
+  const { held, table } = joinClass(download, asked, listener);
+  const submissions = withGradebookTimes(held.submissions, table, asked, listener);
+  const unclaimed = unclaimedIn(submissions, table);
+  const inner = innerDownloadsIn(submissions, table, warner);
   // Unpacking a download may settle the other doubts, so its reason comes first.
   const rows = held.rows.map((row) =>
     row.state === "open" ? { ...row, reason: inner.submissions.get(row.submission) ?? row.reason } : row,
@@ -73,8 +59,59 @@ export function ledgerOf(
     })),
     rows: reopenRows(rows, new Map([...unclaimed.submissions, ...inner.submissions])),
     waiting: new Map([...unclaimed.students, ...inner.students]),
-    roster,
+    table,
   };
+}
+
+function listingIn({ roster, book, options, reading }: LedgerOptions, listener: Listener): Listing {
+  if (roster !== undefined) return { ...roster, table: "roster" };
+  return book === undefined ? NO_LISTING : listingOf(options.gradebook!, book, reading ?? {}, listener);
+}
+
+/** Joins the tables, reads the download with their help, and applies the instructor's matches. @throws UsageError */
+function joinClass(
+  download: Download,
+  asked: LedgerOptions,
+  listener: Listener,
+): { held: ReturnType<typeof handedIn>; table: ClassTable | undefined } {
+  const { roster, book, options, protocol, students: stored = [] } = asked;
+  const listing = listingIn(asked, listener);
+  const sources = { roster: roster?.students, entries: book?.entries, stored };
+  const first = joinStudents(sources);
+  const unlinked = listing === NO_LISTING ? undefined : classTableOf(first.rows, listing);
+  const inventory = handedIn(download, { roster: unlinked?.directory, protocol });
+  tellLeftOut(inventory, listener);
+  const names = inventory.submissions.map(({ name }) => name);
+  const typed = new Confirmed(asked.typedMatches ?? {});
+  typed.checkSubmissions(names, new Set(stored.flatMap(({ published }) => published?.submission ?? [])));
+  if (unlinked === undefined) {
+    if (!typed.isEmpty) throw new UsageError("--match needs --roster or --gradebook.");
+    return { held: inventory, table: undefined };
+  }
+  const matches = new Confirmed(options);
+  const submissions = matches.addedTo(inventory.submissions);
+  const links = linksBy(matches, submissions, unlinked);
+  const joined = links.length === 0 ? first : joinStudents(sources, links);
+  const table = joined === first ? unlinked : classTableOf(joined.rows, listing);
+  matches.checkStudents(names, table.directory);
+  for (const each of [...joined.guesses, ...links.map(linkInWords), ...changesIn(table)])
+    warning(listener).result(each);
+  return { held: { ...inventory, submissions }, table };
+}
+
+function withGradebookTimes(
+  submissions: readonly HandedIn[],
+  table: ClassTable | undefined,
+  { roster, book, reading = {} }: LedgerOptions,
+  listener: Listener,
+): readonly HandedIn[] {
+  const times = roster && book && timesIn(book, reading, listener);
+  if (table === undefined || !times?.size) return submissions;
+  return submissions.map((each) => {
+    const rows = matchOf(table.directory, each.name, each).owners.flatMap(({ row }) => row.gradebook ?? []);
+    const own = rows.flatMap((person) => times.get(signatureOf(person)) ?? []);
+    return own.length === 0 ? each : { ...each, gradebookMs: Math.max(...own) };
+  });
 }
 
 /** Returns the ledger as grades.json stores it. The entries of a student with several submissions are open too. */

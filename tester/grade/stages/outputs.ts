@@ -10,27 +10,44 @@ import { tellRoster } from "../roster/roster-options";
 import { studentKey } from "../student";
 import type { ClassGrades } from "./grades";
 import type { Grading } from "../class/resolve-options";
-import { checkSavedMatches } from "../class/match-conflicts";
+import type { Adjustments } from "../folder/adjustments-file";
+import { tellUnusedAdjustments } from "../folder/folder-adjustments";
+import { tellOutdated } from "../folder/resubmissions";
+import { keeping, noListener, warning, type Caution } from "../listener";
+
+/** The warnings so far. The lasting ones are about the class, and stay in the report until it is graded again. */
+export interface Cautions {
+  lasting: readonly Caution[];
+  passing: Caution[];
+}
 
 /** Returns the exit codes for the grades and for the timelines. */
 export async function writeOutputs(
   { ledger, graded, attributed }: ClassGrades,
-  grading: Grading,
+  { grading, adjustments, cautions }: { grading: Grading; adjustments: Adjustments; cautions: Cautions },
   copies: Copies,
-  { confinement, signal, listener }: ExecutorContext,
+  { confinement, signal, listener: plain }: ExecutorContext,
 ): Promise<number[]> {
   const { out, jobs, showHiddenRuns: showHidden, timelines: choice } = grading.options;
-  checkSavedMatches(graded.grades, grading);
+  const listener = keeping(cautions.passing, plain);
   const timelines = wantedTimelines(graded.grades, graderKit(), { choice, showHidden });
-  const contents = { graded, timelines, held: ledger.submissions, undecided: [...attributed.undecided.keys()] };
-  const publication = new Publication(contents, grading, grading.past, listener);
-  publication.write(copies);
-  const code = tellGrades(graded.grades, out, listener);
   // A student who may be the author of an open entry isn't known to be absent.
   const absent = attributed.absent?.filter((student) => !ledger.waiting.has(studentKey(student)));
-  tellRoster({ ...attributed, absent }, listener);
+  const lasting = [...cautions.lasting];
+  tellRoster({ ...attributed, absent }, keeping(lasting, noListener));
+  const wanted = { ...grading, memory: { ...grading.memory, cautions: lasting } };
+  const publication = new Publication(
+    { graded, timelines, cautions: cautions.passing },
+    wanted,
+    grading.past,
+    listener,
+  );
+  publication.write(copies);
+  const code = tellGrades(graded.grades, out, listener);
+  tellRoster({ ...attributed, absent }, plain);
   const drawn = await drawTimelines(timelines, { out, listener, atOnce: jobs, confinement, signal });
-  publication.writeOutputs();
-  publication.tell();
+  tellUnusedAdjustments(adjustments, graded.grades, warning(listener));
+  tellOutdated(graded.grades, grading.past.before ?? grading.compared, warning(listener));
+  publication.finish();
   return [code, drawn];
 }

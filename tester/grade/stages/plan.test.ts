@@ -4,6 +4,7 @@ import type { RegradeOptions } from "../folder/regrading";
 import { noListener } from "../listener";
 import { Roster } from "../roster/roster";
 import { planOf } from "./plan";
+import { tableOf } from "../students/table.fixture";
 
 const ROSTER = new Roster("login,team\nada,red\nbob,\ncy,\ndee,red\neve,\n");
 const TESTS = planFrom({ labs: ["2a"], seeds: 1 }, noListener);
@@ -11,7 +12,7 @@ const submissions = ["ada", "bob", "cy"].map((name) => ({ name, path: name, isLa
 
 /** Plans the shard that has Ada's and Cy's submissions. */
 function planShard(again: RegradeOptions, roster?: Roster, listener = noListener): RegradeOptions {
-  const ledger = { submissions, rows: [], waiting: new Map(), roster };
+  const ledger = { submissions, rows: [], waiting: new Map(), table: roster && tableOf(roster) };
   return planOf(ledger, { tests: TESTS, options: { ...again, shard: { number: 1, of: 2 } } }, listener).again;
 }
 

@@ -33,13 +33,16 @@ export function planOf(ledger: Ledger, { tests, options }: PlanStageOptions, lis
   return { ledger, list, tests, shard, again: { force, failed, compare, only } };
 }
 
-function classListOf({ submissions, roster }: Ledger): ClassList {
-  const teams = new Teams(roster, submissions);
-  const entries = submissions.map((each) => ({
-    submission: each.name,
-    students: teams.ownershipOf(each).owners,
-  }));
-  return new ClassList(entries, roster?.students);
+function classListOf({ submissions, table }: Ledger): ClassList {
+  const teams = new Teams(table, submissions);
+  const entries = submissions.map((each) => ({ submission: each.name, students: teams.ownershipOf(each).owners }));
+  const owners = new Set(entries.flatMap(({ students }) => students));
+  const without = table?.students.filter((student) => !owners.has(student)) ?? [];
+  return new ClassList(
+    entries,
+    without.filter(({ isOffRoster }) => !isOffRoster),
+    without.filter(({ isOffRoster }) => isOffRoster),
+  );
 }
 
 /** Returns the submissions that an argument of --only refers to. @throws UsageError */

@@ -15,9 +15,11 @@ import type { Ledger } from "./ledger";
 import type { ClassPlan } from "./plan";
 import type { Grading } from "../class/resolve-options";
 import { textsOf, choicesIn } from "../options";
-import { tellSummary } from "../listener";
+import { tellSummary, warning } from "../listener";
 import { saveFirstOptions } from "../folder/graded-folder";
 import { labsIn } from "../../course/choose-tests";
+import type { StudentRow } from "../students/table";
+import { studentsOf } from "./students";
 
 export interface ClassResults {
   ledger: Ledger;
@@ -26,6 +28,7 @@ export interface ClassResults {
   /** Their grades, before late penalties and adjustments. */
   tested: readonly Grade[];
   provenance: Provenance;
+  students?: StudentRow[] | undefined;
 }
 
 /**
@@ -35,24 +38,34 @@ export interface ClassResults {
  */
 export async function resultsOf(
   { ledger, tests, shard, again }: ClassPlan,
-  { options, substitute, past: { before }, late, hunt, protocol, memory }: Grading,
+  grading: Grading,
   staging: string,
   context: ExecutorContext,
 ): Promise<ClassResults | undefined> {
-  const { submissions, roster } = ledger;
+  const {
+    options,
+    substitute,
+    past: { before },
+    late,
+    hunt,
+    protocol,
+    memory,
+  } = grading;
+  const { submissions, table } = ledger;
   const { listener } = context;
-  const all = withDialects(candidatesOf(submissions, staging, protocol, substitute), roster, submissions);
+  const all = withDialects(candidatesOf(submissions, staging, protocol, substitute), table, submissions);
   const candidates = await withVersions(shardOf(all, shard), before?.provenance?.kit);
   const part = shard?.of === 1 ? undefined : textsOf(choicesIn({ shard })).shard;
   const circumstances = { late, shard: part, settings: courseSettings(), hunt: hunt?.id };
   const provenance = provenanceOf(all, tests, graderKit(candidates), circumstances);
+  const students = studentsOf(ledger, provenance.submissions, grading);
   const reasons = before === undefined ? [] : reasonsToRegrade(before, provenance, again);
   tellSummary(`Replacing grades in ${options.out}, with a backup of the old ones. Reasons:`, reasons, listener.note);
-  noteEditions(all, labsIn(tests.labs), listener);
-  noteOtherVersions(provenance.kit, listener);
-  noteOwnReplicas(all, listener);
-  noteOpenScope(all, listener);
+  noteEditions(all, labsIn(tests.labs), warning(listener));
+  noteOtherVersions(provenance.kit, warning(listener));
+  noteOwnReplicas(all, warning(listener));
+  noteOpenScope(all, warning(listener));
   saveFirstOptions(options.out, memory);
   const tested = await testClass(candidates, tests, again, context);
-  return tested && { ledger, candidates, tested, provenance };
+  return tested && { ledger, candidates, tested, provenance, students };
 }

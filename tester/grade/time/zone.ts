@@ -98,3 +98,9 @@ export function zoneFrom(text: string, own: Zone = SystemZone.instance): Zone | 
   const name = REGIONS.get(upper) ?? text;
   return /^[a-z]+\/[\w/+-]+$/i.test(name) && IANAZone.create(name).isValid ? IANAZone.create(name) : undefined;
 }
+
+/** Returns today's date in words, such as `7 December 2026`. */
+export function todayIn(zone: string | undefined): string {
+  // oxlint-disable-next-line raftlab/deterministic -- only the heading of the class report shows it
+  return DateTime.fromMillis(Date.now(), { zone: zoneNamed(zone), locale: "en" }).toFormat("d MMMM yyyy");
+}

@@ -10,5 +10,5 @@ test("the advice on AppArmor appears only where it restricts user namespaces", (
     writeFileSync(setting, "0\n");
     expect(appArmorAdvice(setting)).toBe("");
     writeFileSync(setting, "1\n");
-    expect(appArmorAdvice(setting)).toContain("sysctl -w kernel.apparmor_restrict_unprivileged_userns=0");
+    expect(appArmorAdvice(setting)).toContain("allow them to bwrap with the profile");
   }));

@@ -27,7 +27,7 @@ const RESTRICTION = "apparmor_restrict_unprivileged_userns";
 /** Returns a sentence to append, if the kernel restricts user namespaces as Ubuntu's does since 24.04. */
 export function appArmorAdvice(setting = `/proc/sys/kernel/${RESTRICTION}`): string {
   if (!existsSync(setting) || readFileSync(setting, "utf8").trim() !== "1") return "";
-  return `. AppArmor restricts user namespaces here: run "sudo sysctl -w kernel.${RESTRICTION}=0" to allow them`;
+  return ". AppArmor restricts user namespaces here: allow them to bwrap with the profile in docs/reference/systems.md";
 }
 
 /** Finds the sandbox tools, and tests them by starting the same kind of child that grading uses. */

@@ -1,7 +1,6 @@
 /** `--grades DIR NAME`: points a command at the graded run, and first says whatever differs from the record. */
 import { createRequire } from "node:module";
 import type { Command } from "commander";
-import { join } from "node:path";
 import { few } from "../../../base/text/few";
 import { isUsageError, UsageError } from "../../../base/usage-error";
 import { line, shown, shownLine } from "../../../base/text/shown";
@@ -10,11 +9,11 @@ import { chooseScenarios, labsIn } from "../../../course/choose-tests";
 import { defaultProtocol, isLab, protocolOfLab } from "../../../course/registry";
 import { parseToken } from "../../../course/token";
 import { classListOf, type ClassList } from "../../../grade/folder/class-list";
-import { folderName, folderWithin } from "../../../grade/candidate/folder-name";
+import { folderName } from "../../../grade/candidate/folder-name";
 import { graderKit } from "../../../grade/execute/grader-kit";
 import { gradesFileIn, hasGrades } from "../../../grade/folder/grades-file";
 import { findInstalled } from "../../../grade/execute/language-versions";
-import type { Grade, GradesFile } from "../../../grade/result";
+import { ungradedIn, type Grade, type GradesFile } from "../../../grade/result";
 import type { Provenance } from "../../../grade/provenance";
 import { builtFilePath } from "../../../run/kit-identity";
 import { isSubstitute } from "../../../submission/substitute-file";
@@ -46,8 +45,9 @@ export async function useGradedRun(command: Command): Promise<void> {
   if (command.registeredArguments[0].name() === "token" && command.processedArgs[0] === undefined)
     throw new UsageError("With --grades, add the token of a run, such as 2a/initial-election/7.");
   if (command.getOptionValueSource("impl") === "cli") tell(["--grades chooses the files, so --impl is ignored."]);
-  const { grades = [], provenance, absent } = readableGrades(folder) ?? {};
-  const name = submissionCalled(folder, called, classListOf({ grades, absent }));
+  const file = readableGrades(folder) ?? { format: "raftlab/grades/1", grades: [] };
+  const { grades, provenance } = file;
+  const name = submissionCalled(called, classListOf(file, ungradedIn(file)));
   const grade = grades.find(({ submission }) => submission === name || folderName(submission) === name);
   const { impl, warning } = grade === undefined ? ungradedCopy(folder, name, grades) : gradedCopy(folder, grade);
   command.setOptionValue("impl", impl);
@@ -125,11 +125,8 @@ function comparerFor(command: Command, grade: Grade): SubmissionAsked["compareWi
  * Returns the submission of the student with this name, id or login, or `name` unchanged if there is none. @throws
  * UsageError
  */
-function submissionCalled(grades: string, name: string, list: ClassList): string {
-  const all = join(grades, "submissions");
-
+function submissionCalled(name: string, list: ClassList): string {
   for (const caution of list.cautionFor(name)) sayAside(shownLine(caution));
-  if (folderWithin(all, name) !== undefined) return name;
   const meant = list.meantBy(name);
   if ("objection" in meant && meant.isUnknown) return name;
   if ("objection" in meant) throw new UsageError(`"${name}" ${meant.objection}.`);

@@ -1,6 +1,6 @@
 /** The first section of the class report: the students who need the instructor's attention, and why. */
 import { groupBy } from "../../../base/group-by";
-import { isolate, table } from "../../../report/markup";
+import { escape, isolate, table } from "../../../report/markup";
 import { isRounding } from "../../../score/scale";
 import { dependsOnMachine } from "../../execute/repetition";
 import { hasOutdatedAdjustment } from "../../folder/resubmissions";
@@ -10,12 +10,15 @@ import { nameLink, section } from "../markup";
 import { sheetOf, deductionsOf } from "../../sheet";
 import { cell, headCells, tableRow } from "./section";
 import { labelOf } from "../../roster/match/match";
+import { shownLine } from "../../../base/text/shown";
+import type { Caution } from "../../listener";
+import { isStray, type FolderFacts } from "./next-section";
 
 interface Concern {
   title: string;
   /** Markup that explains the title, or says what to do. */
   advice: string;
-  applies: (grade: Grade) => boolean;
+  applies: (grade: Grade, facts: FolderFacts) => boolean;
 }
 
 const DETAILS = '<a href="#left-out">Details</a>';
@@ -26,6 +29,11 @@ const CONCERNS: readonly Concern[] = [
     title: "Open",
     advice: `The files can’t be read, or it is unclear which count or whose they are. ${DETAILS}`,
     applies: (grade) => whyOpen(grade) !== undefined,
+  },
+  {
+    title: "No student",
+    advice: "The grade reaches nobody. Add <code>--match SUBMISSION=LOGIN</code>, and grade again.",
+    applies: (grade, { knowsStudents = false }) => knowsStudents && isStray(grade),
   },
   {
     title: "No grade",
@@ -77,13 +85,20 @@ const CONCERNS: readonly Concern[] = [
 /** Longer lists of names are collapsed after this many. */
 const NAMES_SHOWN = 8;
 
+/** A list of warnings with more lines than this starts collapsed. */
+const CAUTIONS_OPEN = 20;
+
 const HEAD = headCells(["why", "who", "note"]);
 
 /** @param absent the students who submitted nothing, if the page may name them */
-export function attentionSection(grades: readonly Grade[], absent: readonly Student[]): string {
+export function attentionSection(
+  grades: readonly Grade[],
+  absent: readonly Student[],
+  facts: FolderFacts = {},
+): string {
   const totals = grades.map((grade) => ({ grade, earned: sheetOf(grade).earned }));
   const lowestFirst = totals.sort((a, b) => a.earned - b.earned).map(({ grade }) => grade);
-  const byConcern = groupBy(lowestFirst, (grade) => CONCERNS.find(({ applies }) => applies(grade)));
+  const byConcern = groupBy(lowestFirst, (grade) => CONCERNS.find(({ applies }) => applies(grade, facts)));
   const rows = CONCERNS.flatMap((concern) => rowOf(concern, (byConcern.get(concern) ?? []).map(nameWithPoints)));
   const missing = rowOf(
     { title: "No submission", advice: 'On the roster, but submitted nothing. <a href="#absent">Details</a>' },
@@ -93,9 +108,27 @@ export function attentionSection(grades: readonly Grade[], absent: readonly Stud
   const none = "<p>Every submission has a grade, and at least half the points.</p>";
   return section(
     "attention",
-    "Who needs your attention",
+    `Who needs your attention${facts.heading === undefined ? "" : ` in ${escape(facts.heading)}`}`,
     all.length === 0 ? none : table('class="lines attention"', HEAD, all),
+    ...cautionList(facts.cautions ?? []),
   );
+}
+
+function cautionList(cautions: readonly Caution[]): string[] {
+  if (cautions.length === 0) return [];
+  const textOf = (sentence: string): string => escape(shownLine(sentence));
+  const items = cautions.map(([first, ...details]) => {
+    const more = details.map((each) => `<li>${textOf(each)}</li>`).join("");
+    return `<li>${textOf(first)}${more && `<ul>${more}</ul>`}</li>`;
+  });
+  return [
+    `<details class="cautions"${cautions.flat().length <= CAUTIONS_OPEN ? " open" : ""}>
+<summary><b>What the command warned about: ${cautions.length}</b></summary>
+<ul>
+${items.join("\n")}
+</ul>
+</details>`,
+  ];
 }
 
 function nameWithPoints(grade: Grade): string {

@@ -7,6 +7,7 @@ import { UNSUPPORTED_ADVICE } from "../../hand-graded";
 import { LEDGER_FILE } from "../../intake/ledger";
 import { isGraded, unsupportedLabs, whyOpen, type Grade, hasRival } from "../../result";
 import { section } from "../markup";
+import type { Caution } from "../../listener";
 
 /** The facts about a graded folder that its grades don't show. */
 export interface FolderFacts {
@@ -16,6 +17,17 @@ export interface FolderFacts {
   shard?: string | undefined;
   /** The number of students without a submission to whom an open entry may belong. */
   waiting?: number | undefined;
+  /** The assignment and the date. */
+  heading?: string | undefined;
+  /** What the command warned about. */
+  cautions?: readonly Caution[] | undefined;
+  /** Whether there is a roster or a gradebook, so that each submission should have a student. */
+  knowsStudents?: boolean | undefined;
+}
+
+/** Whether a submission has no student, although nothing else is open about it. */
+export function isStray(grade: Grade): boolean {
+  return grade.students === undefined && !grade.isForNobody && whyOpen(grade) === undefined;
 }
 
 /** Nothing is published until every submission has a grade, so the steps either finish the grading or publish it. */
@@ -26,10 +38,15 @@ export function nextSection(grades: readonly Grade[], facts: FolderFacts): strin
   return section("next", "What to do next", steps.length === 1 ? `<p>${steps[0]}</p>` : `<ol>\n${items}\n</ol>`);
 }
 
-function stepsToFinish(grades: readonly Grade[], { shard, waiting = 0 }: FolderFacts): string[] {
+function stepsToFinish(grades: readonly Grade[], { shard, waiting = 0, knowsStudents }: FolderFacts): string[] {
   if (grades.length === 0 && shard === undefined)
     return ["<b>Check the class folder.</b> The grader found no submission in it."];
   const decisions = [...settleOpen(grades, waiting), ...chooseAmongSeveral(grades), ...settleUnsupported(grades)];
+  const strays = knowsStudents ? grades.filter(isStray).length : 0;
+  if (strays > 0)
+    decisions.push(
+      `<b>Match ${counted(strays, "submission")} to a student,</b> with <code>--match SUBMISSION=LOGIN</code>. If one isn’t from your class, remove it, or leave out the login.`,
+    );
   if (grades.some(hasOutdatedAdjustment))
     decisions.push(`<b>Review the adjustments that were made for earlier files.</b> ${OUTDATED_ADVICE}`);
   const retried = grades.filter(needsRetry).length;

@@ -1,10 +1,10 @@
-/** The matches that an instructor has confirmed with `--match` or `--gradebook-match`, such as `mary-ann=mstone`. */
+/** The matches that an instructor has confirmed with `--match`, such as `mary-ann=mstone`. */
 import { nearest, UsageError } from "../../../base/usage-error";
 import { shownLine } from "../../../base/text/shown";
 import type { AuthorInfo } from "../../intake/author-info";
-import type { Grade } from "../../result";
-import { Directory, type KnownStudent } from "./directory";
+import type { Directory, KnownStudent } from "./directory";
 import { confirmedOwners } from "./owners";
+import { fullLabelsOf } from "./match";
 
 /**
  * Normalizes a submission's name to its printed form, so that a suggested `--match` option still matches when pasted.
@@ -23,43 +23,45 @@ export function latestOf(texts: readonly string[]): string[] {
   return [...bySubmission(texts).values()];
 }
 
-/** Drops the values for the submissions to which `now` gives another student than `grades` or `before` did. */
-export function withoutReassigned(
-  texts: readonly string[],
-  before: readonly string[] = [],
-  now: readonly string[] = [],
-  grades: readonly Pick<Grade, "submission" | "students">[] = [],
-): string[] {
-  const old = new Map(before.map(partsOf));
-  const owners = new Map(grades.map(({ submission, students }) => [keyOf(submission), students]));
-  const isReassigned = ([submission, who]: [string, string]): boolean => {
-    const students = owners.get(submission);
-    if (students?.length !== 1 || old.get(submission) === who) return (old.get(submission) ?? who) !== who;
-    return confirmedOwners(new Directory(students), who).length === 0;
-  };
-  const reassigned = new Map(now.map(partsOf).filter(isReassigned));
-  return texts.filter((text) => !reassigned.has(partsOf(text)[0]));
+/** Returns the values for the submissions that `isKept` accepts. */
+export function matchesFor(texts: readonly string[], isKept: (submission: string) => boolean): string[] {
+  return texts.filter((text) => isKept(partsOf(text)[0]));
 }
 
 function bySubmission(texts: readonly string[]): Map<string, string> {
   return new Map(texts.map((text) => [partsOf(text)[0], text]));
 }
 
-export class Confirmed {
-  private readonly texts: ReadonlyMap<string, string>;
+/** The values as typed. `--gradebook-match` is another name for `--match`, but one submission may have both. */
+export interface Matches {
+  match?: readonly string[] | undefined;
+  gradebookMatch?: readonly string[] | undefined;
+}
 
-  /** @param texts the option's values, as typed */
-  constructor(
-    readonly option: "--match" | "--gradebook-match",
-    texts: readonly string[] = [],
-  ) {
-    this.texts = bySubmission(texts);
+export class Confirmed {
+  private readonly lists: readonly [match: ReadonlyMap<string, string>, gradebookMatch: ReadonlyMap<string, string>];
+
+  constructor({ match = [], gradebookMatch = [] }: Matches) {
+    this.lists = [bySubmission(match), bySubmission(gradebookMatch)];
+  }
+
+  get isEmpty(): boolean {
+    return this.lists.every(({ size }) => size === 0);
+  }
+
+  /** Returns what each option says about a submission. */
+  wordsFor(submission: string): string[] {
+    return this.lists.flatMap((texts) => texts.get(keyOf(submission)) ?? []).map((text) => partsOf(text)[1]);
+  }
+
+  isForGradebook(submission: string): boolean {
+    return this.lists[1].has(keyOf(submission));
   }
 
   /** Returns a submission's student as typed, "" for no one, or undefined if the instructor gave no match. */
   of(submission: string): string | undefined {
-    const text = this.texts.get(keyOf(submission));
-    return text === undefined ? undefined : partsOf(text)[1];
+    const words = this.wordsFor(submission);
+    return words.find((who) => who.includes("+")) ?? words.at(0);
   }
 
   /** Returns the submissions, each with the instructor's match added to its author information. */
@@ -67,29 +69,55 @@ export class Confirmed {
     return submissions.map((each) => ({ ...each, confirmed: this.of(each.name) }));
   }
 
-  /** @throws UsageError if a match names an unknown submission */
-  checkSubmissions(names: readonly string[]): void {
+  /** Returns the submissions that a match names, but the class lacks. */
+  unknownAmong(names: readonly string[]): Set<string> {
     const known = new Set(names.map(keyOf));
-    for (const [submission, text] of this.texts) {
+    return new Set(this.lists.flatMap((texts) => [...texts.keys()]).filter((submission) => !known.has(submission)));
+  }
+
+  /**
+   * @param published submissions that may be gone, but can still be given to nobody
+   * @throws UsageError if a match names an unknown submission
+   */
+  checkSubmissions(names: readonly string[], published: ReadonlySet<string> = new Set()): void {
+    const [known, gone] = [names, [...published]].map((all) => new Set(all.map(keyOf)));
+    for (const [submission, text] of this.lists.flatMap((texts) => [...texts])) {
       if (submission === "")
-        throw new UsageError(`${this.option} takes a submission and a student, such as ada-2=ada, not "${text}".`);
-      if (!known.has(submission))
+        throw new UsageError(`--match takes a submission and a student, such as ada-2=ada, not "${text}".`);
+      if (!known.has(submission) && !(gone.has(submission) && partsOf(text)[1] === ""))
         throw new UsageError(
-          `${this.option} ${text}: there is no submission "${submission}". Did you mean ${nearest(submission, names)}?`,
+          `--match ${text}: there is no submission "${submission}". Did you mean ${nearest(submission, names)}?`,
         );
     }
   }
 
-  /** @throws UsageError if a match for one of these submissions names a student who isn't in the table */
-  checkStudents<T extends KnownStudent>(names: readonly string[], directory: Directory<T>, table: string): void {
+  /** @throws UsageError unless each match for one of these submissions names one student or team */
+  checkStudents<T extends KnownStudent>(names: readonly string[], directory: Directory<T>): void {
     for (const name of names) {
-      const who = this.of(name);
-      if (!who || confirmedOwners(directory, who).length > 0) continue;
-      const { length } = directory.lookUp(who);
-      const problem = length > 1 ? `${length} students match "${who}"` : `no student matches "${who}"`;
-      throw new UsageError(
-        `${this.option} ${name}=${who}: ${problem} in the ${table}. Use an id or a login, or end it with "=" for nobody.`,
-      );
+      const words = this.wordsFor(name);
+      const [first, second] = words.map((who) => ownersNamed(name, who, directory));
+      const isShared = (one: T): boolean =>
+        second.some((other) => other === one || (one.team && one.team === other.team));
+      if (second !== undefined && words[0] !== words[1] && !first.some(isShared))
+        throw new UsageError(
+          `--match gives "${name}" to ${fullLabelsOf(first) || "nobody"}, but --gradebook-match gives it to ${fullLabelsOf(second) || "nobody"}: repeat the command with only the right one.`,
+        );
     }
   }
 }
+
+/** @throws UsageError */
+function ownersNamed<T extends KnownStudent>(submission: string, who: string, directory: Directory<T>): readonly T[] {
+  const owners = who === "" ? [] : confirmedOwners(directory, who);
+  if (who === "" || owners.length > 0) return owners;
+  const found = directory.lookUp(who);
+  const problem =
+    found.length > 1
+      ? `${found.length} students match "${who}": ${fullLabelsOf(found.slice(0, NAMES_SHOWN))}`
+      : `no student matches "${who}"`;
+  throw new UsageError(
+    `--match ${submission}=${who}: ${problem}. Use an id or a login, or end it with "=" for nobody.`,
+  );
+}
+
+const NAMES_SHOWN = 3;

@@ -4,7 +4,7 @@ import type { Person } from "../table/person";
 import { handleOf, mailboxOf, plainSpellingsOf, keepAlphanumerics, teamOf, rotationsOf, wordsOf } from "./spellings";
 
 /** A student from a roster has all of these fields. One from a grade has only name, id, login and aliases. */
-export type KnownStudent = Pick<Student, "name" | "id" | "login" | "aliases"> & Partial<Person>;
+export type KnownStudent = Pick<Student, "name" | "id" | "login" | "aliases" | "key"> & Partial<Person>;
 
 /** The limit on people with the same name. Each submission is compared with all of them, so this bounds the work. */
 const NAMESAKES_MAX = 50;
@@ -94,12 +94,9 @@ export class Directory<T extends KnownStudent> {
     return found.length > 0 ? found : [...new Set(plainSpellingsOf(name).flatMap(this.byPlainSpelling))];
   }
 
-  /**
-   * Resolves a name that the instructor typed: by id or login, or else by full name or the start of an email address.
-   */
+  /** Returns everyone whom a typed text could mean: as an id, a login, a full name or the start of an email address. */
   lookUp(text: string): readonly T[] {
-    const found = this.byHandle(text);
-    return found.length > 0 ? found : [...new Set([...this.byName(text), ...this.byMailbox(text)])];
+    return [...new Set([...this.byHandle(text), ...this.byName(text), ...this.byMailbox(text)])];
   }
 
   /** Returns a string for which {@link lookUp} finds only this person, if the table has one. */

@@ -72,19 +72,6 @@ export function isExact({ owners, reasons }: Match<unknown>): boolean {
   return owners.length > 0 && reasons.length === 0;
 }
 
-/** Returns a warning if a submission is assigned to someone other than the student whom its id or login identifies. */
-export function overruledInWords(
-  submission: string,
-  owners: readonly KnownStudent[],
-  identified: readonly KnownStudent[],
-): string[] {
-  if (owners.length === 0 || identified.length === 0 || identified.some((each) => owners.includes(each))) return [];
-
-  return [
-    `${inQuotes(submission)} is credited to ${fullLabelsOf(owners)}, although its id or login belongs to ${fullLabelsOf(identified)}.`,
-  ];
-}
-
 const CANDIDATES_SHOWN = 3;
 
 /** Quotes a word for the shell. Students choose their folder names, so a name must not be able to run a command. */
@@ -97,7 +84,7 @@ export function shellWord(text: string): string {
 export function matchInWords<T extends KnownStudent>(
   submission: string,
   { owners, candidates, reasons }: Match<T>,
-  { directory, option }: { directory: Directory<T>; option: string },
+  directory: Directory<T>,
 ): string[] {
   if (reasons.length === 0) return [];
   const advice = (people: readonly T[]): string => {
@@ -105,7 +92,7 @@ export function matchInWords<T extends KnownStudent>(
     const { id, login } = people[names.indexOf(undefined)] ?? {};
     if (login || id) return `first keep only one of the rows that have the same ${login ? "login" : "id"}`;
     if (names.includes(undefined)) return "first give the students with this name an id or a login";
-    return `add ${option} ${shellWord(`${submission}=${names.join("+")}`)}`;
+    return `add --match ${shellWord(`${submission}=${names.join("+")}`)}`;
   };
   const who =
     owners.length === 0 ? "nobody" : `${candidates.length > 0 ? "only " : ""}${owners.map(labelOf).join(" and ")}`;

@@ -4,7 +4,7 @@
 import { TOGETHER } from "../../intake/gradescope-export";
 import type { AuthorInfo } from "../../intake/author-info";
 import { participantNumberOf, type Directory, type KnownStudent } from "./directory";
-import { doubt, exact, fullLabelOf, guess, guessByName, isExact, labelOf, NOBODY, together, type Match } from "./match";
+import { doubt, exact, fullLabelOf, guess, guessByName, labelOf, NOBODY, together, type Match } from "./match";
 import { sameStudent } from "./same-student";
 import { handleOf, isSameName, mayBeOne, wordsOf } from "./spellings";
 
@@ -25,50 +25,6 @@ export function matchOf<T extends KnownStudent>(
   authorInfo: AuthorInfo = {},
 ): Match<T> {
   if (authorInfo.confirmed !== undefined) return exact(confirmedOwners(directory, authorInfo.confirmed)) ?? NOBODY;
-  const own = matchOfName(directory, submission, authorInfo);
-  const { students = [], isConfirmed = false } = authorInfo.inGradebook ?? {};
-  if (isConfirmed) return throughConfirmed(directory, students, own);
-  const isDecided = isExact(own) || directory.byHandle(submission).length === 1;
-  return isDecided || students.length === 0 ? own : throughGradebook(directory, students[0], own);
-}
-
-/**
- * Matches the students whom the instructor named in the gradebook, so that the grade has their late days and
- * extensions.
- */
-function throughConfirmed<T extends KnownStudent>(
-  directory: Directory<T>,
-  students: readonly KnownStudent[],
-  own: Match<T>,
-): Match<T> {
-  const linked = together(students.map((student) => sameStudent(directory, student)));
-  // If the two tables share no id or login, the submission's name may be the only link to the roster.
-  return isExact(linked) || (own.owners.length === 0 && linked.owners.length + linked.candidates.length > 0)
-    ? linked
-    : own;
-}
-
-/**
- * Matches through the gradebook, which maps a platform's user number to an id and login. These outrank the folder's
- * name.
- */
-function throughGradebook<T extends KnownStudent>(
-  directory: Directory<T>,
-  student: KnownStudent,
-  own: Match<T>,
-): Match<T> {
-  const linked = sameStudent(directory, student);
-  if (isExact(linked)) return linked;
-  // A match by name alone doesn't count if the number in the submission's name has already ruled that student out.
-  if (linked === NOBODY || (linked.isByNameAlone && own.candidates.length === 1)) return own;
-  return { ...linked, reasons: [`the gradebook lists it under ${fullLabelOf(student)}`, ...linked.reasons] };
-}
-
-function matchOfName<T extends KnownStudent>(
-  directory: Directory<T>,
-  submission: string,
-  authorInfo: AuthorInfo,
-): Match<T> {
   const search = new OwnerFinder(directory, authorInfo);
   const { submitters = [], author } = authorInfo;
   if (author !== undefined) return search.one(author);
@@ -164,11 +120,15 @@ class OwnerFinder<T extends KnownStudent> {
     const isCanvasId = looksLikeCanvas && directory.hasCanvasIds;
     const numbered = isCanvasId ? directory.byCanvasId(number) : directory.byHandle(number);
     const both = numbered.filter((person) => isSameName(name, person.name));
-    const certain = (both.length === 1 ? exact(both) : undefined) ?? exact(directory.team(name));
+    const team = directory.team(name);
+    if (isCanvasId && numbered.length === 1 && both.length === 0 && team.length > 0 && !team.includes(numbered[0]))
+      return doubt([...numbered, ...team], `${labelOf(numbered[0])} uploaded it, but isn't on that team`);
+    const certain = (both.length === 1 ? exact(both) : undefined) ?? exact(team);
     if (certain !== undefined || !/\d/.test(number)) return certain;
     if (isCanvasId && numbered.length === 1) return exact(numbered);
     const namesakes = directory.byName(name);
-    const isOther = (person: T): boolean => isCanvasId || this.hasOtherNumber(person, number, looksLikeCanvas);
+    const isOther = (person: T): boolean =>
+      (isCanvasId && Boolean(person.canvasId)) || this.hasOtherNumber(person, number, looksLikeCanvas);
     const fitting = namesakes.filter((person) => !isOther(person));
     if (namesakes.length > 0 && fitting.length === 0)
       return doubt(namesakes, `${labelOf(namesakes[0])} has the same name but a different id`);

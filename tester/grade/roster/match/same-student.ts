@@ -1,5 +1,5 @@
 /**
- * Finds a student from one table in another: from a roster in a gradebook, or from Gradescope's metadata in a roster.
+ * Finds a student from one table in another: for the table of students, and for the authors that Gradescope lists.
  */
 import { isParticipant } from "../table/person";
 import type { Directory, KnownStudent } from "./directory";
@@ -21,7 +21,7 @@ export function sameStudent<T extends KnownStudent>(directory: Directory<T>, stu
 }
 
 function byIdOrLogin<T extends KnownStudent>(directory: Directory<T>, student: KnownStudent): Match<T> | undefined {
-  const { name, id, login } = student;
+  const { name, id, login, logins = [] } = student;
   const isNamesake = (person: T): boolean => isSameName(name, person.name);
   const isOwnId = ({ ids = [] }: T): boolean => ids.some((each) => handleOf(each) === handleOf(id));
   // The number alone isn't enough, because one student's Canvas or Moodle number may equal another student's id.
@@ -29,13 +29,16 @@ function byIdOrLogin<T extends KnownStudent>(directory: Directory<T>, student: K
     .byHandle(id)
     .filter((person) => isOwnId(person) || isParticipant(id) || mayBeOne(name, person.name));
   const withId = numbered.some(isNamesake) ? numbered.filter(isNamesake) : numbered;
-  const withLogin = directory.byHandle(login);
+  const withLogin = [login, ...logins].map(directory.byHandle).find(({ length }) => length > 0) ?? [];
   if (withLogin.length === 1 && !isNamesake(withLogin[0]) && !withId.includes(withLogin[0]) && withId.some(isOwnId))
     return doubt([...withLogin, ...withId], "its id and its login belong to different students");
   const [what, found] = withLogin.length > 0 ? ["login", withLogin] : ["id", withId];
   if (found.length !== 1) return guess(found, "");
   const [person] = found;
   if (isNamesake(person) || name === "" || person.name === "") return exact(found);
+  const namesakes = mayBeOne(name, person.name) ? [] : directory.byName(name);
+  if (namesakes.length > 0)
+    return doubt([person, ...namesakes], `its ${what} and its name belong to different students`);
   if (!mayBeOne(name, person.name) && differences(student, person).length > 0)
     return doubt(found, `${labelOf(person)} has the same ${what}, but nothing else matches`);
   return guess(found, `the ${what} is the same, although the name differs`);

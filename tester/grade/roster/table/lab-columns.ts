@@ -35,6 +35,10 @@ export class LabNames {
     return this.labs.graded.some((lab) => this.isFor(column, lab));
   }
 
+  partsNamedBy(column: Column): string[] {
+    return this.labs.all.filter((lab) => this.isFor(column, lab));
+  }
+
   /**
    * For each graded lab part, returns the columns with this meaning that name either that part or no part at all.
    *

@@ -24,6 +24,26 @@ export interface Person {
   submissionNames: readonly string[];
 }
 
+export const NO_PERSON: Person = {
+  name: "",
+  id: "",
+  login: "",
+  section: "",
+  team: "",
+  handles: [],
+  ids: [],
+  logins: [],
+  canvasId: "",
+  participant: "",
+  submissionNames: [],
+};
+
+/** Returns only the fields of a person, in a fixed order. */
+export function asPerson(person: Person): Person {
+  const { name, id, login, section, team, handles, ids, logins, canvasId, participant, submissionNames } = person;
+  return { name, id, login, section, team, handles, ids, logins, canvasId, participant, submissionNames };
+}
+
 export const PERSONAL: readonly Meaning[] = ["name", "first", "last", "id", "login", "section", "team", "submission"];
 
 /**

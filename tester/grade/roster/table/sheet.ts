@@ -4,8 +4,6 @@ export interface Cell {
   readonly text: string;
   /** Whether the cell was quoted, so that a gradebook can be written back unchanged. */
   readonly quoted: boolean;
-  /** The number in a workbook's cell, if the text shows it rounded. */
-  readonly unrounded?: number | undefined;
 }
 
 export interface Row {

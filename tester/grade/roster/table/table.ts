@@ -119,6 +119,16 @@ export class Table {
     return this.byMeaning.get(meaning)!;
   }
 
+  /** @throws TableError unless exactly one column has this name */
+  columnNamed(wanted: string): Column {
+    const found = this.columns.filter(({ name }) => name !== "" && keyOf(name) === keyOf(wanted));
+    if (found.length === 1) return found[0];
+    if (found.length > 1)
+      throw new TableError(`it has ${found.length} columns named ${inQuotes(wanted)}: remove all but one`);
+    const names = listOf(this.columns.map(({ name }) => name).filter(Boolean));
+    throw new TableError(`it has no column ${inQuotes(wanted)}; its columns are ${names}`);
+  }
+
   /** From now on, exactly these columns have this meaning, in this order of priority. */
   useColumns(meaning: Meaning, columns: Column[]): void {
     this.byMeaning.set(meaning, columns);
@@ -182,7 +192,7 @@ export class Table {
     return this.errorAt(row, column, `differs from ${cell}: keep only one of the two`);
   }
 
-  /** Returns sentences that report which columns were used, what was ignored, and which numbers were rounded. */
+  /** Returns sentences that report which columns were used and what was ignored. */
   summary(used: readonly Column[]): string[] {
     const nameOf = ({ name, index }: Column): string => name || `column ${lettersOf(index)}`;
     const isThere = (column: Column): boolean => column.name !== "" || this.hasCell(column, /./s);
@@ -197,17 +207,7 @@ export class Table {
       ...listUnder("Columns ignored", listOf(ignored.map(nameOf))),
       ...listUnder("Rows skipped", listOf(skipped)),
       ...listUnder('Sheets ignored, because they have no column "name", "id" or "login"', listOf(sheets)),
-      ...listUnder("Numbers that count as their cells show them", few(this.roundedIn(taken), COLUMNS_SHOWN).join(", ")),
     ];
-  }
-
-  private roundedIn(columns: readonly Column[]): string[] {
-    return this.rows.flatMap(({ cells, number }) =>
-      columns.flatMap(({ index }) => {
-        const { text, unrounded } = cells.at(index) ?? {};
-        return unrounded === undefined ? [] : `${text} in ${lettersOf(index)}${number} (rounded from ${unrounded})`;
-      }),
-    );
   }
 
   private isSkipped(row: Row): boolean {

@@ -131,8 +131,8 @@ test("all rows with a wrong year are reported together", () => {
 test("an unusual but plausible date is accepted and reported", () => {
   const rows = ["a,2026-12-01,", "b,,2026-07-12 10:00", "c,,2026-12-30 10:00", "d,90,", "e,3,2026-12-09 10:00"];
   const text = ["login,extension,submitted", ...rows].join("\n");
-  const { summary } = new Roster(text, { ...RULE, nowMs: new Date(2026, 11, 20).getTime() });
-  expect(summary.filter((sentence) => sentence.startsWith("Check"))).toEqual([
+  const { cautions } = new Roster(text, { ...RULE, nowMs: new Date(2026, 11, 20).getTime() });
+  expect(cautions.filter((sentence) => sentence.startsWith("Check"))).toEqual([
     'Check cell B2 ("extension"): "2026-12-01" is before the deadline, so it has no effect.',
     'Check cell C3 ("submitted"): "2026-07-12 10:00" is 149 days before the deadline.',
     'Check cell C4 ("submitted"): "2026-12-30 10:00" is in the future.',
@@ -173,6 +173,6 @@ test.each([
   ["Lateness (H:M:S)", "10:01:00", true],
   ["Lateness (H:M:S)", "00:00:00", true],
 ])("the platform's %s of %s is reported as another deadline: %s", (header, cell, isReported) => {
-  const { summary } = new Roster(`login,submitted,${header}\nada,2026-12-09 10:00,${cell}`, RULE);
-  expect(/deadline.*: row 2/.test(summary.join())).toBe(isReported);
+  const { cautions } = new Roster(`login,submitted,${header}\nada,2026-12-09 10:00,${cell}`, RULE);
+  expect(/deadline.*: row 2/.test(cautions.join())).toBe(isReported);
 });

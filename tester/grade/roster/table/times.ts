@@ -134,10 +134,14 @@ export class RosterTimes {
   /** Call this after the last row. @returns notes about the time zone and about odd dates @throws RowError */
   end(): string[] {
     this.odd.refuseWrong();
-    const { name } = this.options.zone ?? SystemZone.instance;
-    const zone = this.hasReadLocalTime ? [`Times without a zone are read in ${name}.`] : [];
     const noted = [...this.noted].map(([heading, rows]) => `${heading}: ${few([...rows], ROWS_SHOWN).join(", ")}.`);
-    return [...zone, ...this.odd.notes, ...noted];
+    return [...this.odd.notes, ...noted];
+  }
+
+  /** Returns a sentence that names the time zone, if any time that was read has none. */
+  get zoneNotes(): string[] {
+    const { name } = this.options.zone ?? SystemZone.instance;
+    return this.hasReadLocalTime ? [`Times without a zone are read in ${name}.`] : [];
   }
 
   of(row: Row): Times {

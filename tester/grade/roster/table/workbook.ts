@@ -10,8 +10,6 @@ import { sumBy } from "../../../base/sum";
 /** The CSV layout for writing a gradebook that was read from a workbook. */
 const LAYOUT: CsvLayout = { mark: "", separator: ",", lineEnd: "\n", closing: "\n" };
 
-const FLOAT_ERROR = 1e-6;
-
 /** A cell as SheetJS returns it. */
 interface CellValue {
   /** The cell's type: `z` has no value, and `e` is an error such as #N/A. */
@@ -81,11 +79,7 @@ function fillMerged(values: CellValue[][], merges: readonly Range[], size: Workb
 }
 
 function cellOf(value: CellValue | undefined): Cell {
-  const text = value ? formatCell(value) : "";
-  const number = typeof value?.v === "number" ? value.v : NaN;
-  // A percentage and an id such as 007-1234 differ from their numbers in other ways.
-  const isRounded = /^[-+]?[\d.]+[\p{L} ]*$/u.test(text) && Math.abs(parseFloat(text) - number) > FLOAT_ERROR;
-  return { text, quoted: false, unrounded: isRounded ? number : undefined };
+  return { text: value ? formatCell(value) : "", quoted: false };
 }
 
 function formatCell({ t: type, v: value, w: shown = "", f: formula }: CellValue): string {
@@ -93,16 +87,23 @@ function formatCell({ t: type, v: value, w: shown = "", f: formula }: CellValue)
   if (type === "z" || value === undefined) return formula === undefined ? "" : `=${formula}`;
   if (type === "e") return shown || "#VALUE!";
   if (typeof value === "object") return timeOf(value, shown);
-  return typeof value === "number" ? numberAsShown(value, shown.trim()) : String(value);
+  return typeof value === "number" ? numberText(value, shown.trim()) : String(value);
 }
 
-/** Returns what a cell shows, such as `80%`, `0007` or a rounded number, without thousands separators. */
-function numberAsShown(value: number, shown: string): string {
-  // A long id is shown with an exponent, and a format may hide a number altogether.
-  if (!/\d/.test(shown) || /\dE[+-]\d/.test(shown)) return String(value);
-  const text = shown.replace(/(?<=\d),(?=\d{3})/g, "");
-  // A format may mark a negative number only by its color, or by parentheses.
-  return value < 0 && !/[-−–]/.test(text) ? `-${text.replace(/[()]/g, "")}` : text;
+/** Any further digits are a formula's rounding error, as in 100 - 99.9. */
+const DIGITS = 12;
+
+/**
+ * Returns a number's value, whatever its format rounds or hides. The format still gives the unit, as in `80%` or
+ * `3 days`, and the spelling of an id, as in `007-1234`.
+ */
+function numberText(value: number, shown: string): string {
+  const exactly = (number: number): string =>
+    String(Number.isInteger(number) ? number : Number(number.toPrecision(DIGITS)));
+  if (shown.includes("%")) return `${exactly(value * 100)}%`;
+  if (/^[\p{L}\d][\p{L}\d -]*$/u.test(shown) && /\d/.test(shown) && Number(shown.replace(/\D/g, "")) === value)
+    return shown;
+  return exactly(value) + (/^[^\d]*[\d.,]+( ?\p{L}[\p{L} ]*)$/u.exec(shown)?.[1] ?? "");
 }
 
 /**

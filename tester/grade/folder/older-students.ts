@@ -1,0 +1,52 @@
+/** Reads what a folder without a table of students knows about them. */
+import { join } from "node:path";
+import { isFile } from "../../base/disk";
+import { isUsageError } from "../../base/usage-error";
+import { lastCellsIn } from "../formats/gradebook";
+import { noListener } from "../listener";
+import type { GradesFile } from "../result";
+import { openGradebook } from "../roster/gradebook-rows";
+import { Confirmed } from "../roster/match/confirmed";
+import { readTable, rosterFrom } from "../roster/roster-options";
+import { converted } from "../students/convert";
+import type { RememberedOptions } from "./memory-file";
+import { CANVAS_FILE, GRADEBOOK_FILE, type WrittenHashes } from "./outputs";
+
+/** Returns the path of the gradebook that the folder wrote last, if it is still there. */
+export function ownGradebook(folder: string, written: WrittenHashes): string | undefined {
+  return [GRADEBOOK_FILE, CANVAS_FILE]
+    .filter((name) => written.has(name))
+    .map((name) => join(folder, name))
+    .find(isFile);
+}
+
+/** Returns the grades with a table of students, if the folder knows any. */
+export function withOlderStudents(
+  file: GradesFile,
+  { choices, placements = [] }: RememberedOptions,
+  gradebook: string | undefined,
+): GradesFile {
+  if (file.students !== undefined) return file;
+  const options = { ...choices, parts: [] };
+  const cellsIn = (path: string) =>
+    readTable(path, "gradebook", (source) => ({
+      summary: [],
+      cells: lastCellsIn(openGradebook(source, options), choices.gradebookColumn),
+    })).table.cells;
+  return converted(file, {
+    roster: ifReadable(() => rosterFrom(choices.roster, {}, noListener)?.students) ?? [],
+    written: ifReadable(() => (gradebook === undefined ? undefined : cellsIn(gradebook))) ?? new Map(),
+    placements,
+    matches: new Confirmed(choices),
+  });
+}
+
+/** These files only add to what the grades say, and may have been moved or edited since. */
+function ifReadable<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (isUsageError(error)) return undefined;
+    throw error;
+  }
+}

@@ -1,0 +1,153 @@
+/** Chooses the columns of a gradebook to fill in. Each gets the graded lab parts that its header names. */
+import { labNames } from "../../course/registry";
+import { assignmentIn, keyOf } from "../roster/table/columns";
+import { LabNames } from "../roster/table/lab-columns";
+import { inQuotes, TableError } from "../roster/table/sheet";
+import { listOf, type Column, type Table } from "../roster/table/table";
+import type { Gradebook } from "../roster/gradebook-rows";
+import type { Grade } from "../result";
+import { sheetOf, type GradeSheet } from "../sheet";
+import { objectionTo, PLATFORM_ENDING } from "./gradebook-column";
+
+export interface Target {
+  column: Column;
+  parts: readonly string[];
+  /** Sentences for the instructor, if the header doesn't name exactly these parts. */
+  notes: string[];
+}
+
+/** Matches several parts of one lab, as in `2A-2C`, `2A/B` or `2AB`. */
+const SERIES =
+  /(?<![\p{L}\d])(lab[ _-]?)?(\d)([a-f](?:\s*(?:-|–|\.\.|to|[/+&,]|and)?\s*(?:\2)?[a-f])+)(?![\p{L}\d])/giu;
+
+/** Returns a header without what the platform has added, and with each part of a series in full. */
+function titleOf({ name }: Column): string {
+  const title = assignmentIn(name)?.[0] ?? name.replace(/\[[^[\]]*\] ?\|\d+$|<[^<>]+>$/, "");
+  return title.replace(SERIES, (_, _word, lab: string, series: string) => {
+    const plain = series.toLowerCase().replace(/and|[\s\d]/g, "");
+    const letters = plain.replace(/([a-f])(?:-|–|\.\.|to)([a-f])/g, (_range, from: string, to: string) =>
+      [..."abcdef"].filter((letter) => letter >= from && letter <= to).join(""),
+    );
+    return (letters.match(/[a-f]/g) ?? []).map((letter) => `Lab ${lab}${letter}`).join(" ");
+  });
+}
+
+/** Returns the lab parts that a header names. `Lab 2` names all parts of that lab. */
+function partsNamedBy(column: Column, graded: readonly string[]): string[] {
+  const all = [...new Set([...graded, ...labNames()])];
+  return new LabNames({ graded, all }).partsNamedBy({ ...column, name: titleOf(column) });
+}
+
+function labsInWords(parts: readonly string[]): string {
+  return `Lab ${parts.join(", ").toUpperCase()}`;
+}
+
+function namesOf(columns: readonly Column[]): string {
+  return listOf(columns.map(({ name }) => name).filter(Boolean));
+}
+
+/** Canvas has a column for each assignment. Moodle's worksheet has a single grade column. */
+function candidatesIn(table: Table): readonly Column[] {
+  const assignments = table.columns.filter(({ name }) => assignmentIn(name) !== undefined);
+  return assignments.length > 0 ? assignments : table.columnsOf("grade");
+}
+
+/** Returns the column that the instructor named, or else the only assignment. @throws TableError */
+export function singleColumn(table: Table, wanted: string | undefined): Column | undefined {
+  const candidates = candidatesIn(table);
+  if (wanted === undefined) return candidates.length === 1 ? candidates[0] : undefined;
+  const namesFor = ({ name }: Column): string[] => [name, ...(assignmentIn(name) ?? [])];
+  const exact = candidates.filter((column) => namesFor(column).includes(wanted.trim()));
+  const near = candidates.filter((column) => namesFor(column).some((name) => keyOf(name) === keyOf(wanted)));
+  const chosen = exact.length > 0 ? exact : near;
+  if (chosen.length === 1) return chosen[0];
+  return candidates.some(({ name }) => assignmentIn(name)) ? undefined : table.columnNamed(wanted);
+}
+
+/**
+ * Returns a column for each graded lab part, or none unless each has exactly one. Only a title that starts with the
+ * lab's name counts, because `Quiz 2A` is another assignment.
+ */
+function columnsByPart(columns: readonly Column[], graded: readonly string[]): Column[] {
+  const names = new LabNames({ graded, all: labNames() });
+  const own = columns.flatMap((column) => {
+    const parts = partsNamedBy(column, graded);
+    const isLab = names.meaningOf(column) === undefined && /^(.*(\blab|raft)|\W*\d)/i.test(titleOf(column));
+    return isLab && parts.length > 0 && parts.every((part) => graded.includes(part)) ? [{ column, parts }] : [];
+  });
+  const isClear = graded.every((part) => own.filter(({ parts }) => parts.includes(part)).length === 1);
+  return isClear ? own.map(({ column }) => column) : [];
+}
+
+/** @param wanted the value of --gradebook-column @throws TableError */
+export function targetsIn(
+  { table, student }: Gradebook,
+  graded: readonly string[],
+  wanted: string | undefined,
+): Target[] {
+  const single = singleColumn(table, wanted);
+  const objection = single && objectionTo(single, student);
+  if (objection !== undefined)
+    throw new TableError(`its column ${inQuotes(single!.name)} ${objection}: choose another column to fill in`);
+  if (single !== undefined) return [targetOf(single, graded, wanted !== undefined)];
+  const allowed = table.columns.filter((column) => objectionTo(column, student) === undefined);
+  const pools = [candidatesIn(table), allowed.filter(({ name }) => PLATFORM_ENDING.test(name)), allowed];
+  const likely = pools.find(({ length }) => length > 0) ?? [];
+  const found = wanted === undefined ? columnsByPart(likely, graded) : [];
+  if (found.length > 0) return found.map((column) => chosenTarget(column, graded));
+  const list = namesOf(likely);
+  if (list === "") throw new TableError("it has no column for grades: create the assignment, and export it again");
+  const problem = `it doesn't have exactly one assignment${wanted === undefined ? "" : ` named ${inQuotes(wanted)}`}`;
+  throw new TableError(`${problem}: use --gradebook-column to choose one of ${list}`);
+}
+
+function chosenTarget(column: Column, graded: readonly string[]): Target {
+  return { column, parts: partsNamedBy(column, graded), notes: [] };
+}
+
+/**
+ * A course may number its labs anew, so a column that names none of the graded parts gets them all. The instructor must
+ * choose it if its name is that of another part.
+ *
+ * @throws TableError
+ */
+function targetOf(column: Column, graded: readonly string[], isChosen: boolean): Target {
+  const name = inQuotes(column.name);
+  const named = partsNamedBy(column, graded);
+  const parts = graded.filter((part) => named.includes(part));
+  const start = `These grades are for ${labsInWords(graded)}`;
+  const check = `${start}. Check that ${name} is the right column before you import them.`;
+  if (parts.length > 0) {
+    const rest = graded.filter((part) => !parts.includes(part));
+    const only = `${name} gets only ${labsInWords(parts)}. No column gets ${labsInWords(rest)}.`;
+    return {
+      column,
+      parts,
+      notes: [...(rest.length > 0 ? [only] : []), ...(named.length > parts.length ? [check] : [])],
+    };
+  }
+  if (named.length === 1 && /\d[a-z]$/.test(named[0]) && !isChosen)
+    throw new TableError(
+      `its column ${name} is for ${labsInWords(named)}, but these grades are for ${labsInWords(graded)}: correct --labs, or confirm the column with --gradebook-column`,
+    );
+  const isOther = new LabNames({ graded, all: labNames() }).isSpecial({ ...column, name: titleOf(column) });
+  return { column, parts: graded, notes: isOther && graded.length > 0 ? [check] : [] };
+}
+
+/** Returns the adjustments that belong to the whole total, rather than to one of its lab parts. */
+export function generalAdjustments({ adjustments = [], labs }: Grade): NonNullable<Grade["adjustments"]> {
+  return adjustments.filter((each) => !labs.some(({ lab }) => lab === each.lab));
+}
+
+/** Returns the score sheet of some lab parts. They share a general adjustment with the others, by their points. */
+export function sheetFor(grade: Grade, parts: readonly string[]): { grade: Grade; sheet: GradeSheet } {
+  const labs = grade.labs.filter(({ lab }) => parts.includes(lab));
+  if (labs.length === grade.labs.length || labs.length === 0) return { grade, sheet: sheetOf(grade) };
+  const share = sheetOf({ ...grade, labs }).points / (sheetOf(grade).points || 1);
+  const general = generalAdjustments(grade);
+  const adjustments = grade.adjustments?.flatMap((each) =>
+    general.includes(each) ? { ...each, points: each.points * share } : parts.includes(each.lab!) ? each : [],
+  );
+  const own = { ...grade, labs, adjustments };
+  return { grade: own, sheet: sheetOf(own) };
+}

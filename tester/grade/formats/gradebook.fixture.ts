@@ -1,0 +1,29 @@
+/** For tests: fills in a gradebook with stored grades, as a complaint does. */
+import { labsIn } from "../../course/choose-tests";
+import type { Grade } from "../result";
+import { openGradebook, type GradebookRowOptions } from "../roster/gradebook-rows";
+import { Confirmed, type Matches } from "../roster/match/confirmed";
+import type { TableSource } from "../roster/table/table";
+import { withTable } from "../students/convert";
+import { withExport } from "../students/stored";
+import {
+  fillGradebook as fill,
+  summaryOf,
+  type FilledGradebook,
+  type GradebookOptions as FillOptions,
+} from "./gradebook";
+
+export type GradebookOptions = Partial<FillOptions & GradebookRowOptions & Matches>;
+
+export function fillGradebook(
+  exported: TableSource,
+  grades: readonly Grade[],
+  asked: GradebookOptions = {},
+): FilledGradebook & { summary: string[]; guesses: string[] } {
+  const options = { parts: labsIn(grades.at(0)?.labs ?? []), ...asked };
+  const book = openGradebook(exported, options);
+  const summary = summaryOf(book, options);
+  const file = withTable({ format: "raftlab/grades/1", grades: [...grades] });
+  const { graded, guesses } = withExport(file, book.entries, new Confirmed(options));
+  return { ...fill(book, { grades: graded.grades, students: graded.students! }, options), summary, guesses };
+}

@@ -1,0 +1,97 @@
+/** Reads the students of a gradebook that a platform exported. */
+import { groupBy } from "../../base/group-by";
+import { labNames } from "../../course/registry";
+import { handleOf } from "./match/spellings";
+import { groupingOf, type Enrolled, type RosterFacts, type RosterOptions } from "./roster";
+import { IDENTITY } from "./table/columns";
+import { LabNames } from "./table/lab-columns";
+import { NO_PERSON, personIn, type Person } from "./table/person";
+import type { Row } from "./table/sheet";
+import { Table, type Column, type TableSource } from "./table/table";
+import { RosterTimes } from "./table/times";
+
+export interface GradebookRowOptions {
+  /** The graded lab parts, which choose among columns such as `Team (2A)` and `Team (2B)`. */
+  parts: readonly string[];
+  /** The key of a bug hunt, which has no teams. */
+  hunt?: string | undefined;
+  /** The column with the submissions' names. */
+  gradebookStudent?: string | undefined;
+}
+
+export interface GradebookEntry {
+  person: Person;
+  /** What a roster is compared with: the person, or only the column that --gradebook-student names. */
+  compared: Person;
+  /** A student may be listed once for each section. */
+  rows: readonly Row[];
+}
+
+export interface Gradebook {
+  table: Table;
+  /** The column that --gradebook-student names. */
+  student: Column | undefined;
+  entries: readonly GradebookEntry[];
+}
+
+/** @throws TableError */
+export function openGradebook(exported: TableSource, options: GradebookRowOptions): Gradebook {
+  const { gradebookStudent: name, parts, hunt } = options;
+  const table = new Table(exported, name === undefined ? [] : [name]);
+  if (hunt === undefined) new LabNames({ graded: parts, all: labNames() }).narrow(table);
+  const student = name === undefined ? undefined : table.columnNamed(name);
+  const listed = table.rows.flatMap((row) => entryIn(table, row, student));
+  const entries = [...groupBy(listed, identityOf).values()].map((repeats) => ({
+    ...repeats[0],
+    rows: repeats.flatMap(({ rows }) => rows),
+  }));
+  return { table, student, entries: student === undefined ? entries : withSubmissionNames(entries, table, student) };
+}
+
+/** Returns what the rows of one student share. A name isn't enough, because two students may have the same. */
+function identityOf({ person, rows }: GradebookEntry): string | Row {
+  return person.id === "" && person.login === "" ? rows[0] : JSON.stringify({ ...person, section: "" });
+}
+
+/** Skips Canvas's special rows and its test student. */
+function entryIn(table: Table, row: Row, student: Column | undefined): GradebookEntry[] {
+  const person = personIn(table, row);
+  if (person === undefined && IDENTITY.some((meaning) => table.columnsOf(meaning).length > 0)) return [];
+  const text = student === undefined ? "" : table.text(row, student);
+  if (person !== undefined && (student === undefined || text === person.participant))
+    return [{ person, compared: person, rows: [row] }];
+  if (person === undefined && text === "") return [];
+  // This may be Moodle's "Participant 40213" column in a language that we don't know.
+  const handles = [text, /^\D+ (\d+)$/.exec(text)?.[1] ?? ""].filter(Boolean);
+  const compared = { ...NO_PERSON, name: student?.meaning === "name" ? text : "", handles };
+  const known = person ?? { ...NO_PERSON, login: text };
+  return [{ person: { ...known, handles: [...new Set([...known.handles, ...handles])] }, compared, rows: [row] }];
+}
+
+/** A value that only one student has in the chosen column is the name of her submission. */
+function withSubmissionNames(entries: readonly GradebookEntry[], table: Table, student: Column): GradebookEntry[] {
+  const textOf = ({ rows }: GradebookEntry): string => table.text(rows[0], student);
+  const holders = groupBy(entries, (entry) => handleOf(textOf(entry)));
+  return entries.map((entry) => {
+    const text = textOf(entry);
+    if (text === "" || holders.get(handleOf(text))!.length > 1) return entry;
+    const submissionNames = [...new Set([...entry.person.submissionNames, text])];
+    return { ...entry, person: { ...entry.person, submissionNames } };
+  });
+}
+
+/** Reads a gradebook's times, teams and dialects as a roster's. It has one student for each entry. @throws TableError */
+export function asRoster({ table, entries }: Gradebook, options: RosterOptions): RosterFacts & { notes: string[] } {
+  const times = new RosterTimes(table, options);
+  const students = entries.map(({ person, rows: [row] }): Enrolled => ({
+    ...person,
+    ...times.of(row),
+    dialect: table.value(row, "dialect").toLowerCase(),
+  }));
+  return {
+    students,
+    grouping: options.isIndividual ? "none" : groupingOf(table),
+    unreadTimes: times.unread(entries.map(({ rows }) => rows[0])),
+    notes: times.end(),
+  };
+}

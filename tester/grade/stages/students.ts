@@ -1,0 +1,76 @@
+/** Completes the table of students once the submissions have their hashes, and before anything is tested. */
+import { indexBy } from "../../base/group-by";
+import { shownLine } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
+import type { Grading } from "../class/resolve-options";
+import type { Provenance } from "../provenance";
+import { attribute, overruledBy } from "../roster/attribution";
+import { Confirmed } from "../roster/match/confirmed";
+import { fullLabelsOf, shellWord } from "../roster/match/match";
+import { matchOf } from "../roster/match/owners";
+import { inQuotes } from "../roster/table/sheet";
+import type { ClassTable } from "../students/enrollment";
+import { leftOver } from "../students/join";
+import { withLossesSettled } from "../students/published";
+import type { StudentRow } from "../students/table";
+import type { Ledger } from "./ledger";
+
+type StudentsOptions = Pick<Grading, "late" | "typedMatches" | "students"> & {
+  earlier: Pick<Grading["earlier"], "before">;
+};
+
+/** Returns the table, or undefined if the folder knows no students. @throws UsageError if a grade may go astray */
+export function studentsOf(
+  ledger: Ledger,
+  files: Provenance["submissions"],
+  { late, typedMatches, students: stored, earlier }: StudentsOptions,
+): StudentRow[] | undefined {
+  const { table, submissions, waiting } = ledger;
+  if (table === undefined) return stored.some(({ published }) => published) ? leftOver(stored) : undefined;
+  const typed = new Confirmed(typedMatches);
+  const hashes = new Map(files.map(({ name, hash }) => [name, hash]));
+  const before = earlier.before?.provenance && indexBy(earlier.before.provenance.submissions, "name");
+  checkSavedMatches(
+    ledger,
+    table,
+    typed,
+    (name) => before !== undefined && before.get(name)?.hash !== hashes.get(name),
+  );
+  const { attempts } = attribute([], submissions, { late, roster: table, hashes });
+  const rows = table.students.map(({ key, row }): StudentRow => {
+    const own = attempts.get(key) ?? [];
+    return { ...row, submissions: own, ...(own.length === 0 && waiting.has(key) && { isWaiting: true }) };
+  });
+  const byName = indexBy(submissions, "name");
+  return withLossesSettled(rows, {
+    names: new Set(byName.keys()),
+    isDecided: (name) => typed.of(name) !== undefined,
+    wordFor(name) {
+      const { owners } = matchOf(table.directory, name, byName.get(name));
+      return owners.map((owner) => table.directory.uniqueNameOf(owner) ?? "LOGIN").join("+");
+    },
+  });
+}
+
+/**
+ * A match that overrules a submission's name was made for certain files. New ones may well be that student's own.
+ *
+ * @throws UsageError
+ */
+function checkSavedMatches(
+  { submissions }: Ledger,
+  { directory }: ClassTable,
+  typed: Confirmed,
+  hasChanged: (submission: string) => boolean,
+): void {
+  const doubts = submissions.flatMap((each) => {
+    const { name, confirmed } = each;
+    const named = typed.of(name) === undefined ? overruledBy(directory, each) : [];
+    if (named.length === 0 || !hasChanged(name)) return [];
+    const [own, saved] = [named.map((one) => directory.uniqueNameOf(one) ?? "LOGIN").join("+"), confirmed].map((who) =>
+      shellWord(`${name}=${who}`),
+    );
+    return `${inQuotes(name)} has new files since you matched it. If they belong to ${fullLabelsOf(named)}, add --match ${own}, and otherwise repeat --match ${saved}.`;
+  });
+  if (doubts.length > 0) throw new UsageError(doubts.map(shownLine).join("\n"));
+}

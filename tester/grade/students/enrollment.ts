@@ -1,0 +1,66 @@
+/** The table of students during a grading, with the times and teams that decide a grade. */
+import { listUnder } from "../listener";
+import { Directory } from "../roster/match/directory";
+import { fullLabelOf, fullLabelsOf } from "../roster/match/match";
+import type { Enrolled, Enrollment, RosterFacts } from "../roster/roster";
+import { few } from "../../base/text/few";
+import { signatureOf } from "./join";
+import { personOf, type StudentRow } from "./table";
+import { isNoTeam } from "../roster/table/person";
+
+export interface Member extends Enrolled {
+  key: string;
+  row: StudentRow;
+}
+
+export interface ClassTable extends Enrollment {
+  students: readonly Member[];
+  directory: Directory<Member>;
+}
+
+/** The table that lists the class: the roster, or else the gradebook. */
+export interface Listing extends RosterFacts {
+  table: "roster" | "gradebook";
+}
+
+export const NO_LISTING: Listing = { table: "roster", students: [], grouping: "none", unreadTimes: [] };
+
+const NO_FACTS = { extension: "", submittedAtMs: undefined, dialect: "" };
+
+export function classTableOf(rows: readonly StudentRow[], listing: Listing): ClassTable {
+  const places = new Map(listing.students.map((student, i) => [signatureOf(student), i]));
+  const placeOf = (row: StudentRow): number | undefined =>
+    row.listedBy.includes(listing.table) ? places.get(signatureOf(row[listing.table]!)) : undefined;
+  // If the roster has no teams, the gradebook's may name a submission, but their members share no other.
+  const hasTeams = listing.students.some(({ team }) => !isNoTeam(team));
+  const students = rows.map((row): Member => {
+    const place = placeOf(row);
+    const listed = place === undefined ? undefined : listing.students[place];
+    const { extension, submittedAtMs, dialect } = listed ?? NO_FACTS;
+    const exported = !hasTeams && row.listedBy.includes("gradebook") ? row.gradebook!.team : "";
+    const facts = { extension, submittedAtMs, dialect, team: listed?.team || exported };
+    return { ...personOf(row), ...facts, key: row.key, row, isOffRoster: listed === undefined };
+  });
+  const unreadTimes = listing.unreadTimes.map(({ name, cells }) => ({
+    name,
+    cells: rows.map(placeOf).map((place) => (place === undefined ? "" : cells[place])),
+  }));
+  return { students, directory: new Directory(students), grouping: hasTeams ? listing.grouping : "none", unreadTimes };
+}
+
+const NAMES_SHOWN = 10;
+
+/** Returns sentences about the logins that have changed hands, and the students who have left. */
+export function changesIn({ students, directory }: ClassTable): string[] {
+  const moved = students.flatMap((student) =>
+    student.row.formerLogins.flatMap((login) => {
+      const others = directory.byHandle(login).filter((other) => other !== student);
+      return others.length === 0
+        ? []
+        : `"${login}" was the login of ${fullLabelOf(student)}, but also means ${fullLabelsOf(others)}.`;
+    }),
+  );
+  const left = students.filter(({ row }) => row.listedBy.length === 0 && !row.published?.isWithdrawn);
+  const names = few(left.map(fullLabelOf), NAMES_SHOWN).join("; ");
+  return [...moved, ...listUnder("These students have a published grade, but are no longer in your tables", names)];
+}

@@ -1,0 +1,153 @@
+/** Joins a roster, a gradebook and a folder's earlier table into the table of students. */
+import type { GradebookEntry } from "../roster/gradebook-rows";
+import { fullLabelOf } from "../roster/match/match";
+import { handleOf } from "../roster/match/spellings";
+import { asPerson, type Person } from "../roster/table/person";
+import { Pairs, RULES } from "./pair-up";
+import { NEW_ROW, personOf, withKeys, type StudentRow } from "./table";
+
+export interface Sources {
+  /** Undefined if the command reads no such table. */
+  roster: readonly Person[] | undefined;
+  entries: readonly GradebookEntry[] | undefined;
+  stored: readonly StudentRow[];
+}
+
+/** A row of the roster and one of the gradebook that the instructor has said are one student's. */
+export type Link = readonly [roster: Person, gradebook: Person];
+
+export interface Joined {
+  rows: StudentRow[];
+  /** A sentence for each guess, and for each likely row that a student doesn't get. */
+  guesses: string[];
+}
+
+/** Returns a text that is the same for two readings of one row. */
+export function signatureOf(person: Person): string {
+  return JSON.stringify(asPerson(person));
+}
+
+const itself = (person: Person): Person => person;
+
+export function joinStudents(sources: Sources, links: readonly Link[] = []): Joined {
+  const { roster = [], entries = [] } = sources;
+  const pairs = pairTables(sources, links);
+  const current = [
+    ...roster.map((person) => rowOf(person, pairs.rightOf.get(person), pairs.reasons.has(person))),
+    ...entries.filter((entry) => !pairs.leftOf.has(entry)).map((entry) => rowOf(undefined, entry, false)),
+  ];
+  const guesses = [...pairs.reasons].map(([person, reasons]) => guessOf(person, pairs.rightOf.get(person)!, reasons));
+  return { rows: withHistory(current, sources), guesses: [...guesses, ...doubtsIn(pairs, itself)].sort() };
+}
+
+function rowOf(student: Person | undefined, entry: GradebookEntry | undefined, isGuess: boolean): StudentRow {
+  return {
+    ...NEW_ROW,
+    listedBy: [...(student ? ["roster" as const] : []), ...(entry ? ["gradebook" as const] : [])],
+    roster: student && asPerson(student),
+    gradebook: entry?.person,
+    ...(isGuess && { isGuess }),
+  };
+}
+
+function guessOf(student: Person, { person }: GradebookEntry, reasons: readonly string[]): string {
+  return `${fullLabelOf(student)} gets the gradebook's row of ${fullLabelOf(person)}, because ${reasons.join(", and ")}.`;
+}
+
+function doubtsIn<T>({ doubts, rightOf }: Pairs<T, GradebookEntry>, personIn: (item: T) => Person): string[] {
+  return [...doubts]
+    .filter(([item]) => !rightOf.has(item))
+    .map(
+      ([item, reasons]) =>
+        `${fullLabelOf(personIn(item))} gets no row of the gradebook, because ${reasons.join(", and ")}.`,
+    );
+}
+
+/** An id or a login comes first, then what the instructor says or the folder knew for certain, and a guess last. */
+function pairTables(
+  { roster = [], entries = [], stored }: Sources,
+  links: readonly Link[],
+): Pairs<Person, GradebookEntry> {
+  const sides = [
+    [roster, itself],
+    [entries, ({ compared }: GradebookEntry) => compared],
+  ] as const;
+  const pairs = new Pairs<Person, GradebookEntry>().add(RULES.certain, ...sides);
+  const known = stored.filter((row) => row.roster && row.gradebook && !row.isGuess);
+  for (const linked of [links, known.map((row): Link => [row.roster!, row.gradebook!])]) {
+    const students = new Pairs<Person, Link>().add(RULES.overTime, [roster, itself], [linked, ([first]) => first]);
+    const rows = new Pairs<GradebookEntry, Link>().add(
+      RULES.overTime,
+      [entries, ({ person }) => person],
+      [linked, ([, second]) => second],
+    );
+    for (const [student, link] of students.rightOf) {
+      const entry = rows.leftOf.get(link);
+      if (entry && !pairs.rightOf.has(student) && !pairs.leftOf.has(entry)) pairs.set(student, entry);
+    }
+  }
+  return pairs.add(RULES.guessed, ...sides);
+}
+
+/** Pairs the rows of two tables of students. The gradebook comes first, because it holds the published points. */
+export function pairRows(now: readonly StudentRow[], before: readonly StudentRow[]): Pairs<StudentRow, StudentRow> {
+  const pairs = new Pairs<StudentRow, StudentRow>();
+  const accountOf = (row: StudentRow): Pick<Person, "canvasId"> => ({ canvasId: personOf(row).canvasId });
+  const views = [
+    (row: StudentRow) => row.gradebook,
+    (row: StudentRow) => row.roster && { ...row.roster, ...accountOf(row) },
+    personOf,
+  ];
+  for (const view of views) pairs.add(RULES.overTime, [now, view], [before, view]);
+  return pairs;
+}
+
+/** Gives each student her key, her former logins and what was published. */
+function withHistory(current: readonly StudentRow[], { roster, stored }: Sources): StudentRow[] {
+  const pairs = pairRows(current, stored);
+  const rows = current.map((row): StudentRow => {
+    const was = pairs.rightOf.get(row);
+    if (was === undefined) return row;
+    const { key, published } = was;
+    // An export may cover only one section, so her row there is kept.
+    const kept = row.gradebook === undefined && { gradebook: was.gradebook, isGuess: was.isGuess };
+    const formerLogins = formerLoginsOf(was, row, roster === undefined ? was.roster?.logins : []);
+    return { ...row, ...kept, key, formerLogins, published };
+  });
+  return withKeys([...rows, ...leftOver(stored.filter((row) => !pairs.leftOf.has(row)))]);
+}
+
+/** Returns the rows of the students who have left, if anything was published for them. */
+export function leftOver(rows: readonly StudentRow[]): StudentRow[] {
+  return rows.filter(({ published }) => published).map((row) => ({ ...row, listedBy: [], submissions: [] }));
+}
+
+function formerLoginsOf(was: StudentRow, row: StudentRow, more: readonly string[] = []): string[] {
+  const replaced = (["roster", "gradebook"] as const).flatMap((table) => (row[table] && was[table]?.logins) ?? []);
+  const own = new Set(personOf({ ...row, formerLogins: [] }).handles.map(handleOf));
+  return [...new Set([...was.formerLogins, ...replaced, ...more])].filter((login) => !own.has(handleOf(login))).sort();
+}
+
+/** Joins an export into a stored table, whose roster and submissions stay as they are. */
+export function joinExport(stored: readonly StudentRow[], entries: readonly GradebookEntry[]): Joined {
+  const pairs = new Pairs<StudentRow, GradebookEntry>().add(
+    RULES.overTime,
+    [stored, ({ gradebook }) => gradebook],
+    [entries, ({ person }) => person],
+  );
+  const known = new Set(pairs.rightOf.keys());
+  pairs.add([...RULES.certain, ...RULES.guessed], [stored, personOf], [entries, ({ compared }) => compared]);
+  const rows = stored.map((was): StudentRow => {
+    const entry = pairs.rightOf.get(was);
+    const listedBy = was.listedBy.filter((table) => table === "roster");
+    if (entry === undefined) return { ...was, listedBy };
+    const isGuess = known.has(was) ? was.isGuess : pairs.reasons.has(was) || undefined;
+    const row: StudentRow = { ...was, listedBy: [...listedBy, "gradebook"], gradebook: entry.person, isGuess };
+    return { ...row, formerLogins: formerLoginsOf(was, row) };
+  });
+  const added = entries.filter((entry) => !pairs.leftOf.has(entry)).map((entry) => rowOf(undefined, entry, false));
+  const guesses = [...pairs.reasons]
+    .filter(([row]) => !known.has(row))
+    .map(([row, reasons]) => guessOf(personOf(row), pairs.rightOf.get(row)!, reasons));
+  return { rows: withKeys([...rows, ...added]), guesses: [...guesses, ...doubtsIn(pairs, personOf)] };
+}

@@ -1,0 +1,118 @@
+/** Keeps track of what each student was given, and stops a command that would take it away by accident. */
+import { indexBy } from "../../base/group-by";
+import { few } from "../../base/text/few";
+import { shownLine } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
+import { isHandGraded } from "../hand-graded";
+import { hasTotal, type Grade } from "../result";
+import { shellWord } from "../roster/match/match";
+import { inQuotes } from "../roster/table/sheet";
+import { NO_SUBMISSION } from "../student";
+import { labelOfRow, rowsBySubmission, type Published, type StudentRow } from "./table";
+
+export const UNPUBLISHED: Published = { cells: {}, points: [] };
+
+/** Returns a function that finds the grade of a student's only submission, or the one that an adjustment gave her. */
+export function gradeFinder(grades: readonly Grade[]): (row: StudentRow) => Grade | undefined {
+  const byName = indexBy(grades, "submission");
+  return ({ key, submissions, isWaiting }) =>
+    submissions.length > 1 || isWaiting ? undefined : byName.get(submissions.at(0)?.name ?? NO_SUBMISSION + key);
+}
+
+export interface Decisions {
+  /** All submissions of the class. */
+  names: ReadonlySet<string>;
+  /** Whether the instructor has just said whose this submission is. */
+  isDecided: (submission: string) => boolean;
+  /** Returns the student or the team that a match would name to confirm this submission's owners. */
+  wordFor: (submission: string) => string;
+  /** A last sentence for the error. */
+  advice?: string;
+}
+
+/** A new attempt may have a new name, so a student who has one loses nothing if the old name is gone. */
+function hasLost({ published, submissions, listedBy }: StudentRow, names: ReadonlySet<string>): boolean {
+  const { submission, isWithdrawn } = published ?? UNPUBLISHED;
+  if (submission === undefined || isWithdrawn) return false;
+  if (submissions.some(({ name, copies }) => name === submission || copies?.includes(submission))) return false;
+  return names.has(submission) || (submissions.length === 0 && listedBy.length > 0);
+}
+
+const LOSSES_SHOWN = 10;
+
+/**
+ * Withdraws the points of each student whose submission the instructor has given to someone else, or to nobody.
+ *
+ * @throws UsageError if a student has lost the submission of her published grade in any other way
+ */
+export function withLossesSettled(rows: readonly StudentRow[], decisions: Decisions): StudentRow[] {
+  const owners = rowsBySubmission(rows);
+  const lost = new Set(rows.filter((row) => hasLost(row, decisions.names)));
+  const isDecided = ({ published }: StudentRow): boolean => decisions.isDecided(published!.submission!);
+  const unsettled = [...lost].filter((row) => !isDecided(row));
+  const lines = unsettled.filter(({ listedBy }) => listedBy.length > 0).map((row) => lossOf(row, owners, decisions));
+  if (lines.length === 0) return rows.map((row) => (lost.has(row) && isDecided(row) ? withdrawn(row) : row));
+  throw new UsageError(
+    [
+      "No grade was changed, because a student with a published grade would lose that submission:",
+      ...few(lines, LOSSES_SHOWN).map((line) => `  ${shownLine(line)}`),
+      decisions.advice ??
+        "If that is a mistake, put the submission back, correct your tables, or add --match SUBMISSION=LOGIN.",
+    ].join("\n"),
+  );
+}
+
+function lossOf(row: StudentRow, owners: ReadonlyMap<string, StudentRow[]>, { names, wordFor }: Decisions): string {
+  const submission = row.published!.submission!;
+  const others = owners.get(submission)?.map(labelOfRow).join(" and ") ?? "nobody";
+  const fate = names.has(submission) ? `now belongs to ${others}` : "is gone";
+  const match = shellWord(`${submission}=${owners.has(submission) ? wordFor(submission) : ""}`);
+  return `${labelOfRow(row)}: ${inQuotes(submission)} ${fate}. To withdraw that grade, add --match ${match}`;
+}
+
+function withdrawn(row: StudentRow): StudentRow {
+  const published = row.published!;
+  const points = published.points.map(({ value }) => ({ value, state: "withdrawn" as const }));
+  return { ...row, published: { ...published, isWithdrawn: true, points } };
+}
+
+/** Whether a grade exists only because of an adjustment. */
+export function isByHand({ isAbsent, labs }: Grade): boolean {
+  return isAbsent === true || labs.some(isHandGraded);
+}
+
+/**
+ * Records the submission of each student who has a grade, and withdraws the points of each adjustment that is gone.
+ *
+ * @param before the folder's last grades
+ */
+export function withGradesPublished(
+  rows: readonly StudentRow[],
+  grades: readonly Grade[],
+  { before = [], isPartial = false }: { before?: readonly Grade[] | undefined; isPartial?: boolean } = {},
+): StudentRow[] {
+  const [gradeOf, earlierOf] = [grades, before].map(gradeFinder);
+  return rows.map((row) => {
+    const grade = gradeOf(row);
+    const { cells, points } = row.published ?? UNPUBLISHED;
+    if (grade !== undefined && hasTotal(grade))
+      return grade.isAbsent ? row : { ...row, published: { submission: grade.submission, cells, points } };
+    // Her new attempt is in another shard, and takes the place of the published one.
+    if (grade === undefined && row.submissions.length === 1 && !row.isWaiting)
+      return row.published?.submission === undefined || row.published.isWithdrawn
+        ? row
+        : { ...row, published: { ...row.published, submission: row.submissions[0].name } };
+    // Another shard may have her adjustment.
+    const isKnown = grade !== undefined || !isPartial || earlierOf(row) !== undefined;
+    const isRemoved =
+      isKnown && row.submissions.length < 2 && !grade?.adjustments?.some(({ kind }) => kind === "total");
+    if (row.published === undefined || !isRemoved) return row;
+    const left = points.map((each) => (each.state === "by hand" ? { ...each, state: "withdrawn" as const } : each));
+    return { ...row, published: { ...row.published, points: left } };
+  });
+}
+
+/** Returns the points of both lists, in order. For a value that both have, the first list's state counts. */
+export function pointsOfBoth(first: Published["points"], second: Published["points"]): Published["points"] {
+  return [...indexBy([...second, ...first], "value").values()].sort((a, b) => a.value - b.value);
+}

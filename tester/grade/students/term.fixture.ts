@@ -1,0 +1,232 @@
+/** For tests: a small model of a term. It knows who wrote what, and writes the files that its TAs would have. */
+import { renameSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { stringify } from "csv-stringify/sync";
+import fc from "fast-check";
+import { put } from "../folder/files.fixture";
+
+const CHANGES = [
+  "upload",
+  "upload",
+  "swap",
+  "unswap",
+  "rename",
+  "lose",
+  "login",
+  "trade logins",
+  "name",
+  "team",
+  "adjust",
+  "complaint",
+  "unadjust",
+] as const;
+
+const anyStep = fc.record({
+  change: fc.constantFrom(...CHANGES),
+  one: fc.nat(5),
+  other: fc.nat(5),
+  /** The TA uses an export from before the last imports. */
+  isStale: fc.boolean(),
+});
+
+export const anyTerm = fc.record({
+  download: fc.constantFrom("folders", "canvas"),
+  roster: fc.constantFrom("none", "logins", "full"),
+  hasTwoTas: fc.boolean(),
+  /** Whether a TA's export has only her section. */
+  isSplit: fc.boolean(),
+  order: fc.shuffledSubarray([0, 1, 2, 3, 4, 5], { minLength: 6 }),
+  submitters: fc.subarray([0, 1, 2, 3, 4, 5], { minLength: 3 }),
+  steps: fc.array(anyStep, { minLength: 3, maxLength: 5 }),
+});
+
+export type Term = typeof anyTerm extends fc.Arbitrary<infer T> ? T : never;
+export type Step = Term["steps"][number];
+
+export interface Pupil {
+  name: string;
+  login: string;
+  id: string;
+  number: string;
+  section: string;
+  team: string;
+  /** The text in her cell on the platform. */
+  cell: string;
+  /** The text that names her in adjustments.csv. */
+  adjustedAs?: string | undefined;
+}
+
+export interface Upload {
+  author: Pupil;
+  /** The submission's name. */
+  name: string;
+  /** In hundredths of a point. No two uploads have the same. */
+  earned: number;
+  files: string[];
+}
+
+export const BONUS = 1;
+/** The only test has 3 points, and this many seeds. */
+export const SEEDS = 25;
+export const PER_SEED = 300 / SEEDS;
+
+const NAMES = ["Noor Haddad", "Kim Lee", "Kim Lee", "Ivo Petrov", "Pia Lind", "Tom Ekwe"];
+const LOGINS = ["noor", "klee", "kiml", "ivo", "pia", "tom"];
+
+export class Model {
+  readonly pupils: Pupil[];
+  uploads: Upload[] = [];
+  /** The upload that is missing from the download. */
+  lost: Upload | undefined;
+  private counter = 0;
+
+  constructor(
+    private readonly root: string,
+    private readonly term: Term,
+  ) {
+    this.pupils = NAMES.map((name, i) => {
+      const section = term.hasTwoTas && i >= 3 ? "b" : "a";
+      return { name, login: LOGINS[i], id: `700${i}`, number: `3${i}`, section, team: "", cell: "" };
+    });
+    // A class folder can't be empty.
+    for (const i of new Set([0, 3, ...term.submitters])) this.upload(this.pupils[i]);
+  }
+
+  at(section: string, ...path: string[]): string {
+    return join(this.root, section, ...path);
+  }
+
+  teamOf(pupil: Pupil): Pupil[] {
+    return this.pupils.filter((each) => each === pupil || (each.team !== "" && each.team === pupil.team));
+  }
+
+  uploadsOf(pupil: Pupil): Upload[] {
+    return this.uploads.filter(({ author }) => this.teamOf(pupil).includes(author));
+  }
+
+  /** Returns what her cell must have. It is undefined while her team has several submissions. */
+  rightCell(pupil: Pupil): string | undefined {
+    const [upload, other] = this.uploadsOf(pupil);
+    if (other !== undefined) return undefined;
+    if (upload === undefined) return pupil.adjustedAs === undefined ? "" : String(BONUS);
+    const bonuses = this.teamOf(pupil).filter(({ adjustedAs }) => adjustedAs !== undefined).length;
+    return String((upload.earned + 100 * BONUS * bonuses) / 100);
+  }
+
+  /** Applies a change. Returns the students whom it concerns, and the matches that the TA then types. */
+  apply({ change, one, other }: Step): { concerned: Pupil[]; match: string[] } {
+    const first = this.pupils[one];
+    const classmates = this.pupils.filter((each) => each !== first && each.section === first.section);
+    const second = classmates[other % classmates.length];
+    const before = [first, second].flatMap((each) => this.teamOf(each));
+    const [own, others] = [first, second].map((each) => this.uploads.find(({ author }) => author === each));
+    const isFolder = this.term.download === "folders";
+    let match: string[] = [];
+    if (change === "upload") this.upload(this.uploadsOf(first).at(0)?.author ?? first);
+    if (change === "swap" && isFolder && own && others) match = this.swap(own, others);
+    if (change === "unswap" && isFolder) this.giveTrueNames(first.section);
+    if (change === "rename" && isFolder && own && !others) this.reattribute(own, second);
+    if (change === "lose" && own && this.uploadsIn(first.section).length > 1) this.lose(own);
+    if (change === "login") first.login = `${other % 2 ? "a" : "z"}${first.login}`;
+    if (change === "trade logins") [first.login, second.login] = [second.login, first.login];
+    if (change === "name") first.name = `${first.name.split(" ")[0]} ${["Abara", "Zoric"][other % 2]}`;
+    if (change === "team") this.changeTeam(first, second);
+    if (change === "adjust" || change === "complaint") first.adjustedAs = other % 3 ? first.login : first.id;
+    if (change === "unadjust") first.adjustedAs = undefined;
+    return { concerned: [...before, ...this.teamOf(first)], match };
+  }
+
+  uploadsIn(section: string): Upload[] {
+    return this.uploads.filter(({ author }) => author.section === section);
+  }
+
+  remove(upload: Upload): void {
+    for (const file of upload.files) rmSync(this.at(upload.author.section, "class", file), { recursive: true });
+    this.uploads = this.uploads.filter((each) => each !== upload);
+  }
+
+  restore(): void {
+    if (this.lost !== undefined) this.move(this.lost, "lost", "class");
+    this.lost = undefined;
+  }
+
+  /** Writes a TA's roster and adjustments, and returns what the platform would export now. */
+  writeTables(section: string): (cells: ReadonlyMap<Pupil, string>) => string {
+    const inOrder = this.term.order.map((i) => this.pupils[i]);
+    const own = inOrder.filter((each) => each.section === section);
+    const columns = this.term.roster === "full" ? ["name", "id", "login", "team"] : ["login", "team"];
+    const rows = own.flatMap(({ adjustedAs, number }) => (adjustedAs ? [[adjustedAs, BONUS, `for-${number}`]] : []));
+    put(this.at(section), {
+      "roster.csv": stringify([...own].reverse(), { header: true, columns }),
+      "out/adjustments.csv": stringify([["student", "add", "reason"], ...rows]),
+    });
+    return (cells) =>
+      stringify([
+        ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", "Team", "Lab 2A (41)"],
+        ["    Points Possible", "", "", "", "", "", "3"],
+        ...(this.term.isSplit ? own : inOrder).map((each) => [
+          ...(["name", "number", "id", "login", "section", "team"] as const).map((field) => each[field]),
+          cells.get(each),
+        ]),
+      ]);
+  }
+
+  private upload(author: Pupil): void {
+    const old = this.uploads.find((each) => each.author === author);
+    const earned = PER_SEED * ++this.counter;
+    const isFolder = this.term.download === "folders";
+    const slug = author.name.toLowerCase().split(" ").reverse().join("");
+    const name = isFolder ? author.login : `${slug}_${author.number}`;
+    if (this.uploads.some((each) => each !== old && each.name === name && each.author.section === author.section))
+      return;
+    if (old !== undefined && isFolder) this.remove(old);
+    const file = isFolder ? name : `${name}_${9000 + this.counter}_raft.ts`;
+    put(this.at(author.section, "class"), {
+      [isFolder ? `${file}/raft.ts` : file]: `export class Raft { n = ${earned}; } // ${earned}`,
+    });
+    const files = isFolder ? [file] : [...(old?.files ?? []), file];
+    this.uploads = [...this.uploads.filter((each) => each !== old), { author, name, earned, files }];
+  }
+
+  private rename(upload: Upload, name: string): void {
+    const folder = this.at(upload.author.section, "class");
+    renameSync(join(folder, upload.name), join(folder, name));
+    Object.assign(upload, { name, files: [name] });
+  }
+
+  /** Two folders get each other's names, and the TA says whose they are. */
+  private swap(one: Upload, other: Upload): string[] {
+    const names = [one.name, other.name];
+    this.rename(one, "aside");
+    this.rename(other, names[0]);
+    this.rename(one, names[1]);
+    return [one, other].map(({ name, author }) => `${name}=${author.login}`);
+  }
+
+  private giveTrueNames(section: string): void {
+    for (const upload of this.uploadsIn(section)) this.rename(upload, `aside-${upload.name}`);
+    for (const upload of this.uploadsIn(section)) this.rename(upload, upload.author.login);
+  }
+
+  /** The TA learns that someone else wrote these files, and renames their folder. */
+  private reattribute(upload: Upload, author: Pupil): void {
+    if (this.uploadsIn(author.section).some(({ name }) => name === author.login)) return;
+    this.rename(upload, author.login);
+    upload.author = author;
+  }
+
+  private lose(upload: Upload): void {
+    put(this.at(upload.author.section), { "lost/.keep": "" });
+    this.move(upload, "class", "lost");
+    this.lost = upload;
+  }
+
+  private move({ author: { section }, files }: Upload, from: string, to: string): void {
+    for (const file of files) renameSync(this.at(section, from, file), this.at(section, to, file));
+  }
+
+  private changeTeam(pupil: Pupil, partner: Pupil): void {
+    if (pupil.team !== "" && pupil.team === partner.team) pupil.team = "";
+    else pupil.team = partner.team ||= `owls-${++this.counter}`;
+  }
+}
