@@ -320,6 +320,15 @@ test("the export of another section takes no grade away", async () => {
   expect(course.cells()).toContain("ann,2");
 });
 
+test("a TA's roster keeps the other section out of her file, even with the whole download", async () => {
+  const book = "Student,SIS Login ID,Section,Raft (41)\nAnn A,ann,A,\nBob B,bob,A,\nCyd C,cyd,B,\n";
+  const files = { "class/bob/raft.py": "", "class/cyd/raft.py": "", "roster.csv": "login\nann", "book.csv": book };
+  const course = courseWith(files);
+  await course.grade({ match: ["work=ann"] });
+  expect(filesIn(join(course.root, "out"))["gradebook.csv"].match(/^\w+/gm)).toEqual(["Student", "Ann", "Bob"]);
+  expect(course.said()).toContain("Cyd C is in a section that the roster doesn't cover");
+});
+
 test("a second merge names the options that it replaces", async () => {
   const course = courseWith({ "newer.csv": BOOK });
   await course.grade({ match: ["work=ann"] });

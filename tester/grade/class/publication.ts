@@ -100,17 +100,9 @@ export class Publication {
     this.backup = new Backup(out);
     this.outputs = new Outputs(out, past.written, this.backup, inputs);
     this.cautions = [memory.cautions ?? [], cautions];
-    const { grades, provenance } = unpublished;
-    const history = { before: isMerge ? [] : past.before?.grades, isPartial: ungradedIn(unpublished).length > 0 };
-    const students = unpublished.students && withGradesPublished(unpublished.students, grades, history);
-    const asked = {
-      ...options,
-      parts: gradedPartsOf(unpublished),
-      chargesLateness: (provenance?.late?.percentADay ?? 0) > 0,
-    };
-    this.gradebook = book && fillGradebook(book, { grades, students: students ?? [] }, asked);
-    const graded = { ...unpublished, students: this.gradebook?.students ?? students };
+    const { graded, gradebook } = published(unpublished, book, options, isMerge ? undefined : past.before);
     this.graded = graded;
+    this.gradebook = gradebook;
     this.changedCells =
       this.gradebook && past.written.has(GRADEBOOK_FILE) ? changesIn(this.gradebook, past.before) : [];
     this.files = new Map([
@@ -265,6 +257,21 @@ export class Publication {
     tellSummary(`The total has changed for ${counted(lines.length, "submission")}:`, lines, this.listener.note);
     tellSummary(REASSIGNED, reassignments(before, this.graded), warning(this.listener).note);
   }
+}
+
+/** Fills in the gradebook, and records in the table what each student gets. @param before the folder's last grades */
+function published(
+  file: GradesFile,
+  book: Gradebook | undefined,
+  options: Choices,
+  before: GradesFile | undefined,
+): { graded: GradesFile; gradebook: FilledGradebook | undefined } {
+  const { grades, provenance } = file;
+  const history = { before: before?.grades, isPartial: ungradedIn(file).length > 0 };
+  const students = file.students && withGradesPublished(file.students, grades, history);
+  const asked = { ...options, parts: gradedPartsOf(file), chargesLateness: (provenance?.late?.percentADay ?? 0) > 0 };
+  const gradebook = book && fillGradebook(book, { grades, students: students ?? [] }, asked);
+  return { graded: { ...file, students: gradebook?.students ?? students }, gradebook };
 }
 
 /** Returns how a gradebook differs from the last one. */

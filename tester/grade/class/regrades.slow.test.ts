@@ -11,7 +11,7 @@ import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { LocalExecutor } from "../execute/local";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
 import { labWith, LOST_TEST, testWith } from "../grade.fixture";
-import { noListener } from "../listener";
+import { noListener, type Listener } from "../listener";
 import { courseSettings } from "../settings";
 import { adjustClass } from "./adjust-class";
 import { gradeClass } from "./grade-class";
@@ -97,7 +97,6 @@ class Course {
     this.said = "";
     if (step === "merge") mergeFolders([old], { out: this.out }, this.listener);
     else await this.grade(step === "compare" ? old : undefined);
-    if (typeof step === "object") this.checkRenaming();
     this.checkGradebook();
     expect(this.said.includes("made for earlier files")).toBe((this.adjustment?.day ?? this.day) < this.day);
     expect(this.said.includes("late holds ivo")).toBe(this.hasLatecomer);
@@ -144,13 +143,6 @@ class Course {
       this.listener,
     );
     this.forget = [];
-  }
-
-  /** An adjustment from another folder is known by its submission's name, which a dated upload changes. */
-  private checkRenaming(): void {
-    if ((this.adjustment?.out ?? this.out) === this.out || ["folders", "canvas"].includes(this.term.platform)) return;
-    expect(this.said).toContain("These adjustments have no effect");
-    this.adjustment = undefined;
   }
 
   private checkGradebook(): void {
@@ -241,8 +233,21 @@ class LateClass {
     const isAdjusted = kind === "complaint" && existsSync(join(this.root, "class", who));
     put(out, { "adjustments.csv": isAdjusted ? `student,add,reason\n${who},1,Complaint` : "" });
     if (kind === "complaint") adjustClass({ out, env: {} }, listener);
-    else await gradeClass(join(this.root, "class"), { ...OPTIONS, ...match, out, roster, latePenalty }, listener);
+    else await this.grade({ ...OPTIONS, ...match, out, roster, latePenalty }, listener);
     return said.flatMap((sentence) => /^[^:]+(?=: .* → .*\. \w)/.exec(sentence) ?? []).join("\n");
+  }
+
+  /** If the command stops because a student loses her submission, adds the matches that it suggests. */
+  private async grade(options: GradeOptions, listener: Listener): Promise<void> {
+    await gradeClass(join(this.root, "class"), options, listener).catch((error: Error) => {
+      const advised = [...error.message.matchAll(/add --match (login\S+)$/gm)].map(([, text]) => text);
+      if (advised.length === 0) throw error;
+      return gradeClass(
+        join(this.root, "class"),
+        { ...options, match: [...(options.match ?? []), ...advised] },
+        listener,
+      );
+    });
   }
 
   private upload(login: string, earned: number): void {

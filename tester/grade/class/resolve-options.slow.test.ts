@@ -72,7 +72,7 @@ describe("a corrected option", () => {
   test("gives a submission to its new student in the gradebook too", () => {
     const match = ["x=ada", "y=cyd"];
     const out = gradedFolder({ gradebook: rosterOf("login,grade"), match, gradebookMatch: match });
-    expect(corrected(out, { match: ["x=bob", "y=cyd"] }).options.gradebookMatch).toEqual(["y=cyd"]);
+    expect(corrected(out, { match: ["x=bob"] }).options.gradebookMatch).toEqual(["y=cyd"]);
   });
 });
 

@@ -114,7 +114,7 @@ const ALAN = { name: "", id: "", login: "at3", section: "" };
 
 test("Canvas identifies one team member and the roster supplies the rest, whatever ids they use", () => {
   expectFilled(CANVAS.replaceAll("@", "_70"), [worth("team_4_5012", 70, [ADA, ALAN])]);
-  expect(expectFilled(CANVAS.replace("@", "_70").replace("@", ""), [worth("team_4_5012", 70)])[0]).toMatch(
+  expect(expectFilled(CANVAS.replace("@", "_70").replace("@", ""), [worth("team_4_5012", 70)]).at(-1)).toMatch(
     /^Only Lovelace, Ada gets the grade for team_4_5012\./,
   );
 });
@@ -189,7 +189,8 @@ test("for any names, the folder's copy of a gradebook with no matching students 
   // `##` and `#REF!` are spreadsheet errors, which stop the command.
   const anyRow = fc
     .array(anyCell, { minLength: 4, maxLength: 4 })
-    .filter((row) => !row.some((cell) => cell.includes("#")));
+    .filter((row) => !row.some((cell) => cell.includes("#")))
+    .map(([name, ...cells]) => [`n${name}`, ...cells]);
   fc.assert(
     fc.property(
       fc.array(anyRow),

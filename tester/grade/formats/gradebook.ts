@@ -1,4 +1,4 @@
-/** Fills in a gradebook that a platform exported, so that it can be imported again. The table says whose each row is. */
+/** Fills in a platform's gradebook for an import. The table of students says whose each row is. */
 import { counted } from "../../base/text/counted";
 import { currentCourse } from "../../course/course";
 import { hasTotal, noGradeWords, type Grade } from "../result";
@@ -12,7 +12,7 @@ import { listOf, type Column } from "../roster/table/table";
 import { sheetOf } from "../sheet";
 import type { OlderRecords } from "../students/convert";
 import { signatureOf } from "../students/join";
-import { gradeFinder, isByHand, pointsOfBoth, UNPUBLISHED } from "../students/published";
+import { gradeFinder, isByHand, isInOtherShard, pointsOfBoth, UNPUBLISHED } from "../students/published";
 import { labelOfRow, rowsBySubmission, type StudentRow } from "../students/table";
 import { Cells, NO_CHANGE, type CellChange } from "./gradebook-cells";
 import { columnsBeside, numberIn } from "./gradebook-column";
@@ -112,18 +112,18 @@ function decisionsFor(
 ): Decision[] {
   const listed = students.filter(({ listedBy }) => listedBy.includes("gradebook"));
   const rows = new Map(listed.map((row) => [signatureOf(row.gradebook!), row]));
-  const needsRoster = chargesLateness && students.some(({ listedBy }) => listedBy.includes("roster"));
+  const enrolled = students.filter(({ listedBy }) => listedBy.includes("roster"));
+  const sections = new Set(enrolled.flatMap(({ gradebook }) => gradebook?.section ?? []));
+  const roster = enrolled.length === 0 ? undefined : { sections, chargesLateness };
   const gradeOf = gradeFinder(grades);
   return entries.map((entry) => {
     const student = rows.get(signatureOf(entry.person))!;
     const found = gradeOf(student);
-    const why = whyNoGrade(student, found, needsRoster);
+    const why = whyNoGrade(student, found) ?? (roster && whyOffRoster(student, found!, roster));
     const grade = why === undefined ? found : undefined;
     const label = labelOf(entry.person);
-    // Another shard decides about a student whose submission it has.
-    const isElsewhere = found === undefined && student.submissions.length === 1 && !student.isWaiting;
     const changeOf = (cells: Cells, row: Row): CellChange => {
-      if (isElsewhere) return NO_CHANGE;
+      if (isInOtherShard(student, found)) return NO_CHANGE;
       if (grade !== undefined) return cells.filled(label, row, grade);
       return cells.isWithdrawn(row, student)
         ? cells.emptied(fullLabelOf(entry.person), row)
@@ -136,20 +136,27 @@ function decisionsFor(
   });
 }
 
-/**
- * Returns why no grade counts for a student, as a clause that follows the name, or undefined if one does.
- *
- * @param needsRoster whether only the roster knows who was late
- */
-function whyNoGrade(student: StudentRow, grade: Grade | undefined, needsRoster: boolean): string | undefined {
-  const { submissions, isWaiting, listedBy } = student;
+/** Returns why no grade counts for a student, as a clause that follows the name, or undefined if one does. */
+function whyNoGrade({ submissions, isWaiting }: StudentRow, grade: Grade | undefined): string | undefined {
   const count = submissions.length === 2 ? "two" : submissions.length;
   if (submissions.length > 1) return `has ${count} submissions, ${listOf(submissions.map(({ name }) => name))}`;
   if (isWaiting) return "may have made a submission that you haven't matched";
   if (grade === undefined) return "has no submission";
-  if (sheetOf(grade).certainty !== "final") return `has ${noGradeWords(grade)}`;
-  const isUntimed = needsRoster && !listedBy.includes("roster") && (grade.times ?? grade.lateness?.days) === undefined;
-  return isUntimed ? "isn't on the roster and may have been late" : undefined;
+  return sheetOf(grade).certainty === "final" ? undefined : `has ${noGradeWords(grade)}`;
+}
+
+/** Like {@link whyNoGrade}, for a student whom the roster may lack. Another TA may grade her section. */
+function whyOffRoster(
+  { listedBy, gradebook, submissions }: StudentRow,
+  { times, lateness }: Grade,
+  { sections, chargesLateness }: { sections: ReadonlySet<string>; chargesLateness: boolean },
+): string | undefined {
+  if (listedBy.includes("roster")) return undefined;
+  if (sections.size > 0 && !sections.has(gradebook!.section) && submissions.at(0)?.matchedBy !== "match")
+    return "is in a section that the roster doesn't cover";
+  return chargesLateness && (times ?? lateness?.days) === undefined
+    ? "isn't on the roster and may have been late"
+    : undefined;
 }
 
 function withCells({ student, grade, changes }: Decision): StudentRow {

@@ -27,22 +27,20 @@ const RULES_LINE = `<p class="faint">In your handout, <code>docs/students/runnin
 /** The page has no script, mentions no other student, and reveals no hidden seed unless `showHidden` is set. */
 export function studentPage(all: Grade, options: StudentPageOptions): string {
   const grade = options.showHidden ? all : forStudents(all);
-  const { submission, submissionHash, labs, folder = DEFAULT_IMPL } = grade;
+  const { submissionHash, labs, folder = DEFAULT_IMPL } = grade;
   const { impl = folder } = options;
   const sheet = sheetOf(grade);
   const isInstructor = options.impl !== undefined;
   const said = hasTotal(grade) ? `${sheet.earned} of ${sheet.points} points` : noGradeWords(grade);
   const hasResults = labs.some(({ status }) => status !== "fault");
-  const owners = (grade.students ?? []).map(fullLabelOf).filter(Boolean);
-  const names = owners.length === 0 ? [submission] : owners;
+  const names = namesOf(grade);
   const header = [
     `<h1>${names.map(nameMarkup).join(" and ")}: ${said}</h1>`,
     ...noGradeSection(grade, { isInstructor }),
     ...(hasResults ? [totalTable(labs, sheet)] : []),
     ...otherNotes(grade, sheet).map((note) => `<p>${isolate(note)}</p>`),
     ...timesLine(grade),
-    ...(isInstructor && owners.length > 0 ? [`<p class="faint">The submission is ${nameMarkup(submission)}.</p>`] : []),
-    ...(isInstructor && grade.timeDispute ? [`<p>The time is disputed: ${escape(grade.timeDispute)}.</p>`] : []),
+    ...(isInstructor ? instructorLines(grade) : []),
   ];
   const footer = [
     ...(submissionHash === "" || !hasResults ? [] : [hashLine(submissionHash, folder)]),
@@ -65,6 +63,19 @@ ${main.join("\n")}
 ${footer.join("\n")}
 </footer>`;
   return documentOf({ title: `${names.map(visibleName).join(" and ")}: ${said}`, style: options.style, body });
+}
+
+/** Returns whom the page is for. A submission may be named after someone else. */
+function namesOf({ students = [], submission }: Grade): string[] {
+  const names = students.map(fullLabelOf).filter(Boolean);
+  return names.length === 0 ? [submission] : names;
+}
+
+function instructorLines({ students, submission, timeDispute }: Grade): string[] {
+  return [
+    ...(students === undefined ? [] : [`<p class="faint">The submission is ${nameMarkup(submission)}.</p>`]),
+    ...(timeDispute ? [`<p>The time is disputed: ${escape(timeDispute)}.</p>`] : []),
+  ];
 }
 
 /** Returns the notes, except for those whose facts the page states in another place. */

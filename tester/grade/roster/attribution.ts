@@ -10,7 +10,7 @@ import type { Enrolled, Enrollment } from "./roster";
 import { type Student, studentKey, severalSubmissionsInWords } from "../student";
 import { NEAR_MS } from "./table/time-column";
 import { Teams, type Ownership } from "./teams";
-import { longestExtension, timesOf, timingOf } from "./timing";
+import { longestExtension, timesOf, timingOf, type Timing } from "./timing";
 import { unusedCells } from "./unused-cells";
 import { withCircumstances } from "../sheet";
 import { indexBy } from "../../base/group-by";
@@ -103,17 +103,8 @@ export function attribute(
     all.filter(isWanted).map(({ name }) => name);
   return {
     grades: grades.map((grade) => {
-      const { students, timing, submitters, confirmed } = byName.get(grade.submission)!;
-      const counted = { ...withCircumstances(grade, timing.lateness, worth), ...timesOf(timing, late) };
-      return withStudents(
-        {
-          ...counted,
-          ...(submitters && { submitters: [...submitters] }),
-          ...(confirmed === "" && { isForNobody: true as const }),
-          ...(timing.dispute && { timeDispute: timing.dispute }),
-        },
-        students.map(studentOf),
-      );
+      const each = byName.get(grade.submission)!;
+      return withStudents(withRecords(grade, each, late, worth), each.students.map(studentOf));
     }),
     absent: roster?.students.filter((student) => !byStudent.has(student) && !student.isOffRoster).map(studentOf),
     offRoster: [...byStudent.keys()].filter(({ isOffRoster }) => isOffRoster).map(studentOf),
@@ -135,6 +126,21 @@ export function attribute(
     disputes: all.flatMap(({ name, timing }) => (timing.dispute ? `${showName(name)}: ${timing.dispute}.` : [])),
     shared: namesOf(({ students, authors }) => students.length > authors.length),
     unused: roster === undefined ? [] : unusedCells(roster, { late, teams, submissionsOf }),
+  };
+}
+
+function withRecords(
+  grade: Grade,
+  { timing, submitters, confirmed }: HandedIn & { timing: Timing },
+  late: LateRule,
+  worth: Readonly<Record<string, number>>,
+): Grade {
+  return {
+    ...withCircumstances(grade, timing.lateness, worth),
+    ...timesOf(timing, late),
+    ...(submitters && { submitters: [...submitters] }),
+    ...(confirmed === "" && { isForNobody: true }),
+    ...(timing.dispute && { timeDispute: timing.dispute }),
   };
 }
 

@@ -80,7 +80,7 @@ function withSubmissionNames(entries: readonly GradebookEntry[], table: Table, s
   });
 }
 
-/** Reads a gradebook's times, teams and dialects as a roster's. It has one student for each entry. @throws TableError */
+/** Reads a gradebook's times, teams and dialects as a roster's. @throws TableError */
 export function asRoster({ table, entries }: Gradebook, options: RosterOptions): RosterFacts & { notes: string[] } {
   const times = new RosterTimes(table, options);
   const students = entries.map(({ person, rows: [row] }): Enrolled => ({

@@ -1,12 +1,12 @@
 /** Builds the table of students for a folder of version 0.8 or earlier, which has none. */
 import * as z from "zod";
 import { groupBy } from "../../base/group-by";
-import { hasTotal, type GradesFile } from "../result";
+import { hasTotal, type Grade, type GradesFile } from "../result";
 import type { GradebookEntry } from "../roster/gradebook-rows";
 import type { Confirmed } from "../roster/match/confirmed";
 import { asPerson, isParticipant, NO_PERSON, type Person } from "../roster/table/person";
 import { NO_SUBMISSION, studentKey, studentSchema, type Student } from "../student";
-import { gradeFinder, isByHand, pointsOfBoth, UNPUBLISHED, withGradesPublished } from "./published";
+import { gradeFinder, isByHand, pointsOfBoth, withGradesPublished } from "./published";
 import { attemptOf, withExport } from "./stored";
 import { NEW_ROW, withKeys, type Published, type StudentRow } from "./table";
 
@@ -23,12 +23,18 @@ export const placementSchema = z.object({
 
 export type Placement = z.infer<typeof placementSchema>;
 
+interface LastCell {
+  column: string;
+  text: string;
+  value: number;
+}
+
 /** What an older folder knows about its students besides its grades. */
 export interface OlderRecords {
   /** The roster, if it is still readable. Older grades store no further ids and logins. */
   roster: readonly Person[];
   /** The gradebook that the folder wrote last, with each student's cell. */
-  written: ReadonlyMap<GradebookEntry, { column: string; text: string; value: number }>;
+  written: ReadonlyMap<GradebookEntry, LastCell>;
   placements: readonly Placement[];
   matches: Confirmed;
 }
@@ -86,15 +92,26 @@ export function converted(file: GradesFile, { roster, written, placements, match
     const grade = gradeOf(row);
     const cell = grade && hasTotal(grade) ? cells.get(row.gradebook) : undefined;
     const own = oldKeysOf(row.gradebook).flatMap((key) => byRow.get(key) ?? []);
-    if (cell === undefined && own.length === 0) return row;
-    const state = grade && isByHand(grade) ? "by hand" : "tested";
-    const last: Published["points"] = cell && !isNaN(cell.value) ? [{ value: cell.value, state }] : [];
-    const standing = own.find(({ isWithdrawn, hasSetTotal }) => !isWithdrawn && !hasSetTotal)?.submission;
-    const { submission = standing?.startsWith(NO_SUBMISSION) ? undefined : standing } = row.published ?? UNPUBLISHED;
-    const points = pointsOfBoth(last, pointsIn(own));
-    return { ...row, published: { submission, cells: cell ? { [cell.column]: cell.text } : {}, points } };
+    return cell === undefined && own.length === 0 ? row : { ...row, published: publishedIn(row, grade, cell, own) };
   });
   return { ...graded, students };
+}
+
+function publishedIn(
+  row: StudentRow,
+  grade: Grade | undefined,
+  cell: LastCell | undefined,
+  own: Placement[],
+): Published {
+  const state = grade && isByHand(grade) ? "by hand" : "tested";
+  const last: Published["points"] = cell && !isNaN(cell.value) ? [{ value: cell.value, state }] : [];
+  // Version 0.8 left the points of a lost submission in their cell.
+  const standing = own.find(({ isWithdrawn, submission }) => !isWithdrawn && !submission.startsWith(NO_SUBMISSION));
+  return {
+    submission: row.published?.submission ?? standing?.submission,
+    cells: cell ? { [cell.column]: cell.text } : {},
+    points: pointsOfBoth(last, pointsIn(own)),
+  };
 }
 
 /** Returns the keys that version 0.8 may have given to a row. It used the second if the first wasn't unique. */

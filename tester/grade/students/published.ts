@@ -3,7 +3,7 @@ import { indexBy } from "../../base/group-by";
 import { few } from "../../base/text/few";
 import { shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
-import { isHandGraded } from "../hand-graded";
+import { hasSetTotal, isHandGraded } from "../hand-graded";
 import { hasTotal, type Grade } from "../result";
 import { shellWord } from "../roster/match/match";
 import { inQuotes } from "../roster/table/sheet";
@@ -97,19 +97,32 @@ export function withGradesPublished(
     const { cells, points } = row.published ?? UNPUBLISHED;
     if (grade !== undefined && hasTotal(grade))
       return grade.isAbsent ? row : { ...row, published: { submission: grade.submission, cells, points } };
-    // Her new attempt is in another shard, and takes the place of the published one.
-    if (grade === undefined && row.submissions.length === 1 && !row.isWaiting)
-      return row.published?.submission === undefined || row.published.isWithdrawn
-        ? row
-        : { ...row, published: { ...row.published, submission: row.submissions[0].name } };
+    if (isInOtherShard(row, grade)) return followingAttempt(row);
     // Another shard may have her adjustment.
     const isKnown = grade !== undefined || !isPartial || earlierOf(row) !== undefined;
-    const isRemoved =
-      isKnown && row.submissions.length < 2 && !grade?.adjustments?.some(({ kind }) => kind === "total");
-    if (row.published === undefined || !isRemoved) return row;
-    const left = points.map((each) => (each.state === "by hand" ? { ...each, state: "withdrawn" as const } : each));
-    return { ...row, published: { ...row.published, points: left } };
+    return isKnown && row.submissions.length < 2 && !(grade && hasSetTotal(grade)) ? withoutHandGrade(row) : row;
   });
+}
+
+/** @param grade what {@link gradeFinder} finds for her */
+export function isInOtherShard({ submissions, isWaiting }: StudentRow, grade: Grade | undefined): boolean {
+  return grade === undefined && submissions.length === 1 && !isWaiting;
+}
+
+/** A new attempt takes the place of the published one, even if another shard grades it. */
+function followingAttempt(row: StudentRow): StudentRow {
+  const { published, submissions } = row;
+  if (published?.submission === undefined || published.isWithdrawn) return row;
+  return { ...row, published: { ...published, submission: submissions[0].name } };
+}
+
+function withoutHandGrade(row: StudentRow): StudentRow {
+  const { published } = row;
+  if (published === undefined) return row;
+  const points = published.points.map((each) =>
+    each.state === "by hand" ? { ...each, state: "withdrawn" as const } : each,
+  );
+  return { ...row, published: { ...published, points } };
 }
 
 /** Returns the points of both lists, in order. For a value that both have, the first list's state counts. */

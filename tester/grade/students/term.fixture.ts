@@ -119,14 +119,7 @@ export class Model {
     const classmates = this.pupils.filter((each) => each !== first && each.section === first.section);
     const second = classmates[other % classmates.length];
     const before = [first, second].flatMap((each) => this.teamOf(each));
-    const [own, others] = [first, second].map((each) => this.uploads.find(({ author }) => author === each));
-    const isFolder = this.term.download === "folders";
-    let match: string[] = [];
-    if (change === "upload") this.upload(this.uploadsOf(first).at(0)?.author ?? first);
-    if (change === "swap" && isFolder && own && others) match = this.swap(own, others);
-    if (change === "unswap" && isFolder) this.giveTrueNames(first.section);
-    if (change === "rename" && isFolder && own && !others) this.reattribute(own, second);
-    if (change === "lose" && own && this.uploadsIn(first.section).length > 1) this.lose(own);
+    const match = this.changeDownload(change, first, second);
     if (change === "login") first.login = `${other % 2 ? "a" : "z"}${first.login}`;
     if (change === "trade logins") [first.login, second.login] = [second.login, first.login];
     if (change === "name") first.name = `${first.name.split(" ")[0]} ${["Abara", "Zoric"][other % 2]}`;
@@ -134,6 +127,17 @@ export class Model {
     if (change === "adjust" || change === "complaint") first.adjustedAs = other % 3 ? first.login : first.id;
     if (change === "unadjust") first.adjustedAs = undefined;
     return { concerned: [...before, ...this.teamOf(first)], match };
+  }
+
+  private changeDownload(change: Step["change"], first: Pupil, second: Pupil): string[] {
+    const [own, others] = [first, second].map((each) => this.uploads.find(({ author }) => author === each));
+    if (change === "upload") this.upload(this.uploadsOf(first).at(0)?.author ?? first);
+    if (own === undefined) return [];
+    if (change === "lose" && this.uploadsIn(first.section).length > 1) this.lose(own);
+    if (this.term.download !== "folders") return [];
+    if (change === "unswap") this.giveTrueNames(first.section);
+    if (change === "rename" && !others) this.reattribute(own, second);
+    return change === "swap" && others ? this.swap(own, others) : [];
   }
 
   uploadsIn(section: string): Upload[] {

@@ -119,13 +119,10 @@ class OwnerFinder<T extends KnownStudent> {
     const looksLikeCanvas = this.looksLikeCanvas(submission);
     const isCanvasId = looksLikeCanvas && directory.hasCanvasIds;
     const numbered = isCanvasId ? directory.byCanvasId(number) : directory.byHandle(number);
+    if (isCanvasId && numbered.length === 1) return this.byCanvasUser(numbered[0], name);
     const both = numbered.filter((person) => isSameName(name, person.name));
-    const team = directory.team(name);
-    if (isCanvasId && numbered.length === 1 && both.length === 0 && team.length > 0 && !team.includes(numbered[0]))
-      return doubt([...numbered, ...team], `${labelOf(numbered[0])} uploaded it, but isn't on that team`);
-    const certain = (both.length === 1 ? exact(both) : undefined) ?? exact(team);
+    const certain = (both.length === 1 ? exact(both) : undefined) ?? exact(directory.team(name));
     if (certain !== undefined || !/\d/.test(number)) return certain;
-    if (isCanvasId && numbered.length === 1) return exact(numbered);
     const namesakes = directory.byName(name);
     const isOther = (person: T): boolean =>
       (isCanvasId && Boolean(person.canvasId)) || this.hasOtherNumber(person, number, looksLikeCanvas);
@@ -133,6 +130,15 @@ class OwnerFinder<T extends KnownStudent> {
     if (namesakes.length > 0 && fitting.length === 0)
       return doubt(namesakes, `${labelOf(namesakes[0])} has the same name but a different id`);
     return guessByName(fitting) ?? this.byNumberAlone(name, numbered);
+  }
+
+  /** Canvas's number outranks the name before it, which is the user's or her team's. */
+  private byCanvasUser(user: T, name: string): Match<T> | undefined {
+    const team = isSameName(name, user.name) ? [] : this.directory.team(name);
+    if (team.length === 0) return exact([user]);
+    return team.includes(user)
+      ? exact(team)
+      : doubt([user, ...team], `${labelOf(user)} uploaded it, but isn't on that team`);
   }
 
   /**

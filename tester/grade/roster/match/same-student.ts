@@ -33,15 +33,24 @@ function byIdOrLogin<T extends KnownStudent>(directory: Directory<T>, student: K
   if (withLogin.length === 1 && !isNamesake(withLogin[0]) && !withId.includes(withLogin[0]) && withId.some(isOwnId))
     return doubt([...withLogin, ...withId], "its id and its login belong to different students");
   const [what, found] = withLogin.length > 0 ? ["login", withLogin] : ["id", withId];
-  if (found.length !== 1) return guess(found, "");
-  const [person] = found;
-  if (isNamesake(person) || name === "" || person.name === "") return exact(found);
+  return found.length === 1 ? checkedByName(directory, student, found[0], what) : guess(found, "");
+}
+
+/** @param what the field in which the two agree */
+function checkedByName<T extends KnownStudent>(
+  directory: Directory<T>,
+  student: KnownStudent,
+  person: T,
+  what: string,
+): Match<T> | undefined {
+  const { name } = student;
+  if (isSameName(name, person.name) || name === "" || person.name === "") return exact([person]);
   const namesakes = mayBeOne(name, person.name) ? [] : directory.byName(name);
   if (namesakes.length > 0)
     return doubt([person, ...namesakes], `its ${what} and its name belong to different students`);
   if (!mayBeOne(name, person.name) && differences(student, person).length > 0)
-    return doubt(found, `${labelOf(person)} has the same ${what}, but nothing else matches`);
-  return guess(found, `the ${what} is the same, although the name differs`);
+    return doubt([person], `${labelOf(person)} has the same ${what}, but nothing else matches`);
+  return guess([person], `the ${what} is the same, although the name differs`);
 }
 
 function byLikeness<T extends KnownStudent>(directory: Directory<T>, student: KnownStudent): Match<T> | undefined {

@@ -104,7 +104,8 @@ function handleIn(table: Table, row: Row, column: Column): string {
 
 function canvasIdIn(table: Table, row: Row): string {
   const named = (key: string): Column | undefined => table.columnsOf("id").find(({ name }) => keyOf(name) === key);
-  const isGradebook = table.columnsOf("login").some(({ name }) => keyOf(name) === "sisloginid");
+  // A TA's export may lack the SIS columns.
+  const isGradebook = table.columnsOf("login").some(({ name }) => keyOf(name) === "sisloginid") || table.hasPointsRow;
   const column = isGradebook ? named("id") : named("canvasuserid");
   return column === undefined ? "" : table.text(row, column);
 }

@@ -82,6 +82,8 @@ export class Table {
   readonly rows: readonly Row[];
   /** The titles, footers and repeated headers. */
   readonly skipped: readonly Row[];
+  /** Whether it has Canvas's row with the maximum of each assignment. */
+  readonly hasPointsRow: boolean;
   private readonly otherSheets: readonly TableSheet[];
   private readonly byMeaning = new Map<Meaning, Column[]>();
 
@@ -106,6 +108,7 @@ export class Table {
     const skipped = new Set(filled.filter((row) => this.isSkipped(row)));
     this.skipped = [...skipped];
     this.rows = filled.filter((row) => !skipped.has(row));
+    this.hasPointsRow = this.rows.some(({ cells }) => /^\s*points possible\s*$/i.test(cells.at(0)?.text ?? ""));
     if (this.sheet.name === undefined) this.checkShifts();
   }
 
