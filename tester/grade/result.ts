@@ -12,7 +12,7 @@ import { roundPoints } from "../score/round-points";
 import type { Adjustment, Lateness } from "../score/corrections";
 import { OPEN_KINDS } from "./candidate/candidate";
 import { EXIT } from "../run/outcome";
-import { studentRowSchema } from "./students/table";
+import { studentRowSchema } from "./students/row";
 
 export const adjustmentSchema = z.object({
   kind: z.enum(["add", "total"]),

@@ -34,8 +34,7 @@ import type { Gradebook } from "../roster/gradebook-rows";
 import { fullLabelsOf } from "../roster/match/match";
 import { listOf } from "../roster/table/table";
 import { withGradesPublished } from "../students/published";
-import { partsIn, partsInWords } from "../folder/one-assignment";
-import { gradedPartsOf } from "./stored-class";
+import { gradedPartsOf, partsIn, partsInWords } from "../folder/one-assignment";
 import { todayIn } from "../time/zone";
 
 interface PublishedContents {

@@ -22,7 +22,7 @@ import type { WantedOutputs } from "./publication";
 import { choicesIn, type Choices } from "../options";
 import type { GradesFile } from "../result";
 import { type Hunt, huntFrom } from "../hunt/hunt-grade";
-import type { StudentRow } from "../students/table";
+import type { StudentRow } from "../students/row";
 import { gradebookFrom } from "./gradebook-file";
 
 /**

@@ -1,6 +1,5 @@
 /** Gives a command that has only stored grades what a grading takes from its download and its plan. */
 import { isFile } from "../../base/disk";
-import { labsIn } from "../../course/choose-tests";
 import type { RememberedOptions } from "../folder/memory-file";
 import { contextFor } from "../formats/formats";
 import { warning, type Listener } from "../listener";
@@ -13,6 +12,7 @@ import { summaryOf } from "../formats/gradebook";
 import { withExport } from "../students/stored";
 import { gradebookFrom } from "./gradebook-file";
 import type { WantedOutputs } from "./publication";
+import { gradedPartsOf } from "../folder/one-assignment";
 
 /** Returns the outputs that the folder remembers, unless the command asks for others. */
 export function wantedBy(
@@ -24,10 +24,6 @@ export function wantedBy(
   const hasHiddenTests = grades.flatMap(testsOf).some(({ hidden }) => hidden);
   const context = contextFor({ hasHidden: memory.salt !== undefined, hasHiddenTests }, options, env);
   return { options, memory, context };
-}
-
-export function gradedPartsOf({ provenance, grades }: GradesFile): string[] {
-  return labsIn(provenance?.labs ?? grades.at(0)?.labs ?? []);
 }
 
 /** An export's path, or the text that a folder has kept of it. */

@@ -24,7 +24,8 @@ import { spreadsheetIn } from "../roster/spreadsheet";
 import { keyOf } from "../roster/table/columns";
 import { type Choices, namesWith } from "../options";
 import { CANVAS_FILE, GRADEBOOK_FILE, listedOutputs } from "./outputs";
-import { labelOfRow, rowsBySubmission, type StudentRow } from "../students/table";
+import { labelOfRow, rowsBySubmission } from "../students/table";
+import type { StudentRow } from "../students/row";
 import type { Adjustment } from "../../score/corrections";
 
 const TABLE = /\.(csv|tsv|xls[xmb]?|f?ods|numbers|gsheet)(\.txt)?$|^adjustments?(\.txt)?$/i;

@@ -16,6 +16,11 @@ export function partsIn({ grades, provenance }: Pick<GradesFile, "grades" | "pro
   return partsOf(provenance?.labs ?? grades.at(0)?.labs ?? [], provenance?.hunt);
 }
 
+/** Returns the graded lab parts. For a bug hunt, that is the part that it uses. */
+export function gradedPartsOf(file: GradesFile): string[] {
+  return partsIn(file).map((part) => part.replace(HUNT, ""));
+}
+
 export function partsInWords(parts: readonly string[]): string {
   const labs = parts.map((part) => part.replace(HUNT, "").toUpperCase()).join(", ");
   return `${parts.at(0)?.startsWith(HUNT) ? "the bug hunt in " : ""}Lab ${labs}`;

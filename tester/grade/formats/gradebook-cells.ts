@@ -5,7 +5,7 @@ import type { Gradebook } from "../roster/gradebook-rows";
 import type { Row } from "../roster/table/sheet";
 import type { Table } from "../roster/table/table";
 import { sheetLines, type GradeSheet } from "../sheet";
-import type { StudentRow } from "../students/table";
+import type { StudentRow } from "../students/row";
 import { ColumnPoints, isBrightspace } from "./gradebook-column";
 import { withSheet, Worksheet } from "./gradebook-moodle";
 import { sheetFor, type Target } from "./gradebook-targets";

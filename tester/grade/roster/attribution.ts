@@ -14,7 +14,8 @@ import { longestExtension, timesOf, timingOf, type Timing } from "./timing";
 import { unusedCells } from "./unused-cells";
 import { withCircumstances } from "../sheet";
 import { indexBy } from "../../base/group-by";
-import { studentOf as listed, type Attempt } from "../students/table";
+import { studentOf as listed } from "../students/table";
+import type { Attempt } from "../students/row";
 import { inQuotes } from "./table/sheet";
 import { pageFolder } from "../pages/markup";
 

@@ -19,7 +19,7 @@ import { studentKey } from "../student";
 import { changesIn, classTableOf, NO_LISTING, type ClassTable, type Listing } from "../students/enrollment";
 import { joinStudents, signatureOf } from "../students/join";
 import { linkInWords, linksBy } from "../students/links";
-import type { StudentRow } from "../students/table";
+import type { StudentRow } from "../students/row";
 
 export interface Ledger {
   /** The whole class, even if only one shard is graded. */

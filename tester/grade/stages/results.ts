@@ -18,7 +18,7 @@ import { textsOf, choicesIn } from "../options";
 import { tellSummary, warning } from "../listener";
 import { saveFirstOptions } from "../folder/graded-folder";
 import { labsIn } from "../../course/choose-tests";
-import type { StudentRow } from "../students/table";
+import type { StudentRow } from "../students/row";
 import { studentsOf } from "./students";
 
 export interface ClassResults {

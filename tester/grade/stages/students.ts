@@ -12,7 +12,7 @@ import { inQuotes } from "../roster/table/sheet";
 import type { ClassTable } from "../students/enrollment";
 import { leftOver } from "../students/join";
 import { withLossesSettled } from "../students/published";
-import type { StudentRow } from "../students/table";
+import type { StudentRow } from "../students/row";
 import type { Ledger } from "./ledger";
 
 type StudentsOptions = Pick<Grading, "late" | "typedMatches" | "students"> & {

@@ -8,7 +8,8 @@ import { asPerson, isParticipant, NO_PERSON, type Person } from "../roster/table
 import { NO_SUBMISSION, studentKey, studentSchema, type Student } from "../student";
 import { gradeFinder, isByHand, pointsOfBoth, withGradesPublished } from "./published";
 import { attemptOf, withExport } from "./stored";
-import { NEW_ROW, withKeys, type Published, type StudentRow } from "./table";
+import { NEW_ROW, withKeys } from "./table";
+import type { Published, StudentRow } from "./row";
 
 /** The points that version 0.8 wrote into a cell, as its grading.json records them. */
 export const placementSchema = z.object({

@@ -5,7 +5,8 @@ import { fullLabelOf, fullLabelsOf } from "../roster/match/match";
 import type { Enrolled, Enrollment, RosterFacts } from "../roster/roster";
 import { few } from "../../base/text/few";
 import { signatureOf } from "./join";
-import { personOf, type StudentRow } from "./table";
+import { personOf } from "./table";
+import type { StudentRow } from "./row";
 import { isNoTeam } from "../roster/table/person";
 
 export interface Member extends Enrolled {

@@ -2,7 +2,7 @@ import { openGradebook } from "../roster/gradebook-rows";
 import { Roster } from "../roster/roster";
 import { joinStudents } from "./join";
 import { UNPUBLISHED } from "./published";
-import type { StudentRow } from "./table";
+import type { StudentRow } from "./row";
 
 const CANVAS = "Student,ID,SIS User ID,SIS Login ID";
 
@@ -64,4 +64,11 @@ test("a new student with a former student's login gets a key of her own", () => 
     { key: "ann", gradebook: { canvasId: "1" }, formerLogins: ["ann"] },
     { key: "ann-2", gradebook: { canvasId: "2" } },
   ]);
+});
+
+test("two rows become one once the roster has her login in the gradebook", () => {
+  const book = `${CANVAS};Ann A,1,,ann`;
+  const stored = join("name,login;Ann A,wizard", book);
+  expect(stored).toHaveLength(2);
+  expect(summaryOf(join("name,login,username;Ann A,wizard,ann", book, stored))).toBe("ann=ann");
 });

@@ -4,7 +4,8 @@ import { fullLabelOf } from "../roster/match/match";
 import { handleOf } from "../roster/match/spellings";
 import { asPerson, type Person } from "../roster/table/person";
 import { Pairs, RULES } from "./pair-up";
-import { NEW_ROW, personOf, withKeys, type StudentRow } from "./table";
+import { NEW_ROW, personOf, withKeys } from "./table";
+import type { StudentRow } from "./row";
 
 export interface Sources {
   /** Undefined if the command reads no such table. */
@@ -105,16 +106,24 @@ export function pairRows(now: readonly StudentRow[], before: readonly StudentRow
 /** Gives each student her key, her former logins and what was published. */
 function withHistory(current: readonly StudentRow[], { roster, stored }: Sources): StudentRow[] {
   const pairs = pairRows(current, stored);
+  // Her rows in the roster and the gradebook may have passed for two students until now.
+  const halves = new Pairs<StudentRow, StudentRow>().add(
+    RULES.overTime,
+    [current, (row) => (pairs.rightOf.has(row) && !pairs.rightOf.get(row)!.roster ? row.roster : undefined)],
+    [stored, (row) => (pairs.leftOf.has(row) || row.gradebook ? undefined : row.roster)],
+  );
   const rows = current.map((row): StudentRow => {
     const was = pairs.rightOf.get(row);
     if (was === undefined) return row;
-    const { key, published } = was;
+    const half = halves.rightOf.get(row);
+    const { key } = was.published ? was : (half ?? was);
+    const published = was.published ?? half?.published;
     // An export may cover only one section, so her row there is kept.
     const kept = row.gradebook === undefined && { gradebook: was.gradebook, isGuess: was.isGuess };
     const formerLogins = formerLoginsOf(was, row, roster === undefined ? was.roster?.logins : []);
     return { ...row, ...kept, key, formerLogins, published };
   });
-  return withKeys([...rows, ...leftOver(stored.filter((row) => !pairs.leftOf.has(row)))]);
+  return withKeys([...rows, ...leftOver(stored.filter((row) => !pairs.leftOf.has(row) && !halves.leftOf.has(row)))]);
 }
 
 /** Returns the rows of the students who have left, if anything was published for them. */

@@ -2,7 +2,8 @@
 import type { GradesFile } from "../result";
 import { leftOver, pairRows } from "./join";
 import { pointsOfBoth } from "./published";
-import { withKeys, type Published, type StudentRow } from "./table";
+import { withKeys } from "./table";
+import type { Published, StudentRow } from "./row";
 
 /** Every shard lists the whole class, but the one that graded a submission says whose it is. */
 export function mergeTables(shards: readonly GradesFile[], own: readonly StudentRow[] = []): StudentRow[] | undefined {

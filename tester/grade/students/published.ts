@@ -8,7 +8,8 @@ import { hasTotal, type Grade } from "../result";
 import { shellWord } from "../roster/match/match";
 import { inQuotes } from "../roster/table/sheet";
 import { NO_SUBMISSION } from "../student";
-import { labelOfRow, rowsBySubmission, type Published, type StudentRow } from "./table";
+import { labelOfRow, rowsBySubmission } from "./table";
+import type { Published, StudentRow } from "./row";
 
 export const UNPUBLISHED: Published = { cells: {}, points: [] };
 

@@ -11,7 +11,8 @@ import { NO_SUBMISSION, studentKey } from "../student";
 import { classTableOf, NO_LISTING, type Member } from "./enrollment";
 import { joinExport, signatureOf, type Link } from "./join";
 import { linksBy } from "./links";
-import { personOf, rowsBySubmission, studentOf, type Attempt, type StudentRow } from "./table";
+import { personOf, rowsBySubmission, studentOf } from "./table";
+import type { Attempt, StudentRow } from "./row";
 
 type StoredSubmission = AuthorInfo & { name: string; grade: Grade };
 

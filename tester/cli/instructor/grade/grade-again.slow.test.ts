@@ -61,7 +61,7 @@ test("with the salt, a regrade retests one student, and keeps the roster, penalt
 test("the outputs reflect an adjustment and a dropped student, and the old grades are kept", async () => {
   put(out, { "adjustments.csv": "student,add,reason\nBob Marsh,0.5,was ill\n", "students/cyd/mail.txt": "mine" });
   rmSync(join(course, "class", "cyd"), { recursive: true });
-  const { code, stdout, stderr } = await gradeAgain(SALT, "--compare", out, "--forget", "anonymous");
+  const { code, stdout, stderr } = await gradeAgain(SALT, "--compare", out, "--forget", "anonymous", "--match", "cyd=");
   expect({ code, stdout }).toEqual({ code: 0, stdout: expect.stringContaining("2 of 3 grades changed.") });
   expect(stderr).toContain("Removed from the class: cyd.");
   expect(stderr).toContain("bob: 2.4 → 2.9. The instructor added 0.5 points: was ill.");

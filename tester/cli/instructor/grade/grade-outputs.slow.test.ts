@@ -113,7 +113,9 @@ test("the platforms' result files are written, and the gradebook is filled in", 
   expect(readdirSync(join(out, "gradescope"))).toHaveLength(4);
   expect(readdirSync(join(out, "junit")).length).toBeGreaterThan(0);
   expect(first.stdout).toContain("gradebook: 1 of 4 grades filled in");
-  expect(readFileSync(join(out, "gradebook.csv"), "utf8")).toBe(BOOK.replace("plain,", "plain,0"));
+  expect(readFileSync(join(out, "gradebook.csv"), "utf8")).toBe(
+    BOOK.replace("plain,", "plain,0").replace(/Bob.*\n/, ""),
+  );
 });
 
 test("a lab part's first failed test links to a timeline, and missing or partial ones are rerendered", async () => {

@@ -31,10 +31,14 @@ const grade = (...more: string[]): Promise<Printed> =>
 
 /** Returns the gradebook's cells for Eva, Lee and Jo-Lee, as fractions of the first nonempty one. */
 function shares(): (number | undefined)[] {
-  const rows = readFileSync(join(course, "grades", "gradebook.csv"), "utf8")
-    .split("\n")
-    .slice(1, 4);
-  const cells = rows.map((row) => row.split(",").at(-1)!);
+  const rows = readFileSync(join(course, "grades", "gradebook.csv"), "utf8").split("\n");
+  const cells = ["Berg", "Park", "Hart"].map(
+    (name) =>
+      rows
+        .find((row) => row.includes(name))
+        ?.split(",")
+        .at(-1) ?? "",
+  );
   return cells.map((cell) =>
     cell === "" ? undefined : Math.round((100 * Number(cell)) / Number(cells.find(Boolean))),
   );
@@ -48,7 +52,7 @@ test("partial and ambiguous name matches get no gradebook score, and the command
   expect(stdout).toContain("If it belongs to Jo-Lee Hart, add --match jo-lee=jhart\n");
   expect(stdout).toContain("To confirm it, add --match bergeva_61=eva\n");
   expect(stdout).toContain("because Berg, Eva has the same name but a different id and login.");
-  expect(stdout).toContain("add --gradebook-match bergeva_61=eberg2\n");
+  expect(stdout).toContain('no row: "Eva Berg (eva)". If a row is theirs, add --match');
   expect(shares()).toEqual([undefined, undefined, undefined]);
 });
 

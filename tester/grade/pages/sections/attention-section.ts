@@ -6,7 +6,7 @@ import { dependsOnMachine } from "../../execute/repetition";
 import { hasOutdatedAdjustment } from "../../folder/resubmissions";
 import { hasTotal, isGraded, unsupportedLabs, whyOpen, type Grade, hasRival, testsOf } from "../../result";
 import type { Student } from "../../student";
-import { nameLink, section } from "../markup";
+import { faint, nameLink, section } from "../markup";
 import { sheetOf, deductionsOf } from "../../sheet";
 import { cell, headCells, tableRow } from "./section";
 import { labelOf } from "../../roster/match/match";
@@ -133,7 +133,10 @@ ${items.join("\n")}
 
 function nameWithPoints(grade: Grade): string {
   const points = hasTotal(grade) ? `&nbsp;<span class="faint">(${sheetOf(grade).earned})</span>` : "";
-  return `<span class="entry">${nameLink(grade.submission)}${points}</span>`;
+  // A submission may be named after someone else.
+  const others = (grade.students ?? []).filter(({ name, id, login }) => ![name, id, login].includes(grade.submission));
+  const names = others.map(labelOf).filter(Boolean).join(" and ");
+  return `<span class="entry">${nameLink(grade.submission)}${names && ` ${faint(shownLine(names))}`}${points}</span>`;
 }
 
 function rowOf({ title, advice }: Omit<Concern, "applies">, names: readonly string[]): string[] {
