@@ -18,7 +18,7 @@ export function checkLab(lab: string): void {
   if (!isLab(lab)) throw new UsageError(`There is no lab "${lab}". The labs are ${labNames().join(", ")}.`);
 }
 
-export function isPartOf(part: string, name: string): boolean {
+function isPartOf(part: string, name: string): boolean {
   return part === name || part.replace(/-?.$/, "") === name;
 }
 

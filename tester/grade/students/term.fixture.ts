@@ -65,7 +65,7 @@ export interface Upload {
   files: string[];
 }
 
-export const BONUS = 1;
+const BONUS = 1;
 /** The only test has 3 points, and this many seeds. */
 export const SEEDS = 25;
 export const PER_SEED = 300 / SEEDS;
