@@ -113,7 +113,12 @@ function partsOf(run: RunReport["run"], failure: Failure, best: BestSentences, o
 type Claim = [part: keyof ReturnType<typeof partsOf>, rows?: number];
 
 /** Returns the parts in the order of their worth. A part may claim more rows later. */
-function claimsOf({ violation: { law } }: Failure, { source }: BestSentences, frame: ReportPart): Claim[] {
+function claimsOf(
+  { harm }: RunReport["run"],
+  { violation: { law } }: Failure,
+  { source }: BestSentences,
+  frame: ReportPart,
+): Claim[] {
   // A demand's sentence only repeats its title.
   const seen: Claim[] = law in DEMANDS ? [] : [["what", 4]];
   const measured: Claim[] = MEASURED_DEMANDS.includes(law) || source === "law" ? [["compared", 4]] : [];
@@ -125,6 +130,7 @@ function claimsOf({ violation: { law } }: Failure, { source }: BestSentences, fr
     ["firstWarning"],
     ["frame", frame(SHORT_FRAME_ROWS).length > 0 ? SHORT_FRAME_ROWS : USUAL_FRAME_ROWS],
     ["offers"],
+    ...(harm === "repeated" ? [["harm"] satisfies Claim] : []),
     ...measured,
     ["origin"],
     ["stack", 2],
@@ -162,6 +168,6 @@ export function briefFailure({ run, failure }: RunReport, options: BriefOptions,
   const { width = WIDTH } = options;
   const lead = LEADS[best.source];
   parts[lead] = neverEmpty(parts[lead], width);
-  const claims = claimsOf(failure, best, parts.frame).map(([name, most = rows]) => [parts[name], most] as const);
+  const claims = claimsOf(run, failure, best, parts.frame).map(([name, most = rows]) => [parts[name], most] as const);
   return shareRows(Object.values(parts), claims, rows, width);
 }

@@ -2,11 +2,13 @@
 import { line, type Shown } from "../base/text/shown";
 import { REPEATS_MIN, type Harm, type RunOutcome } from "../run/outcome";
 
+export const REPEATS_RULE = line`A broken law does cost points if ${REPEATS_MIN} extra runs of one seed break it.`;
+
 const NOTES: Readonly<Record<Harm, Shown>> = {
-  "wrong result": line`If the tester lets this run go on, it ends in a wrong result.`,
-  stuck: line`If the tester lets this run go on, the cluster stays stuck.`,
-  repeated: line`This run alone would only be a warning, but ${REPEATS_MIN} extra runs of its seed broke the same law.`,
-  none: line`The tester found no harm when it let this run go on. In a grade, that is only a warning, unless ${REPEATS_MIN} extra runs of one seed break the same law.`,
+  "wrong result": line`The tester let this run go on, and it ended in a wrong result.`,
+  stuck: line`The tester let this run go on, and the cluster stayed stuck.`,
+  repeated: line`This costs points because ${REPEATS_MIN} extra runs of one seed broke the same law.`,
+  none: line`The tester let this run go on and saw no harm, so by itself it is only a warning. ${REPEATS_RULE}`,
 };
 
 /** Returns undefined for a test's own run, and for a violation that is a wrong result itself. */

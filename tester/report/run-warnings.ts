@@ -3,6 +3,7 @@ import { line, listed, paragraph, shown, type Shown } from "../base/text/shown";
 import { warningsIn, type SeenWarning } from "../run/outcome";
 import type { SuiteResult } from "../run/result";
 import { THREAD, untriedLocksIn } from "../engine/trace/stalls";
+import { REPEATS_RULE } from "./harm-note";
 import { warningsText } from "./problems";
 
 /** More warnings would push the results off the screen. */
@@ -24,7 +25,10 @@ export function warningsParagraph(warnings: readonly SeenWarning[], impl: string
   }));
   if (first.length === 0) return [];
   const rest = first.length > SHOWN_MAX ? line` Fix these to see ${first.length - SHOWN_MAX} more.` : line``;
-  return [paragraph([warningsText(first.slice(0, SHOWN_MAX), impl, width), line`Warnings cost no points.${rest}`])];
+  const rule = first.some(({ law }) => law !== undefined) ? [REPEATS_RULE] : [];
+  return [
+    paragraph([warningsText(first.slice(0, SHOWN_MAX), impl, width), line`Warnings cost no points.${rest}`, ...rule]),
+  ];
 }
 
 /** Returns a line with the first few locks before which no thread was stalled, or nothing if all were tried. */

@@ -35,7 +35,7 @@ export type Harm = NonNullable<RunOutcome["harm"]>;
 export const REPEATS_MIN = 3;
 
 /** Whether the run is an audit or a walk whose violation, taken alone, costs no points. */
-export function isHarmless({ harm }: RunOutcome): boolean {
+export function isHarmless({ harm }: Pick<RunOutcome, "harm">): boolean {
   return harm === "none";
 }
 
@@ -50,7 +50,7 @@ export function harmlessWarning({ law, title }: Pick<Violation, "law" | "title">
 }
 
 /** Keeps the first warning about each source line, and about each law. */
-export function distinctWarnings(all: readonly SeenWarning[]): SeenWarning[] {
+export function distinctWarnings<Warning extends SeenWarning>(all: readonly Warning[]): Warning[] {
   const keys = all.map(({ file, line, law }) => JSON.stringify([file, line, law]));
   return all.filter((_, i) => keys.indexOf(keys[i]) === i);
 }

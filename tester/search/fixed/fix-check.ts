@@ -51,6 +51,8 @@ export interface NoAnswer {
   why: "passed before" | "no failure seen" | "other stalls" | "not judged" | "stopped" | Doubt;
   /** The run that passed with the old code, that was never seen to fail, that has no verdict, or that is in doubt. */
   run?: RunOutcome;
+  /** If that run is in doubt: the same run with the new code. */
+  now?: RunOutcome;
 }
 
 export interface Programs {
@@ -112,7 +114,7 @@ class FixCheck {
     const isWhole = this.isDecided || (await this.playLabPart());
     const found = answerFrom(failed, this.tried);
     if (!isWhole && found.answer !== "masked") return { why: "stopped" };
-    if (found.answer === "fixed" && doubt !== undefined) return { why: doubt, run: failed };
+    if (found.answer === "fixed" && doubt !== undefined) return { why: doubt, run: failed, now: found.now };
     return found.answer === undefined ? found : { ...found, counterexample: this.counterexample };
   }
 

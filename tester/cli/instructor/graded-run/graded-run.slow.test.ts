@@ -126,6 +126,7 @@ test("a result is reported only if it disagrees with the grade", () => {
   expect(disagreement(GRADE, [{ token: PASSED, verdict: "pass" }])).toBeUndefined();
   expect(disagreement(GRADE, [{ token: FAILED, verdict: "pass" }])).toContain("differs from the grade");
   expect(disagreement(GRADE, [{ token: PASSED, verdict: "fail", violation }])).toContain("differs from the grade");
+  expect(disagreement(GRADE, [{ token: PASSED, verdict: "fail", violation, harm: "none" }])).toBeUndefined();
   expect(disagreement(GRADE, [{ token: "2a/re-election/1", verdict: "pass" }])).toContain("not the graded result");
 });
 

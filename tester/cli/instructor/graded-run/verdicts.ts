@@ -2,14 +2,15 @@
 import { parseToken } from "../../../course/token";
 import { failedOnHiddenSeed } from "../../../grade/hidden";
 import { testsOf, type Grade, type TestGrade } from "../../../grade/result";
-import type { RunOutcome } from "../../../run/outcome";
+import { isHarmless, type RunOutcome } from "../../../run/outcome";
+import { isFailure } from "../../../score/run";
 
 export interface TestName {
   lab: string;
   scenario: string;
 }
 
-type RunVerdict = Pick<RunOutcome, "token" | "verdict" | "violation">;
+type RunVerdict = Pick<RunOutcome, "token" | "verdict" | "violation" | "harm">;
 
 /** A token with a long schedule would fill the screen. */
 const TOKEN_MAX = 200;
@@ -18,7 +19,10 @@ function testIn({ labs }: Grade, { lab, scenario }: TestName): TestGrade | undef
   return labs.find((each) => each.lab === lab)?.tests.find((each) => each.scenario === scenario);
 }
 
-/** Returns the recorded results of the tests that didn't pass. It mentions ungraded tests only if all are ungraded. */
+/**
+ * Returns the recorded results of the tests that didn't simply pass. It mentions ungraded tests only if all are
+ * ungraded.
+ */
 export function recordsOf(grade: Grade, names: readonly TestName[]): string[] {
   const graded = names.filter((name) => isRecorded(grade, name));
   return [...new Set((graded.length > 0 ? graded : names).flatMap((name) => recordOf(grade, name) ?? []))];
@@ -33,7 +37,7 @@ function isRecorded(grade: Grade, name: TestName): boolean {
   return isUntested || testIn(grade, name) !== undefined;
 }
 
-/** Returns a test's recorded result in words, or undefined if it passed. */
+/** Returns a test's recorded result in words, or undefined if it passed without a warning. */
 function recordOf(grade: Grade, name: TestName): string | undefined {
   const part = grade.labs.find(({ lab }) => lab === name.lab);
   const lab = `Lab ${name.lab.toUpperCase()}`;
@@ -42,7 +46,8 @@ function recordOf(grade: Grade, name: TestName): string | undefined {
   if (part.status !== "graded") return `In the grading, no test of ${lab} counted. ${part.because ?? ""}`.trim();
   const test = testIn(grade, name);
   if (test === undefined) return `${title} wasn't graded in this folder.`;
-  return test.verdict === "pass" ? undefined : `In the grading, ${title} ${resultOf(test)}`;
+  if (test.verdict !== "pass") return `In the grading, ${title} ${resultOf(test)}`;
+  return test.warnings && `In the grading, ${title} passed with a warning, which cost no points.`;
 }
 
 function resultOf(test: TestGrade): string {
@@ -61,7 +66,7 @@ export function disagreement(grade: Grade, runs: readonly RunVerdict[]): string 
   if (name === undefined || !isRecorded(grade, name)) return undefined;
   const test = testIn(grade, name);
   if (test?.verdict === "pass")
-    return runs.some(({ verdict }) => verdict === "fail" || verdict === "not-started")
+    return runs.some((run) => isFailure(run) && !isHarmless(run))
       ? `This result differs from the grade. In the grading, ${name.lab}/${name.scenario} passed on all its seeds.`
       : undefined;
   const handedOver = test?.failure?.counterexample?.token;

@@ -4,11 +4,12 @@ import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown
 import { listOf } from "../../../engine/trace/edit";
 import type { Doubt } from "../../../search/fixed/doubt";
 import type { FixFinding, NoAnswer } from "../../../search/fixed/fix-check";
+import { REPEATS_RULE } from "../../../report/harm-note";
 import { wrapHanging } from "../../../report/terminal/wrap";
 import { labName } from "../../../report/terminal/test-lines";
 import { replayCommand } from "../../../report/run-commands";
 import { isOwnError } from "../../../run/order/simplicity";
-import { isHarmless, REPEATS_MIN, type RunOutcome } from "../../../run/outcome";
+import { isHarmless, type RunOutcome } from "../../../run/outcome";
 
 /** Names a run at the start of a sentence. A counterexample's token is too long for that. */
 export function subjectOf({ token, edits }: Pick<RunOutcome, "token" | "edits">): Shown {
@@ -27,11 +28,12 @@ const DOUBTS: Readonly<Record<Doubt, Shown>> = {
   "none found": line`But the tester found no counterexample for this failure, and a change of timing may be enough to pass one run.`,
 };
 
-function doubtText(run: RunOutcome, doubt: Doubt): Shown {
+function doubtText(run: RunOutcome, doubt: Doubt, now?: RunOutcome): Shown {
   const also = doubt === "none found" || listOf(run.edits) !== undefined ? "" : "its counterexample and ";
+  const passes = now && isHarmless(now) ? "only gives a warning now. Your code passes" : "passes now, and so do";
   return paragraph([
     line`Nothing fails, but the tester can't tell whether the bug is fixed.`,
-    line`${subjectOf(run)} passes now, and so do ${also}all tests of Lab ${labName(run.lab)} on fresh seeds. ${DOUBTS[doubt]}`,
+    line`${subjectOf(run)} ${passes} ${also}all tests of Lab ${labName(run.lab)} on fresh seeds. ${DOUBTS[doubt]}`,
     line`If your edit corrects the mistake that the failure showed, you can go on.`,
   ]);
 }
@@ -40,9 +42,9 @@ export function otherStallsText(token: string): Shown {
   return line`No result: ${shownLine(token)} lists stalls that didn't happen, so this isn't the run that failed. Your code has changed, or the token is from an older tester. Run the test again.`;
 }
 
-export function whyNoAnswer({ run, why }: NoAnswer): Shown {
+export function whyNoAnswer({ run, now, why }: NoAnswer): Shown {
   if (run === undefined) return line`No result: you stopped the command.`;
-  if (why === "steps skipped" || why === "by luck" || why === "none found") return doubtText(run, why);
+  if (why === "steps skipped" || why === "by luck" || why === "none found") return doubtText(run, why, now);
   const token = subjectOf(run);
   const reason = shownLine(run.reason ?? "");
   if (why === "other stalls") return otherStallsText(run.token);
@@ -105,7 +107,7 @@ function sentenceFor({ answer, failed, now, shows, isSameCause, runs, counterexa
       return line`${other}: ${difference}, but the new failure may hide the old one. Fix this failure next.`;
     }
     case "warning":
-      return line`A run still breaks this law: ${titleIn(failed)}. But the tester sees no harm in it, and all tests of Lab ${labName(failed.lab)} pass on fresh seeds. A grade charges for it only if harm follows, or if ${REPEATS_MIN} extra runs of one seed break that law.`;
+      return line`A run still breaks this law: ${titleIn(failed)}. But the tester sees no harm in it, and all tests of Lab ${labName(failed.lab)} pass on fresh seeds. ${REPEATS_RULE}`;
     case "fixed": {
       const tests = line`All tests of Lab ${labName(failed.lab)} pass on fresh seeds (${counted(runs, "run")} in total).`;
       if (counterexample === undefined)

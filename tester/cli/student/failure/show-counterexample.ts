@@ -36,9 +36,10 @@ export async function keepCounterexample(
   const smaller = { token };
   // Save it first, because a second Ctrl-C may end the command during the diagnosis.
   keepFailure({ verdict: "fail", shown: searched.original.outcome, smaller }, program);
-  // A kept run fails the tests, which a warning must not do.
-  if (!isHarmless(searched.original.outcome)) keepRun(impl, token);
-  keepLastShown({ token, impl });
+  // A counterexample fails on any violation, so it can't stand for a warning in later commands.
+  const isWarning = isHarmless(searched.original.outcome);
+  if (!isWarning) keepRun(impl, token);
+  keepLastShown({ token: isWarning ? searched.original.outcome.token : token, impl });
   const result = await diagnose(reply, inspector);
   const original = await originalIfBetter(searched, result, inspector);
   return { result, original, page: writeTimeline(result, impl, failureFiles()) };

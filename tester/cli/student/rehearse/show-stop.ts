@@ -5,6 +5,7 @@ import { labPart } from "../../../course/registry";
 import { withRunReport, type ExplainedResult } from "../../../explain/explain";
 import { briefFailure } from "../../../report/brief-failure";
 import { codeContextOf } from "../../../report/code-context";
+import { harmNote } from "../../../report/harm-note";
 import { warningsText } from "../../../report/problems";
 import { failureName } from "../../../report/terminal/failure-name";
 import { FAILURE_ROWS, rowsOf } from "../../../report/terminal/rows";
@@ -51,6 +52,8 @@ async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSe
   say(paintOfOutput().bad(heading));
   if (signal.aborted) return say(briefReplayLine(token, impl, width));
   const { result, ending } = await explainFailure(failure, setup);
+  // The run that is explained was played alone, so it can't know that.
+  if (failure.shown!.harm === "repeated") ending.unshift(harmNote(failure.shown!)!);
   const problems = signal.aborted ? [] : await typeWarnings(failure.lab, setup);
   const warnings = problems.map((each) => warningsText([each], impl, width));
   const offers = areHintsAllowed() && hasHint(result) ? [line`Hint: npx raftlab hint`] : [];

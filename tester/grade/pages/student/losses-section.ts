@@ -141,11 +141,16 @@ function labsArticle({ cost, labs }: UntestedLabs, folder: string): string {
 }
 
 export function warningsSection(labs: readonly LabGrade[], impl: string, folder: string): string[] {
-  const all = testsOf({ labs }).flatMap(({ warnings = [] }) => warnings);
+  const all = labs.flatMap((lab) =>
+    lab.tests.flatMap(({ warnings = [] }) => warnings).map((warning) => ({ ...warning, part: labsInWords([lab]) })),
+  );
   const replayableFirst = all.toSorted((a, b) => Number(a.token === HIDDEN_TOKEN) - Number(b.token === HIDDEN_TOKEN));
-  const items = distinctWarnings(replayableFirst).map(({ file, line, text, token }) => {
-    const place = file === undefined ? "Warning" : `<code>${escape(`${ownPath(folder, file)}:${line}`)}</code>`;
-    const replay = token === HIDDEN_TOKEN ? "This run’s seed is hidden." : `Replay: ${replayMarkup(token, impl)}`;
+  const items = distinctWarnings(replayableFirst).map(({ part, file, line, text, token }) => {
+    const place = file === undefined ? escape(part) : `<code>${escape(`${ownPath(folder, file)}:${line}`)}</code>`;
+    const replay =
+      token === HIDDEN_TOKEN
+        ? "This run’s seed is hidden. A rehearsal may show you one like it."
+        : `Replay: ${replayMarkup(token, impl)}`;
     return `<p>${place}: ${isolate(text)}<br>${replay}</p>`;
   });
   return items.length === 0 ? [] : [section("warnings", "Warnings", "<p>These cost no points.</p>", ...items)];
