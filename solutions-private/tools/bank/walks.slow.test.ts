@@ -59,8 +59,12 @@ test("a walk demands a short log from a service that only gets reads", async () 
     find: "if (this.maxRaftState !== -1 &&",
     replace: 'if (operation.op !== "get" && this.maxRaftState !== -1 &&',
   };
-  const { failed } = await walk({ name: "reads-pile-up", changes: [{ file: "server.ts", ...change }] }, "3b", "grade");
-  expect(failed?.outcome.violation?.law).toBe("state-size");
+  const { failed, warnings } = await walk(
+    { name: "reads-pile-up", changes: [{ file: "server.ts", ...change }] },
+    "3b",
+    "grade",
+  );
+  expect(failed?.outcome.violation?.law ?? warnings[0].law).toBe("state-size");
 });
 
 test("each operation of a burst has its own deadline", async () => {

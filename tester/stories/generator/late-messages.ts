@@ -18,6 +18,9 @@ export class LateMessages {
   private readonly open = new Set<Hold>();
   /** The lengths of the messages that each link has carried in each term. */
   private readonly lengths = new Set<string>();
+  /** The latest copy of each request among the first `read` messages, by its receiver and its text. */
+  private readonly distinct = new Map<string, Message>();
+  private read = 0;
 
   /** The nodes whose messages may be held, or undefined for all. */
   private readonly nodes: readonly NodeId[] | undefined;
@@ -83,10 +86,17 @@ export class LateMessages {
   repeat(target: NodeId): Promise<void> {
     const { cluster, rng } = this.context;
     const isAimed = rng.chance(EVENLY);
-    const requests = this.sent
-      .filter(({ part, to }) => part === "request" && (to === target || !isAimed))
-      .filter(({ from, to }) => from !== to || !this.sparesLoopback);
-    const distinct = [...new Map(requests.map((each) => [`${each.to} ${each.text}`, each])).values()];
-    return repeatSome(cluster, distinct.slice(rng.pick([0, -RECENT])));
+    const requests = this.distinctRequests().filter(({ to }) => to === target || !isAimed);
+    return repeatSome(cluster, requests.slice(rng.pick([0, -RECENT])));
+  }
+
+  /** Comparing whole texts is slow, so each message is read only once. */
+  private distinctRequests(): Message[] {
+    for (const each of this.sent.slice(this.read)) {
+      const { part, from, to, text } = each;
+      if (part === "request" && (from !== to || !this.sparesLoopback)) this.distinct.set(`${to} ${text}`, each);
+    }
+    this.read = this.sent.length;
+    return [...this.distinct.values()];
   }
 }
