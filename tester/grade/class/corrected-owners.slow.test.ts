@@ -320,13 +320,17 @@ test("the export of another section takes no grade away", async () => {
   expect(course.cells()).toContain("ann,2");
 });
 
-test("a TA's roster keeps the other section out of her file, even with the whole download", async () => {
-  const book = "Student,SIS Login ID,Section,Raft (41)\nAnn A,ann,A,\nBob B,bob,A,\nCyd C,cyd,B,\n";
-  const files = { "class/bob/raft.py": "", "class/cyd/raft.py": "", "roster.csv": "login\nann", "book.csv": book };
+test("a TA's file has only her roster's students and those of a match, even with the whole download", async () => {
+  const files = { "class/bob/raft.py": "", "class/cyd/raft.py": "", "roster.csv": "login\nann" };
   const course = courseWith(files);
-  await course.grade({ match: ["work=ann"] });
-  expect(filesIn(join(course.root, "out"))["gradebook.csv"].match(/^\w+/gm)).toEqual(["Student", "Ann", "Bob"]);
-  expect(course.said()).toContain("Cyd C is in a section that the roster doesn't cover");
+  await course.grade({ match: ["work=ann", "bob=bob"] });
+  expect(filesIn(join(course.root, "out"))["gradebook.csv"].match(/^\w+/gm)).toEqual([
+    "Student",
+    "Points",
+    "Ann",
+    "Bob",
+  ]);
+  expect(course.said()).toContain("Cyd C isn't on the roster, and is left out");
 });
 
 test("a second merge names the options that it replaces", async () => {
@@ -461,4 +465,136 @@ test("a complaint says that Moodle needs a new worksheet", async () => {
   put(course.root, { "out/adjustments.csv": `${ADJUSTMENTS}work,1,Complaint` });
   course.adjust();
   expect(course.said()).toContain("Moodle skips");
+});
+
+const NO_ADJUSTMENTS = { "out/adjustments.csv": "student,add,reason\n" };
+const NO_BOOK = { gradebook: undefined! };
+
+/** Returns each submission's students in the last grades. */
+function ownersIn({ graded }: Awaited<ReturnType<Course["grade"]>>): string[] {
+  return graded!.grades.flatMap(({ submission, students = [] }) =>
+    students.map(({ login }) => `${submission}=${login}`),
+  );
+}
+
+test.each([
+  ["name,id,login", "Noor Haddad,2,noor", "Pia Lind,2,pia"],
+  ["name,id,login", "Noor Lee,2,noor", "Pia Lee,2,pia"],
+  ["id,login", "2,noor", "2,pia"],
+  ["name,login", "Kim Lee,noor", "Kim Lee,pia"],
+])("with the columns %s, the grade of %j passes to %j only by a match", async (header, before, after) => {
+  for (const who of ["noor", "pia"]) {
+    const course = courseWith({ "class/noor/raft.py": "other", "roster.csv": `${header}\n${before}` });
+    await course.grade(NO_BOOK);
+    put(course.root, { "roster.csv": `${header}\n${after}` });
+    await expect(course.grade(NO_BOOK)).rejects.toThrow("add --match noor=pia. Otherwise, add --match noor=noor");
+    await course.grade({ ...NO_BOOK, match: [`noor=${who}`] });
+    expect(ownersIn(await course.grade(NO_BOOK))).toEqual([`noor=${who}`]);
+  }
+});
+
+test.each([
+  ["Ann Smith,7001,smith", "ann=smith"],
+  ["Ann Lee,7001,lee", "ann=lee"],
+  ["Ann Smith,7001,ann", "ann=ann"],
+  ["Dov Tal,7002,dov", "ann=ann"],
+])("a roster that changes to %j doesn't stop the command", async (after, owner) => {
+  const course = courseWith({ "class/ann/raft.py": "other", "roster.csv": "name,id,login\nAnn Lee,7001,ann" });
+  await course.grade(NO_BOOK);
+  put(course.root, { "roster.csv": `name,id,login\n${after}` });
+  expect(ownersIn(await course.grade(NO_BOOK))).toEqual([owner]);
+});
+
+test("a login that a student had by mistake gives her neither a new folder nor an adjustment", async () => {
+  const roster = "name,id,login\nIvo Petrov,1,ivo\nNoor Haddad,2,nh";
+  const course = courseWith({ "roster.csv": roster.replace("ivo", "noor") });
+  await course.grade(NO_BOOK);
+  put(course.root, { "roster.csv": roster, "class/noor/raft.py": "other" });
+  expect(ownersIn(await course.grade(NO_BOOK))).toEqual([]);
+  put(course.root, { "out/adjustments.csv": "student,add,reason\nnoor,2,Bonus" });
+  await expect(course.grade(NO_BOOK)).rejects.toThrow("matches 2 students");
+});
+
+test("the advice after two swapped logins are corrected settles them for good", async () => {
+  const rosterWith = (ann: string, bob: string) => ({ "roster.csv": `name,id,login\nAnn A,1,${ann}\nBob B,2,${bob}` });
+  const course = courseWith({ "class/ann/raft.py": "a", "class/bob/raft.py": "b", ...rosterWith("bob", "ann") });
+  await course.grade(NO_BOOK);
+  put(course.root, rosterWith("ann", "bob"));
+  await expect(course.grade(NO_BOOK)).rejects.toThrow(
+    /--match ann=ann.*--match bob=bob|--match bob=bob.*--match ann=ann/s,
+  );
+  await course.grade({ ...NO_BOOK, match: ["ann=ann", "bob=bob"] });
+  put(course.root, { "out/adjustments.csv": "student,add,reason\nann,2,Bonus" });
+  expect(ownersIn(await course.grade(NO_BOOK))).toEqual(["ann=ann", "bob=bob"]);
+});
+
+test("a renamed submission stops the command although its first owner isn't in the new export", async () => {
+  const bookOf = (row: string) => ({ "book.csv": `Student,SIS Login ID,Raft (41)\nPoints Possible,,3\n${row}\n` });
+  const course = courseWith(bookOf("Ann A,work,"));
+  await course.grade({ roster: undefined! });
+  renameSync(join(course.root, "class/work"), join(course.root, "class/bob"));
+  put(course.root, { ...NO_ADJUSTMENTS, ...bookOf("Bob B,bob,") });
+  await expect(course.grade({ roster: undefined! })).rejects.toThrow("its files now count for Bob B (bob)");
+  await course.grade({ roster: undefined!, match: ["work="] });
+  put(course.root, bookOf("Ann A,work,2"));
+  course.adjust({ gradebook: course.gradebook });
+  expect(course.cells()).toBeNull();
+});
+
+test("an emptied cell is in each file to import until a later export shows it empty", async () => {
+  const course = courseWith();
+  const hasAnn = (): boolean => filesIn(join(course.root, "out"))["gradebook.csv"].includes("ann,");
+  await course.grade({ match: ["work=ann"] });
+  await course.grade({ match: ["work=bob"] });
+  course.adjust();
+  await course.grade();
+  expect(hasAnn()).toBe(true);
+  course.importAndExport();
+  for (const command of [course.grade, course.adjust]) {
+    await command();
+    expect(hasAnn()).toBe(false);
+  }
+});
+
+test("a match stops if its word means both a student and another team", async () => {
+  const course = courseWith({ "roster.csv": ROSTER.replace("bob,", "bob,ann") });
+  await expect(course.grade({ match: ["work=ann"] })).rejects.toThrow("is both a team and Ann A (ann)");
+});
+
+test("a Brightspace user's next attempt doesn't slip past the match for her last one", async () => {
+  const [first, second] = [6, 7].map((day) => `40214-9001 - Ann A - Dec ${day}, 2026 912 PM`);
+  const course = courseWith({ [`class/${first}/raft.ts`]: "export class Raft {" });
+  await course.grade({ match: [`${first}=`] });
+  put(course.root, { [`class/${second}/raft.ts`]: "export class Raft { n" });
+  await expect(course.grade()).rejects.toThrow(`repeat --match "${second}="`);
+});
+
+describe("an extension in Moodle's worksheet", () => {
+  const status = '"Submitted for grading - Extension granted until: Thursday, 10 December 2026, 11:59 PM"';
+  const book = `Identifier,Full name,Email address,Status,Grade,Maximum Grade,Last modified (submission)
+Participant 7,Ann A,ann,${status},,3,"Wednesday, 9 December 2026, 2:00 AM"\n`;
+  const late = { due: "2026-12-07 23:59", timeZone: "UTC", latePenalty: 10, match: ["work=ann"] };
+  const daysLateWith = async (course: Course, extension: string) => {
+    put(course.root, { "roster.csv": `name,login,submitted,extension\nAnn A,ann,2026-12-09 02:00,${extension}` });
+    return (await course.grade(late)).graded!.grades[0].lateness?.days;
+  };
+
+  test("counts unless the roster has one", async () => {
+    const course = courseWith({ "book.csv": book });
+    expect(await daysLateWith(course, "")).toBeUndefined();
+    expect(await daysLateWith(course, "1 day")).toBe(1);
+    expect(course.said()).toContain("overrides the gradebook's");
+  });
+
+  test("is read in a zone that the command names", async () => {
+    const course = courseWith({ "book.csv": book });
+    await course.grade({ ...late, roster: undefined! });
+    expect(course.said()).toContain("Times without a zone are read in UTC.");
+  });
+});
+
+test("the report says that --only selects a whole team", async () => {
+  const course = courseWith({ "class/ann/raft.py": "other", "roster.csv": ROSTER.replace(/,$/gm, ",owls") });
+  await course.grade({ only: ["bob"] });
+  expect(filesIn(join(course.root, "out"))["report.html"]).toContain("selects the submission of a whole team");
 });

@@ -46,7 +46,7 @@ export async function gradeClass(
   const { options, past, compared, tests, students } = grading;
   const { out, confined, verify: sample } = options;
   const ledger = ledgerOf(download, grading, aboutClass);
-  const plan = planOf(ledger, grading, listener);
+  const plan = planOf(ledger, grading, aboutCommand);
   const own = { out, memory: withCurrentMatches(grading.memory, grading.typedMatches, ledger.submissions), students };
   const { adjustments, memory } = adjustmentsIn(own, plan.list, grading.check, aboutCommand);
   // The folder also remembers the adjustments that it carries over, which depend on the class.

@@ -5,6 +5,7 @@ import { asRoster, openGradebook, type Gradebook, type GradebookRowOptions } fro
 import type { RosterOptions } from "../roster/roster";
 import { explainingErrors, readTable } from "../roster/roster-options";
 import { TableError } from "../roster/table/sheet";
+import type { Times } from "../roster/table/times";
 import type { Listing } from "../students/enrollment";
 import { signatureOf } from "../students/join";
 
@@ -23,21 +24,24 @@ export function gradebookFrom(file: string, options: BookOptions, listener: List
 
 /** Reads a gradebook as the list of the class, for a command without a roster. @throws UsageError */
 export function listingOf(file: string, book: Gradebook, options: RosterOptions, listener: Listener): Listing {
-  const { notes, ...facts } = explainingErrors(file, "roster", () => asRoster(book, options));
+  const { notes, zoneNotes, ...facts } = explainingErrors(file, "roster", () => asRoster(book, options));
   tellSummary("The gradebook also serves as the roster:", notes, warning(listener).note);
+  for (const note of zoneNotes) listener.note(note);
   return { ...facts, table: "gradebook" };
 }
 
 /**
- * Returns a gradebook's submission times by the signature of their rows. Beside a roster, they only check its times,
- * so a bad one doesn't stop a grade.
+ * Returns a gradebook's times by the signature of their rows. Beside a roster, they only check its submission times and
+ * add to its extensions, so a bad one doesn't stop a grade.
  */
-export function timesIn(book: Gradebook, options: RosterOptions, listener: Listener): Map<string, number | undefined> {
+export function timesIn(book: Gradebook, options: RosterOptions, listener: Listener): Map<string, Times> {
   if (options.dueMs === undefined || book.table.columnsOf("submitted").length === 0) return new Map();
   try {
     const { students } = asRoster(book, options);
-    listener.note("The gradebook's submission times only check the roster's.");
-    return new Map(students.map((student) => [signatureOf(student), student.submittedAtMs]));
+    listener.note(
+      "The gradebook's submission times only check the roster's. Its extensions count where the roster has none.",
+    );
+    return new Map(students.map((student) => [signatureOf(student), student]));
   } catch (error) {
     if (!(error instanceof TableError)) throw error;
     warning(listener).note(`The gradebook's times can't be compared with the roster's: ${error.message}.`);

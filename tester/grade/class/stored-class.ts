@@ -52,7 +52,7 @@ function bookIn(
     return explainingErrors("The last export", "gradebook", () => {
       const book = openGradebook(source.text, options);
       summaryOf(book, options);
-      return book;
+      return { ...book, isCopy: true };
     });
   const { file } = source;
   if (file === undefined) return undefined;

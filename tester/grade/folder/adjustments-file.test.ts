@@ -129,3 +129,12 @@ test("added points may name their lab part", () => {
     {},
   ]);
 });
+
+test.each([
+  ["1,,2C", "is not a graded lab part"],
+  ["1,,2", "is not one lab part"],
+  [",1,2B", 'a "total" sets the whole grade'],
+])("the add, total and lab %s are refused", (cells, problem) => {
+  const text = `student,add,total,lab,reason\naq1,${cells},x`;
+  expect(() => new AdjustmentsTable(text, LIST, ["2a", "2b", "3a"])).toThrow(problem);
+});

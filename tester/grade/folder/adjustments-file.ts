@@ -26,10 +26,11 @@ export class AdjustmentsTable {
   private readonly reason: Column;
   private readonly lab: Column | undefined;
 
-  /** @throws TableError */
+  /** @param parts the graded lab parts, if the column "lab" should be checked @throws TableError */
   constructor(
     source: TableSource,
     private readonly list: ClassList,
+    private readonly parts?: readonly string[],
   ) {
     this.table = new Table(source, [SUBMISSION]);
     const people = (["name", "id", "login"] as const).flatMap((meaning) => this.table.columnsOf(meaning));
@@ -74,15 +75,30 @@ export class AdjustmentsTable {
         `is a second adjustment for ${inQuotes(submission)}, but a "total" can't be combined with other adjustments`,
       );
     const reason = this.table.text(row, this.reason).replace(/\s+/g, " ");
-    const lab =
-      this.lab && kind === "add"
-        ? this.table
-            .text(row, this.lab)
-            .toLowerCase()
-            .replace(/^lab ?/, "")
-        : "";
+    const lab = this.labIn(row, kind);
     earlier.push({ kind, points, reason, ...(lab !== "" && { lab }) });
     this.adjustments.set(submission, earlier);
+  }
+
+  /** Returns the lab part that a row names, or "". @throws RowError */
+  private labIn(row: Row, kind: Adjustment["kind"]): string {
+    const { table, lab: column, parts } = this;
+    const lab =
+      column === undefined
+        ? ""
+        : table
+            .text(row, column)
+            .toLowerCase()
+            .replace(/^lab ?/, "");
+    if (column === undefined || lab === "" || parts === undefined) return lab;
+    if (!parts.some((part) => part === lab || part.replace(/(?<=\d)[a-z]$/, "") === lab))
+      throw table.errorAt(row, column, `is not a graded lab part: write one of ${listOf(parts)}, or remove the row`);
+    // A name that covers all graded parts means the whole grade.
+    if (parts.every((part) => part.startsWith(lab))) return kind === "add" && parts.includes(lab) ? lab : "";
+    if (kind === "total")
+      throw table.errorAt(row, column, `names a lab part, but a "total" sets the whole grade: use the "add" column`);
+    if (!parts.includes(lab)) throw table.errorAt(row, column, `is not one lab part: write one of ${listOf(parts)}`);
+    return lab;
   }
 
   /** Returns the columns in which the row isn't empty. @throws RowError if it is empty in all of them */

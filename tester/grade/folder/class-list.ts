@@ -6,7 +6,7 @@ import { fullLabelsOf } from "../roster/match/match";
 import { handleOf } from "../roster/match/spellings";
 import { absenteeName, studentKey } from "../student";
 import { withTable } from "../students/convert";
-import { personOf } from "../students/table";
+import { pastOfRow, personOf } from "../students/table";
 
 interface ClassEntry {
   submission: string;
@@ -85,7 +85,7 @@ export class ClassList {
   meantBy(text: string, kind: NameKind = "either"): NameLookup {
     if (text.startsWith(PREFIX)) return this.meantBy(text.slice(PREFIX.length), "submission");
     const named = this.submissionsNamed(text);
-    const called = this.directory.lookUp(text);
+    const called = this.studentsCalled(text, named);
     const own = called.flatMap((student) => this.entriesOf(student));
     if (named.length === 1 && (kind === "submission" || called.length === 0))
       return { entries: named, isByStudent: false };
@@ -108,6 +108,14 @@ export class ClassList {
     };
   }
 
+  /** A former login that nobody has taken still means her, if her submission has that name. */
+  private studentsCalled(text: string, named: readonly ClassEntry[]): readonly KnownStudent[] {
+    const found = this.directory.lookUp(text);
+    const former = this.directory.byFormerHandle(text);
+    const isHers = former.length === 1 && found[0] === former[0] && named.at(0)?.students.includes(former[0]);
+    return isHers ? found : this.directory.claimantsOf(text);
+  }
+
   private entriesOf(student: KnownStudent): ClassEntry[] {
     return this.byStudent.get(student) ?? [];
   }
@@ -122,7 +130,7 @@ export class ClassList {
   /** Returns a clause with a text for each meaning that has no other. */
   private adviceFor(students: readonly KnownStudent[], named: readonly ClassEntry[]): string {
     const isClear = (text: string): boolean =>
-      text !== "" && this.directory.lookUp(text).length === 1 && this.submissionsNamed(text).length === 0;
+      text !== "" && this.directory.claimantsOf(text).length === 1 && this.submissionsNamed(text).length === 0;
     const choices = students.slice(0, CHOICES_SHOWN).map((student) => {
       const { login, name, id, handles = [] } = student;
       const own = this.entriesOf(student).at(0)?.submission ?? absenteeName(student);
@@ -140,7 +148,12 @@ export function classListOf(file: GradesFile, ungraded: readonly string[] = []):
   const { grades, absent = [], students = [] } = withTable(file);
   const submitted = grades.filter(({ isAbsent }) => !isAbsent).map(({ submission }) => submission);
   const entries = new Map([...submitted, ...ungraded].map((submission) => [submission, [] as KnownStudent[]]));
-  const people = students.map((row) => ({ ...personOf(row), key: row.key, submissions: row.submissions }));
+  const people = students.map((row) => ({
+    ...personOf(row),
+    ...pastOfRow(row),
+    key: row.key,
+    submissions: row.submissions,
+  }));
   for (const person of people) for (const { name } of person.submissions) entries.get(name)?.push(person);
   const absentees = new Set(
     [...absent, ...grades.flatMap((grade) => (grade.isAbsent && grade.students) || [])].map(studentKey),

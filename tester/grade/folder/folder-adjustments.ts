@@ -61,12 +61,17 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
 }
 
 /** Reads a table of adjustments, if there is one. @throws UsageError */
-export function adjustmentsFrom(file: string | undefined, list: ClassList, listener: Listener): Adjustments {
+export function adjustmentsFrom(
+  file: string | undefined,
+  list: ClassList,
+  listener: Listener,
+  parts?: readonly string[],
+): Adjustments {
   if (file === undefined || (isFile(file) && statSync(file).size === 0)) return new Map();
   const { table, summary, cautions } = readTable(
     file,
     "table of adjustments",
-    (source) => new AdjustmentsTable(source, list.withAbsentees()),
+    (source) => new AdjustmentsTable(source, list.withAbsentees(), parts),
   );
   tellSummary(`Adjustments ${file}: ${counted(table.adjustments.size, "grade")}.`, summary, listener.note);
   tellSummary("In the adjustments:", cautions, warning(listener).note);
@@ -120,7 +125,7 @@ export function adjustmentsIn(
   listener: Listener,
 ): { adjustments: Adjustments; memory: RememberedOptions } {
   const file = adjustmentsFileIn(out, memory.choices, listener);
-  const own = adjustmentsFrom(file, list, listener);
+  const own = adjustmentsFrom(file, list, listener, check.parts);
   check.checkAdjustments(own, `move ${file} out of this one`);
   const old = followingStudents(fromShards ?? memory.carried ?? new Map(), own, students, list);
   const carried = new Map(old.filter(([name]) => !own.has(name)));
@@ -128,7 +133,8 @@ export function adjustmentsIn(
   const replaced = old.filter(([name, each]) => own.has(name) && !areSame(own.get(name), each)).map(([name]) => name);
   if (carried.size > 0)
     listener.note(`Adjustments are carried over from another folder for ${listOf([...carried.keys()])}.`);
-  if (replaced.length > 0) listener.note(`The table replaces another folder's adjustments for ${listOf(replaced)}.`);
+  if (replaced.length > 0)
+    warning(listener).note(`The table replaces another folder's adjustments for ${listOf(replaced)}.`);
   return { adjustments: new Map([...carried, ...own]), memory: { ...memory, carried } };
 }
 

@@ -20,7 +20,7 @@ import { withFile } from "../../base/machine-error";
 import { writeTyped } from "../../base/typed-path";
 import { writeWholeFile } from "../../base/whole-file";
 import { gradesFileIn, hasGrades } from "./grades-file";
-import { type Listener, tellLines } from "../listener";
+import { type Listener, tellLines, warning } from "../listener";
 import { OptionError } from "../options";
 import { ownGradebook, withOlderStudents } from "./older-students";
 
@@ -58,9 +58,9 @@ function oldGradesIn(out: string, hasMemory: boolean, listener: Listener): Grade
     return hasGrades(out) ? gradesFileIn(out) : undefined;
   } catch (error) {
     if (!(error instanceof MachineFault)) throw error;
-    listener.note(`The grades.json in ${out} is damaged. It will be backed up and replaced.`);
+    warning(listener).note(`The grades.json in ${out} is damaged. It will be backed up and replaced.`);
     if (!hasMemory)
-      listener.note("The folder has no other record of its options, so only those on the command line apply.");
+      warning(listener).note("The folder has no other record of its options, so only those on the command line apply.");
     return undefined;
   }
 }

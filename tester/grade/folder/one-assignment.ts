@@ -36,7 +36,7 @@ export class AssignmentCheck {
   constructor(
     private readonly out: string,
     private readonly past: Pick<EarlierGrading, "before" | "memory">,
-    private readonly parts: readonly string[],
+    readonly parts: readonly string[],
   ) {
     const old = past.before === undefined ? (past.memory?.firstParts ?? parts) : partsIn(past.before);
     const first = past.memory?.firstParts ?? old;

@@ -8,6 +8,7 @@ import type { Gradebook } from "../roster/gradebook-rows";
 import type { Grade } from "../result";
 import { sheetOf, type GradeSheet } from "../sheet";
 import { objectionTo, PLATFORM_ENDING } from "./gradebook-column";
+import { titleOf } from "./gradebook-title";
 
 export interface Target {
   column: Column;
@@ -16,26 +17,10 @@ export interface Target {
   notes: string[];
 }
 
-/** Matches several parts of one lab, as in `2A-2C`, `2A/B` or `2AB`. */
-const SERIES =
-  /(?<![\p{L}\d])(lab[ _-]?)?(\d)([a-f](?:\s*(?:-|–|\.\.|to|[/+&,]|and)?\s*(?:\2)?[a-f])+)(?![\p{L}\d])/giu;
-
-/** Returns a header without what the platform has added, and with each part of a series in full. */
-function titleOf({ name }: Column): string {
-  const title = assignmentIn(name)?.[0] ?? name.replace(/\[[^[\]]*\] ?\|\d+$|<[^<>]+>$/, "");
-  return title.replace(SERIES, (_, _word, lab: string, series: string) => {
-    const plain = series.toLowerCase().replace(/and|[\s\d]/g, "");
-    const letters = plain.replace(/([a-f])(?:-|–|\.\.|to)([a-f])/g, (_range, from: string, to: string) =>
-      [..."abcdef"].filter((letter) => letter >= from && letter <= to).join(""),
-    );
-    return (letters.match(/[a-f]/g) ?? []).map((letter) => `Lab ${lab}${letter}`).join(" ");
-  });
-}
-
 /** Returns the lab parts that a header names. `Lab 2` names all parts of that lab. */
 function partsNamedBy(column: Column, graded: readonly string[]): string[] {
   const all = [...new Set([...graded, ...labNames()])];
-  return new LabNames({ graded, all }).partsNamedBy({ ...column, name: titleOf(column) });
+  return new LabNames({ graded, all }).partsNamedBy({ ...column, name: titleOf(column, graded) });
 }
 
 function labsInWords(parts: readonly string[]): string {
@@ -72,7 +57,7 @@ function columnsByPart(columns: readonly Column[], graded: readonly string[]): C
   const names = new LabNames({ graded, all: labNames() });
   const own = columns.flatMap((column) => {
     const parts = partsNamedBy(column, graded);
-    const isLab = names.meaningOf(column) === undefined && /^(.*(\blab|raft)|\W*\d)/i.test(titleOf(column));
+    const isLab = names.meaningOf(column) === undefined && /^(.*(\blab|raft)|\W*\d)/i.test(titleOf(column, graded));
     return isLab && parts.length > 0 && parts.every((part) => graded.includes(part)) ? [{ column, parts }] : [];
   });
   const isClear = graded.every((part) => own.filter(({ parts }) => parts.includes(part)).length === 1);
@@ -117,6 +102,15 @@ function targetOf(column: Column, graded: readonly string[], isChosen: boolean):
   const parts = graded.filter((part) => named.includes(part));
   const start = `These grades are for ${labsInWords(graded)}`;
   const check = `${start}. Check that ${name} is the right column before you import them.`;
+  if (
+    !isChosen &&
+    graded.length > 1 &&
+    /\bparts?\b/i.test(titleOf(column, graded)) &&
+    !/\d[a-z]\b/i.test(titleOf(column, graded))
+  )
+    throw new TableError(
+      `its column ${name} doesn't say which of ${labsInWords(graded)} it is for: grade only those parts with --labs, and confirm the column with --gradebook-column`,
+    );
   if (parts.length > 0) {
     const rest = graded.filter((part) => !parts.includes(part));
     const only = `${name} gets only ${labsInWords(parts)}. No column gets ${labsInWords(rest)}.`;
@@ -130,7 +124,7 @@ function targetOf(column: Column, graded: readonly string[], isChosen: boolean):
     throw new TableError(
       `its column ${name} is for ${labsInWords(named)}, but these grades are for ${labsInWords(graded)}: correct --labs, or confirm the column with --gradebook-column`,
     );
-  const isOther = new LabNames({ graded, all: labNames() }).isSpecial({ ...column, name: titleOf(column) });
+  const isOther = new LabNames({ graded, all: labNames() }).isSpecial({ ...column, name: titleOf(column, graded) });
   return { column, parts: graded, notes: isOther && graded.length > 0 ? [check] : [] };
 }
 

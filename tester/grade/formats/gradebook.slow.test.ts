@@ -272,11 +272,21 @@ test.each([
   [["Lab 2A/B", "Lab 2C/D"], "7 -"],
   [["Lab 2AB"], "7"],
   [["Lab 2B and 2C"], "4"],
+  [["Lab 2 Part A", "Lab 2, part B: the log"], "10 4"],
+  [["Lab 2 (A)", "Lab 2-B"], "10 4"],
+  [["Lab 2 A", "Lab 2.B"], "10 4"],
+  [["Lab 2: Raft, Part A", "Raft Part B"], "10 4"],
+  [["Lab 2 Parts A and B"], "7"],
+  [["Lab 2A - Feb 14"], "10"],
+  [["Lab 2A Feb"], "10"],
+  [["Lab 2B - a log"], "4"],
+  [["Lab 2 a replicated log"], "7"],
 ])("the columns %j get %s for Labs 2A and 2B", (headers, cells) => expect(cellsUnder(headers)).toBe(cells));
 
 test.each([
   [["Lab 2A", "Quiz"], "use --gradebook-column"],
   [["Lab 2A", "Lab 2A report", "Lab 2B"], "use --gradebook-column"],
+  [["Lab 2 Part 1"], "doesn't say which of Lab 2A, 2B"],
   [["Lab 2C"], "is for Lab 2C, but these grades are for Lab 2A, 2B"],
 ])("the columns %j need the instructor's choice", (headers, advice) =>
   expect(() => cellsUnder(headers)).toThrow(advice),
@@ -290,6 +300,14 @@ test.each<[Partial<Grade>, string]>([
 ])("with %j, the columns of two parts get %s", (changes, cells) => {
   expect(cellsUnder(["Lab 2A", "Lab 2B"], twoParts(changes))).toBe(cells);
 });
+
+test.each([{ lab: "2b", points: -50 }, { points: -100 }])(
+  "the columns can't add up to another total with %j",
+  (each) => {
+    const grades = twoParts({ adjustments: [{ kind: "add", reason: "x", ...each }] });
+    expect(() => cellsUnder(["Lab 2A", "Lab 2B"], grades)).toThrow("wouldn't add up to the total");
+  },
+);
 
 test("Brightspace gets no names, and its cap is reported", () => {
   const column = "Raft Points Grade <Numeric MaxPoints:100>";

@@ -1,5 +1,6 @@
 /** Fills in a platform's gradebook for an import. The table of students says whose each row is. */
 import { counted } from "../../base/text/counted";
+import { UsageError } from "../../base/usage-error";
 import { currentCourse } from "../../course/course";
 import { hasTotal, noGradeWords, type Grade } from "../result";
 import type { Gradebook, GradebookEntry } from "../roster/gradebook-rows";
@@ -79,12 +80,14 @@ export function summaryOf(book: Gradebook, options: GradebookOptions): string[] 
   return table.summary([...(student ? [student] : []), ...identity, ...filled, ...table.columnsOf("most")]);
 }
 
-/** @throws TableError */
+/** @throws TableError, UsageError */
 export function fillGradebook(book: Gradebook, graded: GradedClass, options: GradebookOptions): FilledGradebook {
   const all = cellsIn(book, options);
-  const decisions = decisionsFor(book, all, graded, options);
+  const students = graded.students.map((row) => withCleared(row, all[0]));
+  const decisions = decisionsFor(book, all, { ...graded, students }, options);
+  for (const decision of decisions) checkSum(decision, all);
   const written = decisions.filter(({ changes }) => changes.some(({ texts }) => texts.size > 0));
-  const published = new Map(written.map((each) => [each.student, withCells(each)]));
+  const published = new Map(written.map((each) => [each.student, withCells(each, all[0])]));
   const [first] = graded.grades;
   return {
     csv: csvWith(book, columnsToWrite(book, all, { isForImport: true }), written, written),
@@ -101,7 +104,7 @@ export function fillGradebook(book: Gradebook, graded: GradedClass, options: Gra
     columns: all.map(({ target }) => target.column.name),
     filled: new Set(written.flatMap(({ grade }) => grade ?? [])).size,
     isForMoodle: all[0].worksheet !== undefined,
-    students: graded.students.map((row) => published.get(row) ?? row),
+    students: students.map((row) => published.get(row) ?? row),
   };
 }
 
@@ -109,18 +112,16 @@ function decisionsFor(
   { entries }: Gradebook,
   all: readonly Cells[],
   { grades, students }: GradedClass,
-  { chargesLateness = false }: GradebookOptions,
+  options: GradebookOptions,
 ): Decision[] {
   const listed = students.filter(({ listedBy }) => listedBy.includes("gradebook"));
   const rows = new Map(listed.map((row) => [signatureOf(row.gradebook!), row]));
-  const enrolled = students.filter(({ listedBy }) => listedBy.includes("roster"));
-  const sections = new Set(enrolled.flatMap(({ gradebook }) => gradebook?.section ?? []));
-  const roster = enrolled.length === 0 ? undefined : { sections, chargesLateness };
+  const hasRoster = students.some(({ listedBy }) => listedBy.includes("roster"));
   const gradeOf = gradeFinder(grades);
   return entries.map((entry) => {
     const student = rows.get(signatureOf(entry.person))!;
     const found = gradeOf(student);
-    const why = whyNoGrade(student, found) ?? (roster && whyOffRoster(student, found!, roster));
+    const why = whyNoGrade(student, found) ?? (hasRoster ? whyOffRoster(student, found!, options) : undefined);
     const grade = why === undefined ? found : undefined;
     const label = labelOf(entry.person);
     const changeOf = (cells: Cells, row: Row): CellChange => {
@@ -146,27 +147,46 @@ function whyNoGrade({ submissions, isWaiting }: StudentRow, grade: Grade | undef
   return sheetOf(grade).certainty === "final" ? undefined : `has ${noGradeWords(grade)}`;
 }
 
-/** Like {@link whyNoGrade}, for a student whom the roster may lack. Another TA may grade her section. */
+/** Like {@link whyNoGrade}, for a student whom the roster may lack. Another TA may grade her. */
 function whyOffRoster(
-  { listedBy, gradebook, submissions }: StudentRow,
+  { listedBy, submissions }: StudentRow,
   { times, lateness }: Grade,
-  { sections, chargesLateness }: { sections: ReadonlySet<string>; chargesLateness: boolean },
+  { chargesLateness }: GradebookOptions,
 ): string | undefined {
   if (listedBy.includes("roster")) return undefined;
-  if (sections.size > 0 && !sections.has(gradebook!.section) && submissions.at(0)?.matchedBy !== "match")
-    return "is in a section that the roster doesn't cover";
-  return chargesLateness && (times ?? lateness?.days) === undefined
-    ? "isn't on the roster and may have been late"
-    : undefined;
+  if (chargesLateness && (times ?? lateness?.days) === undefined) return "isn't on the roster and may have been late";
+  return submissions.at(0)?.matchedBy === "match" ? undefined : "isn't on the roster";
 }
 
-function withCells({ student, grade, changes }: Decision): StudentRow {
+/** Once a later export has been read, an empty cell needs no emptying. A colleague may be about to fill it. */
+function withCleared(student: StudentRow, cells: Cells): StudentRow {
+  if (!student.listedBy.includes("gradebook") || !cells.isAfterEmptying(student)) return student;
+  return { ...student, published: { ...student.published!, isCleared: true } };
+}
+
+/** @throws UsageError if the columns would add up to another total than the student's page has */
+function checkSum({ entry, grade }: Decision, all: readonly Cells[]): void {
+  if (grade?.adjustments === undefined) return;
+  const filled = all.map(({ target }) => target.parts);
+  const rest = grade.labs.map(({ lab }) => lab).filter((lab) => !filled.flat().includes(lab));
+  const shares = [...filled, rest].filter((parts) => grade.labs.some(({ lab }) => parts.includes(lab)));
+  const sum = shares.reduce((total, parts) => total + sheetFor(grade, parts).sheet.earned, 0);
+  if (shares.length > 1 && Math.abs(sum - sheetOf(grade).earned) > ROUNDING_POINTS * shares.length)
+    throw new UsageError(
+      `The adjustments of ${fullLabelOf(entry.person)} take more points from a lab part than it earned, so the gradebook wouldn't add up to the total. In adjustments.csv, use the column "lab" to take them from a part that has enough.`,
+    );
+}
+
+const ROUNDING_POINTS = 0.02;
+
+function withCells({ student, grade, changes }: Decision, { exportHash }: Cells): StudentRow {
   const was = student.published ?? UNPUBLISHED;
   const written = changes.filter(({ texts }) => texts.size > 0);
   const cells = Object.fromEntries(written.map(({ column, texts }) => [column.name, texts.get(column.index)!]));
   const state = grade && isByHand(grade) ? ("by hand" as const) : ("tested" as const);
   const added = written.flatMap(({ value }) => (value === undefined ? [] : [{ value, state }]));
-  return { ...student, published: { ...was, cells, points: pointsOfBoth(added, was.points) } };
+  const record = { cells, exportHash: exportHash ?? was.exportHash, isCleared: undefined };
+  return { ...student, published: { ...was, ...record, points: pointsOfBoth(added, was.points) } };
 }
 
 function changesOf(was: StudentRow, is: StudentRow): string[] {
@@ -195,7 +215,7 @@ function adjustmentNotes({ entry, grade }: Decision, all: readonly Cells[]): str
   if (grade === undefined || generalAdjustments(grade).length === 0) return [];
   if (all[0].target.parts.length >= grade.labs.length) return [];
   return [
-    `The lab parts share the adjustment of ${labelOf(entry.person)}, in proportion to their points. To add points to one part, name it in a column "lab" of adjustments.csv.`,
+    `The lab parts share the adjustment of ${labelOf(entry.person)}, in proportion to their maximum points. To add points to one part, name it in a column "lab" of adjustments.csv.`,
   ];
 }
 

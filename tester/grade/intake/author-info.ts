@@ -11,6 +11,8 @@ export interface AuthorInfo {
   platform?: PlatformName["platform"] | undefined;
   /** The login, name or team that Blackboard or Brightspace gives. */
   author?: string | undefined;
+  /** The other names under which the same account has uploaded something. */
+  earlierNames?: readonly string[] | undefined;
   /** The authors, as Gradescope lists them. */
   submitters?: readonly Submitter[] | undefined;
   /** The prefix that most submission names share, which is probably the assignment's name. */

@@ -18,6 +18,7 @@ import { byEntry } from "./ledger";
 import type { LedgerRow } from "../result";
 import type { OpenKind } from "../candidate/candidate";
 import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
+import { accountIn } from "./platform-name";
 import { type Listener, tellList, warning } from "../listener";
 
 export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs"> {
@@ -55,14 +56,14 @@ export function handedIn(download: Download, { roster, protocol }: IntakeOptions
   );
   const owners = groupBy(
     entries.filter(({ dismissal }) => dismissal === undefined),
-    (entry) => accountOf(entry, roster),
+    accountOf,
   );
   const start = sharedStart([...owners.values()].map(([{ owner }]) => owner));
   const submissions: HandedIn[] = [];
   for (const own of owners.values()) {
     const choice = chooseAttempt(own, protocol);
     const submission = submissionOf(choice, start);
-    submissions.push(submission);
+    submissions.push({ ...submission, ...earlierNamesIn(own, submission) });
     rows.push(
       ...choice.rows.map(({ entry, state, reason }) => ({ entry, state, submission: submission.name, reason })),
     );
@@ -70,11 +71,17 @@ export function handedIn(download: Download, { roster, protocol }: IntakeOptions
   return { submissions: submissions.sort(byName), rows: rows.sort(byEntry) };
 }
 
-/** Returns who uploaded an entry. Canvas's files keep a student's number if her name changes. */
-function accountOf({ owner, platform }: DownloadEntry, roster: IntakeOptions["roster"]): string | KnownStudent {
-  const number = platform === "Canvas" && !owner.startsWith("anon_") ? owner.slice(owner.lastIndexOf("_") + 1) : "";
-  const holders = roster?.byCanvasId(number) ?? [];
-  return holders.length === 1 ? holders[0] : owner;
+/** Returns who uploaded an entry. A platform's files keep a student's number if her name changes. */
+function accountOf({ owner, platform }: DownloadEntry): string {
+  const account = accountIn(owner, platform);
+  return account === undefined ? owner : `${platform}/${account}`;
+}
+
+/** Returns the names in a user's entries that her newest attempt doesn't have. */
+function earlierNamesIn(entries: readonly DownloadEntry[], { name, author }: HandedIn): Pick<HandedIn, "earlierNames"> {
+  if (entries.every(({ owner }) => owner === entries[0].owner)) return {};
+  const names = new Set(entries.map((entry) => entry.author ?? entry.owner));
+  return { earlierNames: [...names].filter((each) => each !== (author ?? name)).sort() };
 }
 
 /** Whether a folder from Gradescope is missing from its metadata, so that its author is unknown. */

@@ -19,6 +19,18 @@ export interface PlatformName {
   isText: boolean;
 }
 
+const ACCOUNTS: Readonly<Record<PlatformName["platform"], RegExp>> = {
+  Canvas: /(?<!^anon)_(\d+)$/,
+  Moodle: /_([1-9]\d*)$/,
+  Blackboard: /^(.+)_\d{4}(?:-\d\d){5}/,
+  Brightspace: /^(\d+-\d+) - /,
+};
+
+/** Returns the part of a submission's or an owner's name that outlasts a new attempt and a change of name. */
+export function accountIn(name: string, platform: PlatformName["platform"] | undefined): string | undefined {
+  return platform && ACCOUNTS[platform].exec(name)?.[1];
+}
+
 /** Matches a folder such as `Ada Lovelace_40213_assignsubmission_file`, optionally followed by a file name. */
 const MOODLE = /^(.+?)_assignsubmission_([a-z]+)_?(.*)$/s;
 

@@ -32,6 +32,8 @@ export interface Gradebook {
   /** The column that --gradebook-student names. */
   student: Column | undefined;
   entries: readonly GradebookEntry[];
+  /** Set for a folder's own copy of the last export, which says nothing new about the platform. */
+  isCopy?: boolean;
 }
 
 /** @throws TableError */
@@ -81,7 +83,10 @@ function withSubmissionNames(entries: readonly GradebookEntry[], table: Table, s
 }
 
 /** Reads a gradebook's times, teams and dialects as a roster's. @throws TableError */
-export function asRoster({ table, entries }: Gradebook, options: RosterOptions): RosterFacts & { notes: string[] } {
+export function asRoster(
+  { table, entries }: Gradebook,
+  options: RosterOptions,
+): RosterFacts & { notes: string[]; zoneNotes: string[] } {
   const times = new RosterTimes(table, options);
   const students = entries.map(({ person, rows: [row] }): Enrolled => ({
     ...person,
@@ -93,5 +98,6 @@ export function asRoster({ table, entries }: Gradebook, options: RosterOptions):
     grouping: options.isIndividual ? "none" : groupingOf(table),
     unreadTimes: times.unread(entries.map(({ rows }) => rows[0])),
     notes: times.end(),
+    zoneNotes: times.zoneNotes,
   };
 }

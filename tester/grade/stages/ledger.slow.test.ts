@@ -180,3 +180,31 @@ test("an open submission records what is in doubt, which its student may see", (
   const kinds = ledgerFor(files, roster).submissions.map(({ name, openKind }) => `${name}: ${openKind}`);
   expect(kinds).toEqual(["ada: unreadable", "bob: files", "cyd: attempts", "dov: undefined", "smith: author"]);
 });
+
+describe("a user's number outlasts her name", () => {
+  const WORKSHEET = "Identifier,Full name,Email address\nParticipant 40213,Noor Haddad,noor";
+  const outcomesOf = ({ submissions, table }: Ledger): string[] =>
+    submissions.map((each) => `${matchOf(table!.directory, each.name, each).owners.at(0)?.login}: ${outcomeOf(each)}`);
+
+  test.each([
+    ["name,id,login\nNoor Haddad,31,noor", "haddadnoor_31_9001_raft.ts", "khannura_31_9555_raft.ts", NEW],
+    [
+      "name,login\nNoor Haddad,noor",
+      "31-9 - Noor Haddad - Dec 6, 2026 912 PM/raft.ts",
+      "31-9 - Nura Khan - Dec 7, 2026 912 PM/raft.ts",
+      NEW,
+    ],
+    [
+      WORKSHEET,
+      "Noor Haddad_40213_assignsubmission_file/raft.ts",
+      "Nura Khan_40213_assignsubmission_file/raft.ts",
+      "open",
+    ],
+  ])("with the roster %j, and %s before %s", (roster, older, newer, outcome) => {
+    expect(outcomesOf(ledgerFor({ [older]: OLD, [newer]: NEW }, roster))).toEqual([`noor: ${outcome}`]);
+  });
+
+  test("she waits if Moodle has her number with another name", () => {
+    expect(ledgerFor({ "Nura Khan_40213_assignsubmission_file/raft.ts": NEW }, WORKSHEET).waiting.size).toBe(1);
+  });
+});

@@ -16,8 +16,16 @@ import { labelOf } from "../roster/match/match";
 import { matchOf } from "../roster/match/owners";
 import type { RosterOptions } from "../roster/roster";
 import { studentKey } from "../student";
-import { changesIn, classTableOf, NO_LISTING, type ClassTable, type Listing } from "../students/enrollment";
-import { joinStudents, signatureOf } from "../students/join";
+import {
+  changesIn,
+  classTableOf,
+  exportedTimesOf,
+  NO_LISTING,
+  overriddenExtensionsIn,
+  type ClassTable,
+  type Listing,
+} from "../students/enrollment";
+import { joinStudents } from "../students/join";
 import { linkInWords, linksBy } from "../students/links";
 import type { StudentRow } from "../students/row";
 
@@ -41,8 +49,9 @@ interface LedgerOptions extends Pick<Grading, "roster" | "protocol">, Partial<Pi
 /** @throws UsageError if a match or the gradebook doesn't fit the class */
 export function ledgerOf(download: Download, asked: LedgerOptions, listener: Listener): Ledger {
   const warner = warning(listener);
-  const { held, table } = joinClass(download, asked, listener);
-  const submissions = withGradebookTimes(held.submissions, table, asked, listener);
+  const listing = listingIn(asked, listener);
+  const { held, table } = joinClass(download, listing, asked, listener);
+  const submissions = withGradebookTimes(held.submissions, table, listing);
   const unclaimed = unclaimedIn(submissions, table);
   const inner = innerDownloadsIn(submissions, table, warner);
   // Unpacking a download may settle the other doubts, so its reason comes first.
@@ -63,19 +72,20 @@ export function ledgerOf(download: Download, asked: LedgerOptions, listener: Lis
   };
 }
 
-function listingIn({ roster, book, options, reading }: LedgerOptions, listener: Listener): Listing {
-  if (roster !== undefined) return { ...roster, table: "roster" };
-  return book === undefined ? NO_LISTING : listingOf(options.gradebook!, book, reading ?? {}, listener);
+function listingIn({ roster, book, options, reading = {} }: LedgerOptions, listener: Listener): Listing {
+  if (roster !== undefined)
+    return { ...roster, table: "roster", ...(book && { exportedTimes: timesIn(book, reading, listener) }) };
+  return book === undefined ? NO_LISTING : listingOf(options.gradebook!, book, reading, listener);
 }
 
 /** Joins the tables, reads the download with their help, and applies the instructor's matches. @throws UsageError */
 function joinClass(
   download: Download,
+  listing: Listing,
   asked: LedgerOptions,
   listener: Listener,
 ): { held: ReturnType<typeof handedIn>; table: ClassTable | undefined } {
   const { roster, book, options, protocol, students: stored = [] } = asked;
-  const listing = listingIn(asked, listener);
   const sources = { roster: roster?.students, entries: book?.entries, stored };
   const first = joinStudents(sources);
   const unlinked = listing === NO_LISTING ? undefined : classTableOf(first.rows, listing);
@@ -94,22 +104,20 @@ function joinClass(
   const joined = links.length === 0 ? first : joinStudents(sources, links);
   const table = joined === first ? unlinked : classTableOf(joined.rows, listing);
   matches.checkStudents(names, table.directory);
-  for (const each of [...joined.guesses, ...links.map(linkInWords), ...changesIn(table)])
-    warning(listener).result(each);
+  const changes = [...changesIn(table), ...overriddenExtensionsIn(table, listing)];
+  for (const each of [...joined.guesses, ...links.map(linkInWords), ...changes]) warning(listener).result(each);
   return { held: { ...inventory, submissions }, table };
 }
 
 function withGradebookTimes(
   submissions: readonly HandedIn[],
   table: ClassTable | undefined,
-  { roster, book, reading = {} }: LedgerOptions,
-  listener: Listener,
+  listing: Listing,
 ): readonly HandedIn[] {
-  const times = roster && book && timesIn(book, reading, listener);
-  if (table === undefined || !times?.size) return submissions;
+  if (table === undefined || !listing.exportedTimes?.size) return submissions;
   return submissions.map((each) => {
-    const rows = matchOf(table.directory, each.name, each).owners.flatMap(({ row }) => row.gradebook ?? []);
-    const own = rows.flatMap((person) => times.get(signatureOf(person)) ?? []);
+    const { owners } = matchOf(table.directory, each.name, each);
+    const own = owners.flatMap(({ row }) => exportedTimesOf(row, listing)?.submittedAtMs ?? []);
     return own.length === 0 ? each : { ...each, gradebookMs: Math.max(...own) };
   });
 }

@@ -4,7 +4,7 @@ import type { Choices } from "../options";
 import { ClassList } from "../folder/class-list";
 import type { RegradeOptions } from "../folder/regrading";
 import type { HandedIn } from "../intake/handed-in";
-import type { Listener } from "../listener";
+import { warning, type Listener } from "../listener";
 import { shardOf } from "../merge";
 import type { GradingPlan } from "../plan";
 import { Teams } from "../roster/teams";
@@ -29,7 +29,7 @@ export function planOf(ledger: Ledger, { tests, options }: PlanStageOptions, lis
   const { shard, force, failed, compare } = options;
   const list = classListOf(ledger);
   const only = options.only?.flatMap((name) => submissionsNamed(name, list, shardOf(ledger.submissions, shard)));
-  for (const caution of options.only?.flatMap((name) => list.cautionFor(name)) ?? []) listener.note(caution);
+  for (const caution of options.only?.flatMap((name) => list.cautionFor(name)) ?? []) warning(listener).note(caution);
   return { ledger, list, tests, shard, again: { force, failed, compare, only } };
 }
 

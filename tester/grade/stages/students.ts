@@ -13,6 +13,8 @@ import type { ClassTable } from "../students/enrollment";
 import { leftOver } from "../students/join";
 import { withLossesSettled } from "../students/published";
 import type { StudentRow } from "../students/row";
+import { checkSuccessors } from "../students/successors";
+import { withoutPassedLogins } from "../students/table";
 import type { Ledger } from "./ledger";
 
 type StudentsOptions = Pick<Grading, "late" | "typedMatches" | "students"> & {
@@ -41,8 +43,10 @@ export function studentsOf(
     const own = attempts.get(key) ?? [];
     return { ...row, submissions: own, ...(own.length === 0 && waiting.has(key) && { isWaiting: true }) };
   });
+  const members = indexBy(table.students, "key");
+  checkSuccessors(rows, stored, ({ key }) => table.directory.uniqueNameOf(members.get(key)!) ?? "");
   const byName = indexBy(submissions, "name");
-  return withLossesSettled(rows, {
+  return withLossesSettled(withoutPassedLogins(rows), {
     names: new Set(byName.keys()),
     isDecided: (name) => typed.of(name) !== undefined,
     wordFor(name) {

@@ -5,9 +5,10 @@ import { fullLabelOf, fullLabelsOf } from "../roster/match/match";
 import type { Enrolled, Enrollment, RosterFacts } from "../roster/roster";
 import { few } from "../../base/text/few";
 import { signatureOf } from "./join";
-import { personOf } from "./table";
+import { pastOfRow, personOf } from "./table";
 import type { StudentRow } from "./row";
 import { isNoTeam } from "../roster/table/person";
+import type { Times } from "../roster/table/times";
 
 export interface Member extends Enrolled {
   key: string;
@@ -22,6 +23,8 @@ export interface ClassTable extends Enrollment {
 /** The table that lists the class: the roster, or else the gradebook. */
 export interface Listing extends RosterFacts {
   table: "roster" | "gradebook";
+  /** Beside a roster, the gradebook's times by the signature of their rows. */
+  exportedTimes?: ReadonlyMap<string, Times>;
 }
 
 export const NO_LISTING: Listing = { table: "roster", students: [], grouping: "none", unreadTimes: [] };
@@ -39,14 +42,28 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
     const listed = place === undefined ? undefined : listing.students[place];
     const { extension, submittedAtMs, dialect } = listed ?? NO_FACTS;
     const exported = !hasTeams && row.listedBy.includes("gradebook") ? row.gradebook!.team : "";
-    const facts = { extension, submittedAtMs, dialect, team: listed?.team || exported };
-    return { ...personOf(row), ...facts, key: row.key, row, isOffRoster: listed === undefined };
+    const granted = extension || (exportedTimesOf(row, listing)?.extension ?? "");
+    const facts = { extension: granted, submittedAtMs, dialect, team: listed?.team || exported };
+    return { ...personOf(row), ...pastOfRow(row), ...facts, key: row.key, row, isOffRoster: listed === undefined };
   });
   const unreadTimes = listing.unreadTimes.map(({ name, cells }) => ({
     name,
     cells: rows.map(placeOf).map((place) => (place === undefined ? "" : cells[place])),
   }));
   return { students, directory: new Directory(students), grouping: hasTeams ? listing.grouping : "none", unreadTimes };
+}
+
+export function exportedTimesOf({ listedBy, gradebook }: StudentRow, { exportedTimes }: Listing): Times | undefined {
+  return listedBy.includes("gradebook") ? exportedTimes?.get(signatureOf(gradebook!)) : undefined;
+}
+
+/** Returns a sentence for each extension of the gradebook that the roster overrides. */
+export function overriddenExtensionsIn({ students }: ClassTable, listing: Listing): string[] {
+  return students.flatMap((student) => {
+    const exported = exportedTimesOf(student.row, listing)?.extension;
+    if (!exported || exported === student.extension) return [];
+    return `The roster's extension for ${fullLabelOf(student)} (${student.extension}) overrides the gradebook's (${exported}).`;
+  });
 }
 
 const NAMES_SHOWN = 10;

@@ -46,8 +46,8 @@ test.each([
   [CANVAS, "Ann A,51,,ann", "Jo Smith,51,,smith"],
   ["Identifier,Full name", "Participant 7,Ann A", "Teilnehmer/in7,Ann Smith"],
   ["name,id,login", "Ann A,,ann", "Ann Smith,51,ann"],
-  ["name,id,login", "Ann A,51,ann", "Jo Smith,51,smith"],
-  ["name,login", "Ann A,ann", "Ann A,smith"],
+  ["name,id,login", "Ann A,7051,ann", "Ann Smith,7051,smith"],
+  ["name,login", "Ann A,ann", "Jo Smith,ann"],
 ])("with the columns %s, a student keeps her key if %j becomes %j", (header, before, after) => {
   const stored = join(undefined, `${header};${before}`);
   expect(join(undefined, `${header};${after}`, stored).map(({ key }) => key)).toEqual([stored[0].key]);

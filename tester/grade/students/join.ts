@@ -133,7 +133,7 @@ export function leftOver(rows: readonly StudentRow[]): StudentRow[] {
 
 function formerLoginsOf(was: StudentRow, row: StudentRow, more: readonly string[] = []): string[] {
   const replaced = (["roster", "gradebook"] as const).flatMap((table) => (row[table] && was[table]?.logins) ?? []);
-  const own = new Set(personOf({ ...row, formerLogins: [] }).handles.map(handleOf));
+  const own = new Set(personOf(row).handles.map(handleOf));
   return [...new Set([...was.formerLogins, ...replaced, ...more])].filter((login) => !own.has(handleOf(login))).sort();
 }
 

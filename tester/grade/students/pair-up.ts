@@ -6,7 +6,7 @@ import { groupBy } from "../../base/group-by";
 import { Directory, participantNumberOf } from "../roster/match/directory";
 import { exact, isExact, NOBODY, type Match } from "../roster/match/match";
 import { sameStudent } from "../roster/match/same-student";
-import { handleOf, isSameName, mayBeOne } from "../roster/match/spellings";
+import { handleOf, isSameName, mailboxOf, mayBeOne, wordsOf } from "../roster/match/spellings";
 import type { Person } from "../roster/table/person";
 
 /** Returns a function that looks for a person among `others`. */
@@ -40,13 +40,18 @@ function byLikeness(accepts: (match: Match<Person>) => boolean): Rule {
 
 const idsOf = ({ ids }: Person): string[] => ids.map(handleOf);
 
-const CERTAIN: readonly Rule[] = [
+const loginsOf = ({ logins }: Person): string[] => logins.map((login) => mailboxOf(login) || handleOf(login));
+
+const BY_ACCOUNT: readonly Rule[] = [
   byValue(({ canvasId }) => [handleOf(canvasId)]),
   // Moodle translates the word before the number.
   byValue(
     (person) => [participantNumberOf(person)],
     (one, other) => one.participant === other.participant || mayBeOne(one.name, other.name),
   ),
+];
+
+const BY_ID_OR_LOGIN: readonly Rule[] = [
   byValue(idsOf, (one, other) => isSameName(one.name, other.name)),
   byValue(({ name, handles }) => [JSON.stringify([name, handles])]),
   byLikeness(isExact),
@@ -60,12 +65,43 @@ const BY_NAME: Rule = (others) => {
     exact(directory.byName(name).filter((other) => ids.length === 0 || other.ids.length === 0)) ?? NOBODY;
 };
 
+function compare(one: readonly string[], other: readonly string[]): "same" | "different" | "unknown" {
+  if (one.length === 0 || other.length === 0) return "unknown";
+  return one.some((each) => other.includes(each)) ? "same" : "different";
+}
+
+/** A shorter id may be a row's number, which passes to someone else when the list changes. */
+const LASTING_ID_LENGTH = 4;
+
+/** Whether enough has stayed the same to rule out that one student has left, and another has taken her place. */
+function isStillHer(one: Person, other: Person): boolean {
+  const ids = compare(idsOf(one), idsOf(other));
+  const logins = compare(loginsOf(one), loginsOf(other));
+  const namesFit = compare(wordsOf(one.name), wordsOf(other.name)) !== "different";
+  if (logins === "same") return ids !== "different" || namesFit;
+  if (ids !== "same") return ids === "unknown" && logins === "unknown";
+  if (isSameName(one.name, other.name)) return true;
+  return namesFit && (logins === "unknown" || one.ids.some(({ length }) => length >= LASTING_ID_LENGTH));
+}
+
+function overTime(rule: Rule): Rule {
+  return (others) => {
+    const find = rule(others);
+    return (person) => {
+      const match = find(person);
+      return match.owners.length === 1 && !isStillHer(person, match.owners[0]) ? NOBODY : match;
+    };
+  };
+}
+
 export const RULES = {
   /** Between a roster and a gradebook, whose ids and logins may be of different kinds. */
-  certain: CERTAIN,
+  certain: [...BY_ACCOUNT, ...BY_ID_OR_LOGIN],
   guessed: [GUESS],
-  /** Between two versions of one table. An id outlasts a name and a login there, and a name outlasts a login. */
-  overTime: [...CERTAIN, byValue(idsOf), GUESS, BY_NAME],
+  /** Between two versions of one table. */
+  overTime: [...BY_ACCOUNT, ...[...BY_ID_OR_LOGIN, byValue(idsOf), GUESS, BY_NAME].map(overTime)],
+  /** Between the students who have left and those who are new. One shared detail raises a doubt. */
+  alike: [byValue(idsOf), byValue(loginsOf), byValue(({ name }) => [wordsOf(name).sort().join(" ")])],
 } satisfies Record<string, readonly Rule[]>;
 
 /** An item, and the person that it stands for. An item without a person takes no part. */

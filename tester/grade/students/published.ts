@@ -1,5 +1,5 @@
 /** Keeps track of what each student was given, and stops a command that would take it away by accident. */
-import { indexBy } from "../../base/group-by";
+import { groupBy, indexBy } from "../../base/group-by";
 import { few } from "../../base/text/few";
 import { shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
@@ -39,6 +39,28 @@ function hasLost({ published, submissions, listedBy }: StudentRow, names: Readon
   return names.has(submission) || (submissions.length === 0 && listedBy.length > 0);
 }
 
+/**
+ * Returns a function that finds who has taken over the published submission of a student whom no table lists now. It
+ * goes by the name, or by the files if they put points into her cell.
+ */
+function heirFinder(rows: readonly StudentRow[]): (row: StudentRow) => readonly StudentRow[] {
+  const byName = rowsBySubmission(rows);
+  const byHash = groupBy(rows, ({ submissions }) => submissions.at(0)?.hash);
+  return ({ listedBy, submissions, published = UNPUBLISHED }) => {
+    const { submission, hash, isWithdrawn, points } = published;
+    if (listedBy.length > 0 || submissions.length > 0 || submission === undefined || isWithdrawn) return [];
+    const hasPoints = hash && points.some(({ value, state }) => value > 0 && state !== "withdrawn");
+    const heirs = byName.get(submission) ?? (hasPoints ? byHash.get(hash) : undefined) ?? [];
+    // Her teammates had it already.
+    const isShared = heirs.some(
+      (heir) =>
+        heir.published?.submission === heir.submissions[0].name &&
+        (heir.published.submission === submission || heir.published.hash === hash),
+    );
+    return isShared ? [] : heirs;
+  };
+}
+
 const LOSSES_SHOWN = 10;
 
 /**
@@ -48,10 +70,13 @@ const LOSSES_SHOWN = 10;
  */
 export function withLossesSettled(rows: readonly StudentRow[], decisions: Decisions): StudentRow[] {
   const owners = rowsBySubmission(rows);
-  const lost = new Set(rows.filter((row) => hasLost(row, decisions.names)));
+  const heirsOf = heirFinder(rows);
+  const lost = new Set(rows.filter((row) => hasLost(row, decisions.names) || heirsOf(row).length > 0));
   const isDecided = ({ published }: StudentRow): boolean => decisions.isDecided(published!.submission!);
   const unsettled = [...lost].filter((row) => !isDecided(row));
-  const lines = unsettled.filter(({ listedBy }) => listedBy.length > 0).map((row) => lossOf(row, owners, decisions));
+  const lines = unsettled
+    .filter((row) => row.listedBy.length > 0 || heirsOf(row).length > 0)
+    .map((row) => lossOf(row, owners, heirsOf(row), decisions));
   if (lines.length === 0) return rows.map((row) => (lost.has(row) && isDecided(row) ? withdrawn(row) : row));
   throw new UsageError(
     [
@@ -63,10 +88,17 @@ export function withLossesSettled(rows: readonly StudentRow[], decisions: Decisi
   );
 }
 
-function lossOf(row: StudentRow, owners: ReadonlyMap<string, StudentRow[]>, { names, wordFor }: Decisions): string {
+function lossOf(
+  row: StudentRow,
+  owners: ReadonlyMap<string, StudentRow[]>,
+  heirs: readonly StudentRow[],
+  { names, wordFor }: Decisions,
+): string {
   const submission = row.published!.submission!;
   const others = owners.get(submission)?.map(labelOfRow).join(" and ") ?? "nobody";
-  const fate = names.has(submission) ? `now belongs to ${others}` : "is gone";
+  const gone =
+    heirs.length === 0 ? "is gone" : `is gone, and its files now count for ${heirs.map(labelOfRow).join(" and ")}`;
+  const fate = names.has(submission) ? `now belongs to ${others}` : gone;
   const match = shellWord(`${submission}=${owners.has(submission) ? wordFor(submission) : ""}`);
   return `${labelOfRow(row)}: ${inQuotes(submission)} ${fate}. To withdraw that grade, add --match ${match}`;
 }
@@ -95,9 +127,11 @@ export function withGradesPublished(
   const [gradeOf, earlierOf] = [grades, before].map(gradeFinder);
   return rows.map((row) => {
     const grade = gradeOf(row);
-    const { cells, points } = row.published ?? UNPUBLISHED;
-    if (grade !== undefined && hasTotal(grade))
-      return grade.isAbsent ? row : { ...row, published: { submission: grade.submission, cells, points } };
+    const { cells, points, exportHash } = row.published ?? UNPUBLISHED;
+    if (grade !== undefined && hasTotal(grade)) {
+      const { submission, submissionHash: hash } = grade;
+      return grade.isAbsent ? row : { ...row, published: { submission, hash, cells, points, exportHash } };
+    }
     if (isInOtherShard(row, grade)) return followingAttempt(row);
     // Another shard may have her adjustment.
     const isKnown = grade !== undefined || !isPartial || earlierOf(row) !== undefined;
@@ -114,7 +148,7 @@ export function isInOtherShard({ submissions, isWaiting }: StudentRow, grade: Gr
 function followingAttempt(row: StudentRow): StudentRow {
   const { published, submissions } = row;
   if (published?.submission === undefined || published.isWithdrawn) return row;
-  return { ...row, published: { ...published, submission: submissions[0].name } };
+  return { ...row, published: { ...published, submission: submissions[0].name, hash: submissions[0].hash } };
 }
 
 function withoutHandGrade(row: StudentRow): StudentRow {

@@ -1,30 +1,49 @@
 /** Reads and extends the table of students, which alone says whose a submission, a page or a cell is. */
-import { aliasesOf } from "../roster/match/directory";
+import { aliasesOf, type Past } from "../roster/match/directory";
 import { fullLabelOf } from "../roster/match/match";
+import { handleOf } from "../roster/match/spellings";
 import { NO_PERSON, type Person } from "../roster/table/person";
 import { studentKey, type Student } from "../student";
 import type { StudentRow } from "./row";
 
 export const NEW_ROW: StudentRow = { key: "", listedBy: [], formerLogins: [], submissions: [] };
 
-/** Returns all that is known about who she is. The roster comes first. */
-export function personOf({ roster, gradebook, formerLogins }: StudentRow): Person {
+/** Returns what her last rows say about who she is. The roster comes first. */
+export function personOf({ roster, gradebook }: StudentRow): Person {
   const sources = [roster, gradebook].filter((person) => person !== undefined);
   const first = (field: "name" | "canvasId" | "participant"): string =>
     sources.find((person) => person[field] !== "")?.[field] ?? "";
-  const all = (field: "handles" | "ids" | "logins" | "submissionNames", more: readonly string[] = []): string[] => [
-    ...new Set([...sources.flatMap((person) => person[field]), ...more]),
+  const all = (field: "handles" | "ids" | "logins" | "submissionNames"): string[] => [
+    ...new Set(sources.flatMap((person) => person[field])),
   ];
   return {
     ...(sources.at(0) ?? NO_PERSON),
     name: first("name"),
     canvasId: first("canvasId"),
     participant: first("participant"),
-    handles: all("handles", formerLogins),
+    handles: all("handles"),
     ids: all("ids"),
-    logins: all("logins", formerLogins),
+    logins: all("logins"),
     submissionNames: all("submissionNames"),
   };
+}
+
+export function pastOfRow({ formerLogins, listedBy, published }: StudentRow): Past {
+  const lastSubmission = published?.isWithdrawn ? undefined : published?.submission;
+  return { formerLogins, hasLeft: listedBy.length === 0, lastSubmission };
+}
+
+/** Drops a former login once a match has given the submission of that name to the login's present holder. */
+export function withoutPassedLogins(rows: readonly StudentRow[]): StudentRow[] {
+  const passed = new Set(
+    rows.flatMap((row) => {
+      const matched = row.submissions
+        .filter(({ matchedBy }) => matchedBy === "match")
+        .map(({ name }) => handleOf(name));
+      return matched.filter((name) => personOf(row).logins.map(handleOf).includes(name));
+    }),
+  );
+  return rows.map((row) => ({ ...row, formerLogins: row.formerLogins.filter((each) => !passed.has(handleOf(each))) }));
 }
 
 export function labelOfRow(row: StudentRow): string {

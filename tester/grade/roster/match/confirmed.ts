@@ -2,6 +2,7 @@
 import { nearest, UsageError } from "../../../base/usage-error";
 import { shownLine } from "../../../base/text/shown";
 import type { AuthorInfo } from "../../intake/author-info";
+import { accountIn } from "../../intake/platform-name";
 import type { Directory, KnownStudent } from "./directory";
 import { confirmedOwners } from "./owners";
 import { fullLabelsOf } from "./match";
@@ -64,9 +65,18 @@ export class Confirmed {
     return words.find((who) => who.includes("+")) ?? words.at(0);
   }
 
-  /** Returns the submissions, each with the instructor's match added to its author information. */
-  addedTo<T extends { name: string }>(submissions: readonly T[]): (T & AuthorInfo)[] {
-    return submissions.map((each) => ({ ...each, confirmed: this.of(each.name) }));
+  /**
+   * Returns the submissions, each with the instructor's match added to its author information. A match for a replaced
+   * attempt passes to the next one from the same account.
+   */
+  addedTo<T extends AuthorInfo & { name: string }>(submissions: readonly T[]): (T & AuthorInfo)[] {
+    const replaced = [...this.unknownAmong(submissions.map(({ name }) => name))].reverse();
+    const inherited = ({ name, platform }: T): string | undefined => {
+      const account = accountIn(name, platform);
+      const earlier = account && replaced.find((each) => accountIn(each, platform) === account);
+      return earlier ? this.of(earlier) : undefined;
+    };
+    return submissions.map((each) => ({ ...each, confirmed: this.of(each.name) ?? inherited(each) }));
   }
 
   /** Returns the submissions that a match names, but the class lacks. */
@@ -111,6 +121,10 @@ function ownersNamed<T extends KnownStudent>(submission: string, who: string, di
   const owners = who === "" ? [] : confirmedOwners(directory, who);
   if (who === "" || owners.length > 0) return owners;
   const found = directory.lookUp(who);
+  if (found.length === 1)
+    throw new UsageError(
+      `--match ${submission}=${who}: "${who}" is both a team and ${fullLabelsOf(found)}. Use this student's name or id, or the login of a member of the team.`,
+    );
   const problem =
     found.length > 1
       ? `${found.length} students match "${who}": ${fullLabelsOf(found.slice(0, NAMES_SHOWN))}`

@@ -3,8 +3,17 @@ import type { Student } from "../../student";
 import type { Person } from "../table/person";
 import { handleOf, mailboxOf, plainSpellingsOf, keepAlphanumerics, teamOf, rotationsOf, wordsOf } from "./spellings";
 
+/** What a graded folder remembers about a student. */
+export interface Past {
+  formerLogins: readonly string[];
+  /** Set if no table lists her any more, so that her id and her login may be someone else's by now. */
+  hasLeft: boolean;
+  /** The submission of her published grade. */
+  lastSubmission: string | undefined;
+}
+
 /** A student from a roster has all of these fields. One from a grade has only name, id, login and aliases. */
-export type KnownStudent = Pick<Student, "name" | "id" | "login" | "aliases" | "key"> & Partial<Person>;
+export type KnownStudent = Pick<Student, "name" | "id" | "login" | "aliases" | "key"> & Partial<Person & Past>;
 
 /** The limit on people with the same name. Each submission is compared with all of them, so this bounds the work. */
 const NAMESAKES_MAX = 50;
@@ -51,9 +60,11 @@ export function aliasesOf(person: KnownStudent): string[] {
 export class Directory<T extends KnownStudent> {
   /**
    * Finds people by any id, login or email address. Several may match, as one student's id can be another's Canvas
-   * number.
+   * number. A former holder is found only if there is no present one.
    */
   readonly byHandle;
+  /** Finds people by a former login, and those who have left by any id or login. */
+  readonly byFormerHandle;
   readonly byMailbox;
   readonly byCanvasId;
   readonly byParticipant;
@@ -67,8 +78,16 @@ export class Directory<T extends KnownStudent> {
 
   constructor(people: readonly T[]) {
     const handles = (person: T): string[] => [...handlesOf(person), participantNumberOf(person)].filter(Boolean);
-    this.byHandle = indexOf(people, (person) => handles(person).map(handleOf), handleOf);
-    this.byMailbox = indexOf(people, (person) => handlesOf(person).map(mailboxOf), handleOf, NAMESAKES_MAX);
+    const former = (person: T): string[] => [
+      ...(person.formerLogins ?? []),
+      ...(person.hasLeft ? handles(person) : []),
+    ];
+    const byPresent = indexOf(people, (person) => (person.hasLeft ? [] : handles(person).map(handleOf)), handleOf);
+    const byFormer = indexOf(people, (person) => former(person).map(handleOf), handleOf);
+    this.byFormerHandle = byFormer;
+    this.byHandle = (text: string): readonly T[] => (byPresent(text).length > 0 ? byPresent(text) : byFormer(text));
+    const mailboxes = (person: T): string[] => [...handlesOf(person), ...former(person)].map(mailboxOf);
+    this.byMailbox = indexOf(people, mailboxes, handleOf, NAMESAKES_MAX);
     this.byCanvasId = indexOf(people, ({ canvasId = "" }) => [handleOf(canvasId)], handleOf);
     this.byParticipant = indexOf(
       people,
@@ -99,9 +118,26 @@ export class Directory<T extends KnownStudent> {
     return [...new Set([...this.byHandle(text), ...this.byName(text), ...this.byMailbox(text)])];
   }
 
+  /** Like {@link lookUp}, but a former id or login also means whoever had it, and whoever has it in her name. */
+  claimantsOf(text: string): readonly T[] {
+    const former = this.byFormerHandle(text);
+    if (former.length === 0) return this.lookUp(text);
+    const [word, other] = wordsOf(text);
+    const called = word === undefined || other !== undefined || /\d/.test(text) ? [] : this.byWord(word);
+    return [...new Set([...this.lookUp(text), ...former, ...called])];
+  }
+
   /** Returns a string for which {@link lookUp} finds only this person, if the table has one. */
   uniqueNameOf(person: T): string | undefined {
-    return [person.login, ...handlesOf(person), person.name].find((text) => this.lookUp(text).length === 1);
+    const isHers = (text: string): boolean =>
+      this.lookUp(text).length === 1 && this.lookUp(text)[0] === person && !this.isOtherTeam(text, person);
+    return [person.login, ...handlesOf(person), person.name].find(isHers);
+  }
+
+  /** Whether the text names a team that this person isn't on. */
+  isOtherTeam(text: string, person: T): boolean {
+    const team = this.team(text);
+    return team.length > 0 && !team.includes(person);
   }
 
   /** Returns a team's members. If several teams have similar names, only an exact match counts. */

@@ -4,7 +4,18 @@
 import { TOGETHER } from "../../intake/gradescope-export";
 import type { AuthorInfo } from "../../intake/author-info";
 import { participantNumberOf, type Directory, type KnownStudent } from "./directory";
-import { doubt, exact, fullLabelOf, guess, guessByName, labelOf, NOBODY, together, type Match } from "./match";
+import {
+  doubt,
+  exact,
+  fullLabelOf,
+  fullLabelsOf,
+  guess,
+  guessByName,
+  labelOf,
+  NOBODY,
+  together,
+  type Match,
+} from "./match";
 import { sameStudent } from "./same-student";
 import { handleOf, isSameName, mayBeOne, wordsOf } from "./spellings";
 
@@ -25,7 +36,19 @@ export function matchOf<T extends KnownStudent>(
   authorInfo: AuthorInfo = {},
 ): Match<T> {
   if (authorInfo.confirmed !== undefined) return exact(confirmedOwners(directory, authorInfo.confirmed)) ?? NOBODY;
-  const search = new OwnerFinder(directory, authorInfo);
+  const match = matchByNames(directory, submission, authorInfo);
+  if (match.owners.length > 0) return match;
+  const search = new OwnerFinder(directory, submission, authorInfo);
+  const earlier = authorInfo.earlierNames?.map((name) => search.one(name));
+  return earlier?.find(({ owners }) => owners.length > 0) ?? match;
+}
+
+function matchByNames<T extends KnownStudent>(
+  directory: Directory<T>,
+  submission: string,
+  authorInfo: AuthorInfo,
+): Match<T> {
+  const search = new OwnerFinder(directory, submission, authorInfo);
   const { submitters = [], author } = authorInfo;
   if (author !== undefined) return search.one(author);
   const parts = submission.split(TOGETHER);
@@ -39,7 +62,7 @@ export function matchOf<T extends KnownStudent>(
  */
 export function confirmedOwners<T extends KnownStudent>(directory: Directory<T>, who: string): readonly T[] {
   const found = directory.lookUp(who);
-  if (found.length > 0) return found.length === 1 ? found : [];
+  if (found.length > 0) return found.length === 1 && !directory.isOtherTeam(who, found[0]) ? found : [];
   const each = who.split("+").map((part) => directory.lookUp(part));
   return each.every(({ length }) => length === 1) ? [...new Set(each.flat())] : directory.team(who);
 }
@@ -47,6 +70,7 @@ export function confirmedOwners<T extends KnownStudent>(directory: Directory<T>,
 class OwnerFinder<T extends KnownStudent> {
   constructor(
     private readonly directory: Directory<T>,
+    private readonly submission: string,
     private readonly authorInfo: AuthorInfo,
   ) {}
 
@@ -84,8 +108,27 @@ class OwnerFinder<T extends KnownStudent> {
     // Moodle's blind marking names a folder `Participant_40213`.
     const found = [...new Set([...directory.byHandle(name), ...directory.byParticipant(name)])];
     return (
-      exact(directory.bySubmission(name)) ?? (found.length === 1 ? this.byHandleOf(found[0], name) : guess(found, ""))
+      exact(directory.bySubmission(name)) ??
+      this.byFormerHandle(name) ??
+      (found.length === 1 ? this.byHandleOf(found[0], name) : guess(found, ""))
     );
+  }
+
+  /**
+   * A former id or login is certain only for the submission that its holder already had. If it has passed to someone
+   * else, she loses that submission, which stops the command.
+   */
+  private byFormerHandle(word: string): Match<T> | undefined {
+    const { directory, submission } = this;
+    const former = directory.byFormerHandle(word);
+    const holders = directory.byHandle(word).filter((person) => !former.includes(person));
+    const hadIt = ({ lastSubmission }: T): boolean => lastSubmission === submission;
+    if (former.length === 0 || holders.some(hadIt)) return undefined;
+    const reason = `"${word}" used to mean ${fullLabelsOf(former)}`;
+    const owner = former.find(hadIt);
+    if (owner !== undefined) return holders.length === 0 ? exact([owner]) : guess(holders, reason);
+    const claimants = directory.claimantsOf(word);
+    return claimants.length === 1 ? guess(claimants, reason) : doubt(claimants, reason);
   }
 
   /** Matches by id or login. The match is reported as a guess if the same text could also mean someone else. */
@@ -129,7 +172,14 @@ class OwnerFinder<T extends KnownStudent> {
     const fitting = namesakes.filter((person) => !isOther(person));
     if (namesakes.length > 0 && fitting.length === 0)
       return doubt(namesakes, `${labelOf(namesakes[0])} has the same name but a different id`);
-    return guessByName(fitting) ?? this.byNumberAlone(name, numbered);
+    return guessByName(fitting) ?? this.byNumberAlone(name, numbered) ?? this.byParticipant(number);
+  }
+
+  /** Moodle's number outlasts a name. But it proves nothing, because a team's folder has the team's number. */
+  private byParticipant(number: string): Match<T> | undefined {
+    if (this.authorInfo.platform !== "Moodle") return undefined;
+    const users = this.directory.byHandle(number).filter((each) => participantNumberOf(each) === number && !each.team);
+    return doubt(users, "it has this student's number, but another name");
   }
 
   /** Canvas's number outranks the name before it, which is the user's or her team's. */
@@ -186,7 +236,10 @@ class OwnerFinder<T extends KnownStudent> {
       .filter(([before]) => isAssignmentName(before) || isShared(before))
       .map(([, after]) => after);
     const end = ends.find((after) => this.directory.byHandle(after).length > 0);
-    if (end !== undefined) return guess(this.directory.byHandle(end), "a login or id follows the assignment's name");
+    if (end !== undefined)
+      return (
+        this.byFormerHandle(end) ?? guess(this.directory.byHandle(end), "a login or id follows the assignment's name")
+      );
     const team = ends
       .filter((after) => /\D/.test(after))
       .map((after) => this.directory.team(after))
