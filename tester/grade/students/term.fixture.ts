@@ -16,6 +16,9 @@ const CHANGES = [
   "trade logins",
   "name",
   "team",
+  "drop",
+  "join",
+  "replace",
   "adjust",
   "complaint",
   "unadjust",
@@ -74,7 +77,9 @@ const NAMES = ["Noor Haddad", "Kim Lee", "Kim Lee", "Ivo Petrov", "Pia Lind", "T
 const LOGINS = ["noor", "klee", "kiml", "ivo", "pia", "tom"];
 
 export class Model {
-  readonly pupils: Pupil[];
+  /** The students who are enrolled. */
+  pupils: Pupil[];
+  readonly dropped: Pupil[] = [];
   uploads: Upload[] = [];
   /** The upload that is missing from the download. */
   lost: Upload | undefined;
@@ -115,7 +120,7 @@ export class Model {
 
   /** Applies a change. Returns the students whom it concerns, and the matches that the TA then types. */
   apply({ change, one, other }: Step): { concerned: Pupil[]; match: string[] } {
-    const first = this.pupils[one];
+    const first = this.pupils[one % this.pupils.length];
     const classmates = this.pupils.filter((each) => each !== first && each.section === first.section);
     const second = classmates[other % classmates.length];
     const before = [first, second].flatMap((each) => this.teamOf(each));
@@ -126,7 +131,38 @@ export class Model {
     if (change === "team") this.changeTeam(first, second);
     if (change === "adjust" || change === "complaint") first.adjustedAs = other % 3 ? first.login : first.id;
     if (change === "unadjust") first.adjustedAs = undefined;
-    return { concerned: [...before, ...this.teamOf(first)], match };
+    // A section keeps two students and an upload.
+    const canDrop = classmates.length > 1 && this.uploadsIn(first.section).some(({ author }) => author !== first);
+    if ((change === "drop" || change === "replace") && canDrop) this.drop(first, { keepsUpload: other % 2 === 0 });
+    const added = change === "join" || change === "replace" ? [this.enroll(first, other)] : [];
+    return { concerned: [...before, ...this.teamOf(first), ...added], match };
+  }
+
+  private drop(pupil: Pupil, { keepsUpload }: { keepsUpload: boolean }): void {
+    this.pupils = this.pupils.filter((each) => each !== pupil);
+    this.dropped.push(pupil);
+    pupil.team = "";
+    const own = this.uploads.find(({ author }) => author === pupil);
+    if (own !== undefined && !keepsUpload) this.remove(own);
+  }
+
+  /** Adds a student to this one's section. She may have the same name, or the id of one who has just left. */
+  private enroll(like: Pupil, choice: number): Pupil {
+    const count = this.pupils.length + this.dropped.length;
+    const name = choice % 3 === 0 ? like.name : `Una Novak${"aeiouy"[count % 6]}`;
+    const id = choice % 3 === 1 && this.dropped.includes(like) ? like.id : `70${count}0`;
+    const pupil = {
+      name,
+      login: `new${count}`,
+      id,
+      number: `4${count + 10}`,
+      section: like.section,
+      team: "",
+      cell: "",
+    };
+    this.pupils.push(pupil);
+    if (choice > 2) this.upload(pupil);
+    return pupil;
   }
 
   private changeDownload(change: Step["change"], first: Pupil, second: Pupil): string[] {
@@ -156,7 +192,8 @@ export class Model {
 
   /** Writes a TA's roster and adjustments, and returns what the platform would export now. */
   writeTables(section: string): (cells: ReadonlyMap<Pupil, string>) => string {
-    const inOrder = this.term.order.map((i) => this.pupils[i]);
+    const { order } = this.term;
+    const inOrder = [...this.pupils.slice(order.length), ...order.flatMap((i) => this.pupils.at(i) ?? [])];
     const own = inOrder.filter((each) => each.section === section);
     const columns = this.term.roster === "full" ? ["name", "id", "login", "team"] : ["login", "team"];
     const rows = own.flatMap(({ adjustedAs, number }) => (adjustedAs ? [[adjustedAs, BONUS, `for-${number}`]] : []));

@@ -64,9 +64,9 @@ class Course {
     for (const section of this.term.hasTwoTas ? ["a", "b"] : ["a"])
       await this.settle(section, await this.run(section, [], { change: "upload", isStale: true }));
     for (const step of this.term.steps) {
-      const before = structuredClone(this.model.pupils);
+      const before = new Map(this.model.pupils.map((each) => [each, { ...each }]));
       const { concerned, match } = this.model.apply(step);
-      for (const { name, login, id } of concerned.flatMap((each) => [each, before[this.model.pupils.indexOf(each)]]))
+      for (const { name, login, id } of concerned.flatMap((each) => [each, before.get(each) ?? each]))
         for (const word of [name, login, id]) this.concerned.add(word);
       await this.settle(concerned[0].section, await this.run(concerned[0].section, match, step));
     }
@@ -101,7 +101,8 @@ class Course {
         pupil.adjustedAs = model.teamOf(pupil).length > 1 ? undefined : pupil.id;
     }
     const named = [...complaint.matchAll(/--match ([a-z]\w*)=/g)].map(([, name]) => name);
-    const authors = new Map(model.uploadsIn(section).map(({ name, author }) => [name, author.id]));
+    const enrolled = model.uploadsIn(section).filter(({ author }) => model.pupils.includes(author));
+    const authors = new Map(enrolled.map(({ name, author }) => [name, author.id]));
     this.typed = new Set([...this.typed, ...named]);
     return [...this.typed].map((name) => `${name}=${authors.get(name) ?? ""}`);
   }
