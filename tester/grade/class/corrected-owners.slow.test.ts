@@ -515,6 +515,15 @@ test("a login that a student had by mistake gives her neither a new folder nor a
   await expect(course.grade(NO_BOOK)).rejects.toThrow("matches 2 students");
 });
 
+test("an adjustment follows a student to her new login, with a warning", async () => {
+  const course = courseWith({ "out/adjustments.csv": "student,add,reason\nal,2,Bonus" });
+  for (const login of ["al", "smith"]) {
+    put(course.root, { "roster.csv": `name,id,login\nAnn A,1,${login}` });
+    await course.grade({ ...NO_BOOK, match: ["work=1"] });
+  }
+  expect(course.said()).toContain('"al" selects Ann A (smith), whom it used to mean.');
+});
+
 test("the advice after two swapped logins are corrected settles them for good", async () => {
   const rosterWith = (ann: string, bob: string) => ({ "roster.csv": `name,id,login\nAnn A,1,${ann}\nBob B,2,${bob}` });
   const course = courseWith({ "class/ann/raft.py": "a", "class/bob/raft.py": "b", ...rosterWith("bob", "ann") });
@@ -586,10 +595,16 @@ Participant 7,Ann A,ann,${status},,3,"Wednesday, 9 December 2026, 2:00 AM"\n`;
     expect(course.said()).toContain("overrides the gradebook's");
   });
 
+  test("isn't implied by a later due date, if there is a roster", async () => {
+    const course = courseWith({ "book.csv": book.replace("Status", "Due date").replace(status, "2026-12-12 12:00") });
+    expect(await daysLateWith(course, "")).toBe(2);
+  });
+
   test("is read in a zone that the command names", async () => {
     const course = courseWith({ "book.csv": book });
     await course.grade({ ...late, roster: undefined! });
     expect(course.said()).toContain("Times without a zone are read in UTC.");
+    expect(course.said()).not.toMatch(/Columns ignored:.*Status/);
   });
 });
 

@@ -5,21 +5,39 @@ import { asRoster, openGradebook, type Gradebook, type GradebookRowOptions } fro
 import type { RosterOptions } from "../roster/roster";
 import { explainingErrors, readTable } from "../roster/roster-options";
 import { TableError } from "../roster/table/sheet";
-import type { Times } from "../roster/table/times";
+import type { Column } from "../roster/table/table";
+import { RosterTimes, type Times } from "../roster/table/times";
 import type { Listing } from "../students/enrollment";
 import { signatureOf } from "../students/join";
+
+const TIMES = ["submitted", "extension"] as const;
 
 export type BookOptions = GradebookOptions & GradebookRowOptions;
 
 /** Reads a gradebook, and checks that it can be filled in. @throws UsageError */
-export function gradebookFrom(file: string, options: BookOptions, listener: Listener): Gradebook {
+export function gradebookFrom(
+  file: string,
+  options: BookOptions,
+  listener: Listener,
+  reading?: RosterOptions,
+): Gradebook {
   const { table, summary, cautions } = readTable(file, "gradebook", (source) => {
     const book = openGradebook(source, options);
-    return { book, summary: summaryOf(book, options) };
+    return { book, summary: summaryOf(book, options, reading && timeColumnsIn(book, reading)) };
   });
   tellSummary(`Gradebook ${file}:`, summary, listener.note);
   tellSummary("In the gradebook:", cautions, warning(listener).note);
   return table.book;
+}
+
+/** An error in these columns is reported later, when their times are read. */
+function timeColumnsIn({ table }: Gradebook, reading: RosterOptions): Column[] {
+  try {
+    return reading.dueMs === undefined ? [] : new RosterTimes(table, reading).columns;
+  } catch (error) {
+    if (!(error instanceof TableError)) throw error;
+    return [];
+  }
 }
 
 /** Reads a gradebook as the list of the class, for a command without a roster. @throws UsageError */
@@ -35,9 +53,10 @@ export function listingOf(file: string, book: Gradebook, options: RosterOptions,
  * add to its extensions, so a bad one doesn't stop a grade.
  */
 export function timesIn(book: Gradebook, options: RosterOptions, listener: Listener): Map<string, Times> {
-  if (options.dueMs === undefined || book.table.columnsOf("submitted").length === 0) return new Map();
+  if (options.dueMs === undefined || !TIMES.some((meaning) => book.table.columnsOf(meaning).length > 0))
+    return new Map();
   try {
-    const { students } = asRoster(book, options);
+    const { students } = asRoster(book, { ...options, skipsDeadlines: true });
     listener.note(
       "The gradebook's submission times only check the roster's. Its extensions count where the roster has none.",
     );

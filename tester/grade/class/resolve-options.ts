@@ -80,7 +80,10 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
   const book =
     options.gradebook === undefined
       ? undefined
-      : gradebookFrom(options.gradebook, { ...options, parts: labs.graded }, listener);
+      : gradebookFrom(options.gradebook, { ...options, parts: labs.graded }, listener, {
+          ...reading,
+          skipsDeadlines: roster !== undefined,
+        });
   const check = new AssignmentCheck(typed.out, past, partsOf(tests.labs, hunt?.id));
   check.checkOptions(savedOptions.reused, roster);
   const memory = {

@@ -72,12 +72,15 @@ export class ClassList {
     return own.map(({ submission }) => submission);
   }
 
-  /** Returns a warning if the text selects a team by one member. */
+  /** Returns a warning if the text selects a team by one member, or a student by a login that she no longer has. */
   cautionFor(text: string): string[] {
     const meant = this.meantBy(text);
     const [entry, other] = "entries" in meant ? meant.entries : [];
-    if (entry === undefined || other !== undefined || entry.students.length < 2) return [];
-    if (this.directory.lookUp(text).length === 0) return [];
+    if (entry === undefined || other !== undefined || this.directory.lookUp(text).length === 0) return [];
+    if (entry.students.length < 2) {
+      const isFormer = this.submissionsNamed(text).length === 0 && this.directory.byFormerHandle(text).length > 0;
+      return isFormer ? [`"${text}" selects ${fullLabelsOf(entry.students)}, whom it used to mean.`] : [];
+    }
     return [`"${text}" selects the submission of a whole team: ${fullLabelsOf(entry.students)}.`];
   }
 

@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { counted } from "../../base/text/counted";
 import type { Grade } from "../result";
 import type { Gradebook } from "../roster/gradebook-rows";
-import type { Row } from "../roster/table/sheet";
+import { inQuotes, type Row } from "../roster/table/sheet";
 import type { Table } from "../roster/table/table";
 import { sheetLines, type GradeSheet } from "../sheet";
 import type { StudentRow } from "../students/row";
@@ -94,8 +94,9 @@ export class Cells {
       texts.set(index, withSheet(row.cells.at(index)?.text ?? "", [...sheetLines(grade, sheet), ...scaled]));
     }
     const cap = `Brightspace will lower the ${value} points of ${label} to ${maximum}, unless the grade item has "Can Exceed" set.`;
+    const place = grade.labs.length < whole.labs.length ? ` in ${inQuotes(target.column.name)}` : "";
     const isCapped = value > maximum && isBrightspace(this.table, target.column);
-    return { texts, value, notes: [...this.changeNotes(label, row, value), ...(isCapped ? [cap] : [])] };
+    return { texts, value, notes: [...this.changeNotes(label, row, value, place), ...(isCapped ? [cap] : [])] };
   }
 
   private textAt(row: Row): string {
@@ -103,7 +104,7 @@ export class Cells {
   }
 
   /** Returns a sentence if a new value replaces an earlier grade, or if it may fail to. */
-  private changeNotes(label: string, row: Row, value: number): string[] {
+  private changeNotes(label: string, row: Row, value: number, place: string): string[] {
     const earlier = this.points.earlierAt(row);
     const text = this.textAt(row);
     const isEmpty = ["", "-"].includes(text);
@@ -114,7 +115,7 @@ export class Cells {
         `Moodle may skip ${label}, because the grade is 0. Enter it by hand${isEmpty ? "" : `, or the grade stays ${text}`}.`,
       ];
     const change = value < earlier ? "lowered to" : "replaced by";
-    return isEmpty ? [] : [`${label} had ${text}, which is ${change} ${this.points.formatPoints(value)}.`];
+    return isEmpty ? [] : [`${label} had ${text}${place}, which is ${change} ${this.points.formatPoints(value)}.`];
   }
 
   /** Returns why the platform takes no grade for a student, as a clause that follows the name. */

@@ -309,6 +309,13 @@ test.each([{ lab: "2b", points: -50 }, { points: -100 }])(
   },
 );
 
+test("a replaced grade names its column, and tells namesakes apart", () => {
+  const book = "Student,SIS Login ID,Lab 2A (1),Lab 2B (2)\nWei Li,ada,100,5\nWei Li,wl2,,\n";
+  expect(fillGradebook(book, twoParts()).notes).toContain(
+    'Wei Li (ada) had 5 in "Lab 2B (2)", which is replaced by 40.',
+  );
+});
+
 test("Brightspace gets no names, and its cap is reported", () => {
   const column = "Raft Points Grade <Numeric MaxPoints:100>";
   const book = `OrgDefinedId,Username,Last Name,First Name,Email,${column},End-of-Line Indicator\n#7,#ada,Lee,Ada,a@x.edu,,#\n`;

@@ -1,4 +1,5 @@
 /** Fills in a platform's gradebook for an import. The table of students says whose each row is. */
+import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
 import { UsageError } from "../../base/usage-error";
 import { currentCourse } from "../../course/course";
@@ -70,14 +71,14 @@ function cellsIn(book: Gradebook, options: GradebookOptions): Cells[] {
 }
 
 /** Checks that a gradebook can be filled in. @returns which columns are used and which ignored @throws TableError */
-export function summaryOf(book: Gradebook, options: GradebookOptions): string[] {
+export function summaryOf(book: Gradebook, options: GradebookOptions, times: readonly Column[] = []): string[] {
   const { table, student } = book;
   const identity = [...IDENTITY, "team" as const, "submission" as const].flatMap((each) => table.columnsOf(each));
   const filled = cellsIn(book, options).flatMap(({ target, worksheet }) => [
     target.column,
     ...(worksheet?.columns ?? []),
   ]);
-  return table.summary([...(student ? [student] : []), ...identity, ...filled, ...table.columnsOf("most")]);
+  return table.summary([...(student ? [student] : []), ...identity, ...filled, ...times, ...table.columnsOf("most")]);
 }
 
 /** @throws TableError, UsageError */
@@ -118,12 +119,13 @@ function decisionsFor(
   const rows = new Map(listed.map((row) => [signatureOf(row.gradebook!), row]));
   const hasRoster = students.some(({ listedBy }) => listedBy.includes("roster"));
   const gradeOf = gradeFinder(grades);
+  const namesakes = groupBy(entries, ({ person }) => person.name);
   return entries.map((entry) => {
     const student = rows.get(signatureOf(entry.person))!;
     const found = gradeOf(student);
     const why = whyNoGrade(student, found) ?? (hasRoster ? whyOffRoster(student, found!, options) : undefined);
     const grade = why === undefined ? found : undefined;
-    const label = labelOf(entry.person);
+    const label = namesakes.get(entry.person.name)!.length > 1 ? fullLabelOf(entry.person) : labelOf(entry.person);
     const changeOf = (cells: Cells, row: Row): CellChange => {
       if (isInOtherShard(student, found)) return NO_CHANGE;
       if (grade !== undefined) return cells.filled(label, row, grade);

@@ -131,14 +131,14 @@ export class Model {
     if (change === "team") this.changeTeam(first, second);
     if (change === "adjust" || change === "complaint") first.adjustedAs = other % 3 ? first.login : first.id;
     if (change === "unadjust") first.adjustedAs = undefined;
-    // A section keeps two students and an upload.
-    const canDrop = classmates.length > 1 && this.uploadsIn(first.section).some(({ author }) => author !== first);
-    if ((change === "drop" || change === "replace") && canDrop) this.drop(first, { keepsUpload: other % 2 === 0 });
+    if (change === "drop" || change === "replace") this.drop(first, classmates, { keepsUpload: other % 2 === 0 });
     const added = change === "join" || change === "replace" ? [this.enroll(first, other)] : [];
     return { concerned: [...before, ...this.teamOf(first), ...added], match };
   }
 
-  private drop(pupil: Pupil, { keepsUpload }: { keepsUpload: boolean }): void {
+  /** A section keeps two students and an upload. */
+  private drop(pupil: Pupil, classmates: readonly Pupil[], { keepsUpload }: { keepsUpload: boolean }): void {
+    if (classmates.length < 2 || this.uploadsIn(pupil.section).every(({ author }) => author === pupil)) return;
     this.pupils = this.pupils.filter((each) => each !== pupil);
     this.dropped.push(pupil);
     pupil.team = "";

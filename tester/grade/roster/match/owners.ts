@@ -3,6 +3,7 @@
  */
 import { TOGETHER } from "../../intake/gradescope-export";
 import type { AuthorInfo } from "../../intake/author-info";
+import { accountIn } from "../../intake/platform-name";
 import { participantNumberOf, type Directory, type KnownStudent } from "./directory";
 import {
   doubt,
@@ -95,6 +96,7 @@ class OwnerFinder<T extends KnownStudent> {
       this.matchByName(name) ??
       exact(this.directory.team(name)) ??
       this.matchNumbered(name) ??
+      this.byParticipant(name) ??
       this.afterAssignment(name) ??
       this.byIdAndLogin(name) ??
       this.matchCopy(name) ??
@@ -172,12 +174,13 @@ class OwnerFinder<T extends KnownStudent> {
     const fitting = namesakes.filter((person) => !isOther(person));
     if (namesakes.length > 0 && fitting.length === 0)
       return doubt(namesakes, `${labelOf(namesakes[0])} has the same name but a different id`);
-    return guessByName(fitting) ?? this.byNumberAlone(name, numbered) ?? this.byParticipant(number);
+    return guessByName(fitting) ?? this.byNumberAlone(name, numbered);
   }
 
   /** Moodle's number outlasts a name. But it proves nothing, because a team's folder has the team's number. */
-  private byParticipant(number: string): Match<T> | undefined {
-    if (this.authorInfo.platform !== "Moodle") return undefined;
+  private byParticipant(name: string): Match<T> | undefined {
+    const number = this.authorInfo.platform === "Moodle" ? accountIn(name, "Moodle") : undefined;
+    if (number === undefined) return undefined;
     const users = this.directory.byHandle(number).filter((each) => participantNumberOf(each) === number && !each.team);
     return doubt(users, "it has this student's number, but another name");
   }

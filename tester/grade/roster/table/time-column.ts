@@ -17,6 +17,8 @@ import { few } from "../../../base/text/few";
 export const NEAR_MS = 300 * 86_400_000;
 
 export interface TimeOptions extends Partial<LateRule> {
+  /** Set for a gradebook beside a roster. Its due dates may only say how long the platform accepts late work. */
+  skipsDeadlines?: boolean;
   labs?: Labs;
   /** The current time. A submission time in the future gets a warning. */
   nowMs?: number;

@@ -73,7 +73,7 @@ test.each([
   ["extension", ["yes"], 'cell B2 ("extension"): "yes" is neither a number of days nor a time'],
   ["extension", ["-1"], "is neither"],
   ["extension", ["9.12"], "is neither"],
-  ["extension (minutes)", ["90"], "is neither"],
+  ["extension (minutes)", ["90"], "is in a unit that isn't supported"],
   ["extension;Extra days", ["1;2"], '"2" differs from "1" in cell B2'],
   ["Extension granted", ["2"], 'its column "Extension granted" may contain extensions'],
   ["Uploaded", ["2026-12-09 10:00"], 'its column "Uploaded" may contain submission times'],

@@ -86,7 +86,7 @@ export class RosterTimes {
     this.odd = new OddDates(table);
     const general = table.columnsOf("extension").filter((column) => !this.labNames.isSpecial(column));
     this.extensions = isDue ? this.columnsOf("extension") : this.openColumns([{ lab: "", columns: general }]);
-    this.deadlines = isDue ? this.columnsOf("deadline") : [];
+    this.deadlines = isDue && !options.skipsDeadlines ? this.columnsOf("deadline") : [];
     this.submissions = isDue ? this.columnsOf("submitted") : [];
     if (!isDue) return;
     this.status = StatusColumn.of(table, options);
@@ -238,7 +238,10 @@ export class RosterTimes {
         this.odd.checkDistance(row, column, extendedTo(span, dueMs, zone) - dueMs, { isDate: false });
       return span;
     }
-    const reading = this.timeIn(row, times, "is neither a number of days nor a time such as 2026-12-07 23:59");
+    const problem = OTHER_UNIT.test(column.name)
+      ? "is in a unit that isn't supported: write days, hours or weeks, such as 2 hours"
+      : "is neither a number of days nor a time such as 2026-12-07 23:59";
+    const reading = this.timeIn(row, times, problem);
     // A spreadsheet appends `:00` to a typed time, so treat zero seconds as if the seconds were omitted.
     const deadline = deadlineOf({ ...reading, hasSeconds: reading.moment.second > 0 });
     const afterMs = deadline.toMillis() - (dueMs ?? deadline.toMillis());
