@@ -114,7 +114,7 @@ test("the platforms' result files are written, and the gradebook is filled in", 
   expect(readdirSync(join(out, "junit")).length).toBeGreaterThan(0);
   expect(first.stdout).toContain("gradebook: 1 of 4 grades filled in");
   expect(readFileSync(join(out, "gradebook.csv"), "utf8")).toBe(
-    BOOK.replace("plain,", "plain,0").replace(/Bob.*\n/, ""),
+    BOOK.replace("plain,", "plain,0").replace(/Bob.*\r\n/, ""),
   );
 });
 
