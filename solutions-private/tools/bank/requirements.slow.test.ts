@@ -8,7 +8,8 @@ import { SearchBudget } from "../../../tester/run/search/budget";
 import { walkEventsOf } from "../../../tester/run/search/walks";
 import { shrinkRun } from "../../../tester/search/shrink/counterexample";
 import { REQUIREMENTS } from "../../../tester/stories/requirements/list";
-import { allVariants, REFERENCE } from "../../programs/bank";
+import { parseToken } from "../../../tester/course/token";
+import { allVariants, bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Change, Changed } from "../../programs/change";
 import { PROOFS } from "../../programs/story-proofs";
@@ -137,6 +138,17 @@ test.each([
   const { trace, outcome } = await runOnce(program, findScenario("2a", "random-faults")!, 1, `g1.73515${version}`);
   expect(trace.events.some((event) => event.kind === "deliver" && event.copy > 0)).toBe(repeats);
   expect(outcome.verdict).toBe("pass");
+});
+
+test.each([
+  ["raft", "unhurried", "3a/random-faults/8108032+g3.825093v9.elections48"],
+  ["px", "one-message-at-a-time", "3b/crashes-around-saves/8108815+g3.738538v9.elections48"],
+])("a walk allows for the entries that a service has proposed in vain: %s, %s", async (protocol, name, token) => {
+  const { lab, scenario, seed, edits } = parseToken(token)!;
+  const source = bankOf(protocol).variants.find((each) => each.name === name)!;
+  const program = new LoadedProgram(await buildProgram(source, "kv"));
+  const { outcome } = await runOnce(program, findScenario(lab, scenario)!, seed, edits, { isShared: true });
+  expect([outcome.verdict, outcome.violation]).toEqual(["pass", undefined]);
 });
 
 test("a killed server's replies reach nobody", async () => {

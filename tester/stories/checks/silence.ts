@@ -42,7 +42,7 @@ export async function demandCatchingUp(context: StoryContext): Promise<void> {
     const isDeposed = (): boolean => !leader.isLeader || leader.term !== term || cluster.claimant(members) !== id;
     const isOver = (): boolean => isDeposed() || members.every((member) => mayHave(context, member, index));
     // Allow extra time: the usual deadline counts only the tester's commands, and a service submits its own.
-    const entries = cluster.outstanding(index + UNAPPLIED_MAX, members);
+    const entries = cluster.outstanding(index + UNAPPLIED_MAX, members) + leader.uncommitted;
     if (cluster.hasService) await cluster.waitUpTo(entries * BACKUP_PER_ENTRY_MS, isOver);
     await demands.applied(index, isOver);
     if (!isDeposed()) return;

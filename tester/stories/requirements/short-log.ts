@@ -67,6 +67,8 @@ export async function demandShortLog(context: StoryContext): Promise<boolean> {
 
   if (snapshotEvery !== undefined) for (const { id } of states) await giveMissedSnapshot(context, id, snapshotEvery);
   await cluster.waitUpTo(IDLE_MS, isShort);
+  // The tester doesn't see what a service proposes, so it can't count the undecided entries that Paxos keeps.
+  if (cluster.hasService && cluster.differences.ownTerms !== undefined) return isShort();
   new Demands(cluster).smallState(bytes, why);
   return true;
 }
