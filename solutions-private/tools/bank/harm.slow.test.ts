@@ -85,17 +85,17 @@ test("a kept run that is only worth a warning doesn't fail the tests", async () 
   expect(await playKept([parseToken(ELECTIONS)!], runner)).toEqual({ spent: [parseToken(ELECTIONS)] });
 });
 
-describe("a law that the first walks on seven servers break", () => {
+describe("a law that the first walks break", () => {
   const usual = findScenario("2a", "random-faults")!;
 
   async function follow(kind: CheckKind | undefined, walks: number, plan = QUICK_FOLLOW_UPS) {
     const broken = new Set<string>();
     const fold: Law["fold"] = ({ edits }) => {
-      if (/^g7[^,]*$/.test(edits) && broken.size < walks) broken.add(edits);
+      if (/^g[^,]*$/.test(edits) && broken.size < walks) broken.add(edits);
       return () => (broken.has(edits) ? { servers: [], what: "Broken.", expected: "", got: "" } : undefined);
     };
     const laws = [{ name: "rare", title: "Rarely true", source: "", kind, fold }];
-    const test = { ...usual, laws, abilities: { ...usual.abilities!, walkEvents: 1_000, hasWideWalks: false } };
+    const test = { ...usual, laws, abilities: { ...usual.abilities!, walkEvents: 3_000, hasWideWalks: false } };
     const program = await load([]);
     const options = { ...plan, isShared: true };
     return (await followUp(program, test, await runOnce(program, test, 1, "", options), options)).outcome;
@@ -105,7 +105,7 @@ describe("a law that the first walks on seven servers break", () => {
     const { verdict, failedFamilies, warnings } = await follow("other", 2);
     expect([verdict, failedFamilies]).toEqual(["pass", undefined]);
     expect(warnings).toEqual([
-      { law: "rare", text: expect.stringContaining("Rarely true"), token: expect.stringContaining("+g7.") },
+      { law: "rare", text: expect.stringContaining("Rarely true"), token: expect.stringContaining("+g") },
     ]);
   });
 

@@ -48,9 +48,6 @@ const HALVINGS_MAX = 4;
 
 const DRAW_MAX = 999_999;
 
-/** The number of walks like it that follow a walk with a harmless violation. */
-const WALKS_ALIKE = 4;
-
 export type WalkOptions = AuditorOptions & Pick<FollowUpPlan, "walks">;
 
 export function walkEventsOf({ abilities }: Pick<Scenario, "abilities">): number {
@@ -89,11 +86,6 @@ function largestWalks(test: Scenario, rng: Stream, tier: WalkOptions["walks"]): 
   return all.filter(({ extent }) => tier === "grade" || quick.includes(extent.dimension));
 }
 
-/** Returns other walks of the same size. A seed may have only one of a rare size, and a law couldn't recur in that. */
-function walksLike(walk: EditOf<"walk">): EditOf<"walk">[] {
-  return Array.from({ length: WALKS_ALIKE }, (_, i) => ({ ...walk, draw: ((walk.draw + i) % DRAW_MAX) + 1 }));
-}
-
 function budgetOf(test: Scenario, tier: WalkOptions["walks"]): number {
   if (tier !== "grade") return walkEventsOf(test);
   return walkEventsOf(test) * (GRADED_TIMES - (walkedEndsOf(test).length > 0 ? TIMES_FOR_ENDS : 0));
@@ -129,7 +121,7 @@ export async function searchByWalks(
   let runs = 0;
   let left = budgetOf(test, options.walks);
   let failed: Run | undefined;
-  const play = async (edit: EditOf<"walk">): Promise<void> => {
+  const run = async (edit: EditOf<"walk">): Promise<void> => {
     // Bypass `runOnce`, since a passing walk needs no outcome or trace hash.
     const edits = printEdits([edit]);
     const walk = new Execution(loaded, test, seed, edits, options);
@@ -145,11 +137,6 @@ export async function searchByWalks(
     // An audit costs about half a walk.
     left -= cost * (1 + (auditor.count - audits) / 2);
     runs++;
-  };
-  const run = async (edit: EditOf<"walk">): Promise<void> => {
-    const before = suspicions.count;
-    await play(edit);
-    if (suspicions.count > before) for (const alike of walksLike(edit)) if (failed === undefined) await play(alike);
   };
   const rng = randomnessOf(seed).stream("search");
   while (left > 0 && failed === undefined) await run(drawWalk(test, rng));
