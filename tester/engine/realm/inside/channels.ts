@@ -13,12 +13,12 @@ const ON_APPLY = Symbol.for("raftlab.onApply");
 
 /** Installs the hooks that channels and constructors call. They are read-only, so the submission can't remove them. */
 export function watchChannels(): void {
-  const install = (key: symbol, value: unknown): void => {
+  const define = (key: symbol, value: unknown): void => {
     defineProperty(realm, key, { __proto__: null, value } as PropertyDescriptor);
   };
-  install(ON_CHANNEL, onChannel);
-  install(ON_NEW, onNew);
-  install(ON_APPLY, onSend);
+  define(ON_CHANNEL, onChannel);
+  define(ON_NEW, onNew);
+  define(ON_APPLY, onSend);
 }
 
 export function slowDown(leftUs: number): void {
