@@ -127,6 +127,25 @@ test("drafts and unused helpers get a note, and helpers in use get none", () => 
   ]);
 });
 
+test("text that only looks like an import or an export is neither", () => {
+  const root = over({
+    "labs/9z/lab.ts": `export const help = 'import x from "./scenarios/x"';\n${TEST}`,
+    "labs/9z/scenarios/x.ts": TEST,
+    "labs/9z/scenarios/helper.ts": "/*\nexport default 1;\n*/\nexport const x = 1;\n",
+    "labs/9z/scenarios/quote.ts": "const marks = /[`/*]/;\nexport { marks as 'default' };\n",
+  });
+  expect(findLabs(root)[1]).toMatchObject({ listed: [], scenarios: ["quote", "x"] });
+});
+
+test("a syntax error is left to the build, and doesn't matter in a draft", () => {
+  const broken = `${KIT}export default scenario(`;
+  expect(findLabs(over({ "labs/2a/hidden/x.ts": broken }))[0].hidden).toEqual(["x"]);
+  expect(notesOnLabs(over({ "labs/2a/lab.ts": broken }))).toEqual([]);
+  const withDraft = over({ "labs/2a/drafts/x.ts": broken });
+  expect(findLabs(withDraft)[0].scenarios).toEqual([]);
+  expect(notesOnLabs(withDraft)).toEqual([expect.stringContaining("labs/2a/drafts/x.ts isn't used")]);
+});
+
 test("the kit's own labs get no note", () => expect(notesOnLabs(kitRoot())).toEqual([]));
 
 test("only a hidden file may import from hidden/", async () => {

@@ -87,12 +87,12 @@ function survey(root: string): { parts: LabFiles[]; unused: Unused[] } {
   const files = filesAt(root, "labs");
   // Skip the list of lab parts, which the build regenerates.
   const code = files.filter((path) => CODE.test(path) && path !== "labs/labs.ts");
-  const sources = new Map(code.map((path) => [path, new LabSource(root, path)]));
+  const sources = new Map(LabSource.readAll(root, code).map((source) => [source.path, source]));
   const labs = files.flatMap((path) => /^labs\/([^/]+)\/lab\.ts$/.exec(path)?.[1] ?? []);
   const definitions = [...sources.values()].flatMap(definitionIn);
   const orphans = definitions.filter(({ lab }) => !labs.includes(lab));
-  checkNoneIsLost([...sources.values()], orphans);
   const sourceOf = (lab: string, name: string): LabSource => sources.get(`labs/${lab}/${name}.ts`)!;
+  if (!labs.some((lab) => sourceOf(lab, "lab").hasSyntaxError)) checkNoneIsLost([...sources.values()], orphans);
   const ownOf = (lab: string): Definition[] => definitions.filter((each) => each.lab === lab);
   const parts = labs.map((lab) =>
     filesOf(

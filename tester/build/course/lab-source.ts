@@ -1,65 +1,126 @@
-/** Finds the imports and definitions of a course's source file, without running or compiling it. */
+/** Finds the imports and definitions of a course's source file, without running it. */
 import { posix } from "node:path";
+import type { AnyNode, CallExpression, ImportDeclaration, VariableDeclarator } from "acorn";
 import { UsageError } from "../../base/usage-error";
 import { readText } from "../../base/read-text";
+import { parseSources, type ParsedSource } from "./parse-sources";
 
 /** Matches the extensions of source files, including the `.txt` that some editors append. */
 export const CODE = /\.[cm]?[jt]sx?(\.txt)?$/i;
 
-const DEFAULT_EXPORT = /(^|;)\s*export\s+(default\b|\{[^}]*\bdefault\s*[,}])/m;
+export const KIT = "raftlab/kit";
 
-const COMMENT_OR_TEXT = /\/\/.*|\/\*[^]*?(?:\*\/|$)|"(?:\\.|[^"\\\n])*"?|'(?:\\.|[^'\\\n])*'?|`(?:\\[^]|[^`\\])*`?/g;
+const DEFINERS = ["scenario", "law", "lab"];
 
-const RELATIVE_IMPORT = /\b(?:from|import|require)\s*\(?\s*["'](\.[^"']*)["']/g;
+/** A value that a top-level statement computes, and its variable. The name is `""` if there is none. */
+interface TopValue {
+  name: string;
+  value: AnyNode | null | undefined;
+}
 
-/** Matches the start of a top-level statement, up to its value. Captures the variable's name. */
-const TOP = String.raw`(?:^|;(?<=^\S.*;)[ \t]*)(?:export\s+default\s+|(?:export\s+)?(?:const|let|var)\s+([\w$]+)[^=\n]*=\s*|export\s*=\s*|(?:module\.)?exports[.\w]*\s*=\s*)?`;
+/** Adds a node and all nodes below it to `found`. */
+function collect(node: unknown, found: AnyNode[]): AnyNode[] {
+  if (typeof node !== "object" || node === null) return found;
+  if ("type" in node) found.push(node as AnyNode);
+  for (const child of Object.values(node)) collect(child, found);
+  return found;
+}
+
+/** Returns `b` for both `b` and `a.b`. */
+function nameOf(node: AnyNode): string {
+  if (node.type === "MemberExpression") return nameOf(node.property);
+  return node.type === "Identifier" ? node.name : "";
+}
+
+/** Returns `a` for `a`, `a.b` and `a.b()`. */
+function firstNameIn(node: AnyNode): string {
+  if (node.type === "CallExpression") return firstNameIn(node.callee);
+  return node.type === "MemberExpression" ? firstNameIn(node.object) : nameOf(node);
+}
+
+function valuesOf(node: AnyNode): TopValue[] {
+  const declared = ({ id, init }: VariableDeclarator): TopValue => ({ name: nameOf(id), value: init });
+  switch (node.type) {
+    case "ExportNamedDeclaration":
+    case "ExportDefaultDeclaration":
+      return node.declaration ? valuesOf(node.declaration) : [];
+    case "VariableDeclaration":
+      return node.declarations.map(declared);
+    case "ExpressionStatement":
+      return valuesOf(node.expression);
+    case "AssignmentExpression":
+      return valuesOf(node.right);
+    default:
+      return [{ name: "", value: node }];
+  }
+}
 
 export class LabSource {
+  /** Such a file may define anything. It counts as a definition, so that the build loads it and shows the error. */
+  readonly hasSyntaxError: boolean;
   readonly hasDefaultExport: boolean;
-  private readonly withoutComments: string;
-  /** The source without comments, and with every string literal emptied. */
-  private readonly code: string;
+  private readonly statements: readonly AnyNode[];
+  private readonly nodes: readonly AnyNode[];
+  /** The paths in the file's imports and in its calls of `require`, as written. */
+  private readonly specifiers: readonly string[];
+
+  private constructor(
+    readonly path: string,
+    private readonly text: string,
+    private readonly parsed: ParsedSource | undefined,
+  ) {
+    this.hasSyntaxError = parsed === undefined;
+    this.hasDefaultExport = parsed?.exports.includes("default") ?? true;
+    this.statements = parsed?.tree.body ?? [];
+    this.nodes = collect(this.statements, []);
+    // esbuild lists the calls of `require` only in a bundle.
+    const required = this.callsOf(["require"]).flatMap(({ arguments: [first] }) =>
+      first?.type === "Literal" ? [String(first.value)] : [],
+    );
+    this.specifiers = [...(parsed?.imports ?? []), ...required];
+  }
 
   /**
    * @throws UsageError for a UTF-16 file, in which no definitions would be found, so that it would pass for a helper
    *   file
    */
-  constructor(
-    root: string,
-    readonly path: string,
-  ) {
-    const text = readText(root, path).replace(/^\ufeff/, "");
-    if (text.includes("\0")) throw new UsageError(`${path} can't be read: save it as UTF-8 text.`);
-    this.hasDefaultExport = DEFAULT_EXPORT.test(text);
-    this.withoutComments = text.replace(COMMENT_OR_TEXT, (found) => (found.startsWith("/") ? "" : found));
-    this.code = this.withoutComments.replace(COMMENT_OR_TEXT, '""');
+  static readAll(root: string, paths: readonly string[]): LabSource[] {
+    const texts = paths.map((path) => readText(root, path));
+    const unreadable = paths.find((_, i) => texts[i].includes("\0"));
+    if (unreadable !== undefined) throw new UsageError(`${unreadable} can't be read: save it as UTF-8 text.`);
+    return parseSources(root, paths).map((parsed, i) => new LabSource(paths[i], texts[i], parsed));
   }
 
   /** Returns the paths that the file's relative imports may refer to. */
   imports(): string[] {
-    return [...this.withoutComments.matchAll(RELATIVE_IMPORT)].flatMap(([, name]) => this.meantBy(name));
+    return this.specifiers.flatMap((name) => this.meantBy(name));
   }
 
   /** Like {@link imports}, but only for unused default imports, which the bundler drops. */
   idleImports(): string[] {
-    const imports = [...this.withoutComments.matchAll(/\bimport\s+([\w$]+)\s+from\s*["'](\.[^"']*)["']/g)];
-    return imports.filter(([, name]) => this.count(name) === 1).flatMap(([, , path]) => this.meantBy(path));
+    const isIdle = ({ specifiers: [first, ...rest] }: ImportDeclaration): boolean =>
+      first?.type === "ImportDefaultSpecifier" && rest.length === 0 && this.count(first.local.name) === 1;
+    const idle = this.statements.filter((node) => node.type === "ImportDeclaration").filter(isIdle);
+    return idle.flatMap(({ source }) => this.meantBy(String(source.value)));
   }
 
   /** Like {@link imports}, but only for `import *` and `export *`. */
   wholeImports(): string[] {
-    const imports = this.withoutComments.matchAll(/\*\s*(?:as\s+[\w$]+\s+)?from\s*["'](\.[^"']*)["']/g);
-    return [...imports].flatMap(([, path]) => this.meantBy(path));
+    const whole = this.statements
+      .filter((node) => node.type === "ImportDeclaration" || node.type === "ExportAllDeclaration")
+      .filter((node) => !("specifiers" in node) || node.specifiers.at(-1)?.type === "ImportNamespaceSpecifier");
+    return whole.flatMap(({ source }) => this.meantBy(String(source.value)));
   }
 
+  /** Returns how often a name is written. The tree has two nodes for a shorthand such as `{ name }`. */
   count(name: string): number {
-    return this.code.split(/[^\w$]+/).filter((word) => word === name).length;
+    const uses = this.nodes.filter((node) => node.type === "Identifier" && node.name === name);
+    return new Set(uses.map(({ start }) => start)).size;
   }
 
   /** Whether the file calls `scenario`, `law` or `lab` anywhere. */
   callsDefiner(): boolean {
-    return new RegExp(String.raw`(?<![\w$]|function\s+)${this.definerCall()}`).test(this.code);
+    return this.hasSyntaxError ? this.usesKit() : this.definerCalls().length > 0;
   }
 
   /**
@@ -67,34 +128,53 @@ export class LabSource {
    * `""`.
    */
   definitions(): string[] {
-    const calls = this.code.matchAll(new RegExp(String.raw`${TOP}(?:[\w$]+\.)?${this.definerCall()}`, "gm"));
-    return [...calls].map(([, name = ""]) => name);
+    const calls = this.definerCalls();
+    const defined = this.statements.flatMap(valuesOf).filter(({ value }) => calls.some((call) => call === value));
+    return defined.map(({ name }) => name);
   }
 
   exportsCall(): boolean {
-    return /^export\s+(?:const|let|var)\s[^=\n]*=\s*[\w$.]+\(/m.test(this.code);
+    const exported = this.statements.filter(({ type }) => type === "ExportNamedDeclaration").flatMap(valuesOf);
+    return exported.some(({ value }) => value?.type === "CallExpression");
   }
 
   isSuite(): boolean {
-    return /\.test\.\w+$/.test(this.path) && /^\s*(test|it|describe)\b|^lab\(""\)/m.test(this.code);
+    if (!/\.test\.\w+$/.test(this.path)) return false;
+    const calls = this.nodes.filter((node) => node.type === "CallExpression");
+    const hasTests = calls.some((call) => ["test", "it", "describe"].includes(firstNameIn(call)));
+    const runsLab = this.callsOf(["lab"]).some(({ arguments: [first] }) => first?.type === "Literal");
+    return hasTests || runsLab || this.hasSyntaxError;
   }
 
   /** Whether the file exports nothing and imports `run`, which accepts a scenario that isn't part of any lab. */
   isScript(): boolean {
-    return /\bimport\s*\{[^}]*\brun\b/.test(this.code) && !/\bexports?\b/.test(this.code);
+    return this.aliasesOf(["run"]).length > 0 && this.parsed?.exports.length === 0;
   }
 
   usesKit(): boolean {
-    return /["']raftlab\/kit["']/.test(this.withoutComments);
+    return this.hasSyntaxError ? this.text.includes(KIT) : this.specifiers.includes(KIT);
   }
 
-  /** Returns a pattern that matches a call of `scenario`, `law` or `lab`, including under an import alias. */
-  private definerCall(): string {
-    const aliases = [...this.code.matchAll(/\b(?:scenario|law|lab)\s+as\s+(\w+)\s*[,}]/g)].map(([, name]) => name);
-    return String.raw`(?:${["scenario", "law", "lab", ...aliases].join("|")})\s*(?:<[^()]*>)?\(`;
+  private definerCalls(): CallExpression[] {
+    return this.callsOf([...DEFINERS, ...this.aliasesOf(DEFINERS)]);
+  }
+
+  private callsOf(names: readonly string[]): CallExpression[] {
+    return this.nodes
+      .filter((node) => node.type === "CallExpression")
+      .filter(({ callee }) => names.includes(nameOf(callee)));
+  }
+
+  /** Returns the names under which the file imports these. */
+  private aliasesOf(names: readonly string[]): string[] {
+    return this.nodes
+      .filter((node) => node.type === "ImportSpecifier")
+      .filter(({ imported }) => names.includes(nameOf(imported)))
+      .map(({ local }) => local.name);
   }
 
   private meantBy(name: string): string[] {
+    if (!name.startsWith(".")) return [];
     const path = posix.join(posix.dirname(this.path), name);
     const endings = [".ts", ".tsx", ".js", "/index.ts", "/index.js"];
     return [path, path.replace(/js(x?)$/, "ts$1"), ...endings.map((ending) => posix.normalize(path + ending))];

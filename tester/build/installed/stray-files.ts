@@ -1,7 +1,8 @@
 /** Finds tests, laws and lab parts in course folders that the build doesn't load. */
 import { readdirSync, type Dirent } from "node:fs";
 import { join, posix } from "node:path";
-import { CODE, LabSource } from "../course/lab-source";
+import { readText } from "../../base/read-text";
+import { CODE, KIT, LabSource } from "../course/lab-source";
 import { isLikeHidden, WHERE_THEY_BELONG } from "../course/unused-files";
 
 /** The search depth. It is enough to reach the subfolders of a misplaced folder such as `lab/2a/hidden/`. */
@@ -37,14 +38,19 @@ function codeBelow(course: string, folder: string, depth: number): string[] {
   });
 }
 
-/** Whether a file outside labs/ defines a test, a law or a lab part. */
+/** Returns a file outside labs/ if it defines a test, a law or a lab part. */
+function strayAt(root: string, path: string): LabSource | undefined {
+  const read = (): LabSource[] => (readText(root, path).includes(KIT) ? LabSource.readAll(root, [path]) : []);
+  const sources = CODE.test(path) ? orElse(read, []) : [];
+  return sources.find((source) => source.usesKit() && source.callsDefiner() && !source.isSuite());
+}
+
 export function isStray(root: string, path: string): boolean {
-  const source = CODE.test(path) ? orElse(() => new LabSource(root, path), undefined) : undefined;
-  return source !== undefined && source.usesKit() && source.callsDefiner() && !source.isSuite();
+  return strayAt(root, path) !== undefined;
 }
 
 export function notesOnStrays(course: string): string[] {
   const outside = codeBelow(course, "", 0).filter((path) => !path.startsWith("labs/") || path.includes("/."));
-  const strays = outside.filter((path) => isStray(course, path) && !new LabSource(course, path).isScript());
+  const strays = outside.filter((path) => strayAt(course, path)?.isScript() === false);
   return strays.map((path) => `${path} isn't used. ${WHERE_THEY_BELONG}`);
 }
