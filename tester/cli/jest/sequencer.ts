@@ -1,6 +1,6 @@
 /** Runs a student's own suites first, and then the labs', 2A before 2B. By default, jest starts with the slowest. */
-import TestSequencer from "@jest/test-sequencer";
-import type { Test } from "@jest/test-result";
+import TestSequencer, { type TestSequencerOptions } from "@jest/test-sequencer";
+import type { AggregatedResult, Test } from "@jest/test-result";
 
 function suitesOf(project: string, tests: readonly Test[]): Test[] {
   const own = tests.filter(({ context }) => context.config.displayName?.name === project);
@@ -8,9 +8,24 @@ function suitesOf(project: string, tests: readonly Test[]): Test[] {
 }
 
 export default class LabSequencer extends TestSequencer {
+  constructor(private readonly options: TestSequencerOptions) {
+    super(options);
+  }
+
   override async sort(tests: Test[]): Promise<Test[]> {
     const students = [...suitesOf("mine", tests), ...suitesOf("labs", tests)];
     const others = await super.sort(tests.filter((test) => !students.includes(test)));
     return [...students, ...others];
+  }
+
+  /**
+   * Projects with the same id share one file of results, which jest would overwrite with each project's own copy. A new
+   * sequencer reads the file again, so it keeps what the earlier projects have written.
+   */
+  override cacheResults(tests: Test[], results: AggregatedResult): void {
+    for (const project of new Set(tests.map(({ context }) => context))) {
+      const own = tests.filter(({ context }) => context === project);
+      new TestSequencer(this.options).cacheResults(own, results);
+    }
   }
 }
