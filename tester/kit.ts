@@ -88,6 +88,13 @@ export {
   SETTLE_MS,
   STATE_OVERHEAD_BYTES,
 } from "./engine/cluster/bounds";
+export {
+  heartbeatLimit,
+  logStateLimit,
+  SERVICE_IDLE_MS,
+  serviceStateLimit,
+  type IdleLimit,
+} from "./engine/cluster/idle-limits";
 
 // Deprecated names.
 export { worth } from "./course/lab-part";

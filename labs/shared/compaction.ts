@@ -1,13 +1,5 @@
 /** Steps and selectors for the tests of log compaction. */
-import {
-  ENTRY_OVERHEAD_BYTES,
-  SETTLE_MS,
-  STATE_OVERHEAD_BYTES,
-  type Cluster,
-  type NodeId,
-  type ScenarioContext,
-  type Selector,
-} from "raftlab/kit";
+import { logStateLimit, SETTLE_MS, type Cluster, type NodeId, type ScenarioContext, type Selector } from "raftlab/kit";
 
 /** In Lab 2D, the tester gives each server a snapshot after this many entries, as MIT's tests do. */
 export const SNAPSHOT_EVERY = 10;
@@ -23,9 +15,6 @@ export const SNAPSHOT_TAKEN_MS = 6;
 
 /** A request longer than this is assumed to carry a snapshot or a piece of one, not entries. */
 const PIECE_CHARS = 500;
-
-/** The maximum size of an ordinary command in these tests. */
-const COMMAND_BYTES = 60;
 
 /** The label of the last command of a {@link burst}. */
 export const AFTER_A_BURST = "set z";
@@ -98,18 +87,11 @@ export async function fallsBehind(context: ScenarioContext, absent: NodeId): Pro
   );
 }
 
-/**
- * Waits until the cluster is idle, and checks that the logs are short. A server may keep the entries since its
- * snapshot, plus one interval of older entries for lagging servers.
- */
-export async function smallAtRest({ cluster, demands }: ScenarioContext, commandBytes = COMMAND_BYTES): Promise<void> {
+/** Waits until the cluster is idle, and checks that the logs are short. */
+export async function smallAtRest({ cluster, demands }: ScenarioContext, commandBytes?: number): Promise<void> {
   await cluster.sleep(SETTLE_MS);
-  const entries = 2 * SNAPSHOT_EVERY;
-  const limit = STATE_OVERHEAD_BYTES + entries * (ENTRY_OVERHEAD_BYTES + commandBytes);
-  demands.smallState(
-    limit,
-    `there is a snapshot every ${SNAPSHOT_EVERY} entries, so the log needs at most ${entries} entries`,
-  );
+  const { most, why } = logStateLimit(SNAPSHOT_EVERY, commandBytes);
+  demands.smallState(most, why);
 }
 
 /** Selects requests that carry a whole snapshot or its last piece, whatever their method name is. */

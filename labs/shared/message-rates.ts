@@ -1,5 +1,5 @@
 /** Limits on the number of messages between servers. Each link is counted separately, as the READMEs specify. */
-import { QUIET_MESSAGES_A_SECOND, type Capture, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { heartbeatLimit, type Capture, type NodeId, type ScenarioContext } from "raftlab/kit";
 
 /** A one-way link between two servers. Replies count too if the program sends them as requests. */
 interface Link {
@@ -17,12 +17,9 @@ export function countLinks({ cluster }: ScenarioContext): readonly Link[] {
   );
 }
 
-/**
- * Returns how many heartbeats are allowed in `seconds`. This includes one extra, because counting may start just before
- * one.
- */
+/** Returns how many heartbeats are allowed in `seconds`. */
 export function heartbeatsIn(seconds: number): number {
-  return Math.ceil(QUIET_MESSAGES_A_SECOND * seconds) + 1;
+  return heartbeatLimit(seconds).most;
 }
 
 /** Checks that no server has sent more than `limit` requests to any other server. */
@@ -42,12 +39,6 @@ export function atMostOnEachLink(
 export async function quietSeconds(context: ScenarioContext, seconds: number): Promise<void> {
   const links = countLinks(context);
   await context.cluster.sleep(seconds * 1_000);
-  const why = `an idle leader may send each peer at most ${QUIET_MESSAGES_A_SECOND} per second`;
-  atMostOnEachLink(
-    context,
-    links,
-    heartbeatsIn(seconds),
-    `in ${seconds} idle ${seconds === 1 ? "second" : "seconds"}`,
-    why,
-  );
+  const { most, why } = heartbeatLimit(seconds);
+  atMostOnEachLink(context, links, most, `in ${seconds} idle ${seconds === 1 ? "second" : "seconds"}`, why);
 }

@@ -1,23 +1,22 @@
 /** Steps for the tests of a service that takes its own snapshots. */
-import { SETTLE_MS, type Clerk, type Cluster, type NodeId, type ScenarioContext } from "raftlab/kit";
+import {
+  SERVICE_IDLE_MS,
+  serviceStateLimit,
+  SETTLE_MS,
+  type Clerk,
+  type Cluster,
+  type NodeId,
+  type ScenarioContext,
+} from "raftlab/kit";
 
 /** The `maxRaftState` in the tests with snapshots, in bytes. */
 export const MAX_RAFT_STATE = 1_000;
 
-/**
- * Raft's state may grow to this multiple of `maxRaftState`. MIT's tests allow the same slack, for entries that arrive
- * during a snapshot.
- */
-const SLACK = 8;
-
-/** After this long without an operation, every server has applied all entries and has had time to take a snapshot. */
-const QUIET_MS = 2_500;
-
 /** Waits until the cluster is idle, and checks that every server's log is short. */
-export async function smallStateAtRest({ cluster, demands }: ScenarioContext, slack = SLACK): Promise<void> {
-  await cluster.sleep(QUIET_MS);
-  const why = `${slack} times maxRaftState, after ${QUIET_MS} ms without requests`;
-  demands.smallState(slack * MAX_RAFT_STATE, why);
+export async function smallStateAtRest({ cluster, demands }: ScenarioContext, slack?: number): Promise<void> {
+  await cluster.sleep(SERVICE_IDLE_MS);
+  const { most, why } = serviceStateLimit(MAX_RAFT_STATE, slack);
+  demands.smallState(most, why);
 }
 
 /** Plays a walk. If all servers have caught up, it then checks their logs, and ends as soon as they are short. */
@@ -29,10 +28,9 @@ export async function walkThenSmallState(
   const states = cluster.servers.map((id) => cluster.server(id));
   await cluster.waitUpTo(SETTLE_MS, () => states.every(({ applied }) => applied === states[0].applied));
   if (states.some(({ applied }) => applied !== states[0].applied)) return;
-  await cluster.waitUpTo(QUIET_MS, () =>
-    states.every(({ disk }) => (disk.state?.length ?? 0) <= (SLACK * MAX_RAFT_STATE) / 2),
-  );
-  demands.smallState(SLACK * MAX_RAFT_STATE, `${SLACK} times maxRaftState, after ${QUIET_MS} ms without requests`);
+  const { most, why } = serviceStateLimit(MAX_RAFT_STATE);
+  await cluster.waitUpTo(SERVICE_IDLE_MS, () => states.every(({ disk }) => (disk.state?.length ?? 0) <= most / 2));
+  demands.smallState(most, why);
 }
 
 /** Enough appends to make any service save a snapshot. */

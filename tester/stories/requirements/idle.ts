@@ -2,14 +2,9 @@
  * What an idle majority owes: one term, no election, and heartbeats. Each demand takes a short look first, and ends if
  * all is well. Otherwise, the servers get all the time that they may need to recover, and only a second look counts.
  */
-import {
-  BACK_OFF_MAX_MS,
-  ELECTION_GRACE_MS,
-  LEADER_WITHIN_MS,
-  QUIET_MESSAGES_A_SECOND,
-  SETTLE_MS,
-} from "../../engine/cluster/bounds";
+import { BACK_OFF_MAX_MS, ELECTION_GRACE_MS, LEADER_WITHIN_MS, SETTLE_MS } from "../../engine/cluster/bounds";
 import { Demands } from "../../engine/cluster/demands";
+import { heartbeatLimit } from "../../engine/cluster/idle-limits";
 import { CALL_DEADLINE_MS } from "../../engine/net/calls";
 import { ELECTION_MS, type NodeId, type StoryContext } from "../kit";
 import type { Message } from "../../engine/net/message";
@@ -81,12 +76,7 @@ export async function demandHeartbeats(context: StoryContext): Promise<boolean> 
     const what = `messages from ${cluster.name(from)} to ${cluster.name(to)} in ${COUNTED_SECONDS} idle seconds`;
     demands.atMost(COPIES_MAX, copies, `${what} with an applied command`, "send each command to each peer about once");
     demands.atLeast(least, count, what, "a follower that gets no heartbeats starts an election");
-    demands.atMost(
-      most,
-      count,
-      what,
-      `an idle leader may send each peer at most ${QUIET_MESSAGES_A_SECOND} per second`,
-    );
+    demands.atMost(most, count, what, heartbeatLimit(COUNTED_SECONDS).why);
   }
   return links.length > 0;
 }
@@ -112,7 +102,7 @@ async function countTraffic(context: StoryContext, seconds: number): Promise<Tra
       copies: sent(from, to).filter(isCopy).length,
       // The count may start just before or after a heartbeat.
       least: from === leader && to !== leader ? Math.max(1, seconds - 1) : 0,
-      most: Math.ceil(QUIET_MESSAGES_A_SECOND * seconds) + 1,
+      most: heartbeatLimit(seconds).most,
     })),
   );
 }

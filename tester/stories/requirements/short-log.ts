@@ -1,32 +1,21 @@
 /** Requires a short log from idle servers that take snapshots. */
 import { utf8Bytes } from "../../base/platform/utf8";
-import { ENTRY_OVERHEAD_BYTES, SETTLE_MS, STATE_OVERHEAD_BYTES } from "../../engine/cluster/bounds";
+import { SETTLE_MS } from "../../engine/cluster/bounds";
 import { Demands } from "../../engine/cluster/demands";
+import { logStateLimit, SERVICE_IDLE_MS, serviceStateLimit, type IdleLimit } from "../../engine/cluster/idle-limits";
 import type { NodeId, StoryContext } from "../kit";
-
-/** A service's replica may save this multiple of `maxRaftState`, once it has been idle this long. */
-const SLACK = 8;
-const IDLE_MS = 2_500;
 
 /** This many writes make any log too long. */
 const WRITES_MAX = 200;
 
-/** A command counts as at least this large. */
-const COMMAND_BYTES = 60;
-
-function limitOf({ traits: { snapshotEvery, maxRaftState }, cluster }: StoryContext): { bytes: number; why: string } {
-  if (snapshotEvery === undefined)
-    return { bytes: SLACK * maxRaftState, why: `${SLACK} times maxRaftState, after ${IDLE_MS} ms without requests` };
+function limitOf({ traits: { snapshotEvery, maxRaftState }, cluster }: StoryContext): IdleLimit {
+  if (snapshotEvery === undefined) return serviceStateLimit(maxRaftState);
   const applied = Math.min(...cluster.healthy()!.map((id) => cluster.server(id).applied));
   const recent = cluster.taken.filter(({ index }) => index > applied - 2 * snapshotEvery);
   // In Paxos, an old leader keeps each undecided entry until its slot gets another command.
   const undecided = cluster.differences.ownTerms === undefined ? [] : recent.filter(({ index }) => index > applied);
-  const entries = 2 * snapshotEvery + undecided.length;
-  const largest = Math.max(COMMAND_BYTES, ...recent.map(({ command }) => utf8Bytes(JSON.stringify(command))));
-  return {
-    bytes: STATE_OVERHEAD_BYTES + entries * (ENTRY_OVERHEAD_BYTES + largest),
-    why: `there is a snapshot every ${snapshotEvery} entries, so the log needs at most ${entries} entries`,
-  };
+  const largest = Math.max(0, ...recent.map(({ command }) => utf8Bytes(JSON.stringify(command))));
+  return logStateLimit(snapshotEvery, largest, undecided.length);
 }
 
 /** A server that was paused may have missed the snapshot that was due. */
@@ -57,18 +46,18 @@ export async function writeUntilSnapshots({ cluster, traits, workload }: StoryCo
 export async function demandShortLog(context: StoryContext): Promise<boolean> {
   const { cluster, traits } = context;
   const { snapshotEvery } = traits;
-  const { bytes, why } = limitOf(context);
+  const { most, why } = limitOf(context);
   const states = cluster.healthy()!.map((id) => cluster.server(id));
   const isShort = (): boolean =>
-    states.every(({ disk, realm }) => (realm?.sizeOf ?? utf8Bytes)(disk.state ?? "") <= bytes);
+    states.every(({ disk, realm }) => (realm?.sizeOf ?? utf8Bytes)(disk.state ?? "") <= most);
   const hasCaughtUp = (): boolean => states.every(({ applied }) => applied === states[0].applied);
   if (await cluster.until(isShort, SETTLE_MS)) return true;
   if (!hasCaughtUp()) return false;
 
   if (snapshotEvery !== undefined) for (const { id } of states) await giveMissedSnapshot(context, id, snapshotEvery);
-  await cluster.waitUpTo(IDLE_MS, isShort);
+  await cluster.waitUpTo(SERVICE_IDLE_MS, isShort);
   // The tester doesn't see what a service proposes, so it can't count the undecided entries that Paxos keeps.
   if (cluster.hasService && cluster.differences.ownTerms !== undefined) return isShort();
-  new Demands(cluster).smallState(bytes, why);
+  new Demands(cluster).smallState(most, why);
   return true;
 }
