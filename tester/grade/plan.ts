@@ -4,7 +4,7 @@ import { ATTEMPTS, endsAtGoals, scheduleFor, seedCountOf, SEEDS_MAX, type SeedSc
 import { currentScope, defaultProtocol, inScope, labPart, protocolOfLab } from "../course/registry";
 import { dependenciesOf } from "../course/lab-part";
 import type { PlannedScenario } from "../run/order/tally";
-import type { SuiteOptions } from "../run/suite/options";
+import type { SuiteGrading } from "../run/suite/options";
 import { roundPoints } from "../score/round-points";
 import type { PartRules } from "../score/rules";
 import { groupBy } from "../base/group-by";
@@ -139,10 +139,8 @@ export function scheduleOf({ seeds, schedule }: PlannedTest): SeedSchedule {
   return schedule ?? { seeds };
 }
 
-type PlannedRuns = Pick<SuiteOptions, "scenarios" | "seeds" | "base" | "scheduleOf" | "keepGoing" | "rules">;
-
 /** Returns the options that decide which runs a suite plays for a plan. A grade and a rehearsal share them. */
-export function suiteOptionsOf(lab: LabPlan): PlannedRuns {
+export function suiteOptionsOf(lab: LabPlan): SuiteGrading {
   return {
     scenarios: lab.tests,
     seeds: { kind: "tier", tier: lab.isPreview ? "quick" : "grade" },

@@ -22,11 +22,20 @@ export type FailureShrinker = (
   cpuMs: number,
 ) => Promise<ScenarioResult | undefined>;
 
-export interface SuiteOptions {
+/** The program that a suite tests. */
+interface SuiteSubject {
   /** The submission's folder. */
   impl: string;
   /** The submission's protocol. Defaults to each lab part's own. */
   protocol?: string;
+  /** Extra environment variables for a program in another language. */
+  environment?: Readonly<Record<string, string>> | undefined;
+  /** A program that `gate` has already compiled and checked. All scenarios must then have its role. */
+  gated?: Program;
+}
+
+/** Which runs a suite plays, and how they earn points. */
+export interface SuiteGrading {
   scenarios: readonly PlannedScenario[];
   seeds: SeedChoice;
   /** The first seed, unless `seeds` is a range. */
@@ -35,17 +44,22 @@ export interface SuiteOptions {
   scheduleOf?: (scenario: PlannedScenario) => SeedSchedule;
   /** The schedule edits for every run, or `""` for none. Passing runs get follow-ups only if this is absent. */
   edits?: string;
-  /** Runs to play before the tests. Only the listener learns how they end. */
-  kept?: readonly RunName[];
-  /** Runs to execute first, in this order. */
-  early?: readonly EarlyRun[];
-  /** Picks the failure for the listener's `early`, once an early run or a test has failed. */
-  chooseFirst?: Chooser | undefined;
-  jobs: number;
   /** Whether to run a scenario's remaining seeds after one fails. */
   keepGoing: boolean;
+  /** Whether the grade tier plays only as many walks as the quick one. */
+  walksLess?: boolean | undefined;
   /** The rules by which the tests earn points. The default is the course's. */
   rules?: PartRules;
+}
+
+/** How a suite's runs are executed, and when it stops early. */
+interface SuiteExecution {
+  jobs: number;
+  /** An existing runner for {@link gated}. The suite closes it only when it cancels runs. */
+  runner?: Runner;
+  /** The sandbox and limits of child processes. The default is no sandbox. */
+  confinement?: Confinement;
+  signal?: AbortSignal;
   /** Called with each result. Returning true stops the suite and skips the remaining scenarios. */
   endsAfter?: ((result: ScenarioResult) => boolean) | undefined;
   /**
@@ -53,10 +67,12 @@ export interface SuiteOptions {
    * the suite stops if its failed runs take long.
    */
   needsOnlyScore?: (() => boolean) | undefined;
+}
+
+/** What a suite records besides the verdicts. */
+interface SuiteRecording {
   /** Whether to keep the traces of passing runs too. */
   traceAlways?: boolean | undefined;
-  /** Whether the grade tier plays only as many walks as the quick one. */
-  walksLess?: boolean | undefined;
   /** The longest trace that a failed run keeps, in characters. The default depends on the language. */
   traceMax?: number | undefined;
   /** Whether a passing run needs its trace's hash. By default, each does. */
@@ -65,20 +81,23 @@ export interface SuiteOptions {
   notesAbstractStates?: boolean;
   /** Whether to record branch coverage. */
   notesBranches?: true;
-  /** A program that `gate` has already compiled and checked. All scenarios must then have its role. */
-  gated?: Program;
-  /** An existing runner for {@link gated}. The suite closes it only when it cancels runs. */
-  runner?: Runner;
+}
+
+/** Which failure a command shows first, and in how much detail. */
+interface SuiteDisplay {
+  /** Runs to play before the tests. Only the listener learns how they end. */
+  kept?: readonly RunName[];
+  /** Runs to execute first, in this order. */
+  early?: readonly EarlyRun[];
+  /** Picks the failure for the listener's `early`, once an early run or a test has failed. */
+  chooseFirst?: Chooser | undefined;
   /** Called once for each lab part with failures, after its last scenario. */
   shrink?: FailureShrinker | undefined;
   /** Which results get the servers' fields and the executed lines. Recording them may take a second run. */
   inspects?: "failed" | "all" | undefined;
-  /** Extra environment variables for a program in another language. */
-  environment?: Readonly<Record<string, string>> | undefined;
-  /** The sandbox and limits of child processes. The default is no sandbox. */
-  confinement?: Confinement;
-  signal?: AbortSignal;
 }
+
+export interface SuiteOptions extends SuiteSubject, SuiteGrading, SuiteExecution, SuiteRecording, SuiteDisplay {}
 
 /** A suite's options, plus the functions that execute its runs. */
 export interface SuiteJob extends SuiteOptions, Pick<TypecheckOptions, "checker"> {
