@@ -13,7 +13,7 @@ import { parseToken, TOKEN_FORM, tokenOf } from "../course/token";
 import type { ListedScenario } from "../course/choose-tests";
 import type { RunName } from "../course/run-name";
 import { testNamed } from "./own/own-files";
-import { listOf, parseEdits, SERVERS_MAX } from "../engine/trace/edit";
+import { stepListIn, parseEdits, SERVERS_MAX } from "../engine/trace/edit";
 import { checkEdits } from "../stories/library";
 import { whyUnrepeatable } from "../stories/versions";
 
@@ -41,7 +41,7 @@ export function chooseRun(text: string): ChosenRun {
   if (run === undefined) throw new UsageError(`"${token}" is not a replay token. A token has the form ${TOKEN_FORM}.`);
   checkTypedEdits(run.edits);
   const scenario = testNamed(run.lab, run.scenario);
-  if ((listOf(run.edits)?.servers ?? 0) > Math.max(SERVERS_MAX, scenario.servers))
+  if ((stepListIn(run.edits)?.servers ?? 0) > Math.max(SERVERS_MAX, scenario.servers))
     throw new UsageError("This counterexample has more servers than its test allows.");
   return { run: { ...run, protocol: chooseProtocol(run.protocol) ?? protocolOfLab(run.lab) }, scenario };
 }

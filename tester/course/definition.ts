@@ -45,7 +45,7 @@ export function optional({ wanted, fits }: FieldRule): FieldRule {
   return { wanted, fits: (value) => value === undefined || fits(value) };
 }
 
-export function listOf(wanted: string, fits: FieldRule["fits"]): FieldRule {
+export function listField(wanted: string, fits: FieldRule["fits"]): FieldRule {
   return { wanted: `a list of ${wanted}`, fits: (value) => Array.isArray(value) && value.every(fits) };
 }
 

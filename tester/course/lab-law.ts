@@ -12,7 +12,7 @@ import {
   FLAG,
   FUNCTION,
   isObject,
-  listOf,
+  listField,
   NAME,
   OBJECT,
   oneOf,
@@ -104,11 +104,11 @@ const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (val
 
 const FINDING = {
   what: TEXT,
-  servers: optional(listOf("server numbers", isCount)),
+  servers: optional(listField("server numbers", isCount)),
   expected: optional(TEXT),
   got: optional(TEXT),
-  evidence: optional(listOf("lines", TEXT.fits)),
-  evidenceAt: optional(listOf("event numbers", isCount)),
+  evidence: optional(listField("lines", TEXT.fits)),
+  evidenceAt: optional(listField("event numbers", isCount)),
   often: optional(TEXT),
 };
 

@@ -8,7 +8,7 @@ import {
   COUNT,
   FLAG,
   isObject,
-  listOf,
+  listField,
   NAME,
   OBJECT,
   optional,
@@ -133,11 +133,11 @@ const EVENTS_BY_TEST = optional({
 const FIELDS: Readonly<Record<keyof LabDefinition, FieldRule>> = {
   title: TITLE,
   scenarios: optional({ ...OBJECT, wanted: "an object that maps names to scenarios" }),
-  laws: optional(listOf("laws made with law()", isLaw)),
+  laws: optional(listField("laws made with law()", isLaw)),
   service: optional({ wanted: "made with service()", fits: isService }),
   protocol: optional(NAME),
-  dependsOn: optional(listOf("names of lab parts", NAME.fits)),
-  standsOn: optional(listOf("names of lab parts", NAME.fits)),
+  dependsOn: optional(listField("names of lab parts", NAME.fits)),
+  standsOn: optional(listField("names of lab parts", NAME.fits)),
   isElective: optional({ wanted: "true or omitted", fits: (value) => value === true }),
   search: optional({
     wanted: "{ mayStart, mayCrash }, each true or false",
@@ -149,12 +149,12 @@ const FIELDS: Readonly<Record<keyof LabDefinition, FieldRule>> = {
   walks: EVENTS_BY_TEST,
   searched: EVENTS_BY_TEST,
   scopes: optional(OBJECT),
-  gaps: optional(listOf("paths", TEXT.fits)),
+  gaps: optional(listField("paths", TEXT.fits)),
   targetCpuMs: optional(COUNT),
   teaches: optional(OBJECT),
   races: optional(OBJECT),
-  requires: optional(listOf("names", NAME.fits)),
-  additions: optional(listOf("objects", isObject)),
+  requires: optional(listField("names", NAME.fits)),
+  additions: optional(listField("objects", isObject)),
 };
 
 /** Defines a lab part. It needs only a title and scenarios, which may also be files in its folder. */

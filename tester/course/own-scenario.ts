@@ -2,7 +2,7 @@
 import { listIn, textOfList } from "../engine/trace/step-text";
 import type { Step, StepList } from "../engine/trace/steps";
 import type { Law } from "../laws/law";
-import { checkFields, checkNames, checkValue, listOf, optional, TITLE } from "./definition";
+import { checkFields, checkNames, checkValue, listField, optional, TITLE } from "./definition";
 import { isLaw } from "./lab-law";
 import { scenario, type Scenario, type ScenarioData, type ScenarioDefinition } from "./scenario";
 
@@ -28,7 +28,7 @@ const FIELDS = {
     wanted: "a list of whole numbers, such as [7]",
     fits: (seeds) => Array.isArray(seeds) && seeds.length > 0 && seeds.every(isSeed),
   }),
-  laws: optional(listOf("laws made with law()", isLaw)),
+  laws: optional(listField("laws made with law()", isLaw)),
 };
 
 const SETTINGS: readonly (keyof MySettings)[] = [

@@ -16,7 +16,7 @@ import {
   COUNT,
   FUNCTION,
   isObject,
-  listOf,
+  listField,
   optional,
   TITLE,
   type FieldRule,
@@ -212,7 +212,7 @@ export function canBeReal(test: ScenarioData & Pick<Scenario, "service">): boole
 const isBehavior = (value: unknown): value is Behavior => typeof value === "string" && Object.hasOwn(BEHAVIORS, value);
 const isGoal = (value: unknown): boolean => isObject(value) && TITLE.fits(value.name) && FUNCTION.fits(value.isReached);
 
-const GOALS = listOf(
+const GOALS = listField(
   `goals made with goal(), or values from ${Object.keys(BEHAVIORS).join(", ")}`,
   (each) => isBehavior(each) || isGoal(each),
 );
@@ -221,10 +221,10 @@ const FIELDS: Readonly<Partial<Record<keyof ScenarioData, FieldRule>>> = {
   points: { wanted: "a number of at least 0", fits: (value) => Number.isFinite(value) && (value as number) >= 0 },
   summary: optional(TITLE),
   goals: optional(GOALS),
-  shows: listOf(`values from ${Object.keys(BEHAVIORS).join(", ")}`, isBehavior),
+  shows: listField(`values from ${Object.keys(BEHAVIORS).join(", ")}`, isBehavior),
   servers: COUNT,
   groups: optional(
-    listOf(
+    listField(
       'groups such as { name: "G1", size: 3 }',
       (each) => isObject(each) && TITLE.fits(each.name) && COUNT.fits(each.size),
     ),

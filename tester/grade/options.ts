@@ -4,7 +4,7 @@
  * uses its value.
  */
 import * as z from "zod";
-import { FLAG, listOf, TEXT, type FieldRule } from "../course/definition";
+import { FLAG, listField, TEXT, type FieldRule } from "../course/definition";
 import { DATE_ORDERS } from "./time/day";
 import { FORMAT_NAMES, type FormatName } from "./formats/formats";
 import { VISIBILITIES } from "./formats/gradescope";
@@ -73,7 +73,7 @@ const TABLE = {
     help: "lab parts, separated by commas: 2a,2b (default: those in raftlab.config.ts)",
     text: plain.transform((typed): readonly string[] => typed.split(",")),
     traits: ["rule", "setting"],
-    field: listOf("strings", TEXT.fits),
+    field: listField("strings", TEXT.fits),
   },
   seeds: {
     argument: "n",

@@ -1,16 +1,22 @@
-/** Looks up the kind of a law or a demand. */
+/** Looks up what the violation of a law or a demand proves. */
 import type { DemandName } from "../engine/trace/event";
 import { DEMANDS } from "./demands";
 import type { CheckKind, Law } from "./law";
 
+/** See the fields of {@link Law}. They are independent: an inference may concern safety, and a wrong result may not. */
+interface CheckClass {
+  kind: CheckKind;
+  isSafety: boolean;
+}
+
 /** @param laws all laws of the run. A name that isn't among them is that of a demand. */
-export function kindOfCheck(name: string, laws: readonly Law[]): CheckKind {
+export function classOfCheck(name: string, laws: readonly Law[]): CheckClass {
   const check = laws.find((law) => law.name === name) ?? DEMANDS[name as DemandName];
-  return check?.kind ?? "wrong result";
+  return { kind: check?.kind ?? "wrong result", isSafety: check !== undefined && check.isSafety !== false };
 }
 
 /** Returns the names of the laws and demands of this kind. */
 export function checksOfKind(kind: CheckKind, laws: readonly Law[]): string[] {
   const names = [...laws.map(({ name }) => name), ...Object.keys(DEMANDS)];
-  return names.filter((name) => kindOfCheck(name, laws) === kind);
+  return names.filter((name) => classOfCheck(name, laws).kind === kind);
 }

@@ -16,7 +16,6 @@ const NO_LAWS = [
   "laws",
   "made-trace.fixture",
   "behaviors",
-  "safety",
   "check-kinds",
   "index",
   "violation",

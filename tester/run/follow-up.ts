@@ -114,7 +114,7 @@ function familiesOf(failed: readonly Run[]): Pick<RunOutcome, "failedFamilies"> 
   return families.length === 0 ? {} : { failedFamilies: [...new Set(families)] };
 }
 
-function listOf(run: Run | undefined): Run[] {
+function zeroOrOne(run: Run | undefined): Run[] {
   return run === undefined ? [] : [run];
 }
 
@@ -127,9 +127,9 @@ async function walk(
   const { seed } = passed.outcome;
   const walked = await searchByWalks(loaded, scenario, seed, options);
   if (walked.failed !== undefined || !options.checksWarnings || options.suspicions.count === 0)
-    return { ...walked, failed: listOf(walked.failed) };
+    return { ...walked, failed: zeroOrOne(walked.failed) };
   const graded = await searchByWalks(loaded, scenario, seed, { ...options, walks: "grade" });
-  return { ...graded, failed: listOf(graded.failed), runs: walked.runs + graded.runs };
+  return { ...graded, failed: zeroOrOne(graded.failed), runs: walked.runs + graded.runs };
 }
 
 /** A test with a race has only the audit with stalls. */
@@ -141,7 +141,7 @@ async function stall(loaded: Bootable, scenario: Scenario, passed: Run, options:
   if (!hasAudits(loaded, scenario) || passed.edited.all.some(isAudit)) return NONE;
   const auditor = new Auditor(loaded, scenario, passed.outcome.seed, options);
   return {
-    failed: listOf(await auditor.stall(passed.trace.events, passed.edited.all)),
+    failed: zeroOrOne(await auditor.stall(passed.trace.events, passed.edited.all)),
     runs: auditor.count,
     unfinished: auditor.unfinished,
     // Earlier lab parts stall the replica under a service.
@@ -174,9 +174,9 @@ async function audit(
   const { events } = base.trace;
   const failed: Run[] = [];
   if (takeover?.kind === "continuation")
-    failed.push(...listOf(await auditor.continueLike(takeover, { events, edits: plain })));
+    failed.push(...zeroOrOne(await auditor.continueLike(takeover, { events, edits: plain })));
   else if (options.audits === "all") await unlessStopped(addAll(auditor.failures(events, plain), failed), undefined);
-  else failed.push(...listOf(await auditor.audit(events, plain)));
+  else failed.push(...zeroOrOne(await auditor.audit(events, plain)));
   const auditGoals = mergeGoals(auditor.goals);
   const { count: runs, unfinished } = auditor;
   return { failed, runs, unfinished, reported: auditGoals.length > 0 ? { auditGoals } : {} };

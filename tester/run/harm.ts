@@ -6,7 +6,7 @@ import { cpuMs } from "../base/platform/cpu-clock";
 import type { Scenario } from "../course/scenario";
 import type { Bootable } from "../engine/realm/mailbox";
 import type { TraceEvent } from "../engine/trace/event";
-import { kindOfCheck } from "../laws/check-kinds";
+import { classOfCheck } from "../laws/check-kinds";
 import type { Law } from "../laws/law";
 import type { Violation } from "../laws/violation";
 import { lawsOf, protocolOf } from "../protocols/protocols";
@@ -14,17 +14,12 @@ import type { Execution, RunOptions } from "./execution";
 import type { Harm } from "./outcome";
 import { playRun, type Run } from "./run";
 
-/** Whether the run got as far as an audit, or is a walk. */
-export function isExtraRun({ edited, outcome }: Run): boolean {
-  return edited.last("walk") !== undefined || outcome.auditedAtUs !== undefined;
-}
-
 /** Adds `harm` to the outcome of a run whose violation is no wrong result itself. */
 export async function withHarm(loaded: Bootable, scenario: Scenario, run: Run, options: RunOptions): Promise<Run> {
   const { outcome } = run;
   const { verdict, violation, seed, edits } = outcome;
   const laws = lawsOf(protocolOf(loaded.program.protocol), scenario.laws);
-  if (verdict !== "fail" || kindOfCheck(violation!.law, laws) === "wrong result") return run;
+  if (verdict !== "fail" || classOfCheck(violation!.law, laws).kind === "wrong result") return run;
   const before = cpuMs();
   // The second run needs CPU time of its own.
   options.advances?.();
@@ -40,7 +35,7 @@ export async function withHarm(loaded: Bootable, scenario: Scenario, run: Run, o
 
 /** @param first the violation that the run went on from */
 function harmIn({ failure, isCutShort, trace }: Execution, first: Violation, laws: readonly Law[]): Harm {
-  const isDeadline = ({ law }: Violation): boolean => kindOfCheck(law, laws) === "deadline";
+  const isDeadline = ({ law }: Violation): boolean => classOfCheck(law, laws).kind === "deadline";
   if (failure !== undefined && failure.unknown === undefined) return isDeadline(failure) ? "stuck" : "wrong result";
   // A cluster that retries in vain may exceed a budget before its extended deadline.
   return isCutShort && isDeadline(first) && !trace.events.slice(first.n).some(isProgress) ? "stuck" : "none";

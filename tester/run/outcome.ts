@@ -1,6 +1,7 @@
 /** A run's outcome and its warnings. outcome-schema.ts documents the fields. */
 // Import only the schemas' types, so that a child process doesn't load zod.
 import type * as z from "zod";
+import { ofKind, parseEdits } from "../engine/trace/edit";
 import type { Violation } from "../laws/violation";
 import { BYTES_AN_EVENT } from "./limits";
 import type { outcomeSchema, statsSchema, verdictSchema } from "./outcome-schema";
@@ -11,6 +12,11 @@ export type RunStats = z.infer<typeof statsSchema>;
 
 /** A pure function of the submission, scenario, seed and edits, except for `cpuMs`. */
 export type RunOutcome = z.infer<typeof outcomeSchema>;
+
+/** Whether the run got as far as an audit, or is a walk. */
+export function isExtraRun({ edits, auditedAtUs }: Pick<RunOutcome, "edits" | "auditedAtUs">): boolean {
+  return auditedAtUs !== undefined || ofKind(parseEdits(edits), "walk").length > 0;
+}
 
 /**
  * The exit codes (docs/internals/determinism.md#verdicts). With several outcomes, the worst wins: 3, then 1, 2 and 0.

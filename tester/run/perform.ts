@@ -7,7 +7,8 @@ import { runSizeOf } from "./run-size";
 import type { Notice, RunReply, RunRequest } from "./child/child-messages";
 import { findScenario } from "../course/registry";
 import { followUp } from "./follow-up";
-import { isExtraRun, withHarm } from "./harm";
+import { withHarm } from "./harm";
+import { isExtraRun } from "./outcome";
 import type { RunOptions } from "./execution";
 import { runOnce, type Run } from "./run";
 import { passesChecked } from "../score/run";
@@ -69,7 +70,7 @@ export async function perform(
 
 /** An inspected run only repeats one whose outcome is known. */
 function needsHarm({ inspects, asExtraRun }: ResolvedRequest, run: Run): boolean {
-  return !inspects && (asExtraRun ?? isExtraRun(run));
+  return !inspects && (asExtraRun ?? isExtraRun(run.outcome));
 }
 
 function requestedTest(lab: string, name: string): Scenario {

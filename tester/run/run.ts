@@ -11,7 +11,7 @@ import { roundsOf } from "../engine/trace/stalls";
 import type { Trace } from "../engine/trace/trace";
 import { resultsOfGoals } from "../laws/goals/goal";
 import { IndexedRun } from "../laws/goals/run-view";
-import { breaksSafety } from "../laws/safety";
+import { classOfCheck } from "../laws/check-kinds";
 import { submissionErrors } from "../laws/submission-errors";
 import type { LawResult } from "../laws/violation";
 import { lawsOf, protocolOf } from "../protocols/protocols";
@@ -194,7 +194,8 @@ function printsIn({ events }: Trace): Pick<RunOutcome, "prints" | "logsLines"> {
 }
 
 function isUnsafe(violation: LawResult | undefined, { laws }: Scenario, protocol: string): boolean {
-  return verdictOfLawResult(violation) === "fail" && breaksSafety(violation!, lawsOf(protocolOf(protocol), laws));
+  if (verdictOfLawResult(violation) !== "fail") return false;
+  return classOfCheck(violation!.law, lawsOf(protocolOf(protocol), laws)).isSafety;
 }
 
 function reword(violation: LawResult | undefined, { events }: Trace, language?: Language): LawResult | undefined {

@@ -11,7 +11,7 @@ import { sheetOf } from "../../grade/sheet";
 import { chooseJobs, JOBS_MAX } from "../../run/jobs";
 import type { ClassOptions, Library, SubmissionGrade } from "../../run/library";
 import { confinementFrom, SANDBOX_KINDS } from "../../run/sandbox/choose-confinement";
-import { checkDefinition, COUNT, FUNCTION, listOf, optional, TEXT, type FieldRule } from "../../course/definition";
+import { checkDefinition, COUNT, FUNCTION, listField, optional, TEXT, type FieldRule } from "../../course/definition";
 import { timeZoneFrom } from "../instructor/grade/options";
 import { historyResults } from "../student/check-history";
 import { runInTurn } from "./one-run";
@@ -21,7 +21,7 @@ const CLASS_OPTIONS: Readonly<Record<Exclude<keyof ClassOptions, keyof Rules>, F
   ...Object.fromEntries(namesWith("rule").map((name) => [name, optional(OPTIONS[name].field!)])),
   salt: optional(TEXT),
   roster: optional(TEXT),
-  formats: optional(listOf("strings", TEXT.fits)),
+  formats: optional(listField("strings", TEXT.fits)),
   jobs: optional(within(1, JOBS_MAX)),
   sandbox: optional({
     wanted: '"strict", "process", "none" or "auto"',

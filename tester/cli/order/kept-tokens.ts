@@ -9,7 +9,7 @@ import { fullName, type ListedScenario } from "../../course/choose-tests";
 import { everyTestOf, findScenario, isLab, protocolOfLab, scenariosOf } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import { parseToken, tokenOf } from "../../course/token";
-import { listOf } from "../../engine/trace/edit";
+import { stepListIn } from "../../engine/trace/edit";
 import { checkEdits } from "../../stories/library";
 import { failuresFolder, KEPT_TOKENS } from "../kept-failure";
 
@@ -23,7 +23,7 @@ export function keptFileOf(impl: string): string {
 }
 
 function isList({ edits }: RunName): boolean {
-  return listOf(edits) !== undefined;
+  return stepListIn(edits) !== undefined;
 }
 
 /** Returns an empty list for a damaged token. */

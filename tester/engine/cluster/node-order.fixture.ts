@@ -22,7 +22,7 @@ interface ProgramCallback {
   list: number;
 }
 
-function listOf(delay: string | undefined): number {
+function timerListFor(delay: string | undefined): number {
   const ms = Number(delay);
   return ms >= 1 && ms < 2 ** 31 ? Math.trunc(ms) : 1;
 }
@@ -42,7 +42,7 @@ class Referee {
 
   see(entry: HistoryLine): string | undefined {
     if (entry[0] === "set") {
-      const callback = { id: entry[1], kind: entry[2], list: listOf(entry[3]) };
+      const callback = { id: entry[1], kind: entry[2], list: timerListFor(entry[3]) };
       this.all.push(callback);
       this.pending.push(callback);
       this.mayRepeatTimers ||= this.phase === "timer" && this.isInMicrotask && callback.kind === "timer";

@@ -205,7 +205,7 @@ export function parseEdits(text: string): Edit[] {
 }
 
 /** Returns the list of steps in a token's edits, if there is one. */
-export function listOf(edits: string): StepList | undefined {
+export function stepListIn(edits: string): StepList | undefined {
   return ofKind(parseEdits(edits), "list").at(0)?.list;
 }
 

@@ -171,7 +171,8 @@ const VOCABULARY: EventVocabulary = {
       return `${op}(${value === undefined ? key : `${key}, ${brief(value, 16)}`})`;
     },
     line: (event) => `${formatCall(event)} ?`,
-    sentence: (event, { name }) => `${name(event.server)} calls ${event.op}(${brief(listOf(argumentsOf(event)))})`,
+    sentence: (event, { name }) =>
+      `${name(event.server)} calls ${event.op}(${brief(argumentsText(argumentsOf(event)))})`,
   },
   ok: {
     label: (event) => `= ${brief(formatResult(event) ?? "ok", 24)}`,
@@ -218,7 +219,7 @@ const VOCABULARY: EventVocabulary = {
   held: { line: (event, describer) => `held: ${describer.message(event)}` },
 };
 
-function listOf(args: readonly unknown[]): string {
+function argumentsText(args: readonly unknown[]): string {
   return args.map((each) => JSON.stringify(each)).join(", ");
 }
 

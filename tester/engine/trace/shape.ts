@@ -23,7 +23,7 @@ const oneOf =
   (...words: readonly unknown[]): Fits =>
   (value) =>
     words.includes(value);
-const listOf =
+const arrayOf =
   (fits: Fits): Fits =>
   (value) =>
     Array.isArray(value) && value.every(fits);
@@ -41,13 +41,13 @@ const isThrown: Fits = (value) =>
   fieldsFit(value, {
     how: oneOf("throw", "rejection", "misuse", "contract", "todo", "endless", "busy-wait"),
     text,
-    frames: listOf(text),
+    frames: arrayOf(text),
     code: optional(oneOf(...Object.keys(ERROR_CODES))),
     todo: optional((todo) => fieldsFit(todo, { lab: text, what: text })),
   });
 const group: Fits = (value) =>
-  fieldsFit(value, { name: text, servers: listOf(node), runs: optional(text), isPlain: optional(flag) });
-const owns: Fits = (value) => fieldsFit(value, {}) && Object.values(value as object).every(listOf(text));
+  fieldsFit(value, { name: text, servers: arrayOf(node), runs: optional(text), isPlain: optional(flag) });
+const owns: Fits = (value) => fieldsFit(value, {}) && Object.values(value as object).every(arrayOf(text));
 const verb = oneOf(...FAULT_VERBS);
 const ARGUMENTS: Record<keyof ArgumentForms, Fits> = { number: count, string: text, boolean: flag, Json: text };
 
@@ -60,7 +60,7 @@ const FIELDS: { readonly [K in EventData["kind"]]: Readonly<Record<string, Fits>
     seed: count,
     edits: text,
     servers: (value) => serial(value) && node(value),
-    shows: optional(listOf(text)),
+    shows: optional(arrayOf(text)),
     protocol: text,
     role: text,
     facts: (value) =>
@@ -68,7 +68,7 @@ const FIELDS: { readonly [K in EventData["kind"]]: Readonly<Record<string, Fits>
         snapshotEvery: optional(serial),
         maxRaftState: optional(count),
         isHunt: optional(flag),
-        groups: optional(listOf(group)),
+        groups: optional(arrayOf(group)),
         tellsLayers: optional(flag),
         hasOwnMessages: optional(flag),
         hasOwnHandout: optional(flag),
@@ -79,7 +79,7 @@ const FIELDS: { readonly [K in EventData["kind"]]: Readonly<Record<string, Fits>
   crash: { server: node, incarnation: count, kept: count, cut: count },
   pause: { server: node },
   resume: { server: node },
-  stall: { server: node, stall: serial, place: text, did: listOf(text), next: text },
+  stall: { server: node, stall: serial, place: text, did: arrayOf(text), next: text },
   unstall: { server: node, stall: serial },
   fault: { verb, fault: count, text },
   send: { server: node, to: node, call: serial, method: text, args: text },
@@ -121,7 +121,7 @@ const FIELDS: { readonly [K in EventData["kind"]]: Readonly<Record<string, Fits>
   },
   ok: { server: node, operation: serial, value: optional(text), reply: optional(text) },
   overrun: { server: node, budget: text, limit: count, unit: text, hint: text },
-  unmet: { demand: oneOf(...DEMAND_NAMES), servers: listOf(node), expected: text, got: text, isTie: optional(flag) },
+  unmet: { demand: oneOf(...DEMAND_NAMES), servers: arrayOf(node), expected: text, got: text, isTie: optional(flag) },
   end: {},
 };
 

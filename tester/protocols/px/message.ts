@@ -35,7 +35,7 @@ function fieldsIn(value: unknown): PaxosFields {
 }
 
 /** Returns undefined if `read` rejects any element. */
-function listOf<T>(value: unknown, read: (fields: PaxosFields) => T | undefined): T[] | undefined {
+function readEach<T>(value: unknown, read: (fields: PaxosFields) => T | undefined): T[] | undefined {
   if (!Array.isArray(value)) return undefined;
   const items = value.map((each) => read(fieldsIn(each)));
   return items.includes(undefined) ? undefined : (items as T[]);
@@ -60,7 +60,7 @@ export function requestOf({ method, args }: EventOf<"send">): PaxosRequest | und
   if (!isCount(ballot)) return undefined;
   if (method === "Replica.prepare") return isCount(from) ? { kind: "prepare", ballot, from } : undefined;
   if (method === "Replica.accept") {
-    const read = listOf(proposals, slotCommandOf);
+    const read = readEach(proposals, slotCommandOf);
     return read && { kind: "accept", ballot, proposals: read, decided: isCount(decided) ? decided : undefined };
   }
   const read = method === "Replica.decide" ? decisionsOf(decisions) : undefined;
@@ -73,7 +73,7 @@ export function replyOf(json: JsonText): PaxosReply | undefined {
   if (promise === undefined) return { promised };
   const { accepted, decisions } = fieldsIn(promise);
   const decided = decisionsOf(decisions);
-  const read = listOf(accepted, (fields) => {
+  const read = readEach(accepted, (fields) => {
     const each = slotCommandOf(fields);
     return each !== undefined && isCount(fields.ballot) ? { ...each, ballot: fields.ballot } : undefined;
   });

@@ -2,7 +2,7 @@
 import { GivenUp, KitFault, MachineFault } from "../../base/fault";
 import { findScenario } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
-import { listOf } from "../../engine/trace/edit";
+import { stepListIn } from "../../engine/trace/edit";
 import type { RunReply } from "../child/child-messages";
 import { isHarmless, workOf, type RunOutcome } from "../outcome";
 import type { ScenarioResult } from "../result";
@@ -39,7 +39,7 @@ export async function playKept(runs: readonly RunName[], runner: Runner): Promis
 /** A counterexample fails again if its bug returns. A seed names another run after almost any edit. */
 function isSpent(run: RunOutcome): boolean {
   if (run.verdict === "not-started") return false;
-  return run.verdict === "unknown" || listOf(run.edits) === undefined || workOf(run) > PASSING_WORK_MAX;
+  return run.verdict === "unknown" || stepListIn(run.edits) === undefined || workOf(run) > PASSING_WORK_MAX;
 }
 
 /** Returns a single failed run as the result of a test without points. */

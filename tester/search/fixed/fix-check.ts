@@ -5,12 +5,12 @@
 import { KitFault } from "../../base/fault";
 import { sumBy } from "../../base/sum";
 import type { RunName } from "../../course/run-name";
-import { isAudit, listOf, ofKind, parseEdits, printEdits } from "../../engine/trace/edit";
+import { isAudit, stepListIn, ofKind, parseEdits, printEdits } from "../../engine/trace/edit";
 import { explain } from "../../explain/explain";
 import type { RunReport } from "../../explain/run-report";
 import { batchesOf } from "../../run/search/search";
 import { isStuck } from "../../run/order/early-stop";
-import { isHarmless, warningsIn, workOf, type RunOutcome } from "../../run/outcome";
+import { isExtraRun, isHarmless, warningsIn, workOf, type RunOutcome } from "../../run/outcome";
 import { QUICK_FOLLOW_UPS, type RunReply, type RunRequest } from "../../run/child/child-messages";
 import type { ScenarioResult, SuiteResult } from "../../run/result";
 import type { Shrunk } from "../shrink/counterexample";
@@ -140,18 +140,16 @@ class FixCheck {
   /** Plays the counterexample, or else the failed test, on several seeds. */
   private async playFailure(): Promise<Doubt | undefined> {
     const { request, programs } = this;
-    const walks = ofKind(parseEdits(request.edits), "walk");
-    const found = listOf(request.edits) === undefined ? await programs.counterexample() : request;
+    const found = stepListIn(request.edits) === undefined ? await programs.counterexample() : request;
     if (typeof found === "object") {
       this.counterexample = found;
-      const { auditedAtUs, harm } = this.original.run;
-      const isExtraRun = auditedAtUs !== undefined || walks.length > 0;
+      const { run } = this.original;
       // A counterexample ends at the violation, so it can't show a wrong result that came later.
-      const asExtraRun = (isExtraRun && harm !== "wrong result") || undefined;
+      const asExtraRun = (isExtraRun(run) && run.harm !== "wrong result") || undefined;
       return doubtAbout(await this.playSeeds({ ...found, trace: "unless passed", asExtraRun }, programs.before));
     }
     // A walk's edit selects its faults. Other edits fit only their own seed.
-    const edits = printEdits(walks);
+    const edits = printEdits(ofKind(parseEdits(request.edits), "walk"));
     const isRare = doubtAbout(await this.playSeeds({ ...request, edits }, programs.before)) !== undefined;
     return isRare || found === "not repeated" ? "none found" : undefined;
   }

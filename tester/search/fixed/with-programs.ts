@@ -7,7 +7,7 @@ import type { RunName } from "../../course/run-name";
 import type { SeedChoice } from "../../course/tiers";
 import { parseToken } from "../../course/token";
 import type { Program } from "../../engine/realm/program";
-import { listOf, ofKind, parseEdits } from "../../engine/trace/edit";
+import { stepListIn, ofKind, parseEdits } from "../../engine/trace/edit";
 import { Pool } from "../../run/child/pool";
 import type { RunOutcome } from "../../run/outcome";
 import { runSuiteWith } from "../../run/suite/suite";
@@ -37,7 +37,7 @@ function freshBase({ hash }: Program): number {
 
 async function counterexampleOf(old: Pool | undefined, plan: FixPlan): ReturnType<Programs["counterexample"]> {
   const { failed, smaller } = plan;
-  if (smaller !== undefined && listOf(smaller.edits) !== undefined) return smaller;
+  if (smaller !== undefined && stepListIn(smaller.edits) !== undefined) return smaller;
   if (old === undefined) return "no failure";
   const budget = shrinkBudget(SHRINK_WORK);
   const { counterexample, original, whyNone } = await shrinkRun(failed, {

@@ -2,7 +2,7 @@
 import { allowsServers, findScenario } from "../../course/registry";
 import type { RunName } from "../../course/run-name";
 import { walkedTest } from "../../course/walks";
-import { listOf, ofKind, parseEdits } from "../../engine/trace/edit";
+import { stepListIn, ofKind, parseEdits } from "../../engine/trace/edit";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
 import { isDelivery, type StepList } from "../../engine/trace/steps";
 import { Trace } from "../../engine/trace/trace";
@@ -94,7 +94,7 @@ class CounterexampleSearch {
 
   async from(events: readonly TraceEvent[]): Promise<void> {
     const { seed, edits } = this.name;
-    const list = listOf(edits);
+    const list = stepListIn(edits);
     if (list !== undefined) this.begin({ list, seeds: [seed] }, events);
     else if (!(await this.record(events, "effects", [...FIRST_SEEDS, seed]))) await this.byTheClock(events);
     // A failure such as endless split votes also needs unlucky random numbers.

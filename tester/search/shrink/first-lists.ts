@@ -3,7 +3,7 @@ import { Links } from "../../engine/net/links";
 import type { DemandName, EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { keepSteps, type Step, type StepOf } from "../../engine/trace/steps";
 import { record, type Pacing, type Recording } from "./recorder";
-import { listOf, ofKind, parseEdits } from "../../engine/trace/edit";
+import { stepListIn, ofKind, parseEdits } from "../../engine/trace/edit";
 
 type Check = StepOf<"check">;
 
@@ -72,7 +72,7 @@ function demandsAfter(events: readonly TraceEvent[]): readonly Check["demand"][]
 function checksFor({ demand, expected }: EventOf<"unmet">, edits: string): readonly Check["demand"][] {
   // Only the bounds on an idle cluster's traffic hold after any faults.
   if (demand === "traffic") return expected.includes(" idle second") ? ["heartbeats"] : [];
-  const last = listOf(edits)?.steps.at(-1);
+  const last = stepListIn(edits)?.steps.at(-1);
   const isSlow =
     ofKind(parseEdits(edits), "walk").at(-1)?.extent?.dimension === "delay" ||
     (last?.kind === "check" && last.demand === "slow-links");

@@ -5,7 +5,7 @@ import { unlessRefused } from "../../../base/machine-error";
 import { line, shownLine, shownLines } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
 import type { RunName } from "../../../course/run-name";
-import { listOf } from "../../../engine/trace/edit";
+import { stepListIn } from "../../../engine/trace/edit";
 import { Trace } from "../../../engine/trace/trace";
 import { ownTestText } from "../../../report/story/own-test";
 import { storyIn } from "../../../report/story/story";
@@ -34,7 +34,7 @@ export async function exportTest(token: string, options: SubmissionAsked & { out
   const uninterrupted = { jobs: 1, signal: new AbortController().signal };
   const { outcome, trace } = await withPool(program, uninterrupted, (run) => listedRun(name, run));
   if (trace === undefined) throw new UsageError("This run takes too much time or memory to be exported.");
-  const text = ownTestText(scenario, listOf(outcome.edits)!, outcome, storyIn(Trace.parse(trace).events));
+  const text = ownTestText(scenario, stepListIn(outcome.edits)!, outcome, storyIn(Trace.parse(trace).events));
   const { out } = options;
   if (out === undefined) printData(shownLines(text));
   else {
@@ -49,7 +49,7 @@ export async function exportTest(token: string, options: SubmissionAsked & { out
 /** A list is exported as it is, even if it passes by now. Any other run is shrunk first. */
 async function listedRun(name: RunName, run: Runner["run"]): Promise<RunReply> {
   const signal = interruptSignal(FINISH_MS);
-  if (listOf(name.edits) !== undefined) return run({ ...name, trace: "always" });
+  if (stepListIn(name.edits) !== undefined) return run({ ...name, trace: "always" });
   const searched = await findCounterexample(name, run, BUDGET_SECONDS, signal);
   if (searched.counterexample === undefined) throw new UsageError(whyNoCounterexample(searched));
   return searched.counterexample.reply;

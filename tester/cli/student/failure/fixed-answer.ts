@@ -1,7 +1,7 @@
 /** The messages of `raftlab fixed`, which compares the code before and after an edit. */
 import { counted } from "../../../base/text/counted";
 import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
-import { listOf } from "../../../engine/trace/edit";
+import { stepListIn } from "../../../engine/trace/edit";
 import type { Doubt } from "../../../search/fixed/doubt";
 import type { FixFinding, NoAnswer } from "../../../search/fixed/fix-check";
 import { REPEATS_RULE } from "../../../report/harm-note";
@@ -13,12 +13,12 @@ import { isHarmless, type RunOutcome } from "../../../run/outcome";
 
 /** Names a run at the start of a sentence. A counterexample's token is too long for that. */
 export function subjectOf({ token, edits }: Pick<RunOutcome, "token" | "edits">): Shown {
-  return listOf(edits) === undefined ? shownLine(token) : line`The counterexample`;
+  return stepListIn(edits) === undefined ? shownLine(token) : line`The counterexample`;
 }
 
 /** Names a run that fails, after a clause about the original one. */
 function otherRun(run: RunOutcome, failed: RunOutcome): Shown {
-  if (listOf(run.edits) === undefined) return shownLine(run.token);
+  if (stepListIn(run.edits) === undefined) return shownLine(run.token);
   return run.edits === failed.edits ? line`with seed ${run.seed} it` : line`its counterexample`;
 }
 
@@ -29,7 +29,7 @@ const DOUBTS: Readonly<Record<Doubt, Shown>> = {
 };
 
 function doubtText(run: RunOutcome, doubt: Doubt, now?: RunOutcome): Shown {
-  const also = doubt === "none found" || listOf(run.edits) !== undefined ? "" : "its counterexample and ";
+  const also = doubt === "none found" || stepListIn(run.edits) !== undefined ? "" : "its counterexample and ";
   const passes = now && isHarmless(now) ? "only gives a warning now. Your code passes" : "passes now, and so do";
   return paragraph([
     line`Nothing fails, but the tester can't tell whether the bug is fixed.`,

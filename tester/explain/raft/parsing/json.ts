@@ -83,18 +83,18 @@ export function valueAt(root: unknown, path: string): unknown {
   return value;
 }
 
-export function listOf(root: unknown, path: string): List | undefined {
+export function listUnder(root: unknown, path: string): List | undefined {
   const value = valueAt(root, path);
   if (isObject(value) && Object.keys(value).length === 0) return { path, isKeyed: true, items: [] };
   return typeof value === "object" && value !== null ? listAt(path, value) : undefined;
 }
 
 /**
- * Like {@link listOf}, but for messages, where `[1, command]` is an entry with term 1 rather than a pair from a Map.
+ * Like {@link listUnder}, but for messages, where `[1, command]` is an entry with term 1 rather than a pair from a Map.
  */
 export function rowOf(root: unknown, path: string): List | undefined {
   const value = valueAt(root, path);
-  if (!Array.isArray(value)) return listOf(root, path);
+  if (!Array.isArray(value)) return listUnder(root, path);
   return { path, isKeyed: false, items: value.map((item: unknown, position) => [position, item] as const) };
 }
 

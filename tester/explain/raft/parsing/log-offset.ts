@@ -2,7 +2,7 @@
 import type { NodeId } from "../../../engine/trace/event";
 import { commandOf, entryOf, shiftOf, type EntryShape } from "./entries";
 import { MOST, type Evidence } from "./evidence";
-import { commonest, isInteger, isObject, listOf, nameAt, scalarsIn, valueAt, type Fields, type List } from "./json";
+import { commonest, isInteger, isObject, listUnder, nameAt, scalarsIn, valueAt, type Fields, type List } from "./json";
 
 /**
  * The number of early saves used to find where an uncompacted log starts. A buggy program may misplace entries later.
@@ -81,7 +81,7 @@ export class IndexMapper {
     private readonly evidence: Evidence,
   ) {
     this.known = samples.flatMap((sample) => {
-      const list = listOf(sample.root, path);
+      const list = listUnder(sample.root, path);
       return list === undefined ? [] : [{ sample, list, shift: shiftOf(list, entry, evidence) }];
     });
   }

@@ -8,7 +8,7 @@ import type { Ids } from "./ids";
 import {
   isInteger,
   isObject,
-  listOf,
+  listUnder,
   listsIn,
   nameAt,
   scalarPaths,
@@ -131,7 +131,7 @@ function entriesIn(samples: readonly SaveSample[], evidence: Evidence): IndexMap
   const path = logPathOf(samples, evidence);
   if (path === undefined) return undefined;
   const entry = entryShapeOf(
-    samples.flatMap(({ root }) => listOf(root, path) ?? []),
+    samples.flatMap(({ root }) => listUnder(root, path) ?? []),
     evidence,
   );
   return entry && new IndexMapper(samples, path, entry, evidence);
@@ -276,7 +276,7 @@ type SavedLog = Omit<SavedState, "term" | "votedFor">;
 const NO_LOG: SavedLog = { entries: [], base: 0, baseTerm: 0 };
 
 function logIn(root: unknown, { path, entry, place, hasSentinel, baseTerm }: LogShape): SavedLog | undefined {
-  const list = listOf(root, path);
+  const list = listUnder(root, path);
   if (list === undefined || !isGapless(list)) return undefined;
   const shift = shiftIn(root, list, place);
   const isStanding = hasSentinel && list.items.length > 0 && !isBeforeFirstCut(root, list, place);
