@@ -27,6 +27,7 @@ import { languageOf } from "../submission/languages";
 import { playAudit } from "./audit/takeover";
 import { walkedTest, whyUnwalkable } from "../course/walks";
 import { whyUnrepeatable } from "../stories/versions";
+import { mayGiveUp } from "./audit/given-up";
 import { InspectionLog } from "./inspection-log";
 import { play } from "./play";
 import { EXTENSION_EVENTS, BYTES_AN_EVENT, EXTENSIONS_MAX } from "./limits";
@@ -304,10 +305,9 @@ export class Execution {
     const { kind } = data;
     if ((kind === "overrun" || (kind === "throw" && isEndless(data.error))) && this.isExcused(data)) {
       this.isCutShort = true;
-      this.playback?.cutShort();
-      this.record({ kind: "end" });
-      return this.cluster.stop();
+      return this.endEarly();
     }
+    if (kind === "ok" && this.isFairToGiveUp(data)) return this.endEarly();
     const event = this.trace.record(this.cluster.sim.nowUs, data);
     this.violation = this.check(event);
     this.isOver = this.violation !== undefined || kind === "end";
@@ -316,6 +316,20 @@ export class Execution {
     this.countWork(kind === "save" ? data.sizeBytes : kind === "send" ? data.args.length : 0);
     if (this.triggers.length > 0) this.fireTriggers(event.n);
   };
+
+  private endEarly(): void {
+    this.playback?.cutShort();
+    this.record({ kind: "end" });
+    this.cluster.stop();
+  }
+
+  /** The tests of a sharded store keep to the course's outages by themselves. */
+  private isFairToGiveUp(ok: Extract<EventData, { kind: "ok" }>): boolean {
+    const { hasOwnMessages, groups, answersOwedSinceUs, nowUs } = this.cluster;
+    const isExtra = this.auditedAtUs !== undefined || this.isWalkOrList;
+    if (!isExtra || !hasOwnMessages || groups === undefined) return false;
+    return mayGiveUp(this.trace.events, ok, answersOwedSinceUs ?? nowUs);
+  }
 
   /** Returns the violation that ends the run at this event, if any. */
   private check(event: TraceEvent): LawResult | undefined {

@@ -165,11 +165,15 @@ export class ClerkWorkload implements Workload {
   /** Requires these operations to finish. The deadline resets whenever one finishes or `steps` increases. */
   private async demandEnd(open: () => EventOf<"invoke">[], limitMs: number, steps = (): number => 0): Promise<void> {
     const { cluster } = this;
+    const sinceUs = cluster.nowUs;
     for (let before = open(); before.length > 0; before = open()) {
       const taken = steps();
       const hasMoved = (): boolean =>
         before.some((each) => this.operations.hasEnded(each) || !cluster.isUp(each.server)) || steps() > taken;
-      if (await cluster.until(hasMoved, cluster.deadlineMs(limitMs))) continue;
+      cluster.answersOwedSinceUs = sinceUs;
+      const isInTime = await cluster.until(hasMoved, cluster.deadlineMs(limitMs));
+      cluster.answersOwedSinceUs = undefined;
+      if (isInTime) continue;
       const [late] = open();
       const expected = `an answer to ${cluster.name(late.server)}'s ${formatCall(late)} within ${limitMs} ms`;
       const standing = new Demands(cluster).standing(this.servers);

@@ -1,5 +1,5 @@
 /** Steps in which a party that a client waits for is away: a group, one of its servers, or the configuration store. */
-import type { Clerk, Cluster, Message, Selector } from "raftlab/kit";
+import { GO_LABS_OUTAGE_MS, type Clerk, type Cluster, type Message, type Selector } from "raftlab/kit";
 import { keyIn, type Config } from "./config";
 import type { Deployment } from "./deployment";
 import { METHODS, VERBS, type Verb } from "./moves";
@@ -10,15 +10,12 @@ import { STEER_MS, untilArrived } from "./steps";
  */
 const STORE_REQUESTS_MAX = 6;
 
-/** The longest time for which MIT's tests keep a controller waiting for a group. */
-const SHORT_AWAY_MS = 2_000;
-
 /**
  * How long an absence lasts. It outlasts a hundred rounds of retries, or a deadline of 30 s. A program written for
  * MIT's labs may limit its retries, so it gets no more than that course's tests use.
  */
 export function awayMs({ hasOwnMessages }: Pick<Cluster, "hasOwnMessages">): number {
-  return hasOwnMessages ? SHORT_AWAY_MS : 32_000;
+  return hasOwnMessages ? GO_LABS_OUTAGE_MS : 32_000;
 }
 
 /** Returns the group that gets one step of a shard's move to `config`. */
@@ -100,10 +97,10 @@ export async function recoveryWaitsAtEachStep(store: Deployment, shard: number):
 async function groupsAway(store: Deployment, ...groups: string[]): Promise<void> {
   const { cluster } = store.context;
   store.switchOff(...groups);
-  await cluster.sleep(SHORT_AWAY_MS);
-  if (awayMs(cluster) > SHORT_AWAY_MS) {
+  await cluster.sleep(GO_LABS_OUTAGE_MS);
+  if (awayMs(cluster) > GO_LABS_OUTAGE_MS) {
     store.switchOff(...store.names);
-    await cluster.sleep(awayMs(cluster) - SHORT_AWAY_MS);
+    await cluster.sleep(awayMs(cluster) - GO_LABS_OUTAGE_MS);
   }
   await store.switchOn(...store.names);
 }

@@ -1,6 +1,6 @@
 /** Runs a sample of the Go services once. versioned.long.test.ts has the remaining tests. */
 import { HAS_GO } from "../forms.fixture";
-import { controller, importing, replica, rsm } from "./form-files";
+import { controller, importing, replica, rsm, shardClerk } from "./form-files";
 import { outcomeOf } from "./runs.fixture";
 import { WRONG_FORMS } from "./wrong-forms";
 import { extraTest, sampleOf } from "../../../tester/dev/sample.fixture";
@@ -47,6 +47,19 @@ withGo("a controller may give up on a group after 6 s, because MIT's tests keep 
     controller("\t\t\treturn false\n\t\t}\n\t}\n", "\t\t\treturn false\n\t\t}\n\t}\n\treturn false\n"),
   ];
   expect((await outcomeOf(2025, "5b/groups-down/1", patient)).verdict).toBe("pass");
+});
+
+withGo.each([
+  [50, "pass"],
+  [5, "fail"],
+])("a clerk may give up in an audit, but only after a long wait: %i rounds %s", async (rounds, verdict) => {
+  const get = "{\n\t\tvalue, version, err := ck.ownerOf(key).Get(key)\n\t\tif isResult(err)";
+  const limited = [
+    shardClerk("= 50 *", "= 100 *"),
+    shardClerk(`for ${get}`, `for round := 0; ; round++ ${get} || round == ${rounds}`),
+  ];
+  const token = "5b/crashes-in-a-row/1+q1198.1041.stalls.17034-490000";
+  expect((await outcomeOf(2025, token, limited)).verdict).toBe(verdict);
 });
 
 withGo("a put may take 32 ms of its own, because MIT's network adds nothing to that", async () => {

@@ -109,6 +109,8 @@ export function engineOf(cluster: Cluster): ClusterEngine {
  * members are for demands, random faults and the code that drives the run.
  */
 export class ClusterEngine implements Cluster {
+  /** Set while an audit or a walk requires its clients' operations to finish, because all is healthy again. */
+  answersOwedSinceUs: number | undefined;
   readonly sim: RunClock;
   readonly rng: Stream;
   /** @deprecated The old name of `rng`. */
