@@ -21,6 +21,11 @@ export interface GoFileSummary extends SubmittedFile {
    * `request` is the type of a function's first parameter if it has the signature of an RPC handler, and otherwise "".
    */
   functions: { name: string; isVariadic: boolean; request: string }[];
+  /**
+   * The course's declarations that the student has changed (originals.ts). The text has the course's constants and
+   * functions again, but the student's methods.
+   */
+  changed: Mention[];
 }
 
 export function declares(files: readonly GoFileSummary[], name: string): boolean {

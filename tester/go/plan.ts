@@ -1,5 +1,6 @@
 /** Plans the build of a Go submission: its packages in dependency order, with the files that the kit adds. */
 import { posix } from "node:path";
+import type { BuildWarning } from "../engine/realm/program";
 import type { GoService } from "../submission/language-list";
 import type { Problem } from "../submission/compiler/problem";
 import type { SubmittedFile } from "../submission/file-selection";
@@ -12,6 +13,7 @@ import { declaredIn, headerOf } from "./header";
 import { COURSE_PREFIX, raftFile, serviceFiles, storeFile } from "./main-package";
 import { foldersFor, GO_MOD, languageIn } from "./module";
 import { declares, hasCourseFields, type Mention, type GoFileSummary } from "./file-summary";
+import { PERSISTER_READS, restoredWarnings } from "./originals";
 import {
   API_FOLDER,
   GIVEN_FILES,
@@ -58,6 +60,8 @@ export interface GoPlan {
   /** The submission's other files that the build uses: go.mod and the embedded files. */
   data: SubmittedFile[];
   problems: Problem[];
+  /** The changes to the course's files that the build undoes. */
+  warnings: BuildWarning[];
   /** The imports that this Go's standard library lacks, but that a newer one may have. */
   unknown: Use[];
   /** The names in the submitted tester and test files, and the imported packages of the course that are missing. */
@@ -81,8 +85,6 @@ const RULE = "a submission may import only Go's standard library, the course's p
 
 /** Forbidden directives, which could reach into the runtime or the host. */
 const REFUSED = /^\/\/go:(linkname|wasmimport|wasmexport|cgo_)/;
-
-const READS = ["ReadRaftState", "ReadSnapshot", "RaftStateSize", "SnapshotSize"];
 
 /** Whether a file is a persister that can't be connected to the simulated disk. The kit's persister replaces it. */
 function isReplaced(file: GoFileSummary): boolean {
@@ -116,6 +118,7 @@ class Planner {
       sources: [],
       data: goMod ? [goMod] : [],
       problems: [],
+      warnings: [],
       unknown: [],
       testerNames: files.filter(isCourseFile).flatMap(({ text }) => declaredIn(text)),
       skeleton: skeletonOf(files),
@@ -226,8 +229,16 @@ class Planner {
       ...this.courseFiles({ folder, name }),
     ];
     this.plan.sources.push(...own);
+    this.noteRestored(own, files);
     const embedded = this.embeddedIn(folder);
     this.plan.packages.push({ path: `submission/${folder}`, files, isRaft, hasPersister, embedded });
+  }
+
+  /** A changed method is restored only if one of the `planned` files replaces it. */
+  private noteRestored(own: readonly GoFileSummary[], planned: readonly PlannedFile[]): void {
+    const methods = planned.flatMap(({ replaces = [] }) => replaces);
+    const isRestored = ({ text }: Mention): boolean => !text.includes(".") || methods.includes(text);
+    for (const { name, changed } of own) this.plan.warnings.push(...restoredWarnings(name, changed.filter(isRestored)));
   }
 
   /**
@@ -272,7 +283,7 @@ class Planner {
     if (!this.world.holdsToSkeleton || !hasCourseFields(own)) return [];
     // Under another module name, MIT's edition of 2023 may pass for an older one.
     const hasSaves = saves.some((method) => own.declared.includes(`Persister.${method}`));
-    const replaces = [...(hasSaves ? saves : ["Save"]), ...READS].map((method) => `Persister.${method}`);
+    const replaces = [...(hasSaves ? saves : ["Save"]), ...PERSISTER_READS].map((method) => `Persister.${method}`);
     // Other courses mix MIT's editions, so the file itself shows best whether its original copies.
     return [{ ...this.course.persister(into, /\breturn clone\(/.test(own.text)), replaces }];
   }

@@ -186,6 +186,8 @@ const plainLabSchema = z.strictObject({
   /** Set if the instructor entered a total instead. Read it with `isHandGraded`, because older grades lack it. */
   isByHand: z.literal(true).optional(),
   problems: z.array(problemSchema),
+  /** The warnings of the part's build. The grade's own notes repeat them. */
+  notes: z.array(z.string()).optional(),
   tests: z.array(testSchema),
   /** How much of the program's behavior the runs covered. Present only if all tests passed. */
   thoroughness: thoroughnessSchema.optional(),

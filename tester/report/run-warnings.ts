@@ -3,6 +3,7 @@ import { line, listed, paragraph, shown, type Shown } from "../base/text/shown";
 import { warningsIn, type SeenWarning } from "../run/outcome";
 import type { SuiteResult } from "../run/result";
 import { THREAD, untriedLocksIn } from "../engine/trace/stalls";
+import { showProblem } from "../submission/compiler/problem";
 import { REPEATS_RULE } from "./harm-note";
 import { warningsText } from "./problems";
 
@@ -13,9 +14,16 @@ export function warningsOfSuite({ scenarios }: SuiteResult): SeenWarning[] {
   return warningsIn(scenarios.flatMap(({ runs }) => runs));
 }
 
-/** Returns a paragraph with the first warning for each line and each law, or nothing if there are no warnings. */
+/** Returns paragraphs with the build's warnings, and with the runs' first warning for each line and each law. */
 export function runWarnings(suite: SuiteResult, impl: string, width: number): Shown[] {
-  return warningsParagraph(warningsOfSuite(suite), impl, width);
+  return [...buildParagraph(suite, impl, width), ...warningsParagraph(warningsOfSuite(suite), impl, width)];
+}
+
+/** A failure has shown these already. Several programs may share a file, so each warning is listed once. */
+function buildParagraph({ buildWarnings, scenarios }: SuiteResult, impl: string, width: number): Shown[] {
+  if (buildWarnings === undefined || scenarios.some(({ verdict }) => verdict === "fail")) return [];
+  const distinct = new Map(buildWarnings.map((each) => [showProblem(each), each]));
+  return [warningsText([...distinct.values()], impl, width)];
 }
 
 export function warningsParagraph(warnings: readonly SeenWarning[], impl: string, width: number): Shown[] {

@@ -76,6 +76,8 @@ export interface SuiteResult {
   submissionHash?: string | undefined;
   /** Problems that prevented testing, such as type errors or missing files. `scenarios` is then empty. */
   problems: Problem[];
+  /** The warnings of the programs' builds, if there are any. */
+  buildWarnings?: Problem[];
   scenarios: ScenarioResult[];
   /** The branch coverage of each role, if requested. */
   coverage?: Coverage[];

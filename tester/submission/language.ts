@@ -85,7 +85,7 @@ interface Building {
   build(files: readonly SubmittedFile[], order: BuildRequest, runner: ToolRunner): Promise<Compiled>;
   /** Returns why a program that builds still can't be graded with these tests, or undefined if it can. */
   gapIn(program: Program, tests: readonly TestNeeds[]): string | undefined;
-  /** Returns all language-specific data of a program that can affect a run. */
+  /** Returns all language-specific data of a program that can affect a run or its grade. */
   identityOf(program: Program): unknown;
   /** The files of the language's control program, which checks that a machine can grade. Keyed by name. */
   control: Readonly<Record<string, string>>;

@@ -84,8 +84,16 @@ export interface Program extends Code {
   leniencies?: readonly Leniency[] | undefined;
   /** The laws that the program's own course doesn't check. */
   unchecked?: UncheckedLaws | undefined;
+  /** What the build has to tell the student. A program in TypeScript gets its warnings from the type check. */
+  warnings?: readonly BuildWarning[] | undefined;
   /** True if the program is the target of a student's bug hunt. */
   isHunt?: true | undefined;
+}
+
+export interface BuildWarning {
+  file: string;
+  line: number;
+  text: string;
 }
 
 /**

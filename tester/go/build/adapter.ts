@@ -13,10 +13,11 @@ import type { SubmittedFile } from "../../submission/file-selection";
 import { courseNamesIn, MISSING_NAMES } from "../course-names";
 import { headerOf } from "../header";
 import type { GoFileSummary } from "../file-summary";
+import { originalOf } from "../originals";
 import { isCourseFile } from "../packages";
 import type { GoPlan } from "../plan";
 import { runTool, type BuildSite } from "./site";
-import { builtAdapter } from "./toolchain";
+import { builtAdapter, kitFile } from "./toolchain";
 
 interface AdapterLine {
   file: string;
@@ -37,6 +38,11 @@ export interface Rewritten {
   unknown: (AdapterLine & { name: string; known: string[] })[];
 }
 
+function originalTextOf(file: SubmittedFile): { text: string; names: readonly string[] } | undefined {
+  const original = isSubstitute(file.text) ? undefined : originalOf(file);
+  return original && { text: kitFile(original.path), names: original.names };
+}
+
 export async function summarizeFiles(files: readonly SubmittedFile[], site: BuildSite): Promise<GoFileSummary[]> {
   const sources = files
     .filter(({ name }) => name.endsWith(".go"))
@@ -44,6 +50,7 @@ export async function summarizeFiles(files: readonly SubmittedFile[], site: Buil
       name: file.name,
       text: file.text.replace(/^\ufeff/, ""),
       course: isCourseFile(file) ? courseNamesIn(headerOf(file.text).package) : undefined,
+      original: originalTextOf(file),
     }));
   const summaries = await ask<GoFileSummary[]>("summarize", sources, site);
   // A file that is reduced to its additions loses its comments, but must stay secret if it is a substitute.

@@ -6,7 +6,6 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { inScratchFolder } from "../../base/platform/scratch-folder";
 import { KitGap, MachineFault } from "../../base/fault";
-import { kitRoot } from "../../base/kit-root";
 import { withClockNotes } from "../realm/clock-notes";
 import { withDirectJumps } from "../realm/direct-jumps";
 import type { GoProgram } from "../realm/program";
@@ -30,7 +29,7 @@ import { errorsIn, gapAmong, plainText, problemsAmong, type FailedBuild } from "
 import { keepModule, keptModule } from "./kept-modules";
 import { mayBecomeStandard, mayBeNewer, newerSyntaxIn, notInThisGo, unknownSyntaxIn } from "./newer-names";
 import { OverLimit, runTool, type BuildSite } from "./site";
-import { compiledPackages, GO_INSIDE, isOnLinux, isStandard, toolchain, type Toolchain } from "./toolchain";
+import { compiledPackages, isOnLinux, isStandard, kitFile, toolchain, type Toolchain } from "./toolchain";
 
 /** A module needs no source map, because Go's runtime tracks line numbers itself. */
 const NO_MAP = '{"version":3,"sources":[],"names":[],"mappings":""}';
@@ -114,7 +113,8 @@ async function buildPlan(
   const packages = await compiledPackages(go, plan.standard);
   const rewritten = await rewrite(plan, packages, "full", site);
   const module = await moduleOf(plan, rewritten, packages, site);
-  if (Array.isArray(module)) return { ok: false, problems: module };
+  // The student's code may need a change that the build has undone.
+  if (Array.isArray(module)) return { ok: false, problems: [...module, ...plan.warnings] };
   const noted = isInstrumented ? await rewrite(plan, packages, "instrumented", site) : undefined;
   const instrumented = noted && (await moduleOf(plan, noted, packages, site));
   if (Array.isArray(instrumented)) return { ok: false, problems: instrumented };
@@ -139,6 +139,7 @@ async function buildPlan(
     ...leniencyOf(plan, listsUnchecked),
     ...code,
     ...identityOf(plan),
+    warnings: plan.warnings,
   };
   return { ok: true, program };
 }
@@ -174,7 +175,6 @@ function quotedLoops({ loops }: Rewritten, files: readonly GoFileSummary[]): Rec
 }
 
 function worldOf(go: Toolchain, { holdsToSkeleton }: BuildRequest): GoWorld {
-  const kitFile = (path: string): string => readFileSync(join(kitRoot(), GO_INSIDE, path), "utf8");
   return {
     kitFile,
     holdsToSkeleton,

@@ -164,3 +164,8 @@ async function buildAdapter(chain: Toolchain): Promise<string> {
   else renameSync(draft, program);
   return program;
 }
+
+/** Returns the text of a file in the kit's own module. */
+export function kitFile(path: string): string {
+  return readFileSync(join(kitRoot(), GO_INSIDE, path), "utf8");
+}

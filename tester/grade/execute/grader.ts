@@ -112,7 +112,8 @@ class GradingState {
       this.earned.set(lab.lab, shareOfPrerequisite(result, lab));
       if (result.status === "fault") this.faults.set(lab.lab, result);
     }
-    return { submission, submissionHash, folder, notes, labs };
+    const ofBuilds = new Set(labs.flatMap((lab) => lab.notes ?? []));
+    return { submission, submissionHash, folder, notes: [...notes, ...ofBuilds], labs };
   }
 
   private async lab(lab: LabPlan): Promise<LabGrade | undefined> {

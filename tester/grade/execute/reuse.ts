@@ -68,7 +68,8 @@ export function reuseFor(
 /** Replaces stored test results with the results of the tests that were just rerun. */
 export function withRest(lab: LabPlan, kept: KeptUnit, { result, program }: KeptUnit): KeptUnit {
   if (result.status !== "graded") return { result: faultGrade(lab, result.because!) };
-  return { result: gradeSoFar(lab, [...kept.result.tests, ...result.tests]), program: program && kept.program };
+  const whole = gradeSoFar(lab, [...kept.result.tests, ...result.tests]);
+  return { result: { ...whole, ...(result.notes && { notes: result.notes }) }, program: program && kept.program };
 }
 
 /** Returns a plan with only the runs that the result's messages describe. */

@@ -87,7 +87,7 @@ export async function runUnit(
       attempts--;
       continue;
     }
-    const result = unlessInDoubt(await labGrade(suite, lab, repetition), lab, gated);
+    const result = withBuildNotes(unlessInDoubt(await labGrade(suite, lab, repetition), lab, gated), gated);
     const controlReason =
       controlReasonForTests(suite.scenarios) ?? (repetition.otherwise.size > 0 ? "other" : undefined);
     const logsLines = runs.find((run) => run.verdict === "pass" && run.logsLines)?.logsLines;
@@ -151,6 +151,11 @@ async function labGrade(suite: SuiteResult, plan: LabPlan, repetition: Repetitio
   const grade = gradeSoFar(plan, tests);
   const hasPassed = grade.tests.every(({ verdict, note }) => verdict === "pass" && note === undefined);
   return hasPassed ? { ...grade, thoroughness: thoroughnessOfTests(suite.scenarios) } : grade;
+}
+
+function withBuildNotes(grade: LabGrade, { warnings = [] }: Program): LabGrade {
+  const notes = warnings.map(({ file, line, text }) => `${file}:${line}: ${text}`);
+  return notes.length === 0 ? grade : { ...grade, notes };
 }
 
 /** Withholds a service's grade if the kit may have caused a failure that costs points. A replica alone needs no ids. */

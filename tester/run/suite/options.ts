@@ -111,7 +111,7 @@ export interface SuiteJob extends SuiteOptions, Pick<TypecheckOptions, "checker"
 export interface SuiteListener {
   /** Called once, before any result, if the code has errors. In that case, no scenario results count. */
   problems?(problems: Problem[]): void;
-  /** Called before any result, if the type check finds likely mistakes. */
+  /** Called before any result, if the build or the type check finds likely mistakes. */
   warnings?(warnings: Problem[]): void;
   /** Called before any result, if kept runs were played. */
   kept?(results: KeptResults, program: Program): void;

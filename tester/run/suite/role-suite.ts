@@ -58,6 +58,7 @@ export class RoleSuite {
   /** A run that is no longer needed may end after the suite, and must not draw a progress bar below the report. */
   private isOver = false;
   hash: string | undefined;
+  buildWarnings: readonly Problem[] = [];
 
   constructor(
     private readonly role: Role,
@@ -119,6 +120,7 @@ export class RoleSuite {
     if (!compiled.ok) return preferTscErrors(compiled, typecheck);
     const { program } = compiled;
     this.hash = program.hash;
+    this.buildWarnings = program.warnings ?? [];
     if (signal?.aborted) return [];
     const started = this.start({
       program,
@@ -146,7 +148,7 @@ export class RoleSuite {
     kept: KeptResults | undefined,
     program: Program,
   ): Promise<void> {
-    const warnings = (await typecheck?.warnings()) ?? [];
+    const warnings = [...(program.warnings ?? []), ...((await typecheck?.warnings()) ?? [])];
     if (warnings.length > 0) this.listener.warnings?.(warnings);
     if (kept !== undefined && !this.options.signal?.aborted) this.listener.kept?.(kept, program);
   }

@@ -65,6 +65,7 @@ async function runGroup(
   } finally {
     suite.submissionHash ??= part.hash;
     suite.scenarios.push(...part.results);
+    if (part.buildWarnings.length > 0) (suite.buildWarnings ??= []).push(...part.buildWarnings);
     if (part.hasTakenLong) suite.hasTakenLong = true;
     if (part.coverage !== undefined && part.results.length > 0) (suite.coverage ??= []).push(part.coverage);
   }

@@ -46,7 +46,9 @@ async function checkProgram(folder: string, { role, protocol }: CheckedLabPart):
   const compiled = await compileIn({ kind: "none" }, folder, role, { protocol }).catch(gapAsProblem);
   if (!compiled.ok) return { problems: compiled.problems, warnings: [] };
   const typecheck = new Typecheck(folder, role, { kind: "none" }, { protocol });
-  return { problems: await typecheck.problems, warnings: await typecheck.warnings(), program: compiled.program };
+  const { program } = compiled;
+  const problems = await typecheck.problems;
+  return { problems, warnings: [...(program.warnings ?? []), ...(await typecheck.warnings())], program };
 }
 
 /** Checks each program in a scratch folder that holds only the accepted files. */

@@ -2,7 +2,6 @@ package rewrite
 
 import (
 	"go/ast"
-	"go/types"
 	"slices"
 	"strconv"
 	"strings"
@@ -84,15 +83,11 @@ func (pkg *Package) replaceMethods(original *File) {
 	original.keepOnly(func(name string) bool { return replaced[name] || strings.Contains(name, "raftlab") })
 }
 
-// signatures returns the types of each function's parameters and results.
+// signatures returns the signature of each function, by name.
 func (f *File) signatures() map[string]string {
 	found := map[string]string{}
 	for function := range syntax.All[*ast.FuncDecl](f.tree) {
-		text := ""
-		for field := range syntax.All[*ast.Field](function.Type) {
-			text += strings.Repeat(types.ExprString(field.Type)+" ", max(1, len(field.Names)))
-		}
-		found[syntax.FunctionName(function)] = text
+		found[syntax.FunctionName(function)] = syntax.Signature(function)
 	}
 	return found
 }

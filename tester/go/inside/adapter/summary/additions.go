@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"go/ast"
 	"maps"
-	"path"
 	"slices"
 	"strings"
 
@@ -98,11 +97,7 @@ func importsFor(decls []ast.Decl, tree *ast.File) (text string) {
 		}
 	}
 	for _, spec := range tree.Imports {
-		alias := path.Base(syntax.Path(spec))
-		if spec.Name != nil {
-			alias = spec.Name.Name
-		}
-		if qualifiers[alias] {
+		if alias := localName(spec); qualifiers[alias] {
 			text += fmt.Sprintf("import %s %s;", alias, spec.Path.Value)
 		}
 	}

@@ -15,6 +15,8 @@ type Source struct {
 	Name, Text string
 	// Set if the file is part of the course's tester, or a test file.
 	Course *CourseNames
+	// Set if the course hands out this file, and the tests rely on parts of it.
+	Original *Original
 }
 
 // Summary describes one file.
@@ -27,9 +29,10 @@ type Summary struct {
 	Declared   []string   `json:"declared"`
 	Fields     []string   `json:"fields"`
 	Functions  []Function `json:"functions"`
+	Changed    []Mention  `json:"changed"`
 }
 
-// Mention is an import path or a directive, with its line.
+// Mention is an import path, a directive or a name, with its line.
 type Mention struct {
 	Text string `json:"text"`
 	Line int    `json:"line"`
@@ -45,7 +48,10 @@ type Function struct {
 // Files summarizes each file. It reduces a file of the course's tester to the student's additions, or omits it if there are none.
 func Files(sources []Source) []Summary {
 	trees, own, testers := map[string]*ast.File{}, map[string][]*ast.File{}, map[string][]*ast.File{}
-	for _, source := range sources {
+	changed := map[string][]Mention{}
+	for i := range sources {
+		source := &sources[i]
+		source.Text, changed[source.Name] = restore(*source)
 		trees[source.Name], _ = syntax.Parse(source.Name, source.Text)
 		if folder := path.Dir(source.Name); source.Course == nil {
 			own[folder] = append(own[folder], trees[source.Name])
@@ -64,6 +70,7 @@ func Files(sources []Source) []Summary {
 		}
 		summaries = append(summaries, Summary{
 			source.Name, source.Text, tree.Name.Name, imports(tree), directives(tree), declared(tree), fields(tree), functions(tree),
+			changed[source.Name],
 		})
 	}
 	return summaries

@@ -5,8 +5,10 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"go/types"
 	"iter"
 	"strconv"
+	"strings"
 )
 
 // Positions holds the positions of all parsed files.
@@ -71,6 +73,14 @@ func namesInGroup(decl ast.Decl) (names []*ast.Ident) {
 		}
 	}
 	return names
+}
+
+// Signature returns the types of a function's parameters and results.
+func Signature(function *ast.FuncDecl) (text string) {
+	for field := range All[*ast.Field](function.Type) {
+		text += strings.Repeat(types.ExprString(field.Type)+" ", max(1, len(field.Names)))
+	}
+	return text
 }
 
 // FunctionName returns a name such as clone, or Persister.Save for a method.
