@@ -63,13 +63,17 @@ async function runGroup(
   try {
     suite.problems = await part.run();
   } finally {
-    suite.submissionHash ??= part.hash;
-    suite.scenarios.push(...part.results);
-    if (part.buildWarnings.length > 0) (suite.buildWarnings ??= []).push(...part.buildWarnings);
-    if (part.hasTakenLong) suite.hasTakenLong = true;
-    if (part.coverage !== undefined && part.results.length > 0) (suite.coverage ??= []).push(part.coverage);
+    addResults(suite, part);
   }
   if (suite.problems.length > 0) listener.problems?.(suite.problems);
+}
+
+function addResults(suite: SuiteResult, part: RoleSuite): void {
+  suite.submissionHash ??= part.hash;
+  suite.scenarios.push(...part.results);
+  if (part.buildWarnings.length > 0) (suite.buildWarnings ??= []).push(...part.buildWarnings);
+  if (part.hasTakenLong) suite.hasTakenLong = true;
+  if (part.coverage !== undefined && part.results.length > 0) (suite.coverage ??= []).push(part.coverage);
 }
 
 /** Describes a kit or machine error. Known errors get a short message, and others get their stack trace. */
