@@ -59,10 +59,10 @@ const CHANGES: readonly GoChange[] = [
 ];
 
 const NAMED = [
-  /shardcfg\.go:\d+\S*\s+warning:\s+NShards came/,
-  /shardcfg\.go:\d+\S*\s+warning:\s+Key2Shard came/,
-  /rpc\.go:\d+\S*\s+warning:\s+OK came/,
-  /persister\.go:\d+\S*\s+warning:\s+Persister\.RaftStateSize\s+came/,
+  /shardcfg\.go:[\d:\s-]+warning:\s+NShards\s+came/,
+  /shardcfg\.go:[\d:\s-]+warning:\s+Key2Shard\s+came/,
+  /rpc\.go:[\d:\s-]+warning:\s+OK\s+came/,
+  /persister\.go:[\d:\s-]+warning:\s+Persister\.RaftStateSize\s+came/,
 ];
 
 withGo.each([
