@@ -51,7 +51,7 @@ export function shortHash(hash: string): string {
 export type UploadPath = string | ReadonlyMap<string, string>;
 
 export interface Submission extends FileSelection {
-  /** The one of the notes that states only the obvious, if any. */
+  /** A note that only says where the files usually are. It is also in `notes`. */
   routineNote?: string | undefined;
   /** The folder that holds the files. Absent for an archive, and if a name on disk differs. */
   folder?: string | undefined;

@@ -10,7 +10,7 @@ import { versionDifference } from "../../submission/course-version";
 import type { Candidate } from "../candidate/candidate";
 import { type Listener, tellList, tellLines } from "../listener";
 
-function listOf(labs: readonly string[]): string {
+function upperCaseList(labs: readonly string[]): string {
   return labs.join(", ").toUpperCase();
 }
 
@@ -23,8 +23,8 @@ export function noteEditions(candidates: readonly Candidate[], labs: readonly st
     const edition = language.editionOf(files);
     const left = labs.filter((lab) => !isInEdition(edition, lab));
     const taken = labs.filter((lab) => !left.includes(lab));
-    const takes = `raftlab can grade ${listOf(taken) || "none of these lab parts"}.`;
-    const note = `in ${language.name} (${edition.title}): ${takes}${left.length === 0 ? "" : ` No grade for ${listOf(left)}.`}`;
+    const takes = `raftlab can grade ${upperCaseList(taken) || "none of these lab parts"}.`;
+    const note = `in ${language.name} (${edition.title}): ${takes}${left.length === 0 ? "" : ` No grade for ${upperCaseList(left)}.`}`;
     return { name, note };
   });
   const groups = [...groupBy(notes, ({ note }) => note)].sort(([a], [b]) => (a < b ? -1 : 1));

@@ -139,7 +139,7 @@ function mergeShards(folders: readonly string[], { allowMissing = false }: Merge
       `There are no grades for ${names}. Merge all shards of the class, or add --allow-missing to continue without them.`,
     );
   tellList(listener.note, "No grades for", names);
-  if (found.provenance === undefined) warnOfOlder(namesOf(ungradedIn(folders, found.grades)), listener);
+  if (found.provenance === undefined) warnOfOlder(namesOf(copiesWithoutGrade(folders, found.grades)), listener);
   return found;
 }
 
@@ -200,7 +200,7 @@ function gatherOlderTimeline(shard: string, { submission, file, reader }: Wanted
  * Returns the folder names of the submissions without a grade. This works because each shard has a copy of every
  * submission.
  */
-function ungradedIn(shards: readonly string[], grades: readonly Grade[]): string[] {
+function copiesWithoutGrade(shards: readonly string[], grades: readonly Grade[]): string[] {
   const graded = new Set(grades.flatMap(({ submission }) => [folderName(submission), olderFolderName(submission)]));
   const kept = new Set(shards.flatMap((shard) => namesIn(join(shard, "submissions"))));
   return [...kept].filter((name) => !graded.has(name)).sort();

@@ -23,7 +23,7 @@ import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
 import { waysToDiffer } from "../provenance";
 import { pageFolder } from "../pages/markup";
 import { withoutNames, reportFiles } from "../pages/reports";
-import { type GradesFile, testsOf, type Grade, ungradedIn } from "../result";
+import { type GradesFile, testsOf, type Grade } from "../result";
 import { otherTimelines, removeOtherTimelines, TIMELINES, type WantedTimeline } from "../pages/timelines";
 import { type Caution, type Listener, tellList, tellSummary, noteOlderDefaults, warning } from "../listener";
 import { type Choices, namesWith } from "../options";
@@ -32,7 +32,7 @@ import { someNames } from "../intake/handed-in";
 import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
 import type { Gradebook } from "../roster/gradebook-rows";
 import { fullLabelsOf } from "../roster/match/match";
-import { listOf } from "../roster/table/table";
+import { quotedList } from "../roster/table/table";
 import { withGradesPublished } from "../students/published";
 import { gradedPartsOf, partsIn, partsInWords } from "../folder/one-assignment";
 import { todayIn } from "../time/zone";
@@ -166,7 +166,7 @@ export class Publication {
     const skips = isForMoodle && this.changedCells.length > 0 ? [MOODLE_SKIPS] : [];
     for (const note of [...notes, ...skips]) warning(this.listener).result(`gradebook: ${note}`);
     if (columns.length > 1)
-      this.listener.result(`gradebook: Each of ${listOf(columns)} gets the lab part that it names.`);
+      this.listener.result(`gradebook: Each of ${quotedList(columns)} gets the lab part that it names.`);
     const file = join(out, GRADEBOOK_FILE);
     this.listener.result(
       `gradebook: ${this.gradebook.filled} of ${counted(this.graded.grades.length, "grade")} filled in: ${file}`,
@@ -266,8 +266,7 @@ function published(
   before: GradesFile | undefined,
 ): { graded: GradesFile; gradebook: FilledGradebook | undefined } {
   const { grades, provenance } = file;
-  const history = { before: before?.grades, isPartial: ungradedIn(file).length > 0 };
-  const students = file.students && withGradesPublished(file.students, grades, history);
+  const students = file.students && withGradesPublished(file, before?.grades);
   const asked = { ...options, parts: gradedPartsOf(file), chargesLateness: (provenance?.late?.percentADay ?? 0) > 0 };
   const gradebook = book && fillGradebook(book, { grades, students: students ?? [] }, asked);
   return { graded: { ...file, students: gradebook?.students ?? students }, gradebook };
@@ -278,7 +277,7 @@ function changesIn({ columns, changes }: FilledGradebook, before: GradesFile | u
   const old = new Set(before?.students?.flatMap(({ published }) => Object.keys(published?.cells ?? {})));
   if (old.size === 0 || columns.some((name) => old.has(name))) return changes;
   return [
-    `The column was ${listOf([...old])}, and is now ${listOf(columns)}. Check that it is the right one.`,
+    `The column was ${quotedList([...old])}, and is now ${quotedList(columns)}. Check that it is the right one.`,
     ...changes,
   ];
 }

@@ -3,7 +3,7 @@ import type { Absent, Grade, GradesFile, LabGrade } from "../result";
 import { absenteeName } from "../student";
 import { applyAdjustments, areSame, type Adjustments } from "./adjustments-file";
 import { labelOfRow } from "../students/table";
-import { listOf } from "../roster/table/table";
+import { quotedList } from "../roster/table/table";
 import { UsageError } from "../../base/usage-error";
 
 /** Returns the class with these adjustments instead of its old ones. @throws UsageError */
@@ -30,7 +30,7 @@ function checkCopies({ students = [] }: GradesFile, adjustments: Adjustments): v
       if (matchedBy !== "teammate" || copies.every((copy) => areSame(adjustments.get(copy), adjustments.get(name))))
         continue;
       throw new UsageError(
-        `${listOf([name, ...copies].sort())} have the same files, and each could count for ${labelOfRow(row)}: give them the same adjustments, or keep only one.`,
+        `${quotedList([name, ...copies].sort())} have the same files, and each could count for ${labelOfRow(row)}: give them the same adjustments, or keep only one.`,
       );
     }
 }

@@ -2,7 +2,7 @@
 import type { Grade } from "../result";
 import { keyOf } from "../roster/table/columns";
 import { inQuotes, lettersOf, RowError, TableError, type Row } from "../roster/table/sheet";
-import { listOf, Table, type Column, type TableSource } from "../roster/table/table";
+import { quotedList, Table, type Column, type TableSource } from "../roster/table/table";
 import type { ClassList, NameKind, NameLookup } from "./class-list";
 import { adjustmentInWords, type Adjustment } from "../../score/corrections";
 
@@ -51,7 +51,7 @@ export class AdjustmentsTable {
   private requireColumns(columns: Column[], name: string): Column[] {
     if (columns.length > 0) return columns;
     throw new TableError(
-      `it has no column ${name}; its columns are ${listOf(this.table.columns.map((column) => column.name))}`,
+      `it has no column ${name}; its columns are ${quotedList(this.table.columns.map((column) => column.name))}`,
     );
   }
 
@@ -92,12 +92,17 @@ export class AdjustmentsTable {
             .replace(/^lab ?/, "");
     if (column === undefined || lab === "" || parts === undefined) return lab;
     if (!parts.some((part) => part === lab || part.replace(/(?<=\d)[a-z]$/, "") === lab))
-      throw table.errorAt(row, column, `is not a graded lab part: write one of ${listOf(parts)}, or remove the row`);
+      throw table.errorAt(
+        row,
+        column,
+        `is not a graded lab part: write one of ${quotedList(parts)}, or remove the row`,
+      );
     // A name that covers all graded parts means the whole grade.
     if (parts.every((part) => part.startsWith(lab))) return kind === "add" && parts.includes(lab) ? lab : "";
     if (kind === "total")
       throw table.errorAt(row, column, `names a lab part, but a "total" sets the whole grade: use the "add" column`);
-    if (!parts.includes(lab)) throw table.errorAt(row, column, `is not one lab part: write one of ${listOf(parts)}`);
+    if (!parts.includes(lab))
+      throw table.errorAt(row, column, `is not one lab part: write one of ${quotedList(parts)}`);
     return lab;
   }
 
@@ -129,9 +134,9 @@ export class AdjustmentsTable {
       throw refused("starts with #, but this table can't have comments: remove the row, or the #");
     if ("objection" in meant) throw refused(meant.objection);
     const names = meant.entries.map(({ submission }) => submission);
-    if (names.length > 1) throw refused(`has several submissions: name one of ${listOf(names)}`);
+    if (names.length > 1) throw refused(`has several submissions: name one of ${quotedList(names)}`);
     if (meant.isByStudent && meant.entries[0].students.length > 1)
-      throw refused(`is on a team, which shares one grade: name the team's submission, ${listOf(names)}`);
+      throw refused(`is on a team, which shares one grade: name the team's submission, ${quotedList(names)}`);
     return names[0];
   }
 

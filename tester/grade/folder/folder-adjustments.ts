@@ -10,7 +10,7 @@ import { UsageError } from "../../base/usage-error";
 import { type Listener, noListener, tellList, tellSummary, warning } from "../listener";
 import { hasTotal, type Grade } from "../result";
 import { NO_SUBMISSION, studentKey } from "../student";
-import { listOf, Table } from "../roster/table/table";
+import { quotedList, Table } from "../roster/table/table";
 import { areSame, type Adjustments, adjustmentsOf, ADJUSTMENTS_FILES, AdjustmentsTable } from "./adjustments-file";
 import type { RememberedOptions } from "./memory-file";
 import type { ClassList } from "./class-list";
@@ -55,7 +55,7 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
   tellList(
     warning(listener).note,
     `These tables in ${folder} change no grade, because they are not adjustments.csv, the --roster or the --gradebook`,
-    listOf(others),
+    quotedList(others),
   );
   return name && join(folder, name);
 }
@@ -132,9 +132,9 @@ export function adjustmentsIn(
   if (fromShards === undefined) check.checkAdjustments(carried, "add --forget adjustments");
   const replaced = old.filter(([name, each]) => own.has(name) && !areSame(own.get(name), each)).map(([name]) => name);
   if (carried.size > 0)
-    listener.note(`Adjustments are carried over from another folder for ${listOf([...carried.keys()])}.`);
+    listener.note(`Adjustments are carried over from another folder for ${quotedList([...carried.keys()])}.`);
   if (replaced.length > 0)
-    warning(listener).note(`The table replaces another folder's adjustments for ${listOf(replaced)}.`);
+    warning(listener).note(`The table replaces another folder's adjustments for ${quotedList(replaced)}.`);
   return { adjustments: new Map([...carried, ...own]), memory: { ...memory, carried } };
 }
 
@@ -168,7 +168,8 @@ function followingStudents(
 export function tellUnusedAdjustments(adjustments: Adjustments, grades: readonly Grade[], listener: Listener): void {
   const byName = indexBy(grades, "submission");
   for (const [reason, names] of groupBy([...adjustments.keys()], (name) => whyUnused(name, byName.get(name))))
-    if (reason !== undefined) listener.result(`These adjustments have no effect, because ${reason}: ${listOf(names)}.`);
+    if (reason !== undefined)
+      listener.result(`These adjustments have no effect, because ${reason}: ${quotedList(names)}.`);
 }
 
 function whyUnused(name: string, grade: Grade | undefined): string | undefined {
@@ -194,7 +195,7 @@ export function adjustmentsOfShards(shards: readonly Shard[], list: ClassList, l
     tellList(
       warning(listener).note,
       `These adjustments in ${shard.folder} have no effect, because another shard's replace them`,
-      listOf(lost),
+      quotedList(lost),
     );
   }
   return all;

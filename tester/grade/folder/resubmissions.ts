@@ -5,7 +5,7 @@ import { pairGrades } from "../comparison";
 import { isHandGraded } from "../hand-graded";
 import { type Listener, tellList } from "../listener";
 import { hasTotal, whyOpen, type Grade, type GradesFile } from "../result";
-import { listOf } from "../roster/table/table";
+import { quotedList } from "../roster/table/table";
 import { sheetOf } from "../sheet";
 
 type Graded = Pick<GradesFile, "grades" | "ledger">;
@@ -66,7 +66,7 @@ export function tellOutdated(grades: readonly Grade[], before: Graded | undefine
       was.times.submitted === is?.times?.submitted &&
       was.submissionHash !== is.submissionHash,
   );
-  const names = listOf(untimely.map(({ submission }) => submission));
+  const names = quotedList(untimely.map(({ submission }) => submission));
   tellList(
     listener.result,
     'These submissions have new files but their old "submitted" time, so check if they are late',

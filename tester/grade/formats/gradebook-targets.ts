@@ -3,7 +3,7 @@ import { labNames } from "../../course/registry";
 import { assignmentIn, keyOf } from "../roster/table/columns";
 import { LabNames } from "../roster/table/lab-columns";
 import { inQuotes, TableError } from "../roster/table/sheet";
-import { listOf, type Column, type Table } from "../roster/table/table";
+import { quotedList, type Column, type Table } from "../roster/table/table";
 import type { Gradebook } from "../roster/gradebook-rows";
 import type { Grade } from "../result";
 import { sheetOf, type GradeSheet } from "../sheet";
@@ -28,7 +28,7 @@ function labsInWords(parts: readonly string[]): string {
 }
 
 function namesOf(columns: readonly Column[]): string {
-  return listOf(columns.map(({ name }) => name).filter(Boolean));
+  return quotedList(columns.map(({ name }) => name).filter(Boolean));
 }
 
 /** Canvas has a column for each assignment. Moodle's worksheet has a single grade column. */

@@ -10,7 +10,7 @@ import { mayBeOne } from "../roster/match/spellings";
 import { IDENTITY } from "../roster/table/columns";
 import { csvText } from "../roster/table/csv";
 import { inQuotes, type Row } from "../roster/table/sheet";
-import { listOf, type Column } from "../roster/table/table";
+import { quotedList, type Column } from "../roster/table/table";
 import { sheetOf } from "../sheet";
 import type { OlderRecords } from "../students/convert";
 import { signatureOf } from "../students/join";
@@ -143,7 +143,7 @@ function decisionsFor(
 /** Returns why no grade counts for a student, as a clause that follows the name, or undefined if one does. */
 function whyNoGrade({ submissions, isWaiting }: StudentRow, grade: Grade | undefined): string | undefined {
   const count = submissions.length === 2 ? "two" : submissions.length;
-  if (submissions.length > 1) return `has ${count} submissions, ${listOf(submissions.map(({ name }) => name))}`;
+  if (submissions.length > 1) return `has ${count} submissions, ${quotedList(submissions.map(({ name }) => name))}`;
   if (isWaiting) return "may have made a submission that you haven't matched";
   if (grade === undefined) return "has no submission";
   return sheetOf(grade).certainty === "final" ? undefined : `has ${noGradeWords(grade)}`;
@@ -223,7 +223,7 @@ function adjustmentNotes({ entry, grade }: Decision, all: readonly Cells[]): str
 
 function outdatedNotes(decisions: readonly Decision[]): string[] {
   if (decisions.length === 0) return [];
-  const names = listOf(decisions.map(({ entry }) => labelOf(entry.person)));
+  const names = quotedList(decisions.map(({ entry }) => labelOf(entry.person)));
   return [
     `Moodle will skip ${names}, because it can't read the translated date of their last grade. When you upload the file, allow it to update records that were modified more recently.`,
   ];
@@ -241,7 +241,7 @@ function strayNotes({ grades, students }: GradedClass): string[] {
     ...(missing.length === 0
       ? []
       : [
-          `${counted(missing.length, "student has", "students have")} no row: ${listOf(missing.map(labelOfRow))}. ${advice}`,
+          `${counted(missing.length, "student has", "students have")} no row: ${quotedList(missing.map(labelOfRow))}. ${advice}`,
         ]),
   ];
 }

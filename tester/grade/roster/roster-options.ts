@@ -67,7 +67,7 @@ export function tellDeadline(rules: Choices, grades: readonly Grade[], listener:
 
 const NAMES_SHOWN = 10;
 
-function listOf(names: readonly string[]): string {
+function semicolonList(names: readonly string[]): string {
   return few(names, NAMES_SHOWN).join("; ");
 }
 
@@ -78,23 +78,35 @@ export function tellRoster(attributed: Attributed, listener: Listener): void {
   const isSuggested = (student: Student): boolean => suggested.has(studentKey(student));
   const absent = attributed.absent?.filter((student) => !isSuggested(student)) ?? [];
   const waiting = attributed.absent?.filter(isSuggested) ?? [];
-  tellList(listener.result, `${counted(absent.length, "student")} submitted nothing`, listOf(absent.map(labelOf)));
+  tellList(
+    listener.result,
+    `${counted(absent.length, "student")} submitted nothing`,
+    semicolonList(absent.map(labelOf)),
+  );
   const warner = warning(listener);
   tellList(
     warner.result,
     "These students have no submission unless you confirm a match below",
-    listOf(waiting.map(labelOf)),
+    semicolonList(waiting.map(labelOf)),
   );
-  tellList(listener.result, "These submissions match no student", listOf(strangers.map(showName)));
+  tellList(listener.result, "These submissions match no student", semicolonList(strangers.map(showName)));
   if (strangers.some((name) => !undecided.has(name)))
     listener.result("To give one to a student, add --match SUBMISSION=LOGIN.");
-  tellList(warner.result, "These students have a submission, but aren't on the roster", listOf(offRoster.map(labelOf)));
+  tellList(
+    warner.result,
+    "These students have a submission, but aren't on the roster",
+    semicolonList(offRoster.map(labelOf)),
+  );
   for (const each of guesses) warner.result(each);
-  tellList(listener.result, "These submissions also count for their authors' teammates", listOf(shared.map(showName)));
+  tellList(
+    listener.result,
+    "These submissions also count for their authors' teammates",
+    semicolonList(shared.map(showName)),
+  );
   tellList(
     warner.result,
     "Teammates submitted the same files, and each copy has its own time and adjustments",
-    listOf(copies.map(showName)),
+    semicolonList(copies.map(showName)),
   );
   tellDoubles(attributed, warner);
   tellTimes(attributed, warner);
@@ -105,7 +117,9 @@ function tellDoubles({ doubles }: Attributed, listener: Listener): void {
   for (const { student, submissions, isByTeam } of doubles) {
     const who = isByTeam ? `The team of ${labelOf(student)}` : labelOf(student);
     const many = submissions.length === 2 ? "two" : submissions.length;
-    listener.result(`${who} has ${many} submissions, so there is no grade: ${listOf(submissions.map(showName))}.`);
+    listener.result(
+      `${who} has ${many} submissions, so there is no grade: ${semicolonList(submissions.map(showName))}.`,
+    );
   }
   if (doubles.length > 0) listener.result("Remove the submissions that don't count, and run the command again.");
   if (doubles.some(({ isByTeam }) => isByTeam))
@@ -121,11 +135,11 @@ function tellTimes({ disputes, remote, untimed }: Attributed, listener: Listener
   tellList(
     listener.result,
     "Check the deadline's year. These submissions are dated many months from the deadline",
-    listOf(remote.map(showName)),
+    semicolonList(remote.map(showName)),
   );
   tellList(
     listener.result,
     'These submissions have no "submitted" time, so no late days are counted',
-    listOf(untimed.map(showName)),
+    semicolonList(untimed.map(showName)),
   );
 }

@@ -7,7 +7,7 @@ import { handleOf } from "./match/spellings";
 import { LabNames } from "./table/lab-columns";
 import { PERSONAL, personIn, teamColumns, type Person } from "./table/person";
 import { inQuotes, RowError, TableError, type Row } from "./table/sheet";
-import { listOf, Table, type TableSource } from "./table/table";
+import { quotedList, Table, type TableSource } from "./table/table";
 import type { TimeOptions } from "./table/time-column";
 import { RosterTimes, type Times, type UnreadColumn } from "./table/times";
 import { listUnder } from "../listener";
@@ -78,11 +78,11 @@ export class Roster {
     const staff = table.rows.filter(isStaff).flatMap((row) => personIn(table, row) ?? []);
     this.summary = [
       ...table.summary([...used, ...times.columns]),
-      ...listUnder("Left out as staff", listOf(staff.map((each) => each.name || each.login))),
+      ...listUnder("Left out as staff", quotedList(staff.map((each) => each.name || each.login))),
       ...times.zoneNotes,
     ];
     this.cautions = [
-      ...listUnder("Left out as comments", listOf(comments.map(markedHandleOf))),
+      ...listUnder("Left out as comments", quotedList(comments.map(markedHandleOf))),
       ...ownerlessCells(table),
       ...times.end(),
     ];
@@ -121,7 +121,7 @@ function ownerlessCells(table: Table): string[] {
   const columns = [...table.columnsOf("team"), ...table.columnsOf("dialect")];
   const textsIn = (row: Row): string[] => columns.map((column) => table.peek(row, column)).filter(Boolean);
   const texts = table.rows.filter((row) => textsIn(row).length > 0 && !personIn(table, row)).flatMap(textsIn);
-  return listUnder("Cells ignored, because their rows have no student", listOf(texts));
+  return listUnder("Cells ignored, because their rows have no student", quotedList(texts));
 }
 
 function listedIn(table: Table, row: Row, times: RosterTimes): RosterRow[] {

@@ -60,7 +60,7 @@ export function withTable(file: GradesFile, roster: readonly Person[] = []): Gra
     const person = known.get(textOf(student)) ?? personFrom(student);
     return { ...NEW_ROW, key, listedBy: ["roster"], roster: person, submissions };
   });
-  return { ...file, students: withGradesPublished(withKeys(rows), file.grades) };
+  return { ...file, students: withGradesPublished({ ...file, students: withKeys(rows) }) };
 }
 
 function personFrom({ name, id, login, section, aliases = [] }: Student): Person {
@@ -88,7 +88,7 @@ export function converted(file: GradesFile, { roster, written, placements, match
   if (entries.length === 0) return withTable(file, roster);
   const { graded } = withExport(withTable(file, roster), entries, matches);
   const gradeOf = gradeFinder(graded.grades);
-  const students = withGradesPublished(graded.students!, graded.grades).map((row): StudentRow => {
+  const students = withGradesPublished(graded).map((row): StudentRow => {
     if (row.gradebook === undefined) return row;
     const grade = gradeOf(row);
     const cell = grade && hasTotal(grade) ? cells.get(row.gradebook) : undefined;

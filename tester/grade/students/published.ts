@@ -4,7 +4,7 @@ import { few } from "../../base/text/few";
 import { shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { hasSetTotal, isHandGraded } from "../hand-graded";
-import { hasTotal, type Grade } from "../result";
+import { hasTotal, ungradedIn, type Grade, type GradesFile } from "../result";
 import { shellWord } from "../roster/match/match";
 import { inQuotes } from "../roster/table/sheet";
 import { NO_SUBMISSION } from "../student";
@@ -119,13 +119,11 @@ export function isByHand({ isAbsent, labs }: Grade): boolean {
  *
  * @param before the folder's last grades
  */
-export function withGradesPublished(
-  rows: readonly StudentRow[],
-  grades: readonly Grade[],
-  { before = [], isPartial = false }: { before?: readonly Grade[] | undefined; isPartial?: boolean } = {},
-): StudentRow[] {
-  const [gradeOf, earlierOf] = [grades, before].map(gradeFinder);
-  return rows.map((row) => {
+export function withGradesPublished(file: GradesFile, before: readonly Grade[] = []): StudentRow[] {
+  const gradeOf = gradeFinder(file.grades);
+  const earlierOf = gradeFinder(before);
+  const isWholeClass = ungradedIn(file).length === 0;
+  return (file.students ?? []).map((row) => {
     const grade = gradeOf(row);
     const { cells, points, exportHash } = row.published ?? UNPUBLISHED;
     if (grade !== undefined && hasTotal(grade)) {
@@ -134,7 +132,7 @@ export function withGradesPublished(
     }
     if (isInOtherShard(row, grade)) return followingAttempt(row);
     // Another shard may have her adjustment.
-    const isKnown = grade !== undefined || !isPartial || earlierOf(row) !== undefined;
+    const isKnown = grade !== undefined || isWholeClass || earlierOf(row) !== undefined;
     return isKnown && row.submissions.length < 2 && !(grade && hasSetTotal(grade)) ? withoutHandGrade(row) : row;
   });
 }

@@ -63,7 +63,8 @@ function headerOf({ rows }: TableSheet, named: readonly string[]): Row | undefin
   return best === 0 ? undefined : top[scores.indexOf(best)];
 }
 
-export function listOf(names: readonly string[]): string {
+/** Returns the first few names, each in quotes. */
+export function quotedList(names: readonly string[]): string {
   return few(names.map(inQuotes), COLUMNS_SHOWN).join(", ");
 }
 
@@ -71,7 +72,7 @@ function withoutHeader(sheets: readonly TableSheet[]): TableError {
   const top = sheets.flatMap(({ rows }) => rows.slice(0, TOP_ROWS)).map((row) => textsOf(row).filter(Boolean));
   const widest = top.reduce((best, texts) => (texts.length > best.length ? texts : best), []);
   if (widest.length === 0) return new TableError("it has no students in it");
-  return new TableError(`it has no column "name", "id" or "login"; its columns are ${listOf(widest)}`);
+  return new TableError(`it has no column "name", "id" or "login"; its columns are ${quotedList(widest)}`);
 }
 
 export class Table {
@@ -94,7 +95,7 @@ export class Table {
     const tables = sheets.filter((sheet) => headerOf(sheet, keys) !== undefined);
     if (tables.length === 0) throw withoutHeader(sheets);
     if (tables.length > 1) {
-      const names = listOf(tables.map(({ name = "" }) => name));
+      const names = quotedList(tables.map(({ name = "" }) => name));
       throw new TableError(`several of its sheets have students (${names}): save the right one as a separate file`);
     }
     this.sheet = tables[0];
@@ -128,7 +129,7 @@ export class Table {
     if (found.length === 1) return found[0];
     if (found.length > 1)
       throw new TableError(`it has ${found.length} columns named ${inQuotes(wanted)}: remove all but one`);
-    const names = listOf(this.columns.map(({ name }) => name).filter(Boolean));
+    const names = quotedList(this.columns.map(({ name }) => name).filter(Boolean));
     throw new TableError(`it has no column ${inQuotes(wanted)}; its columns are ${names}`);
   }
 
@@ -206,10 +207,10 @@ export class Table {
     const skipped = this.skipped.map((row) => textsOf(row).filter(Boolean).join(", "));
     const sheets = this.otherSheets.map(({ name = "" }) => name);
     return [
-      `Columns used${sheet}: ${listOf(taken.map(nameOf))}.`,
-      ...listUnder("Columns ignored", listOf(ignored.map(nameOf))),
-      ...listUnder("Rows skipped", listOf(skipped)),
-      ...listUnder('Sheets ignored, because they have no column "name", "id" or "login"', listOf(sheets)),
+      `Columns used${sheet}: ${quotedList(taken.map(nameOf))}.`,
+      ...listUnder("Columns ignored", quotedList(ignored.map(nameOf))),
+      ...listUnder("Rows skipped", quotedList(skipped)),
+      ...listUnder('Sheets ignored, because they have no column "name", "id" or "login"', quotedList(sheets)),
     ];
   }
 

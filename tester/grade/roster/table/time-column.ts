@@ -108,8 +108,10 @@ export class TimeColumn {
   /** An unambiguous date, such as `12/19/2026`, decides the order for the whole column. */
   private orderOfCells(): Order | undefined {
     for (const row of this.table.rows) {
-      const [{ order } = { order: undefined }, other] = this.readings(row);
-      if (order !== undefined && other === undefined) return { is: order, source: `row ${row.number}` };
+      const readings = this.readings(row);
+      if (readings.length !== 1) continue;
+      const { order } = readings[0];
+      if (order !== undefined) return { is: order, source: `row ${row.number}` };
     }
     return undefined;
   }
