@@ -198,13 +198,6 @@ const TABLE = {
     text: plain,
     needs: "gradebook",
   },
-  gradebookMatch: {
-    argument: "submission=student",
-    help: "another name for --match",
-    text: list,
-    traits: ["assignment", "list"],
-    needs: "gradebook",
-  },
   format: {
     argument: "formats",
     help: `also write OUT/<format>, separated by commas: ${FORMAT_NAMES.join(", ")}`,

@@ -131,8 +131,6 @@ function addGradeCommand(raftlab: Command): void {
   const grade = raftlab
     .command("grade")
     .description("grade a class")
-    // The longest option leaves only 38 of 80 columns for descriptions, and by default Commander doesn't wrap below 40.
-    .configureHelp({ minWidthToWrap: 30 })
     .argument("[submissions]", "folder with one subfolder or zip per submission")
     .requiredOption("--out <dir>", "output folder; it saves your options and progress, so a later command can resume")
     .option(

@@ -51,7 +51,7 @@ export function shortHash(hash: string): string {
 export type UploadPath = string | ReadonlyMap<string, string>;
 
 export interface Submission extends FileSelection {
-  /** A note that only says where the files usually are. It is also in `notes`. */
+  /** A note in `notes` that tells the author nothing new, such as the language of her program. */
   routineNote?: string | undefined;
   /** The folder that holds the files. Absent for an archive, and if a name on disk differs. */
   folder?: string | undefined;

@@ -147,7 +147,7 @@ describe("a class whose download and roster are gone", () => {
 
   test("a match can't be corrected, since it also decides lateness and the cells that are filled in", async () => {
     const out = await grade(CLASS);
-    expect(() => adjust(out, { gradebookMatch: ["ada=bo"] })).toThrow("needs the folder of submissions");
+    expect(() => adjust(out, { match: ["ada=bo"] })).toThrow("needs the folder of submissions");
   });
 
   test("a folder that inherits from this one warns of an absent student's new row", async () => {

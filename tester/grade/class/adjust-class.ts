@@ -16,7 +16,7 @@ import type { RememberedOptions } from "../folder/memory-file";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
 import { ownGradebook } from "../folder/older-students";
 import { markOutdated, tellOutdated } from "../folder/resubmissions";
-import { joinLists, reusedChoices } from "../folder/saved-options";
+import { reusedChoices } from "../folder/saved-options";
 import { withHandGrades } from "../hand-graded";
 import { keeping, warning, type Caution, type Listener } from "../listener";
 import { CHOICES, choicesIn, optionOf } from "../options";
@@ -101,14 +101,9 @@ function adjust(typed: AdjustOptions, plain: Listener): number {
 function memoryAfter(typed: AdjustOptions, memory: RememberedOptions): RememberedOptions {
   const { forget = [] } = typed;
   const reused = reusedChoices(memory, typed, forget);
-  const dropped = CHOICES.filter((name) => memory.choices[name] !== undefined && reused[name] === undefined);
-  if (!dropped.every((name) => ADJUSTABLE.test(name)))
-    throw new UsageError(
-      "--forget gradebook also drops the gradebook's matches, so it needs the folder of submissions.",
-    );
   return {
     ...memory,
-    choices: { ...reused, ...choicesIn(typed), ...joinLists([reused, typed]) },
+    choices: { ...reused, ...choicesIn(typed) },
     carried: forget.includes("adjustments") ? undefined : memory.carried,
   };
 }

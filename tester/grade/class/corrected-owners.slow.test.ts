@@ -5,6 +5,7 @@ import { parse } from "csv-parse/sync";
 import { stringify } from "csv-stringify/sync";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
+import { gradesFileIn } from "../folder/grades-file";
 import { noListener } from "../listener";
 import { adjustClass } from "./adjust-class";
 import { gradeClass } from "./grade-class";
@@ -49,20 +50,13 @@ function courseWith(files: Record<string, string> = {}) {
   };
 }
 
-test.each([
-  ["match", "match"],
-  ["gradebookMatch", "gradebookMatch"],
-  ["gradebookMatch", "match"],
-])("points that %s gave to one student leave her cell if %s gives them to another", async (first, second) => {
+test("points that a match gave to one student leave her cell if another match takes them away", async () => {
   const course = courseWith();
-  await course.grade({ [first]: ["work=ann"] });
+  await course.grade({ match: ["work=ann"] });
   course.importAndExport();
-  await course.grade({ [second]: ["work=bob"] });
+  await course.grade({ match: ["work=bob"] });
   expect(course.cells()).toEqual(["bob,2"]);
   expect(course.said()).toContain("Ann A (ann) no longer has a grade");
-  course.adjust();
-  await course.grade();
-  expect(course.cells()).toEqual(["bob,2"]);
 });
 
 test("a folder that takes over from another one empties the same cells", async () => {
@@ -89,7 +83,7 @@ test("a merged folder empties the same cells as its shards", async () => {
 
 test("a first merge takes no grade away", async () => {
   const course = courseWith({ "class/bob/raft.py": "", "book.csv": BOOK.replace("bob,", "bob,0") });
-  await course.grade({ roster: undefined!, gradebookMatch: ["bob=ann"] });
+  await course.grade({ roster: undefined!, match: ["bob=ann"] });
   const out = join(course.root, "merged");
   mergeFolders([join(course.root, "out")], { out }, noListener);
   expect(course.imported(out)).toContain("bob,0");
@@ -107,35 +101,27 @@ test("an open submission's cell is emptied if its total is replaced by added poi
   expect(course.cells()).toEqual(["ann,0"]);
 });
 
-test("correcting a wrong match empties its cell, in whatever order the exports are read", async () => {
+test("correcting a wrong match empties its cell", async () => {
   const course = courseWith({ "class/bob/raft.py": "" });
-  await course.grade({ roster: undefined!, gradebookMatch: ["bob=ann"] });
+  await course.grade({ roster: undefined!, match: ["bob=ann"] });
   course.importAndExport();
   await expect(course.grade({ roster: undefined!, forget: ["match"] })).rejects.toThrow("add --match bob=bob");
   await course.grade({ roster: undefined!, match: ["bob=bob"] });
   expect(course.cells()).toEqual(["bob,0"]);
-  for (const book of [BOOK, BOOK.replace("ann,", "ann,0")]) {
-    put(course.root, { "book.csv": book });
-    course.adjust({ gradebook: course.gradebook });
-  }
-  expect(course.cells()).toEqual(["bob,0"]);
 });
 
-test("lost points leave a later export, although the export at the time was older than their import", async () => {
+test("lost points leave their cell, although the export is older than their import", async () => {
   const course = courseWith({ "out/adjustments.csv": `${ADJUSTMENTS}cyd,1,Oral exam` });
+  const rowsIn = () => filesIn(join(course.root, "out"))["gradebook.csv"].match(/[a-z]{3},\d*$/gm);
   await course.grade({ match: ["work=ann"] });
-  const imported = course.imported();
   put(course.root, { "out/adjustments.csv": ADJUSTMENTS });
-  course.adjust();
   await course.grade({ match: ["work=bob"] });
-  put(course.root, { "book.csv": imported });
-  course.adjust({ gradebook: course.gradebook });
-  expect(course.cells()).toEqual(["bob,2"]);
+  expect(rowsIn()).toEqual(["ann,", "bob,2", "cyd,"]);
 });
 
 test.each([
   ["work", { roster: undefined! }],
-  ["Kites", { gradebookMatch: ["work=Kites"] }],
+  ["Kites", { match: ["work=Kites"] }],
 ])("a complaint reaches the team %s, which only a column of the Canvas export names", async (team, options) => {
   const header = "Student,SIS Login ID,Section,Team,Raft (41)\nPoints Possible,,,,3\n";
   const course = courseWith({ "book.csv": `${header}Ann A,ann,A,${team},\nBob B,bob,B,${team},\n` });
@@ -155,7 +141,6 @@ test.each<[string, (course: Course) => unknown]>([
       adjust();
     },
   ],
-  ["it was given to nobody", ({ grade }) => grade({ match: ["work="] })],
   [
     "it has moved without a gradebook",
     ({ grade }) => grade({ gradebook: undefined!, forget: ["gradebook"], match: ["work=bob"] }),
@@ -195,9 +180,9 @@ test.each([{}, { gradebookStudent: "Student" }])(
   async (options) => {
     const course = courseWith();
     await course.grade({ ...options, match: ["work=ann"] });
-    await course.grade({ match: ["work=bob"] });
     put(course.root, { "book.csv": BOOK.replace("Ann A,ann,", "Ann Smith,ann,2") });
     course.adjust({ gradebook: course.gradebook });
+    await course.grade({ match: ["work=bob"] });
     expect(course.cells()).toEqual(["bob,2"]);
   },
 );
@@ -213,9 +198,9 @@ test("a student's new name is no change to her cell", async () => {
 
 test("points move between two students who have the same login", async () => {
   const course = courseWith({ "book.csv": "name,login,id,grade\nAnn A,guest,1001,\nBob B,guest,1002,\n" });
-  await course.grade({ roster: undefined!, gradebookColumn: "grade", gradebookMatch: ["work=1001"] });
+  await course.grade({ roster: undefined!, gradebookColumn: "grade", match: ["work=1001"] });
   course.importAndExport();
-  await course.grade({ roster: undefined!, gradebookMatch: ["work=1002"] });
+  await course.grade({ roster: undefined!, match: ["work=1002"] });
   expect(course.cells()).toEqual(["1002,2"]);
 });
 
@@ -312,7 +297,7 @@ test("removing the total of an open submission leaves the points that its tests 
 
 test("the export of another section takes no grade away", async () => {
   const course = courseWith({ "class/cyd/raft.py": "other", "section.csv": BOOK.replace("Ann A,ann,\n", "") });
-  await course.grade({ gradebookMatch: ["work=ann"] });
+  await course.grade({ match: ["work=ann"] });
   course.importAndExport();
   course.adjust({ gradebook: join(course.root, "section.csv") });
   await course.grade({ gradebook: join(course.root, "section.csv") });
@@ -355,13 +340,14 @@ test("points leave their old cell even if the new owner has another submission",
   expect(course.cells()).toEqual(["bob,0"]);
 });
 
-test("a cell stays if its owner is named in another way, gets a login, or loses her gradebook match", async () => {
+test("a cell stays if its owner is named in another way, or gets a login", async () => {
   const course = courseWith({ "roster.csv": "name,id\nAnnie Z,1001\n" });
-  await course.grade({ match: ["work=1001"], gradebookMatch: ["work=ann"] });
+  await course.grade({ match: ["work=1001"] });
+  await course.grade({ match: ["work=ann"] });
   put(course.root, { "roster.csv": "name,id,login\nAnnie Z,1001,az\n" });
   await course.grade({ match: ["work=Annie Z"] });
   course.importAndExport();
-  await course.grade({ forget: ["gradebookMatch"] });
+  await course.grade();
   expect(course.cells()).toEqual(["ann,2"]);
 });
 
@@ -418,15 +404,14 @@ test("an absent student's points leave a new export once her row is removed", as
   expect(course.cells()).toEqual(["ann,2"]);
 });
 
-test("matches that contradict each other or the gradebook are refused", async () => {
+test("a match for an unknown student is refused", async () => {
   const { grade } = courseWith();
-  await expect(grade({ match: ["work=ann"], gradebookMatch: ["work=bob"] })).rejects.toThrow("only the right one");
-  await expect(grade({ gradebookMatch: ["work=kim"] })).rejects.toThrow('no student matches "kim"');
+  await expect(grade({ match: ["work=kim"] })).rejects.toThrow('no student matches "kim"');
 });
 
 test("a saved match covers a new teammate", async () => {
   const course = courseWith({ "roster.csv": ROSTER.replace(/(ann|bob),/g, "$&work") });
-  await course.grade({ gradebookMatch: ["work=ann+bob"] });
+  await course.grade({ match: ["work=ann+bob"] });
   put(course.root, { "roster.csv": ROSTER.replace(/,$/gm, ",work") });
   await course.grade();
   expect(course.cells()).toEqual(["ann,2", "bob,2", "cyd,2"]);
@@ -440,8 +425,8 @@ test("teammates' copies need the same adjustments if a third member could get ei
 
 test("a complaint can't forget a match, and isn't blocked by one whose student has left", async () => {
   const course = courseWith();
-  await course.grade({ gradebookMatch: ["work=ann"] });
-  expect(() => course.adjust({ forget: ["gradebook"] })).toThrow("needs the folder of submissions");
+  await course.grade({ match: ["work=ann"] });
+  expect(() => course.adjust({ forget: ["match"] })).toThrow("needs the folder of submissions");
   put(course.root, { "book.csv": BOOK.replace("Ann A,ann,\n", "") });
   course.adjust({ gradebook: course.gradebook });
   expect(course.said()).toContain('1 student has no row: "Ann A (ann)"');
@@ -550,19 +535,40 @@ test("a renamed submission stops the command although its first owner isn't in t
   expect(course.cells()).toBeNull();
 });
 
-test("an emptied cell is in each file to import until a later export shows it empty", async () => {
+test.each([
+  ["", "check that the cell is empty"],
+  ["2", "The export still shows 2"],
+])("only the command that withdraws a grade empties its cell, although later exports show %j", async (cell, advice) => {
   const course = courseWith();
   const hasAnn = (): boolean => filesIn(join(course.root, "out"))["gradebook.csv"].includes("ann,");
   await course.grade({ match: ["work=ann"] });
   await course.grade({ match: ["work=bob"] });
-  course.adjust();
-  await course.grade();
   expect(hasAnn()).toBe(true);
-  course.importAndExport();
-  for (const command of [course.grade, course.adjust]) {
+  put(course.root, { "book.csv": BOOK.replace("ann,", `ann,${cell}`) });
+  for (const command of [course.adjust, course.grade, course.adjust]) {
     await command();
     expect(hasAnn()).toBe(false);
   }
+  expect(course.said()).toContain(advice);
+});
+
+test("a complaint gives no cell to a submission that the grading matched to nobody, and so couldn't time", async () => {
+  const header = "name,login,submitted,grade\n";
+  const course = courseWith({ ...NO_ADJUSTMENTS, "book.csv": `${header}Bob B,bob,,\n` });
+  await course.grade({ roster: undefined!, due: "2026-12-07 23:59", latePenalty: 10 });
+  put(course.root, { "book.csv": `${header}Ann A,work,2026-12-09 10:00,\n` });
+  course.adjust({ gradebook: course.gradebook });
+  expect(course.cells()).toBeNull();
+  expect(course.said()).toContain("add the class folder");
+});
+
+test("a complaint adds no row for namesakes who have no id", async () => {
+  const course = courseWith({ "roster.csv": "name,team\nKim Lee,work\nKim Lee,other\n" });
+  const rowsIn = () => gradesFileIn(join(course.root, "out")).students!.map(({ key, listedBy }) => [key, listedBy]);
+  await course.grade();
+  const before = rowsIn();
+  course.adjust();
+  expect(rowsIn()).toEqual(before);
 });
 
 test("a match stops if its word means both a student and another team", async () => {

@@ -22,7 +22,7 @@ import { Publication } from "./publication";
 import { keeping, noListener, type Caution, type Listener, tellList, warning } from "../listener";
 import { GradeJournal } from "../execute/journal";
 import type { Grade, GradesFile } from "../result";
-import { joinLists } from "../folder/saved-options";
+import { joinMatches } from "../folder/saved-options";
 import { classListOf } from "../folder/class-list";
 import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { folderName, folderWithin, olderFolderName } from "../candidate/folder-name";
@@ -88,7 +88,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
 /** The merged folder remembers the first shard's options, and the matches of all shards. */
 function memoryOf(shards: readonly Shard[]): RememberedOptions {
   const first = shards[0].memory!;
-  const matches = joinLists(shards.map(({ memory }) => memory!.choices));
+  const matches = joinMatches(shards.map(({ memory }) => memory!.choices));
   const cautions = shards.flatMap(({ memory }) => memory!.cautions ?? []);
   return {
     ...first,
@@ -106,7 +106,7 @@ function withStudents(
 ): GradesFile {
   const files = shards.flatMap(({ before }) => before ?? []);
   const rows = mergeTables(files, own?.students);
-  const matches = new Confirmed(choices);
+  const matches = new Confirmed(choices.match);
   const students =
     rows &&
     withLossesSettled(rows, {

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { applyAdjustments } from "../folder/adjustments-file";
 import { ClassList } from "../folder/class-list";
-import { folderWith, put } from "../folder/files.fixture";
+import { filesIn, folderWith, put } from "../folder/files.fixture";
 import { adjustmentsIn, tellUnusedAdjustments, adjustmentsOfShards } from "../folder/folder-adjustments";
 import { pastOf } from "../folder/graded-folder";
 import { memoryText } from "../folder/memory-file";
@@ -69,10 +69,12 @@ describe("a corrected option", () => {
     expect(() => corrected(out, { timeZone: "Asia/Tokyo" })).toThrow("pass --due again");
   });
 
-  test("gives a submission to its new student in the gradebook too", () => {
-    const match = ["x=ada", "y=cyd"];
-    const out = gradedFolder({ gradebook: rosterOf("login,grade"), match, gradebookMatch: match });
-    expect(corrected(out, { match: ["x=bob"] }).options.gradebookMatch).toEqual(["y=cyd"]);
+  test("replaces one of the matches that an older folder kept in two lists", () => {
+    const out = gradedFolder({ gradebook: rosterOf("login,grade"), match: ["x=ada", "z=dov"] });
+    const stored = JSON.parse(filesIn(out)["grading.json"]) as { choices: object };
+    const choices = { ...stored.choices, gradebookMatch: ["x=al1", "y=cyd", "z=dt4"] };
+    put(out, { "grading.json": JSON.stringify({ ...stored, choices }) });
+    expect(corrected(out, { match: ["x=bob"] }).options.match).toEqual(["y=cyd", "z=dov", "x=bob"]);
   });
 });
 

@@ -19,7 +19,7 @@ import { contextFrom } from "../formats/formats";
 import type { ExecutorOptions } from "./class-tests";
 import { planFrom, tellOfUnusedCredit, replicaFrom } from "./plan-options";
 import type { WantedOutputs } from "./publication";
-import { choicesIn, type Choices } from "../options";
+import { choicesIn } from "../options";
 import type { GradesFile } from "../result";
 import { type Hunt, huntFrom } from "../hunt/hunt-grade";
 import type { StudentRow } from "../students/row";
@@ -40,7 +40,7 @@ export interface Grading extends WantedOutputs {
   /** The command's options, completed from the folder and the settings. */
   options: GradeOptions & Defaults;
   /** The matches of this command alone. Only they are checked, because a saved one may name a lost submission. */
-  typedMatches: Pick<Choices, "match" | "gradebookMatch">;
+  typedMatches: readonly string[];
   past: EarlierGrading;
   /** The same, or for a new folder, the grading whose options it takes over. */
   earlier: EarlierGrading;
@@ -92,7 +92,7 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
   };
   return {
     options,
-    typedMatches: choicesIn(typed, ["match", "gradebookMatch"]),
+    typedMatches: typed.match ?? [],
     past,
     earlier,
     compared,

@@ -9,6 +9,7 @@ import { openGradebook, type Gradebook } from "../roster/gradebook-rows";
 import { Confirmed } from "../roster/match/confirmed";
 import { explainingErrors } from "../roster/roster-options";
 import { summaryOf } from "../formats/gradebook";
+import { withFirstMatch } from "../students/first-match";
 import { withExport } from "../students/stored";
 import { gradebookFrom } from "./gradebook-file";
 import type { WantedOutputs } from "./publication";
@@ -38,8 +39,12 @@ export function withGradebook(
 ): { graded: GradesFile; book: Gradebook | undefined } {
   const book = bookIn(source, { ...choices, parts: gradedPartsOf(stored) }, listener);
   if (book === undefined) return { graded: stored, book };
-  const { graded, guesses } = withExport(stored, book.entries, new Confirmed(choices));
-  for (const guess of guesses) warning(listener).result(guess);
+  const { graded, guesses } =
+    stored.students === undefined
+      ? withFirstMatch(stored, book.entries, new Confirmed(choices.match))
+      : withExport(stored, book.entries);
+  // The folder's own copy of the export has no guess that is new.
+  if ("file" in source) for (const guess of guesses) warning(listener).result(guess);
   return { graded, book };
 }
 
@@ -52,7 +57,7 @@ function bookIn(
     return explainingErrors("The last export", "gradebook", () => {
       const book = openGradebook(source.text, options);
       summaryOf(book, options);
-      return { ...book, isCopy: true };
+      return book;
     });
   const { file } = source;
   if (file === undefined) return undefined;

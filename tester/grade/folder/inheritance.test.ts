@@ -87,8 +87,8 @@ describe("with files", () => {
   });
 });
 
-test("a gradebook's matches are inherited if the command has a gradebook, and are otherwise reported", () => {
-  const choices = { roster: "class.csv", gradebookMatch: ["x=ada"] };
+test("a gradebook's column of students is inherited with a gradebook, and a missing gradebook is reported", () => {
+  const choices = { gradebookStudent: "Repository", match: ["x=ada"] };
   const past = pastWith({ ...choices, gradebook: "canvas.csv" });
   expect(inherit(past, { gradebook: "new.csv" })?.choices).toEqual(choices);
   const note = jest.fn();

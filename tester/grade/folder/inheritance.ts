@@ -32,10 +32,10 @@ export function inheritedFrom(
     warning(listener).note(
       `The table of adjustments in ${folder} may have changed since that grading. To apply it as it is now, copy it into the new folder and add --forget adjustments.`,
     );
-  // The old export may be gone, or be the next lab's by now, so only its matches are taken over.
-  const matching = typed.gradebook === undefined ? [] : (["gradebookStudent", "gradebookMatch"] as const);
-  const { roster, gradebook, gradebookMatch } = memory.choices;
-  if (typed.gradebook === undefined && (gradebookMatch || (gradebook && !roster && !typed.roster)))
+  // The old export may be gone, or be the next lab's by now, so it isn't taken over.
+  const matching = typed.gradebook === undefined ? [] : (["gradebookStudent"] as const);
+  const { roster, gradebook } = memory.choices;
+  if (typed.gradebook === undefined && gradebook && !roster && !typed.roster)
     warning(listener).note(
       `In ${folder}, the gradebook helps to decide whose a submission is, and how late. To keep that, add --gradebook FILE.`,
     );

@@ -10,6 +10,7 @@ import { adjustmentSchema, objectionIn } from "../result";
 import { CHOICES, textsOf, withValues, optionOf, type Choices, type ChoiceName, namesWith } from "../options";
 import type { Adjustment } from "../../score/corrections";
 import { placementSchema, type Placement } from "../students/convert";
+import { latestOf } from "../roster/match/confirmed";
 import type { Caution } from "../listener";
 
 export const MEMORY_FILE = "grading.json";
@@ -39,12 +40,14 @@ export interface RememberedOptions {
   cautions?: readonly Caution[] | undefined;
   /** Only version 0.8 wrote these. */
   placements?: readonly Placement[] | undefined;
+  /** The matches that versions up to 0.8 kept apart for the gradebook. `choices.match` includes them. */
+  gradebookMatches?: readonly string[] | undefined;
 }
 
 const fileSchema = z.object({
   format: z.literal(FORMAT),
   /** Paths are absolute. */
-  choices: z.record(z.string(), z.unknown()),
+  choices: z.looseObject({ gradebookMatch: z.array(z.string()).optional() }),
   /**
    * The same paths relative to the folder, with forward slashes. They stay valid if the folder moves with the files.
    */
@@ -135,6 +138,8 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     placements,
   } = read.data;
   const choices = storedChoices(texts, file, dropped);
+  const gradebookMatches = texts.gradebookMatch;
+  if (gradebookMatches !== undefined) choices.match = latestOf([...gradebookMatches, ...(choices.match ?? [])]);
   for (const name of namesWith("file")) {
     const path = choices[name] && nearby[name] && resolve(realpathSync(folder), nearby[name]);
     if (path && existsSync(path)) choices[name] = path;
@@ -153,5 +158,6 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     exported,
     cautions,
     placements,
+    gradebookMatches,
   };
 }

@@ -23,7 +23,7 @@ export function ownGradebook(folder: string, written: WrittenHashes): string | u
 /** Returns the grades with a table of students, if the folder knows any. */
 export function withOlderStudents(
   file: GradesFile,
-  { choices, placements = [] }: RememberedOptions,
+  { choices, placements = [], gradebookMatches = [] }: RememberedOptions,
   gradebook: string | undefined,
 ): GradesFile {
   if (file.students !== undefined) return file;
@@ -37,7 +37,7 @@ export function withOlderStudents(
     roster: ifReadable(() => rosterFrom(choices.roster, {}, noListener)?.students) ?? [],
     written: ifReadable(() => (gradebook === undefined ? undefined : cellsIn(gradebook))) ?? new Map(),
     placements,
-    matches: new Confirmed(choices),
+    matches: new Confirmed([...(choices.match ?? []), ...gradebookMatches]),
   });
 }
 

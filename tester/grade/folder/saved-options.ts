@@ -15,7 +15,7 @@ import {
 } from "../options";
 import { SOME_SALT, type RememberedOptions } from "./memory-file";
 import { hasOtherHiddenSeeds, areHiddenSeedsUnknown } from "./inferred-memory";
-import { Confirmed, latestOf, matchesFor, type Matches } from "../roster/match/confirmed";
+import { Confirmed, latestOf, matchesFor } from "../roster/match/confirmed";
 import { deadlineFrom, momentFrom, instantOf } from "../time/parse-date";
 import { machineZoneName, zoneNamed } from "../time/zone";
 import type { GradingPlan } from "../plan";
@@ -74,7 +74,10 @@ export class SavedOptions<T extends MemoryAsked> {
 
   /** The command's options, completed from the folder and the settings. @throws UsageError */
   get options(): T & Defaults {
-    return withSettings({ ...this.typed, ...this.remembered, ...this.lists() }, this.zone);
+    return withSettings(
+      { ...this.typed, ...this.remembered, ...joinMatches([this.remembered, this.typed]) },
+      this.zone,
+    );
   }
 
   /** Stops a command that would accidentally drop the folder's salt, roster or hunt. @throws UsageError */
@@ -120,7 +123,7 @@ export class SavedOptions<T extends MemoryAsked> {
 
   /** Returns the options that the folder should remember from this command. */
   memory(salt: string | undefined, dueMs: number | undefined): RememberedOptions {
-    const named = { ...this.remembered, ...choicesIn(this.typed), ...this.lists() };
+    const named = { ...this.remembered, ...choicesIn(this.typed), ...joinMatches([this.remembered, this.typed]) };
     const all = pinDeadline(
       { ...choicesIn(this.options, namesWith("setting")), ...named },
       dueMs,
@@ -139,18 +142,7 @@ export class SavedOptions<T extends MemoryAsked> {
 
   /** The saved options that apply although the command doesn't mention them. */
   get reused(): Choices {
-    const repeated: ChoiceName[] = namesWith("list").filter((name) =>
-      this.lists()[name]?.every((text) => this.typed[name]?.includes(text)),
-    );
-    return choicesIn(
-      this.remembered,
-      CHOICES.filter((name) => !repeated.includes(name)),
-    );
-  }
-
-  /** Returns the values of --match and --gradebook-match: the remembered ones plus those from the command line. */
-  private lists(): Choices {
-    return joinLists([this.remembered, this.typed]);
+    return this.remembered;
   }
 
   /** Keeps a saved option from overruling another one that the command corrects. @throws UsageError */
@@ -160,14 +152,9 @@ export class SavedOptions<T extends MemoryAsked> {
       warning(this.listener).note(
         "--labs has no effect, because the saved --hunt names the lab part. To use it, add --forget hunt.",
       );
-    // A new match replaces the submission's old ones under both names of the option.
-    const corrected = new Confirmed(typed);
-    for (const name of namesWith("list")) {
-      const own = new Confirmed({ [name]: typed[name] });
-      const isKept = (each: string): boolean => corrected.of(each) === undefined || own.of(each) !== undefined;
-      remembered[name] = matchesFor(remembered[name] ?? [], isKept);
-      if (remembered[name].length === 0) delete remembered[name];
-    }
+    const corrected = new Confirmed(typed.match);
+    remembered.match = matchesFor(remembered.match ?? [], (submission) => corrected.of(submission) === undefined);
+    if (remembered.match.length === 0) delete remembered.match;
     if (remembered.due === undefined) return;
     const { choices, writtenDue } = saved.memory!;
     const { timeZone = this.zoneName, dateOrder = typed.dateOrder } = choices;
@@ -239,26 +226,21 @@ export class SavedOptions<T extends MemoryAsked> {
   }
 }
 
-/** Returns the list options with the values from all these commands. A later value replaces one for its submission. */
-export function joinLists(commands: readonly Choices[]): Choices {
-  const lists = namesWith("list").map(
-    (name) => [name, latestOf(commands.flatMap((each) => each[name] ?? []))] as const,
-  );
-  return Object.fromEntries(lists.filter(([, texts]) => texts.length > 0));
+/** Returns the matches of all these commands. A later one replaces an earlier one for its submission. */
+export function joinMatches(commands: readonly Choices[]): Choices {
+  const match = latestOf(commands.flatMap((each) => each.match ?? []));
+  return match.length === 0 ? {} : { match };
 }
 
 /** Drops the matches that only withdrew the grade of a lost submission, so that a new one of that name counts. */
 export function withCurrentMatches(
   memory: RememberedOptions,
-  typed: Matches,
+  typed: readonly string[],
   submissions: readonly { name: string }[],
 ): RememberedOptions {
   const gone = new Confirmed(typed).unknownAmong(submissions.map(({ name }) => name));
-  const lists = namesWith("list").map((name) => {
-    const kept = matchesFor(memory.choices[name] ?? [], (submission) => !gone.has(submission));
-    return [name, kept.length === 0 ? undefined : kept];
-  });
-  return { ...memory, choices: choicesIn({ ...memory.choices, ...(Object.fromEntries(lists) as Choices) }) };
+  const kept = matchesFor(memory.choices.match ?? [], (submission) => !gone.has(submission));
+  return { ...memory, choices: choicesIn({ ...memory.choices, match: kept.length === 0 ? undefined : kept }) };
 }
 
 /** Returns the choices with paths relative to the working directory, where that is shorter. */
@@ -295,7 +277,6 @@ export function reusedChoices(
   const isDropped = (name: ChoiceName): boolean =>
     (typed[name] !== undefined && !OPTIONS[name].traits?.includes("list")) ||
     forgotten.some((each) => each === name || each === OPTIONS[name].needs) ||
-    (name === "gradebookMatch" && forgotten.includes("match")) ||
     (hasOtherLabs && fromSettings.includes(name) && (name === "due" || name === "latePenalty"));
   return choicesIn(
     choices,

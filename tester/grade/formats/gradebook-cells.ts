@@ -1,5 +1,4 @@
 /** Decides what one column of a gradebook gets in a student's row, and what the platform will make of it. */
-import { createHash } from "node:crypto";
 import { counted } from "../../base/text/counted";
 import type { Grade } from "../result";
 import type { Gradebook } from "../roster/gradebook-rows";
@@ -24,13 +23,11 @@ export const NO_CHANGE: CellChange = { texts: new Map(), notes: [] };
 export class Cells {
   readonly worksheet: Worksheet | undefined;
   readonly points: ColumnPoints;
-  /** Identifies the grades that the export has in this column. Undefined for the folder's own copy. */
-  readonly exportHash: string | undefined;
   private readonly table: Table;
 
   /** @throws TableError if grades can't be scaled to the column's maximum */
   constructor(
-    { table, student, entries, isCopy }: Gradebook,
+    { table, student }: Gradebook,
     readonly target: Target,
     isScaled: boolean,
   ) {
@@ -38,8 +35,6 @@ export class Cells {
     this.worksheet = Worksheet.in(table, target.column, student);
     const maxima = this.worksheet?.maximum ?? table.columnsOf("most").at(0);
     this.points = new ColumnPoints(table, target.column, maxima, isScaled);
-    const grades = entries.map(({ rows }) => this.textAt(rows[0])).filter(Boolean);
-    this.exportHash = isCopy ? undefined : createHash("sha256").update(grades.sort().join()).digest("hex").slice(0, 16);
   }
 
   /**
@@ -47,25 +42,33 @@ export class Cells {
    * other value was entered on the platform, and stays.
    */
   isWithdrawn(row: Row, { published }: StudentRow): boolean {
-    const { points = [], isCleared } = published ?? {};
+    const points = published?.points ?? [];
     const lost = points.filter(({ state }) => state === "withdrawn");
-    if (this.textAt(row) === "") return !isCleared && lost.length > 0 && lost.length === points.length;
+    if (this.textAt(row) === "") return lost.length > 0 && lost.length === points.length;
     return lost.some(({ value }) => value === this.points.earlierAt(row));
-  }
-
-  /** Whether her cells were emptied, and this is another export than the one that was filled in then. */
-  isAfterEmptying({ published }: StudentRow): boolean {
-    const { cells = {}, exportHash } = published ?? {};
-    if (exportHash === undefined || this.exportHash === undefined || exportHash === this.exportHash) return false;
-    return Object.values(cells).every((text) => text === "");
   }
 
   emptied(label: string, row: Row): CellChange {
     const texts = new Map([[this.target.column.index, ""]]);
     const feedback = this.worksheet?.feedback?.index;
     if (feedback !== undefined) texts.set(feedback, withSheet(row.cells.at(feedback)?.text ?? "", []));
-    const note = `${label} no longer has a grade, so the cell is now empty. The import erases whatever the platform has there, so check that nobody has entered a new grade. To give this student points, use adjustments.csv.`;
+    const note = `${label} no longer has a grade, so the cell is now empty. Only this file to import empties it, and erases whatever the platform has there, so check that nobody has entered a new grade. To give this student points, use adjustments.csv.`;
     return { texts, notes: [note] };
+  }
+
+  /** No export shows whether the emptied cell was imported, or whether a colleague has filled it since. */
+  emptiedBefore(label: string, row: Row): CellChange {
+    const text = this.textAt(row);
+    const advice =
+      text === ""
+        ? "If you haven't imported that command's file, check that the cell is empty on the platform."
+        : `The export still shows ${text}, so clear the cell on the platform, unless that is a new grade.`;
+    return {
+      ...NO_CHANGE,
+      notes: [
+        `An earlier command withdrew the grade of ${label}, who is now left out of the file to import. ${advice}`,
+      ],
+    };
   }
 
   /** @param why a clause that follows the name */

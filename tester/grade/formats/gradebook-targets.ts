@@ -102,12 +102,9 @@ function targetOf(column: Column, graded: readonly string[], isChosen: boolean):
   const parts = graded.filter((part) => named.includes(part));
   const start = `These grades are for ${labsInWords(graded)}`;
   const check = `${start}. Check that ${name} is the right column before you import them.`;
-  if (
-    !isChosen &&
-    graded.length > 1 &&
-    /\bparts?\b/i.test(titleOf(column, graded)) &&
-    !/\d[a-z]\b/i.test(titleOf(column, graded))
-  )
+  const title = titleOf(column, graded);
+  const namesLetter = /\d[a-z](?![a-z])/i.test(title);
+  if (!isChosen && graded.length > 1 && /\bparts?\b/i.test(title) && !namesLetter)
     throw new TableError(
       `its column ${name} doesn't say which of ${labsInWords(graded)} it is for: grade only those parts with --labs, and confirm the column with --gradebook-column`,
     );
@@ -120,11 +117,11 @@ function targetOf(column: Column, graded: readonly string[], isChosen: boolean):
       notes: [...(rest.length > 0 ? [only] : []), ...(named.length > parts.length ? [check] : [])],
     };
   }
-  if (named.length === 1 && /\d[a-z]$/.test(named[0]) && !isChosen)
+  if (named.length > 0 && namesLetter && !isChosen)
     throw new TableError(
       `its column ${name} is for ${labsInWords(named)}, but these grades are for ${labsInWords(graded)}: correct --labs, or confirm the column with --gradebook-column`,
     );
-  const isOther = new LabNames({ graded, all: labNames() }).isSpecial({ ...column, name: titleOf(column, graded) });
+  const isOther = new LabNames({ graded, all: labNames() }).isSpecial({ ...column, name: title });
   return { column, parts: graded, notes: isOther && graded.length > 0 ? [check] : [] };
 }
 

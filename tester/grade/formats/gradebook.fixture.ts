@@ -2,10 +2,10 @@
 import { labsIn } from "../../course/choose-tests";
 import type { Grade } from "../result";
 import { openGradebook, type GradebookRowOptions } from "../roster/gradebook-rows";
-import { Confirmed, type Matches } from "../roster/match/confirmed";
+import { Confirmed } from "../roster/match/confirmed";
 import type { TableSource } from "../roster/table/table";
 import { withTable } from "../students/convert";
-import { withExport } from "../students/stored";
+import { withFirstMatch } from "../students/first-match";
 import {
   fillGradebook as fill,
   summaryOf,
@@ -13,7 +13,7 @@ import {
   type GradebookOptions as FillOptions,
 } from "./gradebook";
 
-export type GradebookOptions = Partial<FillOptions & GradebookRowOptions & Matches>;
+export type GradebookOptions = Partial<FillOptions & GradebookRowOptions & { match: string[] }>;
 
 export function fillGradebook(
   exported: TableSource,
@@ -24,6 +24,6 @@ export function fillGradebook(
   const book = openGradebook(exported, options);
   const summary = summaryOf(book, options);
   const file = withTable({ format: "raftlab/grades/1", grades: [...grades] });
-  const { graded, guesses } = withExport(file, book.entries, new Confirmed(options));
+  const { graded, guesses } = withFirstMatch(file, book.entries, new Confirmed(options.match));
   return { ...fill(book, { grades: graded.grades, students: graded.students! }, options), summary, guesses };
 }

@@ -150,8 +150,8 @@ describe("matching a roster student to the gradebook", () => {
   ])("%s", (rows, row, because) => expect(fill(rows)).toEqual([row, because]));
 
   test("the instructor's explicit match wins if that student is in the gradebook", () => {
-    expect(fill("Lee Kim,7,999,klee2", { gradebookMatch: ["work=klee2"] })[0]).toBe(1);
     expect(fill("Lee Kim,7,999,klee2", { match: ["work=klee2"] })[0]).toBe(1);
+    expect(fill("Bo Wu,7,999,bw", { match: ["work=bw"] })[0]).toBe(1);
   });
 });
 
@@ -287,6 +287,7 @@ test.each([
   [["Lab 2A", "Quiz"], "use --gradebook-column"],
   [["Lab 2A", "Lab 2A report", "Lab 2B"], "use --gradebook-column"],
   [["Lab 2 Part 1"], "doesn't say which of Lab 2A, 2B"],
+  [["Lab 2C-2D"], "is for Lab 2C, 2D, but"],
   [["Lab 2C"], "is for Lab 2C, but these grades are for Lab 2A, 2B"],
 ])("the columns %j need the instructor's choice", (headers, advice) =>
   expect(() => cellsUnder(headers)).toThrow(advice),

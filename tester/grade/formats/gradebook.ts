@@ -84,11 +84,10 @@ export function summaryOf(book: Gradebook, options: GradebookOptions, times: rea
 /** @throws TableError, UsageError */
 export function fillGradebook(book: Gradebook, graded: GradedClass, options: GradebookOptions): FilledGradebook {
   const all = cellsIn(book, options);
-  const students = graded.students.map((row) => withCleared(row, all[0]));
-  const decisions = decisionsFor(book, all, { ...graded, students }, options);
+  const decisions = decisionsFor(book, all, graded, options);
   for (const decision of decisions) checkSum(decision, all);
   const written = decisions.filter(({ changes }) => changes.some(({ texts }) => texts.size > 0));
-  const published = new Map(written.map((each) => [each.student, withCells(each, all[0])]));
+  const published = new Map(written.map((each) => [each.student, withCells(each)]));
   const [first] = graded.grades;
   return {
     csv: csvWith(book, columnsToWrite(book, all, { isForImport: true }), written, written),
@@ -105,7 +104,7 @@ export function fillGradebook(book: Gradebook, graded: GradedClass, options: Gra
     columns: all.map(({ target }) => target.column.name),
     filled: new Set(written.flatMap(({ grade }) => grade ?? [])).size,
     isForMoodle: all[0].worksheet !== undefined,
-    students: students.map((row) => published.get(row) ?? row),
+    students: graded.students.map((row) => published.get(row) ?? row),
   };
 }
 
@@ -129,9 +128,9 @@ function decisionsFor(
     const changeOf = (cells: Cells, row: Row): CellChange => {
       if (isInOtherShard(student, found)) return NO_CHANGE;
       if (grade !== undefined) return cells.filled(label, row, grade);
-      return cells.isWithdrawn(row, student)
-        ? cells.emptied(fullLabelOf(entry.person), row)
-        : cells.left(label, row, why!);
+      if (!cells.isWithdrawn(row, student)) return cells.left(label, row, why!);
+      const name = fullLabelOf(entry.person);
+      return wasEmptied(student) ? cells.emptiedBefore(name, row) : cells.emptied(name, row);
     };
     const changes = entry.rows.flatMap((row) =>
       all.map((cells) => ({ ...changeOf(cells, row), row, column: cells.target.column })),
@@ -160,10 +159,9 @@ function whyOffRoster(
   return submissions.at(0)?.matchedBy === "match" ? undefined : "isn't on the roster";
 }
 
-/** Once a later export has been read, an empty cell needs no emptying. A colleague may be about to fill it. */
-function withCleared(student: StudentRow, cells: Cells): StudentRow {
-  if (!student.listedBy.includes("gradebook") || !cells.isAfterEmptying(student)) return student;
-  return { ...student, published: { ...student.published!, isCleared: true } };
+function wasEmptied({ published = UNPUBLISHED }: StudentRow): boolean {
+  const texts = Object.values(published.cells);
+  return texts.length > 0 && texts.every((text) => text === "");
 }
 
 /** @throws UsageError if the columns would add up to another total than the student's page has */
@@ -181,14 +179,13 @@ function checkSum({ entry, grade }: Decision, all: readonly Cells[]): void {
 
 const ROUNDING_POINTS = 0.02;
 
-function withCells({ student, grade, changes }: Decision, { exportHash }: Cells): StudentRow {
+function withCells({ student, grade, changes }: Decision): StudentRow {
   const was = student.published ?? UNPUBLISHED;
   const written = changes.filter(({ texts }) => texts.size > 0);
   const cells = Object.fromEntries(written.map(({ column, texts }) => [column.name, texts.get(column.index)!]));
   const state = grade && isByHand(grade) ? ("by hand" as const) : ("tested" as const);
   const added = written.flatMap(({ value }) => (value === undefined ? [] : [{ value, state }]));
-  const record = { cells, exportHash: exportHash ?? was.exportHash, isCleared: undefined };
-  return { ...student, published: { ...was, ...record, points: pointsOfBoth(added, was.points) } };
+  return { ...student, published: { ...was, cells, points: pointsOfBoth(added, was.points) } };
 }
 
 function changesOf(was: StudentRow, is: StudentRow): string[] {

@@ -32,8 +32,6 @@ export interface Gradebook {
   /** The column that --gradebook-student names. */
   student: Column | undefined;
   entries: readonly GradebookEntry[];
-  /** Set for a folder's own copy of the last export, which says nothing new about the platform. */
-  isCopy?: boolean;
 }
 
 /** @throws TableError */

@@ -25,7 +25,7 @@ function ledgerFor(files: DownloadFiles, roster?: string, all?: string[]): Ledge
   const options = {
     roster: roster === undefined ? undefined : new Roster(roster),
     options: typed,
-    typedMatches: typed,
+    typedMatches: all ?? [],
     protocol: "raft",
   };
   return ledgerOf(listDownload(scratch), options, noListener);

@@ -25,7 +25,7 @@ import {
   type ClassTable,
   type Listing,
 } from "../students/enrollment";
-import { joinStudents } from "../students/join";
+import { joinStudents, withoutSubmissions } from "../students/join";
 import { linkInWords, linksBy } from "../students/links";
 import type { StudentRow } from "../students/row";
 
@@ -85,24 +85,24 @@ function joinClass(
   asked: LedgerOptions,
   listener: Listener,
 ): { held: ReturnType<typeof handedIn>; table: ClassTable | undefined } {
-  const { roster, book, options, protocol, students: stored = [] } = asked;
+  const { roster, book, options, protocol, typedMatches = [], students: stored = [] } = asked;
   const sources = { roster: roster?.students, entries: book?.entries, stored };
   const first = joinStudents(sources);
-  const unlinked = listing === NO_LISTING ? undefined : classTableOf(first.rows, listing);
+  const unlinked = listing === NO_LISTING ? undefined : classTableOf(withoutSubmissions(first.rows), listing);
   const inventory = handedIn(download, { roster: unlinked?.directory, protocol });
   tellLeftOut(inventory, listener);
   const names = inventory.submissions.map(({ name }) => name);
-  const typed = new Confirmed(asked.typedMatches ?? {});
+  const typed = new Confirmed(typedMatches);
   typed.checkSubmissions(names, new Set(stored.flatMap(({ published }) => published?.submission ?? [])));
   if (unlinked === undefined) {
-    if (!typed.isEmpty) throw new UsageError("--match needs --roster or --gradebook.");
+    if (typedMatches.length > 0) throw new UsageError("--match needs --roster or --gradebook.");
     return { held: inventory, table: undefined };
   }
-  const matches = new Confirmed(options);
+  const matches = new Confirmed(options.match);
   const submissions = matches.addedTo(inventory.submissions);
-  const links = linksBy(matches, submissions, unlinked);
+  const links = linksBy(submissions, unlinked);
   const joined = links.length === 0 ? first : joinStudents(sources, links);
-  const table = joined === first ? unlinked : classTableOf(joined.rows, listing);
+  const table = joined === first ? unlinked : classTableOf(withoutSubmissions(joined.rows), listing);
   matches.checkStudents(names, table.directory);
   const changes = [...changesIn(table), ...overriddenExtensionsIn(table, listing)];
   for (const each of [...joined.guesses, ...links.map(linkInWords), ...changes]) warning(listener).result(each);

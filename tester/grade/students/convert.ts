@@ -6,9 +6,9 @@ import type { GradebookEntry } from "../roster/gradebook-rows";
 import type { Confirmed } from "../roster/match/confirmed";
 import { asPerson, isParticipant, NO_PERSON, type Person } from "../roster/table/person";
 import { NO_SUBMISSION, studentKey, studentSchema, type Student } from "../student";
+import { attemptOf, withFirstMatch } from "./first-match";
 import { gradeFinder, isByHand, pointsOfBoth, withGradesPublished } from "./published";
-import { attemptOf, withExport } from "./stored";
-import { NEW_ROW, withKeys } from "./table";
+import { NEW_ROW, personFrom, withKeys } from "./table";
 import type { Published, StudentRow } from "./row";
 
 /** The points that version 0.8 wrote into a cell, as its grading.json records them. */
@@ -63,21 +63,6 @@ export function withTable(file: GradesFile, roster: readonly Person[] = []): Gra
   return { ...file, students: withGradesPublished({ ...file, students: withKeys(rows) }) };
 }
 
-function personFrom({ name, id, login, section, aliases = [] }: Student): Person {
-  const participant = [id, ...aliases].find((each) => isParticipant(each) && /\W/.test(each)) ?? "";
-  return {
-    ...NO_PERSON,
-    name,
-    id,
-    login,
-    section,
-    handles: [id, login, ...aliases].filter(Boolean),
-    ids: id === "" || id === participant ? [] : [id],
-    logins: login === "" ? [] : [login],
-    participant,
-  };
-}
-
 /** Like {@link withTable}, but the table also has the gradebook's students and the points in their cells. */
 export function converted(file: GradesFile, { roster, written, placements, matches }: OlderRecords): GradesFile {
   const cells = new Map([...written].map(([{ person }, cell]) => [person, cell]));
@@ -86,7 +71,7 @@ export function converted(file: GradesFile, { roster, written, placements, match
   const unlisted = [...byRow].filter(([row]) => !listed.has(row)).map(([, [first]]) => entryFor(first));
   const entries = [...written.keys(), ...unlisted];
   if (entries.length === 0) return withTable(file, roster);
-  const { graded } = withExport(withTable(file, roster), entries, matches);
+  const { graded } = withFirstMatch(withTable(file, roster), entries, matches);
   const gradeOf = gradeFinder(graded.grades);
   const students = withGradesPublished(graded).map((row): StudentRow => {
     if (row.gradebook === undefined) return row;

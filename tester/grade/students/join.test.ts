@@ -8,9 +8,11 @@ const CANVAS = "Student,ID,SIS User ID,SIS Login ID";
 
 /** A table is its header, followed by its rows. Semicolons separate them. */
 function join(roster: string | undefined, book: string | undefined, stored: StudentRow[] = []): StudentRow[] {
+  const gradebookStudent = book?.includes("Kennung") ? "Kennung" : undefined;
   const rowsFor = (order: (rows: string[]) => string[]): StudentRow[] => {
     const textOf = (table: string): string => [table.split(";")[0], ...order(table.split(";").slice(1))].join("\n");
-    const entries = book === undefined ? undefined : openGradebook(textOf(book), { parts: [] }).entries;
+    const entries =
+      book === undefined ? undefined : openGradebook(textOf(book), { parts: [], gradebookStudent }).entries;
     return joinStudents({
       roster: roster === undefined ? undefined : new Roster(textOf(roster)).students,
       entries,
@@ -48,9 +50,19 @@ test.each([
   ["name,id,login", "Ann A,,ann", "Ann Smith,51,ann"],
   ["name,id,login", "Ann A,7051,ann", "Ann Smith,7051,smith"],
   ["name,login", "Ann A,ann", "Jo Smith,ann"],
+  ["Identifier,Full name,Email address", "Participant 7,Ann A,a@example.edu", "Participant 7,Ann S,s@example.edu"],
+  ["name,Kennung", "Ann A,repo1", "Ann A,repo2"],
 ])("with the columns %s, a student keeps her key if %j becomes %j", (header, before, after) => {
   const stored = join(undefined, `${header};${before}`);
   expect(join(undefined, `${header};${after}`, stored).map(({ key }) => key)).toEqual([stored[0].key]);
+});
+
+test.each([
+  "name,id;Jo Smith,jsmith2;Mo Jones,mjones2",
+  "name,id,login;Kim Lee,1,guest;Kim Lee,2,guest",
+  "name,Kennung;Kim Lee,k1;Kim Lee,k2",
+])("the students of %j have different keys", (book) => {
+  expect(new Set(join(undefined, book).map(({ key }) => key)).size).toBe(2);
 });
 
 test("a roster with an old login still finds the row that it had", () => {

@@ -1,4 +1,5 @@
 /** Joins a roster, a gradebook and a folder's earlier table into the table of students. */
+import { groupBy, indexBy } from "../../base/group-by";
 import type { GradebookEntry } from "../roster/gradebook-rows";
 import { fullLabelOf } from "../roster/match/match";
 import { handleOf } from "../roster/match/spellings";
@@ -30,6 +31,7 @@ export function signatureOf(person: Person): string {
 
 const itself = (person: Person): Person => person;
 
+/** A student keeps her stored submissions, and keeps her row even if no table lists her any more. */
 export function joinStudents(sources: Sources, links: readonly Link[] = []): Joined {
   const { roster = [], entries = [] } = sources;
   const pairs = pairTables(sources, links);
@@ -38,7 +40,7 @@ export function joinStudents(sources: Sources, links: readonly Link[] = []): Joi
     ...entries.filter((entry) => !pairs.leftOf.has(entry)).map((entry) => rowOf(undefined, entry, false)),
   ];
   const guesses = [...pairs.reasons].map(([person, reasons]) => guessOf(person, pairs.rightOf.get(person)!, reasons));
-  return { rows: withHistory(current, sources), guesses: [...guesses, ...doubtsIn(pairs, itself)].sort() };
+  return { rows: withHistory(current, sources), guesses: [...guesses, ...doubtsIn(pairs)].sort() };
 }
 
 function rowOf(student: Person | undefined, entry: GradebookEntry | undefined, isGuess: boolean): StudentRow {
@@ -55,12 +57,12 @@ function guessOf(student: Person, { person }: GradebookEntry, reasons: readonly 
   return `${fullLabelOf(student)} gets the gradebook's row of ${fullLabelOf(person)}, because ${reasons.join(", and ")}.`;
 }
 
-function doubtsIn<T>({ doubts, rightOf }: Pairs<T, GradebookEntry>, personIn: (item: T) => Person): string[] {
+function doubtsIn({ doubts, rightOf }: Pairs<Person, GradebookEntry>): string[] {
   return [...doubts]
-    .filter(([item]) => !rightOf.has(item))
+    .filter(([student]) => !rightOf.has(student))
     .map(
-      ([item, reasons]) =>
-        `${fullLabelOf(personIn(item))} gets no row of the gradebook, because ${reasons.join(", and ")}.`,
+      ([student, reasons]) =>
+        `${fullLabelOf(student)} gets no row of the gradebook, because ${reasons.join(", and ")}.`,
     );
 }
 
@@ -100,10 +102,20 @@ export function pairRows(now: readonly StudentRow[], before: readonly StudentRow
     personOf,
   ];
   for (const view of views) pairs.add(RULES.overTime, [now, view], [before, view]);
+  // The rules can't tell apart namesakes without an id or a login, but such a row may simply be unchanged.
+  const textOf = (row: StudentRow): string => signatureOf(personOf(row));
+  const unpaired = groupBy(
+    before.filter((row) => !pairs.leftOf.has(row)),
+    textOf,
+  );
+  for (const row of now.filter((each) => !pairs.rightOf.has(each))) {
+    const same = unpaired.get(textOf(row))?.shift();
+    if (same !== undefined) pairs.set(row, same);
+  }
   return pairs;
 }
 
-/** Gives each student her key, her former logins and what was published. */
+/** Gives each student her key, her former logins, her submissions and what was published. */
 function withHistory(current: readonly StudentRow[], { roster, stored }: Sources): StudentRow[] {
   const pairs = pairRows(current, stored);
   // Her rows in the roster and the gradebook may have passed for two students until now.
@@ -121,42 +133,27 @@ function withHistory(current: readonly StudentRow[], { roster, stored }: Sources
     // An export may cover only one section, so her row there is kept.
     const kept = row.gradebook === undefined && { gradebook: was.gradebook, isGuess: was.isGuess };
     const formerLogins = formerLoginsOf(was, row, roster === undefined ? was.roster?.logins : []);
-    return { ...row, ...kept, key, formerLogins, published };
+    const submissions = [...indexBy([...was.submissions, ...(half?.submissions ?? [])], "name").values()];
+    const isWaiting = was.isWaiting ?? half?.isWaiting;
+    return { ...row, ...kept, key, formerLogins, submissions, isWaiting, published };
   });
-  return withKeys([...rows, ...leftOver(stored.filter((row) => !pairs.leftOf.has(row) && !halves.leftOf.has(row)))]);
+  const unlisted = stored.filter((row) => !pairs.leftOf.has(row) && !halves.leftOf.has(row));
+  return withKeys([...rows, ...unlisted.map((row) => ({ ...row, listedBy: [] }))]);
 }
 
-/** Returns the rows of the students who have left, if anything was published for them. */
+/** Prepares the rows for a new download. A student who has left stays only if anything was published for her. */
+export function withoutSubmissions(rows: readonly StudentRow[]): StudentRow[] {
+  const kept = rows.filter(({ listedBy, published }) => listedBy.length > 0 || published);
+  return kept.map((row) => ({ ...row, submissions: [], isWaiting: undefined }));
+}
+
+/** Returns what remains of the rows of students who have left. */
 export function leftOver(rows: readonly StudentRow[]): StudentRow[] {
-  return rows.filter(({ published }) => published).map((row) => ({ ...row, listedBy: [], submissions: [] }));
+  return withoutSubmissions(rows.map((row) => ({ ...row, listedBy: [] })));
 }
 
 function formerLoginsOf(was: StudentRow, row: StudentRow, more: readonly string[] = []): string[] {
   const replaced = (["roster", "gradebook"] as const).flatMap((table) => (row[table] && was[table]?.logins) ?? []);
   const own = new Set(personOf(row).handles.map(handleOf));
   return [...new Set([...was.formerLogins, ...replaced, ...more])].filter((login) => !own.has(handleOf(login))).sort();
-}
-
-/** Joins an export into a stored table, whose roster and submissions stay as they are. */
-export function joinExport(stored: readonly StudentRow[], entries: readonly GradebookEntry[]): Joined {
-  const pairs = new Pairs<StudentRow, GradebookEntry>().add(
-    RULES.overTime,
-    [stored, ({ gradebook }) => gradebook],
-    [entries, ({ person }) => person],
-  );
-  const known = new Set(pairs.rightOf.keys());
-  pairs.add([...RULES.certain, ...RULES.guessed], [stored, personOf], [entries, ({ compared }) => compared]);
-  const rows = stored.map((was): StudentRow => {
-    const entry = pairs.rightOf.get(was);
-    const listedBy = was.listedBy.filter((table) => table === "roster");
-    if (entry === undefined) return { ...was, listedBy };
-    const isGuess = known.has(was) ? was.isGuess : pairs.reasons.has(was) || undefined;
-    const row: StudentRow = { ...was, listedBy: [...listedBy, "gradebook"], gradebook: entry.person, isGuess };
-    return { ...row, formerLogins: formerLoginsOf(was, row) };
-  });
-  const added = entries.filter((entry) => !pairs.leftOf.has(entry)).map((entry) => rowOf(undefined, entry, false));
-  const guesses = [...pairs.reasons]
-    .filter(([row]) => !known.has(row))
-    .map(([row, reasons]) => guessOf(personOf(row), pairs.rightOf.get(row)!, reasons));
-  return { rows: withKeys([...rows, ...added]), guesses: [...guesses, ...doubtsIn(pairs, personOf)] };
 }

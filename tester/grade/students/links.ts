@@ -1,6 +1,5 @@
 /** A match that names a student of the gradebook may also say who she is on the roster. */
 import type { AuthorInfo } from "../intake/author-info";
-import type { Confirmed } from "../roster/match/confirmed";
 import { fullLabelOf } from "../roster/match/match";
 import { confirmedOwners, matchOf } from "../roster/match/owners";
 import { isSameName, mayBeOne } from "../roster/match/spellings";
@@ -15,24 +14,26 @@ function isOnlyIn(table: "roster" | "gradebook"): (student: Member) => boolean {
 /**
  * Links a student whom only the gradebook lists to one whom only the roster lists, if a match gives the first a
  * submission of the second, and their names allow it.
+ *
+ * @param namesFit decides that if there is only one student on each side
  */
 export function linksBy(
-  matches: Confirmed,
   submissions: readonly (AuthorInfo & { name: string })[],
   { directory, students }: ClassTable,
+  namesFit: (one: string, other: string) => boolean = mayBeOne,
 ): Link[] {
   const earlier = groupBy(students, ({ row }) => row.published?.submission ?? row.submissions.at(0)?.name);
   return submissions.flatMap((each) => {
-    const named = matches.wordsFor(each.name).flatMap((who) => confirmedOwners(directory, who));
+    const named = each.confirmed ? confirmedOwners(directory, each.confirmed) : [];
     const rows = [...new Set(named.filter(isOnlyIn("gradebook")))];
     if (rows.length === 0) return [];
     const { owners, candidates } = matchOf(directory, each.name, { ...each, confirmed: undefined });
-    const meant = [...named, ...owners, ...(earlier.get(each.name) ?? [])];
-    const enrolled = [...new Set(meant.filter(isOnlyIn("roster")))];
-    const isPlain = rows.length === 1 && enrolled.length === 1 && matches.isForGradebook(each.name);
+    const meant = new Set([...owners, ...(earlier.get(each.name) ?? [])]);
+    const enrolled = [...meant].filter(isOnlyIn("roster")).filter((student) => !named.includes(student));
+    const fits = rows.length === 1 && enrolled.length === 1 ? namesFit : mayBeOne;
     return rows.flatMap(({ name, row }): Link[] => {
       const found = new Set([
-        ...enrolled.filter((student) => isPlain || (mayBeOne(name, student.name) && !named.includes(student))),
+        ...enrolled.filter((student) => fits(name, student.name)),
         ...candidates.filter(isOnlyIn("roster")).filter((student) => isSameName(name, student.name)),
       ]);
       return found.size === 1 ? [[[...found][0].row.roster!, row.gradebook!]] : [];

@@ -15,6 +15,8 @@ export function mergeTables(shards: readonly GradesFile[], own: readonly Student
     const rows = (shard.students ?? []).map((row) => ({
       ...row,
       submissions: row.submissions.filter(({ name }) => (graders.get(name) ?? shards[0]) === shard),
+      // The merged folder has a file to import of its own.
+      published: row.published && { ...row.published, cells: {} },
     }));
     merged = combined(merged, rows, withShard, (others) => others);
   }

@@ -125,10 +125,10 @@ export function withGradesPublished(file: GradesFile, before: readonly Grade[] =
   const isWholeClass = ungradedIn(file).length === 0;
   return (file.students ?? []).map((row) => {
     const grade = gradeOf(row);
-    const { cells, points, exportHash } = row.published ?? UNPUBLISHED;
+    const { cells, points } = row.published ?? UNPUBLISHED;
     if (grade !== undefined && hasTotal(grade)) {
       const { submission, submissionHash: hash } = grade;
-      return grade.isAbsent ? row : { ...row, published: { submission, hash, cells, points, exportHash } };
+      return grade.isAbsent ? row : { ...row, published: { submission, hash, cells, points } };
     }
     if (isInOtherShard(row, grade)) return followingAttempt(row);
     // Another shard may have her adjustment.

@@ -38,10 +38,6 @@ const publishedSchema = z.object({
   isWithdrawn: z.literal(true).optional(),
   /** The last text written into each of her cells, by column. */
   cells: z.record(z.string(), z.string()),
-  /** Identifies the grades in the export that those texts were written into. */
-  exportHash: z.string().optional(),
-  /** Set once a later export has shown that her emptied cells are empty on the platform too. */
-  isCleared: z.literal(true).optional(),
   /** All points ever written into her cells. Any file may have been imported, so any export may have them. */
   points: z.array(z.object({ value: z.number(), state: z.enum(["tested", "by hand", "withdrawn"]) })),
 });

@@ -2,7 +2,7 @@
 import { aliasesOf, type Past } from "../roster/match/directory";
 import { fullLabelOf } from "../roster/match/match";
 import { handleOf } from "../roster/match/spellings";
-import { NO_PERSON, type Person } from "../roster/table/person";
+import { isParticipant, NO_PERSON, type Person } from "../roster/table/person";
 import { studentKey, type Student } from "../student";
 import type { StudentRow } from "./row";
 
@@ -62,6 +62,22 @@ export function studentOf(person: Person & { key?: string }, submissions = 1): S
     ...(aliases.length > 0 && { aliases }),
     ...(submissions > 1 && { submissions }),
     ...(key !== undefined && key !== studentKey({ name, id, login }) && { key }),
+  };
+}
+
+/** The inverse of {@link studentOf}, as far as a stored student allows. */
+export function personFrom({ name, id, login, section, aliases = [] }: Student): Person {
+  const participant = [id, ...aliases].find((each) => isParticipant(each) && /\W/.test(each)) ?? "";
+  return {
+    ...NO_PERSON,
+    name,
+    id,
+    login,
+    section,
+    handles: [id, login, ...aliases].filter(Boolean),
+    ids: id === "" || id === participant ? [] : [id],
+    logins: login === "" ? [] : [login],
+    participant,
   };
 }
 

@@ -63,6 +63,13 @@ test("the suggested options resolve uncertain matches, and the output folder rem
   expect(shares()).toEqual([100, undefined, 80]);
 });
 
+test("--gradebook-match and --match add to one list, and the later one counts", async () => {
+  await grade("--match", "jo-lee=lee", "--gradebook-match", "jo-lee=jhart");
+  await grade("--gradebook-match", "jo-lee=lee", "--match", "jo-lee=jhart");
+  expect(shares()).toEqual([100, undefined, 80]);
+  expect(readFileSync(join(course, "grades", "grading.json"), "utf8")).not.toContain("gradebookMatch");
+});
+
 test("merge preserves the name matches", async () => {
   await raftlab("merge", "../grades", "--out", "../merged");
   const [graded, merged] = ["grades", "merged"].map((name) =>

@@ -1,6 +1,4 @@
-/**
- * Options from earlier releases. They still work, but are hidden from the help and print the name of their replacement.
- */
+/** Options from earlier releases. They still work, but are hidden from the help. */
 import { join } from "node:path";
 import { Option, type Command } from "commander";
 import { line, shownLine } from "../../../base/text/shown";
@@ -25,10 +23,20 @@ function addPagesFor(command: Command): void {
   });
 }
 
+/** The two names of `--match` add to one list, in the order in which they are typed. */
+function addGradebookMatch(command: Command): void {
+  command.addOption(new Option("--gradebook-match <submission=student>").hideHelp());
+  command.on("option:gradebook-match", (value: string) => {
+    const { match = [] } = command.opts<{ match?: string[] }>();
+    command.setOptionValueWithSource("match", [...match, value], "cli");
+  });
+}
+
 /** Adds the old options to `grade` and `merge`, which must already be registered. */
 export function addOldOptions(raftlab: Command): void {
   const [grade, merge] = ["grade", "merge"].map((name) => raftlab.commands.find((each) => each.name() === name)!);
   for (const [flags, successor] of RENAMED) addRenamed(grade, flags, successor);
+  addGradebookMatch(grade);
   addPagesFor(grade);
   addPagesFor(merge);
 }

@@ -37,13 +37,14 @@ export function secondsFrom(text: string): number {
 /** Reads `--forget`. @throws UsageError */
 export function forgottenFrom(typed: readonly string[] = []): Forgettable[] {
   const known = new Map([...CHOICES, "salt" as const, "adjustments" as const].map((name) => [optionOf(name), name]));
+  known.set("gradebook-match", "match");
   const names = typed.flatMap((text) => text.split(",")).map((name) => name.trim().replace(/^--/, ""));
   const strange = names.find((name) => name !== "all" && !known.has(name));
   if (strange !== undefined)
     throw new UsageError(
       `--forget: "${strange}" is not a saved option. Did you mean ${nearest(strange, [...known.keys()])}?`,
     );
-  return names.includes("all") ? [...known.values()] : names.map((name) => known.get(name)!);
+  return names.includes("all") ? [...new Set(known.values())] : names.map((name) => known.get(name)!);
 }
 
 /** Returns the time zone's canonical name. @throws UsageError */

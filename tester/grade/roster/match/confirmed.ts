@@ -33,36 +33,18 @@ function bySubmission(texts: readonly string[]): Map<string, string> {
   return new Map(texts.map((text) => [partsOf(text)[0], text]));
 }
 
-/** The values as typed. `--gradebook-match` is another name for `--match`, but one submission may have both. */
-export interface Matches {
-  match?: readonly string[] | undefined;
-  gradebookMatch?: readonly string[] | undefined;
-}
-
 export class Confirmed {
-  private readonly lists: readonly [match: ReadonlyMap<string, string>, gradebookMatch: ReadonlyMap<string, string>];
+  private readonly texts: ReadonlyMap<string, string>;
 
-  constructor({ match = [], gradebookMatch = [] }: Matches) {
-    this.lists = [bySubmission(match), bySubmission(gradebookMatch)];
-  }
-
-  get isEmpty(): boolean {
-    return this.lists.every(({ size }) => size === 0);
-  }
-
-  /** Returns what each option says about a submission. */
-  wordsFor(submission: string): string[] {
-    return this.lists.flatMap((texts) => texts.get(keyOf(submission)) ?? []).map((text) => partsOf(text)[1]);
-  }
-
-  isForGradebook(submission: string): boolean {
-    return this.lists[1].has(keyOf(submission));
+  /** @param matches the values as typed */
+  constructor(matches: readonly string[] = []) {
+    this.texts = bySubmission(matches);
   }
 
   /** Returns a submission's student as typed, "" for no one, or undefined if the instructor gave no match. */
   of(submission: string): string | undefined {
-    const words = this.wordsFor(submission);
-    return words.find((who) => who.includes("+")) ?? words.at(0);
+    const text = this.texts.get(keyOf(submission));
+    return text === undefined ? undefined : partsOf(text)[1];
   }
 
   /**
@@ -82,7 +64,7 @@ export class Confirmed {
   /** Returns the submissions that a match names, but the class lacks. */
   unknownAmong(names: readonly string[]): Set<string> {
     const known = new Set(names.map(keyOf));
-    return new Set(this.lists.flatMap((texts) => [...texts.keys()]).filter((submission) => !known.has(submission)));
+    return new Set([...this.texts.keys()].filter((submission) => !known.has(submission)));
   }
 
   /**
@@ -91,7 +73,7 @@ export class Confirmed {
    */
   checkSubmissions(names: readonly string[], published: ReadonlySet<string> = new Set()): void {
     const [known, gone] = [names, [...published]].map((all) => new Set(all.map(keyOf)));
-    for (const [submission, text] of this.lists.flatMap((texts) => [...texts])) {
+    for (const [submission, text] of this.texts) {
       if (submission === "")
         throw new UsageError(`--match takes a submission and a student, such as ada-2=ada, not "${text}".`);
       if (!known.has(submission) && !(gone.has(submission) && partsOf(text)[1] === ""))
@@ -104,22 +86,15 @@ export class Confirmed {
   /** @throws UsageError unless each match for one of these submissions names one student or team */
   checkStudents<T extends KnownStudent>(names: readonly string[], directory: Directory<T>): void {
     for (const name of names) {
-      const words = this.wordsFor(name);
-      const [first, second] = words.map((who) => ownersNamed(name, who, directory));
-      const isShared = (one: T): boolean =>
-        second.some((other) => other === one || (one.team && one.team === other.team));
-      if (second !== undefined && words[0] !== words[1] && !first.some(isShared))
-        throw new UsageError(
-          `--match gives "${name}" to ${fullLabelsOf(first) || "nobody"}, but --gradebook-match gives it to ${fullLabelsOf(second) || "nobody"}: repeat the command with only the right one.`,
-        );
+      const who = this.of(name);
+      if (who) checkOwners(name, who, directory);
     }
   }
 }
 
 /** @throws UsageError */
-function ownersNamed<T extends KnownStudent>(submission: string, who: string, directory: Directory<T>): readonly T[] {
-  const owners = who === "" ? [] : confirmedOwners(directory, who);
-  if (who === "" || owners.length > 0) return owners;
+function checkOwners<T extends KnownStudent>(submission: string, who: string, directory: Directory<T>): void {
+  if (confirmedOwners(directory, who).length > 0) return;
   const found = directory.lookUp(who);
   if (found.length === 1)
     throw new UsageError(

@@ -82,11 +82,11 @@ test("each inexact match is listed with the option that resolves it", () => {
 });
 
 test("a later --match overrides an earlier one, and accepts a name as printed", () => {
-  const confirmed = new Confirmed({ match: ["a=b=ann", "a=b=jw4", "Zoë\\u200b=", "c=Kim Lee"] });
+  const confirmed = new Confirmed(["a=b=ann", "a=b=jw4", "Zoë\\u200b=", "c=Kim Lee"]);
   expect(["a=b", "Zoe\u0308\u200b", "d"].map((name) => confirmed.of(name))).toEqual(["jw4", "", undefined]);
   expect(() => confirmed.checkStudents(["c"], directory)).toThrow('2 students match "Kim Lee"');
   expect(() => confirmed.checkSubmissions(["a=c"])).toThrow('there is no submission "a=b". Did you mean a=c?');
-  expect(() => new Confirmed({ match: ["ann"] }).checkSubmissions(["ann"])).toThrow("takes a submission and a student");
+  expect(() => new Confirmed(["ann"]).checkSubmissions(["ann"])).toThrow("takes a submission and a student");
 });
 
 test.each(["Last name/First name", "First name / Last name", "Nachname, Vorname"])(
