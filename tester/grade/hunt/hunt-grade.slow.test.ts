@@ -3,7 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { FAILED_TEST, FAULT_LAB, gradeWith, labWith, REJECTED_LAB, testWith, UNKNOWN_TEST } from "../grade.fixture";
 import { changedLines, huntGrade, ruleIn } from "./hunt-grade";
-import { exerciseOf, rosterOf, type Exercise } from "./hunt-key";
+import { Roster } from "../roster/roster";
+import { exercisesOf, rosterOf, type Exercise } from "./hunt-key";
 import type { Grade, LabGrade } from "../result";
 
 const PROGRAM = `import { sleep } from "raftlab";
@@ -118,8 +119,15 @@ describe("points", () => {
 test("a submission's owner is found by name, number or login", () => {
   const bob = { ...EXERCISE, student: { name: "Bob B", id: "7", login: "bb1", section: "" }, folder: "bb1" };
   const key = { format: "raftlab/hunt/1" as const, lab: "2a", salt: "", exercises: [EXERCISE, bob] };
-  const found = ["ada", "bbob", "bb1", "7", "eve"].map(
-    (name) => exerciseOf(rosterOf(key).ownersOf(name), key, rosterOf(key))?.folder,
-  );
+  const roster = rosterOf(key);
+  const exercises = exercisesOf(roster.students, key);
+  const found = ["ada", "bbob", "bb1", "7", "eve"].map((name) => exercises.get(roster.ownersOf(name)[0])?.folder);
   expect(found).toEqual(["ada", "bb1", "bb1", "bb1", undefined]);
+});
+
+test("a new namesake doesn't get a classmate's exercise", () => {
+  const first = { ...EXERCISE, student: { name: "Kim Lee", id: "", login: "kim", section: "" } };
+  const key = { format: "raftlab/hunt/1" as const, lab: "2a", salt: "", exercises: [first] };
+  const { students } = new Roster("name,id,login\nKim Lee,8,\nKim Lee,7,kim");
+  expect([...exercisesOf(students, key).keys()].map(({ id }) => id)).toEqual(["7"]);
 });

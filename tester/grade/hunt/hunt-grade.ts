@@ -12,7 +12,7 @@ import { HUNT_FILE } from "../../run/gate/compile";
 import { NODE_SPECIFIERS } from "../../engine/realm/node-modules/names";
 import { lookupAmong, withExactImports } from "../../submission/imports";
 import { Sources } from "../../submission/sources";
-import { type Exercise, exerciseOf, huntOf, rosterOf, huntKeyIn } from "./hunt-key";
+import { type Exercise, exercisesOf, huntOf, rosterOf, huntKeyIn } from "./hunt-key";
 import type { Grade, LabGrade, TestGrade } from "../result";
 import { stageFiles } from "../candidate/candidates";
 import { scoredLab } from "../execute/unit";
@@ -167,12 +167,10 @@ export function huntFrom(file: string): Hunt {
   const judged: Hunt["judged"] = (tested, candidates, held, table = roster) => {
     const authors = indexBy(held, "name");
     const copies = indexBy(candidates, "name");
+    const exercises = exercisesOf(table.students, key);
     return tested.map((grade) => {
-      const exercise = exerciseOf(
-        matchOf(table.directory, grade.submission, authors.get(grade.submission)).owners,
-        key,
-        roster,
-      );
+      const { owners } = matchOf(table.directory, grade.submission, authors.get(grade.submission));
+      const exercise = owners.length === 1 ? exercises.get(owners[0]) : undefined;
       return huntGrade(grade, exercise, copies.get(grade.submission)!.impl);
     });
   };

@@ -9,10 +9,11 @@ import { UsageError } from "../../base/usage-error";
 import { stringify } from "csv-stringify/sync";
 import * as z from "zod";
 import { Roster } from "../roster/roster";
-import { STUDENT_COLUMNS, studentSchema, type Student } from "../student";
+import { STUDENT_COLUMNS, studentSchema } from "../student";
 import { objectionIn } from "../result";
-import type { KnownStudent } from "../roster/match/directory";
-import { sameStudent } from "../roster/match/same-student";
+import type { Person } from "../roster/table/person";
+import { Pairs, RULES } from "../students/pair-up";
+import { personFrom } from "../students/table";
 
 const exerciseSchema = z.strictObject({
   student: studentSchema,
@@ -56,17 +57,13 @@ export function rosterOf({ exercises }: Pick<HuntKey, "exercises">): Roster {
   );
 }
 
-/** Returns the exercise assigned to a submission's author, or undefined unless it has exactly one. */
-export function exerciseOf(
-  authors: readonly KnownStudent[],
-  { exercises }: HuntKey,
-  roster: Roster,
-): Exercise | undefined {
-  const owner = authors.length === 1 ? sameStudent(roster.directory, authors[0]).owners.at(0) : undefined;
-  if (owner === undefined) return undefined;
-  const isOwner = ({ name, id, login }: Student): boolean =>
-    name === owner.name && id === owner.id && login === owner.login;
-  return exercises.find(({ student }) => isOwner(student));
+/** Joins the key's students to those of the class. No exercise goes to two of them. */
+export function exercisesOf<T extends Person>(students: readonly T[], { exercises }: HuntKey): Map<T, Exercise> {
+  return new Pairs<T, Exercise>().add(
+    [...RULES.certain, ...RULES.guessed],
+    [students, (student) => student],
+    [exercises, ({ student }) => personFrom(student)],
+  ).rightOf;
 }
 
 /** The size limit for an answer key, which takes about 20 KB per student. */
