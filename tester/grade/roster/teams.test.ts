@@ -214,3 +214,10 @@ test.each([
   ]);
   expect(copies).toEqual(["a", "b"]);
 });
+
+test("a third member's time makes neither of two copies late", () => {
+  const table = `login,team,submitted\na,x,${on(7)}\nb,x,${on(7)}\nc,x,${on(9)}`;
+  const { grades, unused } = gradeTeams(table, ["a", "b"], { hashes: { a: "same", b: "same" } });
+  expect(grades.map(({ lateness }) => lateness)).toEqual([undefined, undefined]);
+  expect(unused).toEqual([`"submitted", because a teammate's time counts: c.`]);
+});
