@@ -8,6 +8,7 @@ import { put } from "../folder/files.fixture";
 const CHANGES = [
   "upload",
   "upload",
+  "copy",
   "swap",
   "unswap",
   "rename",
@@ -32,12 +33,20 @@ const anyStep = fc.record({
   isStale: fc.boolean(),
 });
 
+const SIX = { minLength: 6, maxLength: 6 };
+
 export const anyTerm = fc.record({
   download: fc.constantFrom("folders", "canvas"),
   roster: fc.constantFrom("none", "logins", "full"),
   hasTwoTas: fc.boolean(),
   /** Whether a TA's export has only her section. */
   isSplit: fc.boolean(),
+  /** Whether Labs 2A and 2B are graded, each into a column of its own. */
+  hasTwoParts: fc.boolean(),
+  /** The days after the deadline that each student's time and her extension have. Without them, there is no deadline. */
+  days: fc.option(fc.array(fc.record({ late: fc.nat(2), extension: fc.constantFrom(0, 0, 1) }), SIX), { freq: 3 }),
+  /** Whether the first three students start as a team, of whom two hand in the same files. */
+  hasTrio: fc.boolean(),
   order: fc.shuffledSubarray([0, 1, 2, 3, 4, 5], { minLength: 6 }),
   submitters: fc.subarray([0, 1, 2, 3, 4, 5], { minLength: 3 }),
   steps: fc.array(anyStep, { minLength: 3, maxLength: 5 }),
@@ -53,8 +62,10 @@ export interface Pupil {
   number: string;
   section: string;
   team: string;
-  /** The text in her cell on the platform. */
-  cell: string;
+  late: number;
+  extension: number;
+  /** The texts in her cells on the platform. */
+  cells: readonly string[];
   /** The text that names her in adjustments.csv. */
   adjustedAs?: string | undefined;
 }
@@ -63,18 +74,29 @@ export interface Upload {
   author: Pupil;
   /** The submission's name. */
   name: string;
-  /** In hundredths of a point. No two uploads have the same. */
+  /** In hundredths of a point, in Lab 2A. Only a teammate's copy has the same as another upload. */
   earned: number;
   files: string[];
 }
 
 const BONUS = 1;
-/** The only test has 3 points, and this many seeds. */
+/** Each lab part has one test, with 3 points and this many seeds. */
 export const SEEDS = 25;
 export const PER_SEED = 300 / SEEDS;
 
+export const LATE_RULE = { due: "2026-12-03 23:59", timeZone: "UTC", latePenalty: 25 };
+
+/** Returns a program's hundredths of a point. The parts differ, so a swap of their columns shows. */
+export function earnedIn(lab: string, earned: number): number {
+  return lab === "2a" ? earned : 300 - earned;
+}
+
 const NAMES = ["Noor Haddad", "Kim Lee", "Kim Lee", "Ivo Petrov", "Pia Lind", "Tom Ekwe"];
 const LOGINS = ["noor", "klee", "kiml", "ivo", "pia", "tom"];
+
+function withTime(pupil: Pupil): Pupil & { submitted: string } {
+  return { ...pupil, submitted: `2026-12-0${3 + pupil.late} 10:00` };
+}
 
 export class Model {
   /** The students who are enrolled. */
@@ -83,18 +105,27 @@ export class Model {
   uploads: Upload[] = [];
   /** The upload that is missing from the download. */
   lost: Upload | undefined;
+  readonly labs: readonly string[];
+  /** The gradebook's column for each lab part. */
+  readonly columns: readonly string[];
   private counter = 0;
 
   constructor(
     private readonly root: string,
     private readonly term: Term,
   ) {
+    this.labs = term.hasTwoParts ? ["2a", "2b"] : ["2a"];
+    this.columns = this.labs.map((lab, i) => `Lab ${lab.toUpperCase()} (${41 + i})`);
     this.pupils = NAMES.map((name, i) => {
       const section = term.hasTwoTas && i >= 3 ? "b" : "a";
-      return { name, login: LOGINS[i], id: `700${i}`, number: `3${i}`, section, team: "", cell: "" };
+      const team = term.hasTrio && i < 3 ? "trio" : "";
+      const days = term.days?.[i] ?? { late: 0, extension: 0 };
+      return { name, login: LOGINS[i], id: `700${i}`, number: `3${i}`, section, team, ...days, cells: [] };
     });
     // A class folder can't be empty.
-    for (const i of new Set([0, 3, ...term.submitters])) this.upload(this.pupils[i]);
+    for (const i of new Set([0, 3, ...term.submitters]))
+      if (this.uploadsOf(this.pupils[i]).length === 0) this.upload(this.pupils[i]);
+    if (term.hasTrio) this.upload(this.pupils[1], this.uploads[0].earned);
   }
 
   at(section: string, ...path: string[]): string {
@@ -109,13 +140,31 @@ export class Model {
     return this.uploads.filter(({ author }) => this.teamOf(pupil).includes(author));
   }
 
-  /** Returns what her cell must have. It is undefined while her team has several submissions. */
-  rightCell(pupil: Pupil): string | undefined {
-    const [upload, other] = this.uploadsOf(pupil);
-    if (other !== undefined) return undefined;
-    if (upload === undefined) return pupil.adjustedAs === undefined ? "" : String(BONUS);
-    const bonuses = this.teamOf(pupil).filter(({ adjustedAs }) => adjustedAs !== undefined).length;
-    return String((upload.earned + 100 * BONUS * bonuses) / 100);
+  /** Returns her points in each lab part. It is empty without a grade, and undefined while her team has rival uploads. */
+  rightPoints(pupil: Pupil): number[] | undefined {
+    const uploads = this.uploadsOf(pupil);
+    if (new Set(uploads.map(({ earned }) => earned)).size > 1) return undefined;
+    if (uploads.length === 0)
+      return pupil.adjustedAs === undefined ? [] : this.labs.map(() => BONUS / this.labs.length);
+    const upload = this.countingFor(pupil);
+    const adjusted = this.teamOf(pupil).filter((each) => each.adjustedAs && this.countingFor(each) === upload);
+    const bonus = (100 * BONUS * adjusted.length) / this.labs.length;
+    const share = 1 - (LATE_RULE.latePenalty * this.daysLate(upload)) / 100;
+    return this.labs.map((lab) => (earnedIn(lab, upload.earned) * share + bonus) / 100);
+  }
+
+  /** Among copies, she gets her own, or else the least late one. */
+  private countingFor(pupil: Pupil): Upload {
+    const copies = this.uploadsOf(pupil).sort((a, b) => this.daysLate(a) - this.daysLate(b));
+    return copies.find(({ author }) => author === pupil) ?? copies[0];
+  }
+
+  /** A team has its latest time and its longest extension, but a copy has its author's time. */
+  private daysLate({ author }: Upload): number {
+    const team = this.teamOf(author);
+    const timed = this.uploadsOf(author).length > 1 ? [author] : team;
+    const days = Math.max(...timed.map(({ late }) => late)) - Math.max(...team.map(({ extension }) => extension));
+    return Math.max(days, 0);
   }
 
   /** Applies a change. Returns the students whom it concerns, and the matches that the TA then types. */
@@ -158,7 +207,9 @@ export class Model {
       number: `4${count + 10}`,
       section: like.section,
       team: "",
-      cell: "",
+      late: like.late,
+      extension: 0,
+      cells: [],
     };
     this.pupils.push(pupil);
     if (choice > 2) this.upload(pupil);
@@ -169,6 +220,7 @@ export class Model {
     const [own, others] = [first, second].map((each) => this.uploads.find(({ author }) => author === each));
     if (change === "upload") this.upload(this.uploadsOf(first).at(0)?.author ?? first);
     if (own === undefined) return [];
+    if (change === "copy" && this.teamOf(first).includes(second)) this.upload(second, own.earned);
     if (change === "lose" && this.uploadsIn(first.section).length > 1) this.lose(own);
     if (this.term.download !== "folders") return [];
     if (change === "unswap") this.giveTrueNames(first.section);
@@ -191,30 +243,36 @@ export class Model {
   }
 
   /** Writes a TA's roster and adjustments, and returns what the platform would export now. */
-  writeTables(section: string): (cells: ReadonlyMap<Pupil, string>) => string {
+  writeTables(section: string): (cells: ReadonlyMap<Pupil, readonly string[]>) => string {
     const { order } = this.term;
     const inOrder = [...this.pupils.slice(order.length), ...order.flatMap((i) => this.pupils.at(i) ?? [])];
     const own = inOrder.filter((each) => each.section === section);
     const columns = this.term.roster === "full" ? ["name", "id", "login", "team"] : ["login", "team"];
+    const times = this.term.days === null ? [] : (["submitted", "extension"] as const);
+    const exported = this.term.roster === "none" ? times : [];
     const rows = own.flatMap(({ adjustedAs, number }) => (adjustedAs ? [[adjustedAs, BONUS, `for-${number}`]] : []));
     put(this.at(section), {
-      "roster.csv": stringify([...own].reverse(), { header: true, columns }),
+      "roster.csv": stringify(own.map(withTime).reverse(), { header: true, columns: [...columns, ...times] }),
       "out/adjustments.csv": stringify([["student", "add", "reason"], ...rows]),
     });
     return (cells) =>
       stringify([
-        ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", "Team", "Lab 2A (41)"],
-        ["    Points Possible", "", "", "", "", "", "3"],
+        ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", "Team", ...exported, ...this.columns],
+        ["    Points Possible", "", "", "", "", "", ...exported.map(() => ""), ...this.columns.map(() => "3")],
         ...(this.term.isSplit ? own : inOrder).map((each) => [
-          ...(["name", "number", "id", "login", "section", "team"] as const).map((field) => each[field]),
-          cells.get(each),
+          ...(["name", "number", "id", "login", "section", "team", ...exported] as const).map(
+            (field) => withTime(each)[field],
+          ),
+          ...this.columns.map((_, i) => cells.get(each)?.at(i)),
         ]),
       ]);
   }
 
-  private upload(author: Pupil): void {
+  /** @param copied the points of the upload whose files she hands in too */
+  private upload(author: Pupil, copied?: number): void {
     const old = this.uploads.find((each) => each.author === author);
-    const earned = PER_SEED * ++this.counter;
+    this.counter++;
+    const earned = copied ?? PER_SEED * this.counter;
     const isFolder = this.term.download === "folders";
     const slug = author.name.toLowerCase().split(" ").reverse().join("");
     const name = isFolder ? author.login : `${slug}_${author.number}`;

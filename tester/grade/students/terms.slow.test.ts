@@ -15,26 +15,27 @@ import { LocalExecutor } from "../execute/local";
 import { folderWith, put } from "../folder/files.fixture";
 import { labWith, LOST_TEST } from "../grade.fixture";
 import { noListener } from "../listener";
-import { anyTerm, Model, PER_SEED, SEEDS, type Pupil, type Step, type Term } from "./term.fixture";
+import { anyTerm, earnedIn, LATE_RULE, Model, PER_SEED, SEEDS, type Pupil, type Step, type Term } from "./term.fixture";
 import type { GradeOptions } from "../class/resolve-options";
 
 const OPTIONS = {
-  labs: ["2a/lone-server"],
+  runAll: true,
   seeds: SEEDS,
   credit: "fraction",
   safetyCap: "none",
   timelines: "none",
   env: {},
 } satisfies Partial<GradeOptions>;
+const TESTS = ["2a/lone-server", "2b/even-cluster"];
 const MACHINE = { jobs: 1, timeoutMs: 600_000, confined: { confinement: UNCONFINED } };
 const ROOT = join(folderWith(), "term");
 
 // Not a spy, which would keep every call's arguments.
-LocalExecutor.prototype.execute = async ({ impl }, { tests: [{ name: scenario, title, points }] }) => {
-  const earned = Number(readFileSync(join(impl, "raft.ts"), "utf8").split("// ")[1]);
+LocalExecutor.prototype.execute = async ({ impl }, { lab, tests: [{ name: scenario, title, points }] }) => {
+  const earned = earnedIn(lab, Number(readFileSync(join(impl, "raft.ts"), "utf8").split("// ")[1]));
   const seeds = { seedsPlanned: SEEDS, seedsRun: SEEDS, seedsPassed: earned / PER_SEED };
   const test = { ...LOST_TEST, scenario, title, points, earned: earned / 100, ...seeds };
-  return { result: labWith([test]), cost: { cpuMs: 0, wallMs: 0, attempts: 1 } };
+  return { result: labWith([test], { lab }), cost: { cpuMs: 0, wallMs: 0, attempts: 1 } };
 };
 
 interface Outcome {
@@ -51,7 +52,7 @@ const counts = { commands: 0, stops: 0 };
 class Course {
   private readonly model: Model;
   /** The platform's cells at each TA's last export. */
-  private readonly exported = new Map<string, Map<Pupil, string>>();
+  private readonly exported = new Map<string, Map<Pupil, readonly string[]>>();
   /** The students whom any change has concerned, with each name and login that they have had. */
   private readonly concerned = new Set<string>();
 
@@ -86,8 +87,8 @@ class Course {
     this.importGradebook(section);
     const { pupils } = this.model;
     const graded = pupils.filter((each) => this.exported.has(each.section));
-    expect(graded.map(({ id, cell }) => `${id}: ${cell}`)).toEqual(
-      graded.map((each) => `${each.id}: ${this.model.rightCell(each)}`),
+    expect(graded.map(({ id, cells }) => `${id}: ${cells}`)).toEqual(
+      graded.map((each) => `${each.id}: ${this.model.rightPoints(each)}`),
     );
     this.checkPages(section);
   }
@@ -114,19 +115,25 @@ class Course {
     const { model, term } = this;
     counts.commands++;
     if (!step.isStale || !this.exported.has(section))
-      this.exported.set(section, new Map(model.pupils.map((each) => [each, step.isStale ? "" : each.cell])));
+      this.exported.set(section, new Map(model.pupils.map((each) => [each, step.isStale ? [] : each.cells])));
     put(model.at(section), { "export.csv": model.writeTables(section)(this.exported.get(section)!) });
     const [out, gradebook, roster] = ["out", "export.csv", "roster.csv"].map((name) => model.at(section, name));
     const said: string[] = [];
     const listener = { ...noListener, result: (sentence: string) => void said.push(sentence) };
     const tables = { gradebook, ...(term.roster !== "none" && { roster }), ...(match.length > 0 && { match }) };
+    const rules = { labs: TESTS.slice(0, model.labs.length), ...(term.days && LATE_RULE) };
     for (const text of match) this.typed.add(text.split("=")[0]);
     try {
       const code =
         step.change === "complaint" || step.change === "unadjust"
           ? adjustClass({ out, env: {}, ...(!step.isStale && { gradebook }) }, listener)
-          : (await gradeClass(model.at(section, "class"), { ...OPTIONS, ...MACHINE, out, ...tables }, listener))
-              .exitCode;
+          : (
+              await gradeClass(
+                model.at(section, "class"),
+                { ...OPTIONS, ...rules, ...MACHINE, out, ...tables },
+                listener,
+              )
+            ).exitCode;
       this.typed.clear();
       return { complaint: code === 0 ? undefined : said.join("\n"), hasWritten: true };
     } catch (error) {
@@ -141,8 +148,11 @@ class Course {
     const rows = parse<Record<string, string>>(readFileSync(model.at(section, "out/gradebook.csv")), { columns: true });
     for (const row of rows.filter(({ ID }) => ID !== "")) {
       const pupil = model.pupils.find(({ number }) => number === row.ID)!;
-      pupil.cell = row["Lab 2A (41)"];
-      if (pupil.cell !== "") expect(`${pupil.id}: ${pupil.cell}`).toBe(`${pupil.id}: ${model.rightCell(pupil)}`);
+      const cells = model.columns.map((column) => row[column]).filter(Boolean);
+      // An empty row could erase a colleague's grade, so it needs points to withdraw.
+      if (cells.length === 0) expect(pupil.cells).not.toEqual([]);
+      else expect(`${pupil.id}: ${cells}`).toBe(`${pupil.id}: ${model.rightPoints(pupil)}`);
+      pupil.cells = cells;
     }
   }
 
@@ -152,8 +162,10 @@ class Course {
     const pages = readdirSync(folder).map((name) => readFileSync(join(folder, name, "index.html"), "utf8"));
     for (const pupil of model.pupils.filter((each) => each.section === section)) {
       const own = pages.filter((page) => /<h1>.*<\/h1>/.exec(page)![0].includes(`(${pupil.login})`));
-      const points = model.rightCell(pupil);
-      expect(own.map((page) => /: ([\d.]+) of 3 points<\/h1>/.exec(page)?.[1])).toEqual(points === "" ? [] : [points]);
+      const points = model.rightPoints(pupil)!;
+      const total = points.reduce((sum, each) => sum + each, 0).toFixed(2);
+      const totals = own.map((page) => Number(/: ([\d.]+) of \d points<\/h1>/.exec(page)?.[1]).toFixed(2));
+      expect(totals).toEqual(points.length === 0 ? [] : [total]);
       expect(pages.filter((page) => page.includes(`for-${pupil.number}`))).toEqual(pupil.adjustedAs ? own : []);
     }
   }
