@@ -40,7 +40,7 @@ export interface Grading extends WantedOutputs {
   /** The command's options, completed from the folder and the settings. */
   options: GradeOptions & Defaults;
   /** The matches of this command alone. Only they are checked, because a saved one may name a lost submission. */
-  typedMatches: readonly string[];
+  typedMatches: readonly string[] | undefined;
   past: EarlierGrading;
   /** The same, or for a new folder, the grading whose options it takes over. */
   earlier: EarlierGrading;
@@ -92,7 +92,7 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
   };
   return {
     options,
-    typedMatches: typed.match ?? [],
+    typedMatches: typed.match,
     past,
     earlier,
     compared,

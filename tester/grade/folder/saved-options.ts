@@ -235,7 +235,7 @@ export function joinMatches(commands: readonly Choices[]): Choices {
 /** Drops the matches that only withdrew the grade of a lost submission, so that a new one of that name counts. */
 export function withCurrentMatches(
   memory: RememberedOptions,
-  typed: readonly string[],
+  typed: readonly string[] | undefined,
   submissions: readonly { name: string }[],
 ): RememberedOptions {
   const gone = new Confirmed(typed).unknownAmong(submissions.map(({ name }) => name));

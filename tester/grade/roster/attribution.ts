@@ -103,6 +103,7 @@ export function attribute(
       };
     });
   const attempts = new Map([...byStudent.keys()].map((student) => [studentKey(student), attemptsOf(student)]));
+  const doubtful = all.filter(({ candidates }) => candidates.length > 0);
   const namesOf = (isWanted: (each: (typeof all)[number]) => boolean): string[] =>
     all.filter(isWanted).map(({ name }) => name);
   return {
@@ -113,15 +114,9 @@ export function attribute(
     absent: roster?.students.filter((student) => !byStudent.has(student) && !student.isOffRoster).map(studentOf),
     offRoster: [...byStudent.keys()].filter(({ isOffRoster }) => isOffRoster).map(studentOf),
     attempts,
-    copies: [
-      ...new Set([...attempts.values()].flat().flatMap(({ name, copies }) => (copies ? [name, ...copies] : []))),
-    ].sort(),
+    copies: copiesIn([...attempts.values()].flat()),
     strangers: roster === undefined ? [] : namesOf(({ owners, confirmed }) => owners.length === 0 && confirmed !== ""),
-    undecided: new Map(
-      all
-        .filter(({ candidates }) => candidates.length > 0)
-        .map(({ name, candidates }) => [name, candidates.map(studentOf)]),
-    ),
+    undecided: new Map(doubtful.map(({ name, candidates }) => [name, candidates.map(studentOf)])),
     guesses: roster === undefined ? [] : guessesIn(held, roster),
     doubles: doublesIn(byStudent, studentOf),
     untimed:
@@ -131,6 +126,10 @@ export function attribute(
     shared: namesOf(({ students, authors }) => students.length > authors.length),
     unused: roster === undefined ? [] : unusedCells(roster, { late, teams, submissionsOf }),
   };
+}
+
+function copiesIn(attempts: readonly Attempt[]): string[] {
+  return [...new Set(attempts.flatMap(({ name, copies }) => (copies ? [name, ...copies] : [])))].sort();
 }
 
 function withRecords(

@@ -37,7 +37,7 @@ function submissionsIn({ grades, provenance, ledger = [] }: GradesFile, matches:
   });
 }
 
-/** @param file has no table, or only the one that its grades imply. A submission keeps the students that it has there. */
+/** @param file has no table, or only the one that its grades imply. A submission keeps its students there. */
 export function withFirstMatch(file: GradesFile, entries: readonly GradebookEntry[], matches: Confirmed): WithExport {
   const submissions = submissionsIn(file, matches);
   const sources = sourcesOf(file, entries);

@@ -43,7 +43,7 @@ export const anyTerm = fc.record({
   isSplit: fc.boolean(),
   /** Whether Labs 2A and 2B are graded, each into a column of its own. */
   hasTwoParts: fc.boolean(),
-  /** The days after the deadline that each student's time and her extension have. Without them, there is no deadline. */
+  /** Each student's late days and extension. Without them, there is no deadline. */
   days: fc.option(fc.array(fc.record({ late: fc.nat(2), extension: fc.constantFrom(0, 0, 1) }), SIX), { freq: 3 }),
   /** Whether the first three students start as a team, of whom two hand in the same files. */
   hasTrio: fc.boolean(),
@@ -140,7 +140,7 @@ export class Model {
     return this.uploads.filter(({ author }) => this.teamOf(pupil).includes(author));
   }
 
-  /** Returns her points in each lab part. It is empty without a grade, and undefined while her team has rival uploads. */
+  /** Returns her points in each lab part: none without a grade, and undefined while her team has rival uploads. */
   rightPoints(pupil: Pupil): number[] | undefined {
     const uploads = this.uploadsOf(pupil);
     if (new Set(uploads.map(({ earned }) => earned)).size > 1) return undefined;
