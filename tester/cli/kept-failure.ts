@@ -1,10 +1,11 @@
 /** Saves the program behind a failed run, so that it can be compared with the code after an edit. */
 import { readFileSync, rmSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { namesIn } from "../base/disk";
 import { projectRoot } from "../base/kit-root";
 import { unlessRefused } from "../base/machine-error";
+import { sha256 } from "../base/platform/sha256";
 import { writeWholeFile } from "../base/whole-file";
 import type { Program } from "../engine/realm/program";
 import { FAILURES } from "../report/run-commands";
@@ -26,7 +27,18 @@ export function failuresFolder(): string {
   return join(projectRoot(), FAILURES);
 }
 
-function fileOf(token: string): string {
+/** Tells submissions' folders apart in the names of files. */
+export function folderKeyOf(impl: string): string {
+  return sha256([resolve(impl)]).slice(0, 16);
+}
+
+/** Two folders may fail the same run for different reasons, so each has its own file. */
+function fileOf(impl: string, token: string): string {
+  return join(failuresFolder(), `${folderKeyOf(impl)}-${fileNameOf(token)}.json.gz`);
+}
+
+/** Versions up to 0.8 kept one file for all folders. */
+function sharedFileOf(token: string): string {
   return join(failuresFolder(), `${fileNameOf(token)}.json.gz`);
 }
 
@@ -49,12 +61,12 @@ interface FailedRun {
 }
 
 /** Saves a failure under its token, and also under the token of any smaller failing run. Write errors are ignored. */
-export function keepFailure({ verdict, shown, smaller }: FailedRun, program: Program | undefined): void {
+export function keepFailure(impl: string, { verdict, shown, smaller }: FailedRun, program: Program | undefined): void {
   if (verdict !== "fail" || shown === undefined || program === undefined) return;
   const written = packFailure({ format: "raftlab/failure/1", smaller: smaller?.token, program });
   unlessRefused(() => {
     for (const token of [shown.token, ...(smaller === undefined ? [] : [smaller.token])]) {
-      writeWholeFile(fileOf(token), written);
+      writeWholeFile(fileOf(impl, token), written);
     }
   });
 }
@@ -98,10 +110,14 @@ export function forgetFixed({ impl, scenarios }: SuiteResult, folder: string, fa
   });
 }
 
-/** Returns the saved failure, or undefined if it is missing, is damaged or has another format version. */
-export function keptFailure(token: string): KeptFailure | undefined {
+/** Returns a folder's saved failure, or undefined if it is missing, is damaged or has another format version. */
+export function keptFailure(impl: string, token: string): KeptFailure | undefined {
+  return readFailure(fileOf(impl, token)) ?? readFailure(sharedFileOf(token));
+}
+
+function readFailure(file: string): KeptFailure | undefined {
   try {
-    const kept = JSON.parse(gunzipSync(readFileSync(fileOf(token))).toString()) as KeptFailure;
+    const kept = JSON.parse(gunzipSync(readFileSync(file)).toString()) as KeptFailure;
     return kept.format === "raftlab/failure/1" ? kept : undefined;
   } catch {
     return undefined;

@@ -41,7 +41,7 @@ export async function runAgain(
     environment,
   };
   const keep = (result: ScenarioResult, program: Program): void => {
-    keepFailure(result, program);
+    keepFailure(impl, result, program);
     if (result.verdict === "fail") keepRun(impl, result.shown!.token);
   };
   const warnings: Problem[] = [];

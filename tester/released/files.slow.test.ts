@@ -114,7 +114,7 @@ test("old live records, hunt keys, hints, latest results and saved failures are 
   expect(latestResults("/home/ada/class/ada", scratch)["2a/lone-server"].verdict).toBe("pass");
   const kept = join(failuresFolder(), "2a-initial-election-4477.json.gz");
   cpSync(at("0.2/failure.json.gz"), kept);
-  expect(keptFailure("2a/initial-election/4477")?.program.role).toBe("raft");
+  expect(keptFailure("starter", "2a/initial-election/4477")?.program.role).toBe("raft");
   rmSync(kept);
 });
 
@@ -220,7 +220,7 @@ describe("version 0.4", () => {
     expect(readExpected([at("0.4/replay.json")], CONTINUED)).toMatchObject({ node: "20" });
     const kept = join(failuresFolder(), `${CONTINUED.replaceAll("/", "-")}.json.gz`);
     cpSync(at("0.4/failure.json.gz"), kept);
-    expect(keptFailure(CONTINUED)?.program.role).toBe("raft");
+    expect(keptFailure("starter", CONTINUED)?.program.role).toBe("raft");
     rmSync(kept);
   });
 

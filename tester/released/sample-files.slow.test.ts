@@ -148,7 +148,7 @@ describe.each(VERSIONS)("version $version", ({ version, totals, shardTotals }) =
     // Other suites save this failure too, so use a seed that none of them runs.
     const file = join(failuresFolder(), "2a-initial-election-5577.json.gz");
     cpSync(at("failure.json.gz"), file);
-    const kept = keptFailure("2a/initial-election/5577");
+    const kept = keptFailure("starter", "2a/initial-election/5577");
     rmSync(file);
     expect(kept).toEqual(JSON.parse(gunzipSync(readFileSync(at("failure.json.gz"))).toString()));
     expect((await play(kept!.program, FAILURE)).outcome.violation?.law).toBe(jsonOf("fixed.json").law);

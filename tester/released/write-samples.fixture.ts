@@ -81,7 +81,9 @@ function writeStudentFiles(): void {
   const impl = `--impl ${WORK}/class/ada`;
   raftlab(`test 2a/lone-server 2a/initial-election ${impl} --jobs 1 --keep-going --json ${out}/results.json`);
   cpSync(join(kit, ".raftlab/latest.json"), join(out, "latest.json"));
-  cpSync(join(kit, ".raftlab/failures/2a-initial-election-1.json.gz"), join(out, "failure.json.gz"));
+  const failures = join(kit, ".raftlab/failures");
+  const kept = readdirSync(failures).find((name) => name.endsWith("2a-initial-election-1.json.gz"))!;
+  cpSync(join(failures, kept), join(out, "failure.json.gz"));
   raftlab(`hint ${FAILURE} ${impl}`);
   cpSync(join(kit, "hints.json"), join(out, "hints.json"));
   raftlab(`fixed ${FAILURE} ${impl} --jobs 1 --json ${out}/fixed.json`);

@@ -1,8 +1,7 @@
 /** Stores a submission's counterexamples and failed replays, so that `raftlab test` can play them first. */
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { groupBy } from "../../base/group-by";
 import { unlessRefused } from "../../base/machine-error";
-import { sha256 } from "../../base/platform/sha256";
 import { readText } from "../../base/read-text";
 import { writeWholeFile } from "../../base/whole-file";
 import { fullName, type ListedScenario } from "../../course/choose-tests";
@@ -11,7 +10,7 @@ import type { RunName } from "../../course/run-name";
 import { parseToken, tokenOf } from "../../course/token";
 import { stepListIn } from "../../engine/trace/edit";
 import { checkEdits } from "../../stories/library";
-import { failuresFolder, KEPT_TOKENS } from "../kept-failure";
+import { failuresFolder, folderKeyOf, KEPT_TOKENS } from "../kept-failure";
 
 /** Each lab part keeps this many counterexamples, and as many other runs. */
 const RUNS_MAX = 8;
@@ -19,7 +18,7 @@ const TOKEN_LENGTH_MAX = 100_000;
 
 /** The file has a token on each line, the newest first. */
 export function keptFileOf(impl: string): string {
-  return join(failuresFolder(), `${sha256([resolve(impl)]).slice(0, 16)}${KEPT_TOKENS}`);
+  return join(failuresFolder(), `${folderKeyOf(impl)}${KEPT_TOKENS}`);
 }
 
 function isList({ edits }: RunName): boolean {

@@ -76,7 +76,7 @@ function listenerFor(
     scenarios.filter(({ lab }) => lab === result.lab).at(-1)!.name === result.scenario || endsAfter?.(result) === true;
   const keeping = (tell: (result: ScenarioResult) => void) => (result: ScenarioResult, program: Program) => {
     if (!compiled.has(result.lab)) compiled.set(result.lab, compiledHash(program));
-    keepFailure(result, program);
+    keepFailure(impl, result, program);
     if (result.smaller !== undefined) keepRun(impl, result.smaller.token);
     tell(result);
   };
@@ -87,7 +87,7 @@ function listenerFor(
     kept: ({ failure, spent }, program) => {
       forgetRuns(impl, spent);
       if (failure === undefined) return;
-      keepFailure(failure, program);
+      keepFailure(impl, failure, program);
       output.kept?.(failure);
     },
     early: keeping((result) => output.early(result)),

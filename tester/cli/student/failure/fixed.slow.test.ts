@@ -1,6 +1,5 @@
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { FAILURES } from "../../../report/run-commands";
 import { ToyFolders, toyRaft } from "../../../run/toy.fixture";
 import { raftlab } from "../../command.fixture";
 import { longTest } from "../../../dev/sample.fixture";
@@ -16,7 +15,6 @@ const SOME_LEAD = EVERYONE_LEADS.replace("isLeader: true }", "isLeader: this.lea
   "getState",
   "private readonly leads = Math.random() < 0.3;\n  getState",
 );
-/** Saved failures are keyed by token and shared by all concurrent tests, so no other test may use this seed. */
 const SEED = "77";
 const TOKEN = `2a/initial-election/${SEED}`;
 
@@ -56,8 +54,14 @@ test("reports Still failing when the failed run takes another path but other run
   expect(code).toBe(1);
 });
 
+test("a failure of the same run in another folder isn't taken for this one's", async () => {
+  const impl = await failedBy(EVERYONE_LEADS);
+  await failedBy(QUIET);
+  const { stdout } = await raftlab(["fixed", TOKEN, "--impl", impl]);
+  expect(stdout).toMatch(/^Unchanged\.[^]*The code is the same as when it failed\./);
+});
+
 test("a failure that wasn't saved is checked with the current code alone", async () => {
-  rmSync(join(FAILURES, "2a-initial-election-999.json.gz"), { force: true });
   const { stdout, code } = await raftlab(["fixed", "2a/initial-election/999", "--impl", folders.add(EVERYONE_LEADS)]);
   expect(stdout).toContain("Unchanged.\n  2a/initial-election/999 still breaks the same law");
   expect(code).toBe(1);

@@ -31,7 +31,7 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
   const token = tokenOf(run);
   const impl = submissionFolder({ ...options, impl: failure.impl }, run.protocol);
   const jobs = chooseJobs(options.jobs);
-  const kept = keptFailure(token);
+  const kept = keptFailure(impl, token);
   const width = widthOfOutput();
   const gated = await gate(impl, scenario.role ?? "raft", undefined, { protocol: run.protocol });
   if ("problems" in gated) {
@@ -46,7 +46,7 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
     jobs,
     signal: interruptSignal(),
     foundCounterexample: (smaller, original) => {
-      keepFailure({ verdict: "fail", shown: { token }, smaller: { token: smaller } }, kept?.program);
+      keepFailure(impl, { verdict: "fail", shown: { token }, smaller: { token: smaller } }, kept?.program);
       if (!isHarmless(original)) keepRun(impl, smaller);
     },
   });
@@ -58,7 +58,7 @@ export async function fixed(text: string | undefined, options: FixedOptions): Pr
     keepToken(found.shows.token, failuresFolder());
     // The run that still fails is the next one to fix. An unchanged failure keeps its saved code, and its smaller run.
     if (kept === undefined || found.answer !== "unchanged")
-      keepFailure({ verdict: "fail", shown: found.shows }, program);
+      keepFailure(impl, { verdict: "fail", shown: found.shows }, program);
     keepRun(impl, found.shows.token);
     keepLastShown({ token: found.shows.token, impl });
   }

@@ -21,7 +21,7 @@ import { sayAside } from "../../say";
  */
 export async function followingPrints(chosen: ChosenRun, impl: string): Promise<ChosenRun> {
   const { run, scenario } = chosen;
-  const kept = parseEdits(run.edits).some(isAudit) ? keptFailure(tokenOf(run)) : undefined;
+  const kept = parseEdits(run.edits).some(isAudit) ? keptFailure(impl, tokenOf(run)) : undefined;
   if (kept === undefined) return chosen;
   const gated = await gate(impl, scenario.role ?? "raft", undefined, { protocol: run.protocol });
   if ("problems" in gated || gated.program.hash === kept.program.hash) return chosen;

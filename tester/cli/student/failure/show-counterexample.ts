@@ -35,7 +35,7 @@ export async function keepCounterexample(
   const { token } = reply.outcome;
   const smaller = { token };
   // Save it first, because a second Ctrl-C may end the command during the diagnosis.
-  keepFailure({ verdict: "fail", shown: searched.original.outcome, smaller }, program);
+  keepFailure(impl, { verdict: "fail", shown: searched.original.outcome, smaller }, program);
   // A counterexample fails on any violation, so it can't stand for a warning in later commands.
   const isWarning = isHarmless(searched.original.outcome);
   if (!isWarning) keepRun(impl, token);

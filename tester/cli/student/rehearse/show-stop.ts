@@ -43,7 +43,7 @@ export async function showStop(trial: Shown, suite: SuiteResult, setup: TrialSet
 async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSetup): Promise<void> {
   const { impl, program, signal } = setup;
   const { token } = failure.shown!;
-  keepFailure(failure, program);
+  keepFailure(impl, failure, program);
   keepRun(impl, token);
   keepLastShown({ token, impl });
   unlessRefused(() => keepToken(token, failuresFolder()));
