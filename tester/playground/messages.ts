@@ -67,8 +67,8 @@ export interface TestRow {
 /** The summary of a suite. There is none if the submission doesn't compile. */
 export interface SuiteSummary {
   role: Role;
-  tests: number;
-  passed: number;
+  /** How many tests passed. */
+  status: string;
   /** The points, and how long the runs took. */
   summary: string;
   /** The runs that count toward a verdict. */

@@ -12,6 +12,7 @@ import { pageParts } from "../report/page-parts";
 import { paintFor } from "../report/terminal/paint";
 import { problemsText, warningsText } from "../report/problems";
 import { summaryText } from "../report/terminal/summary";
+import { passedOf } from "../report/terminal/test-counts";
 import { widthOf } from "../report/terminal/width";
 import { compile, interfaceOf } from "../run/gate/compile";
 import { endOf } from "../run/order/early-stop";
@@ -150,10 +151,9 @@ async function test(asked: TestRequest, assets: Assets): Promise<SuiteSummary | 
   );
   sender.end(isWatched);
   if (suite.fault !== undefined) tell({ kind: "text", text: faultOf(suite.fault) });
-  const passed = suite.scenarios.filter(({ verdict }) => verdict === "pass").length;
   const summary = summaryText(suite, { paint: paintFor(false), impl: DEFAULT_IMPL }).replaceAll("\n", " · ");
   const runs = suite.scenarios.flatMap((each) => each.runs).map(({ token, traceHash }) => ({ token, traceHash }));
-  return { role, tests: scenarios.length, passed, summary, runs };
+  return { role, status: passedOf(suite.scenarios, scenarios.length), summary, runs };
 }
 
 const faultOf = (error: unknown): string =>

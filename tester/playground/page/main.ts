@@ -18,7 +18,6 @@ import { loadAssets, loadKit, loadLanguage, loadWasm } from "./site-files";
 import { SuiteWorker } from "./suite-worker";
 import { Workspace } from "./workspace";
 import { isSameCode } from "./zip";
-import { counted } from "../../base/text/counted";
 
 class Playground {
   /** Undefined until all assets are loaded. */
@@ -154,7 +153,7 @@ class Playground {
     if (message.kind === "timeline")
       return this.side.draw(message.page, { token: message.token, files: this.asked!.files });
     const { ran } = message;
-    const state = ran === undefined ? "No tests ran." : `${ran.passed} of ${counted(ran.tests, "test")} passed`;
+    const state = ran?.status ?? "No tests ran.";
     this.results.end(ran?.summary ?? "");
     this.setRunning(false, this.isCurrent ? state : "Ready");
     // On a narrow screen the results are below the cluster and the code, so they may be out of view.

@@ -7,31 +7,43 @@ import { isFailedFollowUp } from "../../score/run";
 
 /**
  * Timing decides which audits and walks a quick command skips after a failure, so they don't count. Nor does a law that
- * the course doesn't check, because a failed audit takes its place in the result.
+ * the course doesn't check, because a failed audit takes its place in the result. But a test hasn't passed while any of
+ * its runs reaches a `todo`.
  */
 function ownVerdict({ verdict, runs }: ScenarioResult): Verdict {
   const isOnlyExtra =
     runs.some(isFailedFollowUp) && runs.every((run) => run.verdict === "pass" || isFailedFollowUp(run));
-  return isOnlyExtra ? "pass" : verdict;
+  if (!isOnlyExtra) return verdict;
+  return runs.some((run) => run.verdict === "not-started") ? "not-started" : "pass";
+}
+
+function countOf(tests: readonly ScenarioResult[], verdict: Verdict): number {
+  return tests.filter((test) => ownVerdict(test) === verdict).length;
 }
 
 /** Names a failure that no test is charged with. */
 function otherFailure(tests: readonly ScenarioResult[]): Shown[] {
-  const failed = tests.flatMap(({ runs }) => runs.filter(isFailedFollowUp));
-  if (failed.length === 0) return [];
+  const failed = tests.flatMap(({ runs }) => runs.filter((run) => run.verdict === "fail" && isFailedFollowUp(run)));
+  if (failed.length === 0 || countOf(tests, "fail") > 0) return [];
   return [failed.some(({ edits }) => edits !== "") ? line`an extra run failed` : line`a law was broken`];
 }
 
 /** Returns terms such as `15 tests passed` and `7 failed`. */
 export function testCounts(tests: readonly ScenarioResult[]): Shown[] {
-  const count = (verdict: Verdict): number => tests.filter((test) => ownVerdict(test) === verdict).length;
+  const count = (verdict: Verdict): number => countOf(tests, verdict);
   const term = (verdict: Verdict, words: Shown): Shown[] =>
     count(verdict) > 0 ? [line`${count(verdict)} ${words}`] : [];
   return [
-    ...(count("fail") === 0 ? otherFailure(tests) : []),
+    ...otherFailure(tests),
     line`${counted(count("pass"), "test")} passed`,
     ...term("fail", line`failed`),
     ...term("not-started", line`not started`),
     ...term("unknown", line`undecided`),
   ];
+}
+
+/** Returns the same count on its own, such as `15 of 23 tests passed`. `total` includes the tests that didn't run. */
+export function passedOf(tests: readonly ScenarioResult[], total: number): Shown {
+  const [other] = otherFailure(tests);
+  return line`${countOf(tests, "pass")} of ${counted(total, "test")} passed${other === undefined ? "" : line`, but ${other}`}`;
 }
