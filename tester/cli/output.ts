@@ -30,7 +30,7 @@ import { editionAt } from "./course-numbers";
 import { SuiteOutput, type SuiteOutputOptions } from "./suite-output";
 import { withRunReports } from "../explain/explain";
 import { traceOf } from "../explain/parsed-trace";
-import { isListable } from "../search/shrink/first-lists";
+import { isWorthShrinking } from "../search/shrink/worth-shrinking";
 import { failuresFolder } from "./kept-failure";
 import { rehearsalOffer } from "./rehearsal-offer";
 import type { Rerun } from "./rerun";
@@ -83,7 +83,8 @@ export function terminalReport(
     isOnline,
     remember: (failure) => keepLastShown({ token: failure.shown!.token, impl }),
     hasHint: (failure) => areHintsAllowed() && hasHint(failure),
-    canShrink: ({ shown: run, trace }) => trace !== undefined && isListable(traceOf(run!, trace).events),
+    canShrink: ({ shown: run, trace }) =>
+      trace !== undefined && isWorthShrinking(traceOf(run!, trace).events, run!.violation?.servers ?? []),
     progress: progressOn(process.stderr),
     failures: failureFiles(),
   });

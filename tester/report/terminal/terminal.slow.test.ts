@@ -98,6 +98,14 @@ test("a terminal of 24 rows still shows the diagnosis, the code, the hint, the s
   expect(screen.match(/^[ >]+\d+ \|/gm)!.length).toBeGreaterThanOrEqual(7);
 });
 
+test.each([
+  ["none", /^WARNING {2}/],
+  ["stuck", /^FAILED {2}/],
+] as const)("the heading says whether a run is only a warning (harm: %s)", (harm, heading) => {
+  const result = { ...SHORT_FAILURE, shown: { ...SHORT_FAILURE.shown!, harm } };
+  expect(captureOutput((report) => report.result(result), { printsAll: true })).toMatch(heading);
+});
+
 test("a failure without a frame points to its counterexample", () => {
   expect(captureOutput(tellShortFailure, { canShrink: () => true })).toContain(
     "Counterexample: npx raftlab shrink 2a/",

@@ -1,5 +1,6 @@
 /** Prints a suite's results. The caller supplies the explanations, and this module writes no files. */
 import type { Problem, ScenarioResult, SuiteResult } from "../../run/result";
+import { isHarmless } from "../../run/outcome";
 import { isOwnResult } from "../../course/own-scenario";
 import { failureName } from "./failure-name";
 import { faultLine } from "./fault-text";
@@ -39,7 +40,7 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   progress?: Progress;
   /** Whether `raftlab hint` has something to add to this failure's report. */
   hasHint?: ((failure: ExplainedResult) => boolean) | undefined;
-  /** Whether `raftlab shrink` can search for this failure's counterexample. */
+  /** Whether `raftlab shrink` may find a counterexample that says more about this failure. */
   canShrink?: ((failure: ExplainedResult) => boolean) | undefined;
   /** Whether the course has a playground with this lab part. */
   isOnline?: (lab: string) => boolean;
@@ -284,10 +285,12 @@ export class TerminalReport {
   private head({ title, lab, shown: run }: ExplainedResult): number {
     const number = this.options.numbers?.[lab];
     const part = line`Lab ${labName(lab)}${number === undefined ? "" : line`, your Lab ${shownLine(number)}`}`;
-    const head = clipToRows([line`FAILED  ${failureName(title, run!)} (${part}, seed ${run!.seed})`], 3, this.width);
+    const { bad, doubt } = this.options.paint;
+    const [label, painter] = isHarmless(run!) ? [line`WARNING`, doubt] : [line`FAILED`, bad];
+    const head = clipToRows([line`${label}  ${failureName(title, run!)} (${part}, seed ${run!.seed})`], 3, this.width);
     this.printedTokens.add(run!.token);
     this.tabled = undefined;
-    this.paragraph(paragraph(head.map(this.options.paint.bad)));
+    this.paragraph(paragraph(head.map(painter)));
     return head.length;
   }
 
