@@ -3,6 +3,7 @@ import { throwsHiddenErrors } from "../base/fault";
 import { brief } from "../engine/trace/brief";
 import { methodName, type EventOf, type TraceEvent } from "../engine/trace/event";
 import { fieldsOf } from "../engine/trace/json-text";
+import { argumentsOf } from "../engine/trace/operations";
 import { baseProtocolOf } from "../protocols/base-protocol";
 import { protocolIn } from "../protocols/protocols";
 import { messageOf } from "../protocols/vr/message";
@@ -49,6 +50,15 @@ function byMethod({ method }: EventOf<"send">): RequestPhrase {
   return { text: brief(methodName(method), 40) };
 }
 
+/** Names a client's request by its method and the operation's strings that it carries: `submit("put", "k", "v")`. */
+export function clientRequestText(send: EventOf<"send">, operation: EventOf<"invoke">): string {
+  const method = byMethod(send).text;
+  const words = [method.toLowerCase() === operation.op.toLowerCase() ? null : operation.op, ...argumentsOf(operation)];
+  const strings = words.filter((word) => typeof word === "string").map((word) => JSON.stringify(word));
+  const carried = strings.filter((text) => send.args.includes(text)).map((text) => brief(text, 20));
+  return carried.length === 0 ? method : `${method}(${carried.join(", ")})`;
+}
+
 function raftPhrases(events: readonly TraceEvent[]): MessagePhrases {
   const hasGroups = (events[0] as EventOf<"run">).facts.groups !== undefined;
   const traces = hasGroups ? groupTracesIn(events).map((group) => group.events) : [events];
@@ -65,16 +75,23 @@ function raftPhrases(events: readonly TraceEvent[]): MessagePhrases {
 
 function raftRequest(send: EventOf<"send">, world: World | undefined): RequestPhrase {
   const { request, isProbe } = world?.calls.get(send.call) ?? {};
-  if (request === undefined)
-    return { ...byMethod(send), election: /pre_?vote/i.test(send.method) ? "probe" : undefined };
-  // If a crash cuts a turn short, a real request looks like a pre-vote.
-  if (isProbe && world!.turnOf(world!.calls.get(send.call)!.send)?.isCut) return byMethod(send);
+  if (request === undefined) return { ...byMethod(send), election: isCalledPreVote(send) ? "probe" : undefined };
   const { term } = request;
-  if (request.kind === "vote")
-    return { term, text: `${isProbe ? "pre-" : ""}vote request for term ${term}`, election: isProbe ? "probe" : "ask" };
+  if (request.kind === "vote") {
+    if (isCalledPreVote(send)) return { term, text: `pre-vote request for term ${term}`, election: "probe" };
+    // The sender wasn't seen to enter that term. That has many causes, such as a crash, a kill or a wrong getState.
+    if (isProbe) return { term, text: `${byMethod(send).text} for term ${term}` };
+    return { term, text: `vote request for term ${term}`, election: "ask" };
+  }
   if (request.kind === "install") return { term, text: `snapshot up to index ${request.lastIncludedIndex}` };
   if (request.kind === "heartbeat") return { term, text: request.isLoaded ? byMethod(send).text : "heartbeat" };
   return { term, text: appendText(request) };
+}
+
+/** Whether the program itself calls a request a pre-vote: in its method's name, in a flag or in a value. */
+function isCalledPreVote({ method, args }: EventOf<"send">): boolean {
+  const words = Object.entries(fieldsOf(args)).map(([name, value]) => (value === true ? name : value));
+  return [method, ...words].some((word) => typeof word === "string" && /pre[-_]?vote|^(is_?)?pre$/i.test(word));
 }
 
 function appendText({ prevLogIndex: prev, entries }: AppendRequest): string {

@@ -36,7 +36,8 @@ export function isUnprompted({ cause }: Action): boolean {
 
 /** Commands come in batches, and many programs finish their work on an input in a timer. */
 function continues(last: Action, next: Action): boolean {
-  if (last.node !== next.node || next.effects.some(({ kind }) => kind === "state")) return false;
+  if (last.node !== next.node || last.cause.kind === "kill" || next.effects.some(({ kind }) => kind === "state"))
+    return false;
   return isUnprompted(next) || (last.cause.kind === "start" && next.cause.kind === "start");
 }
 
@@ -53,15 +54,15 @@ export function toldEffects({ effects }: Action): TraceEvent[] {
   );
 }
 
-/** Whether the run ends with this request, which has then broken a law. */
-export function isLastSend(run: StoryRun, event: TraceEvent): boolean {
-  return event.kind === "send" && event === run.events.at(-1);
+/** Whether the run ends with this request or save, which has then broken a law. Others are too many to tell. */
+export function endsRun(run: StoryRun, event: TraceEvent): boolean {
+  return (event.kind === "send" || event.kind === "save") && event === run.events.at(-1);
 }
 
 function isTold(run: StoryRun, action: Action): boolean {
   const { cause, node } = action;
   const effects = toldEffects(action);
-  if (delayedIn(run, action).length > 0 || action.effects.some((each) => isLastSend(run, each))) return true;
+  if (delayedIn(run, action).length > 0 || action.effects.some((each) => endsRun(run, each))) return true;
   if (cause.kind === "boot")
     return cause.incarnation > 1 || effects.some((effect) => effect.kind !== "state" || effect.isLeader);
   if (effects.length > 0) return true;

@@ -17,17 +17,10 @@ export interface StoryLine {
   actions: readonly Action[];
 }
 
-/** Returns the number of the event with which the tester begins to cut off and kill the servers, or Infinity. */
-function startOfKills({ events }: StoryRun): number {
-  const kill = events.find(({ kind }) => kind === "kill");
-  if (kill === undefined) return Infinity;
-  return (events.find((event) => event.kind === "fault" && event.verb === "cut") ?? kill).n;
-}
-
 /** Returns the servers that run at the end, and are not cut off. */
 function healthyIn(run: StoryRun): NodeId[] {
   const links = new Links();
-  const faults = run.events.slice(0, startOfKills(run)).filter((event) => event.kind === "fault");
+  const faults = run.events.slice(0, run.startOfKills).filter((event) => event.kind === "fault");
   for (const fault of faults) links.apply(fault);
   const members = faults.find((fault) => fault.verb === "partition")?.sides[0] ?? run.ids;
   return members.filter((id) => {
@@ -40,7 +33,7 @@ export function reunionText(run: StoryRun): string {
   const healthy = healthyIn(run);
   if (healthy.length === 0) return "The network stops losing messages.";
   const state = healthy.length === 1 ? "is up" : "are up and connected";
-  const absent = absentServers(run.events, startOfKills(run) - 1, healthy[0]) ?? "";
+  const absent = absentServers(run.events, run.startOfKills - 1, healthy[0]) ?? "";
   const isSlow = run.events.some(
     (event) => event.kind === "fault" && event.verb === "network" && event.profile === slow.name,
   );

@@ -7,7 +7,7 @@ import { isEndless, type EventOf, type TraceEvent } from "../../engine/trace/eve
 import { formatCall, formatResult } from "../../engine/trace/operations";
 import { THREAD } from "../../engine/trace/stalls";
 import { leadersAtEnd } from "../../explain/trace-index";
-import { delayedIn, isLastSend, isUnprompted, type Action } from "./actions";
+import { delayedIn, endsRun, isUnprompted, type Action } from "./actions";
 import { votersFor, winIn, type Passage } from "./passages";
 import type { Arrival, StoryRun } from "./story-run";
 
@@ -136,8 +136,15 @@ export class Narrator {
       case "overrun":
         return [`exceeds its budget of ${cause.budget}`];
       default:
-        return [cause.kind === "step" ? "has a slow service for a while" : `gets a call of ${cause.kind}()`];
+        return [this.testersAct(cause)];
     }
+  }
+
+  private testersAct({ kind }: TraceEvent): string {
+    if (kind === "step") return "has a slow service for a while";
+    if (kind !== "kill") return `gets a call of ${kind}()`;
+    const isCut = this.run.events[this.run.startOfKills].kind === "fault";
+    return isCut ? "is killed, and what it sends is lost" : "is killed";
   }
 
   private fromLine(origin: TraceEvent | undefined): string {
@@ -206,14 +213,18 @@ export class Narrator {
       if (effect.kind === "state") return this.state(effect, action);
       if (effect.kind === "answer" && effect.to !== effect.server) return this.answer(effect, action);
       if (effect.kind === "applySnapshot") return `applies a snapshot up to ${this.range([effect.index])}`;
-      if (effect.kind === "send" && isLastSend(this.run, effect))
-        return `sends its ${this.run.request(effect).text} to ${this.run.name(effect.to)}`;
+      if (endsRun(this.run, effect)) return this.lastEffect(effect);
       if (effect.kind !== "ok") return [];
       const result = formatResult(effect);
       return result === undefined ? "returns" : `returns ${valueText(result)}`;
     });
     const stalls = action.effects.filter((effect) => effect.kind === "stall");
     return [...clauses, ...stalls.map(({ place }) => `has a ${THREAD} stalled at ${place}`)].slice(-CLAUSES_MAX);
+  }
+
+  private lastEffect(effect: TraceEvent): string {
+    if (effect.kind !== "send") return "saves its state";
+    return `sends its ${this.run.request(effect).text} to ${this.run.name(effect.to)}`;
   }
 
   /** Names a command only where two servers disagree. */

@@ -78,7 +78,7 @@ function endingIn(run: StoryRun, action: Action, earlier: Passage[]): Passage {
 /** Whether an action belongs on the line of the one before it. */
 function follows(run: StoryRun, last: Action, { cause, node }: Action): boolean {
   if (cause.kind === "return") return !run.isLate(cause) && last.effects.includes(run.answerOf(cause)!);
-  if (cause.kind === "crash") return last.cause.kind === "crash";
+  if (cause.kind === "crash" || cause.kind === "kill") return last.cause.kind === cause.kind;
   return last.node === node && ["boot", "throw", "overrun"].includes(cause.kind);
 }
 

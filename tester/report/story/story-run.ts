@@ -3,7 +3,7 @@ import { groupBy } from "../../base/group-by";
 import { listed } from "../../base/text/shown";
 import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { RAFT_NUMBERS, type Numbers } from "../../engine/trace/numbers";
-import type { MessagePhrases, RequestPhrase } from "../../explain/message-phrases";
+import { clientRequestText, type MessagePhrases, type RequestPhrase } from "../../explain/message-phrases";
 import { pictureOf } from "../../explain/pictures";
 import { TraceIndex } from "../../explain/trace-index";
 
@@ -41,7 +41,9 @@ export class StoryRun extends TraceIndex {
   }
 
   request(event: OfCall): RequestPhrase {
-    return this.phrases.request(this.sendOf(event));
+    const send = this.sendOf(event);
+    const operation = send.server < this.servers ? undefined : this.eventsOf("invoke", send.server, 0, send.n).at(-1);
+    return operation === undefined ? this.phrases.request(send) : { text: clientRequestText(send, operation) };
   }
 
   reply(answer: EventOf<"answer"> | undefined): ReturnType<MessagePhrases["reply"]> {
@@ -65,6 +67,13 @@ export class StoryRun extends TraceIndex {
   /** Returns the sender's term when it sent a message, or Infinity if it has none. */
   termAsOf(send: EventOf<"send" | "answer">): number {
     return this.states.findLast((state) => state.server === send.server && this.isUpTo(state, send))?.term ?? Infinity;
+  }
+
+  /** Returns the number of the event with which the tester begins to cut off and kill the servers, or Infinity. */
+  get startOfKills(): number {
+    const kill = this.events.find(({ kind }) => kind === "kill");
+    if (kill === undefined) return Infinity;
+    return (this.events.find((event) => event.kind === "fault" && event.verb === "cut") ?? kill).n;
   }
 
   /** Returns the servers that share a log with this one. */

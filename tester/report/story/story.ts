@@ -18,6 +18,8 @@ export interface Story {
 /** The most lines for the listed steps, and for what follows them if the run isn't stuck. */
 const LINES_MAX = 24;
 const LATER_LINES_MAX = 6;
+/** The most lines about kills, crashes and boots that are added to those. */
+const FAULTS_MAX = 3;
 
 /** Returns the story's lines. They refer to each other as steps, so number them from 1. The text is untrusted. */
 export function storyOf(events: readonly TraceEvent[]): string[] {
@@ -46,15 +48,23 @@ function narrate(run: StoryRun, passages: readonly Passage[]): StoryLine[] {
   return passages.map((each) => ({ text: narrator.tell(each), actions: each.kind === "omitted" ? [] : each.actions }));
 }
 
-/** Keeps the beginning and the end. */
+/** Keeps the beginning, the end, and the last faults between them, without which the end would make no sense. */
 function shortened(passages: readonly Passage[], most: number): readonly Passage[] {
   if (passages.length <= most) return passages;
   const first = Math.floor(most / 3);
-  const omitted = passages.slice(first, first + 1 - most);
-  return passages.toSpliced(first, omitted.length, {
-    kind: "omitted",
-    actions: omitted.flatMap((each) => each.actions),
-  });
+  const middle = passages.slice(first, first + 1 - most);
+  const faults = middle.filter(isFault).slice(-FAULTS_MAX);
+  const told: Passage[] = [];
+  for (const passage of middle) {
+    if (faults.includes(passage)) told.push(passage);
+    else if (told.at(-1)?.kind === "omitted") told.at(-1)!.actions.push(...passage.actions);
+    else told.push({ kind: "omitted", actions: [...passage.actions] });
+  }
+  return passages.toSpliced(first, middle.length, ...told);
+}
+
+function isFault({ actions }: Passage): boolean {
+  return actions.some(({ cause }) => ["kill", "crash", "boot"].includes(cause.kind));
 }
 
 function legendOf(events: readonly TraceEvent[], listed: readonly Passage[], check: TraceEvent | undefined): string {
