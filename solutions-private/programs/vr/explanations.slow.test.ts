@@ -10,15 +10,11 @@ test.each([
   [
     "prepare-never-sent-again",
     "vr-1/operation-of-the-old-view",
-    /^S\d sends operation \d+ for the last time, and never commits it$/,
+    /^S\d sends operation \d+ for the last time, and never executes it$/,
   ],
-  ["gaps-stay", "vr-1/concurrent-starts", /^S\d has operations only up to \d+, but S\d has them up to \d+$/],
+  ["gaps-stay", "vr-1/concurrent-starts", /^S\d reports operations only up to \d+, but S\d has them up to \d+$/],
   ["commit-unheard", "vr-1/basic-agreement", /^S\d has operation 1, which S0 has committed, but doesn't execute it$/],
-  [
-    "one-view-change-only",
-    "vr-1/next-primaries-down",
-    /^S\d stays in view \d from this point on, and doesn't ask for the next one$/,
-  ],
+  ["one-view-change-only", "vr-1/next-primaries-down", /^S\d stays in view \d from this point on$/],
   [
     "waits-for-its-saved-view",
     "vr-2/view-outlives-a-crash",

@@ -331,6 +331,7 @@ export class PaxosWatch {
       const why = isForgotten ? `, and a snapshot ends at slot ${place - 1}` : "";
       return this.findings.blame(rule, event, `${what}${why}`, { index, isHint: true });
     }
+    if (this.unread > 0) return;
     this.findings.blame(
       "only-decided-is-applied",
       event,

@@ -16,7 +16,7 @@ export const { diagnose, brokenRules } = watchExplainer({
     unread === 0 ? [] : ["The tester can't read some messages, because their fields differ from those in starter/px."],
   standing({ change, applied }) {
     const background = `applied up to slot ${applied}`;
-    if (change?.kind !== "state") return { text: change ? "has not heard from a leader" : "never booted", background };
+    if (change?.kind !== "state") return { text: change ? "has reported no ballot" : "never booted", background };
     return { text: `${change.isLeader ? "leads with" : "has promised"} ballot ${change.term}`, background };
   },
 });

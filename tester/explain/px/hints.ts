@@ -45,12 +45,17 @@ export function progressHint(run: TraceIndex, violation: Violation, watch: Paxos
   if (prepares.length === 0) {
     return (
       followsOldBallots(run, watch, atUs) ??
-      hint("leadership-is-sought", [], "there is no leader, and no server has run for leader recently")
+      hint(
+        "leadership-is-sought",
+        [],
+        "no request from a current leader has arrived in the last 2 s, and no server has run for leader",
+      )
     );
   }
   const runners = [...new Set(prepares.map(({ server }) => server))];
   const ballots = new Set(prepares.map(({ args }) => args));
-  if (runners.length < 2 || ballots.size < DUEL) return undefined;
+  const hasWinner = leadersAtEnd(run.events).some(({ server }) => runners.includes(server));
+  if (runners.length < 2 || ballots.size < DUEL || hasWinner) return undefined;
   const names = runners.map(run.name).join(" and ");
   return hint(
     "duels-end",
@@ -113,7 +118,7 @@ function stuckUnder(
   const next = lastLifeOf(server, run).applied + 1;
   const slots = slotsOf(leader, watch);
   if (slots.includes(next)) {
-    return hint("proposals-are-driven-on", [server], `${leads}, but its proposal for slot ${next} isn't decided`);
+    return hint("proposals-are-driven-on", [server], `${leads}, but hasn't applied its proposal for slot ${next}`);
   }
   if (slots.some((slot) => slot > next))
     return hint("holes-are-filled", [server], `${leads}, but has proposed nothing for slot ${next}`);

@@ -15,8 +15,10 @@ export const { diagnose, brokenRules } = watchExplainer({
   hint: (run, violation) => new ProgressHints(run, violation).hint() ?? ofShiftedLog(run, violation),
   hidden({ calls }) {
     const names = new Set([...calls.values()].map(({ message }) => message.name));
-    const isHidden = calls.size > 0 && !names.has("prepare") && !names.has("startViewChange");
-    return isHidden ? ["The tester can't read the messages, because their names differ from those in starter/vr."] : [];
+    const isHidden = names.has("other") && !names.has("prepare") && !names.has("startViewChange");
+    return isHidden
+      ? ["The tester can't read some messages, because their names differ from those in starter/vr."]
+      : [];
   },
   standing({ change, applied }) {
     const { term = 0, isLeader = false } = change?.kind === "state" ? change : {};

@@ -68,7 +68,7 @@ export class ProgressHints {
     const views = answers.flatMap(({ reply }) => replyOf(reply)?.view ?? []);
     const own = life.state?.term ?? 0;
     if (views.length === 0 || Math.max(...views) >= own)
-      return tell(" and keeps sending requests, but never executes anything");
+      return tell(` and keeps sending requests${life.applied === 0 ? ", but never executes anything" : ""}`);
     return tell(
       `, is now in view ${own}, and keeps sending requests, although the others reply from view ${Math.max(...views)}`,
     );
@@ -80,7 +80,7 @@ export class ProgressHints {
     const [latest] = waiting.sort((a, b) => b.state!.term - a.state!.term);
     if (latest === undefined || !this.isLongAgo(latest.state!) || isStillChangingViews(this.run, this.violation))
       return undefined;
-    const action = `stays in view ${latest.state!.term} from this point on, and doesn't ask for the next one`;
+    const action = `stays in view ${latest.state!.term} from this point on`;
     return this.at(latest.state!, latest, "silence-changes-the-view", action);
   }
 
@@ -94,7 +94,7 @@ export class ProgressHints {
     if (sent === undefined) return undefined;
     if (!this.isLongAgo(sent))
       return heard.map((backup) => this.ofGap(backup, primary, taken.index)).find((hint) => hint);
-    const action = `sends operation ${taken.index} for the last time, and never commits it`;
+    const action = `sends operation ${taken.index} for the last time, and never executes it`;
     return this.at(sent, primary, "prepare-sent-again", action);
   }
 
@@ -105,7 +105,7 @@ export class ProgressHints {
   private ofGap(backup: Life, primary: Life, opNumber: number): ProgressHint | undefined {
     const last = lastAnswer(backup, primary);
     if (last === undefined || this.isLongAgo(last.event) || last.opNumber >= opNumber) return undefined;
-    const action = `has operations only up to ${last.opNumber}, but ${this.run.name(primary.id)} has them up to ${opNumber}`;
+    const action = `reports operations only up to ${last.opNumber}, but ${this.run.name(primary.id)} has them up to ${opNumber}`;
     return this.at(last.event, backup, "state-transfer-catches-up", action);
   }
 
@@ -122,7 +122,8 @@ export class ProgressHints {
         : this.ofGap(backup, primary, primary.applied);
     }
     if (this.wasSent(backup, executed.command)) return undefined;
-    const what = `${this.run.name(backup.id)} never receives operation ${index}, which ${this.run.name(executed.server)} executes at this point`;
+    const since = backup.boot.incarnation > 1 ? " after its restart" : "";
+    const what = `${this.run.name(executed.server)} executes operation ${index}, but no message with its command reaches ${this.run.name(backup.id)}${since}`;
     return { rule: "state-transfer-catches-up", n: executed.n, atUs: executed.atUs, servers: [backup.id], what };
   }
 
