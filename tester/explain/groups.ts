@@ -1,7 +1,7 @@
 /** Splits a run into its groups of replicas, so that each can be diagnosed as if it ran alone. */
 import { groupsIn, GroupView } from "../engine/trace/groups";
 import type { EventOf, TraceEvent } from "../engine/trace/event";
-import type { Broken } from "./diagnosis";
+import type { Broken, Fact } from "./diagnosis";
 
 export interface GroupTrace {
   view: GroupView;
@@ -28,4 +28,10 @@ export function brokenInWhole(broken: Broken, { view, places }: GroupTrace): Bro
   const servers = broken.servers.map((id) => view.nodeOf(id));
   const ranAt = broken.ranAt && { ranAt: broken.ranAt.map((n) => places[n]) };
   return { ...broken, servers, n: places[broken.n], what: view.renameNodes(broken.what), ...ranAt };
+}
+
+/** Translates a fact in the same way. */
+export function factInWhole(fact: Fact, { view, places }: GroupTrace): Fact {
+  const nodes = fact.nodes?.map((id) => view.nodeOf(id));
+  return { ...fact, nodes, at: fact.at?.map((n) => places[n]), text: view.renameNodes(fact.text) };
 }

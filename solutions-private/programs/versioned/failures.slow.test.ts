@@ -75,9 +75,7 @@ test.each([
     test,
   );
   expect(text).toMatch(words);
-  expect(text).toMatch(
-    /Layer: (this law is about|the cause may be in) the service.*\. The tester saw no mistake in Raft/,
-  );
+  expect(text).toMatch(/Layer: (this law is about|the cause may be in) the service( or in Raft)?\.(?! The tester)/);
   expect(text).toMatch(/What the clients did:[^]*configuration \d/);
 });
 

@@ -1,6 +1,6 @@
 /** Says which step to suspect for each rule, fact and law of a service and its clerks. */
 import type { Branch, Probe } from "../../engine/realm/program";
-import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import type { RuleName } from "../raft/rule";
 import { conditionsOf, inputsOf } from "../replay/flow";
 import type { LoggedTurn } from "../replay/logged-turns";
@@ -13,7 +13,7 @@ import { timerOf } from "../stuck/timers";
 import { blockingStepAt } from "../stuck/waits";
 import { ANYTHING, calls, changes, CHANGES, TESTS, type Action } from "./actions";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
-import { activityFrom, activityOf, waitOfRequest, whyNot } from "./questions";
+import { activityFrom, activityOf, waitOfRequest, whyNot, whyNotHere } from "./questions";
 import { restoredBy } from "./raft-locators";
 
 function has(turn: LoggedTurn | undefined, ...kinds: TraceEvent["kind"][]): boolean {
@@ -35,18 +35,24 @@ function isIn({ key, value }: EventOf<"invoke">, texts: string | string[]): bool
   return !!value && [key, value].every((text) => texts.includes(JSON.stringify(text)));
 }
 
-/** Returns the last step at which a server stored the value of a write: that of the cursor if it names one, or any. */
-function lastStore(cursor: RunCursor, isAny = false): Step | undefined {
-  const { run, event, subject } = cursor;
-  const writes = run.events.flatMap((each) => (each.kind === "invoke" && each.value ? each : []));
-  const named = writes.filter((write) =>
+function writesIn({ events }: Recording): EventOf<"invoke">[] {
+  return events.flatMap((each) => (each.kind === "invoke" && each.value ? each : []));
+}
+
+/** Returns the writes that the cursor is about. */
+function namedBy({ run, event, subject }: RunCursor): EventOf<"invoke">[] {
+  return writesIn(run).filter((write) =>
     event?.kind === "apply" ? isIn(write, event.command) : write.n === subject.writeAt,
   );
+}
+
+/** Returns the last step at which a server, by default any, stored the value of one of these writes. */
+function lastStore(cursor: RunCursor, writes: readonly EventOf<"invoke">[], server?: NodeId): Step | undefined {
   const stores = (step: Step): boolean => {
-    const inputs = inputsOf(run, step).map(({ result }) => result);
-    return (isAny || named.length === 0 ? writes : named).some((write) => isIn(write, inputs));
+    const inputs = inputsOf(cursor.run, step).map(({ result }) => result);
+    return writes.some((write) => isIn(write, inputs));
   };
-  return cursor.on().atEnd.last(inService(cursor, CHANGES), stores);
+  return cursor.on(server).atEnd.last(inService(cursor, CHANGES), stores);
 }
 
 /** Returns the condition that looked a request up in a table before it let a step run. */
@@ -63,17 +69,39 @@ function duplicateCheck(cursor: RunCursor, store: Step | undefined): Step | unde
 }
 
 function executedTwice(cursor: RunCursor): Suspect {
-  const store = lastStore(cursor);
+  const store = storeOfKey(cursor);
   // Any other write shows the same code, but its values would mislead.
-  const other = store ?? lastStore(cursor, true);
+  const other = store ?? lastStore(cursor, writesIn(cursor.run));
   const step = duplicateCheck(cursor, other) ?? other;
   return store === undefined ? step && { ...step, position: -1 } : step;
 }
 
-/** The cursor's event applies a write that had no effect, so the server or the clerk took it for a duplicate. */
+/** Returns where the write that went wrong was stored, or else another write to the key that the clerk read. */
+function storeOfKey(cursor: RunCursor, server?: NodeId): Step | undefined {
+  const read = cursor.back("invoke").event;
+  const writes = writesIn(cursor.run).filter(({ key }) => read?.kind === "invoke" && key === read.key);
+  const named = namedBy(cursor);
+  return lastStore(cursor, named.length > 0 ? named : writes, server);
+}
+
+/** Without a guess at the cause of a wrong result, only the server that replied is suspect. */
+function storeOfReplier(cursor: RunCursor): Suspect {
+  const reply = cursor.back("return").event;
+  const store = reply?.kind === "return" ? storeOfKey(cursor, reply.from) : undefined;
+  return duplicateCheck(cursor, store) ?? store;
+}
+
+/**
+ * The cursor's event applies a write that had no effect. Suspects the check that took it for a duplicate, or else what
+ * kept that turn from the line that stores other writes.
+ */
 function locateSkippedWrite(cursor: RunCursor): Suspect {
-  const check = duplicateCheck(cursor, lastStore(cursor, true));
-  return cursor.first([(probe) => probe === check?.probe]) ?? (check && { ...check, position: -1 });
+  const store = lastStore(cursor, writesIn(cursor.run));
+  const check = duplicateCheck(cursor, store);
+  const checked = cursor.first([(probe) => probe === check?.probe]);
+  // If the turn applies several entries, a condition may be about another one.
+  const isAlone = cursor.turn?.effects.filter(({ kind }) => kind === "apply").length === 1;
+  return checked ?? (isAlone ? whyNotHere(cursor, [(probe) => probe === store?.probe]) : undefined);
 }
 
 function readsSnapshot(cursor: RunCursor): Suspect {
@@ -110,7 +138,7 @@ export const SERVICE_RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
   "operation-executed-once": (cursor) => (cursor.is("bypasses-log") ? replies(cursor) : executedTwice(cursor)),
   "answered-when-applied": replies,
   "reads-see-all-writes": replies,
-  "operations-mean-what-they-say": (cursor) => lastStore(cursor),
+  "operations-mean-what-they-say": (cursor) => storeOfKey(cursor),
   "clerk-tries-on": retries,
   "snapshot-holds-the-service": readsSnapshot,
 };
@@ -134,7 +162,7 @@ export const SERVICE_FACT_LOCATORS: Record<string, Locator> = {
 };
 
 export const SERVICE_LAW_LOCATORS: Record<string, Locator> = {
-  linearizable: executedTwice,
+  linearizable: storeOfReplier,
 };
 
 /** Returns the branches that ran whenever an applied entry led to the reply that ended an operation, in order. */

@@ -39,3 +39,22 @@ test("a call that may still be under way on slow links has no outcome, unless it
   for (let ms = 0; ms < 150; ms++) trace.record({ kind: "step", text: "" });
   expect(requestLines(trace)).toEqual([`C0's get request to S2 gets {"ok":true}, but the reply is lost`]);
 });
+
+test("a reply that is only delayed isn't said to be lost", () => {
+  const trace = startGet();
+  reply(trace, 1, true);
+  for (let ms = 0; ms < 600; ms++) trace.record({ kind: "step", text: "" });
+  expect(requestLines(trace)).toEqual([`C0's get request to S1 gets {"ok":true}, but the reply hasn't arrived`]);
+});
+
+test("a request goes by its own method, with the key if it carries that", () => {
+  const trace = startGet();
+  trace.return(reply(trace, 0, false));
+  const call = trace.call(CLERK, 1, "KV.lookUp", { name: "k" });
+  trace.answer(call, { ok: false });
+  trace.return(call);
+  expect(requestLines(trace)).toEqual([
+    `C0's get request to S0 gets {"ok":false}`,
+    `C0's lookUp("k") request to S1 gets {"ok":false}`,
+  ]);
+});

@@ -9,6 +9,7 @@ import type { Violation } from "../../laws/violation";
 import { protocolIn } from "../../protocols/protocols";
 import type { Explanation, KeyEvent } from "../diagnosis";
 import { diagnose } from "../explainers";
+import { clientRequestText } from "../message-phrases";
 import { stopFacts } from "../stop-facts";
 import { foldRepeats } from "../key-events";
 import { UNDER_WAY_US } from "../trace-index";
@@ -75,39 +76,34 @@ function clientsPart(run: ServiceRun, subject: ServiceOperation, { writeAt, n }:
   return [...applies, ...ending, ...restores, ...attemptLines(run, subject)];
 }
 
-/** Leaves out the attempts that may still have been under way when the run ended. */
-function finishedAttempts({ events }: ServiceRun, { attempts }: ServiceOperation): RpcAttempt[] {
-  const endUs = events.at(-1)!.atUs;
-  const lost = new Set(events.flatMap((event) => (event.kind === "lose" ? [event.call] : [])));
-  return attempts.filter(
+/** Describes an operation's last attempts. Attempts with the same request and outcome share a line. */
+function attemptLines(run: ServiceRun, { attempts: all, invoke }: ServiceOperation): KeyEvent[] {
+  const endUs = run.events.at(-1)!.atUs;
+  const lost = new Set(run.events.flatMap((event) => (event.kind === "lose" ? [event.call] : [])));
+  // Other attempts may still have been under way when the run ended.
+  const attempts = all.filter(
     ({ send, answer, isReturned }) => isReturned || lost.has(send.call) || endUs - (answer ?? send).atUs > UNDER_WAY_US,
   );
+  const keyOf = (attempt: RpcAttempt): string => `${attempt.send.method} ${outcomeOf(attempt, lost)}`;
+  const lastReplies = new Map(attempts.filter((each) => each.isReturned).map((each) => [each.send.to, keyOf(each)]));
+  const keys = [...new Set(attempts.map(keyOf).reverse())].slice(0, ATTEMPTS_MAX).reverse();
+  return keys.map((key) => {
+    const alike = attempts.filter((each) => keyOf(each) === key);
+    // A server that has since changed its reply isn't listed with those that haven't.
+    const current = alike.filter(({ send }) => lastReplies.get(send.to) === key);
+    const same = current.length > 0 ? current : alike;
+    const servers = [...new Set(same.map(({ send }) => send.to))].sort((a, b) => a - b).map(run.name);
+    const last = same.at(-1)!;
+    const times = same.length === 1 ? "" : ` (${same.length} times)`;
+    const request = `${run.name(invoke.server)}'s ${clientRequestText(last.send, invoke)} request`;
+    return lineAt(last.answer ?? last.send, `${request} to ${servers.join(", ")} ${outcomeOf(last, lost)}${times}`);
+  });
 }
 
-/** Describes an operation's last attempts. Attempts with the same outcome share a line. */
-function attemptLines(run: ServiceRun, operation: ServiceOperation): KeyEvent[] {
-  const outcomeOf = ({ arrival, answer, isReturned }: RpcAttempt): string => {
-    if (answer === undefined) return arrival === undefined ? "never arrives" : "gets no reply";
-    return `gets ${brief(answer.reply, 32)}${isReturned ? "" : ", but the reply is lost"}`;
-  };
-  const attempts = finishedAttempts(run, operation);
-  const lastReplies = new Map(
-    attempts.filter((each) => each.isReturned).map((each) => [each.send.to, outcomeOf(each)]),
-  );
-  const outcomes = [...new Set(attempts.map(outcomeOf).reverse())].slice(0, ATTEMPTS_MAX).reverse();
-  return outcomes.map((outcome) => {
-    const all = attempts.filter((each) => outcomeOf(each) === outcome);
-    // A server that has since changed its reply isn't listed with those that haven't.
-    const current = all.filter(({ send }) => lastReplies.get(send.to) === outcome);
-    const same = current.length > 0 ? current : all;
-    const servers = [...new Set(same.map(({ send }) => send.to))].sort((a, b) => a - b).map(run.name);
-    const { send, answer } = same.at(-1)!;
-    const times = same.length === 1 ? "" : ` (${same.length} times)`;
-    return lineAt(
-      answer ?? send,
-      `${run.name(send.server)}'s ${operation.invoke.op} request to ${servers.join(", ")} ${outcome}${times}`,
-    );
-  });
+function outcomeOf({ send, arrival, answer, isReturned }: RpcAttempt, lost: ReadonlySet<number>): string {
+  if (answer === undefined) return arrival === undefined ? "never arrives" : "gets no reply";
+  const fate = lost.has(send.call) ? "is lost" : "hasn't arrived";
+  return `gets ${brief(answer.reply, 32)}${isReturned ? "" : `, but the reply ${fate}`}`;
 }
 
 /** Groups events that the tester inflicts on several servers at the same time, so that they count as one fault. */

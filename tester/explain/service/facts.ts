@@ -40,6 +40,8 @@ function appliedAndMissed(run: ServiceRun, get: ServiceOperation): Observation |
   const write = run.missedBy(get);
   const answer = get.endedBy?.answer;
   if (write === undefined || answer === undefined) return undefined;
+  // If the reply has the value, it was the clerk that lost it.
+  if (answer.reply.includes(JSON.stringify(write.invoke.value).slice(1, -1))) return undefined;
   const { index } = write.entries[0];
   const applied = run.eventsOf("apply", answer.server, 0, answer.n).findLast((apply) => apply.index === index);
   if (applied === undefined) return undefined;

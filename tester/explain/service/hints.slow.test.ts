@@ -1,12 +1,12 @@
 import type { Violation } from "../../laws/violation";
 import type { Explanation } from "../diagnosis";
-import type { EventOf, EventData } from "../../engine/trace/event";
+import type { EventOf } from "../../engine/trace/event";
 import { runEvent } from "../../engine/trace/run-event.fixture";
 import { Trace } from "../../engine/trace/trace";
 import { explainRun } from "./explain-service";
 
 const CLERK = 3;
-const UNMET: EventData = { kind: "unmet", demand: "operation", servers: [CLERK], expected: "", got: "" };
+const UNMET = { kind: "unmet", demand: "operation", expected: "", got: "" } as const;
 
 /** Builds a trace of key/value clients and the entries that servers apply. Each append is identified by its value. */
 class ClientTrace {
@@ -143,18 +143,20 @@ class ClientTrace {
     return this.diagnosis(law).facts!.map(({ text }) => text);
   }
 
-  layer(law: string): string | undefined {
-    return this.diagnosis(law).layer;
+  /** Explains a lab's own law about a stuck operation, which names only the clerk. The demand also names `owing`. */
+  stuckIn(...owing: number[]): Explanation {
+    return this.diagnosis("operations-end", owing);
   }
 
   listKeyEvents(law = "linearizable"): string[] {
     return this.diagnosis(law).story.map(({ text }) => text);
   }
 
-  private diagnosis(law: string): Explanation {
+  private diagnosis(law: string, owing: number[] = []): Explanation {
     const overrun = { kind: "overrun", server: 0, budget: "events", limit: 200_000, unit: "", hint: "" } as const;
     if (law === "budget") this.trace.record(this.trace.events.at(-1)!.atUs, overrun);
-    if (law.startsWith("operation")) this.trace.record(this.trace.events.at(-1)!.atUs, UNMET);
+    if (law.startsWith("operation"))
+      this.trace.record(this.trace.events.at(-1)!.atUs, { ...UNMET, servers: [CLERK, ...owing] });
     const { n, atUs } = this.trace.events.at(-1)!;
     const words = { title: "", source: "", what: 'a read of "k" is wrong', expected: "", got: "", often: "" };
     const violation: Violation = { law, n, atUs, servers: [CLERK], frames: [], ...words };
@@ -196,6 +198,17 @@ test("an applied write that is missing from a reply is reported as a fact, witho
     'S1 applied C0\'s append of "(one)" at index 1, but its later reply to the get left that write out.',
     'S1 applied no entry between receiving C0\'s get of "k" and replying to it.',
   ]);
+});
+
+test.each([
+  ["(two)", [`S1 applied C0's put of "(two)" at index 2, but its later reply to the get left that write out.`]],
+  ["", []],
+])("a write isn't said to be left out if a put of %j has replaced it", (value, facts) => {
+  const clients = new ClientTrace();
+  clients.append(1, "(one)");
+  clients.write("put", value, () => clients.apply(2, value));
+  clients.get(1, "(other)");
+  expect(clients.facts().filter((text) => text.includes("left that write out"))).toEqual(facts);
 });
 
 test("reports a leader that applies a write but doesn't reply", () => {
@@ -267,7 +280,7 @@ describe("a get is stuck", () => {
     const clients = grouped();
     clients.unansweredGet(0, 0);
     expect(clients.facts("operation").at(-1)).toBe(
-      "C0 waits for its get. All 8 of its requests went to S0, which has applied up to index 0, and never replied.",
+      "C0 waits for its get. All 8 of its requests went to S0, which has applied up to index 0, and replied to none of them.",
     );
   });
 
@@ -281,7 +294,21 @@ describe("a get is stuck", () => {
     const clients = new ClientTrace({ tellsLayers: true });
     clients.lead(0, true);
     clients.unansweredGet(0);
-    expect(clients.layer("operations-end")).toMatch(/^Layer: the cause may be in the service or in Raft\./);
+    expect(clients.stuckIn().layer).toBe("Layer: the cause may be in the service or in Raft.");
+  });
+
+  test("the Raft of each group that owed progress is examined, and its facts name the run's servers and events", () => {
+    const groups = [GROUPS[0], { name: "G2", servers: [1, 2] }];
+    const clients = new ClientTrace({ groups } as EventOf<"run">["facts"]);
+    clients.lead(0, true);
+    clients.lead(1, true);
+    clients.unansweredGet(1);
+    expect(clients.stuckIn(0, 1, 2).facts![0]).toEqual({
+      kind: "no-heartbeat",
+      text: "S1, leader of term 1, has sent S2 nothing since 0.005 s.",
+      nodes: [1, 2],
+      at: [16, 5],
+    });
   });
 });
 
@@ -292,17 +319,20 @@ test("reports a clerk that contacts only one follower", () => {
 });
 
 test.each([
-  ["an append twice", "append", "(one)(two)(one)"],
-  ["an append behind the put that replaced it", "put", "(two)(one)"],
-] as const)("a get shows %s", (_, op, value) => {
+  ["an append twice", "append", "(one)(two)(one)", " and takes effect more than once"],
+  [
+    "an append behind a later put",
+    "put",
+    "(two)(one)",
+    `, before and after C0's put of "(two)", and a get reads "(two)(one)"`,
+  ],
+] as const)("a get shows %s", (_, op, value, seen) => {
   const clients = new ClientTrace();
   clients.append(1, "(one)");
   clients.write(op, "(two)", () => clients.apply(2, "(two)"));
   clients.apply(3, "(one)");
   clients.get(0, value);
-  expect(clients.describeFirst()).toBe(
-    'C0\'s append of "(one)" is in the log at indices 1 and 3 and takes effect more than once',
-  );
+  expect(clients.describeFirst()).toBe(`C0's append of "(one)" is in the log at indices 1 and 3${seen}`);
 });
 
 test("many copies of a write are counted, not listed", () => {
@@ -452,5 +482,5 @@ test("a request that is on its way when the run ends isn't said to be lost", () 
   const clients = new ClientTrace();
   clients.refusedGet(3);
   clients.sends({});
-  expect(clients.listKeyEvents("operation")).toEqual(["C0's get request to S0 gets {} (3 times)"]);
+  expect(clients.listKeyEvents("operation")).toEqual(["C0's write request to S0 gets {} (3 times)"]);
 });

@@ -152,44 +152,46 @@ class Guesses {
   }
 
   /**
-   * Whether the value `seen` shows that a write was executed a second time, after another write to the same key. Either
-   * a repeated put erased the other write, or a repeated append reappeared after a put.
+   * Returns another write to the same key, if it lies between two entries of this write and the value `seen` suggests
+   * that both were executed. Either a repeated put erased the other write, or a repeated append reappeared after a put.
    */
-  private isRevived(
+  private overtaken(
     { invoke: { op, key } }: ServiceOperation,
     entries: ServiceOperation["entries"],
     seen: string,
-  ): boolean {
-    return this.run.operations.some(({ invoke, entries: [first] }) => {
+  ): ServiceOperation | undefined {
+    if (entries.length < 2) return undefined;
+    return this.run.operations.find(({ invoke, entries: [first] }) => {
       if (invoke.key !== key || !(first?.index > entries[0].index && first.index < entries.at(-1)!.index)) return false;
       return op === "put" ? !seen.includes(invoke.value!) : invoke.op === "put" && seen.startsWith(invoke.value!);
     });
   }
 
-  /** Detects a get whose result shows that a write took effect twice. */
+  /** Detects a get whose result suggests that a write took effect twice. Only two copies in the result prove it. */
   private twice(write: ServiceOperation, { ok, endedBy }: ServiceOperation): ServiceHint | undefined {
+    const { run } = this;
     const { op, value, n: begun } = write.invoke;
     const seen = ok!.value ?? "";
     const entries = write.entries.filter(({ n }) => n < ok!.n);
     const times = seen.split(value!).length - 1;
-    const isTwice =
-      times === 1 ? entries.length > 1 && this.isRevived(write, entries, seen) : times > 1 && op === "append";
+    const other = times === 1 ? this.overtaken(write, entries, seen) : undefined;
+    const isTwice = other !== undefined || (times > 1 && op === "append");
     if (!isTwice || !this.isDistinct(write)) return undefined;
-    const restore = endedBy && this.run.restoreBefore(endedBy.answer.server, ok!.n);
+    const restore = endedBy && run.restoreBefore(endedBy.answer.server, ok!.n);
     const isRestored = restore !== undefined && restore.n > (entries[0]?.n ?? begun);
+    const rule = isRestored ? "snapshot-holds-the-service" : "operation-executed-once";
+    return hint(rule, entries.at(-1) ?? ok!, `${run.tell(write)} ${this.repetition(entries, other, seen)}`, "repeated");
+  }
+
+  private repetition(entries: ServiceOperation["entries"], other: ServiceOperation | undefined, seen: string): string {
+    if (entries.length < 2) return "takes effect more than once";
     const indices = entries.map(({ index }) => String(index));
     const places =
       indices.length > INDICES_MAX
         ? `${indices.length} indices from ${indices[0]} to ${indices.at(-1)}`
         : `indices ${listed(indices)}`;
-    const stands = entries.length > 1 ? ` is in the log at ${places} and` : "";
-    const rule = isRestored ? "snapshot-holds-the-service" : "operation-executed-once";
-    return hint(
-      rule,
-      entries.at(-1) ?? ok!,
-      `${this.run.tell(write)}${stands} takes effect more than once`,
-      "repeated",
-    );
+    if (other === undefined) return `is in the log at ${places} and takes effect more than once`;
+    return `is in the log at ${places}, before and after ${this.run.tell(other)}, and a get reads ${JSON.stringify(brief(seen))}`;
   }
 
   private putBehind(put: ServiceOperation, { ok }: ServiceOperation): ServiceHint | undefined {
@@ -215,7 +217,7 @@ class Guesses {
     }
     const restore = run.restoreBefore(answer.server, answer.n);
     if (restore === undefined || restore.n < (missed?.entries[0].n ?? 0)) return undefined;
-    const what = `${server} ${restoreWords(restore)}, and later returns the wrong value`;
+    const what = `${server} ${restoreWords(restore)}, and later replies to the get with ${brief(answer.reply)}`;
     return hint("snapshot-holds-the-service", { ...restore, server: answer.server }, what);
   }
 }

@@ -8,7 +8,7 @@ import type { Broken, Explanation, KeyEvent } from "../diagnosis";
 import { brokenRules, diagnose } from "../explainers";
 import { isAboutProgress } from "../ranking";
 import { leadersAtEnd } from "../trace-index";
-import { brokenInWhole, groupTracesIn, type GroupTrace } from "../groups";
+import { brokenInWhole, factInWhole, groupTracesIn, type GroupTrace } from "../groups";
 
 /** The demands that the replicas must meet without the service's help. */
 const REPLICA_DEMANDS: readonly string[] = ["leader", "same-term", "calm", "agreement"];
@@ -31,7 +31,7 @@ function diagnoseGroup(group: GroupTrace, violation: Violation): Explanation {
   const renamed = ({ n, text }: KeyEvent): string => ("text" in events[n] ? text : view.renameNodes(text));
   return {
     broken: broken.map((each) => brokenInWhole(each, group)),
-    facts: facts.map((fact) => ({ ...fact, text: view.renameNodes(fact.text) })),
+    facts: facts.map((fact) => factInWhole(fact, group)),
     story: story.map((line) => ({ ...line, n: places[line.n], text: renamed(line) })),
     waiting: waiting.map(({ server, sinceUs, text, background }) => ({
       server: view.nodeOf(server),
@@ -84,20 +84,35 @@ function ofService(
   // Since such a bug can't be ruled out, don't blame the replicas.
   const mayBlame = hasMistake && !(events[0] as EventOf<"run">).facts.hasOwnMessages;
   const broken = mayBlame ? firstCauseIn(groups, violation) : [];
-  if (hasMistake && broken.length === 0)
-    return {
-      ...PLAIN,
-      layer: `${ABOUT_SERVICE}. The tester also saw a mistake in ${below}, which may be unrelated: run the tests for ${below}.`,
-    };
   if (broken.length > 0) return { ...PLAIN, broken, layer: `${ABOUT_SERVICE}, but ${below} made a mistake first.` };
   const last = events[violation.n];
-  const isLate = last?.kind === "unmet" && last.demand === "operation";
-  const leaderless =
-    isLate && groups.find((group) => has(group, last.servers) && leadersAtEnd(group.events).length === 0);
-  if (!leaderless)
-    return { ...PLAIN, layer: `${layerWithoutFinding(last, below)}. The tester saw no mistake in ${below}.` };
-  const layer = `${ABOUT_SERVICE}, but ${below} has no leader at the end.`;
-  return { ...diagnoseGroup(leaderless, { ...violation, law: "leader", servers: last.servers }), layer };
+  // A lab may report a stuck run under a law of its own, so the demand in the last event decides.
+  const isStuck = last?.kind === "unmet" && isAboutProgress({ law: last.demand });
+  const found = isStuck ? ofStuckService(last, violation, groups, below) : { ...PLAIN, layer: `${ABOUT_SERVICE}.` };
+  if (!hasMistake) return found;
+  const mistake = `The tester also saw a mistake in ${below}, which may be unrelated: run the tests for ${below}.`;
+  return { ...found, broken: [], layer: `${found.layer} ${mistake}` };
+}
+
+/**
+ * Replicas can get stuck without breaking a rule. So each group that owed progress is examined as in the protocol's own
+ * labs, and the first one that shows anything is reported.
+ */
+function ofStuckService(
+  { demand, servers }: EventOf<"unmet">,
+  violation: Violation,
+  groups: readonly GroupTrace[],
+  below: string,
+): Explanation {
+  const owing = groups.filter((group) => has(group, servers));
+  const leaderless = demand === "operation" ? owing.find(({ events }) => leadersAtEnd(events).length === 0) : undefined;
+  if (leaderless !== undefined) {
+    const layer = `${ABOUT_SERVICE}, but ${below} has no leader at the end.`;
+    return { ...diagnoseGroup(leaderless, { ...violation, law: "leader", servers }), layer };
+  }
+  const examined = owing.map((group) => diagnoseGroup(group, { ...violation, law: demand, servers }));
+  const telling = examined.find(({ broken, facts = [] }) => broken.length > 0 || facts.length > 0);
+  return { ...(telling ?? PLAIN), layer: `Layer: the cause may be in the service or in ${below}.` };
 }
 
 /** Returns the earliest certain mistake of any group that can have led to the violation. */
@@ -107,13 +122,4 @@ function firstCauseIn(groups: readonly GroupTrace[], violation: Violation): Brok
     .filter(({ isHint }) => isHint !== true)
     .sort((a, b) => a.n - b.n)
     .slice(0, 1);
-}
-
-/**
- * Replicas can get stuck without breaking a rule, so either layer may be at fault. A stuck run is recognized by the
- * demand in the last event, not by the violated law, because a lab may report it under a law of its own.
- */
-function layerWithoutFinding(last: TraceEvent | undefined, below: string): string {
-  const isStuck = last?.kind === "unmet" && isAboutProgress({ law: last.demand });
-  return isStuck ? `Layer: the cause may be in the service or in ${below}` : ABOUT_SERVICE;
 }

@@ -98,16 +98,19 @@ export class ServiceRun extends TraceIndex {
     return this.eventsOf("state", answer.server, 0, end.n + 1).at(-1)?.isLeader === true;
   }
 
-  /** Returns the first write that is missing from a get's result although it was applied before the get started. */
+  /**
+   * Returns the first write that is missing from a get's result, although it was applied before the get started and no
+   * put can have replaced it.
+   */
   missedBy({ invoke, ok }: ServiceOperation): ServiceOperation | undefined {
     const value = ok?.value;
-    if (invoke.op !== "get" || value === undefined) return undefined;
-    const writes = this.operations.filter((each) => each.invoke.key === invoke.key && each.entries.length > 0);
-    writes.sort((a, b) => placeOf(a) - placeOf(b));
-    const base = writes
-      .map((each) => each.invoke.op === "put" && value.startsWith(each.invoke.value!))
-      .lastIndexOf(true);
-    return writes.slice(base + 1).find((each) => !value.includes(each.invoke.value!) && each.entries[0].n < invoke.n);
+    if (invoke.op !== "get" || ok === undefined || value === undefined) return undefined;
+    const ofKey = this.operations.filter((each) => each.invoke.key === invoke.key && each.invoke.n < ok.n);
+    const puts = ofKey.filter((each) => each.invoke.op === "put");
+    return ofKey
+      .filter((write) => write.entries[0]?.n < invoke.n && !value.includes(write.invoke.value!))
+      .sort((a, b) => placeOf(a) - placeOf(b))
+      .find((write) => !puts.some((put) => put !== write && mayReplace(put, write, ok.n)));
   }
 
   private seeServer(event: NodeEvent): void {
@@ -133,6 +136,9 @@ export class ServiceRun extends TraceIndex {
       this.latest.set(event.server, this.operations.at(-1)!);
       if (event.value) this.writes.set(JSON.stringify(event.value), this.operations.at(-1)!);
     }
+    // A reply may arrive after its operation has returned.
+    const attempt = event.kind === "return" ? this.attempts.get(event.call) : undefined;
+    if (attempt !== undefined) attempt.isReturned = true;
     const operation = this.latest.get(event.server);
     if (operation === undefined || operation.ok !== undefined) return;
     if (event.kind === "ok") operation.ok = event;
@@ -141,11 +147,15 @@ export class ServiceRun extends TraceIndex {
       this.attempts.set(event.call, operation.attempts.at(-1)!);
     }
     if (event.kind === "fire" || event.kind === "noreply") operation.endedBy = undefined;
-    if (event.kind !== "return") return;
-    const attempt = operation.attempts.find(({ send }) => send.call === event.call);
-    if (attempt !== undefined) attempt.isReturned = true;
-    operation.endedBy = attempt as AnsweredAttempt | undefined;
+    if (event.kind === "return")
+      operation.endedBy = operation.attempts.find((each) => each === attempt) as AnsweredAttempt | undefined;
   }
+}
+
+/** Whether a put can have taken effect after a write, and before event `n`. Its value may show in no entry. */
+function mayReplace(put: ServiceOperation, write: ServiceOperation, n: number): boolean {
+  if (put.entries.length === 0) return (put.ok?.n ?? Infinity) > write.invoke.n;
+  return put.entries[0].n < n && placeOf(put) > placeOf(write);
 }
 
 /** Returns the string values in a JSON text, with their quotes. */

@@ -65,9 +65,10 @@ export function slowOperations(run: ServiceRun): Record<string, Observation> {
   const sends = requests > 1.5 * operations.length ? ` and ${mean(requests)} requests` : "";
   const { invoke, endedBy } = operations.at(-1)!;
   const last = delays.at(-1);
+  const own = delays.filter(({ fire }) => fire.server === last?.fire.server);
   const waits =
     last &&
-    `${run.name(last.fire.server)} spends at least ${mean(sumBy(delays, lengthOf) / 1_000)} ms of that waiting for a timer before it ${STEPS[last.step]}.`;
+    `${run.name(last.fire.server)} spends at least ${mean(sumBy(own, lengthOf) / 1_000)} ms of that waiting for a timer before it ${STEPS[last.step]}.`;
   const text = [`${takes}${sends}.`, waits ?? []].flat().join(" ");
   if (sends !== "") return { "many-requests": { text, nodes: [invoke.server], at: [(endedBy?.send ?? invoke).n] } };
   if (last === undefined) return { "time-spent": { text } };

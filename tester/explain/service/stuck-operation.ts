@@ -65,7 +65,7 @@ function longestWait(run: ServiceRun, { invoke, attempts }: ServiceOperation, en
   if (longest === undefined || longest.waitUs < SLOW_US) return undefined;
   const { attempt, own, arrival, waitUs } = longest;
   const applied = appliedFor(run, attempt);
-  const deposed = attempt.isAtLeader ? own.find(({ kind }) => kind === "state") : undefined;
+  const deposed = attempt.isAtLeader ? own.find((each) => each.kind === "state" && !each.isLeader) : undefined;
   const lost = deposed === undefined ? "" : ` It stopped being leader at ${secondsOf(deposed.atUs)}.`;
   const meanwhile = applied === undefined ? lost : ` It applied a matching entry at ${secondsOf(applied.atUs)}.`;
   const lastN = attempt.answer === undefined ? end.n : run.turnOf(attempt.answer)!.trigger.n - 1;
@@ -95,7 +95,7 @@ function serversAsked(run: ServiceRun, { invoke, ok, attempts }: ServiceOperatio
   const own = recent.filter(({ send, isAtLeader }) => isAtLeader && send.to === leader);
   const got = `${run.name(leader)} received ${own.length} of ${run.name(clerk)}'s last ${recent.length} requests as leader`;
   const successor = run.successorOf(leader, last.arrival!.n);
-  const entries = counted(run.eventsOf("apply", leader, own[0].arrival!.n).length, "entry", "entries");
+  const entries = counted(run.eventsOf("apply", leader, own[0].arrival!.n, ok?.n).length, "entry", "entries");
   const text = `${waits} ${got}, applied ${entries} meanwhile, and ${lastAnswer(own)}.`;
   const returned = run.eventsOf("return", clerk).find(({ call }) => call === last.send.call);
   if (successor !== undefined) {
@@ -134,7 +134,7 @@ function followersAsked(run: ServiceRun, all: readonly RpcAttempt[], recent: rea
 
 function lastAnswer(attempts: readonly RpcAttempt[]): string {
   const reply = attempts.findLast(({ answer }) => answer !== undefined)?.answer!.reply;
-  if (reply === undefined) return "never replied";
+  if (reply === undefined) return "replied to none of them";
   // Quote only the error code if there is one, because truncating the whole reply could cut it off.
   const [error = reply] = /"Err[A-Z]\w*"/.exec(reply) ?? [];
   return `last replied with ${brief(error, 40)}`;
