@@ -1,6 +1,7 @@
 /** Formats code frames: consecutive lines of one function, with a marker and a note under one of them. */
 import { codeFrameColumns } from "@babel/code-frame";
 import { cutShown, line, shownLine, type Shown } from "../base/text/shown";
+import { brief } from "../engine/trace/brief";
 import { languageOfFile } from "../submission/languages";
 import { CODE_MAX, pathIn } from "./source-lines";
 import { columnsOf, cutTo, wrapLine } from "./terminal/wrap";
@@ -129,7 +130,8 @@ function annotate(marker: string, { note, values = [] }: Site, width: number): s
   if (texts.length > 0 && columnsOf(whole) <= width) return [whole];
   const margin = marker.slice(0, Math.min(marker.indexOf("^"), marker.indexOf("|") + VALUES_INDENT));
   const rows = texts.map((_, i) => margin + texts.slice(0, i + 1).join(", "));
-  return [addNote(marker, note, width), ...rows.filter((row, i) => i === 0 || columnsOf(row) <= width).slice(-1)];
+  const fitting = rows.findLast((row) => columnsOf(row) <= width) ?? rows.slice(0, 1).map((row) => brief(row, width));
+  return [addNote(marker, note, width)].concat(fitting);
 }
 
 /**

@@ -1,6 +1,13 @@
-/** Truncates `text` to at most `most` characters, ending it with an ellipsis. */
+/** Returns the quotation mark that the text has opened and not closed, or "". */
+function openQuote(text: string): string {
+  return (text.replace(/\\./g, "").match(/"/g)?.length ?? 0) % 2 === 1 ? '"' : "";
+}
+
+/** Truncates `text` to at most `most` characters, ending it with an ellipsis. A string that is cut keeps its quotes. */
 export function brief(text: string, most = 60): string {
-  return text.length > most ? `${text.slice(0, most - 3)}…` : text;
+  if (text.length <= most) return text;
+  const kept = text.slice(0, most - 3);
+  return `${kept}…${openQuote(kept)}`;
 }
 
 /** Truncates two different strings so that their first difference stays visible. */
@@ -9,6 +16,7 @@ export function truncateToDifference(a: string, b: string, most = 60): [string, 
   while (same < a.length && a[same] === b[same]) same++;
   const isSeen = same < most - 15;
   const from = isSeen ? 0 : same - 20;
-  const cut = (text: string): string => brief(from === 0 ? text : `…${text.slice(from)}`, most);
+  const cut = (text: string): string =>
+    brief(from === 0 ? text : `${openQuote(text.slice(0, from))}…${text.slice(from)}`, most);
   return [cut(a), cut(b)];
 }
