@@ -11,6 +11,7 @@ import type { Part, StatePart, Vocabulary } from "./vocabulary";
 export const METHODS = {
   send: /^call$/i,
   start: /^start$/i,
+  save: /^save$/i,
   encode: /^(stringify|encode)$/i,
   decode: /^(parse|decode)$/i,
   random: /^(random|int\d*n?|float64)$/i,
@@ -45,6 +46,7 @@ function sends(method: RegExp): Action {
 
 /** Setting, clearing or resetting a timer. */
 export const TIMERS: Action = [(probe, names) => setsTimer(probe) || calls("rearm")[0](probe, names)];
+export const PRINTS: Action = [(probe) => probe.kind === "call" && /^(console|log|fmt)$/.test(pathOf(probe)[0])];
 export const TESTS: Action = [(probe) => probe.kind === "test"];
 export const CHANGES: Action = [(probe) => changedField(probe) !== undefined];
 /** A call alone, such as that of a lock, shows nothing. */

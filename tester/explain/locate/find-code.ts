@@ -32,7 +32,9 @@ export function findCode({ runReport, trace, states, code }: InspectedResult): F
   try {
     const run = new Recording(traceOf(runReport.run, trace).events, states, code);
     const { step, stuck, isLocked } = locate(runReport, run);
-    const found = { site: step && siteOf(run, step), stuck: stuck?.map(shownLine), isLocked };
+    // Some laws are judged only after the run has gone on, and later code can't be the cause.
+    const isInTime = step !== undefined && step.turn.n <= runReport.run.violation!.n;
+    const found = { site: isInTime ? siteOf(run, step) : undefined, stuck: stuck?.map(shownLine), isLocked };
     known.set(states, { inputs: [runReport, code], found });
     return found;
   } catch (error) {

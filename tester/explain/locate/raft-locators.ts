@@ -3,7 +3,7 @@ import { fieldsOf } from "../../engine/trace/json-text";
 import type { RuleName } from "../raft/rule";
 import { conditionsOf, inputsOf, readsOf } from "../replay/flow";
 import type { Step } from "../replay/probed";
-import { APPENDS, APPLIES, builds, calls, changes, CHANGES, reads, TESTS } from "./actions";
+import { APPENDS, APPLIES, builds, calls, changes, CHANGES, PRINTS, reads, TESTS } from "./actions";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
 import { timerResets, whyNotHere } from "./questions";
 import type { StatePart } from "./vocabulary";
@@ -35,8 +35,10 @@ export function wins(cursor: RunCursor): Suspect {
   const won = cursor.final(changes("role")) ?? cursor.first(APPENDS);
   const roles = cursor.probesOf(reads("role"));
   const isOfRole = (all: Step[]): boolean => all.length <= 2 && all.some(({ probe }) => roles.includes(probe));
+  // A condition of an earlier turn ran before the deciding vote arrived.
+  const guardsOf = (step: Step | undefined): Step[] => conditionsOf(run, step).filter((test) => test.turn === turn);
   const count = won
-    ? conditionsOf(run, won).find((test) => !isOfRole(readsOf(run, test)))
+    ? (guardsOf(won).find((test) => !isOfRole(readsOf(run, test))) ?? guardsOf(won).at(0) ?? won)
     : whyNotHere(cursor, changes("role"));
   const request = turn?.trigger?.kind === "return" ? run.requestOf(turn.trigger.call) : undefined;
   const isLate =
@@ -46,7 +48,7 @@ export function wins(cursor: RunCursor): Suspect {
       cursor.names.has("term", key.toLowerCase()) || key.toLowerCase() === "term" ? term !== event.term : false,
     );
   const terms = cursor.probesOf(reads("term"));
-  const checks = conditionsOf(run, count);
+  const checks = guardsOf(count);
   const check = checks.find((test) =>
     readsOf(run, test).some(({ probe }) => terms.includes(probe) || roles.includes(probe)),
   );
@@ -74,7 +76,21 @@ export function locateUnsaved(cursor: RunCursor, part: StatePart): Suspect {
   return encoder?.turn === change.turn && encoder.position > change.position ? encoder : change;
 }
 
+/** Suspects the call that made the event's save. One turn may save several times. */
+function saves(cursor: RunCursor): Suspect {
+  const nth = cursor.turn?.effects.filter(({ kind, n }) => kind === "save" && n < cursor.n).length ?? 0;
+  return cursor.event?.kind === "save" ? cursor.steps(calls("save")).at(nth) : undefined;
+}
+
+/** Suspects a line that does what the exceeded budget counts. */
+function spends(cursor: RunCursor): Suspect {
+  const { event } = cursor;
+  const isPrinting = event?.kind === "overrun" && ["logs", "logBytes"].includes(event.budget);
+  return isPrinting ? cursor.deciderOf(cursor.last(PRINTS)) : cursor.focus;
+}
+
 function notSaved(cursor: RunCursor): Suspect {
+  if (cursor.is("incomplete-save")) return cursor.final(calls("encode")) ?? saves(cursor);
   if (cursor.is("unsaved-vote")) return locateUnsaved(cursor, "vote");
   return locateUnsaved(cursor, cursor.is("unsaved-term") ? "term" : cursor.is("unsaved-snapshot") ? "base" : "log");
 }
@@ -138,7 +154,8 @@ export const RULE_LOCATORS: Partial<Record<RuleName, Locator>> = {
 
 /** Most laws break long after the mistake, so they have no locator. */
 export const LAW_LOCATORS: Record<string, Locator> = {
-  budget: (cursor) => cursor.focus,
+  budget: spends,
+  "snapshots-cover-what-was-applied": saves,
   "elected-by-a-majority": wins,
   "only-started-commands": (cursor) => cursor.last(APPLIES),
   "same-term": (cursor) => cursor.back("deliver").focus,

@@ -1,5 +1,6 @@
 /** The place in a submission that a code frame shows. */
 import type { Branch } from "../../engine/realm/program";
+import { withConstantName } from "../replay/constant-names";
 import type { ProbedValue } from "../replay/probed";
 import { conditionNote } from "../replay/ran-line";
 import type { AnnotatedStep, Recording } from "../replay/recording";
@@ -69,7 +70,8 @@ export function siteOf(run: Recording, step: AnnotatedStep): Site | undefined {
   const { turn, probe, column } = step;
   const place = placeAt(run, probe.file, probe.line);
   const when = `on ${run.nameOf(turn.server)} at ${run.timeOf(turn)}`;
-  const values = run.lines.valuesOf(turn, probe, run.lines.executionOf(step));
+  const read = run.lines.valuesOf(turn, probe, run.lines.executionOf(step));
+  const values = read.map((each) => withConstantName(run, step, each));
   return place && { ...place, n: turn.n, when, column, values, ...noteOf(run, step) };
 }
 
