@@ -1,4 +1,5 @@
 import type { NodeId, TraceEvent } from "../engine/trace/event";
+import type { Inspected } from "../engine/trace/inspected";
 import type { Violation } from "../laws/violation";
 
 /** A rule of a protocol. A law says what must never happen, and a rule says what a server must do to prevent that. */
@@ -16,6 +17,7 @@ export function rule(source: string, words: string): Rule {
 /** Tells apart the cases of one rule or one kind of fact, where they point to different code. */
 export type Subcase =
   | `unsaved-${"term" | "vote" | "snapshot"}`
+  | "incomplete-save"
   // A leader miscounts confirmations.
   | "unfit-reply"
   | "earlier-term"
@@ -124,8 +126,8 @@ export interface Diagnosis extends Explanation {
 
 /** A protocol's diagnosis. Both functions are pure, so they also work on a trace that was read from a file. */
 export interface Explainer {
-  /** Explains a failed run. The trace ends at the violation. */
-  diagnose(events: readonly TraceEvent[], violation: Violation): Explanation;
+  /** Explains a failed run. The trace ends at the violation. `states` comes from an inspected replay of that run. */
+  diagnose(events: readonly TraceEvent[], violation: Violation, states?: readonly Inspected[]): Explanation;
   /** Lists the rules that a run certainly broke, whatever its verdict. A correct program breaks none. */
   brokenRules(events: readonly TraceEvent[]): Broken[];
 }

@@ -16,7 +16,7 @@ import { readAgainFor } from "./read-again";
 import { explainRun } from "./service/explain-service";
 import { explainStalls, outlastsStalls } from "./stalled-run";
 
-interface TracedRun extends Pick<ScenarioResult, "trace" | "traceExceeds"> {
+interface TracedRun extends Pick<ScenarioResult, "trace" | "traceExceeds" | "states"> {
   shown: RunOutcome;
 }
 
@@ -27,30 +27,30 @@ export interface ExplainedSuite extends SuiteResult {
   scenarios: ExplainedResult[];
 }
 
-const runReports = new WeakMap<RunOutcome, RunReport>();
+/** A run is diagnosed once from its trace, and once more if a replay adds its servers' fields. */
+const fromTraces = new WeakMap<RunOutcome, RunReport>();
+const fromReplays = new WeakMap<RunOutcome, RunReport>();
 
-/** Returns the report on a run. It has a diagnosis if the run failed and left a trace. Each run is diagnosed once. */
+/** Returns the report on a run. It has a diagnosis if the run failed and left a trace. */
 export function explain(traced: TracedRun): RunReport {
-  let runReport = runReports.get(traced.shown);
-  if (runReport === undefined) {
-    runReport = reportOn(traced);
-    runReports.set(traced.shown, runReport);
-  }
+  const reports = traced.states === undefined ? fromTraces : fromReplays;
+  const runReport = reports.get(traced.shown) ?? reportOn(traced);
+  reports.set(traced.shown, runReport);
   return runReport;
 }
 
-export function withRunReport<Result extends Pick<ScenarioResult, "shown" | "trace" | "traceExceeds">>(
+export function withRunReport<Result extends Pick<ScenarioResult, "shown" | "trace" | "traceExceeds" | "states">>(
   result: Result,
 ): Result & Pick<ExplainedResult, "runReport"> {
-  const { shown, trace, traceExceeds } = result;
-  return { ...result, runReport: shown && explain({ shown, trace, traceExceeds }) };
+  const { shown, trace, traceExceeds, states } = result;
+  return { ...result, runReport: shown && explain({ shown, trace, traceExceeds, states }) };
 }
 
 export function withRunReports(suite: SuiteResult): ExplainedSuite {
   return { ...suite, scenarios: suite.scenarios.map(withRunReport) };
 }
 
-function reportOn({ shown: run, trace: jsonl, traceExceeds }: TracedRun): RunReport {
+function reportOn({ shown: run, trace: jsonl, traceExceeds, states }: TracedRun): RunReport {
   const { violation, verdict } = run;
   if (violation === undefined || verdict !== "fail") return runReportOf(run);
   if (traceExceeds !== undefined) return reportOnLongTrace(run, traceExceeds);
@@ -59,7 +59,7 @@ function reportOn({ shown: run, trace: jsonl, traceExceeds }: TracedRun): RunRep
   const [first] = events;
   // A hunt is an exercise in which the student must find the bug, so it gets no diagnosis.
   if (first.kind === "run" && first.facts.isHunt) return runReportOf(run);
-  return withAbsentServers(diagnosedReport(run, events), events);
+  return withAbsentServers(diagnosedReport(run, events, states), events);
 }
 
 /** Every sentence about the failure says which of its servers are absent. The stored diagnosis stays as it is. */
@@ -78,8 +78,8 @@ function withAbsentServers(report: RunReport, events: readonly TraceEvent[]): Ru
   return { ...report, failure: { ...failure, ...marked } };
 }
 
-function diagnosedReport(run: RunOutcome, events: readonly TraceEvent[]): RunReport {
-  const found = diagnoseSafely(events, run.violation!);
+function diagnosedReport(run: RunOutcome, events: readonly TraceEvent[], states: TracedRun["states"]): RunReport {
+  const found = diagnoseSafely(events, run.violation!, states);
   if (run.stalls === undefined) return runReportOf(run, diagnosisOf(found, events));
   if (outlastsStalls(found, events)) return runReportOf({ ...run, stalls: undefined }, diagnosisOf(found, events));
   return runReportOf(run, diagnosisOf(explainStalls(events, found.broken), events));
@@ -101,9 +101,9 @@ function diagnosisOf(explanation: Explanation, events: readonly TraceEvent[]): D
 }
 
 /** The diagnosis parses data that the submission wrote. If that throws, the failure must still be reported. */
-function diagnoseSafely(...[events, violation]: Parameters<typeof explainRun>): Explanation {
+function diagnoseSafely(...failure: Parameters<typeof explainRun>): Explanation {
   try {
-    return explainRun(events, violation);
+    return explainRun(...failure);
   } catch (error) {
     return { broken: [], story: [], waiting: [], hidden: [`raftlab can't analyze this run: ${String(error)}`] };
   }

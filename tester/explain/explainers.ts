@@ -7,6 +7,7 @@ import { selectKeyEvents } from "./key-events";
 import { groupsIn } from "../engine/trace/groups";
 import { isTrigger } from "../engine/trace/turns";
 import type { TraceEvent } from "../engine/trace/event";
+import type { Inspected } from "../engine/trace/inspected";
 import { dialects, protocolIn } from "../protocols/protocols";
 import { baseProtocolOf } from "../protocols/base-protocol";
 import type { Dialect } from "../protocols/raft/dialects/dialect";
@@ -32,8 +33,8 @@ const PLAIN: Explainer = {
 function inDialect(explainer: Explainer, { changed, without }: Dialect): Explainer {
   const isOwed = ({ rule }: Broken): boolean => !without.includes(rule);
   return {
-    diagnose: (events, violation) => {
-      const found = explainer.diagnose(events, violation);
+    diagnose: (events, violation, states) => {
+      const found = explainer.diagnose(events, violation, states);
       // If the dialect's own rule was violated, the violation already names the cause. The paper's rules would only
       // mislead.
       return { ...found, broken: violation.law === changed ? [] : found.broken.filter(isOwed) };
@@ -80,6 +81,10 @@ export function brokenRules(events: readonly TraceEvent[]): Broken[] {
   return found.sort((a, b) => a.n - b.n);
 }
 
-export function diagnose(events: readonly TraceEvent[], violation: Violation): Explanation {
-  return explainerOf(events).diagnose(events, violation);
+export function diagnose(
+  events: readonly TraceEvent[],
+  violation: Violation,
+  states?: readonly Inspected[],
+): Explanation {
+  return explainerOf(events).diagnose(events, violation, states);
 }

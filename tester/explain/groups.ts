@@ -1,6 +1,7 @@
 /** Splits a run into its groups of replicas, so that each can be diagnosed as if it ran alone. */
 import { groupsIn, GroupView } from "../engine/trace/groups";
 import type { EventOf, TraceEvent } from "../engine/trace/event";
+import type { Inspected } from "../engine/trace/inspected";
 import type { Broken, Fact } from "./diagnosis";
 
 export interface GroupTrace {
@@ -8,10 +9,12 @@ export interface GroupTrace {
   events: TraceEvent[];
   /** The number that each event has in the whole run. */
   places: number[];
+  /** The group's part of an inspected replay. */
+  states: Inspected[];
 }
 
 /** A run without groups is one group. Servers that run no replica are left out. */
-export function groupTracesIn(events: readonly TraceEvent[]): GroupTrace[] {
+export function groupTracesIn(events: readonly TraceEvent[], states: readonly Inspected[] = []): GroupTrace[] {
   const run = events[0] as EventOf<"run">;
   const all = { name: run.role, servers: [...Array(run.servers).keys()], isPlain: undefined };
   const groups = groupsIn(run).length === 0 ? [all] : groupsIn(run);
@@ -19,8 +22,19 @@ export function groupTracesIn(events: readonly TraceEvent[]): GroupTrace[] {
     .filter(({ isPlain }) => !isPlain)
     .map((group) => {
       const view = new GroupView(run, group);
-      return { view, ...view.traceIn(events) };
+      const trace = view.traceIn(events);
+      return { view, ...trace, states: statesIn(view, trace.places, states) };
     });
+}
+
+/** Translates an inspected replay of the whole run to one group's event and server numbers. */
+function statesIn(view: GroupView, places: readonly number[], states: readonly Inspected[]): Inspected[] {
+  const own = states.filter(({ server }) => view.group.servers.includes(server));
+  let n = 0;
+  return own.map((state) => {
+    while (places[n + 1] <= state.n) n++;
+    return { ...state, n, server: view.numberOf(state.server) };
+  });
 }
 
 /** Translates a finding from one group's trace to the event numbers and server names of the whole run. */

@@ -1,6 +1,7 @@
 /** Explains a failed run of Raft. */
 import type { Violation } from "../../laws/violation";
 import { isEndless, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
 import { leadersAtEnd } from "../trace-index";
 import { withoutHarmlessRepeats } from "./confirming/harmless-repeats";
 import { detectorsFor } from "./detectors/detectors";
@@ -11,17 +12,21 @@ import { COMMAND_DEMANDS, isAboutProgress, rankFindings } from "../ranking";
 import { messageWordsIn } from "./message-words";
 import { comparable, hasOwnIndices, OWN_INDICES } from "./own-indices";
 import { originsOf } from "./origins";
-import { RULES, type RuleName, type RaftFinding, type RaftFindings } from "./rule";
+import { RULES, type RuleName, type RaftFinding } from "./rule";
 import { selectKeyEvents } from "../key-events";
 import { factsOf } from "./facts/facts";
 import { serviceHint } from "../service/hints";
 import { waitingAt } from "./waiting";
 import { World } from "./world";
 
-export function diagnose(events: readonly TraceEvent[], violation: Violation): Explanation {
-  const { world, findings } = look(events);
+export function diagnose(
+  events: readonly TraceEvent[],
+  violation: Violation,
+  states?: readonly Inspected[],
+): Explanation {
+  const { world, findings } = look(events, states);
   const isRenumbered = hasOwnIndices(world);
-  const relevant = comparable(findings.all, isRenumbered).filter((finding) => matters(finding, world, violation));
+  const relevant = comparable(findings, isRenumbered).filter((finding) => matters(finding, world, violation));
   const certain = withoutHarmlessRepeats(relevant, events, violation);
   const found = [...originsOf(certain, world, violation), ...afterKill(world, violation)].concat(
     serviceHint(world, violation, RULES) ?? [],
@@ -42,9 +47,9 @@ export function diagnose(events: readonly TraceEvent[], violation: Violation): E
 }
 
 /** Lists the rules that a run certainly broke, in trace order. A correct program breaks none. */
-export function brokenRules(events: readonly TraceEvent[]): Broken[] {
-  const { world, findings } = look(events);
-  const certain = findings.all.filter(({ provenBy }) => provenBy === undefined);
+export function brokenRules(events: readonly TraceEvent[], states?: readonly Inspected[]): Broken[] {
+  const { world, findings } = look(events, states);
+  const certain = findings.filter(({ provenBy }) => provenBy === undefined);
   const holding = comparable(certain, certain.length > 0 && hasOwnIndices(world));
   return holding.filter((finding) => hadEffect(finding, events)).map((finding) => brokenFrom(RULES, finding));
 }
@@ -109,9 +114,20 @@ function isMissed(events: readonly TraceEvent[], server: NodeId, n: number): boo
   return events.slice(n + 1).find(isEnd)?.kind === "crash";
 }
 
-function look(events: readonly TraceEvent[]): { world: World; findings: RaftFindings } {
-  const world = new World(events);
+/** These rules are about what a server holds in memory. A save is evidence for them only if it shows that. */
+const MEMORY_RULES: readonly RuleName[] = [
+  "vote-kept-in-its-term",
+  "vote-survives-a-crash",
+  "matching-entries-kept",
+  "snapshot-replaces-its-prefix",
+  "restored-as-saved",
+];
+
+function look(events: readonly TraceEvent[], states?: readonly Inspected[]): { world: World; findings: RaftFinding[] } {
+  const world = new World(events, states);
   const findings = new Findings<RuleName>(world.servers);
   world.show(detectorsFor(findings));
-  return { world, findings };
+  const isContradicted = ({ rule, n }: RaftFinding): boolean =>
+    MEMORY_RULES.includes(rule) && world.misleadingSaves.has(n);
+  return { world, findings: findings.all.filter((each) => !isContradicted(each)) };
 }

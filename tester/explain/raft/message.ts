@@ -20,9 +20,13 @@ export function positionWords({ index, term, asSent }: LogEnd): string {
   return `${index} (${asSent === undefined ? `term ${term}` : `sent as ${asSent}`})`;
 }
 
-/** Describes the position after which an AppendEntries starts. */
-export function previousWords({ prevLogIndex: index, prevLogTerm: term, asSent }: AppendRequest): string {
-  return positionWords({ index, term, asSent });
+/** Returns the position after which an AppendEntries starts. */
+export function previousOf({ prevLogIndex: index, prevLogTerm: term, asSent }: AppendRequest): LogEnd {
+  return { index, term, asSent };
+}
+
+export function previousWords(request: AppendRequest): string {
+  return positionWords(previousOf(request));
 }
 
 /** Whether one log is less up to date than another (Raft §5.4.1). */

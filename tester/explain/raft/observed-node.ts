@@ -39,6 +39,8 @@ interface ObservedDelivery {
   isMerged: boolean;
   /** Whether the server's saved log matched its log in memory at that time. */
   isSettled: boolean;
+  /** Whether the server had replied to all earlier requests that may change its log. */
+  isAlone: boolean;
   /** The number of requests that the server had received in this incarnation, including this one. */
   number: number;
 }

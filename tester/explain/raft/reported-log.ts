@@ -21,10 +21,10 @@ export class ReportedLog {
    */
   private doubtFrom = Infinity;
   /**
-   * Where an accepted AppendEntries ended, if it matched the log but was shorter. A correct server keeps the later
-   * entries.
+   * Where an accepted AppendEntries ended, if it matched the log but was shorter, and the event of its reply. A correct
+   * server keeps the later entries.
    */
-  short: { end: number } | undefined;
+  short: { end: number; n: number } | undefined;
 
   forget(): void {
     this.isKnown = false;
@@ -58,6 +58,11 @@ export class ReportedLog {
     this.mayReach = Math.max(this.mayReach, this.terms.length) + 1;
   }
 
+  /** Records that the server may accept any number of commands that the trace doesn't show. */
+  mayGrowUnseen(): void {
+    this.mayReach = Infinity;
+  }
+
   /** Records that the server sent entries from its log as leader. */
   send({ prevLogIndex: prev, prevLogTerm, entries }: AppendRequest, n: number): void {
     const differs = entries.some(({ term }, i) => (this.terms[prev + i] ?? term) !== term);
@@ -84,7 +89,7 @@ export class ReportedLog {
     if (conflict >= 0) this.terms.splice(prev + conflict, Infinity, ...entries.slice(conflict).map(({ term }) => term));
     if (conflict >= 0 && prev + conflict < this.doubtFrom) this.doubtFrom = Infinity;
     else if (end >= this.doubtFrom) this.doubtFrom = end < this.terms.length ? end + 1 : Infinity;
-    if (conflict < 0 && end < this.terms.length) this.short = { end: Math.min(end, this.short?.end ?? end) };
-    else this.short = undefined;
+    if (conflict >= 0 || end >= this.terms.length) this.short = undefined;
+    else if (end < (this.short?.end ?? Infinity)) this.short = { end, n };
   }
 }

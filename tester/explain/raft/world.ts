@@ -1,7 +1,9 @@
 /** Replays a trace turn by turn, tracks the state of servers and RPCs, and passes each turn to the detectors. */
 import { isTurn, type Trigger, type Turn } from "../../engine/trace/turns";
 import type { EventOf, JsonText, NodeId, TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
 import { ConfirmedParse } from "./confirming/confirmed-parse";
+import { mayBeInMemory, Memory } from "./memory";
 import { endOf, mayCarryMore, type RaftRequest } from "./message";
 import { lastIndex, NOTHING, termOfEntry } from "./saved-state";
 import { isOfTurn, isSettled, ObservedNode, type ObservedCall, type ServerSummary } from "./observed-node";
@@ -49,9 +51,14 @@ export class World extends ConfirmedParse {
   readonly snapshotEnds = new Map<string | undefined, number>();
   private readonly starts = groupBy(this.eventsOf("start"), ({ command }) => command);
 
-  constructor(trace: readonly TraceEvent[]) {
-    super(trace);
+  readonly memory: Memory;
+  /** The saves of the turns after which a server's fields contradict its disk. They don't show its memory. */
+  readonly misleadingSaves = new Set<number>();
+  private readonly hasService = this.eventsOf("invoke").length > 0;
 
+  constructor(trace: readonly TraceEvent[], states: readonly Inspected[] = []) {
+    super(trace);
+    this.memory = new Memory(this, trace, states);
     this.learnShapes();
   }
 
@@ -115,6 +122,7 @@ export class World extends ConfirmedParse {
     }
     this.forgetIfUnanswered(turn, now);
     this.markProbes(turn, now);
+    this.markMisleadingSaves(turn, now);
     for (const each of detectors) each.end?.(scene);
   }
 
@@ -152,7 +160,8 @@ export class World extends ConfirmedParse {
       incarnation: now.incarnation,
       before,
       isMerged,
-      isSettled: isSettled(now),
+      isSettled: isSettled(now) && mayBeInMemory(now.disk, this.memory.before(trigger)),
+      isAlone: now.pending.size === 0,
       number: ++now.heard,
     };
     this.noteUnknowns(call, now);
@@ -192,6 +201,8 @@ export class World extends ConfirmedParse {
         now.term = effect.term;
         now.isLeader = effect.isLeader;
         if (effect.isLeader) now.led.add(effect.term);
+        // The trace doesn't show a service's calls to `start`.
+        if (effect.isLeader && this.hasService) now.reportedLog.mayGrowUnseen();
         return;
       case "apply":
       case "applySnapshot":
@@ -287,6 +298,14 @@ export class World extends ConfirmedParse {
       call.isProbe = request.term > term || (request.kind === "vote" && request.candidate !== now.id);
       if (request.kind === "vote" && !call.isProbe) now.stood.add(request.term);
     }
+  }
+
+  private markMisleadingSaves(turn: Turn, { disk }: ObservedNode): void {
+    const saves = turn.effects.filter(({ kind }) => kind === "save");
+    if (saves.length === 0 || disk === undefined) return;
+    const fields = this.memory.after(turn);
+    const isVoteLost = typeof fields.votedFor === "number" && disk.votedFor === null;
+    if (isVoteLost || !mayBeInMemory(disk, fields)) for (const { n } of saves) this.misleadingSaves.add(n);
   }
 
   private learnShapes(): void {

@@ -5,6 +5,7 @@
 import { brief } from "../../engine/trace/brief";
 import { EventDescriber, isIdle } from "../../engine/trace/event-describer";
 import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
 import type { Violation } from "../../laws/violation";
 import { protocolIn } from "../../protocols/protocols";
 import type { Explanation, KeyEvent } from "../diagnosis";
@@ -26,8 +27,12 @@ const ATTEMPTS_MAX = 2;
 /** The demands that limit a size or a duration. No single event explains their failure. */
 const LIMIT_DEMANDS: readonly string[] = ["state-size", "snapshot-size", "no-snapshot", "operation-speed"];
 
-export function explainRun(events: readonly TraceEvent[], violation: Violation): Explanation {
-  const found = (hasLayers(events) ? diagnoseLayers : diagnose)(events, violation);
+export function explainRun(
+  events: readonly TraceEvent[],
+  violation: Violation,
+  states?: readonly Inspected[],
+): Explanation {
+  const found = (hasLayers(events) ? diagnoseLayers : diagnose)(events, violation, states);
   const below = { ...found, facts: [...stopFacts(events, violation), ...(found.facts ?? [])] };
   if (!events.some(({ kind }) => kind === "invoke")) return below;
   const run = new ServiceRun(events);

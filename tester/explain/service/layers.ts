@@ -1,6 +1,7 @@
 /** Explains a service's run by layer: it says whether the replicas or the service on top of them are at fault. */
 import { groupsIn } from "../../engine/trace/groups";
 import { placeIn, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
 import type { Violation } from "../../laws/violation";
 import { isLawOfReplicas } from "../../protocols/judge-run";
 import { protocolIn } from "../../protocols/protocols";
@@ -26,7 +27,7 @@ function diagnoseGroup(group: GroupTrace, violation: Violation): Explanation {
   const { view, events, places } = group;
   const n = places.filter((place) => place <= violation.n).length - 1;
   const servers = violation.servers.filter((id) => has(group, [id])).map((id) => view.numberOf(id));
-  const { broken, facts = [], story, waiting, hidden } = diagnose(events, { ...violation, n, servers });
+  const { broken, facts = [], story, waiting, hidden } = diagnose(events, { ...violation, n, servers }, group.states);
   // Skip events that describe the tester's actions, because they already name servers as the whole run does.
   const renamed = ({ n, text }: KeyEvent): string => ("text" in events[n] ? text : view.renameNodes(text));
   return {
@@ -52,10 +53,14 @@ export function hasLayers([run]: readonly TraceEvent[]): boolean {
   return run?.kind === "run" && (run.facts.tellsLayers === true || groupsIn(run).length > 0);
 }
 
-export function diagnoseLayers(events: readonly TraceEvent[], violation: Violation): Explanation {
+export function diagnoseLayers(
+  events: readonly TraceEvent[],
+  violation: Violation,
+  states?: readonly Inspected[],
+): Explanation {
   const protocol = protocolIn(events);
   const below = protocol.title ?? "the replica";
-  const groups = groupTracesIn(events);
+  const groups = groupTracesIn(events, states);
   const own = groups.find((group) => has(group, violation.servers));
   if (own !== undefined && isAboutReplicas(events, violation)) {
     const layer = `Layer: this law is about ${below}. If ${below} passes its own labs, check that the service never changes a command.`;

@@ -11,10 +11,12 @@ import { AppendSuccess } from "./log/append-success";
 import { AppliedAsSent } from "./log/applied-as-sent";
 import { LateCuts } from "./log/late-cuts";
 import { LogAfterAppend } from "./log/log-after-append";
+import { RemovedEntries } from "./log/removed-entries";
 import { ReportedLogs } from "./log/reported-logs";
 import { SavedCommands } from "./log/saved-commands";
 import { SentEntries } from "./log/sent-entries";
 import { StartPromises } from "./log/start-promises";
+import { IncompleteSaves } from "./persistence/incomplete-saves";
 import { RestoredState } from "./persistence/restored-state";
 import { SavedBeforeAnswered } from "./persistence/saved-before-answered";
 import { InstalledSnapshots } from "./snapshots/installed-snapshots";
@@ -35,6 +37,7 @@ export function detectorsFor(findings: RaftFindings): Detector[] {
 
   return [
     new ReportedTerm(findings),
+    new IncompleteSaves(findings),
     oneVote,
     new VoteByLog(findings, oneVote),
     new TermsGrow(findings),
@@ -47,6 +50,7 @@ export function detectorsFor(findings: RaftFindings): Detector[] {
     new AppliedAsSent(findings),
     appendSuccess,
     new LogAfterAppend(findings, appendSuccess),
+    new RemovedEntries(findings),
     new AppliedEntries(findings, leaderCommits),
     leaderCommits,
     new LateCuts(findings),

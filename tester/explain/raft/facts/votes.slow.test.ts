@@ -33,8 +33,8 @@ test("the replies of the last 2 s include those to earlier requests, and those t
     builder.return(call);
   }
   const { facts } = diagnose(builder.events, { ...builder.violation("leader", [0]), atUs: atUs + 2_000_000 });
-  expect(facts!.map(({ text }) => text)).toContain(
-    "Candidates received 5 replies in the last 2 s, and at least 4 refused the vote.",
+  expect(facts!.map(({ text }) => text)).toContainEqual(
+    expect.stringContaining("Candidates received 5 replies in the last 2 s, and at least 4 refused the vote."),
   );
 });
 

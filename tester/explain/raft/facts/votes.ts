@@ -2,8 +2,8 @@
 import { groupBy } from "../../../base/group-by";
 import { listed } from "../../../base/text/shown";
 import type { Fact } from "../../diagnosis";
-import { isBehind } from "../message";
-import { logEnd } from "../saved-state";
+import { isBehind, positionWords, type LogEnd } from "../message";
+import { logEnd, NOTHING } from "../saved-state";
 import type { ObservedCall } from "../observed-node";
 import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 
@@ -22,11 +22,13 @@ export function voteFacts(end: Ending, asked: readonly ObservedCall[]): Fact[] {
   const outcome = answered.length < returned.length ? `at least ${most} ${did}` : `${granted || "none"} granted`;
   const count = `Candidates received ${returned.length} replies ${LATELY}, and ${outcome} the vote`;
   const found = [...ignoredVotes(end, answered), ...refusedVote(end, answered), ...splitVotes(end, asked)];
-  const last = answered.findLast(({ reply }) => !reply!.yes) ?? answered.at(-1)!;
+  const refusals = answered.filter(({ reply }) => !reply!.yes);
+  const last = refusals.findLast(isRefusalOfNewTerm) ?? refusals.at(-1) ?? answered.at(-1)!;
   if (found.length > 0) return [found[0], ...fact("votes", count)];
   // A late copy of a request is rightly refused, so the first arrival shows the reason.
   const arrival = end.eventsOf("deliver", last.send.to).find(({ call }) => call === last.send.call)!;
-  return fact("few-votes", `${waitingIn(end, last)}. ${count}`, [last.send.to], { at: [arrival.n] });
+  const refusal = isRefusalOfNewTerm(last) ? ` ${refusalText(end, last)}.` : "";
+  return fact("few-votes", `${waitingIn(end, last)}.${refusal} ${count}`, [last.send.to], { at: [arrival.n] });
 }
 
 function waitingIn(end: Ending, { send, request }: ObservedCall): string {
@@ -63,11 +65,10 @@ function ignoredVotes(end: Ending, answered: readonly ObservedCall[]): Fact[] {
 }
 
 function refusedVote(end: Ending, answered: readonly ObservedCall[]): Fact[] {
-  const refused = answered.find((call) => isFreeVoteRefused(end, call));
+  const refused = answered.find((call) => isRefusalOfNewTerm(call) && compareLogs(end, call)?.isAhead === false);
   if (refused === undefined) return [];
-  const { send, delivery } = refused;
-  const text = `${end.name(send.to)} was in term ${delivery!.before.term} and refused, although the term was new to it and its log wasn't ahead`;
-  return fact("refused-vote", `${waitingIn(end, refused)}. ${text}`, [send.to], { at: [delivery!.at.n] });
+  const text = `${waitingIn(end, refused)}. ${refusalText(end, refused)}`;
+  return fact("refused-vote", text, [refused.send.to], { at: [refused.delivery!.at.n] });
 }
 
 /** Whether two of a term's candidates stood before a rival's request reached them. Only then is timing to blame. */
@@ -92,10 +93,35 @@ function splitVotes(end: Ending, asked: readonly ObservedCall[]): Fact[] {
   return fact("split-votes", text, [last.send.server]);
 }
 
-/** Whether a server refuses to vote for an up-to-date candidate in a term that is new to the server. */
-function isFreeVoteRefused({ world }: Ending, { request, reply, delivery }: ObservedCall): boolean {
-  if (request?.kind !== "vote" || reply?.yes !== false || delivery!.before.term >= request.term) return false;
-  const { disk } = delivery!.before;
-  if (!world.events.some(({ kind }) => kind === "start" || kind === "invoke")) return true;
-  return delivery!.isSettled && disk !== undefined && request.log !== undefined && !isBehind(request.log, logEnd(disk));
+function isRefusalOfNewTerm({ request, reply, delivery }: ObservedCall): boolean {
+  return reply?.yes === false && delivery!.before.term < request!.term;
+}
+
+/** A voter's log, beside the log that the request describes. */
+interface ComparedLogs {
+  name: "log" | "saved log";
+  own: LogEnd;
+  offered: LogEnd;
+  isAhead: boolean;
+}
+
+/**
+ * Reads the voter's log from its fields, or else from its disk. Returns undefined if neither shows it. A request
+ * without a log position describes an empty log.
+ */
+function compareLogs({ world }: Ending, { request, delivery }: ObservedCall): ComparedLogs | undefined {
+  const { at, before, isSettled } = delivery!;
+  const offered = (request?.kind === "vote" ? request.log : undefined) ?? logEnd(NOTHING);
+  const inMemory = world.memory.before(at).log?.end;
+  const own = inMemory ?? (isSettled && before.disk !== undefined ? logEnd(before.disk) : undefined);
+  return own && { name: inMemory ? "log" : "saved log", own, offered, isAhead: isBehind(offered, own) };
+}
+
+/** Says why a refusal in a new term may be right, as far as the voter's log is known. */
+function refusalText(end: Ending, call: ObservedCall): string {
+  const refused = `${end.name(call.send.to)} was in term ${call.delivery!.before.term} and refused`;
+  const logs = compareLogs(end, call);
+  if (logs === undefined) return refused;
+  if (!logs.isAhead) return `${refused}, although the term was new to it and its ${logs.name} wasn't ahead`;
+  return `${refused}. Its ${logs.name} ended at index ${positionWords(logs.own)}, and the request said index ${positionWords(logs.offered)}`;
 }

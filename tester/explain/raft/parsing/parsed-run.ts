@@ -23,7 +23,17 @@ export interface ParsedRun {
   replies: Replies;
 }
 
+/** A failure is diagnosed again once its replay is there, and parsing is most of the work. A trace may grow. */
+const parsedRuns = new WeakMap<readonly TraceEvent[], { length: number; parsed: ParsedRun }>();
+
 export function parseRun(trace: readonly TraceEvent[], servers: number): ParsedRun {
+  const known = parsedRuns.get(trace);
+  const parsed = known?.length === trace.length ? known.parsed : parse(trace, servers);
+  parsedRuns.set(trace, { length: trace.length, parsed });
+  return parsed;
+}
+
+function parse(trace: readonly TraceEvent[], servers: number): ParsedRun {
   const numbered = withNumbers(trace);
   const events = withAnswers(numbered, servers);
   const parsed = learn(events, servers);

@@ -3,9 +3,9 @@
  */
 import { brief } from "../../../../engine/trace/brief";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
-import { previousWords, type ObservedEntry, type AppendRequest } from "../../message";
+import { previousOf, previousWords, type ObservedEntry, type AppendRequest } from "../../message";
 import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
-import { isAnsweredAlone, isSettled, type ObservedNode } from "../../observed-node";
+import { isAnsweredAlone, isSettled } from "../../observed-node";
 import type { Scene } from "../../world";
 import { firstIn, Detector, type Answered } from "../detector";
 import { isInMemory } from "./entry-in-memory";
@@ -30,17 +30,18 @@ export class AppendSuccess extends Detector {
     const { before, isMerged } = call.delivery!;
     if (isMerged || before.disk === undefined || now.savedLog === undefined || before.term > request.term) return;
     const success = { call, request, answer, had: before.disk, has: now.savedLog };
-    if (lacksPrevious(success)) return this.reportLackingPrevious(success, now);
+    if (lacksPrevious(success)) return this.reportLackingPrevious(success, scene);
     this.checkEntries(success, scene);
   }
 
-  private reportLackingPrevious(success: Success, now: ObservedNode): void {
-    const { request, answer, had } = success;
+  private reportLackingPrevious(success: Success, { now, world }: Scene): void {
+    const { call, request, answer, had } = success;
     const prev = request.prevLogIndex;
     const did = `replies with success to ${this.name(answer.to)} for entries after index ${previousWords(request)}, but ${savedInstead(had, prev)}`;
     // If the server has applied that index or is busy with another request, it may have the entry in memory but not on
     // disk.
-    const mayBeUnsaved = now.applied >= prev || !isSettled(now, answer.call);
+    const isStored = world.memory.before(call.delivery!.at).log?.has(previousOf(request));
+    const mayBeUnsaved = isStored ?? (now.applied >= prev || !isSettled(now, answer.call));
     if (mayBeUnsaved) this.lagging.add(now.id);
     this.blame(
       mayBeUnsaved ? "saved-before-answered" : "previous-entry-checked",
@@ -79,7 +80,8 @@ export class AppendSuccess extends Detector {
     const { answer, had, has } = success;
     const own = termOfEntry(has, index);
     const did = `replies with success to ${this.name(answer.to)} for index ${index} (term ${sent}), but ${savedInstead(has, index)}`;
-    const isStored = isInMemory(world, now, answer.n, index, sent);
+    const isStored =
+      world.memory.after(turn).log?.has({ index, term: sent }) ?? isInMemory(world, now, answer.n, index, sent);
     const isLogSaved =
       firstIn(turn, "save") !== undefined && (had.term === has.term || lastIndex(had) !== lastIndex(has));
     if (isStored !== false) this.lagging.add(now.id);

@@ -2,6 +2,7 @@
  * Checks that a rejected AppendEntries changes nothing, and that a successful one removes only conflicts (Raft §5.3).
  */
 import { savedEntry, lastIndex, termOfEntry, type SavedState } from "../../saved-state";
+import { mayBeInMemory } from "../../memory";
 import { isSettledAround } from "../../observed-node";
 import type { Scene } from "../../world";
 import { firstIn, Detector, answerOf, type Answered } from "../detector";
@@ -18,12 +19,12 @@ export class LogAfterAppend extends Detector {
   }
 
   override end(scene: Scene): void {
-    const { turn, now, before } = scene;
+    const { turn, now, before, world } = scene;
     const append = answeredAppendIn(scene);
     if (append === undefined || this.successes.lagging.has(now.id) || !isSettledAround(now, append.call)) return;
     const had = before.disk;
     const has = now.disk;
-    if (had === undefined || has === undefined) return;
+    if (had === undefined || has === undefined || !mayBeInMemory(has, world.memory.after(turn))) return;
     const { yes } = append;
     if (yes === false) this.checkRefusal(append, had, has);
     const isSaved = firstIn(turn, "save") !== undefined;
@@ -67,7 +68,7 @@ export class LogAfterAppend extends Detector {
  * Returns the AppendEntries that started this turn, if the turn ran to completion and its first reply is to that
  * request.
  */
-function answeredAppendIn(scene: Scene): Answered<AppendRequest> | undefined {
+export function answeredAppendIn(scene: Scene): Answered<AppendRequest> | undefined {
   const { turn, call, received } = scene;
   const answer = firstIn(turn, "answer");
   if (turn.isCut || received?.kind !== "append" || answer?.call !== call!.send.call) return undefined;

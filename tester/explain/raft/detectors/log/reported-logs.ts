@@ -3,14 +3,16 @@
  */
 import { isOfTurn, type ObservedNode } from "../../observed-node";
 import type { Scene } from "../../world";
-import { previousWords, type AppendRequest } from "../../message";
+import { previousOf, previousWords, type AppendRequest } from "../../message";
 import { Detector, type Answered } from "../detector";
 import { about } from "./append-success";
 
 export class ReportedLogs extends Detector {
-  protected override onAnswer({ answer, call, request, yes, term }: Answered, { now, turn }: Scene): void {
+  protected override onAnswer({ answer, call, request, yes, term }: Answered, { now, turn, world }: Scene): void {
     if (now.savedLog !== undefined || request.kind !== "append" || !isOfTurn(turn, answer)) return;
     const append = { call, request, answer };
+    // Both findings infer that the server lacks the previous entry.
+    if (world.memory.before(call.delivery!.at).log?.has(previousOf(request)) === true) return;
     if (yes === true && call.delivery!.before.term <= request.term) this.checkSuccess(append, now);
     if (yes === false && term === request.term) this.checkRefusal(append, now);
   }
@@ -39,6 +41,7 @@ export class ReportedLogs extends Detector {
     const { short } = reportedLog;
     if (reportedLog.reportedTermAt(prev) !== prevLogTerm || short === undefined || short.end >= prev) return;
     const did = `confirmed index ${prev}, then accepted a message that ends at index ${short.end}, and now rejects ${this.name(append.answer.to)}'s AppendEntries after index ${prev}`;
-    this.blame("matching-entries-kept", append.answer, did, about(append, prev));
+    const ranAt = [short.n, append.answer.n];
+    this.blame("matching-entries-kept", append.answer, did, { ...about(append, prev), ranAt });
   }
 }

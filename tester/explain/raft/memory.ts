@@ -1,0 +1,156 @@
+/**
+ * What the servers' own fields held before and after each turn of an inspected replay. Saves and messages only suggest
+ * what is in a server's memory, so the fields overrule them.
+ */
+import { groupBy } from "../../base/group-by";
+import type { NodeId, TraceEvent } from "../../engine/trace/event";
+import type { Inspected } from "../../engine/trace/inspected";
+import { isTurn, type Turn } from "../../engine/trace/turns";
+import type { Known, Log } from "../server-state";
+import type { ConfirmedParse } from "./confirming/confirmed-parse";
+import { endOfAppend, type LogEnd } from "./message";
+import { lastIndex, termOfEntry, type SavedState } from "./saved-state";
+import { raftServers } from "./server-tracker";
+
+/** A log in a server's memory, with the indices of Figure 2. */
+export class LogInMemory {
+  constructor(private readonly log: Log) {}
+
+  get lastIndex(): number {
+    return this.log.first + this.log.length - 1;
+  }
+
+  /** Undefined if a snapshot covers the last entry. */
+  get end(): LogEnd | undefined {
+    const index = this.lastIndex;
+    const term = this.termAt(index);
+    return term === undefined ? undefined : { index, term };
+  }
+
+  /** Returns undefined if the log ends before the index, or a snapshot covers it. */
+  termAt(index: number): number | undefined {
+    if (index === 0) return 0;
+    return index > this.lastIndex ? undefined : this.log.entries[index - this.log.first]?.term;
+  }
+
+  /** Returns undefined if a snapshot covers the index. */
+  has({ index, term }: LogEnd): boolean | undefined {
+    return index > 0 && index < this.log.first ? undefined : this.termAt(index) === term;
+  }
+
+  /** Whether a saved log has the same entries, apart from those that either has compacted. */
+  equals(saved: SavedState): boolean {
+    const isShared = (i: number): boolean => {
+      const index = saved.base + 1 + i;
+      return this.has({ index, term: termOfEntry(saved, index)! }) !== false;
+    };
+    return lastIndex(saved) === this.lastIndex && saved.entries.every((_, i) => isShared(i));
+  }
+}
+
+/** A server's fields at the end of a turn. A field that can't be read is undefined. */
+export interface Remembered {
+  votedFor?: NodeId | null | undefined;
+  log?: LogInMemory | undefined;
+}
+
+/** Whether a saved log can stand for the log in memory. That is false only if the fields contradict it. */
+export function mayBeInMemory(saved: SavedState | undefined, { log }: Remembered): boolean {
+  return saved === undefined || log === undefined || log.equals(saved);
+}
+
+interface TurnEnd extends Remembered {
+  n: number;
+  server: NodeId;
+}
+
+export class Memory {
+  private readonly ends: ReadonlyMap<NodeId, readonly TurnEnd[]>;
+  private readonly hasLogs: boolean;
+
+  /** @param states empty if the run wasn't inspected. Then nothing is known. */
+  constructor(run: ConfirmedParse, trace: readonly TraceEvent[], states: readonly Inspected[]) {
+    this.ends = groupBy(turnEndsIn(trace, states, run.servers), ({ server }) => server);
+    this.hasLogs = this.ends.size > 0 && this.agreesWithRequests(run);
+  }
+
+  /** Returns the fields as an input finds them. Nothing is known before a boot. */
+  before({ kind, server, n }: TraceEvent & { server: NodeId }): Remembered {
+    return kind === "boot" ? {} : this.confirmed(this.endsOf(server)[this.firstFrom(server, n) - 1]);
+  }
+
+  after(turn: Turn): Remembered {
+    return this.confirmed(this.endOf(turn));
+  }
+
+  private endOf({ server, trigger, effects, isCut }: Turn): TurnEnd | undefined {
+    return isCut ? undefined : this.endsOf(server)[this.firstFrom(server, (effects.at(-1) ?? trigger).n)];
+  }
+
+  private endsOf(server: NodeId): readonly TurnEnd[] {
+    return this.ends.get(server) ?? [];
+  }
+
+  /** Returns the position of a server's first turn that ends at event `n` or later. */
+  private firstFrom(server: NodeId, n: number): number {
+    const ends = this.endsOf(server);
+    let low = 0;
+    for (let high = ends.length; low < high;) {
+      const middle = (low + high) >> 1;
+      if (ends[middle].n < n) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+
+  /** An empty log is empty in any format. */
+  private confirmed({ votedFor, log }: Remembered = {}): Remembered {
+    return { votedFor, log: this.hasLogs || log?.lastIndex === 0 ? log : undefined };
+  }
+
+  /**
+   * A log's indices are inferred from its fields' names. They are right if every leader holds the entries that it
+   * sends, and some request reaches the end of its leader's log.
+   */
+  private agreesWithRequests(run: ConfirmedParse): boolean {
+    const sent = run.items.filter(isTurn).flatMap((turn) => {
+      const log = this.endOf(turn)?.log;
+      return log === undefined ? [] : lastEntriesSent(run, turn).map((entry) => ({ log, entry }));
+    });
+    return (
+      sent.every(({ log, entry }) => log.has(entry) !== false) &&
+      sent.some(({ log, entry }) => log.lastIndex === entry.index)
+    );
+  }
+}
+
+/** Returns the last entry of each AppendEntries that a server sends as leader, unless it steps down in this turn. */
+function lastEntriesSent(run: ConfirmedParse, { effects }: Turn): LogEnd[] {
+  if (effects.some((each) => each.kind === "state" && !each.isLeader)) return [];
+  return effects.flatMap((send) => {
+    const request = send.kind === "send" ? run.requestOf(send) : undefined;
+    const sender = request && run.parsed.evidence.at(send.n);
+    if (request?.kind !== "append" || request.entries.length === 0 || !sender!.isLeader) return [];
+    return sender!.term === request.term ? [{ index: endOfAppend(request), term: request.entries.at(-1)!.term }] : [];
+  });
+}
+
+function ownValue<T>({ value, isInferred }: Known<T>): T | undefined {
+  return isInferred ? undefined : value;
+}
+
+function turnEndsIn(events: readonly TraceEvent[], states: readonly Inspected[], servers: number): TurnEnd[] {
+  const own = states.filter(({ server }) => server < servers);
+  if (own.every(({ fields }) => fields === "{}")) return [];
+  const tracker = raftServers(servers);
+  const byEvent = groupBy(own, ({ n }) => n);
+  return events.flatMap((event) => {
+    const ended = byEvent.get(event.n) ?? [];
+    tracker.take(event, ended);
+    return ended.map(({ n, server }) => {
+      const { votedFor, log } = tracker.states[server];
+      const entries = ownValue(log);
+      return { n, server, votedFor: ownValue(votedFor), log: entries && new LogInMemory(entries) };
+    });
+  });
+}
