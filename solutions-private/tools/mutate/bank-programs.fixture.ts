@@ -13,7 +13,7 @@ const { signal } = new AbortController();
 const children = new SpareChildren(UNCONFINED);
 afterAll(() => children.close());
 
-function trialOf(program: Changed): Trial {
+export function trialOf(program: Changed): Trial {
   return new Trial(subjectOf(program), children, signal);
 }
 

@@ -1,0 +1,57 @@
+/** Holds the diagnosis against the servers' own fields. `make test-long` does so for the whole bank. */
+import { sampleOf } from "../../../tester/dev/sample.fixture";
+import type { ExplainedResult } from "../../../tester/explain/explain";
+import { findCode } from "../../../tester/explain/locate/find-code";
+import { traceOf } from "../../../tester/explain/parsed-trace";
+import { brokenRules } from "../../../tester/explain/raft/diagnose";
+import { allVariants } from "../../programs/bank";
+import { trialOf } from "../mutate/bank-programs.fixture";
+import { claimsIn } from "./claims";
+import { inspectedFailure, raftMutants } from "./failures";
+import { TrueFields } from "./true-fields";
+
+jest.setTimeout(120_000);
+
+function fieldsOf({ shown, trace, states = [] }: ExplainedResult): TrueFields {
+  return new TrueFields(traceOf(shown!, trace!).events, states);
+}
+
+async function failureOf(name: string): Promise<ExplainedResult> {
+  const mutant = raftMutants.find((each) => each.name === name)!;
+  return (await inspectedFailure(mutant, trialOf(mutant)))!;
+}
+
+function markedLine(failure: ExplainedResult): string | undefined {
+  const { site } = findCode(failure);
+  return site?.source[site.line - 1];
+}
+
+test.each(sampleOf(raftMutants, 120))("no sentence about $name contradicts its fields", async (mutant) => {
+  const failure = await inspectedFailure(mutant, trialOf(mutant));
+  const claims = failure === undefined ? [] : claimsIn(failure.runReport!.diagnosis!, fieldsOf(failure));
+  expect(claims.filter(({ holds }) => holds === false)).toEqual([]);
+});
+
+test.each(sampleOf(allVariants, 50))("the fields of $name show no mistake", async (variant) => {
+  const run = { lab: "2d", scenario: "random-faults", seed: 1, edits: "", trace: "always", inspects: true } as const;
+  const { outcome, trace, states } = await trialOf(variant).run(run);
+  expect(brokenRules(traceOf(outcome, trace!).events, states)).toEqual([]);
+});
+
+test("a save that drops the vote is blamed, and the check sees through the claim that the vote is gone", async () => {
+  const failure = await failureOf("vote-not-saved-with-a-snapshot");
+  const diagnosis = failure.runReport!.diagnosis!;
+  const [first] = diagnosis.broken;
+  expect(first.what).toMatch(/still has its vote for S\d in term \d+ in memory/);
+  expect(markedLine(failure)).toContain("JSON.stringify");
+
+  const what = first.what.replace(/still has its vote for (S\d).*/, "saves its state without the vote for $1");
+  const guess = { ...diagnosis, broken: [{ ...first, what }] };
+  expect(claimsIn(guess, fieldsOf(failure))).toContainEqual({ text: what, holds: false });
+});
+
+test("a log that is cut without a conflict gets the line that cut it", async () => {
+  const failure = await failureOf("refusal-cuts-back-to-the-commit-index");
+  expect(failure.runReport!.diagnosis!.broken[0].rule).toBe("refusal-changes-nothing");
+  expect(markedLine(failure)).toContain("this.log = this.log.slice(0, this.commitIndex");
+});
