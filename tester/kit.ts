@@ -39,7 +39,7 @@ export type { AnswerOptions, GroupDemands, Groups } from "./engine/cluster/group
 export type { GroupSetting } from "./engine/cluster/layout";
 
 // A scenario's actions and demands.
-export type { Demands } from "./engine/cluster/demands";
+export type { Counted, Demands } from "./engine/cluster/demands";
 export type { Capture, Cluster, ClusterView, Hold, Redelivery, ScenarioRng, ServerState } from "./engine/cluster/verbs";
 export type { Message, Selector } from "./engine/net/message";
 export { duplicating, even, reliable, reordering, slow, unreliable, type NetworkProfile } from "./engine/net/profile";

@@ -1,5 +1,5 @@
 /** Limits on the number of messages between servers. Each link is counted separately, as the READMEs specify. */
-import { heartbeatLimit, type Capture, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { heartbeatLimit, type Capture, type Counted, type NodeId, type ScenarioContext } from "raftlab/kit";
 
 /** A one-way link between two servers. Replies count too if the program sends them as requests. */
 interface Link {
@@ -22,16 +22,28 @@ export function heartbeatsIn(seconds: number): number {
   return heartbeatLimit(seconds).most;
 }
 
+/** The time in which messages were counted. Its text follows "messages from S0 to S1". */
+type Period = Pick<Counted, "text" | "isIdle">;
+
+export function idleFor(seconds: number): Period {
+  return { text: `in ${seconds} idle ${seconds === 1 ? "second" : "seconds"}`, isIdle: true };
+}
+
+export function messagesOn({ cluster }: ScenarioContext, from: NodeId, to: NodeId, when: Period): Counted {
+  const text = `messages from ${cluster.name(from)} to ${cluster.name(to)} ${when.text}`;
+  return { ...when, text, unit: "messages", link: { from, to } };
+}
+
 /** Checks that no server has sent more than `limit` requests to any other server. */
 export function atMostOnEachLink(
-  { cluster, demands }: ScenarioContext,
+  context: ScenarioContext,
   links: readonly Link[],
   limit: number,
-  when: string,
+  when: Period,
   why: string,
 ): void {
   for (const { from, to, sent } of links) {
-    demands.atMost(limit, sent.seen.length, `messages from ${cluster.name(from)} to ${cluster.name(to)} ${when}`, why);
+    context.demands.atMost(limit, sent.seen.length, messagesOn(context, from, to, when), why);
   }
 }
 
@@ -40,5 +52,5 @@ export async function quietSeconds(context: ScenarioContext, seconds: number): P
   const links = countLinks(context);
   await context.cluster.sleep(seconds * 1_000);
   const { most, why } = heartbeatLimit(seconds);
-  atMostOnEachLink(context, links, most, `in ${seconds} idle ${seconds === 1 ? "second" : "seconds"}`, why);
+  atMostOnEachLink(context, links, most, idleFor(seconds), why);
 }

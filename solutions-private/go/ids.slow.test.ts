@@ -107,5 +107,13 @@ withGo(
     const { verdict, violation } = await outcomeOf(2025, "1b/basic/1", changes);
     expect(verdict).toBe("fail");
     expect(violation!.what.match(/own copy of the global \w+/g)).toEqual(["own copy of the global calls"]);
+    expect(violation!.isInDoubt).toBe(true);
   },
 );
+
+withGo("a panic with the words of that warning raises no doubt", async () => {
+  const changes = [lock("Acquire() {", 'Acquire() { if lk != nil { panic("I need my own copy of the global log") };')];
+  const { violation } = await outcomeOf(2025, "1b/basic/1", changes);
+  expect(violation!.what).toContain("own copy of the global log");
+  expect(violation!.isInDoubt).toBeUndefined();
+});

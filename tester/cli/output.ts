@@ -84,7 +84,7 @@ export function terminalReport(
     remember: (failure) => keepLastShown({ token: failure.shown!.token, impl }),
     hasHint: (failure) => areHintsAllowed() && hasHint(failure),
     canShrink: ({ shown: run, trace }) =>
-      trace !== undefined && isWorthShrinking(traceOf(run!, trace).events, run!.violation?.servers ?? []),
+      trace !== undefined && isWorthShrinking(traceOf(run!, trace).events, run!.violation!),
     progress: progressOn(process.stderr),
     failures: failureFiles(),
   });

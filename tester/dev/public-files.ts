@@ -101,6 +101,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
   go: ["index"],
   explain: [
     "diagnosis",
+    "ease-of-fixing",
     "explain",
     "explainers",
     "first-to-fix",

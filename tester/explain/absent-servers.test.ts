@@ -12,14 +12,17 @@ test.each([
   [2, "S0 asked S1, S2 and S1.", "S0 asked S1 (now paused), S2 (now down) and S1."],
   [2, 'S0 has "\\"S1\\"".', 'S0 has "\\"S1\\"".'],
   [2, 'S0 has "x S1…', 'S0 has "x S1…'],
-  [2, "S2 and S0 are down.", "S2 and S0 are down."],
   [3, "S0 asked S1.", "S0 asked S1."],
-  [2, 'S2 is down, and has "S1".', 'S2 is down, and has "S1".'],
-  [2, "C0 asked S1, which is now paused.", "C0 asked S1, which is now paused."],
 ])("at event %i, %j reads %j", (n, text, marked) => {
   expect(withAbsences(text, EVENTS, n)).toBe(marked);
 });
 
+test("a text that tells which servers are down gets only the other marks", () => {
+  expect(withAbsences("S1 leads, S2 is gone", EVENTS, 2, { tellsCrashes: true })).toBe(
+    "S1 (now paused) leads, S2 is gone",
+  );
+});
+
 test("the list of absent servers leaves out those that are already marked", () => {
-  expect(absentServers(EVENTS, 2, 0, "S0 asked S1 (now paused).")).toBe("S2 is down.");
+  expect(absentServers(EVENTS, 2, 0, ["S0 asked S1 (now paused)."])).toBe("S2 is down.");
 });

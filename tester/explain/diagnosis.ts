@@ -8,10 +8,12 @@ export interface Rule {
   words: string;
   /** The section of the paper that states the rule. */
   source: string;
+  /** The method that `words`, or a finding of this rule, names by a bare word. */
+  method?: Violation["method"];
 }
 
-export function rule(source: string, words: string): Rule {
-  return { words, source };
+export function rule(source: string, words: string, method?: Rule["method"]): Rule {
+  return { words, source, ...(method && { method }) };
 }
 
 /** Tells apart the cases of one rule or one kind of fact, where they point to different code. */
@@ -68,6 +70,8 @@ export interface Fact {
   at?: number[] | undefined;
   /** The log index that it is about. */
   index?: number | undefined;
+  /** The method that `text` names by a bare word. */
+  method?: Rule["method"];
   subcase?: Subcase | undefined;
 }
 

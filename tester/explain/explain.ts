@@ -70,8 +70,12 @@ function withAbsentServers(report: RunReport, events: readonly TraceEvent[]): Ru
   const end = eventOfViolation(events, report.run.violation!);
   // These texts quote the user's own words or code.
   const isQuoted = OWN_ERRORS.has(violation.law) || violation.law === "own";
+  // A demand's `got` describes each server's state.
+  const got = shown(
+    withAbsences(violation.got, events, end, { tellsCrashes: events.at(violation.n)?.kind === "unmet" }),
+  );
   const marked = {
-    violation: isQuoted ? violation : { ...violation, what: mark(violation.what, end), got: mark(violation.got, end) },
+    violation: isQuoted ? violation : { ...violation, what: mark(violation.what, end), got },
     origin: origin && { ...origin, what: mark(origin.what, origin.n) },
     facts: facts.map((text) => mark(text, end)),
   };

@@ -1,4 +1,4 @@
-import { nameOf, type NodeId, type TraceEvent } from "../engine/trace/event";
+import { nameIn, type Naming, type NodeId, type TraceEvent } from "../engine/trace/event";
 import type { Broken, Rule as RuleWords } from "./diagnosis";
 import type { NodeEvent } from "./trace-index";
 
@@ -49,14 +49,14 @@ export class Findings<Rule extends string = string> {
   private readonly kept = new Set<Finding<Rule>>();
   private readonly byRuleAndServer = new Map<string, Finding<Rule>[]>();
 
-  constructor(private readonly servers: number) {}
+  constructor(private readonly run: Naming) {}
 
   get all(): Finding<Rule>[] {
     return [...this.kept];
   }
 
   name(node: NodeId): string {
-    return nameOf(node, this.servers);
+    return nameIn(this.run, node);
   }
 
   /**

@@ -9,6 +9,7 @@ import type { Candidates } from "../run/order/first-failure";
 import type { ScenarioResult } from "../run/result";
 import { isFailedFollowUp } from "../score/run";
 import { sumBy } from "../base/sum";
+import { byEaseOfFixing, clarityOf, type FailureTraits } from "./ease-of-fixing";
 import { withRunReport, type ExplainedResult } from "./explain";
 
 /** How many events of later runs to search for a simpler failure. Unlike a time limit, a count is deterministic. */
@@ -16,9 +17,12 @@ const LOOK_AHEAD_EVENTS = 5_000;
 /** How many later results to search for proof of a suspected cause. */
 const LOOK_AHEAD = 10;
 
-/** Sorts the easiest failure to fix first: the simpler kind of run, and then the one that says more about its cause. */
-function byEaseOfFixing(a: ExplainedResult, b: ExplainedResult): number {
-  return bySimplicity(a.shown!, b.shown!) || clarityOf(b) - clarityOf(a);
+function traitsOf({ shown, runReport }: ExplainedResult): FailureTraits {
+  return {
+    isExtraRun: isFailedFollowUp(shown!),
+    isOwnError: isOwnError(shown!),
+    clarity: clarityOf(runReport?.failure),
+  };
 }
 
 /**
@@ -32,7 +36,9 @@ export function firstToFix(results: readonly ExplainedResult[], isAll = true): E
   const index = results.findIndex(({ verdict }) => verdict === "fail" || verdict === "not-started");
   const first = results[index] as ExplainedResult | undefined;
   if (first?.verdict !== "fail") return first;
-  const [best] = results.filter(({ verdict }) => verdict === "fail").sort(byEaseOfFixing);
+  const [best] = results
+    .filter(({ verdict }) => verdict === "fail")
+    .sort((a, b) => byEaseOfFixing(traitsOf(a), traitsOf(b)));
   return isAll || isGoodEnough(best, results.slice(index + 1)) ? best : undefined;
 }
 
@@ -77,13 +83,6 @@ function isInDoubt({ runReport }: ExplainedResult): boolean {
   return violation.frames.length === 0 && origin?.isCertain !== true && facts.length === 0 && storm === undefined;
 }
 
-/** A known cause says more than a clue, and a clue more than the broken law alone. */
-function clarityOf(result: ExplainedResult): number {
-  const { origin, storm, facts = [] } = result.runReport?.failure ?? {};
-  return hasKnownCause(result) ? 2 : Number((origin ?? storm ?? facts.at(0)) !== undefined);
-}
-
-/** Whether the kit knows what caused a failure: a broken rule that the trace proves, or a line that threw. */
 function hasKnownCause({ runReport }: ExplainedResult): boolean {
-  return runReport?.failure?.origin?.isCertain === true || (runReport?.failure?.violation.frames.length ?? 0) > 0;
+  return clarityOf(runReport?.failure) === "cause";
 }

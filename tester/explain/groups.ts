@@ -37,15 +37,15 @@ function statesIn(view: GroupView, places: readonly number[], states: readonly I
   });
 }
 
-/** Translates a finding from one group's trace to the event numbers and server names of the whole run. */
+/** Translates a finding from one group's trace to the event and server numbers of the whole run. */
 export function brokenInWhole(broken: Broken, { view, places }: GroupTrace): Broken {
   const servers = broken.servers.map((id) => view.nodeOf(id));
   const ranAt = broken.ranAt && { ranAt: broken.ranAt.map((n) => places[n]) };
-  return { ...broken, servers, n: places[broken.n], what: view.renameNodes(broken.what), ...ranAt };
+  return { ...broken, servers, n: places[broken.n], ...ranAt };
 }
 
 /** Translates a fact in the same way. */
 export function factInWhole(fact: Fact, { view, places }: GroupTrace): Fact {
   const nodes = fact.nodes?.map((id) => view.nodeOf(id));
-  return { ...fact, nodes, at: fact.at?.map((n) => places[n]), text: view.renameNodes(fact.text) };
+  return { ...fact, nodes, at: fact.at?.map((n) => places[n]) };
 }

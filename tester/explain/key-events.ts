@@ -55,7 +55,7 @@ class KeyEventSelector {
     private readonly run: TraceIndex,
     words?: MessageWords,
   ) {
-    this.describer = new EventDescriber(run.events, run.servers, words);
+    this.describer = new EventDescriber(run.events, run.servers, words, run.name);
   }
 
   mark(n: number, weight: number): void {

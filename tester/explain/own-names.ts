@@ -1,7 +1,9 @@
 /** Gives the methods in a failure's texts the names that they have in the submission's language. */
+import { ENDLESS_EVENT } from "../laws/endless-event";
+import { submissionErrors } from "../laws/submission-errors";
 import type { RunOutcome } from "../run/outcome";
 import { languageWithId } from "../submission/languages";
-import type { Diagnosis } from "./diagnosis";
+import type { Diagnosis, Rule } from "./diagnosis";
 
 interface RunTexts {
   run: RunOutcome;
@@ -11,13 +13,18 @@ interface RunTexts {
 export function withOwnNames({ run, diagnosis }: RunTexts): RunTexts {
   const rename = languageWithId(run.language)?.withOwnNames;
   if (rename === undefined || run.violation === undefined) return { run, diagnosis };
-  const renamed = <Key extends string, T extends Record<Key, string>>(value: T, ...keys: Key[]): T => ({
+  const renamed = <Key extends string, T extends Record<Key, string> & Pick<Rule, "method">>(
+    value: T,
+    ...keys: Key[]
+  ): T => ({
     ...value,
-    ...Object.fromEntries(keys.map((key) => [key, rename(value[key])])),
+    ...Object.fromEntries(keys.map((key) => [key, rename(value[key], value.method)])),
   });
-  const violation = renamed(run.violation, "title", "what", "expected", "got");
+  // These laws quote the submission, whose names are already its own.
+  const isQuoted = [submissionErrors.name, ENDLESS_EVENT].includes(run.violation.law);
+  const violation = isQuoted ? run.violation : renamed(run.violation, "title", "what", "expected", "got");
   return {
-    run: { ...run, violation, story: run.story.map(rename) },
+    run: { ...run, violation, story: run.story.map((text) => rename(text)) },
     diagnosis: diagnosis && {
       ...diagnosis,
       broken: diagnosis.broken.map((each) => renamed(each, "words", "what")),

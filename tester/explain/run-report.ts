@@ -116,7 +116,7 @@ function originOf({ law, what }: Violation, diagnosis: Diagnosis | undefined): F
   if (first === undefined) return undefined;
   const isCertain = first.isHint !== true;
   if (!isCertain && OWN_ERRORS.has(law)) return undefined;
-  const isNews = `${first.what}.` !== what;
+  const isNews = first.what !== what.replace(/\.$/, "");
   return { isCertain, n: first.n, at: secondsOf(first.atUs), what: shown(first.what), isNews };
 }
 

@@ -1,6 +1,6 @@
 /** A protocol-independent view of a trace: the servers' turns, and the request and reply of each RPC. */
 import { isTurn, turnsOf, type Turn } from "../engine/trace/turns";
-import { nameOf, serverOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
+import { nameIn, serverOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import { groupBy } from "../base/group-by";
 
 export type NodeEvent = TraceEvent & { server: NodeId };
@@ -35,7 +35,7 @@ export class TraceIndex {
     }
   }
 
-  readonly name = (node: NodeId): string => nameOf(node, this.servers);
+  readonly name = (node: NodeId): string => nameIn(this.run, node);
 
   /** Returns a node's events after event `from` and before event `to`. */
   between(node: NodeId, from = -1, to = Infinity): NodeEvent[] {

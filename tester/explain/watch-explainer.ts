@@ -2,7 +2,7 @@
  * Builds the explainer for a protocol, such as VR or Paxos, that has one class to check all of its rules event by
  * event.
  */
-import type { EventOf, NodeId, TraceEvent } from "../engine/trace/event";
+import type { EventOf, Naming, NodeId, TraceEvent } from "../engine/trace/event";
 import type { MessageWords } from "../engine/trace/event-describer";
 import type { Violation } from "../laws/violation";
 import { majorityIn } from "../protocols/protocols";
@@ -28,7 +28,7 @@ interface WatchedProtocol<Name extends string, Watch extends Watching<Name>> {
   rules: Readonly<Record<Name, Rule>>;
   words: MessageWords;
   /** @param others the number of peers that a server needs for a majority */
-  Watch: new (servers: number, others: number) => Watch;
+  Watch: new (run: Naming, others: number) => Watch;
   /** The rule to suspect when a law or demand fails and there is no other evidence. */
   ruleOf(violation: Violation, run: TraceIndex): Name | undefined;
   /** The rule to suspect when a server sends a snapshot other than its own. */
@@ -46,7 +46,7 @@ export function watchExplainer<Name extends string, Watch extends Watching<Name>
 ): Explainer {
   const asBroken = (finding: Finding<Name>) => brokenFrom(protocol.rules, finding);
   const watchOf = (events: readonly TraceEvent[]): Watch => {
-    const watch = new protocol.Watch((events[0] as EventOf<"run">).servers, majorityIn(events).size - 1);
+    const watch = new protocol.Watch(events[0] as EventOf<"run">, majorityIn(events).size - 1);
     for (const event of events) watch.see(event);
     return watch;
   };

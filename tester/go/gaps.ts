@@ -3,7 +3,6 @@
  * zero.
  */
 import { posix } from "node:path";
-import { OWN_COPY } from "./realm/warnings";
 import type { GoService } from "../submission/language-list";
 import type { SubmittedFile } from "../submission/file-selection";
 import { codeOf, headerOf } from "./header";
@@ -20,15 +19,13 @@ export function isCoursePackage(folder: string): boolean {
   return OTHER_PACKAGES.test(folder);
 }
 
-/** Goes into the platforms' files, so it quotes nothing of the run, which may have had a hidden seed. */
-const DOUBT = gapSentence(
+/**
+ * Why there is no grade after a warning about a global whose ids may repeat (inside/realm/counters.go). It goes into
+ * the platforms' files, so it quotes nothing of the run, which may have had a hidden seed.
+ */
+export const DOUBT = gapSentence(
   "gives each client and server its own copy of the global variables. A test failed, and would be unfair if ids come from one of them",
 );
-
-/** Returns why there is no grade, if a text warns of a global whose ids may repeat. */
-export function doubtAbout(what: string): string | undefined {
-  return OWN_COPY.test(what) ? DOUBT : undefined;
-}
 
 /**
  * An optional exercise in the Go course: students change the shard tester to keep the configuration in a replicated

@@ -9,7 +9,7 @@ import { toolchain } from "./build/toolchain";
 import { GO_CONTROL_FILES } from "./control";
 import { courseEditionOf, gapInProgram } from "./edition";
 import { findGo, moduleAround } from "./find";
-import { doubtAbout } from "./gaps";
+import { DOUBT } from "./gaps";
 import { substituteReplicaAt } from "./substitute-replica";
 import { isCourseFile, PERSISTER_FILE } from "./packages";
 import { placeOfGo } from "./place";
@@ -69,7 +69,7 @@ export const go: Language<"go"> = {
   syntax: GO_SYNTAX,
   reword: withGoWarnings,
   withOwnNames: withGoNames,
-  doubtAbout,
+  doubt: DOUBT,
   oftenRunsAway:
     "a request that is retried forever, goroutines that keep starting each other, or a slice that only grows.",
 };

@@ -4,12 +4,12 @@ import { join } from "node:path";
 import ts from "typescript";
 import { kitRoot } from "../base/kit-root";
 import { sourcesUnder } from "../dev/import-rules";
-import { inGoWords, withGoNames, withGoWarnings } from "./realm/warnings";
-import type { TraceEvent } from "../engine/trace/event";
+import { withGoNames, withGoWarnings } from "./realm/warnings";
+import type { EventData, EventOf, TraceEvent } from "../engine/trace/event";
 import { violationIn } from "../laws/made-trace.fixture";
+import type { Violation } from "../laws/violation";
 import { MemoryTree } from "../submission/memory-tree";
 import { takeFiles } from "../submission/take";
-import { doubtAbout } from "./gaps";
 
 const ABOUT_TYPESCRIPT =
   /set(Interval|Timeout|Immediate)|\bawait\b|\basync\b|\b(a|resolved) promise|unhandled rejection|console\.|(Type|Java)Script|\.ts\b|starter\b|README\.md|(interface|debugging|raft-in-typescript)\.md/;
@@ -61,43 +61,55 @@ test("no message that a Go student can get speaks of TypeScript", () => {
   const speaking = files
     .filter((file) => !NEVER_FOR_GO.test(file))
     .flatMap((file) => {
-      // Only a violation's usual cause is translated, and these files hold such causes.
-      const isTranslated = /(laws\/endless-event|realm\/warnings)\.ts$/.test(file);
-      return sentencesIn(file).map((text) => ({ file, text: isTranslated ? inGoWords(text) : text }));
+      // A test below shows that Go replaces the usual causes in this file.
+      return file.endsWith("laws/endless-event.ts") ? [] : sentencesIn(file).map((text) => ({ file, text }));
     })
     .filter(({ text }) => ABOUT_TYPESCRIPT.test(text));
   expect(speaking.filter(({ text }) => !GUARDED.some((start) => text.startsWith(start)))).toEqual([]);
   expect(GUARDED.filter((start) => !speaking.some(({ text }) => text.startsWith(start)))).toEqual([]);
 });
 
+/** Returns the violation of a Go program that panics with `text` after these warnings of the kit. */
+function panicAfter(warnings: Pick<EventOf<"log">, "text" | "isDoubt">[], text = "panic: no"): Violation {
+  const data: EventData[] = [
+    ...warnings.map((each) => ({ kind: "log", server: 0, level: "warn", ...each }) as const),
+    { kind: "throw", server: 0, error: { how: "throw", text, frames: [] } },
+  ];
+  return withGoWarnings({ ...violationIn(data)!, n: data.length }, [
+    { kind: "run", servers: 3 },
+    ...data,
+  ] as TraceEvent[]);
+}
+
 test("a panic isn't said to be thrown", () => {
-  const violation = { law: "", what: "S0 threw panic: no", expected: "", often: "" };
-  expect(withGoWarnings(violation, []).what).toBe("S0: panic: no");
+  expect(panicAfter([]).what).toBe("S0: panic: no");
 });
 
 test.each([
   [
     "S0's start() reports that it leads, but getState disagrees",
+    undefined,
     "S0's Start() reports that it leads, but GetState disagrees",
   ],
-  ['start returned index 2 for "start(1)"', 'Start returned index 2 for "start(1)"'],
-  ["a command that was passed to start, after kill()", "a command that was passed to Start, after Kill()"],
-  ["S1 waits to start an election, and saves a snapshot", "S1 waits to start an election, and saves a snapshot"],
-])("methods get their Go names in: %s", (text, translated) => {
-  expect(withGoNames(text)).toBe(translated);
+  ['start gave index 2 to "start(1)"', "start", 'Start gave index 2 to "start(1)"'],
+  ["a command that was passed to start, after kill()", "start", "a command that was passed to Start, after Kill()"],
+  [
+    "S1 waits to start an election, and saves a snapshot",
+    undefined,
+    "S1 waits to start an election, and saves a snapshot",
+  ],
+])("methods get their Go names in: %s", (text, method, translated) => {
+  expect(withGoNames(text, method)).toBe(translated);
 });
 
-test("the grader finds the warning about a global after any number of others", () => {
-  const texts = ["a", "b", "c", "Each client has its own copy of the global next (client.go:3)."];
-  const events = texts.map((text) => ({ kind: "log", level: "warn", text }) as TraceEvent);
-  const { what } = withGoWarnings({ law: "", what: "A write is lost.", expected: "", often: "" }, events);
-  expect(doubtAbout(what)).toContain("there is no grade");
+test("a doubt is found and shown after any number of other warnings, whatever its words", () => {
+  const { isInDoubt, what } = panicAfter([{ text: "a" }, { text: "b" }, { text: "c" }, { text: "d", isDoubt: true }]);
+  expect([isInDoubt, what]).toEqual([true, "S0: panic: no. Also in this run: d a b"]);
 });
 
-test("the reason for a doubt quotes nothing of the run, and is recognized as a doubt", () => {
-  const reason = doubtAbout("Each client has its own copy of the global seed4711.")!;
-  expect(reason).not.toContain("4711");
-  expect(doubtAbout(reason)).toBe(reason);
+test("a program can't raise a doubt with the words of the kit's warning", () => {
+  const words = "each boot of a server has its own copy of the global log";
+  expect(panicAfter([{ text: `A client calls "${words}".` }], `panic: ${words}`).isInDoubt).toBeUndefined();
 });
 
 test.each(["endless", "busy-wait"] as const)("the advice for a loop that is %s mentions the lock", (how) => {

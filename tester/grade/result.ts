@@ -3,6 +3,7 @@
  * `cost` and `program` are the same on every machine.
  */
 import * as z from "zod";
+import { CLARITIES } from "../explain/ease-of-fixing";
 import { sumBy } from "../base/sum";
 import { deductionSchema, problemSchema, thoroughnessSchema, violationSchema } from "../report/results-schema";
 import { provenanceSchema } from "./provenance";
@@ -60,6 +61,8 @@ const failureSchema = z.strictObject({
   outline: z.string().optional(),
   /** The key for grouping a class's failures: the first rule that was broken, or else the law's title. */
   cause: z.string(),
+  /** Whether the message gives only the law, or also a clue or the cause. Absent in older grades. */
+  clarity: z.enum(CLARITIES).optional(),
   /** A short run that fails in the same way, and that the student may replay. A lab part has at most one. */
   counterexample: counterexampleSchema.optional(),
 });

@@ -1,4 +1,4 @@
-import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
+import { nameIn, type EventOf, type NodeId } from "../engine/trace/event";
 import type { ViolationDetails, Law } from "./law";
 
 /** How far one server has applied the log. */
@@ -25,7 +25,7 @@ export const appliedInOrder: Law = {
   source: "Raft §5.3, §7",
   kind: "wrong result",
   watches: ["boot", "snapshot", "save", "apply", "applySnapshot"],
-  fold: ({ servers, role }) => {
+  fold: (run) => {
     const progress = new Map<NodeId, ApplyProgress>();
     const indices = new Map<string, number>();
     /** The highest index that any server has applied. */
@@ -48,17 +48,17 @@ export const appliedInOrder: Law = {
           const own = progress.get(event.server)!;
           const isNext = event.index - 1 === own.applied && event.index - 1 <= highest;
           // Formatting a name costs more than the check.
-          const name = isNext ? "" : nameOf(event.server, servers);
+          const name = isNext ? "" : nameIn(run, event.server);
           const found = onApply(own, event, highest + 1, name) ?? beyond(event, highest + 1, name);
           highest = Math.max(highest, event.index);
           return found;
         }
         case "applySnapshot": {
-          const name = nameOf(event.server, servers);
+          const name = nameIn(run, event.server);
           const found = onSnapshot(progress.get(event.server)!, event, name);
           // In a Raft-only run, leave this check to `snapshotsCoverWhatWasApplied`, which knows each index and gives a
           // better message.
-          return found ?? (role !== "raft" ? beyond(event, highest, name) : undefined);
+          return found ?? (run.role !== "raft" ? beyond(event, highest, name) : undefined);
         }
         default:
           return undefined;

@@ -1,6 +1,6 @@
 import { canonical } from "../engine/trace/canonical";
 import { brief } from "../engine/trace/brief";
-import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
+import { nameIn, type EventOf, type NodeId } from "../engine/trace/event";
 import type { HappenedBefore } from "./happened-before";
 import type { Law } from "./law";
 
@@ -23,11 +23,11 @@ export const committedByAMajority: Law = {
   source: "Raft §5.3",
   kind: "other",
   watches: ["start", "return", "apply"],
-  fold: ({ servers, role }, before, majority) => {
-    if (role !== "raft") return () => undefined;
+  fold: (run, before, majority) => {
+    if (run.role !== "raft") return () => undefined;
     const starts = new Map<string, Start[]>();
     /** For each server, the event at which each peer last replied to it. */
-    const replies = Array.from({ length: servers }, () => new Map<NodeId, number>());
+    const replies = Array.from({ length: run.servers }, () => new Map<NodeId, number>());
     const hasHeardMajority = ({ server, n }: Start): boolean =>
       majority.isMadeBy([
         server,
@@ -46,12 +46,12 @@ export const committedByAMajority: Law = {
       if (known === undefined) return undefined;
       const stored = storedBy(event, known, before);
       if (majority.isMadeBy(stored)) return undefined;
-      const name = nameOf(event.server, servers);
+      const name = nameIn(run, event.server);
       return {
         servers: [event.server],
         what: `${name} applies index ${event.index}, but it can't know yet that a majority stores it.`,
-        expected: `at least ${majority.size} of ${servers} servers known to have ${brief(event.command)}${majority.weightsNote}`,
-        got: stored.length === 0 ? "none" : stored.map((id) => nameOf(id, servers)).join(", "),
+        expected: `at least ${majority.size} of ${run.servers} servers known to have ${brief(event.command)}${majority.weightsNote}`,
+        got: stored.length === 0 ? "none" : stored.map((id) => nameIn(run, id)).join(", "),
         // The leader was in touch with a majority after the command arrived.
         ...(known.some(hasHeardMajority) && { clause: "early-commit" }),
       };

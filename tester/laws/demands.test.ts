@@ -88,10 +88,11 @@ test("every demand has a title, and cites a paper unless it is the kit's own", (
 });
 
 test.each([
-  ["at least 3 requests", "2 requests", "too few messages"],
-  ["at most 3 requests", "4 requests", "too many messages"],
-  ["at most 3 bytes", "4 bytes", "too many bytes"],
-])("a demand for %s that gets %s says %s", (expected, got, words) => {
-  const violation = violationIn([{ kind: "unmet", demand: "traffic", servers: [], expected, got }]);
-  expect(violation?.what).toBe(`The servers send ${words}.`);
+  [{ bound: "lower", unit: "messages" }, "too few messages"],
+  [{ bound: "upper", unit: "messages" }, "too many messages"],
+  [{ bound: "upper", unit: "bytes" }, "too many bytes"],
+  [{ bound: "upper" }, "too much"],
+] as const)("a missed limit %j says %s", (traffic, words) => {
+  const unmet = { kind: "unmet", demand: "traffic", expected: "at least 3 bytes", got: "2 bytes", traffic } as const;
+  expect(violationIn([{ ...unmet, servers: [] }])).toMatchObject({ what: `The servers send ${words}.`, traffic });
 });

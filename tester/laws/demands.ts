@@ -1,4 +1,4 @@
-import type { DemandName } from "../engine/trace/event";
+import type { DemandName, TrafficLimit } from "../engine/trace/event";
 import type { CheckKind, Law } from "./law";
 
 /** A kind of demand, with the text that is printed when a cluster doesn't meet it. */
@@ -6,6 +6,8 @@ interface Demand {
   title: string;
   source: string;
   what: string;
+  /** See the violation's `method`. */
+  method?: "start";
   kind: CheckKind;
   /** See {@link Law.isSafety}. */
   isSafety: boolean;
@@ -52,13 +54,14 @@ export const DEMANDS: Readonly<Record<DemandName, Demand>> = {
     title: "A healthy majority reaches agreement in time",
     source: "Raft §5.3",
     what: "A majority is up and connected, but a command isn't applied on every server that should have it.",
+    method: "start",
     kind: "deadline",
     isSafety: false,
   },
   traffic: {
     title: "Servers send only as many messages as Raft needs",
     source: "Raft §5.2, §5.3",
-    what: "The servers send too many messages.",
+    what: "The traffic between the servers is outside this test's limits.",
     kind: "other",
     isSafety: false,
   },
@@ -66,6 +69,7 @@ export const DEMANDS: Readonly<Record<DemandName, Demand>> = {
     title: "start returns the index that the command will have",
     source: "Raft §5.3",
     what: "The call to start() returned an index that the command can't have.",
+    method: "start",
     kind: "other",
     isSafety: true,
   },
@@ -141,9 +145,9 @@ export const DEMANDS: Readonly<Record<DemandName, Demand>> = {
   },
 };
 
-function trafficText(expected: string, got: string): string {
-  if (expected.startsWith("at least")) return "The servers send too few messages.";
-  return /^\d+ bytes/.test(got) ? "The servers send too many bytes." : DEMANDS.traffic.what;
+function trafficText({ bound, unit }: TrafficLimit): string {
+  if (unit === undefined) return `The servers send too ${bound === "upper" ? "much" : "little"}.`;
+  return `The servers send too ${bound === "upper" ? "many" : "few"} ${unit}.`;
 }
 
 /** Turns an `unmet` event of the trace into a violation. */
@@ -154,9 +158,9 @@ export const demands: Law = {
   watches: ["unmet"],
   fold: () => (event) => {
     if (event.kind !== "unmet") return undefined;
-    const { demand, servers, expected, got } = event;
-    const { title, source } = DEMANDS[demand];
-    const what = demand === "traffic" ? trafficText(expected, got) : DEMANDS[demand].what;
-    return { law: demand, title, source, what, servers, expected, got };
+    const { demand, servers, expected, got, traffic } = event;
+    const { title, source, method } = DEMANDS[demand];
+    const what = traffic === undefined ? DEMANDS[demand].what : trafficText(traffic);
+    return { law: demand, title, source, what, servers, expected, got, method, traffic };
   },
 };

@@ -76,7 +76,7 @@ export function judge(
   unchecked: readonly string[] = [],
 ): (event: TraceEvent) => Judgment | undefined {
   const before = new HappenedBefore(run);
-  const majority = new Majority(run.servers, voting);
+  const majority = new Majority(run.servers, voting, 0, run);
   let folds = laws
     .filter(({ name }) => !without.includes(name))
     .map((law) => ({ law, fold: law.fold(run, before, majority) }));

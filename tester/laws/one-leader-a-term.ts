@@ -1,4 +1,4 @@
-import { nameOf, secondsOf, type NodeId } from "../engine/trace/event";
+import { nameIn, secondsOf, type NodeId } from "../engine/trace/event";
 import type { Law } from "./law";
 
 /** Election Safety (Raft §5.2, Figure 3): a term has at most one leader, ever. */
@@ -8,7 +8,7 @@ export const oneLeaderATerm: Law = {
   source: "Raft §5.2",
   kind: "wrong result",
   watches: ["state"],
-  fold: ({ servers }) => {
+  fold: (run) => {
     const leaderOf = new Map<number, { server: NodeId; atUs: number }>();
     return (event) => {
       if (event.kind !== "state" || !event.isLeader) return undefined;
@@ -19,8 +19,8 @@ export const oneLeaderATerm: Law = {
         return undefined;
       }
       if (first.server === server) return undefined;
-      const a = nameOf(first.server, servers);
-      const b = nameOf(server, servers);
+      const a = nameIn(run, first.server);
+      const b = nameIn(run, server);
       return {
         servers: [first.server, server],
         what: `${a} and ${b} are both leaders of term ${term}.`,

@@ -1,5 +1,5 @@
 import { canonical } from "../engine/trace/canonical";
-import { nameOf, type JsonText } from "../engine/trace/event";
+import { nameIn, type JsonText } from "../engine/trace/event";
 import { brief } from "../engine/trace/brief";
 import type { Law } from "./law";
 
@@ -23,8 +23,8 @@ export function onlyStartedCommandsOr(noOp: JsonText): Law {
 }
 
 function foldWith(allowed: readonly JsonText[]): Law["fold"] {
-  return ({ servers, role }) => {
-    if (role !== "raft") return () => undefined;
+  return (run) => {
+    if (run.role !== "raft") return () => undefined;
     const started = new Set(allowed);
     return (event) => {
       if (event.kind === "start") started.add(canonical(event.command));
@@ -32,8 +32,9 @@ function foldWith(allowed: readonly JsonText[]): Law["fold"] {
       const { server, index } = event;
       return {
         servers: [server],
-        what: `At index ${index}, ${nameOf(server, servers)} applies a command that was never passed to start().`,
+        what: `At index ${index}, ${nameIn(run, server)} applies a command that was never passed to start().`,
         expected: "a command that was passed to start",
+        method: "start",
         got: brief(event.command),
       };
     };

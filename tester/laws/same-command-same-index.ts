@@ -1,5 +1,5 @@
 import { canonical } from "../engine/trace/canonical";
-import { nameOf, secondsOf, type EventOf } from "../engine/trace/event";
+import { nameIn, secondsOf, type EventOf } from "../engine/trace/event";
 import { truncateToDifference } from "../engine/trace/brief";
 import type { Law } from "./law";
 
@@ -10,7 +10,7 @@ export const sameCommandSameIndex: Law = {
   source: "Raft §5.4.3",
   kind: "wrong result",
   watches: ["apply"],
-  fold: ({ servers }) => {
+  fold: (run) => {
     const first = new Map<number, EventOf<"apply">>();
     return (event) => {
       if (event.kind !== "apply") return undefined;
@@ -21,8 +21,8 @@ export const sameCommandSameIndex: Law = {
       const earlierText = canonical(earlier.command);
       const text = canonical(command);
       if (earlierText === text) return undefined;
-      const a = earlier.server === server ? "it" : nameOf(earlier.server, servers);
-      const b = nameOf(server, servers);
+      const a = earlier.server === server ? "it" : nameIn(run, earlier.server);
+      const b = nameIn(run, server);
       const [expected, got] = truncateToDifference(earlierText, text);
       return {
         servers: [earlier.server, server],

@@ -1,5 +1,5 @@
 import { brief } from "../engine/trace/brief";
-import { nameOf } from "../engine/trace/event";
+import { nameIn } from "../engine/trace/event";
 import type { Law } from "./law";
 
 /**
@@ -12,9 +12,9 @@ export const snapshotsCoverWhatWasApplied: Law = {
   source: "Raft §7",
   kind: "wrong result",
   watches: ["snapshot", "applySnapshot", "save"],
-  fold: ({ servers, role }) => {
+  fold: (run) => {
     const indices = new Map<string, number>();
-    if (role !== "raft") return () => undefined;
+    if (run.role !== "raft") return () => undefined;
     return (event) => {
       if (event.kind === "snapshot") indices.set(event.snapshot, event.index);
       const hasSnapshot = event.kind === "applySnapshot" || (event.kind === "save" && event.snapshot !== undefined);
@@ -23,7 +23,7 @@ export const snapshotsCoverWhatWasApplied: Law = {
       const index = indices.get(event.snapshot!);
       const isDelivered = event.kind === "applySnapshot";
       if (index !== undefined && (!isDelivered || event.index === index)) return undefined;
-      const name = nameOf(server, servers);
+      const name = nameIn(run, server);
       return {
         servers: [server],
         what:

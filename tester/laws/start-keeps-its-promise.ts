@@ -1,5 +1,5 @@
 import { canonical } from "../engine/trace/canonical";
-import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
+import { nameIn, type Naming, type EventOf, type NodeId, type TraceEvent } from "../engine/trace/event";
 import { brief } from "../engine/trace/brief";
 import type { ViolationDetails, Law } from "./law";
 
@@ -35,7 +35,7 @@ export const startKeepsItsPromise: Law = {
   title: "start keeps its promise",
   source: "Raft §5.3",
   kind: "other",
-  fold: ({ servers }) => {
+  fold: (run) => {
     const known = new Map<NodeId, ServerRecord>();
     /** The servers whose latest input was a call to `start`. */
     const starting: boolean[] = [];
@@ -47,13 +47,13 @@ export const startKeepsItsPromise: Law = {
       const record = known.get(event.server)!;
       // In a language with threads, `start` may block, and the server's role may change before it returns.
       if (!starting[event.server] && !leads(record, event.term)) return undefined;
-      const finding = onStarted(record, event, lastCommand.get(event.server)!, servers);
+      const finding = onStarted(record, event, lastCommand.get(event.server)!, run);
       if (finding === undefined || record.isLeader || record.term !== event.term) return finding;
       // A thread that polls its votes may have won earlier in this turn. Then the turn ends with a new state.
       pending ??= { ...finding, n: event.n, atUs: event.atUs };
       return undefined;
     };
-    return untilStall(new Claims(servers), (event) => {
+    return untilStall(new Claims(run), (event) => {
       if (pending !== undefined) {
         const isItsOwn = "server" in event && event.server === pending.servers[0];
         const hasNewState = isItsOwn && event.kind === "state";
@@ -83,7 +83,7 @@ export const startKeepsItsPromise: Law = {
         case "state":
           return onState(known.get(event.server)!, event);
         case "apply":
-          pending ??= onApply(known.get(event.server)!, event, servers);
+          pending ??= onApply(known.get(event.server)!, event, run);
           return undefined;
         default:
           return undefined;
@@ -109,7 +109,7 @@ function untilStall(afterward: Claims, check: LawFold): LawFold {
 class Claims {
   private readonly leaders = new Map<number, NodeId>();
 
-  constructor(private readonly servers: number) {}
+  constructor(private readonly run: Naming) {}
 
   noteLeader({ term, server }: EventOf<"state">): void {
     this.leaders.set(term, server);
@@ -124,7 +124,7 @@ class Claims {
     return {
       ...(hasLedSince && { clause: "term-of-start" }),
       servers: [server, leader],
-      what: `${nameOf(server, this.servers)}'s start() reports that it leads term ${term}, but ${nameOf(leader, this.servers)} is the leader of that term.`,
+      what: `${nameIn(this.run, server)}'s start() reports that it leads term ${term}, but ${nameIn(this.run, leader)} is the leader of that term.`,
       expected: "isLeader: false",
       got: `isLeader: true, index ${index}, term ${term}`,
     };
@@ -139,11 +139,11 @@ function onStarted(
   known: ServerRecord,
   event: EventOf<"started">,
   command: string,
-  servers: number,
+  run: Naming,
 ): ViolationDetails | undefined {
   if (!event.isLeader) return undefined;
   const { server, index, term } = event;
-  const name = nameOf(server, servers);
+  const name = nameIn(run, server);
   const disagreeing = (expected: string): ViolationDetails => ({
     servers: [server],
     what: `${name}'s start() reports that it leads term ${term}, but getState disagrees.`,
@@ -175,13 +175,13 @@ function onState(known: ServerRecord, event: EventOf<"state">): undefined {
   return undefined;
 }
 
-function onApply(known: ServerRecord, event: EventOf<"apply">, servers: number): ViolationDetails | undefined {
+function onApply(known: ServerRecord, event: EventOf<"apply">, run: Naming): ViolationDetails | undefined {
   const { server, index } = event;
   const promised = known.promised.get(index);
   if (promised === undefined) return undefined;
   const got = canonical(event.command);
   if (promised === got) return undefined;
-  const name = nameOf(server, servers);
+  const name = nameIn(run, server);
   return {
     servers: [server],
     what: `${name} leads term ${known.term}, but at index ${index} it applied a different command than start() accepted.`,

@@ -16,7 +16,17 @@ test("the repeated frames of a stack overflow are folded", () => {
 test.each<[Partial<Thrown>, string]>([
   [{}, "S0 threw x"],
   [{ how: "misuse", code: "no-such-method", text: "called x" }, "S0 called x"],
-  [{ how: "todo", text: "Todo: write x", todo: { lab: "2a", what: "x" } }, "write x"],
+  [{ how: "todo", text: "Todo: write x", todo: { lab: "2a", what: "x" } }, "lab 2a: x is still to be written"],
 ])("a handler's own error %j isn't the caller's", (error, what) => {
   expect(violationIn([...tell(1, 0), throws(error)])?.what).toBe(what);
+});
+
+test.each<[Partial<Thrown>, string]>([
+  [{ text: "RangeError: Maximum call stack size exceeded" }, "stack overflow"],
+  [{ text: "TypeError: Cannot read properties of undefined (reading 'term')" }, "missing value"],
+  [{ text: "panic: runtime error: index out of range [3] with length 3" }, "missing value"],
+  [{ how: "misuse", halt: "exit" }, "exit"],
+  [{ text: "Error: this server exited, with its call stack size out of range" }, "other"],
+])("the error %j is of the kind %s", (error, kind) => {
+  expect(violationIn([throws(error)])?.error?.kind).toBe(kind);
 });

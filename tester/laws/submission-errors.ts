@@ -1,13 +1,21 @@
 /** Turns an error in the submission's code into a violation, and recognizes the same error in another run. */
-import { nameOf, type NodeId } from "../engine/trace/event";
+import { nameOf, todoText, type NodeId, type Thrown } from "../engine/trace/event";
 import type { Law } from "./law";
+import type { Violation } from "./violation";
 
-const THREW = "threw ";
-const REJECTED = "has an unhandled rejection: ";
+/** The errors that a JavaScript engine and Go's runtime raise themselves. Only their text tells them apart. */
+const STACK_OVERFLOW = /^RangeError: Maximum call stack size exceeded$/;
+const MISSING_VALUE = /^(TypeError: .* of undefined|panic: runtime error: .* out of range)/;
 
-/** Identifies an error across runs and edits. Ignores the numbers in `what`, and whether the caller was async. */
-export function errorKey(what: string): string {
-  return what.replace(REJECTED, THREW).replace(/\d+/g, "0");
+function kindOf({ halt, text }: Thrown): NonNullable<Violation["error"]>["kind"] {
+  if (halt !== undefined) return halt;
+  if (STACK_OVERFLOW.test(text)) return "stack overflow";
+  return MISSING_VALUE.test(text) ? "missing value" : "other";
+}
+
+/** Identifies an error across runs and edits. Ignores its numbers, and whether the caller was async. */
+export function errorKey({ error, what }: Pick<Violation, "error" | "what">): string {
+  return (error?.text ?? what).replace(/\d+/g, "0");
 }
 
 /**
@@ -32,10 +40,11 @@ export const submissionErrors: Law = {
       const caller = callers[current.get(event.server) ?? -1] as NodeId | undefined;
       const name = nameOf(event.server, servers);
       const speaker = code === "no-handler" && caller !== undefined ? nameOf(caller, servers) : name;
-      const verb = how === "throw" ? THREW : how === "rejection" ? REJECTED : "";
+      const verb = how === "throw" ? "threw " : how === "rejection" ? "has an unhandled rejection: " : "";
       const colon = verb === "" && speaker === name && code !== "no-such-method" ? ": " : " ";
-      const what = todo === undefined ? `${speaker}${colon}${verb}${text}` : text.replace(/^Todo: /, "");
-      return { servers: [event.server], what, expected: "", got: "", frames: collapseRepeats(frames), todo };
+      const what = todo === undefined ? `${speaker}${colon}${verb}${text}` : todoText(todo);
+      const error = { kind: kindOf(event.error), text };
+      return { servers: [event.server], what, expected: "", got: "", frames: collapseRepeats(frames), error, todo };
     };
   },
 };

@@ -1,4 +1,4 @@
-import { nameOf, type EventOf, type NodeId } from "../engine/trace/event";
+import { nameIn, type Naming, type EventOf, type NodeId } from "../engine/trace/event";
 import type { ViolationDetails, Law } from "./law";
 
 /**
@@ -10,14 +10,14 @@ export const termsNeverGoBack: Law = {
   source: "",
   kind: "other",
   watches: ["boot", "state"],
-  fold: ({ servers }) => {
+  fold: (run) => {
     const shown = new Map<NodeId, number>();
     return (event) => {
       if (event.kind === "boot") shown.delete(event.server);
       if (event.kind !== "state") return undefined;
       const before = shown.get(event.server) ?? -1;
       shown.set(event.server, event.term);
-      return stepBack(event, before, servers);
+      return stepBack(event, before, run);
     };
   },
 };
@@ -25,12 +25,12 @@ export const termsNeverGoBack: Law = {
 export function stepBack(
   { server, term }: EventOf<"state">,
   before: number,
-  servers: number,
+  run: Naming,
 ): ViolationDetails | undefined {
   if (term >= before) return undefined;
   return {
     servers: [server],
-    what: `${nameOf(server, servers)} goes back from term ${before} to term ${term}.`,
+    what: `${nameIn(run, server)} goes back from term ${before} to term ${term}.`,
     expected: `a term of at least ${before}`,
     got: `term ${term}`,
   };

@@ -6,6 +6,22 @@ const NAME_MAX = 200;
 const SERVERS_MAX = 100;
 const LINES_MAX = 100;
 
+const trafficSchema = z.object({
+  bound: z.enum(["upper", "lower"]),
+  unit: z.enum(["messages", "bytes"]).optional(),
+  /** Set if only the requests from one server to another count. */
+  link: z.object({ from: count, to: count }).optional(),
+  /** Set if the limit holds for any idle cluster, whatever came before. */
+  isIdle: z.literal(true).optional(),
+});
+
+const errorSchema = z.object({
+  /** A `missing value` is the language's own error for a member of `undefined`, or for an index out of range. */
+  kind: z.enum(["exit", "deadlock", "stack overflow", "missing value", "other"]),
+  /** The error alone, without the server. The submission may have written it. */
+  text: text(),
+});
+
 export const violationSchema = z.object({
   /** The law's name. It is `submission` for an error in the submission's code, and `budget` for an exceeded limit. */
   law: text(NAME_MAX),
@@ -22,6 +38,14 @@ export const violationSchema = z.object({
   /** Both `expected` and `got` are empty if there is nothing to compare. */
   expected: text(),
   got: text(),
+  /** The replica's method that the texts name by a bare word, which another language may spell differently. */
+  method: z.literal("start").optional(),
+  /** For `traffic`, the limit that the run missed. Older files lack this field. */
+  traffic: trafficSchema.optional(),
+  /** For `submission`, the error. Older files lack this field. */
+  error: errorSchema.optional(),
+  /** Set if a limitation of raftlab may have caused the violation. */
+  isInDoubt: z.literal(true).optional(),
   /** Further lines of evidence, such as the operations of a history. */
   evidence: texts.optional(),
   /** The event number for each line of `evidence`. */

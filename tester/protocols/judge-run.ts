@@ -91,9 +91,6 @@ function atTheEnd(violations: readonly (LawResult | undefined)[]): LawResult | u
 
 function inWhole(violation: Judgment | undefined, view: GroupView): Judgment | undefined {
   if (violation === undefined || violation.law === showsItsPoint.name) return violation;
-  const [what, expected, got] = [violation.what, violation.expected, violation.got].map((text) =>
-    view.renameNodes(text),
-  );
   const servers = violation.servers.map((id) => view.nodeOf(id));
-  return { ...violation, servers, what: `In group ${view.group.name}: ${what}`, expected, got };
+  return { ...violation, servers, what: `In group ${view.group.name}: ${violation.what}` };
 }

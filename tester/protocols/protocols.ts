@@ -34,7 +34,8 @@ export function protocolIn([run]: readonly TraceEvent[]): Protocol {
 }
 
 export function majorityIn(events: readonly TraceEvent[]): Majority {
-  return new Majority((events[0] as EventOf<"run">).servers, protocolIn(events).voting);
+  const run = events[0] as EventOf<"run">;
+  return new Majority(run.servers, protocolIn(events).voting, 0, run);
 }
 
 /** Returns the laws of a protocol and a lab part, worded as in the protocol's papers. */

@@ -22,10 +22,10 @@ test("a gap and a tall warning come before the details", () => {
   expect(screenOf(10, {}, options)).toMatch(/gap[^]*warning/);
 });
 
-test("a server that exited is quoted with its own last line", () => {
-  const what = "this server exited (1)";
-  expect(screenOf(8, { what, servers: [2] })).toContain("S2: won with 2 votes");
-  expect(screenOf(8, { what, servers: [0] })).not.toContain("last printed");
+test("a server that exited is quoted with its last line, but not one that only says so", () => {
+  const exited = runReportOf({ ...FAILED, lastPrint: "1.204 s  S2: giving up" });
+  expect(briefFailure(exited, PLAIN, 8).join()).toContain("It last printed, at 1.204 s  S2: giving up");
+  expect(screenOf(8, { what: "S2 threw this server exited", servers: [2] })).not.toContain("last printed");
 });
 
 test("a command that doesn't fit leaves the hint", () => {

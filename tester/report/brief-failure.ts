@@ -2,7 +2,7 @@
  * Fits a failure into a given number of rows: the law, the cause and one code frame. Its parts claim their rows in the
  * order of their worth. `replay` and the timeline show everything that is left out.
  */
-import { line, shownLine, type Shown } from "../base/text/shown";
+import { line, shown, shownLine, type Shown } from "../base/text/shown";
 import { NO_EARLIER_MISTAKE, type Failure, type RunReport } from "../explain/run-report";
 import { DEMANDS } from "../laws/demands";
 import { auditNote } from "./audit-note";
@@ -47,11 +47,8 @@ function neverEmpty(part: ReportPart, width: number): ReportPart {
   return (rows) => (part(rows).length > 0 ? part(rows) : clipToRows(part(Infinity), rows, width));
 }
 
-/** A server that exits leaves no error and no stack, but it has usually printed why. */
-function lastPrinted({ violation: { what, servers }, logs }: Failure): Shown[] {
-  if (!what.includes("this server exited")) return [];
-  const last = logs.findLast((text) => text.includes(` s  S${servers[0]}: `));
-  return last === undefined ? [] : [line`  It last printed, at ${last}`];
+function lastPrinted({ lastPrint }: RunReport["run"]): Shown[] {
+  return lastPrint === undefined ? [] : [line`  It last printed, at ${shown(lastPrint)}`];
 }
 
 function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptions) {
@@ -67,7 +64,7 @@ function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptio
     test: wholePart(isListed(run) ? [] : indentLines([auditNote(run) ?? testNote(run)]), width),
     law: (rows: number) => heading(rows).map(paint.strong),
     what: sentencesPart([what], width),
-    printed: (rows: number) => clipToRows(lastPrinted(failure), rows, width),
+    printed: (rows: number) => clipToRows(lastPrinted(run), rows, width),
     stack: leadingPart(frames, width),
     compared: wholePart(compared, width),
     harm: wholePart(indentLines([harmNote(run)]), width),

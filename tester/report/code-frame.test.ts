@@ -55,7 +55,7 @@ test("a frame surrounds its marked line, and stays within its function", () => {
 });
 
 test("a condition that was true is shown with the lines that it led to", () => {
-  const site = { ...LONG, isOfCondition: true };
+  const site = { ...LONG, isOfCondition: true, isTrue: true };
   expect(numbersIn(codeFrame(site, OPTIONS, 9))).toBe("13,14,15,16,17,18,19");
-  expect(numbersIn(codeFrame({ ...site, note: "this was false" }, OPTIONS, 9))).toBe("11,12,13,14,15,16,17");
+  expect(numbersIn(codeFrame({ ...site, isTrue: false }, OPTIONS, 9))).toBe("11,12,13,14,15,16,17");
 });

@@ -39,8 +39,8 @@ function headingOf(site: Site, { impl, width }: FrameOptions): Shown[] {
 }
 
 /** Returns the first and last of `count` lines around the marked one, within its function. */
-function windowOf({ line: marked, within, isOfCondition, note }: Site, count: number): [first: number, last: number] {
-  const share = isOfCondition && note.endsWith("true") ? SHARE_ABOVE.ofTrueCondition : SHARE_ABOVE.usually;
+function windowOf({ line: marked, within, isTrue }: Site, count: number): [first: number, last: number] {
+  const share = isTrue ? SHARE_ABOVE.ofTrueCondition : SHARE_ABOVE.usually;
   const wanted = marked - Math.round((count - 1) * share);
   const first = Math.max(within.first, Math.min(wanted, within.last - count + 1));
   return [first, Math.min(within.last, first + count - 1)];

@@ -197,6 +197,11 @@ export function smallerLine({ token }: Smaller, impl: string): Shown {
   return line`  Smaller:   ${replayCommand(token, impl)}`;
 }
 
+/** Returns {@link failureText} without its commands, for a run that has no token to replay. */
+export function failureWithoutCommands({ run, failure }: RunReport, options: FailureOptions): Shown {
+  return paragraph(failure === undefined ? [] : failureLines(run, failure, options));
+}
+
 /**
  * Returns the full report of a failed run. The order is: law, time and servers, what happened, first broken rule,
  * events that led to it, server output, code, best sentence, warnings, advice, replay command, timeline. The text

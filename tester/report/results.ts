@@ -37,7 +37,7 @@ function diagnosisOf({ runReport }: ExplainedResult): StoredRun["diagnosis"] {
   const { broken, facts, waiting } = runReport.diagnosis;
   return {
     ...runReport.diagnosis,
-    broken: broken.map(({ subcase: _, ...rest }) => rest),
+    broken: broken.map(({ subcase: _, method: __, ...rest }) => rest),
     facts: facts?.map(({ kind, text }) => ({ kind, text })),
     waiting: waiting.map((wait) => ({ server: wait.server, sinceUs: wait.sinceUs, text: waitText(wait) })),
   };

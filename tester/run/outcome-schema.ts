@@ -55,6 +55,8 @@ export const outcomeSchema = z.object({
   /** `story` has one line for each relevant event before the violation. `logs` has the servers' output. */
   story: texts,
   logs: texts,
+  /** If a server exited: the last line that it printed, because it leaves no error and no stack. */
+  lastPrint: text().optional(),
   stats: statsSchema,
   /** Which of the test's goals the seed's own run reached. Only a passing run without edits has them. */
   goals: goalsSchema,
@@ -73,6 +75,8 @@ export const outcomeSchema = z.object({
   auditedAtUs: count.optional(),
   /** For a run that fails only with its stalls: where the threads were delayed, unless that only made messages late. */
   stalls: texts.optional(),
+  /** The number of the event of the last stall that `stalls` describes. */
+  stallAt: count.optional(),
   /** The places before a lock that the seed's audits with stalls reached: those with a stall, and those without. */
   locks: z.object({ tried: list(text(500), LOCKS_MAX), untried: list(text(500), LOCKS_MAX) }).optional(),
   /**

@@ -6,6 +6,7 @@ import { STORM_PER_SECOND } from "../engine/cluster/budget";
 import type { ClusterEngine } from "../engine/cluster/cluster";
 import type { Bootable } from "../engine/realm/mailbox";
 import { editsOf, printEdits } from "../engine/trace/edit";
+import { serverOf } from "../engine/trace/event";
 import type { Edits } from "../engine/trace/edits";
 import { roundsOf } from "../engine/trace/stalls";
 import type { Trace } from "../engine/trace/trace";
@@ -21,7 +22,7 @@ import { languageOf } from "../submission/languages";
 import type { RunOutcome, RunStats } from "./outcome";
 import { Execution, type RunOptions } from "./execution";
 import { withUnfinishedAudit } from "./audit/stall-warnings";
-import { describeStalls } from "./audit/stall-report";
+import { describeStalls, suspectStalls } from "./audit/stall-report";
 import { describeLastEvents, printedBefore, withoutKitWarnings } from "./last-events";
 import { stuckClerk } from "./order/stuck-clerk";
 import { verdictOfLawResult } from "./verdict";
@@ -119,7 +120,7 @@ export async function runOnce(
     seed,
     edits,
     ...endingOf(reword(violation, trace, language), trace, cluster, isHunt),
-    logs: outputBefore(violation, trace, cluster, language),
+    ...outputBefore(violation, trace, cluster, language),
     ...languageOfFailure(violation, language),
     ...(isUnsafe(violation, scenario, protocol) && { breaksSafety: true }),
     ...(whole && { failedFamilies: [UNCHECKED] }),
@@ -139,7 +140,7 @@ export async function runOnce(
   if (outcome.verdict === "fail" && trace.events.some(({ kind }) => kind === "stall")) {
     const plainly = { ...options, states: undefined, around: undefined, ignoresUnchecked: whole === undefined };
     const control = await runOnce(loaded, scenario, seed, withoutStalls(first), plainly);
-    outcome.stalls = stallsToBlame(trace, control);
+    Object.assign(outcome, stallsToBlame(trace, control));
     outcome.cpuMs += control.outcome.cpuMs;
   }
   return { outcome, trace, whole, edited: first.edited };
@@ -176,8 +177,10 @@ function languageOfFailure(violation: LawResult | undefined, language?: Language
 }
 
 /** @param control the same run without stalls. If it doesn't pass either, the stalls aren't the cause. */
-function stallsToBlame({ events }: Trace, control: Run): string[] | undefined {
-  return control.outcome.verdict === "pass" ? describeStalls(events, control.trace.events) : undefined;
+function stallsToBlame({ events }: Trace, control: Run): Pick<RunOutcome, "stalls" | "stallAt"> {
+  if (control.outcome.verdict !== "pass") return {};
+  const stallAt = suspectStalls(events, control.trace.events).at(-1)?.stall.n;
+  return { stalls: describeStalls(events, control.trace.events), stallAt };
 }
 
 function warningsOf({ warnings }: Execution): Pick<RunOutcome, "warnings"> {
@@ -230,8 +233,13 @@ function outputBefore(
   { events }: Trace,
   { size }: ClusterEngine,
   language?: Language,
-): string[] {
-  return violation === undefined ? [] : printedBefore({ events: language ? withoutKitWarnings(events) : events }, size);
+): Pick<RunOutcome, "logs" | "lastPrint"> {
+  if (violation === undefined) return { logs: [] };
+  const shown = language ? withoutKitWarnings(events) : events;
+  const logs = printedBefore({ events: shown }, size);
+  if (violation.error?.kind !== "exit") return { logs };
+  const own = shown.filter((event) => serverOf(event) === violation.servers[0]);
+  return { logs, lastPrint: printedBefore({ events: own }, size).at(-1) };
 }
 
 function endingOf(

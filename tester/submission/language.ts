@@ -128,17 +128,29 @@ export interface Syntax {
   startsThread(line: string): boolean;
 }
 
+/** The fields of a violation that a language reads or changes. */
+export interface Reworded {
+  law: string;
+  n: number;
+  what: string;
+  expected: string;
+  often: string;
+  error?: { text: string } | undefined;
+  isInDoubt?: true | undefined;
+}
+
 interface Inspecting {
   syntax: Syntax;
   /** Adds language-specific details to a violation. */
-  reword<T extends { law: string; what: string; expected: string; often: string }>(
-    violation: T,
-    events: readonly TraceEvent[],
-  ): T;
-  /** Gives the methods in a message the names that they have in this language. */
-  withOwnNames: (text: string) => string;
-  /** Returns why the kit may have caused a violation with this reworded text, if it may have. */
-  doubtAbout(what: string): string | undefined;
+  reword<T extends Reworded>(violation: T, events: readonly TraceEvent[]): T;
+  /**
+   * Gives the methods in a message the names that they have in this language.
+   *
+   * @param method a method that the message names by a bare word
+   */
+  withOwnNames: (text: string, method?: string) => string;
+  /** Why a submission gets no grade if a violation that costs points has `isInDoubt`. */
+  doubt: string;
   /** The usual cause of a run that takes too much time or memory. */
   oftenRunsAway: string;
 }

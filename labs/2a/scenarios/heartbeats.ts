@@ -1,6 +1,6 @@
 import { scenario, SETTLE_MS } from "raftlab/kit";
 import { anotherLeads } from "../../shared/cluster-steps";
-import { quietSeconds } from "../../shared/message-rates";
+import { idleFor, messagesOn, quietSeconds } from "../../shared/message-rates";
 
 /**
  * An idle leader sends heartbeats to every follower, but not too often. When they stop, another server takes over (Raft
@@ -24,7 +24,7 @@ export default scenario(
       .map((to) => [to, cluster.capture({ from: leader, to, part: "request" })] as const);
     await quietSeconds(context, seconds);
     for (const [to, { seen }] of heartbeats) {
-      const what = `messages from ${cluster.name(leader)} to ${cluster.name(to)} in ${seconds} idle seconds`;
+      const what = messagesOn(context, leader, to, idleFor(seconds));
       demands.atLeast(seconds, seen.length, what, "a follower that gets no heartbeats starts an election");
     }
     await anotherLeads(context);

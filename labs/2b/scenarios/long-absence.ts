@@ -29,7 +29,7 @@ export default scenario(
     const seconds = 3;
     const tried = cluster.capture({ from: now, to: absent, part: "request" });
     await cluster.sleep(seconds * 1_000);
-    const what = `requests in ${seconds} s to a disconnected server`;
+    const what = { text: `requests in ${seconds} s to a disconnected server`, unit: "messages" } as const;
     demands.atMost(
       2 * heartbeatsIn(seconds),
       tried.seen.length,

@@ -39,7 +39,12 @@ export default scenario(
     const limit = cluster.size * COPIES * COMMANDS * COMMAND_BYTES + REST_BYTES;
     const why = "each command may be sent to each peer once, and once more while the reply is in flight";
     if (!cluster.allows("resent-commands"))
-      demands.atMost(limit, cluster.bytes - before, `bytes for ${COMMANDS} large commands`, why);
+      demands.atMost(
+        limit,
+        cluster.bytes - before,
+        { text: `bytes for ${COMMANDS} large commands`, unit: "bytes" },
+        why,
+      );
     await anotherLeaderCommits(context);
   },
 );

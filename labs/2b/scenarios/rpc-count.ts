@@ -36,7 +36,7 @@ export default scenario(
       context,
       asked,
       untilLeader,
-      "before the first leader is elected",
+      { text: "before the first leader is elected" },
       "a candidate needs to ask for each vote only once per election",
     );
     await demands.calm(SETTLE_MS);
@@ -47,7 +47,7 @@ export default scenario(
     await demands.applied(Math.max(...answers.map((answer) => answer?.index ?? 0)));
     const limit = COMMANDS * MESSAGES_A_COMMAND + heartbeatsIn((cluster.nowMs - startedMs) / 1_000);
     const why = `a command needs one message, or ${MESSAGES_A_COMMAND} if messages overtake each other`;
-    atMostOnEachLink(context, sent, limit, `for ${COMMANDS} commands`, why);
+    atMostOnEachLink(context, sent, limit, { text: `for ${COMMANDS} commands` }, why);
     await cluster.sleep(SETTLE_MS); // wait for the last replies
     await quietSeconds(context, 1);
     await anotherLeaderCommits(context);

@@ -39,7 +39,7 @@ export default scenario(
     const why =
       "the log is truncated at each checkpoint, and a replica that needs older operations gets the checkpoint";
     const limit = OPERATIONS_SENT_MAX * OPERATION_BYTES;
-    demands.atMost(limit, cluster.bytes - before, "bytes for a recovery", why);
+    demands.atMost(limit, cluster.bytes - before, { text: "bytes for a recovery", unit: "bytes" }, why);
     await twoSnapshots(context);
   },
 );

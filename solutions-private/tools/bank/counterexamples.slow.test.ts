@@ -11,6 +11,7 @@ import { Trace } from "../../../tester/engine/trace/trace";
 import { withPool } from "../../../tester/run/child/with-pool";
 import { runOnce } from "../../../tester/run/run";
 import { shrinkBudget, shrinkRun } from "../../../tester/search/shrink/counterexample";
+import { isListable } from "../../../tester/search/shrink/first-lists";
 import { record } from "../../../tester/search/shrink/recorder";
 import { allMutants, allVariants, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
@@ -54,6 +55,18 @@ test("a failure on a secret seed shrinks to a few messages on a public one", asy
   expect(counterexample).toMatchObject({ isPublic: true, list: { servers: 3 } });
   expect(counterexample!.messages).toBeLessThanOrEqual(8);
   expect((await play(REFERENCE, counterexample!.reply.outcome.token)).outcome.verdict).toBe("pass");
+});
+
+test("heartbeats that are too frequent get a counterexample, whatever the words of the limit", async () => {
+  const eager = edited(REFERENCE, "HEARTBEAT_MS = 100", "HEARTBEAT_MS = 10");
+  const { original, counterexample } = await shrink(eager, "2a/heartbeats/1");
+  expect(counterexample!.list.steps.at(-1)).toMatchObject({ kind: "check", demand: "heartbeats" });
+
+  const violation = original.outcome.violation!;
+  const events = Trace.parse(original.trace!).events;
+  const reworded = events.map((event) => (event.kind === "unmet" ? { ...event, expected: "", got: "" } : event));
+  expect(isListable({ events: reworded, violation })).toBe(true);
+  expect(isListable({ events, violation: { traffic: { bound: "upper" } } })).toBe(false);
 });
 
 test("a stuck run ends with its whole time limit, also if the budget runs out", async () => {

@@ -16,7 +16,7 @@ import { compile } from "../../submission/compiler/compile";
 import { loadProgram } from "../../submission/load";
 import { showProblem } from "../../submission/compiler/problem";
 import { explain } from "../../explain/explain";
-import { failureText } from "../../report/failure";
+import { failureText, failureWithoutCommands } from "../../report/failure";
 import { paintFor } from "../../report/terminal/paint";
 import { chooseProtocol, chooseRun } from "../choose";
 
@@ -55,9 +55,9 @@ async function play(submission: string, { scenario, protocol, seed, edits }: Run
   const { outcome, trace } = await runOnce(loadProgram(compiled.program), scenario, seed, edits);
   const { verdict, token, violation, reason = "", traceHash } = outcome;
   const runReport = violation && explain({ shown: outcome, trace: trace.jsonl() });
-  const text = runReport === undefined ? reason : failureText(runReport, { paint: paintFor(false), impl: submission });
-  // A script's own scenario can't be replayed from the command line, so drop the replay command.
-  const message = scenario.name === SCRIPT ? text.replace(/\n\n {2}Replay: .*$/, "") : text;
+  // A script's own scenario can't be replayed from the command line.
+  const textOf = scenario.name === SCRIPT ? failureWithoutCommands : failureText;
+  const message = runReport === undefined ? reason : textOf(runReport, { paint: paintFor(false), impl: submission });
   return { verdict, token, violation, message, events: trace.events, traceHash };
 }
 

@@ -16,7 +16,7 @@ import { fitToWidth } from "../../report/terminal/wrap";
 import { widthOf } from "../../report/terminal/width";
 import { EXIT } from "../../run/outcome";
 import { labNames, labPart } from "../../course/registry";
-import { nameOf, secondsOf, type NodeId, type Thrown } from "../../engine/trace/event";
+import { nameOf, secondsOf, todoText, type NodeId, type Thrown } from "../../engine/trace/event";
 import { integerIn } from "../choose";
 import { interruptSignal } from "../interrupt";
 import { dataFolder, diskFor, factsFor, remoteServers, prepare, programFor, type LiveAsked } from "./options";
@@ -86,11 +86,11 @@ function violationText(breach: LawResult): Shown {
   ]);
 }
 
-function gapText({ text, frames, todo }: Thrown): string {
+function gapText({ frames, todo }: Thrown): string {
   const [place = ""] = frames;
   const isOfService = labNames().some((lab) => lab === todo!.lab && labPart(lab).role !== "raft");
   const other = isOfService ? " If only the service is missing, run your Raft alone: raftlab live --lab 2c." : "";
-  return `${text.replace(/^Todo: /, "Not written yet: ")} (${place.trim()}).${other}`;
+  return `Not written yet: ${todoText(todo!)} (${place.trim()}).${other}`;
 }
 
 async function startSession(session: Session, port: number, handlers: readonly HttpHandler[]): Promise<number> {

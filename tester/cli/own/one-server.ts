@@ -7,7 +7,7 @@ import { EventLoop } from "../../engine/realm/event-loop";
 import { Randomness } from "../../engine/sim/random";
 import { thrownOf } from "../../engine/realm/thrown";
 import type { Boot, Bootable, Effect, EventIn, Mailbox } from "../../engine/realm/mailbox";
-import type { Thrown } from "../../engine/trace/event";
+import { todoText, type Thrown } from "../../engine/trace/event";
 import { SteppedClock } from "./stepped-clock";
 import type { OneServer, Received, Saved, SentCall, ServerSurroundings } from "./testing";
 import { turnInJest } from "./turn-in-jest";
@@ -202,7 +202,7 @@ export class SteppedServer implements OneServer {
 }
 
 function sentenceOf({ how, code, text, todo }: Thrown): string {
-  if (todo !== undefined) return `Not started: ${text.replace(/^Todo: /, "")}.`;
+  if (todo !== undefined) return `Not started: ${todoText(todo)}.`;
   if (how === "throw") return `The server threw ${text}`;
   if (how === "rejection") return `The server has an unhandled rejection: ${text}`;
   if (code === "no-handler") return `The test ${text}`;

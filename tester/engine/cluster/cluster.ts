@@ -389,7 +389,7 @@ export class ClusterEngine implements Cluster {
     servers: readonly NodeId[],
     expected: string,
     got: string,
-    more?: Pick<EventOf<"unmet">, "law" | "isTie" | "withinMs">,
+    more?: Pick<EventOf<"unmet">, "law" | "isTie" | "withinMs" | "traffic">,
   ): void {
     this.options.record({ kind: "unmet", demand, servers: [...servers], expected, got, ...more });
   }

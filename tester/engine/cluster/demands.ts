@@ -3,7 +3,7 @@ import { utf8Bytes } from "../../base/platform/utf8";
 import { brief } from "../trace/brief";
 import { canonical, canonicalOf } from "../trace/canonical";
 import type { ScenarioPart } from "../trace/edit";
-import type { DemandName, JsonText, NodeId } from "../trace/event";
+import type { DemandName, JsonText, NodeId, TrafficMeasure } from "../trace/event";
 import {
   AGREE_UNDER_LOSS_WITHIN_MS,
   AGREE_WITHIN_MS,
@@ -29,6 +29,16 @@ export interface AgreeOptions {
   sizeBytes?: number | undefined;
   /** The command to submit, if its value matters. It must differ from all other commands in the run. */
   command?: unknown;
+}
+
+/** What `demands.atMost` or `demands.atLeast` has counted. A plain string stands for `text` alone. */
+export interface Counted extends TrafficMeasure {
+  /** The words that follow the number in a failure, such as `messages from S0 to S1 in 3 s`. */
+  text: string;
+}
+
+function countedOf(what: string | Counted): Counted {
+  return typeof what === "string" ? { text: what } : what;
 }
 
 /** Thrown when a scenario demands progress that even a correct program may be unable to make, given the run so far. */
@@ -367,15 +377,19 @@ export class Demands {
    *
    * @param law the law that should report the failure. The `unmet` event carries its name.
    */
-  atMost(limit: number, count: number, what: string, why: string, law?: { name: string }): void {
+  atMost(limit: number, count: number, what: string | Counted, why: string, law?: { name: string }): void {
     if (count <= limit || this.isWaived("fault", "command", "wait")) return;
-    this.cluster.unmet("traffic", [], `at most ${limit} ${what}: ${why}`, `${count} ${what}`, { law: law?.name });
+    const { text, ...measure } = countedOf(what);
+    const more = { law: law?.name, traffic: { ...measure, bound: "upper" } } as const;
+    this.cluster.unmet("traffic", [], `at most ${limit} ${text}: ${why}`, `${count} ${text}`, more);
   }
 
   /** Requires `count` to be at least `limit`. The message says `what` was counted, and `why` the limit applies. */
-  atLeast(limit: number, count: number, what: string, why: string): void {
+  atLeast(limit: number, count: number, what: string | Counted, why: string): void {
     if (count >= limit || this.isWaived("fault", "command", "wait")) return;
-    this.cluster.unmet("traffic", [], `at least ${limit} ${what}: ${why}`, `${count} ${what}`);
+    const { text, ...measure } = countedOf(what);
+    const more = { traffic: { ...measure, bound: "lower" } } as const;
+    this.cluster.unmet("traffic", [], `at least ${limit} ${text}: ${why}`, `${count} ${text}`, more);
   }
 
   /**

@@ -486,7 +486,8 @@ export class Host implements Nodes {
       logs.spend(1, sim.nowUs);
       logBytes.spend(text.length, sim.nowUs);
     }
-    record({ kind: "log", server: id, level, text });
+    if (level === "doubt") record({ kind: "log", server: id, level: "warn", text, isDoubt: true });
+    else record({ kind: "log", server: id, level, text });
   }
 
   private recordStart(id: NodeId, started: Started): void {

@@ -62,7 +62,7 @@ function oneOf<T extends string>(field: unknown, allowed: readonly T[], what: st
   return field as T;
 }
 
-const LEVELS = ["log", "info", "warn", "error", "debug"] as const;
+const LEVELS = ["log", "info", "warn", "error", "debug", "doubt"] as const;
 const HOWS: readonly ThrownHow[] = [
   "throw",
   "rejection",
@@ -74,6 +74,8 @@ const HOWS: readonly ThrownHow[] = [
   "no-such-method",
   "no-handler",
   "start-index",
+  "exit",
+  "deadlock",
 ];
 
 function readThrow(raw: readonly unknown[]): Effect {

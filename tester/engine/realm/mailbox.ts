@@ -72,8 +72,8 @@ export type EventIn =
   | [kind: "operation", id: number, op: string, key: string, value: string | undefined]
   | [kind: "ask", id: number, op: string, args: JsonText, isWrite: boolean];
 
-/** The kind of a submission's error, or its code if it has one. */
-export type ThrownHow = Thrown["how"] | NonNullable<Thrown["code"]>;
+/** The kind of a submission's error, or its code or its halt if it has one. */
+export type ThrownHow = Thrown["how"] | NonNullable<Thrown["code"] | Thrown["halt"]>;
 
 /** The effects that a realm reports, in the order in which they happened. */
 export type Effect =
@@ -90,7 +90,8 @@ export type Effect =
   /** `index` and `term` matter only if `isLeader` is true. They are −1 if the server didn't return integers. */
   | [kind: "started", index: number, term: number, isLeader: boolean]
   | [kind: "state", term: number, isLeader: boolean]
-  | [kind: "log", level: "log" | "info" | "warn" | "error" | "debug", text: string]
+  /** A `doubt` is the kit's own warning that it may cause a failure of this program. */
+  | [kind: "log", level: "log" | "info" | "warn" | "error" | "debug" | "doubt", text: string]
   /** `frames` has one frame per line. `lab` and `what` are set only for a todo. */
   | [kind: "throw", how: ThrownHow, text: string, frames: string, lab: string | undefined, what: string | undefined]
   /** A clerk's operation has returned. `value` is its result, as JSON if an `ask` event started the operation. */
@@ -111,7 +112,7 @@ export interface CodeSegment {
   endsAtLock: boolean;
   holdsLock: boolean;
   isInReplica: boolean;
-  describe(): Pick<EventOf<"stall">, "place" | "did" | "next">;
+  describe(): Pick<EventOf<"stall">, "place" | "did" | "next" | "rpcs">;
 }
 
 /** One booted realm, as its host sees it. */

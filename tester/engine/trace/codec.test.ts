@@ -60,3 +60,15 @@ test("JSON from the mailbox is embedded verbatim, and omitted fields stay absent
 test("n and atUs come first, wherever the recorder put them", () => {
   expect(encode({ kind: "end", atUs: 2, n: 1 })).toBe('{"n":1,"atUs":2,"kind":"end"}');
 });
+
+test("the fields that only the run reads don't change a stored line", () => {
+  const error = { how: "misuse", text: "x", frames: [] };
+  const events = [
+    [{ kind: "unmet", demand: "traffic" }, { traffic: { bound: "upper" } }],
+    [{ kind: "throw", error }, { error: { ...error, halt: "exit" } }],
+    [{ kind: "stall", next: "x" }, { rpcs: { isLast: true, isNext: true } }],
+    [{ kind: "log", level: "warn" }, { isDoubt: true }],
+  ];
+  const lineOf = (data: object): string => encode({ n: 1, atUs: 2, ...data } as TraceEvent);
+  for (const [stored, more] of events) expect(lineOf({ ...stored, ...more })).toBe(lineOf(stored));
+});

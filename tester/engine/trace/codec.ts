@@ -8,11 +8,26 @@ const RAW_FIELDS = ["args", "reply", "command"] as const;
  * Encodes an event as one line of JSON, without the newline. `n`, `atUs` and `kind` come first, then the rest in order.
  */
 export function encode(event: TraceEvent): string {
-  if (event.kind === "unmet") return anyLine({ ...event, law: undefined, withinMs: undefined });
-  if (event.kind !== "fault") return frequentLine(event) ?? anyLine(event);
+  if (event.kind !== "fault") return frequentLine(event) ?? anyLine(storedPart(event));
   // Store only these fields. fault-text.ts recovers the others from `text`.
   const { n, atUs, kind, verb, fault, text } = event;
   return JSON.stringify({ n, atUs, kind, verb, fault, text });
+}
+
+/** Leaves out the fields that only the run itself reads. Its outcome keeps what later code needs of them. */
+function storedPart(event: TraceEvent): TraceEvent {
+  switch (event.kind) {
+    case "unmet":
+      return { ...event, law: undefined, withinMs: undefined, traffic: undefined };
+    case "throw":
+      return { ...event, error: { ...event.error, halt: undefined } };
+    case "stall":
+      return { ...event, rpcs: undefined };
+    case "log":
+      return event.isDoubt ? { ...event, isDoubt: undefined } : event;
+    default:
+      return event;
+  }
 }
 
 /** Encodes an event of any kind. This is the general, slower path of {@link encode}. */

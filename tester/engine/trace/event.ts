@@ -88,6 +88,28 @@ export interface Thrown {
   code?: "no-such-method" | "no-handler" | "start-index" | undefined;
   /** Set only if `how` is `todo`. */
   todo?: { lab: string; what: string };
+  /** Set if the server stopped without an exception. A stored trace omits it. */
+  halt?: "exit" | "deadlock" | undefined;
+}
+
+/** Says which stub a program has reached. */
+export function todoText({ lab, what }: NonNullable<Thrown["todo"]>): string {
+  return `lab ${lab}: ${what} is still to be written`;
+}
+
+/** What a limit on traffic counts. */
+export interface TrafficMeasure {
+  /** The unit of the count. */
+  unit?: "messages" | "bytes" | undefined;
+  /** Set if only the requests from one server to another count. */
+  link?: { from: NodeId; to: NodeId } | undefined;
+  /** Set if the limit holds for any idle cluster, whatever came before. `shrink` can then check it in other runs. */
+  isIdle?: true | undefined;
+}
+
+/** A limit on traffic that a run has missed. */
+export interface TrafficLimit extends TrafficMeasure {
+  bound: "upper" | "lower";
 }
 
 /**
@@ -169,6 +191,8 @@ export type EventData =
       protocol: string;
       role: Role;
       facts: RunFacts;
+      /** Set only in a group's view of a run: the name that a node has in the whole run. */
+      names?: ((node: NodeId) => Shown) | undefined;
     }
   /**
    * The scenario's description of its next step. `owns` lists what each group owns from now on, such as its shards.
@@ -195,7 +219,16 @@ export type EventData =
    * The tester holds one thread at `place`, which is `file:line`. `did` and `next` describe the thread's last steps and
    * its next one. The event precedes all effects of its turn, even those that came first.
    */
-  | { kind: "stall"; server: NodeId; stall: number; place: string; did: string[]; next: string }
+  | {
+      kind: "stall";
+      server: NodeId;
+      stall: number;
+      place: string;
+      did: string[];
+      next: string;
+      /** Whether the thread's last step and its next one are RPCs. A stored trace omits it. */
+      rpcs?: { isLast: boolean; isNext: boolean } | undefined;
+    }
   | { kind: "unstall"; server: NodeId; stall: number }
   | FaultEventData
   /** The caller sends a request. */
@@ -237,7 +270,14 @@ export type EventData =
     }
   /** The result of `getState`, recorded only when it changes. */
   | { kind: "state"; server: NodeId; term: number; isLeader: boolean }
-  | { kind: "log"; server: NodeId; level: string; text: string }
+  | {
+      kind: "log";
+      server: NodeId;
+      level: string;
+      text: string;
+      /** Set on the kit's warning that it may itself cause a failure. A stored trace omits it. */
+      isDoubt?: true | undefined;
+    }
   | { kind: "throw"; server: NodeId; error: Thrown }
   /** A clerk starts an operation. A run numbers its operations from 1. Use operations.ts to read the arguments. */
   | {
@@ -272,6 +312,8 @@ export type EventData =
       isTie?: true | undefined;
       /** The time limit of an `operation`. A stored trace omits it. */
       withinMs?: number | undefined;
+      /** The limit of a `traffic` demand. A stored trace omits it. */
+      traffic?: TrafficLimit | undefined;
     }
   /** The last event of a scenario that ran to completion. */
   | { kind: "end" };
@@ -290,6 +332,14 @@ export function serverOf(event: TraceEvent): NodeId {
 /** Returns a node's display name: S0, S1, … for servers, and C0, C1, … for clerks. */
 export function nameOf(node: NodeId, servers: number): Shown {
   return node < servers ? line`S${node}` : line`C${node - servers}`;
+}
+
+/** The part of a run that names its nodes. */
+export type Naming = Pick<EventOf<"run">, "servers" | "names">;
+
+/** Like {@link nameOf}, but also right in a group's view of a run. A protocol's laws and diagnosis must use it. */
+export function nameIn({ servers, names }: Naming, node: NodeId): Shown {
+  return names?.(node) ?? nameOf(node, servers);
 }
 
 /** Strips the class from a method name: `Raft.requestVote` becomes `requestVote`. */

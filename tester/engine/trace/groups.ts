@@ -5,12 +5,10 @@ export function groupsIn({ facts }: Pick<EventOf<"run">, "facts">): readonly Gro
   return facts.groups ?? [];
 }
 
-/** Matches a node name such as `S4`, or a JSON string, which comes from the submission and must stay unchanged. */
-const NAME = /"(?:[^"\\]|\\.)*"|\b([SC])(\d+)\b/g;
-
 /**
  * Presents one group as a separate cluster: its servers are numbered from 0, and every other node appears as a clerk.
- * This way, a protocol's laws and diagnosis don't need to know about groups.
+ * This way, a protocol's laws and diagnosis don't need to know about groups. They name a node with `nameIn`, which
+ * gives its name in the whole run.
  */
 export class GroupView {
   /** The first event of the group's own trace. */
@@ -20,10 +18,16 @@ export class GroupView {
   private readonly numbers: Map<NodeId, NodeId>;
 
   constructor(
-    private readonly whole: EventOf<"run">,
+    whole: EventOf<"run">,
     readonly group: Group,
   ) {
-    this.run = { ...whole, servers: group.servers.length, facts: { ...whole.facts, groups: undefined } };
+    this.run = {
+      ...whole,
+      servers: group.servers.length,
+      facts: { ...whole.facts, groups: undefined },
+      // A message of the submission may name a node that doesn't exist.
+      names: (number) => nameOf(this.nodes[number] ?? number, whole.servers),
+    };
     this.nodes = [...group.servers];
     this.numbers = new Map(group.servers.map((id, number) => [id, number]));
   }
@@ -46,15 +50,6 @@ export class GroupView {
 
   nodeOf(number: NodeId): NodeId {
     return this.nodes[number];
-  }
-
-  /** Replaces this view's node names in `sentence` with the names that the nodes have in the run. */
-  renameNodes(sentence: string): string {
-    return sentence.replace(NAME, (text, letter?: string, number?: string) => {
-      const node =
-        letter === undefined ? undefined : this.nodes[Number(number) + (letter === "C" ? this.run.servers : 0)];
-      return node === undefined ? text : nameOf(node, this.whole.servers);
-    });
   }
 
   /**

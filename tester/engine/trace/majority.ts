@@ -1,5 +1,5 @@
 /** Defines which sets of servers form a majority. Laws, demands, audits and the diagnosis all use this definition. */
-import { nameOf, type NodeId } from "./event";
+import { nameIn, type Naming, type NodeId } from "./event";
 
 /**
  * A protocol's voting rules, as in Gifford's weighted voting. By default each server has one vote, and a majority needs
@@ -23,6 +23,7 @@ export class Majority {
     servers: number,
     voting: Voting | undefined,
     private readonly first: NodeId = 0,
+    private readonly naming: Naming = { servers: Infinity },
   ) {
     for (let i = 0; i < servers; i++) this.votes.push(voting?.votes?.(i, servers) ?? 1);
     const all = this.votes.reduce((sum, votes) => sum + votes, 0);
@@ -44,7 +45,7 @@ export class Majority {
    */
   get weightsNote(): string {
     const notes = this.votes.flatMap((votes, id) =>
-      votes === 1 ? [] : [`${nameOf(this.first + id, Infinity)} counts as ${votes} servers`],
+      votes === 1 ? [] : [`${nameIn(this.naming, this.first + id)} counts as ${votes} servers`],
     );
     return notes.length === 0 ? "" : ` (${notes.join(", ")})`;
   }

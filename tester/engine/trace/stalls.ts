@@ -21,7 +21,10 @@ export function isStall(number: number): boolean {
   return number !== roundOf(number);
 }
 
-/** Identifies a segment by what the thread does there, and in which functions, so that it outlasts moved lines. */
+/**
+ * Identifies a segment by what the thread does there, and in which functions, so that it outlasts moved lines. Tokens
+ * hold this hash, so the wording of `did` and `next` is part of their format.
+ */
 export function segmentHash({ did, next }: Pick<EventOf<"stall">, "did" | "next">): number {
   return fnv1a([...did, next].join().replace(/ at \S+:\d+/g, ""));
 }

@@ -81,7 +81,7 @@ class Search {
     const { run, diagnosis, failure } = this.report;
     const isUsed = run.stalls === undefined ? failure!.origin !== undefined : this.isCertain;
     const broken = isUsed ? this.whereBroken(diagnosis!.broken[0]) : undefined;
-    if (run.stalls !== undefined) return broken ?? lastStall(this.run, run.stalls);
+    if (run.stalls !== undefined) return broken ?? lastStall(this.run, run.stallAt);
     const fact = this.isCertain ? undefined : this.factsFor(SERVICE_FACT_LOCATORS).at(0);
     return (fact && this.follow(SERVICE_FACT_LOCATORS[fact.kind], fact)) ?? broken;
   }
@@ -101,7 +101,7 @@ class Search {
       return [{ ...run.stepAtLine(turn, { file, line: Number(line) }, note), column: Number(column) || undefined }];
     });
     // A missing value in an accessor comes from its caller.
-    const isMissing = /of undefined|out of range/.test(violation.what);
+    const isMissing = violation.error?.kind === "missing value";
     const caller = steps.find(({ probe }) => !run.structure.isInShortFunction(probe)) ?? steps.at(1);
     return (isMissing ? caller : undefined) ?? steps.at(0);
   }
@@ -125,13 +125,18 @@ class Search {
     return { step, stuck: this.withAbsentServers(sentences, nodes.at(0)) };
   }
 
-  /** Marks the absent servers that the sentences name, and adds the others that `from` couldn't reach in the end. */
-  private withAbsentServers(sentences: readonly string[], from: NodeId | undefined): string[] {
+  /**
+   * Marks the absent servers that the sentences name, and adds the others that `from` couldn't reach in the end.
+   *
+   * @param ending completes the last sentence, and already marks its own servers
+   */
+  private withAbsentServers(sentences: readonly string[], from: NodeId | undefined, ending = ""): string[] {
     const { events } = this.run;
     const n = eventOfViolation(events, this.violation);
     const marked = sentences.map((text) => withAbsences(text, events, n));
-    const others = from === undefined ? undefined : absentServers(events, n, from, marked.join(" "));
-    return others === undefined ? marked : [...marked, others];
+    const others = from === undefined ? undefined : absentServers(events, n, from, [...marked, ending]);
+    const whole = marked.with(-1, `${marked.at(-1)}${ending}`);
+    return others === undefined ? whole : [...whole, others];
   }
 
   /** Without a fact, says what the first of the violation's servers was waiting for. */
@@ -139,8 +144,8 @@ class Search {
     const { diagnosis, failure } = this.report;
     const waiting = diagnosis?.waiting.find(({ server }) => this.violation.servers.includes(server));
     if (waiting === undefined || failure!.origin !== undefined || diagnosis!.facts?.length) return undefined;
-    const text = `${this.run.nameOf(waiting.server)} ${waiting.text} (since ${secondsOf(waiting.sinceUs)}).`;
-    return this.withAbsentServers([this.violation.what, text], waiting.server);
+    const ending = ` ${waiting.text} (since ${secondsOf(waiting.sinceUs)}).`;
+    return this.withAbsentServers([this.violation.what, this.run.nameOf(waiting.server)], waiting.server, ending);
   }
 }
 

@@ -24,6 +24,8 @@ export interface Site {
   /** A fact about the marked line, such as "this was true". */
   note: string;
   isOfCondition?: boolean;
+  /** Whether that condition was true. */
+  isTrue?: boolean;
   /** The values that the marked line read. */
   values?: readonly ProbedValue[] | undefined;
 }
@@ -75,7 +77,7 @@ export function siteOf(run: Recording, step: AnnotatedStep): Site | undefined {
   return place && { ...place, n: turn.n, when, column, values, ...noteOf(run, step) };
 }
 
-function noteOf(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" | "isOfCondition"> {
+function noteOf(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" | "isOfCondition" | "isTrue"> {
   if (annotated.note !== undefined) return { note: annotated.note };
   const tests = run.lines
     .executionOf(annotated)
@@ -92,5 +94,5 @@ function noteOf(run: Recording, annotated: AnnotatedStep): Pick<Site, "note" | "
   const note = isDecided ? conditionNote({ text: run.structure.textAt(annotated.probe), outcome }) : undefined;
   if (note === undefined) return { note: "this line ran" };
   const hasEnded = isLoop && outcome === "false" && earlier?.result === "true";
-  return { note: hasEnded ? "the loop ran, and ended here" : note, isOfCondition: true };
+  return { note: hasEnded ? "the loop ran, and ended here" : note, isOfCondition: true, isTrue: outcome === "true" };
 }

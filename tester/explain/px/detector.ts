@@ -4,7 +4,7 @@
  */
 import { counted } from "../../base/text/counted";
 import { canonical } from "../../engine/trace/canonical";
-import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import type { EventOf, Naming, NodeId, TraceEvent } from "../../engine/trace/event";
 import { Findings } from "../finding";
 import { Acceptor } from "./acceptor";
 import { Candidacy } from "./candidacy";
@@ -67,11 +67,11 @@ export class PaxosWatch {
 
   /** @param needed the number of other servers that form a majority together with the leader */
   constructor(
-    private readonly servers: number,
+    private readonly run: Naming,
     private readonly needed: number,
   ) {
-    this.findings = new Findings(servers);
-    this.seen = Array.from({ length: servers }, () => ({
+    this.findings = new Findings(run);
+    this.seen = Array.from({ length: run.servers }, () => ({
       incarnation: 0,
       bootedAt: 0,
       acceptor: new Acceptor(),
@@ -80,7 +80,7 @@ export class PaxosWatch {
   }
 
   see(event: TraceEvent): void {
-    if (!("server" in event) || event.server >= this.servers) return;
+    if (!("server" in event) || event.server >= this.run.servers) return;
     const { kind, server } = event;
     if (kind === "boot") {
       Object.assign(this.seen[server], {
@@ -100,7 +100,7 @@ export class PaxosWatch {
   }
 
   private send(event: EventOf<"send">): void {
-    if (event.to >= this.servers || !event.method.startsWith("Replica.")) return;
+    if (event.to >= this.run.servers || !event.method.startsWith("Replica.")) return;
     const request = requestOf(event);
     if (request === undefined) {
       this.unread++;
@@ -168,6 +168,7 @@ export class PaxosWatch {
       `${proposal}, but it had ${own.verb} ${own.command} for that slot with ballot ${own.ballot}${isForgotten ? " before it crashed" : ""}`,
       {
         index: slot,
+        ...(isForgotten && { ranAt: [event.n, this.seen[server].bootedAt] }),
       },
     );
   }
@@ -281,7 +282,7 @@ export class PaxosWatch {
     const { server, index: slot } = event;
     const command = canonical(event.command);
     const { leads, decided } = this.seen[server];
-    const knowsDecision = slot <= decided || leads !== undefined || this.servers === 1 || this.hasMajority(event);
+    const knowsDecision = slot <= decided || leads !== undefined || this.run.servers === 1 || this.hasMajority(event);
     if (!knowsDecision && this.unread === 0) {
       this.findings.blame(
         "only-decided-is-applied",

@@ -70,6 +70,7 @@ export const RULES = {
   "start-keeps-its-word": rule(
     `${MODERATE} (replica)`,
     "start accepts a command only on the leader, and returns the slot and ballot of its proposal",
+    "start",
   ),
 
   // Persistence

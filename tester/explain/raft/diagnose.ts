@@ -125,7 +125,7 @@ const MEMORY_RULES: readonly RuleName[] = [
 
 function look(events: readonly TraceEvent[], states?: readonly Inspected[]): { world: World; findings: RaftFinding[] } {
   const world = new World(events, states);
-  const findings = new Findings<RuleName>(world.servers);
+  const findings = new Findings<RuleName>(world.run);
   world.show(detectorsFor(findings));
   const isContradicted = ({ rule, n }: RaftFinding): boolean =>
     MEMORY_RULES.includes(rule) && world.misleadingSaves.has(n);

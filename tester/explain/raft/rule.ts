@@ -78,7 +78,11 @@ export const RULES = {
     "Raft §5.3, Figure 2 (AppendEntries 4)",
     "a follower stores and saves new entries as they were sent, before it replies with success",
   ),
-  "one-entry-a-command": rule("Raft §5.3", "a command that was passed to start once appears in a log only once"),
+  "one-entry-a-command": rule(
+    "Raft §5.3",
+    "a command that was passed to start once appears in a log only once",
+    "start",
+  ),
   "applied-as-sent": rule("Raft §5.3", "a follower applies the command that its leader sends for that index"),
   "commit-to-the-last-new-entry": rule(
     "Raft §5.3, Figure 2 (AppendEntries 5)",
@@ -103,14 +107,17 @@ export const RULES = {
   "start-keeps-its-word": rule(
     "Raft §5.3",
     "start accepts a command only on the leader, and returns the index and term of its entry",
+    "start",
   ),
   "command-stays-as-taken": rule(
     "Raft §5.3",
     "a command must not change after start accepts it: modifying the object later modifies the log",
+    "start",
   ),
   "log-holds-commands-alone": rule(
     "Raft §5.3",
     "Raft applies only commands that were passed to start, never entries of its own",
+    "start",
   ),
 
   // Persistence
@@ -143,6 +150,7 @@ export const RULES = {
   "answered-when-applied": rule(
     "Raft §8",
     "a server replies to an operation only if it passed the operation to start, and only after it is applied",
+    "start",
   ),
   "reads-see-all-writes": rule("Raft §8", "a read sees every write that completed before the read began"),
   "operations-mean-what-they-say": rule(

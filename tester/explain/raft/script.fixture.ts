@@ -175,8 +175,9 @@ class ScriptPlayer {
     const isHere = s.words.includes("here");
     const violation = isHere ? this.trace.violationAtLast(law, s.servers) : this.trace.violation(law, s.servers);
     const atUs = violation.atUs + 1_000 * s.number("laterMs", "0");
-    const got = String(valueOf(s.text("got", "")));
-    const { broken, facts = [], story, waiting, hidden } = diagnose(this.trace.events, { ...violation, atUs, got });
+    const link = s.text("from", "") === "" ? undefined : { from: s.number("from"), to: s.number("to") };
+    const ending = { ...violation, atUs, traffic: link && ({ bound: "upper", link } as const) };
+    const { broken, facts = [], story, waiting, hidden } = diagnose(this.trace.events, ending);
     const parts = s.text("show", "broken").split(",");
     if (parts.includes("broken")) this.list(s, broken);
     if (parts.includes("broken") || parts.includes("facts"))

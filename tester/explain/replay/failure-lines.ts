@@ -1,16 +1,8 @@
 /** Finds the student's source lines that ran when a failed run broke a rule. */
-import { nameOf, type TraceEvent } from "../../engine/trace/event";
-import type { Broken } from "../diagnosis";
+import { nameOf } from "../../engine/trace/event";
 import type { ExplainedResult } from "../explain";
 import { traceOf } from "../parsed-trace";
 import { RunLines, type RanEvent } from "./lines-that-ran";
-
-/** Returns the blamed server's last boot event, if the finding is about its restart. */
-function restartBefore({ n, servers, words, what }: Broken, events: readonly TraceEvent[]): number[] {
-  if (!/\b(restart|crash|boot)/.test(`${words} ${what}`)) return [];
-  const boots = events.slice(0, n + 1).filter((event) => event.kind === "boot" && event.server === servers[0]);
-  return boots.length > 1 ? [boots.at(-1)!.n] : [];
-}
 
 /**
  * Returns the lines that ran, by turn, most relevant first. Empty if the cause is uncertain or the run wasn't
@@ -26,7 +18,7 @@ export function linesOfFailure({
   const { events } = traceOf(runReport.run, trace);
   const run = new RunLines(events, states, code);
   const [broken] = runReport.diagnosis!.broken;
-  const numbers = broken.ranAt ?? [broken.n, ...restartBefore(broken, events)];
+  const numbers = broken.ranAt ?? [broken.n];
   return numbers.flatMap((n, i): RanEvent[] => {
     const turn = run.turnAt(n);
     if (turn === undefined || numbers.slice(0, i).some((earlier) => run.turnAt(earlier) === turn)) return [];

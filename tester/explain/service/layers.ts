@@ -5,7 +5,7 @@ import type { Inspected } from "../../engine/trace/inspected";
 import type { Violation } from "../../laws/violation";
 import { isLawOfReplicas } from "../../protocols/judge-run";
 import { protocolIn } from "../../protocols/protocols";
-import type { Broken, Explanation, KeyEvent } from "../diagnosis";
+import type { Broken, Explanation } from "../diagnosis";
 import { brokenRules, diagnose } from "../explainers";
 import { isAboutProgress } from "../ranking";
 import { leadersAtEnd } from "../trace-index";
@@ -22,24 +22,17 @@ function has({ view }: GroupTrace, servers: readonly NodeId[]): boolean {
   return servers.some((id) => view.group.servers.includes(id));
 }
 
-/** Returns the protocol's diagnosis, translated to the event numbers and server names of the whole run. */
+/** Returns the protocol's diagnosis, translated to the event and server numbers of the whole run. */
 function diagnoseGroup(group: GroupTrace, violation: Violation): Explanation {
   const { view, events, places } = group;
   const n = places.filter((place) => place <= violation.n).length - 1;
   const servers = violation.servers.filter((id) => has(group, [id])).map((id) => view.numberOf(id));
   const { broken, facts = [], story, waiting, hidden } = diagnose(events, { ...violation, n, servers }, group.states);
-  // Skip events that describe the tester's actions, because they already name servers as the whole run does.
-  const renamed = ({ n, text }: KeyEvent): string => ("text" in events[n] ? text : view.renameNodes(text));
   return {
     broken: broken.map((each) => brokenInWhole(each, group)),
     facts: facts.map((fact) => factInWhole(fact, group)),
-    story: story.map((line) => ({ ...line, n: places[line.n], text: renamed(line) })),
-    waiting: waiting.map(({ server, sinceUs, text, background }) => ({
-      server: view.nodeOf(server),
-      sinceUs,
-      text: view.renameNodes(text),
-      background: background && view.renameNodes(background),
-    })),
+    story: story.map((line) => ({ ...line, n: places[line.n] })),
+    waiting: waiting.map((wait) => ({ ...wait, server: view.nodeOf(wait.server) })),
     hidden,
   };
 }

@@ -127,7 +127,7 @@ function followersAsked(run: ServiceRun, all: readonly RpcAttempt[], recent: rea
   const share = from === 0 ? `All ${all.length} of its` : `The last ${all.length - from} of its ${all.length}`;
   const went = `${share} requests went to ${asked.map(run.name).join(", ")}`;
   if (asked.length > 1) return `${went}. None reached a leader.`;
-  if (run.isPausedAtEnd(asked[0])) return `${went}, which is now paused.`;
+  if (run.isPausedAtEnd(asked[0])) return `${went}.`;
   const applied = run.appliedBy(asked[0], Infinity);
   return `${went}, which ${applied === undefined ? "" : `has applied up to index ${applied}, and `}${lastAnswer(all.slice(from))}.`;
 }

@@ -5,8 +5,8 @@ import type { Violation } from "../../laws/violation";
 import type { AnnotatedStep, Recording } from "../replay/recording";
 
 /** The report of a deadlock lists threads in place of a stack. */
-export function isDeadlock({ frames }: Violation): boolean {
-  return frames.at(0)?.startsWith(`a ${THREAD} `) === true;
+export function isDeadlock({ error, frames }: Violation): boolean {
+  return error?.kind === "deadlock" && frames.length > 0;
 }
 
 /** Marks the first thread in the report of a deadlock, which lists the likeliest cause first. */
@@ -14,10 +14,9 @@ export function firstBlocked(run: Recording, { servers, n, frames }: Violation):
   return heldAt(run, servers[0], n, placeIn(frames), `a ${THREAD} waits here`);
 }
 
-/** Marks the end of the window of the last stall that the report describes. The code above it is the window. */
-export function lastStall(run: Recording, paragraphs: readonly string[]): AnnotatedStep | undefined {
-  const stalls = run.events.filter((event) => event.kind === "stall");
-  const stall = stalls.findLast(({ next }) => paragraphs.some((paragraph) => paragraph.includes(next)));
+/** Marks the end of the window of the stall in event `n`. The code above it is the window. */
+export function lastStall(run: Recording, n: number | undefined): AnnotatedStep | undefined {
+  const stall = run.events.filter((event) => event.kind === "stall").find((event) => event.n === n);
   return stall && heldAt(run, stall.server, stall.n, stall.place, `the tester delayed a ${THREAD} before this`);
 }
 

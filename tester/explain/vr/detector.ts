@@ -5,7 +5,7 @@
 import { counted } from "../../base/text/counted";
 import { brief } from "../../engine/trace/brief";
 import { canonical } from "../../engine/trace/canonical";
-import type { EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
+import type { EventOf, Naming, NodeId, TraceEvent } from "../../engine/trace/event";
 import { Findings } from "../finding";
 import { commitNumberIn, messageOf, replyOf, type VrMessage, type VrReply } from "../../protocols/vr/message";
 import { begins, executes, type Mistake } from "./new-primary";
@@ -33,15 +33,15 @@ export class VrWatch {
 
   /** @param others the number of other replicas needed for a majority: f, out of 2f + 1 replicas */
   constructor(
-    private readonly servers: number,
+    private readonly run: Naming,
     private readonly others: number,
   ) {
-    this.findings = new Findings(servers);
-    this.seen = Array.from({ length: servers }, () => new ReplicaSeen());
+    this.findings = new Findings(run);
+    this.seen = Array.from({ length: run.servers }, () => new ReplicaSeen());
   }
 
   see(event: TraceEvent): void {
-    if (!("server" in event) || event.server >= this.servers) return;
+    if (!("server" in event) || event.server >= this.run.servers) return;
     const replica = this.seen[event.server];
     switch (event.kind) {
       case "boot":
@@ -85,7 +85,7 @@ export class VrWatch {
 
   private send(event: EventOf<"send">, replica: ReplicaSeen): void {
     const message = messageOf(event.method, event.args);
-    if (message === undefined || event.to >= this.servers) return;
+    if (message === undefined || event.to >= this.run.servers) return;
     this.calls.set(event.call, { send: event, message, answers: [] });
     const { name, view } = message;
     this.hasCommitNumbers ||= commitNumberIn(event.args) >= 0;
@@ -147,7 +147,7 @@ export class VrWatch {
    * Reports a DoViewChange that is sent repeatedly to one backup, and never to the primary. Broadcasting it is legal.
    */
   private directs(event: EventOf<"send">, replica: ReplicaSeen, view: number): void {
-    const primary = view % this.servers;
+    const primary = view % this.run.servers;
     const sent = replica.logSentTo.get(view) ?? [];
     replica.logSentTo.set(view, [...sent, event.to]);
     if (event.server === primary || event.to === primary || sent.length === 0) return;
@@ -166,7 +166,7 @@ export class VrWatch {
     if (!isRecovering) return;
     const lastAnswer = helpers.slice(-1).map(({ n }) => n);
     // A replica can't recover without a log, and only a view's primary includes its log in a reply to Recovery.
-    if (helpers.every(({ from, view }) => view % this.servers !== from))
+    if (helpers.every(({ from, view }) => view % this.run.servers !== from))
       return this.findings.blame(
         "recovering-takes-no-part",
         event,
@@ -264,7 +264,7 @@ export class VrWatch {
     if (view === undefined) return;
     if (name === "other") replica.unread.add(view);
     if (name === "startViewChange" || name === "doViewChange") {
-      if (view % this.servers === event.server) replica.forming = view;
+      if (view % this.run.servers === event.server) replica.forming = view;
       replica.starters.set(view, (replica.starters.get(view) ?? new Set<NodeId>()).add(event.from));
       if (name === "doViewChange") replica.hearLog(view, event.from, describedLog(message));
     } else replica.hearPrimary({ ...message, view });
@@ -304,7 +304,9 @@ export class VrWatch {
     helpers.push(...answers.map(({ view = 0 }) => ({ from, view, n })));
     const upTo = (view: number): number =>
       new Set(helpers.filter((each) => each.view <= view).map((each) => each.from)).size;
-    const isEnough = helpers.some((each) => each.view % this.servers === each.from && upTo(each.view) > this.others);
+    const isEnough = helpers.some(
+      (each) => each.view % this.run.servers === each.from && upTo(each.view) > this.others,
+    );
     if (isEnough || answers.some(({ view }) => view === undefined)) replica.isRecovering = false;
   }
 
@@ -367,11 +369,11 @@ export class VrWatch {
     replica.isNormalIn(view);
     replica.mayBeNormal = true;
     const says = `reports in getState that it is primary of view ${view}`;
-    if (view % this.servers !== server)
+    if (view % this.run.servers !== server)
       return this.findings.blame(
         "primary-by-turns",
         event,
-        `${says}, but that view's primary is ${this.findings.name(view % this.servers)}`,
+        `${says}, but that view's primary is ${this.findings.name(view % this.run.servers)}`,
       );
     const senders = [...(replica.logs.get(view)?.keys() ?? [])].filter((id) => id !== server).length;
     if (view === 0 || senders >= this.others || replica.unread.has(view)) return;

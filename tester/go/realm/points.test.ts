@@ -17,7 +17,12 @@ test("a handler's first segment is between its unlock and its next lock, whateve
   const segment = goroutines.pass(1, 3)!;
   expect([segment.holdsLock, segment.describe()]).toEqual([
     false,
-    { place: "a.go:3", did: ["released x at a.go:2 (in f)"], next: "locked x at a.go:3 (in f)" },
+    {
+      place: "a.go:3",
+      did: ["released x at a.go:2 (in f)"],
+      next: "locked x at a.go:3 (in f)",
+      rpcs: { isLast: false, isNext: false },
+    },
   ]);
   expect(goroutines.pass(2, 3)!.holdsLock).toBe(true);
 });

@@ -104,6 +104,7 @@ export class Goroutines {
         place: `${point.file}:${point.line}`,
         did: [...new Set([unlock, this.points[last]])].flatMap((each) => (each ? [actionAt(each)] : [])),
         next: actionAt(point),
+        rpcs: { isLast: this.points[last]?.kind === "call", isNext: point.kind === "call" },
       }),
     };
   }

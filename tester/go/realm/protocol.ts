@@ -140,6 +140,7 @@ export const EFFECTS: readonly ((...raw: RawEffect) => WireField[])[] = [
   (operation) => ["done", operation, undefined],
   (operation, _b, _c, value) => ["done", operation, value],
   (_a, _b, _c, text) => ["log", "warn", text],
+  (_a, _b, _c, text) => ["log", "doubt", text],
   (_a, _b, _c, text) => ["throw", "misuse", text, "", undefined, undefined],
   (_a, _b, _c, text) => ["throw", "no-handler", text, "", undefined, undefined],
   (_a, _b, _c, text) => ["throw", "contract", text, "", undefined, undefined],

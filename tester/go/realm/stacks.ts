@@ -69,7 +69,7 @@ export function crashOf(printed: string, how: string, loops: Loops): Effect {
   // Hide addresses, which don't help a student and differ between Go versions.
   const cause = /^(panic|fatal error): .*/m.exec(printed)?.[0].replace(/\b0x[0-9a-f]+/g, "0x…");
   if (cause === undefined)
-    return failure("misuse", `this server exited (${how}), for example through log.Fatal or os.Exit`, []);
+    return failure("exit", `this server exited (${how}), for example through log.Fatal or os.Exit`, []);
   return failure("throw", cause, stackOf(goroutine));
 }
 
@@ -102,5 +102,5 @@ export function deadlockOf(printed: string, seconds: number, loops: Loops): Effe
   waits.sort((a, b) => a.rank - b.rank || b.lines.length - a.lines.length);
   const lines = [...new Set(waits.map((wait) => wait.lines.join("\n")))].join("\n").split("\n");
   const text = `this server is deadlocked, or blocks while holding its lock. A call from the tester hasn't returned for ${seconds} s`;
-  return failure("misuse", text, lines.slice(0, LINES_MAX));
+  return failure("deadlock", text, lines.slice(0, LINES_MAX));
 }

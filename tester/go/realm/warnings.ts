@@ -1,52 +1,65 @@
-/** Adds Go-specific details to a failure message, and replaces its advice about TypeScript. */
-import type { TraceEvent } from "../../engine/trace/event";
+/** Renders a failure for Go: with Go's names, the run's warnings, and no advice about TypeScript. */
+import { nameIn, type EventOf, type TraceEvent } from "../../engine/trace/event";
+import type { Reworded } from "../../submission/language";
 import { GO_KILL_GRACE_US } from "./protocol";
 
 /** The maximum number of warnings in one message. */
 const WARNINGS_MAX = 3;
 
-/** Matches the warning about a global whose ids may repeat (inside/realm/counters.go). */
-export const OWN_COPY = /own copy of the global \w/;
+/** The texts that replace a law's own, by the law's name. */
+const GO_TEXTS: ReadonlyMap<string, Partial<Reworded>> = new Map([
+  [
+    "killed-is-silent",
+    {
+      expected: `no applied entries more than 1 s after Kill, and no calls or saves after ${GO_KILL_GRACE_US / 1e6} s`,
+    },
+  ],
+  [
+    "endless-event",
+    { often: "a loop whose condition never changes, or one that holds the lock while it waits for other code to run." },
+  ],
+]);
 
-const AFTER_KILL = `no applied entries more than 1 s after Kill, and no calls or saves after ${GO_KILL_GRACE_US / 1e6} s`;
+const GO_NAMES: ReadonlyMap<string, string> = new Map([
+  ["getState", "GetState"],
+  ["maxRaftState", "maxraftstate"],
+  ["start", "Start"],
+  ["kill", "Kill"],
+  ["snapshot", "Snapshot"],
+]);
 
-const STUCK = "a loop whose condition never changes, or one that holds the lock while it waits for other code to run.";
+/** Matches a quoted value, which stays as it is, or else a word. */
+const WORD = /"(?:[^"\\]|\\.)*"|\w+/g;
 
-/** Translates the usual cause of a failure. */
-export function inGoWords(often: string): string {
-  return often.includes("`await sleep(…)`") ? STUCK : often;
+/** Renames what is written as code, such as `getState` or `kill()`, and the bare word `method`. */
+export function withGoNames(text: string, method?: string): string {
+  return text.replace(WORD, (word, at: number) => {
+    const isCode = word === method || /[A-Z]/.test(word) || text[at + word.length] === "(";
+    return (isCode ? GO_NAMES.get(word) : undefined) ?? word;
+  });
 }
 
-/** Matches a quoted value, or else a method of Raft where a message names it. The word `start` is also a verb. */
-const METHOD =
-  /"(?:[^"\\]|\\.)*"|\b(?:getState\b|(?:start|kill|snapshot)(?=\()|start(?= (?:return|accept))|(?<=passed (?:the operation )?to )start\b)/g;
-
-/** Gives the methods in a message the names that they have in Go. */
-export function withGoNames(text: string): string {
-  return text
-    .replace(METHOD, (name) => name[0].toUpperCase() + name.slice(1))
-    .replaceAll("maxRaftState", "maxraftstate");
+/** Go has no exceptions, so a panic isn't said to be thrown. */
+function whatHappened({ n, what, error }: Reworded, events: readonly TraceEvent[]): string {
+  const event = events.at(n);
+  if (error === undefined || event?.kind !== "throw" || event.error.how !== "throw") return what;
+  return `${nameIn(events[0] as EventOf<"run">, event.server)}: ${error.text}`;
 }
 
 /**
  * Adds a failed run's warnings to its message, such as one about a field that gob drops. In Go, only the kit logs at
  * the `warn` level, so the program's own output is never included.
  */
-export function withGoWarnings<T extends { law: string; what: string; expected: string; often: string }>(
-  violation: T,
-  events: readonly TraceEvent[],
-): T {
-  const warnings = new Set(
-    events.flatMap((event) => (event.kind === "log" && event.level === "warn" ? event.text : [])),
-  );
-  const what = violation.what.replace(/^(\S+) threw /, "$1: ");
-  // The grader looks for the warning about a global, so the limit must not drop it.
-  const shown = [...warnings].sort((a, b) => Number(OWN_COPY.test(b)) - Number(OWN_COPY.test(a)));
-  const sentences = [what.replace(/\.?$/, "."), "Also in this run:", ...shown.slice(0, WARNINGS_MAX)];
+export function withGoWarnings<T extends Reworded>(violation: T, events: readonly TraceEvent[]): T {
+  const warnings = events.filter((event) => event.kind === "log").filter(({ level }) => level === "warn");
+  const doubts = warnings.filter(({ isDoubt }) => isDoubt);
+  // A doubt may cost the grade, so it comes first.
+  const texts = [...new Set([...doubts, ...warnings].map(({ text }) => text))].slice(0, WARNINGS_MAX);
+  const what = whatHappened(violation, events);
   return {
     ...violation,
-    what: warnings.size === 0 ? what : sentences.join(" "),
-    often: inGoWords(violation.often),
-    expected: violation.law === "killed-is-silent" ? AFTER_KILL : violation.expected,
+    ...GO_TEXTS.get(violation.law),
+    what: texts.length === 0 ? what : [what.replace(/\.?$/, "."), "Also in this run:", ...texts].join(" "),
+    ...(doubts.length > 0 && { isInDoubt: true }),
   };
 }

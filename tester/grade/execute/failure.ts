@@ -8,6 +8,7 @@ import { fitToWidth } from "../../report/terminal/wrap";
 import { redactedText } from "../../report/redaction";
 import { paintFor } from "../../report/terminal/paint";
 import { WIDTH } from "../../report/terminal/width";
+import { clarityOf } from "../../explain/ease-of-fixing";
 import { explain } from "../../explain/explain";
 import { runReportOf, type RunReport } from "../../explain/run-report";
 import { builtFilePath } from "../../run/kit-identity";
@@ -41,7 +42,9 @@ export function failureOf(result: ScenarioResult, sources: string): TestGrade["f
   const text = failureText(runReport, { impl: DEFAULT_IMPL, sources, paint: paintFor(false), width: Infinity });
   const lines = text.trim().split("\n");
   const message = fitToWidth(paragraph(lines.map((each) => cutShown(shown(each), LINE_MAX))), WIDTH);
-  return { token: run.token, violation, message, outline: redactedText(runReport), cause: runReport.failure!.cause };
+  const { failure } = runReport;
+  const outline = redactedText(runReport);
+  return { token: run.token, violation, message, outline, cause: failure!.cause, clarity: clarityOf(failure) };
 }
 
 /** The trace comes from an untrusted child process. A malformed trace must not prevent a grade. */

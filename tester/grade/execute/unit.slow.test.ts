@@ -54,15 +54,16 @@ test.each<[Partial<LabPlan>, Partial<SuiteOptions>]>([
 });
 
 test.each([
-  ["a service", { service: {} }, 20, "fault"],
-  ["a service, in a test without points,", { service: {} }, 0, "graded"],
-  ["Raft alone", {}, 20, "graded"],
-])("a failure of %s that names a global in Go", async (_, role, points, status) => {
+  ["a service that is in doubt", { service: {} }, 20, { isInDoubt: true }, "fault"],
+  ["a service that only quotes the warning", { service: {} }, 20, { what: "own copy of the global ids" }, "graded"],
+  ["a service that is in doubt, in a test without points,", { service: {} }, 0, { isInDoubt: true }, "graded"],
+  ["Raft alone that is in doubt", {}, 20, { isInDoubt: true }, "graded"],
+] as const)("a failure in Go of %s", async (_, role, points, more, status) => {
   const violation = violationIn([{ kind: "throw", server: 1, error: { how: "endless", text: "for {", frames: [] } }])!;
   const failed = outcomeWith({
     seed: 7,
     verdict: "fail",
-    violation: { ...violation, what: "own copy of the global ids" },
+    violation: { ...violation, ...more },
   });
   runSuite.mockResolvedValue(suiteWith([resultWith([failed], { points })]));
   fresh.mockResolvedValue([failed]);

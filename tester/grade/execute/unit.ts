@@ -162,8 +162,8 @@ function withBuildNotes(grade: LabGrade, { warnings = [] }: Program): LabGrade {
 function unlessInDoubt(grade: LabGrade, plan: LabPlan, program: Program): LabGrade {
   const language = currentCourse().holdsToSkeleton && program.service !== undefined ? languageOf(program) : undefined;
   const counted = grade.tests.filter(({ points }) => points > 0);
-  const [doubt] = counted.flatMap(({ failure }) => (failure && language?.doubtAbout(failure.violation.what)) ?? []);
-  return doubt === undefined ? grade : { ...unsupportedGrade(plan, doubt), isInDoubt: true };
+  if (language === undefined || !counted.some(({ failure }) => failure?.violation.isInDoubt)) return grade;
+  return { ...unsupportedGrade(plan, language.doubt), isInDoubt: true };
 }
 
 /** Returns a lab part's result from the tests that have finished. The other tests count as unknown. */

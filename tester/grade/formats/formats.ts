@@ -1,7 +1,7 @@
 /** The result formats of the grading platforms. */
 import { folderName } from "../candidate/folder-name";
 import { withoutCounterexamples } from "../counterexamples";
-import { withOwnPaths } from "../feedback";
+import { withOwnPaths } from "../own-paths";
 import { forStudents, withoutHiddenTests } from "../hidden";
 import { type Grade, testsOf } from "../result";
 import { autolab } from "./autolab";

@@ -5,7 +5,8 @@ import type { Grade, LabGrade, TestGrade } from "../result";
 import { itemsOf, type ScoreItem, notesOf, cut, oneLine } from "./item";
 import { labTitle } from "../../report/terminal/test-lines";
 import { DEFAULT_IMPL } from "../../report/run-commands";
-import { extraRunName, ownPath } from "../feedback";
+import { extraRunName } from "../extra-runs";
+import { ownPath } from "../own-paths";
 import { sheetOf, sheetLines, totalInWords } from "../sheet";
 
 /**

@@ -4,7 +4,7 @@ import { line, paragraph, shown, shownLine, shownLines, type Shown } from "../..
 import { labName, labTitle } from "../../report/terminal/test-lines";
 import { problemLine } from "../../report/problems";
 import { counterexampleText } from "../counterexamples";
-import { EXTRA_RUN_WORDS } from "../feedback";
+import { EXTRA_RUN_WORDS } from "../extra-runs";
 import { HIDDEN_TOKEN, failedOnHiddenSeed, HIDDEN_TEST_WORDS } from "../hidden";
 import { type Grade, type LabGrade, type TestGrade, isUnsettled } from "../result";
 import { breaksOnlyUnchecked } from "../../score/run";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { anyText } from "../../base/text/any-text.fixture";
-import { inFolder } from "../feedback";
+import { withOwnPaths } from "../own-paths";
 import { contextFor, formatGrade } from "../formats/formats";
 import { FAILED_TEST, FULL_GRADE, gradeWith, labWith, REJECTED_LAB, testWith } from "../grade.fixture";
 import { failedOnHiddenSeed, withoutHiddenTests } from "../hidden";
@@ -145,7 +145,7 @@ test.each([
 
 test("a failure of the same law stands in for one without a diagnosis", () => {
   const long = failedOn("2a/long/1");
-  long.failure!.message = "  No diagnosis: this run's trace is too large.";
+  long.failure!.clarity = "law";
   const page = ownPage(gradeWith([labWith([long, failedOn("2a/rule/2", "a rule"), failedOn("2a/alike/2")])]));
   expect(/raftlab replay ([\w/]+)/.exec(visibleLines(page).join())![1]).toBe("2a/alike/2");
 });
@@ -176,8 +176,11 @@ test("a page doesn't say where the paths of loose files start", () => {
 });
 
 test("the folder follows the whole of a wrapped token", () => {
-  const command = "  Replay:    npx --no-install raftlab replay 2a/x/1+q32\n             .752";
-  expect(inFolder(command, "src")).toBe(`${command} --impl src`);
+  const printed = "  Replay:    npx raftlab replay whatever the student printed";
+  const message = `${printed}\n\n  Again:     npx raftlab replay 2a/x/1+q32\n             .752`;
+  const grade = gradeWith([labWith([{ ...FAILED_TEST, failure: { ...FAILED_TEST.failure!, message } }])]);
+  const own = withOwnPaths({ ...grade, folder: "src" }).labs[0].tests[0].failure!.message;
+  expect(own).toMatch(/student printed\n\n.*\n {2}Again: .*\+q32\n +\.752 --impl src$/);
 });
 
 test("the folder that a platform names is used in messages too", () => {
@@ -186,7 +189,7 @@ test("the folder that a platform names is used in messages too", () => {
 });
 
 test("a page and a platform use the student's own paths", () => {
-  const message = "at f (starter/raft.ts:3:1)\n  Replay:    npx raftlab replay 2a/x/1";
+  const message = "at f (starter/raft.ts:3:1)\n\n  Replay:    npx raftlab replay 2a/x/1";
   const failure = { ...FAILED_TEST.failure!, token: "2a/x/1", message };
   const grade = { ...gradeWith([labWith([{ ...FAILED_TEST, failure }])]), folder: "src" };
   const page = visibleLines(studentPage(grade, { ...OPTIONS, impl: undefined })).join();

@@ -21,7 +21,7 @@ import { bestSentences } from "../../report/best-sentence";
 import { DEFAULT_IMPL } from "../../report/run-commands";
 import { frameText } from "../../report/timeline/page-content";
 import { cutShown, shownLine } from "../../base/text/shown";
-import { bestExplained } from "../feedback";
+import { bestExplained } from "./best-explained";
 import { parseToken } from "../../course/token";
 
 type TimelineChoice = Grading["pages"]["timelines"];

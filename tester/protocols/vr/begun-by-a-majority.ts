@@ -1,6 +1,6 @@
 import { counted } from "../../base/text/counted";
 import type { Law } from "../../laws/law";
-import { nameOf, type NodeId } from "../../engine/trace/event";
+import { nameIn, type NodeId } from "../../engine/trace/event";
 
 /** A replica, and its logical time (see HappenedBefore) when it entered a view. */
 interface Joined {
@@ -19,7 +19,7 @@ export const begunByAMajority: Law = {
   source: "VR §4.2",
   kind: "other",
   watches: ["state", "crash"],
-  fold: ({ servers }, before, majority) => {
+  fold: (run, before, majority) => {
     const joined = new Map<number, Joined[]>();
     const hidden: Joined[] = [];
     return (event) => {
@@ -37,12 +37,12 @@ export const begunByAMajority: Law = {
         replica !== server && before.listReached(server, replica, epoch).includes(server);
       const heard = new Set([...replicas, ...hidden].filter(isHeard).map(({ replica }) => replica));
       if (majority.isMadeBy([server, ...heard])) return undefined;
-      const name = nameOf(server, servers);
+      const name = nameIn(run, server);
       return {
         servers: [server],
         what: `${name} is primary of view ${view}, but too few other replicas have joined that view.`,
-        expected: `messages from at least ${majority.size - 1} of the ${counted(servers - 1, "other replica")} in view ${view}${majority.weightsNote}`,
-        got: heard.size === 0 ? "none" : `messages from ${[...heard].map((id) => nameOf(id, servers)).join(", ")}`,
+        expected: `messages from at least ${majority.size - 1} of the ${counted(run.servers - 1, "other replica")} in view ${view}${majority.weightsNote}`,
+        got: heard.size === 0 ? "none" : `messages from ${[...heard].map((id) => nameIn(run, id)).join(", ")}`,
       };
     };
   },

@@ -19,12 +19,12 @@ test.each([
   ["changed", true],
 ])("a stall before a request whose arguments are %s is named: %s", (args, isNamed) => {
   const send = { kind: "send", to: 1, method: "Raft.AppendEntries", args: "the same" };
-  const events = traceOf({ ...STALL, next: "called peer.Call" }, RELEASE, { ...send, args });
+  const events = traceOf({ ...STALL, rpcs: { isNext: true } }, RELEASE, { ...send, args });
   expect(describeStalls(events, traceOf(send)) !== undefined).toBe(isNamed);
 });
 
 test("a stall right after a reply isn't named", () => {
-  expect(describeStalls(traceOf({ ...STALL, did: ["called peer.Call"] }, RELEASE), [])).toBeUndefined();
+  expect(describeStalls(traceOf({ ...STALL, rpcs: { isLast: true } }, RELEASE), [])).toBeUndefined();
 });
 
 test("names a snapshot that overtook the goroutine", () => {

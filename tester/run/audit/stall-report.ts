@@ -15,7 +15,7 @@ const SHOWN_MAX = 3;
  */
 export function describeStalls(events: readonly TraceEvent[], control: readonly TraceEvent[]): string[] | undefined {
   const spans = stallsIn(events);
-  const suspects = spans.filter((span) => !isLateReply(span) && !isLateRequest(span, events, control));
+  const suspects = suspectStalls(events, control);
   if (suspects.length === 0) return undefined;
   const paragraphs = suspects.slice(-SHOWN_MAX).map((span) => paragraphOf(span, events));
   const more = spans.length - paragraphs.length;
@@ -23,12 +23,14 @@ export function describeStalls(events: readonly TraceEvent[], control: readonly 
   return [...paragraphs, `Without ${spans.length === 1 ? "this delay" : "these delays"}, the run passes.`];
 }
 
-/** Matches a stall's description of an RPC. */
-const RPC = /^called /;
+/** Returns the stalls that did more than make a message late. */
+export function suspectStalls(events: readonly TraceEvent[], control: readonly TraceEvent[]): StallSpan[] {
+  return stallsIn(events).filter((span) => !isLateReply(span) && !isLateRequest(span, events, control));
+}
 
 /** Whether the thread has done nothing since its RPC returned. A slow network has the same effect. */
 function isLateReply({ stall }: StallSpan): boolean {
-  return RPC.test(stall.did.at(-1) ?? "");
+  return stall.rpcs?.isLast === true;
 }
 
 /**
@@ -39,7 +41,7 @@ function isLateRequest(
   events: readonly TraceEvent[],
   control: readonly TraceEvent[],
 ): boolean {
-  if (!RPC.test(stall.next)) return false;
+  if (!stall.rpcs?.isNext) return false;
   if (end?.kind !== "unstall") return true;
   const effects =
     turnsOf(events)

@@ -1,10 +1,10 @@
-/** Orders failed runs by how easy they are to understand. explain/first-to-fix.ts breaks ties with the diagnosis. */
+/** Orders failed runs by how easy they are to understand. explain/ease-of-fixing.ts breaks ties with the diagnosis. */
 import { submissionErrors } from "../../laws/submission-errors";
 import { isFailedFollowUp } from "../../score/run";
 import type { RunOutcome } from "../outcome";
 
 /** Whether the submission's own error ended the run, such as an uncaught exception. */
-export function isOwnError({ violation }: RunOutcome): boolean {
+export function isOwnError({ violation }: Pick<RunOutcome, "violation">): boolean {
   return violation?.law === submissionErrors.name;
 }
 

@@ -57,7 +57,7 @@ export class Inspector {
 
 /** Probes need stack too, so a stack overflows at another column of the same recursion. */
 function isSameRun(replay: RunOutcome, { traceHash, violation }: RunOutcome): boolean {
-  const isOverflow = violation?.what.includes("call stack size") === true && violation.what === replay.violation?.what;
+  const isOverflow = violation?.error?.kind === "stack overflow" && replay.violation?.error?.kind === "stack overflow";
   return replay.traceHash === traceHash || (isOverflow && violation.n === replay.violation!.n);
 }
 

@@ -143,17 +143,18 @@ test("inconclusive if the old code passes or the lab part was interrupted", asyn
 });
 
 test("unchanged: an async function threw the error before, and a handler throws it now", async () => {
-  const throws = (what: string) => () => {
-    const violation = { ...VIOLATION, what, frames: ["at Log.at (log.ts:16:5)"] };
+  const throws = (what: string, text: string) => () => {
+    const error = { kind: "other", text } as const;
+    const violation = { ...VIOLATION, what: `${what} ${text}`, error, frames: ["at Log.at (log.ts:16:5)"] };
     return Promise.resolve({ outcome: outcomeWith({ ...NAME, verdict: "fail", violation }) } as RunReply);
   };
-  const answerAfter = async (what: string) => {
-    const before = throws("S0 has an unhandled rejection: Error: no entry");
+  const answerAfter = async (text: string) => {
+    const before = throws("S0 has an unhandled rejection:", "Error: no entry");
     const labPart = () => Promise.resolve(suiteWith([resultWith([outcomeOf(NAME, never)])]));
-    return (await checkFix(NAME, { counterexample, before, after: throws(what), labPart })).answer;
+    return (await checkFix(NAME, { counterexample, before, after: throws("S1 threw", text), labPart })).answer;
   };
-  expect(await answerAfter("S1 threw Error: no entry")).toBe("unchanged");
-  expect(await answerAfter("S1 threw Error: no snapshot")).toBe("broken elsewhere");
+  expect(await answerAfter("Error: no entry")).toBe("unchanged");
+  expect(await answerAfter("Error: no snapshot")).toBe("broken elsewhere");
 });
 
 describe("a violation without harm", () => {

@@ -11,7 +11,7 @@ export function likenessOf(old: RunReport, now: RunReport): Likeness {
   const a = old.run.violation;
   const b = now.run.violation;
   if (a === undefined || b === undefined || now.run.verdict !== "fail" || a.law !== b.law) return "different";
-  if (a.frames.length > 0) return errorKey(a.what) === errorKey(b.what) ? "same" : "different";
+  if (a.frames.length > 0) return errorKey(a) === errorKey(b) ? "same" : "different";
   const [rule] = provenRules(old);
   // A run without a trace has no diagnosis, so it may well break the rule.
   if (rule === undefined || now.diagnosis === undefined) return "unknown";

@@ -9,7 +9,7 @@ import { Trace } from "../../engine/trace/trace";
 import type { RunReply } from "../../run/child/child-messages";
 import { workOf } from "../../run/outcome";
 import { SearchBudget } from "../../run/search/budget";
-import { firstLists, isListable, isStuck } from "./first-lists";
+import { firstLists, isListable, isStuck, type FailedRun } from "./first-lists";
 import type { Pacing } from "./recorder";
 import { PUBLIC_SEEDS, Shrinker, type Failing } from "./shrinker";
 import { OutOfBudget, Trials, type ShrinkPlan } from "./trials";
@@ -63,13 +63,14 @@ export async function shrinkRun(name: RunName, plan: ShrinkPlan): Promise<Shrunk
   if (original.outcome.verdict !== "fail") return { ...none, whyNone: "no failure" };
   if (original.trace === undefined) return { ...none, whyNone: "no trace" };
   const { events } = Trace.parse(original.trace);
-  if (!isListable(events)) return { ...none, whyNone: "own demand" };
+  const violation = original.outcome.violation!;
+  if (!isListable({ events, violation })) return { ...none, whyNone: "own demand" };
 
-  const trials = new Trials(name, isStuck(events) ? "stuck" : original.outcome.violation!, plan);
+  const trials = new Trials(name, isStuck(events) ? "stuck" : violation, plan);
   const search = new CounterexampleSearch(name, trials);
   let isComplete = true;
   try {
-    await search.from(events);
+    await search.from({ events, violation });
   } catch (error) {
     if (!(error instanceof OutOfBudget)) throw error;
     isComplete = false;
@@ -92,19 +93,19 @@ class CounterexampleSearch {
     private readonly trials: Trials,
   ) {}
 
-  async from(events: readonly TraceEvent[]): Promise<void> {
+  async from(run: FailedRun): Promise<void> {
     const { seed, edits } = this.name;
     const list = stepListIn(edits);
-    if (list !== undefined) this.begin({ list, seeds: [seed] }, events);
-    else if (!(await this.record(events, "effects", [...FIRST_SEEDS, seed]))) await this.byTheClock(events);
+    if (list !== undefined) this.begin({ list, seeds: [seed] }, run.events);
+    else if (!(await this.record(run, "effects", [...FIRST_SEEDS, seed]))) await this.byTheClock(run);
     // A failure such as endless split votes also needs unlucky random numbers.
-    if (this.shrinker === undefined) await this.record(events, "effects", ALL_SEEDS);
+    if (this.shrinker === undefined) await this.record(run, "effects", ALL_SEEDS);
     await this.shrinker?.fully();
   }
 
   /** Starts from an exact copy of the run. The shorter that gets, the likelier it is to fail without its times. */
-  private async byTheClock(events: readonly TraceEvent[]): Promise<void> {
-    if (!(await this.record(events, "clock", [this.name.seed]))) return;
+  private async byTheClock(run: FailedRun): Promise<void> {
+    if (!(await this.record(run, "clock", [this.name.seed]))) return;
     await this.shrinker!.coarsely();
     if (!(await this.dropTimes())) {
       await this.shrinker!.fully();
@@ -114,18 +115,18 @@ class CounterexampleSearch {
 
   private async dropTimes(): Promise<boolean> {
     const { reply } = (await this.confirmed()) ?? {};
-    return (
-      reply !== undefined &&
-      this.record(Trace.parse(reply.trace!).events, "effects", [...FIRST_SEEDS, reply.outcome.seed])
-    );
+    if (reply === undefined) return false;
+    const run = { events: Trace.parse(reply.trace!).events, violation: reply.outcome.violation! };
+    return this.record(run, "effects", [...FIRST_SEEDS, reply.outcome.seed]);
   }
 
   /** Writes a run as a list, and returns whether that fails too. If so, the search goes on from there. */
-  private async record(events: readonly TraceEvent[], pacing: Pacing, seeds: readonly number[]): Promise<boolean> {
+  private async record(run: FailedRun, pacing: Pacing, seeds: readonly number[]): Promise<boolean> {
+    const { events } = run;
     const { lab, scenario, edits } = this.name;
     const { snapshotBytes = 0 } = walkedTest(findScenario(lab, scenario)!, ofKind(parseEdits(edits), "walk").at(-1));
     const { servers } = events[0] as EventOf<"run">;
-    for (const steps of firstLists(events, pacing)) {
+    for (const steps of firstLists(run, pacing)) {
       const list = { servers, snapshotBytes, steps };
       for (const seed of seeds) {
         const applied = await this.trials.test(list, seed);

@@ -2,10 +2,17 @@
 import { Links } from "../../engine/net/links";
 import type { DemandName, EventOf, NodeId, TraceEvent } from "../../engine/trace/event";
 import { keepSteps, type Step, type StepOf } from "../../engine/trace/steps";
+import type { Violation } from "../../laws/violation";
 import { record, type Pacing, type Recording } from "./recorder";
 import { stepListIn, ofKind, parseEdits } from "../../engine/trace/edit";
 
 type Check = StepOf<"check">;
+
+/** A failed run. Its trace ends at the violation. */
+export interface FailedRun {
+  events: readonly TraceEvent[];
+  violation: Pick<Violation, "traffic">;
+}
 
 /** The final checks that can stand for a test's demand. The other demands hold only in the test that makes them. */
 const CHECKS: Readonly<Partial<Record<DemandName, readonly Check["demand"][]>>> = {
@@ -30,9 +37,8 @@ const QUIET_US = 3_000;
 const THREADS = 4;
 
 /** Whether any list can fail as this run did. */
-export function isListable(events: readonly TraceEvent[]): boolean {
-  const last = events.at(-1)!;
-  return last.kind !== "unmet" || demandsAfter(events).length > 0;
+export function isListable(run: FailedRun): boolean {
+  return run.events.at(-1)!.kind !== "unmet" || demandsAfter(run).length > 0;
 }
 
 /** Whether a run ends in a lack of progress, and not at a law or a bound on size. */
@@ -41,14 +47,16 @@ export function isStuck(events: readonly TraceEvent[]): boolean {
   return last.kind === "unmet" && last.demand !== "traffic" && last.demand !== "state-size";
 }
 
-export function* firstLists(events: readonly TraceEvent[], pacing: Pacing): Generator<Step[]> {
+export function* firstLists(run: FailedRun, pacing: Pacing): Generator<Step[]> {
+  const { events } = run;
   // A run that exceeds a budget is huge, so its shorter lists come first.
-  yield* listsWithCheck(events, pacing);
+  yield* listsWithCheck(run, pacing);
   if (events.at(-1)!.kind !== "unmet") yield* variantsOf(record(events, pacing));
 }
 
-function* listsWithCheck(events: readonly TraceEvent[], pacing: Pacing): Generator<Step[]> {
-  const demands = demandsAfter(events);
+function* listsWithCheck(run: FailedRun, pacing: Pacing): Generator<Step[]> {
+  const { events } = run;
+  const demands = demandsAfter(run);
   if (demands.length === 0) return;
   const servers = healthyAtEnd(events);
   // A walk cuts every link as it kills, and most such mistakes need no earlier step.
@@ -62,16 +70,16 @@ function* listsWithCheck(events: readonly TraceEvent[], pacing: Pacing): Generat
         yield [...steps, { kind: "check", demand, ...servers }];
 }
 
-function demandsAfter(events: readonly TraceEvent[]): readonly Check["demand"][] {
+function demandsAfter({ events, violation }: FailedRun): readonly Check["demand"][] {
   const last = events.at(-1)!;
-  if (last.kind === "unmet") return checksFor(last, (events[0] as EventOf<"run">).edits);
+  // Only the bounds on an idle cluster's traffic hold after any faults.
+  if (violation.traffic?.isIdle) return ["heartbeats"];
+  if (last.kind === "unmet") return checksFor(last.demand, (events[0] as EventOf<"run">).edits);
   if (last.kind === "overrun") return ["progress", "calm"];
   return events.some(({ kind }) => kind === "kill") ? ["silence"] : [];
 }
 
-function checksFor({ demand, expected }: EventOf<"unmet">, edits: string): readonly Check["demand"][] {
-  // Only the bounds on an idle cluster's traffic hold after any faults.
-  if (demand === "traffic") return expected.includes(" idle second") ? ["heartbeats"] : [];
+function checksFor(demand: DemandName, edits: string): readonly Check["demand"][] {
   const last = stepListIn(edits)?.steps.at(-1);
   const isSlow =
     ofKind(parseEdits(edits), "walk").at(-1)?.extent?.dimension === "delay" ||

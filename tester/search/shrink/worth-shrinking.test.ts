@@ -5,5 +5,10 @@ test("a failure is worth shrinking only if a message or a fault has reached a se
   const trace = new TraceBuilder();
   trace.requestVote(0, 1, 1);
   trace.restart(2);
-  expect([[0], [1], [2], []].map((nodes) => isWorthShrinking(trace.events, nodes))).toEqual([false, true, true, true]);
+  expect([[0], [1], [2], []].map((servers) => isWorthShrinking(trace.events, { servers }))).toEqual([
+    false,
+    true,
+    true,
+    true,
+  ]);
 });

@@ -73,8 +73,10 @@ export async function demandHeartbeats(context: StoryContext): Promise<boolean> 
   const demands = new Demands(cluster);
   const links = await countTraffic(context, COUNTED_SECONDS);
   for (const { from, to, count, copies, least, most } of links) {
-    const what = `messages from ${cluster.name(from)} to ${cluster.name(to)} in ${COUNTED_SECONDS} idle seconds`;
-    demands.atMost(COPIES_MAX, copies, `${what} with an applied command`, "send each command to each peer about once");
+    const text = `messages from ${cluster.name(from)} to ${cluster.name(to)} in ${COUNTED_SECONDS} idle seconds`;
+    const what = { text, unit: "messages", link: { from, to }, isIdle: true } as const;
+    const withCommand = { ...what, text: `${text} with an applied command` };
+    demands.atMost(COPIES_MAX, copies, withCommand, "send each command to each peer about once");
     demands.atLeast(least, count, what, "a follower that gets no heartbeats starts an election");
     demands.atMost(most, count, what, heartbeatLimit(COUNTED_SECONDS).why);
   }

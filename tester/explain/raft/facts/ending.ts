@@ -45,7 +45,7 @@ export function fact(
   kind: string,
   text: string,
   nodes?: NodeId[],
-  more?: Pick<Fact, "at" | "index" | "subcase">,
+  more?: Pick<Fact, "at" | "index" | "subcase" | "method">,
 ): Fact[] {
   return [{ kind, text: `${text}.`, nodes, ...more }];
 }

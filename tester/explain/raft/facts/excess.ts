@@ -12,9 +12,9 @@ import { confirmedBy } from "./replication";
 
 /** Returns the calls on the link that the failed count names, or all calls if it names none. */
 function countedCalls(end: Ending): readonly ObservedCall[] {
-  const [, from, to] = /messages from (S\d+) to (S\d+)/.exec(end.violation.got) ?? [];
-  if (from === undefined) return end.rpcs;
-  return end.rpcs.filter(({ send }) => end.name(send.server) === from && end.name(send.to) === to);
+  const link = end.violation.traffic?.link;
+  if (link === undefined) return end.rpcs;
+  return end.rpcs.filter(({ send }) => send.server === link.from && send.to === link.to);
 }
 
 /** Describes the recent traffic of the method and the link with the most counted requests. */

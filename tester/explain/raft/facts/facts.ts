@@ -91,6 +91,8 @@ function takenAtIndex(end: Ending): Fact[] {
   return fact(
     "other-command",
     `On ${end.name(start.server)}, start returned index ${applied.index} for ${brief(start.command)}`,
+    undefined,
+    { method: "start" },
   );
 }
 

@@ -59,6 +59,7 @@ function notTaken(end: Ending, { id, term }: ObservedNode): Fact[] {
     "start-refuses",
     `getState says that ${end.name(id)} leads term ${term}, but its start returned isLeader: false`,
     [id],
+    { method: "start" },
   );
 }
 
@@ -136,6 +137,7 @@ function notSent(end: Ending, leader: ObservedNode, links: readonly FollowerCall
     "not-sent",
     `start returned index ${started.index} for ${brief(start.command, 30)}, but that command is in none of the ${since.length} AppendEntries that ${leader.name} has sent since${form}`,
     [leader.id],
+    { method: "start" },
   );
 }
 

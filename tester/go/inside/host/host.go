@@ -22,6 +22,7 @@ const (
 	Done
 	DoneWithValue
 	Warning
+	Doubt
 	Misuse
 	NoHandler
 	Breach
@@ -92,9 +93,18 @@ var (
 
 // Warn emits a warning. Each distinct warning is emitted once per boot.
 func Warn(text string) {
+	tellOnce(Warning, text)
+}
+
+// WarnOfDoubt emits a warning that the kit may cause a failure of this program. The grader then withholds the grade.
+func WarnOfDoubt(text string) {
+	tellOnce(Doubt, text)
+}
+
+func tellOnce(kind Kind, text string) {
 	if !warned[text] {
 		warned[text] = true
-		Tell(Warning, text)
+		Tell(kind, text)
 	}
 }
 

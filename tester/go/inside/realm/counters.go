@@ -138,7 +138,7 @@ func Count(value float64) float64 {
 // OwnCopy is called when a function uses a global whose values may repeat on other nodes. Only a failure shows the warning.
 func OwnCopy(global string) {
 	if isSpread {
-		host.Warn("Unlike in MIT's tests, each client and each boot of a server has its own copy of the global " + global +
+		host.WarnOfDoubt("Unlike in MIT's tests, each client and each boot of a server has its own copy of the global " + global +
 			". If you take ids from it, they may repeat here even if they are unique there: use random ids, or tell your instructor.")
 	}
 }

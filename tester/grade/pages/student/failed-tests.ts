@@ -3,7 +3,9 @@ import { isOnline } from "../../../course/registry";
 import { implOption, linkCommand, WHERE_TO_RUN } from "../../../report/run-commands";
 import { escape, escapeLines, isolate } from "../../../report/markup";
 import { COUNTEREXAMPLE_WORDS, counterexampleCommand } from "../../counterexamples";
-import { bestExplained, extraRunName, inFolder } from "../../feedback";
+import { extraRunName } from "../../extra-runs";
+import { inFolder, partsOfMessage } from "../../own-paths";
+import { bestExplained } from "../best-explained";
 import { failedOnHiddenSeed, HIDDEN_TOKEN, HIDDEN_TEST_WORDS, isMasked } from "../../hidden";
 import type { LabGrade, TestGrade } from "../../result";
 import { keepsPoints } from "../../sheet";
@@ -105,12 +107,6 @@ function otherTest({ lab }: LabGrade, test: TestGrade, options: FailedTestOption
   return `<li id="${escape(testAnchor(lab, test))}">${runName(test)}${free}: ${run}${link}${deductedRun(test)}</li>`;
 }
 
-/** Removes the replay command from a message. The page adds its own, with the right folder. */
-function withoutReplay(message: string): string {
-  const end = message.lastIndexOf("\n  Replay:");
-  return end < 0 ? message : message.slice(0, end).trimEnd();
-}
-
 function textBlock(text: string): string {
   return text && `<pre class="message" tabindex="0">${escapeLines(text)}</pre>`;
 }
@@ -141,7 +137,7 @@ function failureParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOpt
   const link = timeline === undefined ? "" : ` <a href="${escape(timeline)}">Timeline of this run</a>`;
   const code = inFolder(options.codeOf?.(test) ?? "", options.folder);
   return [
-    ...explanationParts(code, textBlock(inFolder(withoutReplay(message), options.folder))),
+    ...explanationParts(code, textBlock(inFolder(partsOfMessage(message).report, options.folder))),
     `<p>Replay: ${replayMarkup(token, options.impl)}${link}</p>`,
     ...(isOnline(lab) && !test.hidden ? [`<p>Browser: ${commandMarkup(linkCommand(token, options.impl))}</p>`] : []),
   ];

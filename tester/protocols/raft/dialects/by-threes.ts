@@ -1,6 +1,6 @@
 /** A dialect in which terms increase by three: 3, 6, 9, … */
 import type { Law } from "../../../laws/law";
-import { nameOf } from "../../../engine/trace/event";
+import { nameIn } from "../../../engine/trace/event";
 import { dialect } from "./dialect";
 
 const STEP = 3;
@@ -17,7 +17,7 @@ const termsGrowByThree: Law = {
   endsAtStall: true,
   kind: "other",
   watches: ["state", "crash"],
-  fold: ({ servers }) => {
+  fold: (run) => {
     let highest = 0;
     let isHidden = false;
     return (event) => {
@@ -31,7 +31,7 @@ const termsGrowByThree: Law = {
       }
       return {
         servers: [server],
-        what: `${nameOf(server, servers)} is in term ${term}, but in this course terms grow by three.`,
+        what: `${nameIn(run, server)} is in term ${term}, but in this course terms grow by three.`,
         expected: term > next ? `term ${next}, because the highest term so far is ${highest}` : "a multiple of 3",
         got: `term ${term}`,
       };

@@ -3,7 +3,7 @@ import { onlyStartedCommandsOr } from "../../../laws/only-started-commands";
 import type { Law } from "../../../laws/law";
 import { brief } from "../../../engine/trace/brief";
 import { canonical } from "../../../engine/trace/canonical";
-import { nameOf, type EventOf, type JsonText, type NodeId } from "../../../engine/trace/event";
+import { nameIn, type EventOf, type JsonText, type NodeId } from "../../../engine/trace/event";
 import { dialect } from "./dialect";
 
 const NO_OP = "null";
@@ -55,7 +55,7 @@ const termsBeginWithANoOp: Law = {
   often: "your code still appends nothing when a server becomes leader.",
   kind: "other",
   watches: ["boot", "start", "started", "apply", "applySnapshot"],
-  fold: ({ servers }) => {
+  fold: (run) => {
     const first = new FirstCommands();
     const applied = new Map<NodeId, LastApplied>();
     return (event) => {
@@ -71,7 +71,7 @@ const termsBeginWithANoOp: Law = {
       if (term === undefined || !lacksNoOp(index, before)) return undefined;
       return {
         servers: [server],
-        what: `${nameOf(server, servers)} applies ${brief(command)} at index ${index}, the first command of term ${term}, but in this course a leader begins its term with a no-op.`,
+        what: `${nameIn(run, server)} applies ${brief(command)} at index ${index}, the first command of term ${term}, but in this course a leader begins its term with a no-op.`,
         expected: "a null command just before it",
         got: index === 1 ? "nothing" : brief(before!.command!),
       };

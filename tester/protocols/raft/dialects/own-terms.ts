@@ -1,6 +1,6 @@
 /** A dialect in which each term belongs to one server, and only that server may lead it. */
 import type { Law } from "../../../laws/law";
-import { nameOf } from "../../../engine/trace/event";
+import { nameIn } from "../../../engine/trace/event";
 import { dialect } from "./dialect";
 
 /** Checks that server i of n leads only the terms t with t % n = i. */
@@ -11,16 +11,16 @@ const termsHaveOwners: Law = {
   often: "your code still adds 1 to a candidate's term, as in the paper.",
   kind: "wrong result",
   watches: ["state"],
-  fold: ({ servers }) => {
+  fold: (run) => {
     return (event) => {
-      if (event.kind !== "state" || !event.isLeader || event.term % servers === event.server) return undefined;
+      if (event.kind !== "state" || !event.isLeader || event.term % run.servers === event.server) return undefined;
       const { server, term } = event;
-      const [leader, owner] = [server, term % servers].map((id) => nameOf(id, servers));
+      const [leader, owner] = [server, term % run.servers].map((id) => nameIn(run, id));
       return {
         servers: [server],
         what: `${leader} leads term ${term}, but in this course that term belongs to ${owner}.`,
-        expected: `one of ${leader}'s terms (term % ${servers} = ${server})`,
-        got: `term ${term} (${term} % ${servers} = ${term % servers})`,
+        expected: `one of ${leader}'s terms (term % ${run.servers} = ${server})`,
+        got: `term ${term} (${term} % ${run.servers} = ${term % run.servers})`,
       };
     };
   },

@@ -1,6 +1,6 @@
 /** A dialect in which terms are called epochs, and the RPCs have different names. */
 import type { Law } from "../../../laws/law";
-import { methodName, nameOf, type JsonText, type NodeId } from "../../../engine/trace/event";
+import { methodName, nameIn, type JsonText, type NodeId } from "../../../engine/trace/event";
 import { parseJson } from "../../../engine/trace/json-text";
 import { dialect } from "./dialect";
 
@@ -24,15 +24,15 @@ const messagesHaveTheirNames: Law = {
   often: "your code still uses the paper's names.",
   kind: "wrong result",
   watches: ["send", "answer"],
-  fold: ({ servers }) => {
+  fold: (run) => {
     const found = (server: NodeId, does: string, got: string, expected: string) => ({
-      what: `${nameOf(server, servers)} ${does} ${got}, which is called ${expected} in this course.`,
+      what: `${nameIn(run, server)} ${does} ${got}, which is called ${expected} in this course.`,
       servers: [server],
       expected,
       got,
     });
     return (event) => {
-      if ((event.kind !== "send" && event.kind !== "answer") || Math.max(event.server, event.to) >= servers)
+      if ((event.kind !== "send" && event.kind !== "answer") || Math.max(event.server, event.to) >= run.servers)
         return undefined;
       const name = event.kind === "send" ? methodName(event.method) : "";
       const call = CALLS.find(([paper]) => paper.test(name));

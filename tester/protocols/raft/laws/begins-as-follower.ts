@@ -1,4 +1,4 @@
-import { nameOf, secondsOf, type NodeId } from "../../../engine/trace/event";
+import { nameIn, secondsOf, type NodeId } from "../../../engine/trace/event";
 import type { Law } from "../../../laws/law";
 
 /** When, and in which incarnation, a server first became the leader of a term. */
@@ -20,7 +20,7 @@ export const beginsAsFollower: Law = {
   source: "Raft §5.2, Figure 2",
   kind: "other",
   watches: ["boot", "state", "send", "answer", "apply"],
-  fold: ({ servers }, _, majority) => {
+  fold: (run, _, majority) => {
     const incarnations = new Map<NodeId, number>();
     const reigns = new Map<string, Reign>();
     const current: (Reign | undefined)[] = [];
@@ -44,7 +44,7 @@ export const beginsAsFollower: Law = {
         return undefined;
       }
       if (reign.incarnation === incarnation) return undefined;
-      const name = nameOf(server, servers);
+      const name = nameIn(run, server);
       return {
         servers: [server],
         what: `${name} leads term ${term} again after a restart.`,

@@ -1,6 +1,6 @@
 /** The law that a leader needs the votes of a majority. */
 import { counted } from "../../../base/text/counted";
-import { nameOf, type EventOf, type NodeId } from "../../../engine/trace/event";
+import { nameIn, type Naming, type EventOf, type NodeId } from "../../../engine/trace/event";
 import type { Majority } from "../../../engine/trace/majority";
 import type { HappenedBefore } from "../../../laws/happened-before";
 import type { Law, ViolationDetails } from "../../../laws/law";
@@ -99,7 +99,7 @@ export const electedByAMajority: Law = {
   endsAtStall: true,
   kind: "other",
   watches: ["boot", "send", "state", "crash", "end"],
-  fold: ({ servers }, before, majority) => {
+  fold: (run, before, majority) => {
     const standings = new Map<NodeId, Standing>();
     /**
      * For each server that crashed in the middle of a turn, before it could report its term: the logical time of that
@@ -130,10 +130,10 @@ export const electedByAMajority: Law = {
       arrivals.see(server, standings.get(server)!);
       if (!isLeader) return undefined;
       const voters = before.listReached(server, server, standings.get(server)!.epoch).filter((id) => id !== server);
-      if (!majority.isMadeBy([server, ...voters])) return tooFewVoters(event, voters, majority, servers);
+      if (!majority.isMadeBy([server, ...voters])) return tooFewVoters(event, voters, majority, run);
       const free = voters.filter((id) => arrivals.canVote(id, term));
       if (majority.isMadeBy([server, ...free])) elected.add(term);
-      else unelected.set(term, termEnteredWithoutElection(event, majority, servers));
+      else unelected.set(term, termEnteredWithoutElection(event, majority, run));
       return undefined;
     };
   },
@@ -151,13 +151,13 @@ function missingElection(
 function termEnteredWithoutElection(
   { server, term }: EventOf<"state">,
   majority: Majority,
-  servers: number,
+  run: Naming,
 ): ViolationDetails {
-  const name = nameOf(server, servers);
+  const name = nameIn(run, server);
   return {
     servers: [server],
     what: `${name} led term ${term}, but the other servers had entered that term on their own, without requesting votes.`,
-    expected: `at least ${majority.size - 1} of the ${counted(servers - 1, "other server")} to have learned of term ${term} or campaigned in it${majority.weightsNote}`,
+    expected: `at least ${majority.size - 1} of the ${counted(run.servers - 1, "other server")} to have learned of term ${term} or campaigned in it${majority.weightsNote}`,
     got: "fewer",
   };
 }
@@ -166,14 +166,14 @@ function tooFewVoters(
   { server, term }: EventOf<"state">,
   voters: readonly NodeId[],
   majority: Majority,
-  servers: number,
+  run: Naming,
 ): ViolationDetails {
-  const name = nameOf(server, servers);
-  const others = voters.length === 0 ? "none" : voters.map((id) => nameOf(id, servers)).join(", ");
+  const name = nameIn(run, server);
+  const others = voters.length === 0 ? "none" : voters.map((id) => nameIn(run, id)).join(", ");
   return {
     servers: [server],
     what: `${name} leads term ${term}, but no majority has elected it.`,
-    expected: `answers from at least ${majority.size - 1} of the ${counted(servers - 1, "other server")} to what ${name} has sent since it entered term ${term}${majority.weightsNote}`,
+    expected: `answers from at least ${majority.size - 1} of the ${counted(run.servers - 1, "other server")} to what ${name} has sent since it entered term ${term}${majority.weightsNote}`,
     got: `such answers from ${others}`,
   };
 }

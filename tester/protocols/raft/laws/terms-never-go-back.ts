@@ -14,12 +14,12 @@ export const termsNeverGoBack: Law = {
   source: "Raft §5.1",
   kind: "other",
   watches: ["send", "answer", "return", "crash", "boot", "state"],
-  fold: ({ servers }) => {
+  fold: (run) => {
     /** The term that each server last reported. A server that has reported none since its restart has no entry. */
     const shown = new Map<NodeId, number>();
     /** The term that each server last reported before a restart. */
     const lost = new Map<NodeId, number>();
-    const revealed = new RevealedTerms(servers);
+    const revealed = new RevealedTerms(run.servers);
     /** The term to which a server last fell without a restart. */
     const fallen = new Map<NodeId, number>();
     const check = (event: EventOf<"state">): ViolationDetails | undefined => {
@@ -27,7 +27,7 @@ export const termsNeverGoBack: Law = {
       const before = shown.get(server);
       shown.set(server, term);
       const least = before ?? (term < (lost.get(server) ?? 0) ? revealed.highest(server) : 0);
-      const step = stepBack(event, least, servers);
+      const step = stepBack(event, least, run);
       if (before !== undefined && step !== undefined) fallen.set(server, term);
       // A server that has saved its lower term also restores it, or one that it has entered since.
       return step && term >= (fallen.get(server) ?? Infinity) ? { ...step, clause: "lower-term" } : step;

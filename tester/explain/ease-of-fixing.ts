@@ -1,0 +1,45 @@
+/** Orders failures by how easy they are to fix, for the terminal and for a student's page alike. */
+import type { Failure } from "./run-report";
+
+/** How much a report says, from the least to the most. A cause is a proven rule, or a line that threw. */
+export const CLARITIES = ["law", "clue", "cause"] as const;
+export type Clarity = (typeof CLARITIES)[number];
+
+export function clarityOf(failure: Failure | undefined): Clarity {
+  if (failure === undefined) return "law";
+  const { violation, origin, storm, facts } = failure;
+  if (origin?.isCertain === true || violation.frames.length > 0) return "cause";
+  return (origin ?? storm ?? facts.at(0)) === undefined ? "law" : "clue";
+}
+
+/** What makes a failure easy or hard to fix, the weightiest first. The optional fields matter only in a grade. */
+export interface FailureTraits {
+  hasNoPoints?: boolean;
+  cannotReplay?: boolean;
+  isExtraRun: boolean;
+  /** The terminal gets to seed 1 first anyway. */
+  isLaterSeed?: boolean;
+  isOwnError: boolean;
+  clarity: Clarity;
+  isLong?: boolean;
+}
+
+function drawbacksOf(traits: FailureTraits): number[] {
+  const { hasNoPoints, cannotReplay, isExtraRun, isLaterSeed, isOwnError, clarity, isLong } = traits;
+  const drawbacks = [
+    hasNoPoints,
+    cannotReplay,
+    isExtraRun,
+    isLaterSeed,
+    !isOwnError,
+    -CLARITIES.indexOf(clarity),
+    isLong,
+  ];
+  return drawbacks.map((each) => Number(each ?? 0));
+}
+
+export function byEaseOfFixing(a: FailureTraits, b: FailureTraits): number {
+  const others = drawbacksOf(b);
+  const differences = drawbacksOf(a).map((each, i) => each - others[i]);
+  return differences.find((each) => each !== 0) ?? 0;
+}

@@ -1,0 +1,16 @@
+/** What the pages and the platforms call an audit or a walk that failed. */
+import { WALKS } from "../score/families";
+import { breaksOnlyUnchecked } from "../score/run";
+import { familyOfFailure } from "./hidden";
+import type { TestGrade } from "./result";
+import { keepsPoints } from "./sheet";
+
+export const EXTRA_RUN_WORDS = "After a test's own run passes, the tester plays extra runs with other faults.";
+
+/** Returns the name of a failed extra run, or undefined if the test's own run failed. */
+export function extraRunName(test: TestGrade): string | undefined {
+  if (test.failure === undefined) return undefined;
+  const family = familyOfFailure(test.failure);
+  if (family === undefined) return keepsPoints(test) && !breaksOnlyUnchecked(test) ? "an extra run" : undefined;
+  return family === WALKS ? "an extra run with random faults" : `an extra run after "${test.title}"`;
+}

@@ -1,0 +1,34 @@
+/** Renders a stored failure for one student's folder. Equal programs share their stored texts, which use starter/. */
+import { DEFAULT_IMPL, implOption, WHERE_TO_RUN, withoutFetching } from "../report/run-commands";
+import type { Grade, LabGrade, TestGrade } from "./result";
+
+export function ownPath(folder: string, file: string): string {
+  return ["", "."].includes(folder) ? file : `${folder}/${file}`;
+}
+
+/** Moves the source locations in a text to `folder`. */
+export function inFolder(text: string, folder = DEFAULT_IMPL): string {
+  return withoutFetching(text).replace(/(?<=^|[\s(])starter\/(?=\S+:\d)/g, () => ownPath(folder, ""));
+}
+
+/** A stored message ends in a paragraph with its replay command, unless its run is withheld. */
+export function partsOfMessage(message: string): { report: string; command?: string } {
+  const paragraphs = message.split("\n\n");
+  const command = paragraphs.pop()!;
+  return command.includes("npx raftlab") ? { report: paragraphs.join("\n\n"), command } : { report: message };
+}
+
+function ownMessage(message: string, folder = DEFAULT_IMPL): string {
+  const { report, command } = partsOfMessage(message);
+  if (command === undefined) return inFolder(report, folder);
+  return `${inFolder(report, folder)}\n\n  ${WHERE_TO_RUN}\n${withoutFetching(command)}${implOption(folder)}`;
+}
+
+export function withOwnPaths(grade: Grade): Grade {
+  const ownTest = ({ failure, ...test }: TestGrade): TestGrade => ({
+    ...test,
+    failure: failure && { ...failure, message: ownMessage(failure.message, grade.folder) },
+  });
+  const ownLab = (lab: LabGrade): LabGrade => ({ ...lab, tests: lab.tests.map(ownTest) });
+  return { ...grade, labs: grade.labs.map(ownLab), preview: grade.preview?.map(ownLab) };
+}

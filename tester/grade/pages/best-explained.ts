@@ -1,0 +1,36 @@
+/** Chooses the graded failure that a student reads first. */
+import { parseToken } from "../../course/token";
+import { byEaseOfFixing, type Clarity, type FailureTraits } from "../../explain/ease-of-fixing";
+import { LONG_EVENTS } from "../../run/limits";
+import { isOwnError } from "../../run/order/simplicity";
+import { extraRunName } from "../extra-runs";
+import { failedOnHiddenSeed } from "../hidden";
+import type { TestGrade } from "../result";
+
+/** An older grade and a withheld failure show only whether the cause is known. */
+function clarityIn({ failure }: TestGrade): Clarity {
+  if (failure === undefined) return "law";
+  const { clarity, violation, cause } = failure;
+  return clarity ?? (violation.frames.length > 0 || cause !== violation.title ? "cause" : "clue");
+}
+
+function traitsOf(test: TestGrade): FailureTraits {
+  const { failure, points } = test;
+  return {
+    hasNoPoints: points === 0,
+    cannotReplay: failure === undefined || (failedOnHiddenSeed(test) && failure.counterexample === undefined),
+    isExtraRun: failure === undefined || extraRunName(test) !== undefined,
+    isLaterSeed: failure === undefined || parseToken(failure.token)?.seed !== 1,
+    isOwnError: failure !== undefined && isOwnError(failure),
+    clarity: clarityIn(test),
+    isLong: failure === undefined || failure.violation.n >= LONG_EVENTS,
+  };
+}
+
+/** Returns the terminal's likely choice. If its report explains nothing, a public failure of the same law stands in. */
+export function bestExplained(tests: readonly TestGrade[]): TestGrade | undefined {
+  const [first, ...others] = tests.toSorted((a, b) => byEaseOfFixing(traitsOf(a), traitsOf(b)));
+  if (first?.failure?.clarity !== "law") return first;
+  const alike = others.filter(({ failure, points }) => points > 0 && failure?.cause === first.failure!.cause);
+  return alike.find((test) => clarityIn(test) !== "law" && !failedOnHiddenSeed(test)) ?? first;
+}
