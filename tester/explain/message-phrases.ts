@@ -89,7 +89,7 @@ function raftRequest(send: EventOf<"send">, world: World | undefined): RequestPh
 }
 
 /** Whether the program itself calls a request a pre-vote: in its method's name, in a flag or in a value. */
-function isCalledPreVote({ method, args }: EventOf<"send">): boolean {
+export function isCalledPreVote({ method, args }: EventOf<"send">): boolean {
   const words = Object.entries(fieldsOf(args)).map(([name, value]) => (value === true ? name : value));
   return [method, ...words].some((word) => typeof word === "string" && /pre[-_]?vote|^(is_?)?pre$/i.test(word));
 }

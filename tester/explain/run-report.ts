@@ -35,10 +35,8 @@ export interface Failure {
   origin?: FirstBrokenRule | undefined;
   /** A server that flooded the run with timers or requests while it had no work, and the source lines responsible. */
   storm?: { what: Shown; frames: readonly Shown[] } | undefined;
-  /** The line that names the rule: `Broken first: …`, `Observed:` or `The tester found no earlier mistake.` */
+  /** The line that names the rule: `Broken first: …` or `Observed:`. */
   rule: Shown;
-  /** The start of `rule` that says which layer of a service is at fault. */
-  layer: Shown;
   /** Observations from the trace, one sentence each. There is at most one if the cause is certain. */
   facts: readonly Shown[];
   /** The events under "What led to this". If this is empty, the report shows `before` instead. */
@@ -97,7 +95,6 @@ function failureOf(run: RunOutcome, found: Violation, diagnosis: Diagnosis | und
     violation: violation!,
     storm: stormOf(run),
     origin,
-    layer: shown(diagnosis?.layer ?? ""),
     before: diagnosis?.isStoryWhole ? [] : before,
     logs,
     ...readDiagnosis(found, origin, diagnosis, run.stats.servers),
@@ -135,8 +132,6 @@ function stormOf({ storm, stats, violation }: RunOutcome): Failure["storm"] {
   };
 }
 
-export const NO_EARLIER_MISTAKE = line`The tester found no earlier mistake.`;
-
 const FACTS_MAX = 3;
 
 type Explained = Pick<Failure, "rule" | "facts" | "story" | "waiting" | "hidden" | "readAgain">;
@@ -157,7 +152,7 @@ function readDiagnosis(
   const hasKeyEvents = story.length > 1 || diagnosis.isStoryWhole === true;
   const showsKeyEvents = hasKeyEvents && (origin !== undefined || diagnosis.broken.length === 0);
   return {
-    rule: layerAndRule(origin, diagnosis, isOwnError),
+    rule: layerAndRule(origin, diagnosis),
     facts: facts.slice(0, isCertain ? 1 : FACTS_MAX).map(({ text }) => shown(text)),
     story: showsKeyEvents ? story : [],
     waiting: (isCertain ? [] : waiting).map((wait) => {
@@ -168,13 +163,8 @@ function readDiagnosis(
   };
 }
 
-function layerAndRule(
-  origin: FirstBrokenRule | undefined,
-  { layer, broken, facts = [] }: Diagnosis,
-  isOwnError: boolean,
-): Shown {
-  const none = line`${isOwnError || layer !== undefined || facts.length > 0 ? "" : NO_EARLIER_MISTAKE}`;
-  const parts = [shown(layer ?? ""), origin === undefined ? none : ruleOf(origin, broken[0])];
+function layerAndRule(origin: FirstBrokenRule | undefined, { layer, broken }: Diagnosis): Shown {
+  const parts = [shown(layer ?? ""), origin === undefined ? line`` : ruleOf(origin, broken[0])];
   return joined(
     parts.filter((each) => each.length > 0),
     " ",

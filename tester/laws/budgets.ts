@@ -20,8 +20,8 @@ export const budgets: Law = {
       return {
         servers: [server],
         what: `${nameOf(server, servers)} exceeded a limit: more than ${limit.toLocaleString("en-US")} ${unit}.`,
-        expected: `at most ${limit.toLocaleString("en-US")}`,
-        got: "more",
+        expected: "",
+        got: "",
       };
     },
 };

@@ -3,7 +3,7 @@
  * order of their worth. `replay` and the timeline show everything that is left out.
  */
 import { line, shown, shownLine, type Shown } from "../base/text/shown";
-import { NO_EARLIER_MISTAKE, type Failure, type RunReport } from "../explain/run-report";
+import { type Failure, type RunReport } from "../explain/run-report";
 import { DEMANDS } from "../laws/demands";
 import { auditNote } from "./audit-note";
 import { bestSentences, type BestSentences } from "./best-sentence";
@@ -77,11 +77,10 @@ function causeParts(failure: Failure, best: BestSentences, options: BriefOptions
   const leadsWithFact = LEADS[best.source] === "facts";
   const facts = new Set([...(leadsWithFact ? best.sentences : []), ...factsOf(failure, options)]);
   facts.delete(failure.violation.what);
-  const rule = failure.rule === NO_EARLIER_MISTAKE ? failure.layer : failure.rule;
   const warningPart = (texts: readonly Shown[]) => (rows: number) => leadingPart(texts, width)(rows).map(paint.doubt);
   return {
     story: wholePart(codeContext?.story === undefined ? [] : storyLines(codeContext.story, width), width),
-    rule: wholePart(indentLines([rule]), width),
+    rule: wholePart(indentLines([failure.rule]), width),
     origin: sentencesPart(originLines(failure), width),
     facts: sentencesPart(indentLines([...facts]), width, leadsWithFact ? 1 : 0),
     storm: leadingPart(stormLines(failure, options), width),

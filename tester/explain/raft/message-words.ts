@@ -1,5 +1,6 @@
 /** Describes Raft's messages for the list of events that led to a failure. */
 import type { MessageWords } from "../../engine/trace/event-describer";
+import { isCalledPreVote } from "../message-phrases";
 import { endOfAppend, positionWords, previousWords, type AppendRequest } from "./message";
 import type { World } from "./world";
 
@@ -14,7 +15,7 @@ export const messageWordsIn = (world: World): MessageWords => ({
     const request = world.requestOf(send);
     if (request?.kind === "vote") {
       const log = request.log && `, with a log that ends at index ${positionWords(request.log)}`;
-      const asks = isProbe(world, send) ? `asks ${whom} for a pre-vote` : `asks ${whom} for its vote`;
+      const asks = isCalledPreVote(send) ? `asks ${whom} for a pre-vote` : `asks ${whom} for its vote`;
       return `${who} ${asks} in term ${request.term}${log ?? ""}`;
     }
     if (request?.kind === "append")
@@ -31,10 +32,11 @@ export const messageWordsIn = (world: World): MessageWords => ({
     const { yes, term } = world.replyOf(answer);
     const inTerm = term === undefined ? "" : ` in term ${term}`;
     if (yes === undefined) return undefined;
-    if (request?.kind === "vote" && isProbe(world, answer)) {
+    if (request?.kind === "vote" && isCalledPreVote(send!)) {
       return `${who} ${yes ? "would" : "wouldn't"} vote for ${whom}`;
     }
-    if (request?.kind === "vote") {
+    // A request for a term that its sender hasn't entered may be a pre-vote by another name, so its reply is quoted.
+    if (request?.kind === "vote" && !world.calls.get(answer.call)?.isProbe) {
       return yes
         ? `${who} votes for ${whom} in term ${request.term}`
         : `${who} refuses to vote for ${whom}${refusalTerms(request.term, term)}`;
@@ -46,10 +48,6 @@ export const messageWordsIn = (world: World): MessageWords => ({
       : `${who} rejects ${whom}'s AppendEntries after index ${world.numberWords(request.prevLogIndex, "index")}${inTerm}`;
   },
 });
-
-function isProbe({ calls }: World, { call }: { call: number }): boolean {
-  return calls.get(call)?.isProbe === true;
-}
 
 function appendWords(request: AppendRequest, world: World): string {
   const { prevLogIndex: prev, entries, leaderCommit } = request;
