@@ -240,6 +240,7 @@ function abilitiesIn(
     repeatsRequests: service?.outlastsFaults === true && !scope.walksGoBeyond,
     walk: service?.walk,
     outlastsFaults: service?.outlastsFaults,
+    mayGiveUp: service?.mayGiveUp,
   };
 }
 

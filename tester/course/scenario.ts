@@ -9,7 +9,7 @@ import type { Demands } from "../engine/cluster/demands";
 import type { Groups } from "../engine/cluster/groups";
 import type { FaultKind } from "../engine/faults/fault-kind";
 import { reliable } from "../engine/net/profile";
-import type { NodeId, Role } from "../engine/trace/event";
+import type { EventOf, NodeId, Role, TraceEvent } from "../engine/trace/event";
 import {
   checkFields,
   checkValue,
@@ -134,6 +134,13 @@ export interface Abilities {
   walk: Walk | undefined;
   /** See `ServiceDefinition.outlastsFaults`. */
   outlastsFaults?: boolean | undefined;
+  /**
+   * For a program that was written for another course's tests: whether a client ends this operation without a result,
+   * after a longer wait than that course demands. An extra run then ends, and costs nothing.
+   */
+  mayGiveUp?:
+    | ((events: readonly TraceEvent[], ok: Pick<EventOf<"ok">, "server" | "operation">, faultsEndUs: number) => boolean)
+    | undefined;
 }
 
 /** @internal The fields of a lab part that are needed to generate a walk. */

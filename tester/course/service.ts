@@ -24,6 +24,7 @@ import {
   TEXT,
   type FieldRule,
 } from "./definition";
+import type { Abilities } from "./scenario";
 import { isLaw } from "./lab-law";
 import type { Walk } from "../stories/test-traits";
 
@@ -63,6 +64,8 @@ export interface ServiceDefinition<State> {
    * `walk`.
    */
   outlastsFaults?: boolean;
+  /** @internal See `Abilities.mayGiveUp`. */
+  mayGiveUp?: Abilities["mayGiveUp"];
   /** The model against which the clerks' history must be linearizable, or a law that checks the results itself. */
   model: ServiceModel<State> | Law;
   /** The operations for walks, audits and `raftlab search`. None of them may wait for another client. */
@@ -81,6 +84,8 @@ export interface Service {
   walk: Walk | undefined;
   /** @internal Copied from the definition. The default is true if it has a `walk`. */
   outlastsFaults: boolean;
+  /** @internal Copied from the definition. */
+  mayGiveUp?: Abilities["mayGiveUp"];
 }
 
 const IDENTIFIER = matching(/^[A-Za-z]\w*$/, "made of letters and digits");
@@ -101,6 +106,7 @@ const FIELDS: Readonly<Record<keyof ServiceDefinition<Json>, FieldRule>> = {
   neverTwice: optional(listField("methods such as Queue.pop", (method) => /^\w+\.\w+$/.test(String(method)))),
   tellsLayers: FLAG,
   outlastsFaults: optional({ wanted: "true or false", fits: (value) => typeof value === "boolean" }),
+  mayGiveUp: optional(FUNCTION),
   model: OBJECT,
   walk: optional(OBJECT),
   languages: optional(OBJECT),
@@ -160,6 +166,7 @@ export function service<State>(definition: ServiceDefinition<State>): Service {
     law: isLaw(model) ? model : linearizableAs(model),
     walk,
     outlastsFaults: definition.outlastsFaults ?? walk !== undefined,
+    mayGiveUp: definition.mayGiveUp,
   };
 }
 

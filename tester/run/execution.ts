@@ -27,7 +27,6 @@ import { languageOf } from "../submission/languages";
 import { playAudit } from "./audit/takeover";
 import { walkedTest, whyUnwalkable } from "../course/walks";
 import { whyUnrepeatable } from "../stories/versions";
-import { mayGiveUp } from "./audit/given-up";
 import { InspectionLog } from "./inspection-log";
 import { play } from "./play";
 import { EXTENSION_EVENTS, BYTES_AN_EVENT, EXTENSIONS_MAX } from "./limits";
@@ -323,12 +322,12 @@ export class Execution {
     this.cluster.stop();
   }
 
-  /** The tests of a sharded store keep to the course's outages by themselves. */
+  /** A test's own runs keep to the course's outages by themselves. */
   private isFairToGiveUp(ok: Extract<EventData, { kind: "ok" }>): boolean {
-    const { hasOwnMessages, groups, answersOwedSinceUs, nowUs } = this.cluster;
+    const { hasOwnMessages, answersOwedSinceUs, nowUs } = this.cluster;
     const isExtra = this.auditedAtUs !== undefined || this.isWalkOrList;
-    if (!isExtra || !hasOwnMessages || groups === undefined) return false;
-    return mayGiveUp(this.trace.events, ok, answersOwedSinceUs ?? nowUs);
+    if (!isExtra || !hasOwnMessages) return false;
+    return this.scenario.abilities?.mayGiveUp?.(this.trace.events, ok, answersOwedSinceUs ?? nowUs) === true;
   }
 
   /** Returns the violation that ends the run at this event, if any. */

@@ -1,7 +1,8 @@
 /** Steps in which a party that a client waits for is away: a group, one of its servers, or the configuration store. */
-import { GO_LABS_OUTAGE_MS, type Clerk, type Cluster, type Message, type Selector } from "raftlab/kit";
+import type { Clerk, Cluster, Message, Selector } from "raftlab/kit";
 import { keyIn, type Config } from "./config";
 import type { Deployment } from "./deployment";
+import { GO_LABS_OUTAGE_MS } from "./giving-up";
 import { METHODS, VERBS, type Verb } from "./moves";
 import { STEER_MS, untilArrived } from "./steps";
 

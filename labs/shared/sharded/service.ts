@@ -13,6 +13,7 @@ import {
 } from "../versioned/laws";
 import { OPERATIONS, STORE } from "../versioned/store";
 import { SHARDS } from "./config";
+import { mayGiveUp } from "./giving-up";
 import { changesAreFinished, numbersCountUp, oneConfigPerNumber, stepsComeInOrder } from "./laws-of-controllers";
 import {
   changesGoThroughTheLog,
@@ -47,6 +48,7 @@ const sharded = service({
   neverTwice: ["Store.put", "ShardServer.put"],
   tellsLayers: true,
   outlastsFaults: true,
+  mayGiveUp,
   model: versionsAreLinearizable(locateKey),
   languages: { go: SHARDED_STORE_IN_GO },
 });

@@ -55,9 +55,6 @@ export const OVERTIME_FACTOR = 4;
 /** The longest delay between two retries that docs/students/limits.md allows. */
 export const BACK_OFF_MAX_MS = 2_000;
 
-/** The longest time for which MIT's tests of the sharded store keep a client waiting for a group. */
-export const GO_LABS_OUTAGE_MS = 2_000;
-
 /** The longest time that a real process may take to start, in ms. */
 export const REAL_BOOT_MS = 10_000;
 

@@ -1,5 +1,5 @@
-import type { EventData, TraceEvent } from "../../engine/trace/event";
-import { mayGiveUp } from "./given-up";
+import type { EventData, TraceEvent } from "../../tester/engine/trace/event";
+import { mayGiveUp } from "../../labs/shared/sharded/giving-up";
 
 const CLIENT = 9;
 

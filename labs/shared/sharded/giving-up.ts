@@ -2,8 +2,10 @@
  * MIT's sharded store lets a client limit its retries, because its tests keep nobody waiting for long. An extra run
  * may, and what follows once a client has given up proves nothing.
  */
-import { GO_LABS_OUTAGE_MS } from "../../engine/cluster/bounds";
-import type { EventOf, TraceEvent } from "../../engine/trace/event";
+import type { EventOf, TraceEvent } from "raftlab/kit";
+
+/** The longest time for which MIT's tests of the sharded store keep a client waiting for a group. */
+export const GO_LABS_OUTAGE_MS = 2_000;
 
 /** The statuses that settle a request. After any other, the client must try again. A reply may also have none. */
 const RESULTS: readonly unknown[] = ["OK", "ErrNoKey", "ErrVersion", "ErrMaybe", undefined];
