@@ -8,20 +8,23 @@ import { SKELETONS } from "./skeletons/skeletons";
 
 export const PERSISTER_READS = ["ReadRaftState", "ReadSnapshot", "RaftStateSize", "SnapshotSize"];
 
-/** The rest of these packages is the student's to change, since only the student's own code uses it. */
-const RELIED_ON: ReadonlyMap<string, readonly string[]> = new Map([
-  ["kvsrv1/rpc", ["OK", "ErrNoKey", "ErrVersion", "ErrMaybe"]],
-  ["shardkv1/shardcfg", ["NShards", "NumFirst", "Gid1", "Key2Shard"]],
-]);
+/** In the kit's version of a file, this comment lists the names to compare. The rest is the student's to change. */
+const RELIED_ON = /^\/\/ The tests rely on: (.*)\.$/m;
 
-/** Returns the path of the kit's version of a file, and the names to compare, if it is one of the course's. */
-export function originalOf({ name }: SubmittedFile): { path: string; names: readonly string[] } | undefined {
+/** Returns the kit's version of a file, and the names to compare, if it is one of the course's. */
+export function originalOf(
+  { name }: SubmittedFile,
+  kitFile: (path: string) => string,
+): { text: string; names: readonly string[] } | undefined {
   if (posix.basename(name) === PERSISTER_FILE) {
     const methods = [...SKELETONS.flatMap(({ persister }) => persister?.saves ?? []), ...PERSISTER_READS];
-    return { path: `${TESTER_FOLDER}/${PERSISTER_FILE}`, names: methods.map((method) => `Persister.${method}`) };
+    const names = methods.map((method) => `Persister.${method}`);
+    return { text: kitFile(`${TESTER_FOLDER}/${PERSISTER_FILE}`), names };
   }
-  const found = [...RELIED_ON].find(([folder]) => `/${posix.dirname(name)}`.endsWith(`/${folder}`));
-  return found && { path: GIVEN_FILES.get(found[0])!, names: found[1] };
+  const given = [...GIVEN_FILES].find(([folder]) => `/${posix.dirname(name)}`.endsWith(`/${folder}`));
+  const text = given === undefined ? "" : kitFile(given[1]);
+  const names = RELIED_ON.exec(text)?.[1].split(", ");
+  return names && { text, names };
 }
 
 /** Tells the student which declarations of a file the build has restored. */

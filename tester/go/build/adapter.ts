@@ -38,11 +38,6 @@ export interface Rewritten {
   unknown: (AdapterLine & { name: string; known: string[] })[];
 }
 
-function originalTextOf(file: SubmittedFile): { text: string; names: readonly string[] } | undefined {
-  const original = isSubstitute(file.text) ? undefined : originalOf(file);
-  return original && { text: kitFile(original.path), names: original.names };
-}
-
 export async function summarizeFiles(files: readonly SubmittedFile[], site: BuildSite): Promise<GoFileSummary[]> {
   const sources = files
     .filter(({ name }) => name.endsWith(".go"))
@@ -50,7 +45,7 @@ export async function summarizeFiles(files: readonly SubmittedFile[], site: Buil
       name: file.name,
       text: file.text.replace(/^\ufeff/, ""),
       course: isCourseFile(file) ? courseNamesIn(headerOf(file.text).package) : undefined,
-      original: originalTextOf(file),
+      original: isSubstitute(file.text) ? undefined : originalOf(file, kitFile),
     }));
   const summaries = await ask<GoFileSummary[]>("summarize", sources, site);
   // A file that is reduced to its additions loses its comments, but must stay secret if it is a substitute.

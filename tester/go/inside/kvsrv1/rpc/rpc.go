@@ -1,6 +1,8 @@
 // Package rpc defines the messages of the versioned store. The build uses it only if a submission lacks its own copy.
 package rpc
 
+// The tests rely on: OK, ErrNoKey, ErrVersion, ErrMaybe.
+
 // Err is the outcome of a request.
 type Err string
 

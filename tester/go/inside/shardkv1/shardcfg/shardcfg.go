@@ -11,6 +11,8 @@ import (
 	tester "raftlab/tester1"
 )
 
+// The tests rely on: NShards, NumFirst, Gid1, Key2Shard.
+
 // A shard number, and a configuration number.
 type (
 	Tshid int
