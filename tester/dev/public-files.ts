@@ -121,7 +121,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "raft/saved-logs",
     "replay/*",
   ],
-  search: ["*", "fixed/*", "shrink/counterexample", "shrink/first-lists"],
+  search: ["*", "fixed/*", "shrink/counterexample", "shrink/worth-shrinking"],
   report: [
     "*",
     "branches/*",

@@ -37,6 +37,8 @@ export interface Failure {
   storm?: { what: Shown; frames: readonly Shown[] } | undefined;
   /** The line that names the rule: `Broken first: …` or `Observed:`. */
   rule: Shown;
+  /** The start of `rule` that says which layer of a service is at fault. */
+  layer: Shown;
   /** Observations from the trace, one sentence each. There is at most one if the cause is certain. */
   facts: readonly Shown[];
   /** The events under "What led to this". If this is empty, the report shows `before` instead. */
@@ -95,6 +97,7 @@ function failureOf(run: RunOutcome, found: Violation, diagnosis: Diagnosis | und
     violation: violation!,
     storm: stormOf(run),
     origin,
+    layer: shown(diagnosis?.layer ?? ""),
     before: diagnosis?.isStoryWhole ? [] : before,
     logs,
     ...readDiagnosis(found, origin, diagnosis, run.stats.servers),

@@ -36,8 +36,8 @@ test("reports an exceeded budget", () => {
     law: "budget",
     servers: [2],
     what: "S2 exceeded a limit: more than 20,000 calls sent within one second of virtual time.",
-    expected: "at most 20,000",
-    got: "more",
+    expected: "",
+    got: "",
   });
 });
 

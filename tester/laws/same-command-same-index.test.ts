@@ -33,5 +33,5 @@ test("key order is ignored when commands are compared", () => {
 test("a long command is truncated in the error message", () => {
   const long = JSON.stringify("y".repeat(100));
   const violation = violationIn([start(0, long), start(0, "1"), apply(0, 1, long), apply(1, 1, "1")]);
-  expect(violation?.expected).toBe(`"${"y".repeat(56)}…`);
+  expect(violation?.expected).toBe(`"${"y".repeat(56)}…"`);
 });

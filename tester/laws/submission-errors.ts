@@ -3,7 +3,7 @@ import { nameOf, todoText, type NodeId, type Thrown } from "../engine/trace/even
 import type { Law } from "./law";
 import type { Violation } from "./violation";
 
-/** The errors that a JavaScript engine and Go's runtime raise themselves. Only their text tells them apart. */
+/** The errors that a language's runtime raises itself. Only their text tells them apart. */
 const STACK_OVERFLOW = /^RangeError: Maximum call stack size exceeded$/;
 const MISSING_VALUE = /^(TypeError: .* of undefined|panic: runtime error: .* out of range)/;
 

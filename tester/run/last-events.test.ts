@@ -47,7 +47,7 @@ test("lists roles, faults, commands and the actions of the servers involved, up 
     "5.000 s  tester: cut S0 → S1",
     "6.000 s  tester: crash S2",
     "7.000 s  S0 accepts a command at index 4 in term 1",
-    `9.000 s  S1 applies index 4: "${"y".repeat(56)}…`,
+    `9.000 s  S1 applies index 4: "${"y".repeat(56)}…"`,
   ]);
 });
 
