@@ -1,6 +1,6 @@
 import type { ServiceInterface } from "../../engine/realm/entries";
 import type { Boot } from "../../engine/realm/mailbox";
-import { nodeStep, stepOf } from "./protocol";
+import { EFFECTS, nodeStep, stepOf } from "./protocol";
 
 const SERVICE = {
   server: { className: "Shard" },
@@ -55,4 +55,11 @@ test("an operation names an exported method", () => {
     numbers: [7],
     texts: ["ChangeConfigTo", "[1]"],
   });
+});
+
+test("an effect keeps its number, because saved failures hold modules of earlier releases", () => {
+  const names = EFFECTS.map((decode) => decode(0, 0, 0, "", "")[0]);
+  expect(names.slice(0, 17).join(" ")).toBe(
+    "send answer save save apply applySnapshot started state done done log throw throw throw layout goroutines holdTimers",
+  );
 });

@@ -127,7 +127,10 @@ function toExportedName(name: string): string {
 /** The raw, unvalidated arguments of an effect from the module. */
 export type RawEffect = [a: number, b: number, c: number, first: string, second: string];
 
-/** Decoders for the effects, in the same order as in inside/host/host.go. The realm handles the last three itself. */
+/**
+ * Decoders for the effects, in the same order as in inside/host/host.go. A saved failure holds a compiled module, so a
+ * new effect goes at the end. The realm handles `layout`, `goroutines` and `holdTimers` itself.
+ */
 export const EFFECTS: readonly ((...raw: RawEffect) => WireField[])[] = [
   (call, to, _, method, args) => ["send", call, to, method, args],
   (request, _b, _c, reply) => ["answer", request, reply],
@@ -140,13 +143,13 @@ export const EFFECTS: readonly ((...raw: RawEffect) => WireField[])[] = [
   (operation) => ["done", operation, undefined],
   (operation, _b, _c, value) => ["done", operation, value],
   (_a, _b, _c, text) => ["log", "warn", text],
-  (_a, _b, _c, text) => ["log", "doubt", text],
   (_a, _b, _c, text) => ["throw", "misuse", text, "", undefined, undefined],
   (_a, _b, _c, text) => ["throw", "no-handler", text, "", undefined, undefined],
   (_a, _b, _c, text) => ["throw", "contract", text, "", undefined, undefined],
   (address, stringType, intType, shape) => ["layout", address, stringType, intType, shape],
   (_a, _b, _c, stacks) => ["goroutines", stacks],
   (isHeld) => ["holdTimers", isHeld === 1],
+  (_a, _b, _c, text) => ["log", "doubt", text],
 ];
 
 /**

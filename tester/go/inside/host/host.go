@@ -22,13 +22,13 @@ const (
 	Done
 	DoneWithValue
 	Warning
-	Doubt
 	Misuse
 	NoHandler
 	Breach
 	Layout
 	Goroutines
 	HoldTimers
+	Doubt
 )
 
 //go:wasmimport raftlab effect
