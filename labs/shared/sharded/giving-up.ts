@@ -10,6 +10,8 @@ export const GO_LABS_OUTAGE_MS = 2_000;
 /** The statuses that settle a request. After any other, the client must try again. A reply may also have none. */
 const RESULTS: readonly unknown[] = ["OK", "ErrNoKey", "ErrVersion", "ErrMaybe", undefined];
 
+const FAILURES: readonly string[] = ["lose", "held", "noreply"];
+
 function fieldIn(json: string, name: string): unknown {
   return (JSON.parse(json) as Record<string, unknown> | null)?.[name];
 }
@@ -19,27 +21,35 @@ function topicOf({ method, args }: EventOf<"send">): string {
   return JSON.stringify([method, fieldIn(args, "key"), fieldIn(args, "shard")]);
 }
 
-/** Whether a client's last try of some request got no result. @param events those since its operation began */
-function hasUnsettledRequest(events: readonly TraceEvent[], client: number): boolean {
+/** The time from a request's first try to its last, if none of them got a result. */
+interface Retries {
+  first: TraceEvent;
+  lastUs: number;
+}
+
+/** @param events those since the client's operation began */
+function unsettledRequests(events: readonly TraceEvent[], client: number): Retries[] {
   const topics = new Map<number, string>();
   const settling = new Set<number>();
-  const unsettled = new Set<string>();
+  const unsettled = new Map<string, Retries>();
   for (const event of events) {
-    if (event.kind === "send" && event.server === client) {
-      topics.set(event.call, topicOf(event));
-      unsettled.add(topics.get(event.call)!);
-    } else if (event.kind === "answer" && topics.has(event.call)) {
-      if (RESULTS.includes(fieldIn(event.reply, "status"))) settling.add(event.call);
-    } else if (event.kind === "return" && settling.has(event.call)) unsettled.delete(topics.get(event.call)!);
+    if (event.kind === "send" && event.server === client) topics.set(event.call, topicOf(event));
+    const topic = "call" in event ? topics.get(event.call) : undefined;
+    if (topic === undefined) continue;
+    if (event.kind === "answer" && RESULTS.includes(fieldIn(event.reply, "status"))) settling.add(event.call);
+    if (event.kind === "return" && settling.has(event.call)) unsettled.delete(topic);
+    else if (event.kind === "send" || unsettled.has(topic))
+      unsettled.set(topic, { first: unsettled.get(topic)?.first ?? event, lastUs: event.atUs });
   }
-  return unsettled.size > 0;
+  return [...unsettled.values()];
 }
 
 /**
- * Whether an operation ends without a result, after the tester has kept it waiting for longer than the course does.
+ * Whether an operation ends without a result, after its client has tried one request for longer than the course
+ * demands, while messages were failing.
  *
  * @param events the events before its end
- * @param faultsEndUs when its wait for the tester ended. A healthy cluster that doesn't answer is no excuse.
+ * @param faultsEndUs when the tester healed the cluster, if it has. Tries after that are no excuse.
  */
 export function mayGiveUp(
   events: readonly TraceEvent[],
@@ -47,6 +57,9 @@ export function mayGiveUp(
   faultsEndUs: number,
 ): boolean {
   const start = events.findLastIndex((event) => event.kind === "invoke" && event.operation === operation);
-  const hasWaited = faultsEndUs - events[start].atUs > GO_LABS_OUTAGE_MS * 1_000;
-  return hasWaited && hasUnsettledRequest(events.slice(start), server);
+  return unsettledRequests(events.slice(start), server).some(
+    ({ first, lastUs }) =>
+      Math.min(lastUs, faultsEndUs) - first.atUs > GO_LABS_OUTAGE_MS * 1_000 &&
+      events.slice(first.n).some(({ kind }) => FAILURES.includes(kind)),
+  );
 }
