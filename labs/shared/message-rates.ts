@@ -39,11 +39,12 @@ export function atMostOnEachLink(
   context: ScenarioContext,
   links: readonly Link[],
   limit: number,
-  when: Period,
+  when: Period | string,
   why: string,
 ): void {
+  const period = typeof when === "string" ? { text: when } : when;
   for (const { from, to, sent } of links) {
-    context.demands.atMost(limit, sent.seen.length, messagesOn(context, from, to, when), why);
+    context.demands.atMost(limit, sent.seen.length, messagesOn(context, from, to, period), why);
   }
 }
 

@@ -1,6 +1,6 @@
 /** Saves the program behind a failed run, so that it can be compared with the code after an edit. */
 import { readFileSync, rmSync, statSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { join, relative, resolve } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { namesIn } from "../base/disk";
 import { projectRoot } from "../base/kit-root";
@@ -27,9 +27,9 @@ export function failuresFolder(): string {
   return join(projectRoot(), FAILURES);
 }
 
-/** Tells submissions' folders apart in the names of files. */
+/** Tells submissions' folders apart in the names of files. The key stays the same if the project moves. */
 export function folderKeyOf(impl: string): string {
-  return sha256([resolve(impl)]).slice(0, 16);
+  return sha256([relative(projectRoot(), resolve(impl))]).slice(0, 16);
 }
 
 /** Two folders may fail the same run for different reasons, so each has its own file. */

@@ -11,11 +11,14 @@ export function inFolder(text: string, folder = DEFAULT_IMPL): string {
   return withoutFetching(text).replace(/(?<=^|[\s(])starter\/(?=\S+:\d)/g, () => ownPath(folder, ""));
 }
 
+/** Some releases stored the command with `--no-install`. */
+const COMMAND = /npx (--no-install )?raftlab/;
+
 /** A stored message ends in a paragraph with its replay command, unless its run is withheld. */
 export function partsOfMessage(message: string): { report: string; command?: string } {
   const paragraphs = message.split("\n\n");
   const command = paragraphs.pop()!;
-  return command.includes("npx raftlab") ? { report: paragraphs.join("\n\n"), command } : { report: message };
+  return COMMAND.test(command) ? { report: paragraphs.join("\n\n"), command } : { report: message };
 }
 
 function ownMessage(message: string, folder = DEFAULT_IMPL): string {
