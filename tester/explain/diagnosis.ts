@@ -133,5 +133,5 @@ export interface Explainer {
   /** Explains a failed run. The trace ends at the violation. `states` comes from an inspected replay of that run. */
   diagnose(events: readonly TraceEvent[], violation: Violation, states?: readonly Inspected[]): Explanation;
   /** Lists the rules that a run certainly broke, whatever its verdict. A correct program breaks none. */
-  brokenRules(events: readonly TraceEvent[]): Broken[];
+  brokenRules(events: readonly TraceEvent[], states?: readonly Inspected[]): Broken[];
 }

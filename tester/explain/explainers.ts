@@ -39,7 +39,7 @@ function inDialect(explainer: Explainer, { changed, without }: Dialect): Explain
       // mislead.
       return { ...found, broken: violation.law === changed ? [] : found.broken.filter(isOwed) };
     },
-    brokenRules: (events) => explainer.brokenRules(events).filter(isOwed),
+    brokenRules: (events, states) => explainer.brokenRules(events, states).filter(isOwed),
   };
 }
 
@@ -72,11 +72,11 @@ function explainerOf(events: readonly TraceEvent[]): Explainer {
   return stall === undefined ? own : despiteStalls(own, events.slice(0, stall.n));
 }
 
-export function brokenRules(events: readonly TraceEvent[]): Broken[] {
+export function brokenRules(events: readonly TraceEvent[], states?: readonly Inspected[]): Broken[] {
   const [run] = events;
-  if (run?.kind !== "run" || groupsIn(run).length === 0) return explainerOf(events).brokenRules(events);
-  const found = groupTracesIn(events).flatMap((group) =>
-    brokenRules(group.events).map((broken) => brokenInWhole(broken, group)),
+  if (run?.kind !== "run" || groupsIn(run).length === 0) return explainerOf(events).brokenRules(events, states);
+  const found = groupTracesIn(events, states).flatMap((group) =>
+    brokenRules(group.events, group.states).map((broken) => brokenInWhole(broken, group)),
   );
   return found.sort((a, b) => a.n - b.n);
 }

@@ -26,10 +26,20 @@ function markedLine(failure: ExplainedResult): string | undefined {
   return site?.source[site.line - 1];
 }
 
-test.each(sampleOf(raftMutants, 120))("no sentence about $name contradicts its fields", async (mutant) => {
-  const failure = await inspectedFailure(mutant, trialOf(mutant));
-  const claims = failure === undefined ? [] : claimsIn(failure.runReport!.diagnosis!, fieldsOf(failure));
-  expect(claims.filter(({ holds }) => holds === false)).toEqual([]);
+describe("the sentences about buggy Rafts", () => {
+  const mutants = sampleOf(raftMutants, 120);
+  let confirmed = 0;
+
+  test.each(mutants)("don't contradict the fields of $name", async (mutant) => {
+    const failure = await inspectedFailure(mutant, trialOf(mutant));
+    const claims = failure === undefined ? [] : claimsIn(failure.runReport!.diagnosis!, fieldsOf(failure));
+    confirmed += claims.filter(({ holds }) => holds === true).length;
+    expect(claims.filter(({ holds }) => holds === false)).toEqual([]);
+  });
+
+  test("are recognized, and their fields can be read", () => {
+    expect(confirmed).toBeGreaterThanOrEqual(mutants.length / 2);
+  });
 });
 
 test.each(sampleOf(allVariants, 50))("the fields of $name show no mistake", async (variant) => {

@@ -50,6 +50,7 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [/ saves its state without the vote for S(\d+)/, ({ after }, id) => not(hasVotedFor(after, id))],
   [/ its log wasn't ahead/, ({ before: { log }, offered }) => log?.end && offered && !isBehind(offered, log.end)],
   [/ Its log ended at index (\d+) \(term (\d+)\)/, hadEntry],
+  [/ the request said index (\d+)/, ({ offered }, index) => offered?.index === index],
   [/ for entries after index (\d+) \(term (\d+)\), but /, byRule(hadEntry)],
   [/ for index (\d+) \(term (\d+)\), but /, byRule(hasEntry)],
   [/ has (?:saved|sent or confirmed) (?:entries up to )?index (\d+) \(term (\d+)\)/, hadEntry],

@@ -20,9 +20,12 @@ test("too much output marks the line that prints", async () => {
 
 test("a save that breaks a law marks its own call, and not another of the turn", async () => {
   const { text } = await siteFor(`begin() {
-    this.persister.save("first");
+    this.save();
     this.persister.save("second", "");
     this.persister.save("third");
+  }
+  save() {
+    this.persister.save("first");
   }`);
   expect(text).toBe('this.persister.save("second", "");');
 });

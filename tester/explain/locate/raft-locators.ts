@@ -1,7 +1,7 @@
 /** Says which step to suspect for the rules and laws of Raft. */
 import { fieldsOf } from "../../engine/trace/json-text";
 import type { RuleName } from "../raft/rule";
-import { conditionsOf, inputsOf, readsOf } from "../replay/flow";
+import { callerOf, conditionsOf, inputsOf, readsOf } from "../replay/flow";
 import type { Step } from "../replay/probed";
 import { APPENDS, APPLIES, builds, calls, changes, CHANGES, PRINTS, reads, TESTS } from "./actions";
 import type { Suspect, RunCursor, Locator } from "./run-cursor";
@@ -76,10 +76,15 @@ export function locateUnsaved(cursor: RunCursor, part: StatePart): Suspect {
   return encoder?.turn === change.turn && encoder.position > change.position ? encoder : change;
 }
 
-/** Suspects the call that made the event's save. One turn may save several times. */
+/** Suspects the call that made the event's save. One turn may save several times, and a wrapper may share the name. */
 function saves(cursor: RunCursor): Suspect {
-  const nth = cursor.turn?.effects.filter(({ kind, n }) => kind === "save" && n < cursor.n).length ?? 0;
-  return cursor.event?.kind === "save" ? cursor.steps(calls("save")).at(nth) : undefined;
+  const { run, turn, event } = cursor;
+  if (turn === undefined || event?.kind !== "save") return undefined;
+  const probes = cursor.probesOf(calls("save"));
+  const steps = run.lines.stepsOf(turn).filter(({ probe }) => probes.includes(probe));
+  const isWrapper = (step: Step): boolean => steps.some((inner) => callerOf(run, inner) === step);
+  const nth = turn.effects.filter(({ kind, n }) => kind === "save" && n < event.n).length;
+  return steps.filter((step) => !isWrapper(step)).at(nth);
 }
 
 /** Suspects a line that does what the exceeded budget counts. */

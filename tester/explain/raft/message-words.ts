@@ -1,4 +1,5 @@
 /** Describes Raft's messages for the list of events that led to a failure. */
+import type { EventOf } from "../../engine/trace/event";
 import type { MessageWords } from "../../engine/trace/event-describer";
 import { isCalledPreVote } from "../message-phrases";
 import { endOfAppend, positionWords, previousWords, type AppendRequest } from "./message";
@@ -13,6 +14,7 @@ function refusalTerms(asked: number, replied: number | undefined): string {
 export const messageWordsIn = (world: World): MessageWords => ({
   request(send, who, whom) {
     const request = world.requestOf(send);
+    if (isUnnamedProbe(world, send)) return undefined;
     if (request?.kind === "vote") {
       const log = request.log && `, with a log that ends at index ${positionWords(request.log)}`;
       const asks = isCalledPreVote(send) ? `asks ${whom} for a pre-vote` : `asks ${whom} for its vote`;
@@ -31,12 +33,11 @@ export const messageWordsIn = (world: World): MessageWords => ({
     const request = send && world.requestOf(send);
     const { yes, term } = world.replyOf(answer);
     const inTerm = term === undefined ? "" : ` in term ${term}`;
-    if (yes === undefined) return undefined;
+    if (yes === undefined || (send !== undefined && isUnnamedProbe(world, send))) return undefined;
     if (request?.kind === "vote" && isCalledPreVote(send!)) {
       return `${who} ${yes ? "would" : "wouldn't"} vote for ${whom}`;
     }
-    // A request for a term that its sender hasn't entered may be a pre-vote by another name, so its reply is quoted.
-    if (request?.kind === "vote" && !world.calls.get(answer.call)?.isProbe) {
+    if (request?.kind === "vote") {
       return yes
         ? `${who} votes for ${whom} in term ${request.term}`
         : `${who} refuses to vote for ${whom}${refusalTerms(request.term, term)}`;
@@ -48,6 +49,12 @@ export const messageWordsIn = (world: World): MessageWords => ({
       : `${who} rejects ${whom}'s AppendEntries after index ${world.numberWords(request.prevLogIndex, "index")}${inTerm}`;
   },
 });
+
+/** A vote request for a term that its sender hasn't entered may be a pre-vote or a mistake, so it is only quoted. */
+function isUnnamedProbe({ calls }: World, send: EventOf<"send">): boolean {
+  const { isProbe, request } = calls.get(send.call) ?? {};
+  return isProbe === true && request?.kind === "vote" && !isCalledPreVote(send);
+}
 
 function appendWords(request: AppendRequest, world: World): string {
   const { prevLogIndex: prev, entries, leaderCommit } = request;

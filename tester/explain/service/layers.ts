@@ -77,7 +77,9 @@ function ofService(
   groups: readonly GroupTrace[],
   below: string,
 ): Explanation {
-  const hasMistake = brokenRules(events).some(({ n }) => n <= violation.n);
+  const hasMistake = groups.some(({ events: own, states, places }) =>
+    brokenRules(own, states).some(({ n }) => places[n] <= violation.n),
+  );
   // If a program has its own message format, the laws that would expose a bug in the service can't read its messages.
   // Since such a bug can't be ruled out, don't blame the replicas.
   const mayBlame = hasMistake && !(events[0] as EventOf<"run">).facts.hasOwnMessages;

@@ -3,7 +3,7 @@ import { groupBy } from "../../../base/group-by";
 import { listed } from "../../../base/text/shown";
 import type { Fact } from "../../diagnosis";
 import { isBehind, positionWords, type LogEnd } from "../message";
-import { logEnd, NOTHING } from "../saved-state";
+import { logEnd } from "../saved-state";
 import type { ObservedCall } from "../observed-node";
 import { REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 
@@ -106,15 +106,16 @@ interface ComparedLogs {
 }
 
 /**
- * Reads the voter's log from its fields, or else from its disk. Returns undefined if neither shows it. A request
- * without a log position describes an empty log.
+ * Reads the voter's log from its fields, or else from its disk. Returns undefined if neither shows it, or if
+ * the request has no readable position. An empty log needs none, since it is ahead of no other.
  */
 function compareLogs({ world }: Ending, { request, delivery }: ObservedCall): ComparedLogs | undefined {
   const { at, before, isSettled } = delivery!;
-  const offered = (request?.kind === "vote" ? request.log : undefined) ?? logEnd(NOTHING);
   const inMemory = world.memory.before(at).log?.end;
   const own = inMemory ?? (isSettled && before.disk !== undefined ? logEnd(before.disk) : undefined);
-  return own && { name: inMemory ? "log" : "saved log", own, offered, isAhead: isBehind(offered, own) };
+  const offered = (request?.kind === "vote" ? request.log : undefined) ?? (own?.index === 0 ? own : undefined);
+  if (own === undefined || offered === undefined) return undefined;
+  return { name: inMemory ? "log" : "saved log", own, offered, isAhead: isBehind(offered, own) };
 }
 
 /** Says why a refusal in a new term may be right, as far as the voter's log is known. */

@@ -10,7 +10,8 @@ import { Detector } from "../detector";
 
 export class IncompleteSaves extends Detector {
   protected override onSave(save: EventOf<"save">, has: SavedState, { now: { disk: had }, turn, world }: Scene): void {
-    if (had === undefined) return;
+    // The fields are known only between turns, and a server may undo a change between two saves of one turn.
+    if (had === undefined || turn.effects.some(({ kind, n }) => kind === "save" && n > save.n)) return;
     const around = [world.memory.before(turn.trigger), world.memory.after(turn)];
     const always = (holds: (fields: Remembered) => boolean | undefined): boolean => around.every(holds);
     const { term, votedFor } = had;
