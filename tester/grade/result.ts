@@ -334,16 +334,9 @@ export function testsOf<Test>({ labs }: { labs: readonly { tests: readonly Test[
   return labs.flatMap(({ tests }) => tests);
 }
 
-/** Whether one of the submission's students also has another submission. */
-export function hasRival({ students = [] }: Pick<Grade, "students">): boolean {
+/** Whether one of the submission's students also has another submission, so that it is unclear which one counts. */
+export function isUnsettled({ students = [] }: Pick<Grade, "students">): boolean {
   return students.some(({ submissions }) => submissions !== undefined);
-}
-
-/**
- * Whether each of the submission's students also has another submission, so that it is still unclear which one counts.
- */
-export function isUnsettled({ students }: Pick<Grade, "students">): boolean {
-  return students?.every(({ submissions }) => submissions !== undefined) ?? false;
 }
 
 /** Whether the submission's total counts. Every output that shows or compares totals asks this. */
@@ -370,5 +363,5 @@ export function noGradeWords(grade: Pick<Grade, "labs">): "no grade" | "no grade
 export function exitCodeOf(grades: readonly Grade[]): number {
   const hasFault = grades.some(({ labs }) => labs.some(({ status, isOpen }) => status === "fault" && !isOpen));
 
-  return hasFault ? EXIT.testerError : !grades.every(isGraded) || grades.some(hasRival) ? EXIT.unknown : EXIT.pass;
+  return hasFault ? EXIT.testerError : !grades.every(isGraded) || grades.some(isUnsettled) ? EXIT.unknown : EXIT.pass;
 }

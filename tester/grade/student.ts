@@ -8,6 +8,8 @@ export const studentSchema = z.object({
   section: z.string(),
   /** The roster's further ids and logins, such as an email address. Absent if it has none, and in older grades. */
   aliases: z.array(z.string()).optional(),
+  /** Set if a classmate has the same name, so that a message must add her login or id. */
+  hasNamesake: z.literal(true).optional(),
   /** Her key in the table of students. Absent if it is what {@link studentKey} would return anyway. */
   key: z.string().optional(),
   /**

@@ -33,6 +33,16 @@ test("the new roster keeps the submission times, extensions and deadlines", asyn
   expect(times).toEqual(timesIn(ROSTER));
 });
 
+test("the students whom the grader takes for one team get one dialect", async () => {
+  const rows = Array.from(
+    { length: 20 },
+    (_, i) => `s${i},Team${" ".repeat(i % 2)}${Math.floor(i / 2)}${i % 2 ? "." : ""}`,
+  );
+  const { students } = new Roster(await withDialects(`login,team\n${rows.join("\n")}\n`));
+  const dialectsOf = (parity: number) => students.filter((_, i) => i % 2 === parity).map(({ dialect }) => dialect);
+  expect(dialectsOf(1)).toEqual(dialectsOf(0));
+});
+
 test.each([
   "Submitted for grading - Extension granted until: Thursday, 10 December 2026, 11:59 PM",
   "Zur Bewertung abgegeben - Verlängerung bis: Donnerstag, 10. Dezember 2026, 23:59",

@@ -5,9 +5,9 @@
 import { createHmac } from "node:crypto";
 import { stringify } from "csv-stringify/sync";
 import { dialectNamed } from "../../grade/class/dialects";
-import { handleOf } from "../../grade/roster/match/spellings";
 import type { Roster } from "../../grade/roster/roster";
 import { rosterFrom } from "../../grade/roster/roster-options";
+import { isNoTeam, teamKey } from "../../grade/roster/table/person";
 import type { UnreadColumn } from "../../grade/roster/table/times";
 import { saltFrom } from "../../grade/salt";
 import { studentKey, type Student } from "../../grade/student";
@@ -53,7 +53,7 @@ export function dialects({ roster: file, salt, among }: DialectsOptions): number
   const rows = students.map((student, i) => {
     const { name, id, login, section, team, extension } = student;
     // The grader uses one dialect for a team's submission: that of its first member.
-    const first = team === "" ? student : students.find((each) => handleOf(each.team) === handleOf(team))!;
+    const first = isNoTeam(team) ? student : students.find((each) => teamKey(each.team) === teamKey(team))!;
     const { name: dialect, rule } = drawnFor(first, key, chosen);
     return [name, id, login, section, extension, dialect, rule, ...copied.map(({ cells }) => withoutSign(cells[i]))];
   });

@@ -156,7 +156,7 @@ describe("a time that doesn't count is reported, also in the class report", () =
 
   test.each([
     ["Monday, 14 December 2026, 8:00 PM", "ada: on time by the roster, 7 days late by the gradebook.", true],
-    ["Monday, 7 December 2026, 8:00 PM", "1 of 2 grades filled in", false],
+    ["Monday, 7 December 2026, 8:00 PM", "1 of 1 row filled in", false],
     ["soon", "The gradebook's times can't be compared with the roster's", false],
   ])("the gradebook says %s", async (time, words, isDisputed) => {
     const roster = rosterWith("login,submitted\nada,2026-12-06 12:00\n");

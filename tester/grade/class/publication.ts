@@ -23,7 +23,7 @@ import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
 import { waysToDiffer } from "../provenance";
 import { pageFolder } from "../pages/markup";
 import { withoutNames, reportFiles } from "../pages/reports";
-import { type GradesFile, testsOf, type Grade } from "../result";
+import { type GradesFile, hasTotal, testsOf, type Grade } from "../result";
 import { otherTimelines, removeOtherTimelines, TIMELINES, type WantedTimeline } from "../pages/timelines";
 import { type Caution, type Listener, tellList, tellSummary, noteOlderDefaults, warning } from "../listener";
 import { type Choices, namesWith } from "../options";
@@ -159,18 +159,16 @@ export class Publication {
     if (anonymous) this.listener.result(`The report without names: ${join(out, ANONYMOUS, "report.html")}`);
     for (const name of formats) this.tellFormat(name);
     const changed = this.past.before ? changedGrades(this.past.before.grades, this.graded.grades) : [];
-    const pages = changed.map((grade) => join(out, pageOf(grade)) + recipientsOf(grade));
+    const pages = changed.filter(hasTotal).map((grade) => join(out, pageOf(grade)) + recipientsOf(grade));
     tellSummary("Send these pages again:", pages, this.listener.result);
     if (this.gradebook === undefined) return;
-    const { notes, isForMoodle, columns } = this.gradebook;
+    const { notes, isForMoodle, columns, filled, listed } = this.gradebook;
     const skips = isForMoodle && this.changedCells.length > 0 ? [MOODLE_SKIPS] : [];
     for (const note of [...notes, ...skips]) warning(this.listener).result(`gradebook: ${note}`);
     if (columns.length > 1)
       this.listener.result(`gradebook: Each of ${quotedList(columns)} gets the lab part that it names.`);
     const file = join(out, GRADEBOOK_FILE);
-    this.listener.result(
-      `gradebook: ${this.gradebook.filled} of ${counted(this.graded.grades.length, "grade")} filled in: ${file}`,
-    );
+    this.listener.result(`gradebook: ${filled} of ${counted(listed, "row")} filled in: ${file}`);
   }
 
   /** Backs up a student's page with its timelines, because she may have been sent them. */

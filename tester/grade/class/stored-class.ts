@@ -1,8 +1,9 @@
 /** Gives a command that has only stored grades what a grading takes from its download and its plan. */
 import { isFile } from "../../base/disk";
+import { labNames } from "../../course/registry";
 import type { RememberedOptions } from "../folder/memory-file";
 import { contextFor } from "../formats/formats";
-import { warning, type Listener } from "../listener";
+import { noListener, warning, type Listener } from "../listener";
 import type { Choices } from "../options";
 import { testsOf, type Grade, type GradesFile } from "../result";
 import { openGradebook, type Gradebook } from "../roster/gradebook-rows";
@@ -10,8 +11,11 @@ import { Confirmed } from "../roster/match/confirmed";
 import { explainingErrors } from "../roster/roster-options";
 import { summaryOf } from "../formats/gradebook";
 import { withFirstMatch } from "../students/first-match";
+import { lateRuleFrom } from "../rules";
+import { zoneNamed } from "../time/zone";
+import { factsFinder, withOutdated } from "../students/outdated";
 import { withExport } from "../students/stored";
-import { gradebookFrom } from "./gradebook-file";
+import { gradebookFrom, timesIn } from "./gradebook-file";
 import type { WantedOutputs } from "./publication";
 import { gradedPartsOf } from "../folder/one-assignment";
 
@@ -43,9 +47,18 @@ export function withGradebook(
     stored.students === undefined
       ? withFirstMatch(stored, book.entries, new Confirmed(choices.match))
       : withExport(stored, book.entries);
-  // The folder's own copy of the export has no guess that is new.
-  if ("file" in source) for (const guess of guesses) warning(listener).result(guess);
-  return { graded, book };
+  // The folder's own copy of the export says nothing new.
+  if ("text" in source) return { graded, book };
+  for (const guess of guesses) warning(listener).result(guess);
+  return { graded: checkedAgainst(book, graded, choices), book };
+}
+
+function checkedAgainst(book: Gradebook, file: GradesFile, choices: Choices): GradesFile {
+  const graded = gradedPartsOf(file);
+  const late = lateRuleFrom(choices, zoneNamed(choices.timeZone));
+  const times = timesIn(book, { ...late, labs: { graded, all: labNames() } }, noListener);
+  const exported = { factsOf: factsFinder(book, graded), times, late };
+  return { ...file, students: file.students && withOutdated(file.students, file.grades, exported) };
 }
 
 function bookIn(

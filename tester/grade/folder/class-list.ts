@@ -1,6 +1,6 @@
 /** Finds the submission that an instructor means: by its name, or by a student's name, id or login. */
 import { groupBy } from "../../base/group-by";
-import type { GradesFile } from "../result";
+import type { GradesFile, LedgerRow } from "../result";
 import { Directory, type KnownStudent } from "../roster/match/directory";
 import { fullLabelsOf } from "../roster/match/match";
 import { handleOf } from "../roster/match/spellings";
@@ -36,11 +36,13 @@ export class ClassList {
   /**
    * @param absent the students who submitted nothing, and may get points by an adjustment
    * @param others further students, whose names could be confused with those
+   * @param ledger the download's entries, whose names count if a text means nothing else
    */
   constructor(
     private readonly entries: readonly ClassEntry[],
     private readonly absent: readonly KnownStudent[] = [],
     private readonly others: readonly KnownStudent[] = [],
+    private readonly ledger: readonly LedgerRow[] = [],
   ) {
     for (const student of [...absent, ...others]) this.byStudent.set(student, []);
     for (const entry of entries)
@@ -52,7 +54,7 @@ export class ClassList {
   /** Returns the list with an entry for each student who submitted nothing. */
   withAbsentees(): ClassList {
     const added = this.absent.map((student) => ({ submission: absenteeName(student), students: [student] }));
-    return added.length === 0 ? this : new ClassList([...this.entries, ...added], [], this.others);
+    return added.length === 0 ? this : new ClassList([...this.entries, ...added], [], this.others, this.ledger);
   }
 
   /** All known names, for "did you mean" suggestions. */
@@ -97,8 +99,7 @@ export class ClassList {
         objection: `matches ${called.length} students: ${this.adviceFor(called, named)}`,
         among: [...own, ...named],
       };
-    if (called.length === 0)
-      return { objection: "matches no submission and no student on the roster", isUnknown: true };
+    if (called.length === 0) return this.meantByEntry(text);
     if (named.length === 1 && own.includes(named[0])) return { entries: named, isByStudent: false };
     if (named.length === 1 && kind === "either") {
       const owners = fullLabelsOf(named[0].students) || "nobody";
@@ -109,6 +110,13 @@ export class ClassList {
     return {
       objection: this.others.includes(called[0]) ? "submitted nothing, and isn't on the roster" : "submitted nothing",
     };
+  }
+
+  private meantByEntry(text: string): NameLookup {
+    const submission = this.ledger.find(({ entry }) => entry === text)?.submission;
+    const entries = this.entries.filter((each) => each.submission === submission);
+    if (entries.length > 0) return { entries, isByStudent: false };
+    return { objection: "matches no submission and no student on the roster", isUnknown: true };
   }
 
   /** A former login that nobody has taken still means her, if her submission has that name. */
@@ -166,5 +174,6 @@ export function classListOf(file: GradesFile, ungraded: readonly string[] = []):
     [...entries].map(([submission, own]) => ({ submission, students: own })),
     without.filter(({ key }) => absentees.has(key)),
     without.filter(({ key }) => !absentees.has(key)),
+    file.ledger,
   );
 }

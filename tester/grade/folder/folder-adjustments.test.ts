@@ -126,7 +126,7 @@ test("an adjustment is reported if it reaches no student's total", () => {
   ];
   tellUnusedAdjustments(adding({ ada: 1, bob: 1, cy: 1, team: 1, gone: 1 }), grades, listener);
   expect(said).toEqual([
-    expect.stringMatching(/no grade yet: "bob"[^"]+"cy"\.$/),
+    expect.stringMatching(/no grade yet: "bob", "cy", "team"\.$/),
     expect.stringContaining('no longer in the class: "gone".'),
   ]);
 });

@@ -16,6 +16,8 @@ export interface CellChange {
   /** The points in the cell. */
   value?: number;
   notes: string[];
+  /** These replace the notes if another of her cells puts her row into the file to import. */
+  notesInFile?: string[];
 }
 
 export const NO_CHANGE: CellChange = { texts: new Map(), notes: [] };
@@ -44,7 +46,7 @@ export class Cells {
   isWithdrawn(row: Row, { published }: StudentRow): boolean {
     const points = published?.points ?? [];
     const lost = points.filter(({ state }) => state === "withdrawn");
-    if (this.textAt(row) === "") return lost.length > 0 && lost.length === points.length;
+    if (this.isEmpty(row)) return lost.length > 0 && lost.length === points.length;
     return lost.some(({ value }) => value === this.points.earlierAt(row));
   }
 
@@ -52,36 +54,43 @@ export class Cells {
     const texts = new Map([[this.target.column.index, ""]]);
     const feedback = this.worksheet?.feedback?.index;
     if (feedback !== undefined) texts.set(feedback, withSheet(row.cells.at(feedback)?.text ?? "", []));
-    const note = `${label} no longer has a grade, so the cell is now empty. Only this file to import empties it, and erases whatever the platform has there, so check that nobody has entered a new grade. To give this student points, use adjustments.csv.`;
+    const note = `${label} no longer has a grade, so the cell is now empty. An import erases whatever the platform has there, so check that nobody has entered a new grade. To give this student points, use adjustments.csv.`;
     return { texts, notes: [note] };
   }
 
-  /** No export shows whether the emptied cell was imported, or whether a colleague has filled it since. */
-  emptiedBefore(label: string, row: Row): CellChange {
-    const text = this.textAt(row);
-    const advice =
-      text === ""
-        ? "If you haven't imported that command's file, check that the cell is empty on the platform."
-        : `The export still shows ${text}, so clear the cell on the platform, unless that is a new grade.`;
-    return {
-      ...NO_CHANGE,
-      notes: [
-        `An earlier command withdrew the grade of ${label}, who is now left out of the file to import. ${advice}`,
-      ],
-    };
+  /** An empty cell may be older than the import of her points, or a colleague may have filled it since. */
+  emptiedBefore(label: string): CellChange {
+    const note = `An earlier command withdrew the grade of ${label}. If you haven't imported that command's file, check that the cell is empty on the platform.`;
+    return { ...NO_CHANGE, notes: [note] };
   }
 
   /** @param why a clause that follows the name */
   left(label: string, row: Row, why: string): CellChange {
     const kept = this.points.earlierAt(row);
     const note = `${label} ${why}, and is left out of the file to import.`;
-    return { ...NO_CHANGE, notes: [kept > 0 ? `${note} The cell still has ${counted(kept, "point")}.` : note] };
+    return {
+      ...NO_CHANGE,
+      notes: [kept > 0 ? `${note} The cell still has ${counted(kept, "point")}.` : note],
+      notesInFile: [`${label} ${why}, so the cell in ${inQuotes(this.target.column.name)} stays as it was exported.`],
+    };
+  }
+
+  isEmpty(row: Row): boolean {
+    return this.textAt(row) === "";
+  }
+
+  /** Returns why a student needn't do this work, as a clause that follows the name. */
+  whyExcused(row: Row): string | undefined {
+    const text = this.textAt(row).toUpperCase();
+    if (["EX", "EXCUSED", "EXEMPT"].includes(text)) return "is excused";
+    const isUnassigned = text === "N/A" && this.worksheet === undefined;
+    return isUnassigned ? "isn't assigned this work or is still anonymous (N/A)" : undefined;
   }
 
   filled(label: string, row: Row, whole: Grade): CellChange {
     const { points, worksheet, target } = this;
     const { grade, sheet } = sheetFor(whole, target.parts);
-    const refused = this.whyRefused(row, sheet);
+    const refused = this.whyExcused(row) ?? this.whyRefused(row, sheet);
     if (refused !== undefined) return this.left(label, row, refused);
     const value = points.valueAt(row, sheet);
     const maximum = points.maximumAt(row) ?? sheet.points;
@@ -124,9 +133,6 @@ export class Cells {
   /** Returns why the platform takes no grade for a student, as a clause that follows the name. */
   private whyRefused(row: Row, { earned, points }: GradeSheet): string | undefined {
     const { worksheet } = this;
-    const text = this.textAt(row).toUpperCase();
-    if (["EX", "EXCUSED", "EXEMPT"].includes(text)) return "is excused";
-    if (text === "N/A" && worksheet === undefined) return "isn't assigned this work or is still anonymous (N/A)";
     if (worksheet?.isLocked(row)) return "has a grade that is locked or overridden in Moodle";
     if (worksheet?.isOnScale(row, String(earned), points) === false)
       return `has ${earned} of ${points} points, which isn't on the assignment's scale in Moodle`;

@@ -87,7 +87,21 @@ export function targetsIn(
 }
 
 function chosenTarget(column: Column, graded: readonly string[]): Target {
-  return { column, parts: partsNamedBy(column, graded), notes: [] };
+  const parts = partsNamedBy(column, graded);
+  return { column, parts, notes: saysMore(column, graded) ? [checkOf(column, parts)] : [] };
+}
+
+/** Matches the words that don't make a title another assignment's. Brightspace appends `Points Grade`. */
+const PLAIN_WORDS = /\b(raft|labs?|parts?|and)\b|\bPoints Grade\s*$/gi;
+
+/** Whether a title says more than the names of lab parts. `Lab 2A design doc` may be another assignment. */
+function saysMore(column: Column, graded: readonly string[]): boolean {
+  const rest = new LabNames({ graded, all: labNames() }).withoutLabs(titleOf(column, graded));
+  return /[\p{L}\d]/u.test(rest.replace(PLAIN_WORDS, ""));
+}
+
+function checkOf({ name }: Column, parts: readonly string[]): string {
+  return `These grades are for ${labsInWords(parts)}. Check that ${inQuotes(name)} is the right column before you import them.`;
 }
 
 /**
@@ -100,8 +114,7 @@ function targetOf(column: Column, graded: readonly string[], isChosen: boolean):
   const name = inQuotes(column.name);
   const named = partsNamedBy(column, graded);
   const parts = graded.filter((part) => named.includes(part));
-  const start = `These grades are for ${labsInWords(graded)}`;
-  const check = `${start}. Check that ${name} is the right column before you import them.`;
+  const check = checkOf(column, graded);
   const title = titleOf(column, graded);
   const namesLetter = /\d[a-z](?![a-z])/i.test(title);
   if (!isChosen && graded.length > 1 && /\bparts?\b/i.test(title) && !namesLetter)
@@ -109,13 +122,8 @@ function targetOf(column: Column, graded: readonly string[], isChosen: boolean):
       `its column ${name} doesn't say which of ${labsInWords(graded)} it is for: grade only those parts with --labs, and confirm the column with --gradebook-column`,
     );
   if (parts.length > 0) {
-    const rest = graded.filter((part) => !parts.includes(part));
-    const only = `${name} gets only ${labsInWords(parts)}. No column gets ${labsInWords(rest)}.`;
-    return {
-      column,
-      parts,
-      notes: [...(rest.length > 0 ? [only] : []), ...(named.length > parts.length ? [check] : [])],
-    };
+    const isGuess = named.length > parts.length || (!isChosen && saysMore(column, graded));
+    return { column, parts, notes: [...restNotes(column, parts, graded), ...(isGuess ? [check] : [])] };
   }
   if (named.length > 0 && namesLetter && !isChosen)
     throw new TableError(
@@ -125,9 +133,33 @@ function targetOf(column: Column, graded: readonly string[], isChosen: boolean):
   return { column, parts: graded, notes: isOther && graded.length > 0 ? [check] : [] };
 }
 
+function restNotes({ name }: Column, parts: readonly string[], graded: readonly string[]): string[] {
+  const rest = graded.filter((part) => !parts.includes(part));
+  if (rest.length === 0) return [];
+  return [`${inQuotes(name)} gets only ${labsInWords(parts)}. No column gets ${labsInWords(rest)}.`];
+}
+
 /** Returns the adjustments that belong to the whole total, rather than to one of its lab parts. */
 export function generalAdjustments({ adjustments = [], labs }: Grade): NonNullable<Grade["adjustments"]> {
   return adjustments.filter((each) => !labs.some(({ lab }) => lab === each.lab));
+}
+
+/** Gives the points that are added to the whole grade to the lab parts from which the student isn't excused. */
+export function withoutExcusedShare(grade: Grade, excused: readonly string[]): Grade {
+  const kept = grade.labs.filter(({ lab }) => !excused.includes(lab));
+  if (kept.length === grade.labs.length || kept.length === 0) return grade;
+  const pointsOf = (labs: Grade["labs"]): number => sheetOf({ ...grade, labs }).points;
+  const added = generalAdjustments(grade).filter(({ kind }) => kind === "add");
+  const adjustments = grade.adjustments?.flatMap((each) =>
+    added.includes(each)
+      ? kept.map((part) => ({
+          ...each,
+          lab: part.lab,
+          points: (each.points * pointsOf([part])) / (pointsOf(kept) || 1),
+        }))
+      : each,
+  );
+  return { ...grade, adjustments };
 }
 
 /** Returns the score sheet of some lab parts. They share a general adjustment with the others, by their points. */

@@ -3,7 +3,7 @@ import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
 import { UsageError } from "../../base/usage-error";
 import { currentCourse } from "../../course/course";
-import { hasTotal, noGradeWords, type Grade } from "../result";
+import { hasTotal, isUnsettled, noGradeWords, type Grade } from "../result";
 import type { Gradebook, GradebookEntry } from "../roster/gradebook-rows";
 import { fullLabelOf, labelOf } from "../roster/match/match";
 import { mayBeOne } from "../roster/match/spellings";
@@ -19,7 +19,7 @@ import { labelOfRow, rowsBySubmission } from "../students/table";
 import type { StudentRow } from "../students/row";
 import { Cells, NO_CHANGE, type CellChange } from "./gradebook-cells";
 import { columnsBeside, numberIn } from "./gradebook-column";
-import { generalAdjustments, sheetFor, singleColumn, targetsIn } from "./gradebook-targets";
+import { generalAdjustments, sheetFor, singleColumn, targetsIn, withoutExcusedShare } from "./gradebook-targets";
 
 export interface GradebookOptions {
   /** The graded lab parts. */
@@ -35,7 +35,10 @@ export interface GradebookOptions {
 export interface FilledGradebook {
   /** The file to import. It has only the rows with a new or an emptied cell. */
   csv: string;
-  /** The same with all rows, and with all that identifies a student. A later command can fill it in again. */
+  /**
+   * The same with all rows, and with all that identifies a student. A later command can fill it in again. It keeps
+   * withdrawn points, because the platform has them until an export shows otherwise.
+   */
   whole: string;
   /** Sentences for the instructor, such as who was left out, and which cells were replaced. */
   notes: string[];
@@ -43,8 +46,10 @@ export interface FilledGradebook {
   changes: string[];
   /** The headers of the columns that were filled in. */
   columns: string[];
-  /** The number of grades written. A team's grade counts once. */
+  /** The number of students who got points. */
   filled: number;
+  /** The number of students in the export. */
+  listed: number;
   isForMoodle: boolean;
   /** The table, with what is now published. */
   students: StudentRow[];
@@ -59,10 +64,15 @@ interface GradedClass {
 interface Decision {
   student: StudentRow;
   entry: GradebookEntry;
+  /** Tells her from her namesakes. */
+  label: string;
   /** Absent if none counts for her. */
   grade: Grade | undefined;
   changes: (CellChange & { row: Row; column: Column })[];
 }
+
+const GRADE_AGAIN =
+  "To apply a new time, extension or team, download any new submissions, and add the class folder to the command.";
 
 /** @throws TableError */
 function cellsIn(book: Gradebook, options: GradebookOptions): Cells[] {
@@ -88,21 +98,24 @@ export function fillGradebook(book: Gradebook, graded: GradedClass, options: Gra
   for (const decision of decisions) checkSum(decision, all);
   const written = decisions.filter(({ changes }) => changes.some(({ texts }) => texts.size > 0));
   const published = new Map(written.map((each) => [each.student, withCells(each)]));
+  const filled = written.filter(({ grade }) => grade !== undefined);
   const [first] = graded.grades;
   return {
     csv: csvWith(book, columnsToWrite(book, all, { isForImport: true }), written, written),
-    whole: csvWith(book, columnsToWrite(book, all, { isForImport: false }), written, decisions),
+    whole: csvWith(book, columnsToWrite(book, all, { isForImport: false }), filled, decisions),
     notes: [
       ...all.flatMap(({ points, target }) => (first ? points.notesFor(sheetFor(first, target.parts).sheet) : [])),
       ...new Set(decisions.flatMap(({ changes }) => changes.flatMap(({ notes }) => notes))),
       ...written.flatMap((each) => [...teamNotes(each), ...adjustmentNotes(each, all)]),
       ...outdatedNotes(written.filter(({ entry }) => entry.rows.some((row) => all[0].worksheet?.seemsOutdated(row)))),
+      ...(decisions.some(({ student }) => student.outdated) ? [GRADE_AGAIN] : []),
       ...strayNotes(graded),
       ...all.flatMap(({ target }) => target.notes),
     ],
     changes: [...published].flatMap(([was, is]) => changesOf(was, is)),
     columns: all.map(({ target }) => target.column.name),
-    filled: new Set(written.flatMap(({ grade }) => grade ?? [])).size,
+    filled: filled.length,
+    listed: decisions.length,
     isForMoodle: all[0].worksheet !== undefined,
     students: graded.students.map((row) => published.get(row) ?? row),
   };
@@ -123,28 +136,36 @@ function decisionsFor(
     const student = rows.get(signatureOf(entry.person))!;
     const found = gradeOf(student);
     const why = whyNoGrade(student, found) ?? (hasRoster ? whyOffRoster(student, found!, options) : undefined);
-    const grade = why === undefined ? found : undefined;
+    const grade = why === undefined ? withoutExcusedShare(found!, excusedParts(entry, all)) : undefined;
     const label = namesakes.get(entry.person.name)!.length > 1 ? fullLabelOf(entry.person) : labelOf(entry.person);
     const changeOf = (cells: Cells, row: Row): CellChange => {
       if (isInOtherShard(student, found)) return NO_CHANGE;
       if (grade !== undefined) return cells.filled(label, row, grade);
       if (!cells.isWithdrawn(row, student)) return cells.left(label, row, why!);
       const name = fullLabelOf(entry.person);
-      return wasEmptied(student) ? cells.emptiedBefore(name, row) : cells.emptied(name, row);
+      return wasEmptied(student) && cells.isEmpty(row) ? cells.emptiedBefore(name) : cells.emptied(name, row);
     };
     const changes = entry.rows.flatMap((row) =>
       all.map((cells) => ({ ...changeOf(cells, row), row, column: cells.target.column })),
     );
-    return { student, entry, grade, changes };
+    const isInFile = changes.some(({ texts }) => texts.size > 0);
+    const told = changes.map((each) => ({ ...each, notes: (isInFile && each.notesInFile) || each.notes }));
+    return { student, entry, label, grade, changes: told };
   });
 }
 
+function excusedParts({ rows }: GradebookEntry, all: readonly Cells[]): string[] {
+  return all.filter((cells) => cells.whyExcused(rows[0]) !== undefined).flatMap(({ target }) => target.parts);
+}
+
 /** Returns why no grade counts for a student, as a clause that follows the name, or undefined if one does. */
-function whyNoGrade({ submissions, isWaiting }: StudentRow, grade: Grade | undefined): string | undefined {
+function whyNoGrade({ submissions, isWaiting, outdated }: StudentRow, grade: Grade | undefined): string | undefined {
+  if (outdated !== undefined) return outdated;
   const count = submissions.length === 2 ? "two" : submissions.length;
   if (submissions.length > 1) return `has ${count} submissions, ${quotedList(submissions.map(({ name }) => name))}`;
   if (isWaiting) return "may have made a submission that you haven't matched";
   if (grade === undefined) return "has no submission";
+  if (isUnsettled(grade)) return "shares a submission with a student who has several";
   return sheetOf(grade).certainty === "final" ? undefined : `has ${noGradeWords(grade)}`;
 }
 
@@ -201,26 +222,24 @@ function changesOf(was: StudentRow, is: StudentRow): string[] {
 }
 
 /** Canvas names a team's files after the team and one member, so only that member can be matched. */
-function teamNotes({ entry: { person }, grade }: Decision): string[] {
+function teamNotes({ entry: { person }, label, grade }: Decision): string[] {
   const suffix = `_${person.canvasId}`;
   if (person.canvasId === "" || !grade?.submission.endsWith(suffix) || (grade.students?.length ?? 0) > 1) return [];
   if (mayBeOne(person.name, grade.submission.slice(0, -suffix.length))) return [];
-  return [
-    `Only ${person.name} gets the grade for ${grade.submission}. For a team, use a --roster with a "team" column.`,
-  ];
+  return [`Only ${label} gets the grade for ${grade.submission}. For a team, use a --roster with a "team" column.`];
 }
 
-function adjustmentNotes({ entry, grade }: Decision, all: readonly Cells[]): string[] {
+function adjustmentNotes({ label, grade }: Decision, all: readonly Cells[]): string[] {
   if (grade === undefined || generalAdjustments(grade).length === 0) return [];
   if (all[0].target.parts.length >= grade.labs.length) return [];
   return [
-    `The lab parts share the adjustment of ${labelOf(entry.person)}, in proportion to their maximum points. To add points to one part, name it in a column "lab" of adjustments.csv.`,
+    `The lab parts share the adjustment of ${label}, in proportion to their maximum points. To add points to one part, name it in a column "lab" of adjustments.csv.`,
   ];
 }
 
 function outdatedNotes(decisions: readonly Decision[]): string[] {
   if (decisions.length === 0) return [];
-  const names = quotedList(decisions.map(({ entry }) => labelOf(entry.person)));
+  const names = quotedList(decisions.map(({ label }) => label));
   return [
     `Moodle will skip ${names}, because it can't read the translated date of their last grade. When you upload the file, allow it to update records that were modified more recently.`,
   ];

@@ -58,7 +58,10 @@ function reasonsIn({ labs }: Grade): string {
 
 /** Returns the cells that identify the students. For a team, each cell lists the values of all members. */
 function studentCells(students: readonly Student[] = []): string[] {
-  return STUDENT_COLUMNS.map((column) => students.map((student) => shownLine(student[column])).join(TOGETHER));
+  return STUDENT_COLUMNS.map((column) => {
+    const values = students.map((student) => shownLine(student[column]));
+    return values.some(Boolean) ? values.join(TOGETHER) : "";
+  });
 }
 
 /** Returns the days late, rounded up: "" if on time, and `late` if the number is unknown. */

@@ -82,7 +82,9 @@ function instructorLines({ students, submission, timeDispute }: Grade): string[]
 function otherNotes(grade: Grade, sheet: GradeSheet): string[] {
   const stated = new Set([
     ...shownCorrections(sheet).map(({ reason }) => reason),
-    ...(isUnsettled(grade) ? grade.students!.map(severalSubmissionsInWords) : []),
+    ...(isUnsettled(grade)
+      ? grade.students!.filter(({ submissions }) => submissions).map(severalSubmissionsInWords)
+      : []),
   ]);
   return grade.notes.filter((note) => !stated.has(note));
 }

@@ -9,6 +9,7 @@ import { matchOf } from "./match/owners";
 import type { Enrolled, Enrollment } from "./roster";
 import { type Student, studentKey, severalSubmissionsInWords } from "../student";
 import { NEAR_MS } from "./table/time-column";
+import { teamGradesIn, type TeamGrades } from "./team-grades";
 import { Teams, type Ownership } from "./teams";
 import { longestExtension, timesOf, timingOf, type Timing } from "./timing";
 import { unusedCells } from "./unused-cells";
@@ -27,7 +28,7 @@ interface Double {
 }
 
 /** A class's grades with their students, and the problems found in matching them. */
-export interface Attributed {
+export interface Attributed extends TeamGrades {
   grades: Grade[];
   /** The students who submitted nothing, or undefined without a roster. */
   absent: Student[] | undefined;
@@ -50,8 +51,6 @@ export interface Attributed {
   remote: string[];
   /** A sentence for each submission whose time on the roster contradicts the download or the gradebook. */
   disputes: string[];
-  /** Submissions that also count for teammates of their authors. */
-  shared: string[];
   /** Sentences about the roster's cells that reach no grade. */
   unused: string[];
 }
@@ -123,7 +122,7 @@ export function attribute(
       late.dueMs === undefined ? [] : namesOf(({ timing }) => timing.submittedAtMs === undefined && !timing.dispute),
     remote: held.filter((each) => isRemote(each, late)).map(({ name }) => name),
     disputes: all.flatMap(({ name, timing }) => (timing.dispute ? `${showName(name)}: ${timing.dispute}.` : [])),
-    shared: namesOf(({ students, authors }) => students.length > authors.length),
+    ...(roster === undefined ? { shared: [], doubtfulTeams: [] } : teamGradesIn(all, teams, roster)),
     unused: roster === undefined ? [] : unusedCells(roster, { late, teams, submissionsOf }),
   };
 }

@@ -103,7 +103,7 @@ test.each<[Partial<Attributed>, string[]]>([
   [{}, []],
   [{ absent: [ADA, BOB], undecided: new Map([["x", [BOB]]]) }, ["1 student submitted nothing: Ada.", "below: Bob."]],
   [{ strangers: ["x"] }, ["match no student: x.", "add --match"]],
-  [{ shared: ["x"] }, ["teammates: x."]],
+  [{ shared: ["x"] }, ["because of their team:", "  x"]],
   [{ disputes: ["x: late."] }, ["the first one named counts", "x: late."]],
   [{ remote: ["x"] }, ["many months from the deadline: x."]],
   [{ unused: ["B2"] }, ["have no effect:", "  B2"]],

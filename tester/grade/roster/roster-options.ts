@@ -71,6 +71,20 @@ function semicolonList(names: readonly string[]): string {
   return few(names, NAMES_SHOWN).join("; ");
 }
 
+/** Shortens a long list in the terminal, but not in the report. */
+function warnOfAll(heading: string, lines: readonly string[], { keep, result }: Listener): void {
+  if (keep !== undefined) tellSummary(heading, lines, keep);
+  tellSummary(heading, few(lines, NAMES_SHOWN), result);
+}
+
+export function tellDoubtfulTeams({ doubtfulTeams }: Attributed, listener: Listener): void {
+  warnOfAll(
+    "Check these teams before you publish. Give each real team its own name, and clear the cells of students who worked alone:",
+    doubtfulTeams,
+    listener,
+  );
+}
+
 /** Reports missing and duplicate submissions, guessed matches, missing or suspicious times, and unused cells. */
 export function tellRoster(attributed: Attributed, listener: Listener): void {
   const { undecided, strangers, guesses, shared, offRoster, copies } = attributed;
@@ -98,11 +112,7 @@ export function tellRoster(attributed: Attributed, listener: Listener): void {
     semicolonList(offRoster.map(labelOf)),
   );
   for (const each of guesses) warner.result(each);
-  tellList(
-    listener.result,
-    "These submissions also count for their authors' teammates",
-    semicolonList(shared.map(showName)),
-  );
+  warnOfAll("These students get a grade only because of their team:", shared, listener);
   tellList(
     warner.result,
     "Teammates submitted the same files, and each copy has its own time and adjustments",

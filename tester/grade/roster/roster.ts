@@ -15,6 +15,7 @@ import { listUnder } from "../listener";
 export interface Enrolled extends Person, Times {
   /** The student's dialect of Raft, or "" for the course's default. */
   dialect: string;
+  hasNamesake?: true | undefined;
   /** Her key in the table of students. */
   key?: string;
   /** Set if only the gradebook or an earlier grading knows her, although there is a roster. */

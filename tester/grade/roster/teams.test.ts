@@ -30,7 +30,13 @@ const ownersIn = ({ grades }: Attributed) =>
 test("a team shares a member's submission and another member's extension, in the gradebook too", () => {
   const found = gradeTeams(`login,team,extension,submitted\na,Owls,3,\nb,owls,,${on(9)}\nc,,,`, ["b", "c"]);
   expect(ownersIn(found)).toEqual(["ba", "c"]);
-  expect(found).toMatchObject({ absent: [], shared: ["b"], disputes: [], unused: [], untimed: ["c"] });
+  expect(found).toMatchObject({
+    absent: [],
+    shared: ['The team "Owls" gives the grade of b to a.'],
+    disputes: [],
+    unused: [],
+    untimed: ["c"],
+  });
   expect(fillGradebook("login,grade\na,\nb,\n", found.grades).csv).toBe("login,grade\na,20\nb,20\n");
 });
 
@@ -63,6 +69,17 @@ test.each([
   ["authors from two teams share with no one", "login,team\na,x\nb,x\nc,y\nd,y", ["a + c"], ["ac"]],
   ["an author without a team doesn't split one", "login,team\na,x\nb,x\nc,", ["c + a"], ["cab"]],
 ])("%s", (_what, table, names, owners) => expect(ownersIn(gradeTeams(table, names))).toEqual(owners));
+
+test.each([
+  ["login,section,team\na,Mon,1\nb,Tue,1", "a", "its members are in different sections"],
+  ["login,section,team\na,Mon,owls\nb,Tue,owls", "owls", "the submission owls to a and b. But its members"],
+  ["login,team\na,0\nb,0\nc,0\nd,0\ne,x\nf,x", "a", "it has 4 members, while a typical team has 2"],
+  [`login,team\n${"abcdefg".replace(/./g, "$&,x\n")}`, "a", "it has 7 members"],
+  ["login,section,team\na,Mon,1\nb,Tue,1", "a + b", undefined],
+  ["login,team\na,x\nb,x\nc,x\ne,y\nf,y", "a", undefined],
+])("in %j, the team of %s gets the objection %j", (table, name, words) => {
+  expect(gradeTeams(table, [name]).doubtfulTeams).toEqual(words ? [expect.stringContaining(words)] : []);
+});
 
 const TRIO = "login,team\na,x\nb,x\nc,x";
 

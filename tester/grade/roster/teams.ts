@@ -24,6 +24,8 @@ export class Teams {
   /** False if the students work alone, whatever groups the roster puts them in. */
   readonly areShared: boolean;
   private readonly members: ReadonlyMap<string, readonly Enrolled[]>;
+  /** The median size of the teams with several members, or undefined if there aren't two of them. */
+  private readonly usualSize: number | undefined;
 
   /** @param held the whole class, even if only one shard is graded */
   constructor(
@@ -32,6 +34,8 @@ export class Teams {
   ) {
     const joined = roster?.students.filter(({ team }) => !isNoTeam(team));
     this.members = joined === undefined ? new Map() : groupBy(joined, ({ team }) => teamKey(team));
+    const sizes = [...this.members.values()].map(({ length }) => length).filter((size) => size > 1);
+    this.usualSize = sizes.length < 2 ? undefined : sizes.sort((a, b) => a - b)[Math.floor((sizes.length - 1) / 2)];
     this.areShared = roster?.grouping === "teams" || (roster?.grouping === "groups" && this.submitTogether(held));
   }
 
@@ -52,6 +56,15 @@ export class Teams {
   teamsOf(students: readonly Enrolled[]): (readonly Enrolled[])[] {
     const teams = new Set(students.map(({ team }) => this.members.get(teamKey(team))));
     return [...teams].filter((team) => team !== undefined);
+  }
+
+  /** Returns why the students with the same cell may not be one team, as a clause, or undefined. */
+  doubtAbout(team: readonly Enrolled[]): string | undefined {
+    const sections = new Set(team.map(({ section }) => teamKey(section)).filter(Boolean));
+    if (sections.size > 1) return "its members are in different sections";
+    if (this.usualSize !== undefined && team.length >= 2 * this.usualSize)
+      return `it has ${team.length} members, while a typical team has ${this.usualSize}`;
+    return team.length > TEAM_SIZE_MAX ? `it has ${team.length} members` : undefined;
   }
 
   private matchOf(submission: NamedAuthor): Pick<Ownership, "owners" | "candidates"> {

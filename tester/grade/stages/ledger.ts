@@ -128,7 +128,7 @@ export function recordOf(
   { absent, doubles }: Attributed,
 ): Pick<GradesFile, "absent" | "ledger"> {
   const reasons = doubles.flatMap(({ student, submissions }) => {
-    const reason = `${labelOf(student)} has several submissions. To settle this, keep only the one that counts.`;
+    const reason = `${labelOf(student)} has several submissions. To settle this, keep only the one that counts, or use --match to leave a shared one to its other authors.`;
     return submissions.map((name): [string, string] => [name, reason]);
   });
   return {

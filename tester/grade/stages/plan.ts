@@ -33,7 +33,7 @@ export function planOf(ledger: Ledger, { tests, options }: PlanStageOptions, lis
   return { ledger, list, tests, shard, again: { force, failed, compare, only } };
 }
 
-function classListOf({ submissions, table }: Ledger): ClassList {
+function classListOf({ submissions, table, rows }: Ledger): ClassList {
   const teams = new Teams(table, submissions);
   const entries = submissions.map((each) => ({ submission: each.name, students: teams.ownershipOf(each).owners }));
   const owners = new Set(entries.flatMap(({ students }) => students));
@@ -42,6 +42,7 @@ function classListOf({ submissions, table }: Ledger): ClassList {
     entries,
     without.filter(({ isOffRoster }) => !isOffRoster),
     without.filter(({ isOffRoster }) => isOffRoster),
+    rows,
   );
 }
 

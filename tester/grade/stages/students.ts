@@ -11,21 +11,23 @@ import { matchOf } from "../roster/match/owners";
 import { inQuotes } from "../roster/table/sheet";
 import type { ClassTable } from "../students/enrollment";
 import { leftOver } from "../students/join";
+import { factsFinder } from "../students/outdated";
 import { withLossesSettled } from "../students/published";
 import type { StudentRow } from "../students/row";
 import { checkSuccessors } from "../students/successors";
 import { withoutPassedLogins } from "../students/table";
 import type { Ledger } from "./ledger";
 
-type StudentsOptions = Pick<Grading, "late" | "typedMatches" | "students"> & {
-  earlier: Pick<Grading["earlier"], "before">;
-};
+type StudentsOptions = Pick<Grading, "late" | "typedMatches" | "students"> &
+  Partial<Pick<Grading, "book" | "reading">> & {
+    earlier: Pick<Grading["earlier"], "before">;
+  };
 
 /** Returns the table, or undefined if the folder knows no students. @throws UsageError if a grade may go astray */
 export function studentsOf(
   ledger: Ledger,
   files: Provenance["submissions"],
-  { late, typedMatches, students: stored, earlier }: StudentsOptions,
+  { late, typedMatches, students: stored, earlier, book, reading }: StudentsOptions,
 ): StudentRow[] | undefined {
   const { table, submissions, waiting } = ledger;
   if (table === undefined) return stored.some(({ published }) => published) ? leftOver(stored) : undefined;
@@ -39,9 +41,11 @@ export function studentsOf(
     (name) => before !== undefined && before.get(name)?.hash !== hashes.get(name),
   );
   const { attempts } = attribute([], submissions, { late, roster: table, hashes });
+  const factsOf = book && factsFinder(book, reading?.labs?.graded ?? []);
   const rows = table.students.map(({ key, row }): StudentRow => {
     const own = attempts.get(key) ?? [];
-    return { ...row, submissions: own, ...(own.length === 0 && waiting.has(key) && { isWaiting: true }) };
+    const isWaiting = own.length === 0 && waiting.has(key);
+    return { ...row, submissions: own, gradedWith: factsOf?.(row), ...(isWaiting && { isWaiting }) };
   });
   const members = indexBy(table.students, "key");
   checkSuccessors(rows, stored, ({ key }) => table.directory.uniqueNameOf(members.get(key)!) ?? "");

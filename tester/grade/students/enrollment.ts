@@ -5,7 +5,7 @@ import { fullLabelOf, fullLabelsOf } from "../roster/match/match";
 import type { Enrolled, Enrollment, RosterFacts } from "../roster/roster";
 import { few } from "../../base/text/few";
 import { signatureOf } from "./join";
-import { pastOfRow, personOf } from "./table";
+import { pastOfRow, personFinder } from "./table";
 import type { StudentRow } from "./row";
 import { isNoTeam } from "../roster/table/person";
 import type { Times } from "../roster/table/times";
@@ -37,6 +37,7 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
     row.listedBy.includes(listing.table) ? places.get(signatureOf(row[listing.table]!)) : undefined;
   // If the roster has no teams, the gradebook's may name a submission, but their members share no other.
   const hasTeams = listing.students.some(({ team }) => !isNoTeam(team));
+  const personOf = personFinder(rows);
   const students = rows.map((row): Member => {
     const place = placeOf(row);
     const listed = place === undefined ? undefined : listing.students[place];

@@ -135,7 +135,8 @@ function withHistory(current: readonly StudentRow[], { roster, stored }: Sources
     const formerLogins = formerLoginsOf(was, row, roster === undefined ? was.roster?.logins : []);
     const submissions = [...indexBy([...was.submissions, ...(half?.submissions ?? [])], "name").values()];
     const isWaiting = was.isWaiting ?? half?.isWaiting;
-    return { ...row, ...kept, key, formerLogins, submissions, isWaiting, published };
+    const { gradedWith, outdated } = was;
+    return { ...row, ...kept, key, formerLogins, submissions, isWaiting, gradedWith, outdated, published };
   });
   const unlisted = stored.filter((row) => !pairs.leftOf.has(row) && !halves.leftOf.has(row));
   return withKeys([...rows, ...unlisted.map((row) => ({ ...row, listedBy: [] }))]);
@@ -144,7 +145,13 @@ function withHistory(current: readonly StudentRow[], { roster, stored }: Sources
 /** Prepares the rows for a new download. A student who has left stays only if anything was published for her. */
 export function withoutSubmissions(rows: readonly StudentRow[]): StudentRow[] {
   const kept = rows.filter(({ listedBy, published }) => listedBy.length > 0 || published);
-  return kept.map((row) => ({ ...row, submissions: [], isWaiting: undefined }));
+  return kept.map((row) => ({
+    ...row,
+    submissions: [],
+    isWaiting: undefined,
+    gradedWith: undefined,
+    outdated: undefined,
+  }));
 }
 
 /** Returns what remains of the rows of students who have left. */

@@ -42,6 +42,11 @@ const publishedSchema = z.object({
   points: z.array(z.object({ value: z.number(), state: z.enum(["tested", "by hand", "withdrawn"]) })),
 });
 
+/** The texts of her cells in an export. A field is absent if the export has no such column. */
+const exportedFactsSchema = z
+  .object({ submitted: z.string(), extension: z.string(), deadline: z.string(), team: z.string() })
+  .partial();
+
 export const studentRowSchema = z.object({
   /** Assigned once, and unique in the table. It stays if her name or her login changes. */
   key: z.string(),
@@ -57,9 +62,14 @@ export const studentRowSchema = z.object({
   submissions: z.array(attemptSchema),
   /** Set if a further submission may be hers. */
   isWaiting: z.literal(true).optional(),
+  /** What the export said when the class was last graded. */
+  gradedWith: exportedFactsSchema.optional(),
+  /** How a later export contradicts her grade, as a clause that follows her name. */
+  outdated: z.string().optional(),
   published: publishedSchema.optional(),
 });
 
 export type StudentRow = z.infer<typeof studentRowSchema>;
+export type ExportedFacts = z.infer<typeof exportedFactsSchema>;
 export type Attempt = z.infer<typeof attemptSchema>;
 export type Published = z.infer<typeof publishedSchema>;

@@ -3,7 +3,7 @@ import type { GradesFile } from "../result";
 import type { GradebookEntry } from "../roster/gradebook-rows";
 import { NO_SUBMISSION, studentKey } from "../student";
 import { joinStudents, type Sources } from "./join";
-import { personOf, rowsBySubmission, studentOf } from "./table";
+import { personFinder, rowsBySubmission, studentOf } from "./table";
 import type { StudentRow } from "./row";
 
 export interface WithExport {
@@ -32,6 +32,7 @@ export function sourcesOf({ students: stored = [] }: GradesFile, entries: readon
 /** Lists the students in each grade that has none yet. Without a roster, the gradebook also says who is absent. */
 export function withStudents(file: GradesFile, students: StudentRow[]): GradesFile {
   const owners = rowsBySubmission(students);
+  const personOf = personFinder(students);
   const listed = (row: StudentRow) => studentOf({ ...personOf(row), key: row.key }, row.submissions.length);
   const grades = file.grades.map((grade) => {
     const rows = grade.students === undefined ? owners.get(grade.submission) : undefined;

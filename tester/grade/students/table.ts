@@ -1,5 +1,5 @@
 /** Reads and extends the table of students, which alone says whose a submission, a page or a cell is. */
-import { aliasesOf, type Past } from "../roster/match/directory";
+import { aliasesOf, Directory, type Past } from "../roster/match/directory";
 import { fullLabelOf } from "../roster/match/match";
 import { handleOf } from "../roster/match/spellings";
 import { isParticipant, NO_PERSON, type Person } from "../roster/table/person";
@@ -46,13 +46,22 @@ export function withoutPassedLogins(rows: readonly StudentRow[]): StudentRow[] {
   return rows.map((row) => ({ ...row, formerLogins: row.formerLogins.filter((each) => !passed.has(handleOf(each))) }));
 }
 
+/** Returns a function that finds who a row's student is, and whether a classmate has her name. */
+export function personFinder(rows: readonly StudentRow[]): (row: StudentRow) => Person & Pick<Student, "hasNamesake"> {
+  const directory = new Directory(rows.map(personOf));
+  return (row) => {
+    const person = personOf(row);
+    return directory.byName(person.name).length > 1 ? { ...person, hasNamesake: true } : person;
+  };
+}
+
 export function labelOfRow(row: StudentRow): string {
   return fullLabelOf(personOf(row));
 }
 
 /** Returns the student as a grade lists her. */
-export function studentOf(person: Person & { key?: string }, submissions = 1): Student {
-  const { key, name, id, login, section } = person;
+export function studentOf(person: Person & Pick<Student, "key" | "hasNamesake">, submissions = 1): Student {
+  const { key, name, id, login, section, hasNamesake } = person;
   const aliases = aliasesOf(person);
   return {
     name,
@@ -60,6 +69,7 @@ export function studentOf(person: Person & { key?: string }, submissions = 1): S
     login,
     section,
     ...(aliases.length > 0 && { aliases }),
+    ...(hasNamesake && { hasNamesake }),
     ...(submissions > 1 && { submissions }),
     ...(key !== undefined && key !== studentKey({ name, id, login }) && { key }),
   };

@@ -56,6 +56,9 @@ class Course {
   /** The students whom any change has concerned, with each name and login that they have had. */
   private readonly concerned = new Set<string>();
 
+  /** The section and the user number of each row that a TA has emptied since her last export. */
+  private readonly emptied = new Set<string>();
+
   constructor(private readonly term: Term) {
     rmSync(ROOT, { recursive: true, force: true });
     this.model = new Model(ROOT, term);
@@ -114,6 +117,7 @@ class Course {
   private async run(section: string, match: string[], step: Pick<Step, "change" | "isStale">): Promise<Outcome> {
     const { model, term } = this;
     counts.commands++;
+    if (!step.isStale) for (const { number } of model.pupils) this.emptied.delete(`${section} ${number}`);
     if (!step.isStale || !this.exported.has(section))
       this.exported.set(section, new Map(model.pupils.map((each) => [each, step.isStale ? [] : each.cells])));
     put(model.at(section), { "export.csv": model.writeTables(section)(this.exported.get(section)!) });
@@ -149,9 +153,10 @@ class Course {
     for (const row of rows.filter(({ ID }) => ID !== "")) {
       const pupil = model.pupils.find(({ number }) => number === row.ID)!;
       const cells = model.columns.map((column) => row[column]).filter(Boolean);
-      // An empty row could erase a colleague's grade, so it needs points to withdraw.
-      if (cells.length === 0) expect(pupil.cells).not.toEqual([]);
+      // An empty row could erase a colleague's grade, so it needs points that no export has shown to be gone.
+      if (cells.length === 0) expect(pupil.cells.length > 0 || this.emptied.has(`${section} ${row.ID}`)).toBe(true);
       else expect(`${pupil.id}: ${cells}`).toBe(`${pupil.id}: ${model.rightPoints(pupil)}`);
+      if (cells.length === 0) this.emptied.add(`${section} ${row.ID}`);
       pupil.cells = cells;
     }
   }

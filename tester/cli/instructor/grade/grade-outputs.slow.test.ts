@@ -112,7 +112,7 @@ test("a folder, a handout clone and a zip grade the same; the clone's tester is 
 test("the platforms' result files are written, and the gradebook is filled in", () => {
   expect(readdirSync(join(out, "gradescope"))).toHaveLength(4);
   expect(readdirSync(join(out, "junit")).length).toBeGreaterThan(0);
-  expect(first.stdout).toContain("gradebook: 1 of 4 grades filled in");
+  expect(first.stdout).toContain("gradebook: 1 of 2 rows filled in");
   expect(readFileSync(join(out, "gradebook.csv"), "utf8")).toBe(
     BOOK.replace("plain,", "plain,0").replace(/Bob.*\r\n/, ""),
   );

@@ -4,7 +4,7 @@ import { escape, isolate, table } from "../../../report/markup";
 import { isRounding } from "../../../score/scale";
 import { dependsOnMachine } from "../../execute/repetition";
 import { hasOutdatedAdjustment } from "../../folder/resubmissions";
-import { hasTotal, isGraded, unsupportedLabs, whyOpen, type Grade, hasRival, testsOf } from "../../result";
+import { hasTotal, isGraded, unsupportedLabs, whyOpen, type Grade, isUnsettled, testsOf } from "../../result";
 import type { Student } from "../../student";
 import { faint, nameLink, section } from "../markup";
 import { sheetOf, deductionsOf } from "../../sheet";
@@ -48,7 +48,7 @@ const CONCERNS: readonly Concern[] = [
   {
     title: "Several submissions",
     advice: "Remove the ones that don’t count, and grade again.",
-    applies: hasRival,
+    applies: isUnsettled,
   },
   {
     title: "Adjusted for earlier files",
@@ -85,7 +85,7 @@ const CONCERNS: readonly Concern[] = [
 /** Longer lists of names are collapsed after this many. */
 const NAMES_SHOWN = 8;
 
-/** A list of warnings with more lines than this starts collapsed. */
+/** A longer list of warnings, or of one warning's details, starts collapsed. */
 const CAUTIONS_OPEN = 20;
 
 const HEAD = headCells(["why", "who", "note"]);
@@ -119,10 +119,12 @@ function cautionList(cautions: readonly Caution[]): string[] {
   const textOf = (sentence: string): string => escape(shownLine(sentence));
   const items = cautions.map(([first, ...details]) => {
     const more = details.map((each) => `<li>${textOf(each)}</li>`).join("");
+    if (details.length > CAUTIONS_OPEN)
+      return `<li><details><summary>${textOf(first)}</summary><ul>${more}</ul></details></li>`;
     return `<li>${textOf(first)}${more && `<ul>${more}</ul>`}</li>`;
   });
   return [
-    `<details class="cautions"${cautions.flat().length <= CAUTIONS_OPEN ? " open" : ""}>
+    `<details class="cautions"${cautions.length <= CAUTIONS_OPEN ? " open" : ""}>
 <summary><b>What the command warned about: ${cautions.length}</b></summary>
 <ul>
 ${items.join("\n")}

@@ -5,7 +5,7 @@ import { escape } from "../../../report/markup";
 import { hasOutdatedAdjustment, OUTDATED_ADVICE } from "../../folder/resubmissions";
 import { UNSUPPORTED_ADVICE } from "../../hand-graded";
 import { LEDGER_FILE } from "../../intake/ledger";
-import { isGraded, unsupportedLabs, whyOpen, type Grade, hasRival } from "../../result";
+import { isGraded, unsupportedLabs, whyOpen, type Grade, isUnsettled } from "../../result";
 import { section } from "../markup";
 import type { Caution } from "../../listener";
 
@@ -75,7 +75,7 @@ function settleOpen(grades: readonly Grade[], waiting: number): string[] {
 }
 
 function chooseAmongSeveral(grades: readonly Grade[]): string[] {
-  if (!grades.some(hasRival)) return [];
+  if (!grades.some(isUnsettled)) return [];
   return [
     `<b>Keep one submission for each student.</b> <code>${LEDGER_FILE}</code> lists the students who have several.`,
   ];

@@ -53,14 +53,19 @@ export function together<T>(matches: readonly Match<T>[]): Match<T> {
   };
 }
 
-export function labelOf({ name, login, id, handles = [] }: KnownStudent): string {
+/** Returns a student's name, with her login or id if a classmate has the same name. */
+export function labelOf(person: KnownStudent): string {
+  return person.hasNamesake ? fullLabelOf(person) : nameOf(person);
+}
+
+function nameOf({ name, login, id, handles = [] }: KnownStudent): string {
   return name || login || id || (handles.at(0) ?? "");
 }
 
 /** Returns a label that distinguishes students with the same name: `Kim Lee (kl4)`. */
 export function fullLabelOf(person: KnownStudent): string {
   const handle = person.login || person.id;
-  return person.name === "" || handle === "" ? labelOf(person) : `${person.name} (${handle})`;
+  return person.name === "" || handle === "" ? nameOf(person) : `${person.name} (${handle})`;
 }
 
 export function fullLabelsOf(people: readonly KnownStudent[]): string {

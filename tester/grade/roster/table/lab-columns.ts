@@ -31,6 +31,10 @@ export class LabNames {
     return this.namedBy(column).length > 0;
   }
 
+  withoutLabs(name: string): string {
+    return name.replace(this.pattern, " ");
+  }
+
   isForGraded(column: Column): boolean {
     return this.labs.graded.some((lab) => this.isFor(column, lab));
   }
@@ -80,7 +84,7 @@ export class LabNames {
   /** Returns a column's meaning, ignoring any lab part in its name. */
   meaningOf({ name, meaning }: Column): Meaning | undefined {
     if (meaning !== undefined || assignmentIn(name) !== undefined) return meaning;
-    return knownAs(name.replace(this.pattern, " "))?.meaning;
+    return knownAs(this.withoutLabs(name))?.meaning;
   }
 
   private namedBy({ name }: Column): string[] {

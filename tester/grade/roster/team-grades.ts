@@ -1,0 +1,45 @@
+/** Names each student who gets a grade only because of a team's cell, and finds the teams that may be none. */
+import { showName } from "../../submission/file-name";
+import { TOGETHER } from "../intake/gradescope-export";
+import type { HandedIn } from "../intake/handed-in";
+import { fullLabelsOf, shellWord } from "./match/match";
+import type { Enrolled, Enrollment } from "./roster";
+import { inQuotes } from "./table/sheet";
+import type { Ownership, Teams } from "./teams";
+
+/** `students` are the owners for whom the submission counts. */
+type Counted = HandedIn & Ownership & { students: readonly Enrolled[] };
+
+export interface TeamGrades {
+  /** A sentence for each submission that gives a student a grade only because of her team. */
+  shared: string[];
+  /** The same sentence with an objection and advice, for each such team that the table itself makes doubtful. */
+  doubtfulTeams: string[];
+}
+
+export function teamGradesIn(all: readonly Counted[], teams: Teams, { directory }: Enrollment): TeamGrades {
+  const found: TeamGrades = { shared: [], doubtfulTeams: [] };
+  for (const each of all) {
+    const [team, other] = teams.teamsOf(each.authors);
+    const named = namedAuthorsOf(each, team);
+    const others = each.students.filter((student) => !named.includes(student));
+    if (team === undefined || other !== undefined || others.length === 0) continue;
+    const source = named.length === 0 ? `the submission ${showName(each.name)}` : fullLabelsOf(named);
+    const sentence = `The team ${inQuotes(team[0].team)} gives the grade of ${source} to ${fullLabelsOf(others)}.`;
+    found.shared.push(sentence);
+    const doubt = teams.doubtAbout(team);
+    if (doubt === undefined) continue;
+    const members = each.students.map((student) => directory.uniqueNameOf(student) ?? "LOGIN").join("+");
+    found.doubtfulTeams.push(
+      `${sentence} But ${doubt}. If they worked together, add --match ${shellWord(`${each.name}=${members}`)}.`,
+    );
+  }
+  return found;
+}
+
+/** A submission that is named after a team has all its members as authors, but names none of them. */
+function namedAuthorsOf(submission: Counted, team: readonly Enrolled[] = []): readonly Enrolled[] {
+  const { name, authors, confirmed, submitters } = submission;
+  const listsAuthors = confirmed !== undefined || submitters !== undefined || name.includes(TOGETHER);
+  return listsAuthors || authors.length === 1 || authors.length !== team.length ? authors : [];
+}
