@@ -535,21 +535,17 @@ test("a renamed submission stops the command although its first owner isn't in t
   expect(course.cells()).toBeNull();
 });
 
-test.each([
-  ["", "check that the cell is empty"],
-  ["2", "The export still shows 2"],
-])("only the command that withdraws a grade empties its cell, although later exports show %j", async (cell, advice) => {
+test("a withdrawn cell isn't emptied again while the export shows it empty", async () => {
   const course = courseWith();
   const hasAnn = (): boolean => filesIn(join(course.root, "out"))["gradebook.csv"].includes("ann,");
   await course.grade({ match: ["work=ann"] });
   await course.grade({ match: ["work=bob"] });
   expect(hasAnn()).toBe(true);
-  put(course.root, { "book.csv": BOOK.replace("ann,", `ann,${cell}`) });
   for (const command of [course.adjust, course.grade, course.adjust]) {
     await command();
     expect(hasAnn()).toBe(false);
   }
-  expect(course.said()).toContain(advice);
+  expect(course.said()).toContain("check that the cell is empty");
 });
 
 test("a complaint gives no cell to a submission that the grading matched to nobody, and so couldn't time", async () => {

@@ -34,6 +34,8 @@ import type { Gradebook } from "../roster/gradebook-rows";
 import { fullLabelsOf } from "../roster/match/match";
 import { quotedList } from "../roster/table/table";
 import { withGradesPublished } from "../students/published";
+import type { StudentRow } from "../students/row";
+import { personOf, rowsBySubmission } from "../students/table";
 import { gradedPartsOf, partsIn, partsInWords } from "../folder/one-assignment";
 import { todayIn } from "../time/zone";
 
@@ -159,7 +161,8 @@ export class Publication {
     if (anonymous) this.listener.result(`The report without names: ${join(out, ANONYMOUS, "report.html")}`);
     for (const name of formats) this.tellFormat(name);
     const changed = this.past.before ? changedGrades(this.past.before.grades, this.graded.grades) : [];
-    const pages = changed.filter(hasTotal).map((grade) => join(out, pageOf(grade)) + recipientsOf(grade));
+    const owners = rowsBySubmission(this.graded.students ?? []);
+    const pages = changed.filter(hasTotal).map((grade) => join(out, pageOf(grade)) + recipientsOf(grade, owners));
     tellSummary("Send these pages again:", pages, this.listener.result);
     if (this.gradebook === undefined) return;
     const { notes, isForMoodle, columns, filled, listed } = this.gradebook;
@@ -280,8 +283,9 @@ function changesIn({ columns, changes }: FilledGradebook, before: GradesFile | u
   ];
 }
 
-/** A page's path has the submission's name, which need not be its student's. */
-function recipientsOf({ students }: Grade): string {
+/** A page's path has the submission's name, which need not be its student's. The table has her present login. */
+function recipientsOf(grade: Grade, owners: ReadonlyMap<string, StudentRow[]>): string {
+  const students = owners.get(grade.submission)?.map(personOf) ?? grade.students;
   return students === undefined ? "" : `, to ${fullLabelsOf(students)}`;
 }
 

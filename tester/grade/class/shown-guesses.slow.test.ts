@@ -167,3 +167,11 @@ test("a withdrawn cell is emptied until an export shows that its points are gone
     expect(course.rows()).toEqual(["bob,3"]);
   }
 });
+
+test("a page is to be sent to its student's new login, because the old one may be someone else's", async () => {
+  const course = courseWith(["ann"], { "book.csv": "name,id,login,grade\nAnn Lee,701,ann,\n" });
+  await course.grade();
+  put(course.root, { "out/adjustments.csv": "student,add,reason\n701,1,Bonus\n" });
+  course.adjust("name,id,login,grade\nAnn Lee,701,king,\n");
+  expect(course.said()).toContain("index.html, to Ann Lee (king)");
+});
