@@ -25,6 +25,9 @@ const BY_BUG: Readonly<Record<string, readonly RuleName[]>> = {
   "votes-in-a-past-term": ["one-vote-a-term"],
   "stale-append-refused-and-stored": ["lower-term-refused"],
   "refused-and-stored": ["previous-entry-checked"],
+  // The vote is still in memory, so only the save lacks it.
+  "vote-not-saved-with-a-snapshot": ["saved-before-answered"],
+  "actor-vote-not-saved-with-a-snapshot": ["saved-before-answered"],
   // Stale state on disk has an old term or an old snapshot.
   "old-save-overwrites-a-vote": ["terms-only-grow"],
   "old-save-overwrites-a-snapshot": ["old-snapshots-ignored"],

@@ -123,7 +123,7 @@ export const voting: readonly Mutant[] = [
     name: "vote-not-saved-with-a-snapshot",
     lab: "2d",
     sin: "The state that is saved with a snapshot lacks the vote.",
-    rule: "saved-before-answered",
+    rule: "vote-kept-in-its-term",
     source: "Raft §5.2, §7",
     changes: [
       {

@@ -55,7 +55,7 @@ test("a save that drops the vote is blamed, and the check sees through the claim
   expect(first.what).toMatch(/still has its vote for S\d in term \d+ in memory/);
   expect(markedLine(failure)).toContain("JSON.stringify");
 
-  const what = first.what.replace(/still has its vote for (S\d).*/, "saves its state without the vote for $1");
+  const what = first.what.replace(/still has its vote for (S\d in term \d+).*/, "had saved the vote for $1");
   const guess = { ...diagnosis, broken: [{ ...first, what }] };
   expect(claimsIn(guess, fieldsOf(failure))).toContainEqual({ text: what, holds: false });
 });

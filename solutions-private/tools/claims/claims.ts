@@ -29,6 +29,7 @@ const endsInTerm: Check = ({ after }, term) => isInTerm(after, term);
 const wasInTerm: Check = ({ before, after }, term) => isInTerm(before, term) || isInTerm(after, term);
 const hadEntry: Check = ({ before }, index, term) => before.log?.has({ index, term });
 const hasEntry: Check = ({ after }, index, term) => after.log?.has({ index, term });
+const lacksVote: Check = ({ after }, id, term) => (isInTerm(after, term) ? not(hasVotedFor(after, id)) : undefined);
 const lacksIndex: Check = ({ after }, index) => not(reaches(after, index));
 
 /** An acknowledged entry is in memory if the save is blamed, and isn't if the handling of the log is. */
@@ -47,7 +48,8 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [/(?:stays in|enters|starts in|but is in|now in|becomes leader of|^leads|^is a candidate in) term (\d+)/, endsInTerm],
   [/ in term (\d+), but hasn't saved that term/, endsInTerm],
   [/ (?:grants|saves a vote for|still has its vote for) S(\d+)/, ({ after }, id) => hasVotedFor(after, id)],
-  [/ saves its state without the vote for S(\d+)/, ({ after }, id) => not(hasVotedFor(after, id))],
+  [/ saves its state without the vote for S(\d+) in term (\d+)/, lacksVote],
+  [/ had saved the vote for S(\d+) in term (\d+)/, lacksVote],
   [/ its log wasn't ahead/, ({ before: { log }, offered }) => log?.end && offered && !isBehind(offered, log.end)],
   [/ Its log ended at index (\d+) \(term (\d+)\)/, hadEntry],
   [/ the request said index (\d+)/, ({ offered }, index) => offered?.index === index],
@@ -59,7 +61,7 @@ const CLAIMS: readonly (readonly [RegExp, Check])[] = [
   [/ (?:discards its entries from|had saved its log up to) index (\d+)/, lacksIndex],
   [/^S\d+ confirmed index (\d+), then accepted/, lacksIndex],
   [/ (?:overwrites|keeps entries after) index (\d+)/, ({ after }, index) => reaches(after, index + 1)],
-  [/ after index (\d+) in term \d+, but stores them anyway/, ({ after }, index) => reaches(after, index + 1)],
+  [/ saves a new entry at index (\d+) \(term (\d+)\)/, hasEntry],
   [
     / (?:still has|its own copy for a majority when it applies) index (\d+)/,
     ({ after }, index) => reaches(after, index),

@@ -38,7 +38,7 @@ export function wins(cursor: RunCursor): Suspect {
   // A condition of an earlier turn ran before the deciding vote arrived.
   const guardsOf = (step: Step | undefined): Step[] => conditionsOf(run, step).filter((test) => test.turn === turn);
   const count = won
-    ? (guardsOf(won).find((test) => !isOfRole(readsOf(run, test))) ?? guardsOf(won).at(0) ?? won)
+    ? (guardsOf(won).find((test) => !isOfRole(readsOf(run, test))) ?? guardsOf(won).at(0))
     : whyNotHere(cursor, changes("role"));
   const request = turn?.trigger?.kind === "return" ? run.requestOf(turn.trigger.call) : undefined;
   const isLate =

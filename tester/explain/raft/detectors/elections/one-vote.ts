@@ -38,9 +38,7 @@ export class OneVote extends Detector {
       const what = `After its restart, ${now.name} saves its state without ${vote}, which it had saved before the crash`;
       this.findings.add("vote-survives-a-crash", save, [now.id], what, { term, ranAt: [now.bootAt, save.n] });
     } else {
-      this.blame("vote-kept-in-its-term", save, `saves its state without ${vote}, although it is still in that term`, {
-        term,
-      });
+      this.blame("vote-kept-in-its-term", save, `had saved ${vote}, but now saves that term without a vote`, { term });
     }
   }
 

@@ -33,14 +33,14 @@ export class LogAfterAppend extends Detector {
 
   private checkRefusal(append: Answered<AppendRequest>, had: SavedState, has: SavedState): void {
     const { prevLogIndex: prev, entries, term } = append.request;
-    const isChanged = has.entries.some((entry, i) => {
+    const changed = has.entries.findIndex((entry, i) => {
       const index = has.base + 1 + i;
       return (
         index > had.base && termOfEntry(had, index) !== entry.term && entries.some((sent) => sent.term === entry.term)
       );
     });
-    if (!isChanged) return;
-    const did = `rejects the entries that ${this.name(append.answer.to)} sends after index ${prev} in term ${term}, but stores them anyway`;
+    if (changed < 0) return;
+    const did = `rejects the entries that ${this.name(append.answer.to)} sends after index ${prev} in term ${term}, but saves a new entry at index ${has.base + 1 + changed} (term ${has.entries[changed].term})`;
     this.blame("refusal-changes-nothing", append.answer, did, about(append, prev + 1));
   }
 
