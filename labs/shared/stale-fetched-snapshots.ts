@@ -20,7 +20,7 @@ export default scenario(
   "a stale snapshot arrives late, several times",
   {
     summary:
-      "The test set out to hold a snapshot on its way to a lagging server, and deliver it after that server had moved on.",
+      "The test's plan: hold a snapshot on its way to a lagging server, and deliver it after that server has moved on.",
     points: 5,
     goals: ["compaction", overtaken],
     servers: 3,

@@ -31,7 +31,7 @@ export interface ScenarioData extends ClusterSetting {
   /** The points that the test is worth. The tests of a built-in lab part add up to 100. */
   points: number;
   /**
-   * One sentence that says what the test does: `The test set out to cut off the leader and bring it back.` A failure
+   * One sentence that says what the test does: `The test's plan: cut off the leader and bring it back.` A failure
    * report may include it, so it should be true even if the run ends early. Without it, the report shows only the title
    * and the file.
    */

@@ -11,7 +11,7 @@ export default scenario(
   "late and repeated messages",
   {
     summary:
-      "The test set out to delay puts and their replies by up to 8 s, and then run three clerks on a network that reorders messages.",
+      "The test's plan: delay puts and their replies by up to 8 s, and then run three clerks on a network that reorders messages.",
     points: 8,
     goals: ["service", putIsLate(3_000)],
     servers: 1,

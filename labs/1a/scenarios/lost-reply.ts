@@ -12,7 +12,7 @@ export default scenario(
   "the reply to a put is lost",
   {
     summary:
-      "The test set out to lose the reply to a put, once with and once without another clerk's write before the retry.",
+      "The test's plan: lose the reply to a put, once with and once without another clerk's write before the retry.",
     points: 12,
     goals: ["service", rivalWritesFirst("put", "reply")],
     servers: 1,

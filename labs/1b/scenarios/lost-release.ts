@@ -11,7 +11,7 @@ export default scenario(
   "a release is retried after another client has the lock",
   {
     summary:
-      "The test set out to lose a reply during one client's release and a request during the next, while others wanted the lock.",
+      "The test's plan: lose a reply during one client's release and a request during the next, while others want the lock.",
     points: 14,
     goals: ["service", rivalWritesFirst("release", "reply"), requestIsLost("release")],
     servers: 1,

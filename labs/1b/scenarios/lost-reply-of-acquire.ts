@@ -11,7 +11,7 @@ export default scenario(
   "a client has the lock and doesn't know it",
   {
     summary:
-      "The test set out to lose the reply to a client's first put in acquire, while a second client wanted the lock.",
+      "The test's plan: lose the reply to a client's first put in acquire, while a second client wants the lock.",
     points: 12,
     goals: ["service", replyIsLost("acquire")],
     servers: 1,

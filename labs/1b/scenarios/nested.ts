@@ -10,7 +10,7 @@ export default scenario(
   "locks with different names",
   {
     summary:
-      "The test set out to let two clients hold many locks with unusual names at once, release them, and swap them.",
+      "The test's plan: let two clients hold many locks with unusual names at once, release them, and swap them.",
     points: 10,
     goals: ["service"],
     servers: 1,

@@ -24,7 +24,7 @@ export default scenario(
   "late vote requests",
   {
     summary:
-      "The test set out to delay a candidate's requests until the others had elected a leader, in its term or a later one.",
+      "The test's plan: delay a candidate's requests until the others have elected a leader, in its term or a later one.",
     points: 5,
     goals: ["re-election", leaderIsAsked, askedInLaterTerm],
     servers: 5,

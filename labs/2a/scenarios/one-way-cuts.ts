@@ -10,7 +10,7 @@ export default scenario(
   "one-way link failures",
   {
     summary:
-      "The test set out to cut links in one direction, first to the leader and then at random, and wait for a leader after healing.",
+      "The test's plan: cut links in one direction, first to the leader and then at random, and wait for a leader after healing.",
     points: 6,
     goals: ["re-election"],
     servers: 5,

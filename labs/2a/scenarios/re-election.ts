@@ -9,7 +9,7 @@ export default scenario(
   "election after network failure",
   {
     summary:
-      "The test set out to cut off the leader and bring it back, and then do the same with two of the three servers.",
+      "The test's plan: cut off the leader and bring it back, and then do the same with two of the three servers.",
     points: 5,
     goals: ["re-election"],
     servers: 3,

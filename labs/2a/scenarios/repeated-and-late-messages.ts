@@ -6,7 +6,7 @@ export default scenario(
   "elections with duplicated and reordered messages",
   {
     summary:
-      "The test set out to cut off and reconnect four leaders in turn while messages arrived twice and out of order.",
+      "The test's plan: cut off and reconnect four leaders in turn while messages arrive twice and out of order.",
     points: 5,
     goals: ["re-election"],
     servers: 5,

@@ -16,7 +16,7 @@ export default scenario(
   "servers with identical timing",
   {
     summary:
-      "The test set out to hold two elections among servers with the same boot time, exact timers and equal network delays.",
+      "The test's plan: hold two elections among servers with the same boot time, exact timers and equal network delays.",
     points: 2,
     goals: ["re-election"],
     servers: 3,

@@ -14,7 +14,7 @@ export default scenario(
   "split votes",
   {
     summary:
-      "The test set out to isolate all servers and reconnect them at once, split a vote, and bring back a long-absent voter.",
+      "The test's plan: isolate all servers and reconnect them at once, split a vote, and bring back a long-absent voter.",
     points: 5,
     goals: ["re-election", askedByTwo, termsApart],
     servers: 5,

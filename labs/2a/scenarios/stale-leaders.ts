@@ -17,7 +17,7 @@ export default scenario(
   "messages from former leaders",
   {
     summary:
-      "The test set out to pause the leader, and keep redelivering former leaders' messages while the rest needed a new one.",
+      "The test's plan: pause the leader, and keep redelivering former leaders' messages while the rest need a new one.",
     points: 6,
     goals: ["re-election", formerLeaderRepeats],
     servers: 5,

@@ -13,7 +13,7 @@ export default scenario(
   "votes from an older term",
   {
     summary:
-      "The test set out to hold the replies to candidates while the elections went on, and then deliver them all at once.",
+      "The test's plan: hold the replies to candidates while the elections go on, and then deliver them all at once.",
     points: 5,
     goals: ["re-election", answerOutlivesTerm],
     servers: 5,

@@ -22,7 +22,7 @@ export default scenario(
   "an isolated server remembers its vote",
   {
     summary:
-      "The test set out to hold a candidate's requests until a rival had won and the other servers had been isolated for a while.",
+      "The test's plan: hold a candidate's requests until a rival has won and the other servers have been isolated for a while.",
     points: 4,
     goals: ["re-election", askedLongAfter],
     servers: 3,

@@ -9,7 +9,7 @@ export default scenario(
   "leader backs up over incorrect follower logs",
   {
     summary:
-      "The test set out to give 50 commands each to leaders with and without a majority, and then bring all servers together.",
+      "The test's plan: give 50 commands each to leaders with and without a majority, and then bring all servers together.",
     points: 4,
     goals: ["succession"],
     servers: 5,

@@ -8,7 +8,7 @@ import { anotherLeaderCommits } from "../../shared/cluster-steps";
 export default scenario(
   "basic agreement",
   {
-    summary: "The test set out to commit three commands one by one, and then another under a new leader.",
+    summary: "The test's plan: commit three commands one by one, and then another under a new leader.",
     points: 2,
     goals: ["succession"],
     servers: 3,

@@ -7,7 +7,7 @@ export default scenario(
   "delayed messages arrive in a burst",
   {
     summary:
-      "The test set out to hold the messages between the leader and one server, and deliver them at once, in order or reversed.",
+      "The test's plan: hold the messages between the leader and one server, and deliver them at once, in order or reversed.",
     points: 3,
     goals: ["succession", reversedBurst],
     servers: 3,

@@ -19,7 +19,7 @@ export default scenario(
   "a new candidate is disconnected immediately",
   {
     summary:
-      "The test set out to cut off candidates and other servers, go on without them, and commit commands after their return.",
+      "The test's plan: cut off candidates and other servers, go on without them, and commit commands after their return.",
     points: 2,
     goals: ["succession", outdatedReturns],
     servers: 3,

@@ -5,7 +5,7 @@ import { anotherLeaderCommits, makeCommands } from "../../shared/cluster-steps";
 export default scenario(
   "concurrent start()s",
   {
-    summary: "The test set out to give the leader six commands at once, and then commit another under a new leader.",
+    summary: "The test's plan: give the leader six commands at once, and then commit another under a new leader.",
     points: 3,
     goals: ["succession"],
     servers: 3,

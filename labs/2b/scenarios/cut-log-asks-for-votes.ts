@@ -11,7 +11,7 @@ export default scenario(
   "a server with a truncated log asks for votes",
   {
     summary:
-      "The test set out to have a former leader's entries replaced by fewer, leave it behind again, and let it run for leader.",
+      "The test's plan: replace a former leader's entries with fewer, let it fall behind again, and let it start an election.",
     points: 2,
     goals: ["succession", formerLeaderAsks],
     servers: 3,

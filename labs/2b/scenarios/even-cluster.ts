@@ -9,7 +9,7 @@ export default scenario(
   "an even-sized cluster split in half",
   {
     summary:
-      "The test set out to split four servers into two pairs, give the leader a command, and commit more after healing.",
+      "The test's plan: split four servers into two pairs, give the leader a command, and commit more after healing.",
     points: 3,
     goals: ["succession"],
     servers: 4,

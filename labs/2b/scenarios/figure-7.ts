@@ -10,7 +10,7 @@ export default scenario(
   "the logs of Figure 7",
   {
     summary:
-      "The test set out to let four leaders in turn reach only a minority with their last entries, and then commit on all servers.",
+      "The test's plan: let four leaders in turn reach only a minority with their last entries, and then commit on all servers.",
     points: 4,
     goals: ["succession", entryReplaced],
     servers: 7,

@@ -10,7 +10,7 @@ export default scenario(
   "figure 8: an older term's entry",
   {
     summary:
-      "The test set out to give two leaders different commands for one index, and then let each side lead again, as in Figure 8.",
+      "The test's plan: give two leaders different commands for one index, and then let each side lead again, as in Figure 8.",
     points: 4,
     goals: ["succession", figure8],
     servers: 5,

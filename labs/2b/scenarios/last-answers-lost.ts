@@ -44,7 +44,7 @@ export default scenario(
   "the last replies are lost",
   {
     summary:
-      "The test set out to lose the latest entries or their replies, and then heal the network without submitting another command.",
+      "The test's plan: lose the latest entries or their replies, and then heal the network without submitting another command.",
     points: 2,
     goals: ["succession", lastRepliesLost, lastEntryLost],
     servers: 3,

@@ -13,7 +13,7 @@ export default scenario(
   "a follower is disconnected for a minute",
   {
     summary:
-      "The test set out to cut off one server for a long time, count the leader's requests to it, and bring it back.",
+      "The test's plan: cut off one server for a long time, count the leader's requests to it, and bring it back.",
     points: 4,
     goals: ["succession"],
     servers: 3,

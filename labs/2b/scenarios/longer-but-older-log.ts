@@ -16,7 +16,7 @@ export default scenario(
   "a longer but older log",
   {
     summary:
-      "The test set out to give a cut-off leader six commands, commit two without it, and then let it ask for votes first.",
+      "The test's plan: give a cut-off leader six commands, commit two without it, and then let it ask for votes first.",
     points: 3,
     goals: ["succession", formerLeaderAsks],
     servers: 3,

@@ -9,7 +9,7 @@ export default scenario(
   "no agreement without a majority",
   {
     summary:
-      "The test set out to give the leader a command while three of five servers were cut off, and then bring them back.",
+      "The test's plan: give the leader a command while three of five servers are cut off, and then bring them back.",
     points: 2,
     goals: ["succession"],
     servers: 5,

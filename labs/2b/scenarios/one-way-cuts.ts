@@ -9,7 +9,7 @@ export default scenario(
   "one-way link failures",
   {
     summary:
-      "The test set out to submit commands while random links worked in only one direction, and commit more after healing.",
+      "The test's plan: submit commands while random links work in only one direction, and commit more after healing.",
     points: 3,
     goals: ["succession"],
     servers: 5,

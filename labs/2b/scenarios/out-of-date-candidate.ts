@@ -33,7 +33,7 @@ export default scenario(
   "a candidate with an older log",
   {
     summary:
-      "The test set out to hold elections between servers whose logs differed, with the lagging one asking again and again.",
+      "The test's plan: hold elections between servers whose logs differ, with the lagging one asking again and again.",
     points: 3,
     goals: ["succession", outdatedAsks, followerIsAsked],
     servers: 3,

@@ -10,7 +10,7 @@ export default scenario(
   "a paused leader comes back with entries",
   {
     summary:
-      "The test set out to pause a leader with commands in flight, and later another server, and resume each under a new leader.",
+      "The test's plan: pause a leader with commands in flight, and later another server, and resume each under a new leader.",
     points: 4,
     goals: ["succession", resumesReplaced, twoLeadersHeard],
     servers: 5,

@@ -9,7 +9,7 @@ export default scenario(
   "random faults, then agreement",
   {
     summary:
-      "The test set out to submit commands during random faults, and then commit more with a majority and with all servers.",
+      "The test's plan: submit commands during random faults, and then commit more with a majority and with all servers.",
     points: 5,
     goals: ["succession"],
     servers: 5,

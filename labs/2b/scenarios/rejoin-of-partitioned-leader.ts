@@ -9,7 +9,7 @@ export default scenario(
   "a partitioned leader rejoins",
   {
     summary:
-      "The test set out to give commands to a cut-off leader, commit without it, and bring it back in place of its successor.",
+      "The test's plan: give commands to a cut-off leader, commit without it, and bring it back in place of its successor.",
     points: 3,
     goals: ["succession"],
     servers: 3,

@@ -20,7 +20,7 @@ export default scenario(
   "RPC counts aren't too high",
   {
     summary:
-      "The test set out to count the messages needed for a first leader, for a batch of commands and for an idle second.",
+      "The test's plan: count the messages needed for a first leader, for a batch of commands and for an idle second.",
     points: 3,
     goals: ["succession"],
     servers: 3,

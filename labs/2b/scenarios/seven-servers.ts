@@ -6,7 +6,7 @@ export default scenario(
   "seven servers, three disconnected",
   {
     summary:
-      "The test set out to cut off three random servers out of seven with a command in flight, and commit with and without them.",
+      "The test's plan: cut off three random servers out of seven with a command in flight, and commit with and without them.",
     points: 3,
     goals: ["succession"],
     servers: 7,

@@ -29,7 +29,7 @@ export default scenario(
   "replies from a leader's earlier term",
   {
     summary:
-      "The test set out to hold a reply to a leader until that server had been replaced and had become leader again.",
+      "The test's plan: hold a reply to a leader until that server has been replaced and has become leader again.",
     points: 4,
     goals: ["succession", oldReplyToNewLeader],
     servers: 5,

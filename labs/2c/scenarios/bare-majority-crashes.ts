@@ -19,7 +19,7 @@ export default scenario(
   "a bare majority commits and crashes",
   {
     summary:
-      "The test set out to commit a command on two of three servers, restart one of the two, and let it reach only the third.",
+      "The test's plan: commit a command on two of three servers, restart one of the two, and let it reach only the third.",
     points: 5,
     goals: ["recovery", followerIsSoleHolder, leaderIsSoleHolder],
     servers: 3,

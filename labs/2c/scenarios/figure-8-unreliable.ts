@@ -17,7 +17,7 @@ export default scenario(
   "figure 8, on an unreliable network",
   {
     summary:
-      "The test set out to keep cutting off leaders soon after they took a command, while messages were lost or seconds late.",
+      "The test's plan: keep cutting off leaders soon after they accept a command, while messages are lost or arrive seconds late.",
     points: 2,
     goals: ["succession"],
     servers: 5,

@@ -16,7 +16,7 @@ export default scenario(
   "a candidate's own vote survives its crash",
   {
     summary:
-      "The test set out to restart the winner of an election at once, and let its rival from that term ask for its vote.",
+      "The test's plan: restart the winner of an election at once, and let its rival from that term ask for its vote.",
     points: 7,
     goals: ["recovery", winnerIsAsked],
     servers: 3,

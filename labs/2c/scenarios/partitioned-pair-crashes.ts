@@ -10,7 +10,7 @@ export default scenario(
   "a partitioned pair crashes",
   {
     summary:
-      "The test set out to commit a command on two of three servers, crash both, and let one of them go on with the third.",
+      "The test's plan: commit a command on two of three servers, crash both, and let one of them go on with the third.",
     points: 3,
     goals: ["recovery", followerIsSoleHolder, leaderIsSoleHolder],
     servers: 3,

@@ -8,8 +8,7 @@ import { churn } from "../../shared/churn";
 export default scenario(
   "churn",
   {
-    summary:
-      "The test set out to submit commands while servers crashed, restarted, lost their connections and came back.",
+    summary: "The test's plan: submit commands while servers crash, restart, lose their connections and come back.",
     points: 3,
     goals: ["recovery"],
     servers: 5,

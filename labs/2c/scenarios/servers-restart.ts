@@ -10,7 +10,7 @@ export default scenario(
   "servers restart with their log",
   {
     summary:
-      "The test set out to restart all servers, then leaders, and then one other server, and commit commands in between.",
+      "The test's plan: restart all servers, then leaders, and then one other server, and commit commands in between.",
     points: 3,
     goals: ["recovery"],
     servers: 3,

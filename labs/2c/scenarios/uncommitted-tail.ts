@@ -30,7 +30,7 @@ export default scenario(
   "a leader restarts with an uncommitted tail",
   {
     summary:
-      "The test set out to restart servers that held uncommitted entries, while a new leader took other commands.",
+      "The test's plan: restart servers that hold uncommitted entries, while a new leader accepts other commands.",
     points: 3,
     goals: ["recovery", restartsWithOldTail, followerCrashesWhileSaving],
     servers: 5,

@@ -6,7 +6,7 @@ export default scenario(
   "churn on an unreliable network",
   {
     summary:
-      "The test set out to submit commands while servers crashed, restarted and were cut off, and the network lost messages.",
+      "The test's plan: submit commands while servers crash, restart and are cut off, and the network loses messages.",
     points: 3,
     goals: ["recovery"],
     servers: 5,

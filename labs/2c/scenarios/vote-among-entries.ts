@@ -21,7 +21,7 @@ export default scenario(
   "a vote right after entries",
   {
     summary:
-      "The test set out to deliver entries just before a vote request, restart the voter, and let a second candidate ask it.",
+      "The test's plan: deliver entries just before a vote request, restart the voter, and let a second candidate ask it.",
     points: 5,
     goals: ["recovery", voteAfterEntries],
     servers: 3,

@@ -13,7 +13,7 @@ export default scenario(
   "one vote per term, even after a crash",
   {
     summary:
-      "The test set out to restart a server right after its vote, and let a second candidate from the same term ask it.",
+      "The test's plan: restart a server right after its vote, and let a second candidate from the same term ask it.",
     points: 8,
     goals: ["recovery", voteInNewTerm, voteInKnownTerm],
     servers: 3,

@@ -12,7 +12,7 @@ export default scenario(
   "conflicting entries right after a snapshot",
   {
     summary:
-      "The test set out to give a cut-off leader commands right after a snapshot, commit others without it, and bring it back.",
+      "The test's plan: give a cut-off leader commands right after a snapshot, commit others without it, and bring it back.",
     points: 5,
     goals: ["compaction", conflictFollowsSnapshot],
     servers: 3,

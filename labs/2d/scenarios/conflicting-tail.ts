@@ -13,7 +13,7 @@ export default scenario(
   "a snapshot replaces conflicting entries",
   {
     summary:
-      "The test set out to bring back servers with uncommitted entries at indices that the others' snapshots covered.",
+      "The test's plan: bring back servers with uncommitted entries at indices that the others' snapshots cover.",
     points: 5,
     goals: ["compaction", snapshotIsPassedOn, snapshotEndsInOldTail],
     servers: 5,

@@ -7,7 +7,7 @@ export default scenario(
   "snapshots and crashes on an unreliable network",
   {
     summary:
-      "The test set out to keep a server down while the others took snapshots, and let it catch up over a lossy network.",
+      "The test's plan: keep a server down while the others take snapshots, and let it catch up over a lossy network.",
     points: 4,
     goals: ["compaction"],
     servers: 5,

@@ -41,8 +41,7 @@ const HEARTBEATS_MS = 1_000;
 export default scenario(
   "an installed snapshot survives a crash",
   {
-    summary:
-      "The test set out to crash a lagging server while it installed a snapshot or just afterward, and restart it.",
+    summary: "The test's plan: crash a lagging server while it installs a snapshot or just afterward, and restart it.",
     points: 6,
     goals: ["compaction", crashesAfterSnapshot, snapshotEndsInOldTail, leaderIsSoleHolder],
     servers: 3,

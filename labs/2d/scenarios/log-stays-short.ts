@@ -12,7 +12,7 @@ export default scenario(
   "the log stays short in the long run",
   {
     summary:
-      "The test set out to commit bursts of large commands with one server cut off, and measure the saved state after its return.",
+      "The test's plan: commit bursts of large commands with one server cut off, and measure the saved state after its return.",
     points: 4,
     goals: ["compaction"],
     servers: 3,

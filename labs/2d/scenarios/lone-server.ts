@@ -7,7 +7,7 @@ export default scenario(
   "a cluster of one with snapshots",
   {
     summary:
-      "The test set out to restart a single server between bursts of commands, and give it two snapshots in reverse order.",
+      "The test's plan: restart a single server between bursts of commands, and give it two snapshots in reverse order.",
     points: 3,
     goals: ["compaction"],
     servers: 1,

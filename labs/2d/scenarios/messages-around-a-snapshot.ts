@@ -50,7 +50,7 @@ export default scenario(
   "old messages arrive along with a snapshot",
   {
     summary:
-      "The test set out to repeat, delay and lose messages, and restart the receiver, while a server caught up from a large snapshot.",
+      "The test's plan: repeat, delay and lose messages, and restart the receiver, while a server catches up from a large snapshot.",
     points: 10,
     goals: ["compaction", answerAfterNextSnapshot, crashesAfterSnapshot, pieceOfAnOlderSnapshot],
     servers: 3,

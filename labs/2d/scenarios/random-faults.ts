@@ -10,7 +10,7 @@ export default scenario(
   "random faults, crashes and snapshots",
   {
     summary:
-      "The test set out to submit commands and take snapshots during random faults and crashes, and commit more after healing.",
+      "The test's plan: submit commands and take snapshots during random faults and crashes, and commit more after healing.",
     points: 5,
     goals: ["compaction"],
     servers: 3,

@@ -15,7 +15,7 @@ export default scenario(
   "a snapshot that ends in an older term",
   {
     summary:
-      "The test set out to make a new leader take a snapshot that ended in an earlier term, and then bring back a lagging server.",
+      "The test's plan: make a new leader take a snapshot that ends in an earlier term, and then bring back a lagging server.",
     points: 3,
     goals: ["compaction", snapshotEndsInOlderTerm],
     servers: 3,

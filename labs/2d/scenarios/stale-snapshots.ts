@@ -21,7 +21,7 @@ export default scenario(
   "a stale snapshot arrives late, several times",
   {
     summary:
-      "The test set out to deliver one snapshot again and again: at once, after newer ones, and after a change of leader.",
+      "The test's plan: deliver one snapshot again and again: at once, after newer ones, and after a change of leader.",
     points: 5,
     goals: ["compaction", answerAfterNextSnapshot, outdatedSnapshot, snapshotOfFormerLeader],
     servers: 3,

@@ -16,7 +16,7 @@ export default scenario(
   "one vote per term, with a snapshot in between",
   {
     summary:
-      "The test set out to let a voter restart from a snapshot or install one, before a second candidate of that term asked it.",
+      "The test's plan: let a voter restart from a snapshot or install one, before a second candidate of that term asks it.",
     points: 4,
     goals: ["recovery", voteBeforeOwnSnapshot, voteBeforeInstalledSnapshot],
     servers: 3,

@@ -36,7 +36,7 @@ export default scenario(
   "a crash between commit and reply",
   {
     summary:
-      "The test set out to crash the leader after it committed an append but before it replied, and let the client retry.",
+      "The test's plan: crash the leader after it commits an append but before it replies, and let the client retry.",
     points: 4,
     goals: ["failover", retryAfterCrash, leadsAfterRestart],
     servers: 3,

@@ -16,8 +16,7 @@ const killedWhileWaiting = requestGoal(
 export default scenario(
   "killed servers are silent",
   {
-    summary:
-      "The test set out to call kill() on every server while a client waited, and watch for any further activity.",
+    summary: "The test's plan: call kill() on every server while a client waits, and watch for any further activity.",
     points: 3,
     goals: ["service", killedWhileWaiting],
     servers: 3,

@@ -81,7 +81,7 @@ export default scenario(
   "late acknowledgments during a read",
   {
     summary:
-      "The test set out to send reads to a replaced leader along with its followers' delayed replies, and then to a lagging server.",
+      "The test's plan: send reads to a replaced leader along with its followers' delayed replies, and then to a lagging server.",
     points: 5,
     goals: ["failover", lateReplyDuringRead, readAtLaggard],
     servers: 3,

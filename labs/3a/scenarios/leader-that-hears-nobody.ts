@@ -24,7 +24,7 @@ export default scenario(
   "a leader that can only send, or only receive",
   {
     summary:
-      "The test set out to send a get and an append to a leader whose links to its peers worked in only one direction.",
+      "The test's plan: send a get and an append to a leader whose links to its peers work in only one direction.",
     points: 4,
     goals: ["failover", askedWhileCut("to"), askedWhileCut("from")],
     servers: 3,

@@ -15,7 +15,7 @@ export default scenario(
   "no client waits too long",
   {
     summary:
-      "The test set out to partition two servers away twice, for 1.5 s each, and measure how long four clients waited.",
+      "The test's plan: partition two servers away twice, for 1.5 s each, and measure how long four clients wait.",
     points: 3,
     goals: ["failover"],
     servers: 5,

@@ -19,7 +19,7 @@ export default scenario(
   "many short-lived clients",
   {
     summary:
-      "The test set out to lose the reply to an append, and let 32 new clients append before its client got through again.",
+      "The test's plan: lose the reply to an append, and let 32 new clients append before its client gets through again.",
     points: 3,
     goals: ["failover", lateRetry],
     servers: 3,

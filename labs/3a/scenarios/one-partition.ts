@@ -13,7 +13,7 @@ export default scenario(
   "progress in the majority, none in the minority",
   {
     summary:
-      "The test set out to partition the leader into a minority, send requests to both sides, and then heal the network.",
+      "The test's plan: partition the leader into a minority, send requests to both sides, and then heal the network.",
     points: 4,
     goals: ["failover", askedInMinority],
     servers: 5,

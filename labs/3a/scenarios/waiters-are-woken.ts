@@ -50,7 +50,7 @@ const writeAtDeposed = requestGoal(
 
 const DATA = {
   summary:
-    "The test set out to replace a leader while clients waited for it, and then let it hear from the other servers again.",
+    "The test's plan: replace a leader while clients wait for it, and then let it hear from the other servers again.",
   points: 6,
   goals: ["failover", replacedWhileWaiting, retryInLaterTerm, writeAtDeposed],
   servers: 3,

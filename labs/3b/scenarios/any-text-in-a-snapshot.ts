@@ -16,7 +16,7 @@ export default scenario(
   "any string survives a restart from a snapshot",
   {
     summary:
-      "The test set out to write unusual keys and values, restart all servers from snapshots, and read everything back.",
+      "The test's plan: write unusual keys and values, restart all servers from snapshots, and read everything back.",
     points: 9,
     goals: ["compaction", readFromSnapshot],
     servers: 3,

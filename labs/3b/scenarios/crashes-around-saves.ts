@@ -11,8 +11,7 @@ import { workload } from "../../shared/workload";
 export default scenario(
   "crashes around every save",
   {
-    summary:
-      "The test set out to crash servers just before or after a save while four clients worked, with snapshots on.",
+    summary: "The test's plan: crash servers just before or after a save while four clients work, with snapshots on.",
     points: 6,
     goals: ["compaction"],
     servers: 5,

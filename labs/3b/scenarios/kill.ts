@@ -9,7 +9,7 @@ export default scenario(
   "killed servers are silent, with snapshots",
   {
     summary:
-      "The test set out to append enough for snapshots, call kill() on every server, and watch for any further activity.",
+      "The test's plan: append enough for snapshots, call kill() on every server, and watch for any further activity.",
     points: 4,
     goals: ["compaction"],
     servers: 3,

@@ -36,7 +36,7 @@ export default scenario(
   "a retry after a snapshot",
   {
     summary:
-      "The test set out to lose the replies to two appends and a get, and let the clients retry after a snapshot covered them.",
+      "The test's plan: lose the replies to two appends and a get, and let the clients retry after a snapshot covers them.",
     points: 18,
     goals: ["compaction", retryAfterInstall, retryAfterRestart],
     servers: 3,

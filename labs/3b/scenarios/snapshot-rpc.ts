@@ -12,7 +12,7 @@ export default scenario(
   "a snapshot for a server that fell far behind",
   {
     summary:
-      "The test set out to cut off a server while the others took snapshots, and then make it part of a bare majority.",
+      "The test's plan: cut off a server while the others take snapshots, and then make it part of a bare majority.",
     points: 4,
     goals: ["compaction", installed],
     servers: 3,

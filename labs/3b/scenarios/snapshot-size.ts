@@ -13,7 +13,7 @@ export default scenario(
   "the log stays short",
   {
     summary:
-      "The test set out to run 200 operations on one small value, and then measure the saved state and the snapshot.",
+      "The test's plan: run 200 operations on one small value, and then measure the saved state and the snapshot.",
     points: 4,
     goals: ["compaction", "failover"],
     servers: 3,

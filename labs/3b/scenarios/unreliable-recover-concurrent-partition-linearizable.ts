@@ -10,7 +10,7 @@ export default scenario(
   "unreliable net, restarts, partitions, snapshots, random keys, many clients",
   {
     summary:
-      "The test set out to run fifteen clients through partitions, lost messages and restarts of all servers, with snapshots on.",
+      "The test's plan: run fifteen clients through partitions, lost messages and restarts of all servers, with snapshots on.",
     points: 6,
     goals: ["compaction"],
     servers: 7,

@@ -7,7 +7,7 @@ export default scenario(
   "unreliable net, restarts, partitions, snapshots, many clients",
   {
     summary:
-      "The test set out to run several clients through partitions, lost messages and restarts of all servers, with snapshots on.",
+      "The test's plan: run several clients through partitions, lost messages and restarts of all servers, with snapshots on.",
     points: 6,
     goals: ["compaction"],
     servers: 5,

@@ -6,8 +6,7 @@ import { workloadUnderBlackouts } from "../../shared/workload";
 export default scenario(
   "unreliable net, restarts, snapshots, many clients",
   {
-    summary:
-      "The test set out to run five clients through lost messages and restarts of all servers, with snapshots on.",
+    summary: "The test's plan: run five clients through lost messages and restarts of all servers, with snapshots on.",
     points: 12,
     goals: ["compaction"],
     servers: 5,

@@ -6,7 +6,7 @@ import { workload } from "../../shared/workload";
 export default scenario(
   "unreliable net, snapshots, many clients",
   {
-    summary: "The test set out to let five clients share two keys while the network lost messages, with snapshots on.",
+    summary: "The test's plan: let five clients share two keys while the network loses messages, with snapshots on.",
     points: 6,
     goals: ["compaction"],
     servers: 5,

@@ -8,7 +8,7 @@ import { allServersCount, increment, submitAt } from "../../shared/counter/steps
 export default scenario(
   "fifty submits at once",
   {
-    summary: "The test set out to send the leader fifty submits at once.",
+    summary: "The test's plan: send the leader fifty submits at once.",
     points: 8,
     goals: ["service"],
     servers: 3,

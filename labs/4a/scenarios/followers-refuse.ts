@@ -7,7 +7,7 @@ import { nonLeaderIsAsked } from "../../shared/goals/service-leaders";
 export default scenario(
   "followers and candidates reject submits",
   {
-    summary: "The test set out to send submits to a follower and to a server that was partitioned from its peers.",
+    summary: "The test's plan: send submits to a follower and to a server that is partitioned from its peers.",
     points: 6,
     goals: ["service", nonLeaderIsAsked],
     servers: 3,

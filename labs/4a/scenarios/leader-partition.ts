@@ -20,7 +20,7 @@ export default scenario(
   "submits wait at a deposed leader",
   {
     summary:
-      "The test set out to send twenty submits to a partitioned leader, commit under a new one, and heal the network.",
+      "The test's plan: send twenty submits to a partitioned leader, commit under a new one, and heal the network.",
     points: 12,
     goals: ["failover", leaderIsDeposed],
     servers: 3,

@@ -8,7 +8,7 @@ import { allServersCount, submitAt } from "../../shared/counter/steps";
 export default scenario(
   "random faults while clients increment",
   {
-    summary: "The test set out to let four clients increment the counter during random faults and crashes.",
+    summary: "The test's plan: let four clients increment the counter during random faults and crashes.",
     points: 10,
     goals: ["service"],
     servers: 3,

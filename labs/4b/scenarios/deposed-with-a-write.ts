@@ -9,7 +9,7 @@ export default scenario(
   "a leader is deposed with a write in its log",
   {
     summary:
-      "The test set out to replace a leader after its followers had stored a put, but before it heard back from them.",
+      "The test's plan: replace a leader after its followers have stored a put, but before it hears back from them.",
     points: 7,
     goals: ["failover", putOutlivesLeader],
     servers: 3,

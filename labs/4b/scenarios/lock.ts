@@ -8,7 +8,7 @@ export default scenario(
   "the lock on the replicated store",
   {
     summary:
-      "The test set out to let three clients take turns with the lock while two leaders in a row were partitioned away.",
+      "The test's plan: let three clients take turns with the lock while two leaders in a row are partitioned away.",
     points: 4,
     goals: ["failover"],
     servers: 3,

@@ -19,7 +19,7 @@ export default scenario(
   "a clerk waits for an election",
   {
     summary:
-      "The test set out to count a clerk's requests while no leader could be elected, and then keep all servers down for 30 s.",
+      "The test's plan: count a clerk's requests while no leader can be elected, and then keep all servers down for 30 s.",
     points: 4,
     goals: ["failover", clerksWait(DOWN_MS / 2)],
     servers: 3,

@@ -12,7 +12,7 @@ export default scenario(
   "arbitrary keys survive in a snapshot",
   {
     summary:
-      "The test set out to write unusual strings as keys and values, and read them back after a restart from snapshots.",
+      "The test's plan: write unusual strings as keys and values, and read them back after a restart from snapshots.",
     points: 6,
     goals: ["compaction", restoredServerServes],
     servers: 3,

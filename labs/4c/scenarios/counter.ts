@@ -16,7 +16,7 @@ export default scenario(
   "the counter restarts from a snapshot",
   {
     summary:
-      "The test set out to increment the counter 100 times, measure the saved state, restart all servers, and increment again.",
+      "The test's plan: increment the counter 100 times, measure the saved state, restart all servers, and increment again.",
     points: 4,
     goals: ["compaction", restoredServerServes],
     servers: 3,

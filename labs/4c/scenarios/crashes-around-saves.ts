@@ -11,8 +11,7 @@ import {
 export default scenario(
   "crashes around every save",
   {
-    summary:
-      "The test set out to crash servers just before or after a save while four clerks worked, with snapshots on.",
+    summary: "The test's plan: crash servers just before or after a save while four clerks work, with snapshots on.",
     points: 8,
     goals: ["compaction", crashSplitsEvent],
     servers: 3,

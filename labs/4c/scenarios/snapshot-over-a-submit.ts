@@ -54,7 +54,7 @@ export default scenario(
   "a snapshot covers a waiting submit",
   {
     summary:
-      "The test set out to send a snapshot to a replaced leader with a waiting put, and then to a follower along with an entry.",
+      "The test's plan: send a snapshot to a replaced leader with a waiting put, and then to a follower along with an entry.",
     points: 8,
     goals: ["compaction", snapshotCoversRequest, laggardServes],
     servers: 3,

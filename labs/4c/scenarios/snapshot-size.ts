@@ -12,7 +12,7 @@ export default scenario(
   "the log and the snapshot stay small",
   {
     summary:
-      "The test set out to read and write one small value 150 times, and then measure the saved state and the snapshot.",
+      "The test's plan: read and write one small value 150 times, and then measure the saved state and the snapshot.",
     points: 7,
     goals: ["compaction"],
     servers: 3,

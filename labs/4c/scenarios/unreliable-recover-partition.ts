@@ -15,7 +15,7 @@ export default scenario(
   "snapshots, restarts and partitions",
   {
     summary:
-      "The test set out to run five clerks through partitions, lost messages and restarts of all servers, with snapshots on.",
+      "The test's plan: run five clerks through partitions, lost messages and restarts of all servers, with snapshots on.",
     points: 8,
     goals: ["compaction", retryMeetsRestart],
     servers: 5,

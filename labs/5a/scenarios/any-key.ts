@@ -18,7 +18,7 @@ export default scenario(
   "arbitrary keys move with their versions",
   {
     summary:
-      "The test set out to move unusual keys and values to another group, restart it from snapshots, and read them back.",
+      "The test's plan: move unusual keys and values to another group, restart it from snapshots, and read them back.",
     points: 3,
     goals: ["service", restoredServerServes],
     ...withGroups(2),

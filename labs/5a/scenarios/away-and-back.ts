@@ -27,7 +27,7 @@ export default scenario(
   TITLE,
   {
     ...SETTINGS,
-    summary: "The test set out to move a shard away and back during a clerk's get.",
+    summary: "The test's plan: move a shard away and back during a clerk's get.",
     goals: GOALS,
     faults: ["hold", "cut"],
   },
@@ -46,7 +46,7 @@ export const withAbsentStore = scenario(
   {
     ...SETTINGS,
     summary:
-      "The test set out to move a shard away and back during a clerk's get, and then make the configuration store unreachable.",
+      "The test's plan: move a shard away and back during a clerk's get, and then make the configuration store unreachable.",
     goals: [...GOALS, waitsForStore("changeConfigTo"), waitsForStore("query")],
     faults: ["hold", "cut", "disconnect", "crash", "restart"],
   },

@@ -9,7 +9,7 @@ export default scenario(
   "the old owner deletes the shards that moved",
   {
     summary:
-      "The test set out to move six shards with large values to another group, and measure the old owner's snapshot.",
+      "The test's plan: move six shards with large values to another group, and measure the old owner's snapshot.",
     points: 4,
     goals: ["service", "compaction"],
     classic: true,

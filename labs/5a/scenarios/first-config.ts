@@ -9,7 +9,7 @@ export default scenario(
   "the first configuration",
   {
     summary:
-      "The test set out to publish the first configuration while its group was down, query it, and then use the group.",
+      "The test's plan: publish the first configuration while its group is down, query it, and then use the group.",
     points: 2,
     goals: ["service"],
     classic: true,

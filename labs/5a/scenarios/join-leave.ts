@@ -9,7 +9,7 @@ export default scenario(
   "a group leaves and comes back",
   {
     summary:
-      "The test set out to let a group leave, shut down and join again, and read with a clerk that had missed the changes.",
+      "The test's plan: let a group leave, shut down and join again, and read with a clerk that has missed the changes.",
     points: 4,
     goals: ["service"],
     classic: true,

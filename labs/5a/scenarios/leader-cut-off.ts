@@ -19,8 +19,7 @@ import {
 export default scenario(
   "a leader that only the clerks can reach",
   {
-    summary:
-      "The test set out to move a shard while a leader was partitioned from its group, but not from the clients.",
+    summary: "The test's plan: move a shard while a leader is partitioned from its group, but not from the clients.",
     points: 5,
     goals: ["service", oldLeaderIsAsked, leaderChangesAtEachStep, movesWithoutFirstServer],
     ...withGroups(2),

@@ -8,7 +8,7 @@ export default scenario(
   "many clerks during moves, unreliable",
   {
     summary:
-      "The test set out to let five clerks race for keys whose shards kept moving, while the network lost messages.",
+      "The test's plan: let five clerks race for keys whose shards keep moving, while the network loses messages.",
     points: 4,
     goals: ["service", clerkMeetsMove],
     classic: true,

@@ -13,7 +13,7 @@ export default scenario(
   "move requests from older configurations after a restart from snapshots",
   {
     summary:
-      "The test set out to deliver the requests of a shard's earlier moves to groups that had restarted from snapshots.",
+      "The test's plan: deliver the requests of a shard's earlier moves to groups that have restarted from snapshots.",
     points: 5,
     goals: ["service", "compaction", lateStepsMeetSnapshots],
     ...withGroups(2),

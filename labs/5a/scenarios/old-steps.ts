@@ -6,7 +6,7 @@ export default scenario(
   "move requests from older configurations",
   {
     summary:
-      "The test set out to move a shard several times, and deliver the requests of its earlier moves again after each.",
+      "The test's plan: move a shard several times, and deliver the requests of its earlier moves again after each.",
     points: 10,
     goals: ["service", stepsComeLate(...VERBS)],
     ...withGroups(2),

@@ -8,7 +8,7 @@ import { Deployment, hangingChange, keyIn, withGroups } from "../../shared/shard
 export default scenario(
   "shards that don't move are served during a change",
   {
-    summary: "The test set out to use the shards that stayed in place while a change waited for a group that was down.",
+    summary: "The test's plan: use the shards that stay in place while a change waits for a group that is down.",
     points: 4,
     goals: ["service"],
     classic: true,

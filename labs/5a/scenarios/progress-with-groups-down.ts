@@ -8,7 +8,7 @@ import { ALL_SHARDS, Deployment, keyIn, shardsOf, withGroups } from "../../share
 export default scenario(
   "groups that are down don't block the others",
   {
-    summary: "The test set out to shut down two of four groups, and read and write the keys of the other two.",
+    summary: "The test's plan: shut down two of four groups, and read and write the keys of the other two.",
     points: 2,
     goals: ["service"],
     classic: true,

@@ -10,7 +10,7 @@ export default scenario(
   "random faults",
   {
     summary:
-      "The test set out to move shards during random partitions, crashes and lost messages, while three clerks worked.",
+      "The test's plan: move shards during random partitions, crashes and lost messages, while three clerks work.",
     points: 5,
     goals: ["service", clerkMeetsMove],
     ...withGroups(3),

@@ -21,7 +21,7 @@ export default scenario(
   "a group restarts during a move",
   {
     summary:
-      "The test set out to restart a whole group at each step of a move, and then keep one down for a long time at each step.",
+      "The test's plan: restart a whole group at each step of a move, and then keep one down for a long time at each step.",
     points: 3,
     goals: ["service", "recovery", groupRestartsAtEachStep, waitsForGroup("changeConfigTo")],
     ...withGroups(2),

@@ -9,7 +9,7 @@ export default scenario(
   "all groups restart",
   {
     summary:
-      "The test set out to spread the shards over three groups, restart them all, and read with a clerk that had missed the changes.",
+      "The test's plan: spread the shards over three groups, restart them all, and read with a clerk that has missed the changes.",
     points: 3,
     goals: ["service", "recovery"],
     classic: true,

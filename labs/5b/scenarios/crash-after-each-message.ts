@@ -16,7 +16,7 @@ export default scenario(
   "the controller crashes after each message",
   {
     summary:
-      "The test set out to crash a controller after each message of a change in turn, and start a new controller each time.",
+      "The test's plan: crash a controller after each message of a change in turn, and start a new controller each time.",
     points: 24,
     goals: ["service", controllerCrashesAtEachStep],
     ...withGroups(3),

@@ -18,7 +18,7 @@ export default scenario(
   "the new controller crashes, too",
   {
     summary:
-      "The test set out to interrupt a change, and then crash one new controller after another as they tried to finish it.",
+      "The test's plan: interrupt a change, and then crash one new controller after another as they try to finish it.",
     points: 16,
     goals: ["service", recoveryCrashes, waitsForGroup("initController")],
     ...withGroups(2),

@@ -9,7 +9,7 @@ export default scenario(
   "a new controller with nothing to finish",
   {
     summary:
-      "The test set out to start new controllers while no change was in progress, and let them make their own changes.",
+      "The test's plan: start new controllers while no change is in progress, and let them make their own changes.",
     points: 8,
     goals: ["service"],
     ...withGroups(2),

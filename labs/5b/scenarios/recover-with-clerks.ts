@@ -6,7 +6,7 @@ export default scenario(
   "recovery while clerks work, unreliable",
   {
     summary:
-      "The test set out to replace controllers in the middle of their changes while two clerks worked over a lossy network.",
+      "The test's plan: replace controllers in the middle of their changes while two clerks work over a lossy network.",
     points: 12,
     goals: ["service", changeIsRecovered],
     ...withGroups(2),

@@ -9,7 +9,7 @@ export default scenario(
   "controllers come back, unreliable",
   {
     summary:
-      "The test set out to replace a controller during a change and bring it back later, while the network lost messages.",
+      "The test's plan: replace a controller during a change and bring it back later, while the network loses messages.",
     points: 6,
     goals: ["service", controllerComesBack],
     classic: true,

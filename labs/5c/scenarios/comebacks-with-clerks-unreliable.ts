@@ -9,7 +9,7 @@ export default scenario(
   "controllers come back while clerks work, unreliable",
   {
     summary:
-      "The test set out to replace a controller during a change and bring it back later, while clerks worked over a lossy network.",
+      "The test's plan: replace a controller during a change and bring it back later, while clerks work over a lossy network.",
     points: 6,
     goals: ["service", controllerComesBack],
     classic: true,

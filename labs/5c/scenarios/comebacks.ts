@@ -9,7 +9,7 @@ export default scenario(
   "controllers come back",
   {
     summary:
-      "The test set out to replace a controller during a change, and bring it back after its successor had made another.",
+      "The test's plan: replace a controller during a change, and bring it back after its successor has made another.",
     points: 6,
     goals: ["service", controllerComesBack],
     classic: true,

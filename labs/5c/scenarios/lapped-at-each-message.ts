@@ -9,7 +9,7 @@ export default scenario(
   "a controller stalls at each message while more changes happen",
   {
     summary:
-      "The test set out to stall a controller at each message in turn, while a rival finished its change and made more.",
+      "The test's plan: stall a controller at each message in turn, while a rival finishes its change and makes more.",
     points: 14,
     goals: ["service", overtakenAtSteps("changeConfigTo")],
     ...withGroups(2),

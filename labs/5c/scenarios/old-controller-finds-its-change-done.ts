@@ -9,7 +9,7 @@ export default scenario(
   "the old controller finds its change already done",
   {
     summary:
-      "The test set out to cut off a controller during a join, and reconnect it after a new controller had finished that join.",
+      "The test's plan: cut off a controller during a join, and reconnect it after a new controller has finished that join.",
     points: 8,
     goals: ["service", controllerComesBack],
     ...withGroups(2),

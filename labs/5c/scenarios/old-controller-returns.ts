@@ -19,7 +19,7 @@ export default scenario(
   "the old controller comes back",
   {
     summary:
-      "The test set out to cut off a controller during a change, and reconnect it after a group in that change had shut down.",
+      "The test's plan: cut off a controller during a change, and reconnect it after a group in that change has shut down.",
     points: 8,
     goals: ["service", overtakenAtSteps("changeConfigTo")],
     classic: true,

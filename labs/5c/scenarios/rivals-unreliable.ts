@@ -9,7 +9,7 @@ export default scenario(
   "rival controllers, unreliable",
   {
     summary:
-      "The test set out to let three controllers propose different changes at once while clerks wrote over a lossy network.",
+      "The test's plan: let three controllers propose different changes at once while clerks write over a lossy network.",
     points: 10,
     goals: ["service", proposalsRace],
     classic: true,

@@ -33,7 +33,7 @@ export default scenario(
   "replies to proposals from an earlier ballot",
   {
     summary:
-      "The test set out to hold an acceptor's reply until its leader had been replaced and had won again with a higher ballot.",
+      "The test's plan: hold an acceptor's reply until its leader has been replaced and has won again with a higher ballot.",
     points: 4,
     goals: ["succession", oldReply],
     servers: 5,

@@ -22,7 +22,7 @@ export default scenario(
   "dueling proposers",
   {
     summary:
-      "The test set out to cut off the leader, and keep delivering several candidates' requests together in random order.",
+      "The test's plan: cut off the leader, and keep delivering several candidates' requests together in random order.",
     points: 4,
     goals: ["re-election", "agreement", rivals],
     servers: 5,

@@ -48,7 +48,7 @@ export default scenario(
   "the command with the highest ballot wins",
   {
     summary:
-      "The test set out to let two leaders propose different commands for one slot, and let a third leader hear of both.",
+      "The test's plan: let two leaders propose different commands for one slot, and let a third leader hear of both.",
     points: 6,
     goals: ["succession", ...GOALS],
     servers: 5,

@@ -28,7 +28,7 @@ export default scenario(
   "a proposal overtakes its prepare request",
   {
     summary:
-      "The test set out to give an acceptor a new leader's proposal without its prepare request, and then the old leader's.",
+      "The test's plan: give an acceptor a new leader's proposal without its prepare request, and then the old leader's.",
     points: 4,
     goals: ["succession", overtaken],
     servers: 5,

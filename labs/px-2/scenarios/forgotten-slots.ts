@@ -26,7 +26,7 @@ export default scenario(
   "a candidate lacks slots that others have discarded",
   {
     summary:
-      "The test set out to cut off a server while the others took snapshots, and let it run for leader on its return.",
+      "The test's plan: cut off a server while the others take snapshots, and let it run for leader on its return.",
     points: 6,
     goals: ["succession", asksForForgotten("leader"), asksForForgotten("follower")],
     servers: 3,

@@ -38,7 +38,7 @@ export default scenario(
   "a promise survives a crash",
   {
     summary:
-      "The test set out to deliver an old proposal to an acceptor that restarted after a promise, and then restart a leader.",
+      "The test's plan: deliver an old proposal to an acceptor that has restarted after a promise, and then restart a leader.",
     points: 4,
     goals: ["recovery", "succession", proposalAfterRestart, leadsAfterCrash],
     servers: 3,

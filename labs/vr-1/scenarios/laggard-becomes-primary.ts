@@ -26,7 +26,7 @@ export default scenario(
   "a lagging replica becomes primary",
   {
     summary:
-      "The test set out to commit operations without the next primary in line, and then bring it back and cut off the primary.",
+      "The test's plan: commit operations without the next primary in line, and then bring it back and cut off the primary.",
     points: 6,
     goals: ["succession", laggardLeads],
     servers: 3,

@@ -41,7 +41,7 @@ export default scenario(
   "a longer but older log",
   {
     summary:
-      "The test set out to force a view change between a replica with a long, old log and one with a short, newer log.",
+      "The test's plan: force a view change between a replica with a long, old log and one with a short, newer log.",
     points: 4,
     goals: ["succession", olderLeads, newerLeads, secondAttempt],
     servers: 3,

@@ -20,7 +20,7 @@ export default scenario(
   "a checkpoint is sent instead of the log",
   {
     summary:
-      "The test set out to restart a backup after many large operations and checkpoints, and count the bytes of its recovery.",
+      "The test's plan: restart a backup after many large operations and checkpoints, and count the bytes of its recovery.",
     points: 6,
     goals: ["compaction", "recovery"],
     servers: 3,

@@ -42,7 +42,7 @@ export default scenario(
   "a replica keeps its log until the new one arrives",
   {
     summary:
-      "The test set out to block a lagging replica's state transfer, and then group it with two replicas that lacked an operation.",
+      "The test's plan: block a lagging replica's state transfer, and then group it with two replicas that lack an operation.",
     points: 8,
     goals: ["succession", noStateTransfer],
     servers: 5,

@@ -19,7 +19,7 @@ export default scenario(
   "the majority keeps changing at random",
   {
     summary:
-      "The test set out to keep changing which two of three replicas were connected, and crash some during view changes.",
+      "The test's plan: keep changing which two of three replicas are connected, and crash some during view changes.",
     points: 4,
     goals: ["recovery", "succession"],
     servers: 3,

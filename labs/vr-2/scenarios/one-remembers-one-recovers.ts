@@ -32,7 +32,7 @@ export default scenario(
   "a majority lacks a committed operation",
   {
     summary:
-      "The test set out to commit an operation on two of three replicas, restart one of the two, and leave it with the third.",
+      "The test's plan: commit an operation on two of three replicas, restart one of the two, and leave it with the third.",
     points: 8,
     goals: ["recovery", asksOutdated("an earlier"), asksOutdated("a later")],
     servers: 3,

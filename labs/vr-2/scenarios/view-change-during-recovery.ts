@@ -23,7 +23,7 @@ export default scenario(
   "a view change during a recovery",
   {
     summary:
-      "The test set out to restart a backup with operations in flight, and cut off the primary during the recovery.",
+      "The test's plan: restart a backup with operations in flight, and cut off the primary during the recovery.",
     points: 8,
     goals: ["recovery", "succession", changeDuringRecovery],
     servers: 5,

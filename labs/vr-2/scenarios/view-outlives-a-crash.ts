@@ -26,7 +26,7 @@ export default scenario(
   "a crash after starting a view change",
   {
     summary:
-      "The test set out to restart both backups after they began a view change, and deliver their earlier messages late.",
+      "The test's plan: restart both backups after they begin a view change, and deliver their earlier messages late.",
     points: 8,
     goals: ["recovery", "succession", fromFormerLife],
     servers: 3,
