@@ -12,6 +12,8 @@ test.each([
   [2, "S0 asked S1, S2 and S1.", "S0 asked S1 (now paused), S2 (now down) and S1."],
   [2, 'S0 has "\\"S1\\"".', 'S0 has "\\"S1\\"".'],
   [2, 'S0 has "x S1…', 'S0 has "x S1…'],
+  [2, "S1's call at 1.2 s failed. S0 waits.", "S1's call at 1.2 s failed (S1 is now paused). S0 waits."],
+  [2, "S0 rejects S1's entries", "S0 rejects S1's entries (S1 is now paused)"],
   [3, "S0 asked S1.", "S0 asked S1."],
 ])("at event %i, %j reads %j", (n, text, marked) => {
   expect(withAbsences(text, EVENTS, n)).toBe(marked);

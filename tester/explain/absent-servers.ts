@@ -54,6 +54,7 @@ export function absentServers(
 
 /** Matches a server's name, or a quoted value, which may look like one. */
 const NAME = /"(?:\\.|[^"\\])*"?|\bS(\d+)\b('s)?/g;
+const NAME_OR_END = new RegExp(`${NAME.source}|(\\.(?=\\s|$)|$)`, "g");
 
 function serversIn(text: string): NodeId[] {
   return [...text.matchAll(NAME)].flatMap(([, id]) => (id === undefined ? [] : Number(id)));
@@ -61,7 +62,7 @@ function serversIn(text: string): NodeId[] {
 
 /**
  * Marks each server that is paused, down or cut off at event `n`, where a text first names it: `S1 (now paused)`. A
- * partition is seen from the first server in the text.
+ * possessive such as `S1's` is marked at the end of its sentence. A partition is seen from the text's first server.
  *
  * @param tellsCrashes whether the text itself says which of its servers are down
  */
@@ -74,11 +75,15 @@ export function withAbsences(
   const from = serversIn(text).at(0);
   if (from === undefined) return text;
   const untold = absencesAt(events, n, from);
-  return text.replace(NAME, (name, id: string | undefined, possessive: string | undefined) => {
+  const deferred: string[] = [];
+  return text.replace(NAME_OR_END, (name, id?: string, possessive?: string, end?: string) => {
+    if (end !== undefined) return deferred.length === 0 ? end : ` (${listed(deferred.splice(0))})${end}`;
     const how = untold.get(Number(id));
     untold.delete(Number(id));
     if (how === undefined || how === STATES.kill || (tellsCrashes && how === STATES.crash)) return name;
-    return possessive === undefined ? `${name} (now ${how})` : `${name} (S${id} is now ${how})`;
+    if (possessive === undefined) return `${name} (now ${how})`;
+    deferred.push(`S${id} is now ${how}`);
+    return name;
   });
 }
 

@@ -77,7 +77,7 @@ test("a flag that stays set leads to the return that skips its reset", async () 
 
 test("votes that elect nobody lead to their count", async () => {
   const { says, line } = await stuck("2a/re-election", raft("this.peers.length / 2;", "this.peers.length / 2 + 1;"));
-  expect(says).toMatch(/^S1 got the vote of S0 in term \d+, but didn't become leader\..* S2 is cut off\.$/);
+  expect(says).toMatch(/^S1 got a vote from S0 in term \d+, but didn't become leader\..* S2 is cut off\.$/);
   expect(line).toMatch(/majority/i);
 });
 

@@ -12,7 +12,7 @@ import { restores, locateUnsaved, wins } from "./raft-locators";
 function silent(cursor: RunCursor): Suspect {
   const reset = cursor.is("timer-cleared") ? cursor.deciderOf(cursor.back("disarm").final(TIMERS)) : undefined;
   const message = reset && messageOf(cursor, reset.turn);
-  if (reset) return { ...reset, says: message && `The last time was for ${message}.` };
+  if (reset) return { ...reset, says: message && `It last cleared one while handling ${message}.` };
   const blocking = whyNot(cursor, ASKS_FOR_VOTES);
   if (blocking !== undefined && blocking.kind !== "lapse" && blocking.kind !== "signal") return blocking;
   return cursor.last(changes("role")) ?? blocking;

@@ -80,7 +80,7 @@ function renewal(cursor: RunCursor, activity: NodeActivity, blocking: BlockingSt
   const write = writes.find((each) => each !== undefined && each.turn.n > activity.from && each.turn !== blocking.turn);
   if (write === undefined) return undefined;
   const ago = Math.round((blocking.turn.atUs - write.turn.atUs) / 1_000);
-  const says = `Its ${changedField(write.probe)} was set ${ago} ms before ${placeOf(blocking.probe)} last checked it, by ${messageOf(cursor, write.turn)}.`;
+  const says = `It set ${changedField(write.probe)} while handling ${messageOf(cursor, write.turn)}, ${ago} ms before ${placeOf(blocking.probe)} last checked it.`;
   return { ...cursor.deciderOf(write)!, kind: "condition", says };
 }
 

@@ -71,7 +71,7 @@ export function locateUnsaved(cursor: RunCursor, part: StatePart): Suspect {
   const change = cursor.last(changes(part));
   if (change === undefined) return undefined;
   const isSaved = change.turn.effects.some(({ kind }) => kind === "save" || kind === "crash");
-  if (!isSaved) return { ...change, note: "this ran, and the event saved nothing" };
+  if (!isSaved) return { ...change, note: "this ran, but this event saved nothing" };
   const encoder = cursor.last(calls("encode"));
   return encoder?.turn === change.turn && encoder.position > change.position ? encoder : change;
 }

@@ -1,4 +1,5 @@
 /** Guesses why a Multi-Paxos run failed or got stuck. */
+import { listed } from "../../base/text/shown";
 import type { Violation } from "../../laws/violation";
 import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
 import type { EventOf, NodeId } from "../../engine/trace/event";
@@ -56,7 +57,7 @@ export function progressHint(run: TraceIndex, violation: Violation, watch: Paxos
   const ballots = new Set(prepares.map(({ args }) => args));
   const hasWinner = leadersAtEnd(run.events).some(({ server }) => runners.includes(server));
   if (runners.length < 2 || ballots.size < DUEL || hasWinner) return undefined;
-  const names = runners.map(run.name).join(" and ");
+  const names = listed(runners.map(run.name));
   return hint(
     "duels-end",
     runners,

@@ -36,7 +36,7 @@ function unreadableIn(world: World): string[] {
     const format = world.run.facts.hasOwnHandout ? "the encoded values of" : "JSON with";
     sentences.push(
       world.savedStates.isUnplaced
-        ? "The tester can't tell the indices of the saved log entries, so it can't see what is on disk."
+        ? "The tester can't work out the indices of the saved log entries, so it can't see what is on disk."
         : `The tester can't read the saved state, so it can't see what is on disk. It looks for ${format} currentTerm, votedFor and log.`,
     );
   }

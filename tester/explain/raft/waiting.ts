@@ -74,7 +74,7 @@ function waitForLeader({ id, term }: ObservedNode, heard: EventOf<"deliver">, wo
   const leader = nameWithAbsence(world, heard.from, id);
   const sender = world.server(heard.from);
   const isLed = sender.isLeader && sender.term === term && isInTouch(world, id, heard.from, heard);
-  return isLed ? `waits for the next message from its leader ${leader}` : `has heard from no leader after ${leader}`;
+  return isLed ? `waits for the next message from its leader ${leader}` : `last heard from leader ${leader}`;
 }
 
 /** Whether `peer` can talk to server `id` at the end of the run, and its last message has only just arrived. */

@@ -18,7 +18,7 @@ export function isSameFunction(a: ListedLine, b: ListedLine | undefined): boolea
   return a.file === b?.file && a.within.line === b.within.line;
 }
 
-const OUTCOMES = { true: "true", false: "false", both: "true, and also false" };
+const OUTCOMES = { true: "true", false: "false", both: "sometimes true, sometimes false" };
 
 /** Gives an outcome only if the line starts with its condition, so that it is clear what was true. */
 export function conditionNote({ text, outcome }: Pick<ListedLine, "text" | "outcome">): string | undefined {

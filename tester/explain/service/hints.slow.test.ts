@@ -392,7 +392,7 @@ describe("a write that no server has applied is reported as done", () => {
     const clients = new ClientTrace();
     clients.lead(0, true);
     clients.write("append", "(one)", () => clients.serveRequest({ ok: true }, () => clients.applyAtOnce(1, 2)));
-    expect(clients.describeFirst(LAW)).toContain("when it applies indexes 1 to 2, none of which");
+    expect(clients.describeFirst(LAW)).toContain("when it applies indices 1 to 2, none of which");
   });
 
   test("because it is mistaken for a duplicate", () => {

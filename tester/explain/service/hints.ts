@@ -226,7 +226,7 @@ class Guesses {
 function whenItApplies(indexes: readonly number[]): string {
   return indexes.length === 1
     ? `when it applies index ${indexes[0]}, which doesn't contain that value`
-    : `when it applies indexes ${indexes[0]} to ${indexes.at(-1)}, none of which contains that value`;
+    : `when it applies indices ${indexes[0]} to ${indexes.at(-1)}, none of which contains that value`;
 }
 
 /** Returns the indexes that a server applied earlier in the turn of its reply. */

@@ -59,7 +59,7 @@ function blockingStepIn(
   const isReached = run.lines.branchesOf(turn).includes(run.structure.around(target)[0]);
   if (branch.test === undefined) {
     const exit = { file: branch.file, line: branch.lines.at(-1) ?? branch.line };
-    const says = `${when} didn't reach ${placeOf(target)}, because it left at ${placeOf(exit)}.`;
+    const says = `${when} didn't reach ${placeOf(target)}, because it exited at ${placeOf(exit)}.`;
     return hasRun && !isReached ? { ...run.stepAtLine(turn, exit), kind: "condition", says } : undefined;
   }
   const test = steps.findLast(({ probe, result: got }) => tests.includes(probe) && got === `${result}`);

@@ -2,6 +2,7 @@
  * Records each rule that a Viewstamped Replication replica certainly breaks. It recognizes messages by the names used
  * in the starter code. If a program uses other names, the checks that depend on those messages report nothing.
  */
+import { listed } from "../../base/text/shown";
 import { counted } from "../../base/text/counted";
 import { brief } from "../../engine/trace/brief";
 import { canonical } from "../../engine/trace/canonical";
@@ -177,7 +178,7 @@ export class VrWatch {
     this.findings.blame(
       "recovery-hears-the-primary",
       event,
-      `${action}, but only ${answers.join(" and ")} answered its Recovery`,
+      `${action}, but only ${listed(answers)} answered its Recovery`,
       { ranAt: lastAnswer },
     );
   }
@@ -244,7 +245,7 @@ export class VrWatch {
       this.findings.blame(
         "normal-in-the-same-view",
         event,
-        `sends PrepareOK in view ${view}, but its getState says view ${replica.view}`,
+        `sends PrepareOK in view ${view}, but getState says that it is in view ${replica.view}`,
       );
     }
     replica.isNormalIn(view);

@@ -1,4 +1,5 @@
 /** Follows a command from a stable leader to its followers, and collects facts about the step where it is stuck. */
+import { listed } from "../../../base/text/shown";
 import { counted } from "../../../base/text/counted";
 import { brief } from "../../../engine/trace/brief";
 import { canonical } from "../../../engine/trace/canonical";
@@ -175,7 +176,7 @@ function notApplied(end: Ending, leader: ObservedNode, links: readonly FollowerC
     : `, and its highest leaderCommit is ${end.world.numberWords(sentCommit, "commit")}`;
   return fact(
     "not-committed",
-    `${who.join(" and ")} confirmed index ${index} to ${name}, leader of term ${leader.term}. ${name} has applied up to index ${applied}${commit}`,
+    `${listed(who)} confirmed index ${index} to ${name}, leader of term ${leader.term}. ${name} has applied up to index ${applied}${commit}`,
     [leader.id],
     { index, at: [lastReply.n], subcase: sentCommit > applied ? "commit-announced" : undefined },
   );

@@ -133,7 +133,7 @@ test("a trimmed log that overlaps its snapshot by one entry is reported as a fac
     "S0 saved a log that starts with the command for index 3, but its snapshot ends at index 3.",
   );
   expect(hidden).toContain(
-    "The tester can't tell the indices of the saved log entries, so it can't see what is on disk.",
+    "The tester can't work out the indices of the saved log entries, so it can't see what is on disk.",
   );
 });
 

@@ -2,6 +2,7 @@
  * Checks that a leader commits only after a majority has acknowledged an entry from its own term (Raft §5.3, §5.4.2).
  * We observe a commit when the leader applies the entry.
  */
+import { listed } from "../../../../base/text/shown";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import { mayCarryMore, endOf, endOfAppend } from "../../message";
 import { lastIndex, termOfEntry } from "../../saved-state";
@@ -122,7 +123,7 @@ export class LeaderCommits extends Detector {
   private reportTooFew({ apply, term, holders, commits }: EarlyCommit, scene: Scene): void {
     const { world } = scene;
     const { server, index, n } = apply;
-    const names = holders.map((id) => this.name(id)).join(" and ");
+    const names = listed(holders.map((id) => this.name(id)));
     const who =
       holders.length === 0
         ? "no follower has"

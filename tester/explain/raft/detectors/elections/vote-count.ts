@@ -1,4 +1,5 @@
 /** Checks that a candidate becomes leader when a majority has voted for it in this term, and not before (Raft §5.2). */
+import { listed } from "../../../../base/text/shown";
 import { getOrInsert } from "../../../../base/get-or-insert";
 import type { EventOf, NodeId } from "../../../../engine/trace/event";
 import type { ObservedNode, ObservedCall } from "../../observed-node";
@@ -89,7 +90,7 @@ export class VoteCount extends Detector {
     this.blame(
       "majority-elects",
       last.at,
-      `has votes from ${others.join(" and ")} and itself in term ${last.term}, but getState never says that it leads`,
+      `has votes from ${listed([...others, "itself"])} in term ${last.term}, but getState never says that it leads`,
       {
         term: last.term,
         isStandstill: true,
