@@ -17,7 +17,7 @@ test.each<[Json, string | undefined]>([
     executed("b", 2),
     `S1's submit of "a" returned the result of "b". | its own result, or ErrWrongLeader | {"id":"b","count":2}`,
   ],
-  [executed("a", 2, 1), `S1's submit of "a" returned count 2, but that server has executed only 1 requests.`],
+  [executed("a", 2, 1), `S1's submit of "a" returned count 2, but that server's own count is only 1.`],
 ])("a submit returns its own result, after its server has executed it: %j", (reply, words) => {
   expect(submit("a", reply).wordsOf(ownResults)).toBe(words);
 });

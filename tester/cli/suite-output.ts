@@ -15,7 +15,7 @@ export interface SuiteOutputOptions extends TerminalOptions {
   failures: FailureFiles;
 }
 
-const KEPT_NOTE = line`This run is kept from an earlier command, and your current code fails it.`;
+const KEPT_NOTE = line`This run failed in an earlier command, and it still fails with your code.`;
 const ONLY_KEPT_NOTE = line`This kept failure costs no points here, but the grader may find the same bug.`;
 
 export class SuiteOutput extends TerminalReport {

@@ -122,7 +122,7 @@ function targetIn({ files, clues, skeleton }: Edition, role: RoleInterface, test
 }
 
 function storeOf({ allows }: Skeleton, clues: SkeletonClues): TargetOrGap {
-  const gap = "This store has no Raft, which its course allows, so there is no grade. Lend it one with --replica.";
+  const gap = "This store has no Raft, which its course allows, so there is no grade. Supply one with --replica.";
   return allows.includes("store-without-raft") && !hasRaft(clues) ? { gap } : { target: "kv" };
 }
 

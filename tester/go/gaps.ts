@@ -24,7 +24,7 @@ export function isCoursePackage(folder: string): boolean {
  * the platforms' files, so it quotes nothing of the run, which may have had a hidden seed.
  */
 export const DOUBT = gapSentence(
-  "gives each client and server its own copy of the global variables. A test failed, and would be unfair if ids come from one of them",
+  "gives each client and server its own copy of the global variables. A test failed, which would be unfair if IDs come from a global",
 );
 
 /**

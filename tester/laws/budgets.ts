@@ -7,7 +7,7 @@ import type { Law } from "./law";
  */
 export const budgets: Law = {
   name: "budget",
-  title: "A server stays within its budget",
+  title: "Your code must stay within the tester's limits",
   source: "",
   isSafety: false,
   kind: "other",

@@ -32,7 +32,7 @@ interface ServerRecord {
  */
 export const startKeepsItsPromise: Law = {
   name: "start-keeps-its-promise",
-  title: "start keeps its promise",
+  title: "The result of start is correct",
   source: "Raft §5.3",
   kind: "other",
   fold: (run) => {

@@ -48,7 +48,7 @@ function neverEmpty(part: ReportPart, width: number): ReportPart {
 }
 
 function lastPrinted({ lastPrint }: RunReport["run"]): Shown[] {
-  return lastPrint === undefined ? [] : [line`  It last printed, at ${shown(lastPrint)}`];
+  return lastPrint === undefined ? [] : [line`  Last output, at ${shown(lastPrint)}`];
 }
 
 function lawParts(run: RunReport["run"], failure: Failure, options: FailureOptions) {

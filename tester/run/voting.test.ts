@@ -58,7 +58,7 @@ test("a larger quorum makes the law and the diagnosis ask for more votes", async
   const { outcome, trace } = await play(UNANIMOUS, 1, elect);
   expect(outcome.violation).toMatchObject({
     law: "elected-by-a-majority",
-    expected: "answers from at least 2 of the 2 other servers to what S0 has sent since it entered term 1",
+    expected: "answers from at least 2 of the 2 other servers to S0's messages since it entered term 1",
   });
   expect(brokenRules(trace.events).map(({ rule }) => rule)).toEqual(["majority-elects"]);
 });
@@ -66,7 +66,7 @@ test("a larger quorum makes the law and the diagnosis ask for more votes", async
 test("a quorum violation names the server whose vote has extra weight", async () => {
   const heavyS2: Voting = { votes: (server) => (server === 2 ? 2 : 1) };
   expect((await play(heavyS2, 1, elect)).outcome.violation?.expected).toBe(
-    "answers from at least 2 of the 2 other servers to what S0 has sent since it entered term 1 (S2 counts as 2 servers)",
+    "answers from at least 2 of the 2 other servers to S0's messages since it entered term 1 (S2 counts as 2 servers)",
   );
   expect((await play(heavyS2, 2, commit)).outcome.violation?.expected).toBe(
     'at least 3 of 3 servers known to have "x" (S2 counts as 2 servers)',

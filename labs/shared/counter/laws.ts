@@ -30,7 +30,7 @@ export const ownResults = lawOnHistory(
         };
       if ((reply.countHere as number) >= (count as number)) return undefined;
       return {
-        what: `${submit} returned count ${show(count)}, but that server has executed only ${show(reply.countHere)} requests.`,
+        what: `${submit} returned count ${show(count)}, but that server's own count is only ${show(reply.countHere)}.`,
       };
     },
   }),

@@ -201,7 +201,8 @@ export const locateKey: KeyLocator = (history, key) => {
   const moves = movesIn(history);
   const shard = shardOf(key);
   const config = history.run.hasOwnMessages ? lastQueried(history) : moves.findPublished();
-  const which = history.run.hasOwnMessages ? "the last queried configuration" : "configuration";
-  const owner = config === undefined ? "" : `, which ${which} ${config.num} gives to ${config.shards[shard]}`;
+  const note = history.run.hasOwnMessages ? " (the last one queried)" : "";
+  const owner =
+    config === undefined ? "" : `, which configuration ${config.num}${note} gives to ${config.shards[shard]}`;
   return { sentence: ` The key is in shard ${shard}${owner}.`, lines: moves.listMoves(shard) };
 };

@@ -87,14 +87,14 @@ function summaryOf(
   const { lab, servers, deviations, within } = bounds;
   const rate = Math.round((runs * 1_000) / wallMs);
   const kinds = labPart(lab).search?.mayCrash ? ", or a crash in the middle of an event" : "";
-  const extent = `every schedule of ${counted(servers, "server")} that has at most ${counted(deviations, "deviation")} in its first ${counted(within, "event")}`;
+  const extent = `any schedule of ${counted(servers, "server")} that has at most ${counted(deviations, "deviation")} in its first ${counted(within, "event")}`;
   const lines = [
     `${counted(runs, "run")} in ${(wallMs / 1_000).toFixed(1)} s, ${rate} per second. The search skipped ${counted(alike, "redundant schedule")}.`,
     `A deviation is a message that is lost, late or delivered twice, or a timer that fires early${kinds}.`,
   ];
   if (found.length > 0) lines.unshift(`${counted(found.length, "violation")} found.`);
   else if (!isComplete) lines.unshift("The search stopped early. Run the same command again to continue.");
-  else lines.unshift(`No violation in ${extent}${unknown > 0 ? `, ${unknown} of them without a verdict` : ""}.`);
+  else lines.unshift(`No violation in ${extent}${unknown > 0 ? ` (${unknown} had no verdict)` : ""}.`);
   if (bounds.random > 0) lines.splice(1, 0, randomSummary(bounds));
   return lines.join("\n");
 }

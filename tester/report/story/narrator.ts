@@ -134,7 +134,7 @@ export class Narrator {
           isEndless(cause.error) ? "never finishes that event" : `has an error (${brief(cause.error.text, 100)})`,
         ];
       case "overrun":
-        return [`exceeds its budget of ${cause.budget}`];
+        return [`exceeds the limit on ${cause.budget}`];
       default:
         return [this.testersAct(cause)];
     }
@@ -142,7 +142,7 @@ export class Narrator {
 
   private testersAct({ kind }: TraceEvent): string {
     if (kind === "step") return "has a slow service for a while";
-    if (kind !== "kill") return `gets a call of ${kind}()`;
+    if (kind !== "kill") return `gets a call to ${kind}()`;
     const isCut = this.run.events[this.run.startOfKills].kind === "fault";
     return isCut ? "is killed, and what it sends is lost" : "is killed";
   }

@@ -153,7 +153,7 @@ function whyLeftOut({ scenarios, problems, hasTakenLong }: SuiteResult): Shown {
   // An early failure may follow the test that ended the suite.
   const last = scenarios.findLast(({ isComplete }) => isComplete);
   if (last !== undefined && isStuck(last)) return line`a server got stuck or used too many resources`;
-  return hasTakenLong ? line`the failed runs took long` : line`you asked to stop at a failure`;
+  return hasTakenLong ? line`the failed runs took too long` : line`you asked to stop at a failure`;
 }
 
 function isUnfinished({ verdict, isComplete }: ScenarioResult): boolean {

@@ -60,7 +60,7 @@ export function withHeadlineOnce(report: TimelineReport, { failure }: RunReport)
   const repeats = (text: string): boolean => [text, `${text}.`].includes(headline);
   const textAt = ({ n, kind }: TimelineMark): string =>
     failure?.story.find((each) => each.n === n && !repeats(each.text))?.text ??
-    (kind === "violation" ? "The run fails here" : `The mistake ${kind === "cause" ? "shows" : "may be"} here`);
+    (kind === "violation" ? "The run fails here" : `The mistake ${kind === "cause" ? "appears" : "may be"} here`);
   const marks = data.marks.map((mark) => (repeats(mark.text) ? { ...mark, text: textAt(mark) } : mark));
   return { ...report, data: { ...data, marks } };
 }

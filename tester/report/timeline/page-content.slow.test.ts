@@ -44,7 +44,7 @@ test("with a diagnosis, the page marks the key events, the broken rules and fina
   const report = timelineReport({ runReport: runReportOf(outcome, DIAGNOSIS), events, impl: "starter" });
   const { data, headline, diagnosis } = withHeadlineOnce(report, runReport);
   expect(data.marks.map(({ text }) => `${text}.`)).not.toContain(headline);
-  expect(data.marks[3].text).toBe("The mistake shows here");
+  expect(data.marks[3].text).toBe("The mistake appears here");
   expect(data.marks.map(({ n, kind }) => [n, kind])).toEqual([
     [4, "event"],
     [5, "event"],

@@ -107,7 +107,7 @@ export function runawayOutcome(
     servers: location === undefined || location.server < 0 ? [] : [location.server],
     what: sentence(excess, location, frames, cpuSeconds),
     expected: EXPECTED[excess](limits, cpuSeconds),
-    got: "more than that, repeatedly",
+    got: "more than that, also when the run was repeated",
     often: language?.oftenRunsAway ?? OFTEN[excess],
     ...(isCauseUnknown && OUT_OF_TIME),
     frames,
@@ -147,6 +147,6 @@ const HOW_MAX = 60;
 export function crashedOutcome(request: RunRequest, how: string): RunOutcome {
   const said = how.split(/[:\n]/, 1)[0].slice(0, HOW_MAX);
   const what = `The process running the submission crashed twice on this run (${said}).`;
-  const often = "values so large or nested so deeply that the tester's engine itself gives up.";
+  const often = "values so large or nested so deeply that the tester's engine can't handle them.";
   return engineFailure(request, "Your code must not crash the tester's engine", what, often);
 }

@@ -116,7 +116,7 @@ async function resume(context: StoryContext, [first, ...rest]: readonly NodeId[]
   await cluster.boot(first, ...rest);
 }
 
-/** Demands a draw of the requirements. New work may wake a server that is stuck, so it comes late. */
+/** Checks a random subset of the requirements. New work comes late, because it may wake a stuck server. */
 async function demandDrawn(schedule: Schedule, watchPpm: number): Promise<void> {
   const { context } = schedule;
   const { rng } = context;

@@ -53,7 +53,7 @@ test("call still checks a literal name, its argument and its reply", () => {
 
 test("warns of a lost this, of numbers sorted as text, and of a wrong name beside a reply type", () => {
   expect(problemsIn('setTimeout(this.tick, 1); [this.term].sort(); peer.call<boolean>("Raft.vot", {});')).toEqual([
-    "warning: tick is passed without its this: write this.tick.bind(this)",
+    "warning: tick is passed without binding this: write this.tick.bind(this)",
     expect.stringMatching(/^warning: sort\(\) compares numbers as text/),
     expect.stringMatching(/^warning: calls "Raft.vot", but class Raft has no public method/),
   ]);
@@ -61,7 +61,7 @@ test("warns of a lost this, of numbers sorted as text, and of a wrong name besid
 
 test("warns of a lost this in each kind of callback", () => {
   const statements = "setInterval(this.tick, 1); await Promise.resolve().then(this.tick); [1].forEach(this.tick);";
-  expect(problemsIn(statements)).toEqual(Array(3).fill(expect.stringContaining("without its this")));
+  expect(problemsIn(statements)).toEqual(Array(3).fill(expect.stringContaining("without binding this")));
 });
 
 test("doesn't warn of their correct forms", () => {

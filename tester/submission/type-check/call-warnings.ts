@@ -50,7 +50,7 @@ function lostThis(checker: ts.TypeChecker, call: ts.CallExpression): CodeWarning
     )
     .map((at) => ({
       at,
-      text: `${at.name.text} is passed without its this: write ${at.getText()}.bind(${at.expression.getText()})`,
+      text: `${at.name.text} is passed without binding this: write ${at.getText()}.bind(${at.expression.getText()})`,
     }));
 }
 

@@ -26,7 +26,7 @@ test.each([
   ["void Array.fromAsync([]);", /^uses fromAsync, .*: write a loop with for await$/],
   ["new Map().values().filter(Boolean);", /^uses filter on an iterator, .*: write \[\.\.\.iterator\] /],
   ["new ArrayBuffer(1).transfer();", /^uses transfer, .*: see docs\/students\/interface\.md#the-language$/],
-  ["export let timer: NodeJS.Timeout;", /^uses a NodeJS type, .*: for a timer, write number$/],
+  ["export let timer: NodeJS.Timeout;", /^uses a NodeJS type, .*: for a timer, use the type number$/],
   ["void /a/v;", /^error TS1501: This isn't supported: a submission must be plain ES2023 /],
   ['export { Shape } from "./shape";', /^error TS1205: Re-exporting a type requires using 'export type'\.$/],
   ['export { old } from "./old.js";', /^imports "\.\/old\.js", which is JavaScript: make it a \.ts file$/],

@@ -65,7 +65,7 @@ function aboutImport(words: string, marked: string): string | undefined {
 
 function aboutName(words: string): string | undefined {
   if (words.startsWith("Cannot find namespace 'NodeJS'"))
-    return "uses a NodeJS type, which isn't available to submissions: for a timer, write number";
+    return "uses a NodeJS type, which isn't available to submissions: for a timer, use the type number";
   const [, name] = NAME_ADVICE.exec(words) ?? NAME.exec(words) ?? [];
   return name !== undefined && (NAME_ADVICE.test(words) || name in globalThis) ? lacks(name) : undefined;
 }

@@ -46,7 +46,7 @@ export function whyNoCounterexample({ original: { outcome }, whyNone, isComplete
   if (verdict === "unknown") return line`${token} has no verdict, so there is nothing to shrink.`;
   if (whyNone === "no trace") return line`This run takes too much time or memory to be turned into a counterexample.`;
   if (whyNone === "own demand")
-    return line`This run has no counterexample, because it misses a requirement that holds only in its test, such as a limit on speed or size.`;
+    return line`This run has no counterexample, because it fails a requirement that applies only to its test, such as a limit on speed or size.`;
   if (isInterrupted) return line`The search was interrupted before it found a counterexample.`;
   if (!isComplete) return line`The budget ran out before the search found a counterexample.`;
   return line`The search found no list of steps that fails in the same way as this run.`;

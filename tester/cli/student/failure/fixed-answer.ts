@@ -23,7 +23,7 @@ function otherRun(run: RunOutcome, failed: RunOutcome): Shown {
 }
 
 const DOUBTS: Readonly<Record<Doubt, Shown>> = {
-  "steps skipped": line`But some steps of the counterexample no longer apply, so your code may not have met the situation in which it failed. A real fix often has this effect, because the later steps needed the mistake. So does an edit that only avoids the situation.`,
+  "steps skipped": line`But some steps of the counterexample no longer apply, so your code may not have reached the situation in which it failed. A real fix often has this effect, because the later steps depended on the mistake. So does an edit that only avoids the situation.`,
   "by luck": line`But your old code also passes the counterexample with most seeds, so a change of timing may be enough to pass it.`,
   "none found": line`But the tester found no counterexample for this failure, and a change of timing may be enough to pass one run.`,
 };
@@ -39,7 +39,7 @@ function doubtText(run: RunOutcome, doubt: Doubt, now?: RunOutcome): Shown {
 }
 
 export function otherStallsText(token: string): Shown {
-  return line`No result: ${shownLine(token)} lists stalls that didn't happen, so this isn't the run that failed. Your code has changed, or the token is from an older tester. Run the test again.`;
+  return line`No result: ${shownLine(token)} lists delays that didn't happen, so this isn't the run that failed. Your code has changed, or the token is from an older tester. Run the test again.`;
 }
 
 export function whyNoAnswer({ run, now, why }: NoAnswer): Shown {

@@ -22,7 +22,7 @@ import { areHintsAllowed, HINTS_FILE, takeHint } from "./taken-hints";
 import { languageIn } from "../../../submission/sources";
 import { withRunReport } from "../../../explain/explain";
 
-const NONE = line`The tester has no hint that the failure's report doesn't already give.`;
+const NONE = line`The tester has no hints beyond what the failure report already says.`;
 
 function printHints(token: string, impl: string, { rule, event, hints }: Hints): void {
   const before = takeHint(token, rule, hints.length);

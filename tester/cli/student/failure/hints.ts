@@ -92,9 +92,9 @@ function* fieldHints(result: HintInputs, subject: HintSubject, codeContext: Code
   if (changes.every(isFramed)) return;
   const server = shownLine(nameOf(subject.server, result.runReport!.run.stats.servers));
   const heading = isOfRule
-    ? line`These lines change a field that matters here (${names}). The mistake shows at event ${n}.`
+    ? line`These lines change a field that matters here (${names}). The mistake appears at event ${n}.`
     : line`These lines change a field that the marked line reads (${names}). That line ran at event ${n}.`;
-  yield [line`${heading} Until then, ${server} last ran them at these times:`, ...changes.flatMap(changeLines)];
+  yield [line`${heading} Here is when ${server} last ran each one, up to that event:`, ...changes.flatMap(changeLines)];
 }
 
 /** Returns the latest changes of the subject's fields, oldest turn first. */

@@ -32,7 +32,7 @@ export async function followingPrints(chosen: ChosenRun, impl: string): Promise<
   const edits = await renumberedAudits(run.edits, before, (each) => traceOf(gated.program, each));
   if (edits === printEdits(parseEdits(run.edits))) return chosen;
   const moved = { ...run, edits };
-  sayAside(line`tester: Your code prints other lines now, so this run's token is ${shownLine(tokenOf(moved))}.`);
+  sayAside(line`tester: Your code's output has changed, so this run's token is ${shownLine(tokenOf(moved))}.`);
   return { ...chosen, run: moved };
 }
 

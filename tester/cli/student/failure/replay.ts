@@ -63,7 +63,7 @@ export async function replay(token: string, options: ReplayOptions): Promise<num
 
 /** Unlike a walk's token, that of an audit doesn't say which version made it. */
 const OLD_AUDITS = shown(
-  "If this token comes from raftlab 0.5 or earlier, this was another run. Replay it with the version that made it.",
+  "If this token comes from raftlab 0.5 or earlier, it named a different run. Replay it with the version that made it.",
 );
 
 /** Returns the exit code. */

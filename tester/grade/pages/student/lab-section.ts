@@ -55,12 +55,12 @@ function closingRows({ tested, deductions, earned, points: of, certainty }: LabS
 /** Says why the tests have different numbers of seeds, if the scale gave them spare ones. */
 function whySeedsDiffer(tests: readonly TestGrade[]): string | undefined {
   if (!tests.some(({ verdict, seedsMax }) => verdict === "fail" && seedsMax === SEEDS_MAX)) return undefined;
-  return "Each test earns the share of its seeds that pass, and after a failure the grader tries more seeds where the points are least certain.";
+  return "Each test earns the share of its seeds that pass. After a failure, the grader tries more seeds where the points are least certain.";
 }
 
 function whyPointsStay(test: TestGrade): string {
   return breaksOnlyUnchecked(test)
-    ? "it passes without the laws that the course's own tests don't check"
+    ? "it breaks only laws that the course's own tests don't check"
     : "only an extra run failed";
 }
 
@@ -80,7 +80,7 @@ export function seedsInWords(test: TestGrade): string {
 function shareInWords(test: TestGrade): string {
   const { verdict, seedsRun, seedsPassed, seedsPlanned } = test;
   if (test.seedsMax === SEEDS_MAX && seedsPassed === 0 && test.failure !== undefined && isOutOfControl(test.failure))
-    return `0 of ${seedsPlanned} passed; a loop or a flood ends a test`;
+    return `0 of ${seedsPlanned} passed; a test stops after an endless loop or an exceeded limit`;
   const isShort = verdict !== "unknown" && seedsRun < seedsPlanned;
   const rest = isShort ? `; the ${seedsPlanned - seedsRun} that didn't run count as failed` : "";
   return `${seedsPassed} of ${seedsPlanned} passed${rest}`;

@@ -150,7 +150,7 @@ export function warningsSection(labs: readonly LabGrade[], impl: string, folder:
     const place = file === undefined ? escape(part) : `<code>${escape(`${ownPath(folder, file)}:${line}`)}</code>`;
     const replay =
       token === HIDDEN_TOKEN
-        ? "This run’s seed is hidden. A rehearsal may show you one like it."
+        ? "This run’s seed is hidden. A rehearsal may find a similar failure."
         : `Replay: ${replayMarkup(token, impl)}`;
     return `<p>${place}: ${isolate(text)}<br>${replay}</p>`;
   });

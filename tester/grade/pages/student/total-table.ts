@@ -55,7 +55,7 @@ function amountOf({ kind, points, isBound }: SumRow, decimals: number): string {
   return `${isBound ? "at least " : ""}${sign}${Math.abs(roundPoints(points)).toFixed(decimals)}`;
 }
 
-const ROUNDED = `<p class="faint">The points are rounded so that they add up, which can move a product by 0.01.</p>`;
+const ROUNDED = `<p class="faint">The points are rounded so that they add up, which can change a row by 0.01.</p>`;
 
 export function totalTable(labs: readonly LabGrade[], sheet: GradeSheet): string {
   const { parts } = sheet;

@@ -22,8 +22,8 @@ const NOBODY = {
   law: "elected-by-a-majority",
   servers: [1],
   what: "S1 leads term 4, but no majority has elected it.",
-  expected: "answers from at least 1 of the 2 other servers to what S1 has sent since it entered term 4",
-  got: "such answers from none",
+  expected: "answers from at least 1 of the 2 other servers to S1's messages since it entered term 4",
+  got: "none",
 };
 
 test("reports a server that becomes leader without votes, immediately or after a delay", () => {
@@ -144,7 +144,7 @@ test("a leader of five needs two votes besides its own", () => {
       ...voters.flatMap((id) => heard(1, id)),
       state(1, 4, true),
     ]);
-  expect(electedBy(2, 2)?.got).toBe("such answers from S2");
+  expect(electedBy(2, 2)?.got).toBe("answers from S2");
   expect(electedBy(2, 4)).toBeUndefined();
 });
 

@@ -169,11 +169,11 @@ function tooFewVoters(
   run: Naming,
 ): ViolationDetails {
   const name = nameIn(run, server);
-  const others = voters.length === 0 ? "none" : voters.map((id) => nameIn(run, id)).join(", ");
+  const others = voters.map((id) => nameIn(run, id)).join(", ");
   return {
     servers: [server],
     what: `${name} leads term ${term}, but no majority has elected it.`,
-    expected: `answers from at least ${majority.size - 1} of the ${counted(run.servers - 1, "other server")} to what ${name} has sent since it entered term ${term}${majority.weightsNote}`,
-    got: `such answers from ${others}`,
+    expected: `answers from at least ${majority.size - 1} of the ${counted(run.servers - 1, "other server")} to ${name}'s messages since it entered term ${term}${majority.weightsNote}`,
+    got: voters.length === 0 ? "none" : `answers from ${others}`,
   };
 }
