@@ -65,7 +65,7 @@ export function pointsRowsOf({ programs, steady, tied, fixes, raised, lowered }:
     row(`Steady: ${SALTS} salts move a buggy program by at most ${STEADY_POINTS} points`, steady, programs),
     row("Rewarding: fixing one of two bugs raises the points", raised, fixes),
     row("Fixing one of two bugs lowers the points", lowered, fixes),
-    row("Telling: the most buggy programs that share a score", tied, programs),
+    row("Largest group of buggy programs with the same score", tied, programs),
   ];
 }
 
