@@ -121,7 +121,7 @@ test("a failure names the key's shard and group in the last queried configuratio
   const story = proposed().end(C0).query(FIRST).query(SECOND);
   story.begin(C1, "get", keyIn(4)).end(C1, { status: "OK", value: "made up", version: 1 });
   expect(story.findViolation(versionsAreLinearizable(locateKey))?.what).toMatch(
-    / The key is in shard 4, which configuration 2 \(the last one queried\) gives to G2\.$/,
+    / The key is in shard 4, which configuration 2 \(the last that any client queried\) gives to G2\.$/,
   );
 });
 

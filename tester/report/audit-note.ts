@@ -28,7 +28,9 @@ export function auditNote(outcome: RunOutcome): Shown | undefined {
   const test = findScenario(lab, scenario);
   const from = auditedAtUs === undefined ? line`` : line`from ${secondsOf(auditedAtUs)}, `;
   const opening = line`This is an extra run: ${from}the tester`;
-  if (audit.kind === "continuation") return line`${opening} ${lastActions(audit, test, powerCut !== undefined)}.`;
+  // A summary is a story's plan, and a server may not do its part.
+  if (audit.kind === "continuation")
+    return line`${opening} ${lastActions(audit, test, powerCut !== undefined)}, as far as the run allowed.`;
   const who = listed(audit.members.map((id) => nameOf(id, stats.servers || Infinity)));
   return line`${opening} ${actionOf(edited, who, test?.groups !== undefined)}.`;
 }

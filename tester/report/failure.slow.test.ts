@@ -161,7 +161,7 @@ test.each([
   ],
 ])("the audit %s/%s+%s says that the tester %s", (lab, scenario, names, actions) => {
   const note = auditNote({ ...FAILED, lab, scenario, edits: `q9.7.${names}`, auditedAtUs: 1_000 });
-  expect(note).toBe(`This is an extra run: from 0.001 s, the tester ${actions}.`);
+  expect(note).toBe(`This is an extra run: from 0.001 s, the tester ${actions}, as far as the run allowed.`);
 });
 
 test("a failure's page says that the run is an audit", () => {

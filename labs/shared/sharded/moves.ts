@@ -201,7 +201,7 @@ export const locateKey: KeyLocator = (history, key) => {
   const moves = movesIn(history);
   const shard = shardOf(key);
   const config = history.run.hasOwnMessages ? lastQueried(history) : moves.findPublished();
-  const note = history.run.hasOwnMessages ? " (the last one queried)" : "";
+  const note = history.run.hasOwnMessages ? " (the last that any client queried)" : "";
   const owner =
     config === undefined ? "" : `, which configuration ${config.num}${note} gives to ${config.shards[shard]}`;
   return { sentence: ` The key is in shard ${shard}${owner}.`, lines: moves.listMoves(shard) };

@@ -56,7 +56,7 @@ export function diagnoseLayers(
   const groups = groupTracesIn(events, states);
   const own = groups.find((group) => has(group, violation.servers));
   if (own !== undefined && isAboutReplicas(events, violation)) {
-    const layer = `Layer: this law is about ${below}. If ${below} passes its own labs, check that the service never changes a command.`;
+    const layer = `Layer: this law is about ${below}.`;
     return { ...diagnoseGroup(own, violation), layer };
   }
   if (groups.length === 0) return { ...PLAIN, layer: "" };

@@ -69,7 +69,7 @@ export function crashOf(printed: string, how: string, loops: Loops): Effect {
   // Hide addresses, which don't help a student and differ between Go versions.
   const cause = /^(panic|fatal error): .*/m.exec(printed)?.[0].replace(/\b0x[0-9a-f]+/g, "0x…");
   if (cause === undefined)
-    return failure("exit", `this server exited (${how}), for example through log.Fatal or os.Exit`, []);
+    return failure("exit", `your program exited (${how}), for example through log.Fatal or os.Exit`, []);
   return failure("throw", cause, stackOf(goroutine));
 }
 

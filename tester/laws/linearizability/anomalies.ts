@@ -129,8 +129,11 @@ function quoteValue({ input }: KeyValueOperation): string {
 function aroundBothOccurrences(text: string, part: string): string {
   if (text.length <= BRIEF_MAX) return brief(text);
   const first = text.indexOf(part);
-  const places = [first, text.indexOf(part, first + part.length)];
-  const shown = places.map((at) => text.slice(Math.max(0, at - 10), at + part.length + 10));
+  const second = text.indexOf(part, first + part.length);
+  const around = (from: number, to: number): string => text.slice(Math.max(0, from - 10), to + part.length + 10);
+  // Excerpts that overlap would show some writes twice.
+  const overlap = second - first <= part.length + 20;
+  const shown = overlap ? [around(first, second)] : [around(first, first), around(second, second)];
   return brief(`…${shown.join("…")}…`);
 }
 

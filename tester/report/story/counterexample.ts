@@ -11,7 +11,7 @@ import { storyLines } from "./story-text";
 
 const CAUSE_AND_CODE_ROWS = 24;
 
-const FROM_ORIGINAL = line`  The original run shows the cause better, so the servers and times below differ from those above.`;
+const FROM_ORIGINAL = line`  The explanation below is of the original run, which has other servers and times, and may fail for another reason.`;
 
 export const BEST_EVIDENCE = 5;
 

@@ -16,6 +16,16 @@ const PROMPT_US = 50_000;
 /** The most clauses about the effects of one action. */
 const CLAUSES_MAX = 4;
 
+/** Counts equal clauses, and says how many others are left out. The last ones matter most. */
+export function condensed(clauses: readonly string[]): string[] {
+  const all = [...groupBy(clauses, String)].map(([clause, { length }]) =>
+    length === 1 ? clause : `${clause} (${length} times)`,
+  );
+  if (all.length <= CLAUSES_MAX) return all;
+  const kept = all.slice(1 - CLAUSES_MAX);
+  return [`does ${all.length - kept.length} other things`, ...kept];
+}
+
 export function callText(invoke: EventOf<"invoke">): string {
   return formatCall(invoke, (text) => brief(text, 20));
 }
@@ -219,7 +229,7 @@ export class Narrator {
       return result === undefined ? "returns" : `returns ${valueText(result)}`;
     });
     const stalls = action.effects.filter((effect) => effect.kind === "stall");
-    return [...clauses, ...stalls.map(({ place }) => `has a ${THREAD} stalled at ${place}`)].slice(-CLAUSES_MAX);
+    return condensed([...clauses, ...stalls.map(({ place }) => `has a ${THREAD} stalled at ${place}`)]);
   }
 
   private lastEffect(effect: TraceEvent): string {

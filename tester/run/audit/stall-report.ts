@@ -19,7 +19,7 @@ export function describeStalls(events: readonly TraceEvent[], control: readonly 
   if (suspects.length === 0) return undefined;
   const paragraphs = suspects.slice(-SHOWN_MAX).map((span) => paragraphOf(span, events));
   const more = spans.length - paragraphs.length;
-  if (more > 0) paragraphs.unshift(`The timeline shows ${counted(more, "other delay")}.`);
+  if (more > 0) paragraphs.push(`The timeline shows ${counted(more, "other delay")}.`);
   return [...paragraphs, `Without ${spans.length === 1 ? "this delay" : "these delays"}, the run passes.`];
 }
 

@@ -113,7 +113,7 @@ export class AppliedEntries extends Detector {
     const reason =
       known.leaderCommit < index
         ? `the highest leaderCommit it has received is ${world.numberWords(known.leaderCommit, "commit")}`
-        : `its leader has sent it entries only up to index ${known.matched}`;
+        : `it has accepted its leader's entries only up to index ${known.matched}`;
     this.blame(
       "commit-to-the-last-new-entry",
       apply,
