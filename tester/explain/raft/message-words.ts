@@ -30,11 +30,12 @@ export const messageWordsIn = (world: World): MessageWords => ({
   },
 
   reply(answer, send, who, whom) {
-    const request = send && world.requestOf(send);
+    if (send === undefined || isUnnamedProbe(world, send)) return undefined;
+    const request = world.requestOf(send);
     const { yes, term } = world.replyOf(answer);
     const inTerm = term === undefined ? "" : ` in term ${term}`;
-    if (yes === undefined || (send !== undefined && isUnnamedProbe(world, send))) return undefined;
-    if (request?.kind === "vote" && isCalledPreVote(send!)) {
+    if (yes === undefined) return undefined;
+    if (request?.kind === "vote" && isCalledPreVote(send)) {
       return `${who} ${yes ? "would" : "wouldn't"} vote for ${whom}`;
     }
     if (request?.kind === "vote") {
