@@ -5,6 +5,7 @@ import { byEntry } from "./intake/ledger";
 import { differenceBetween } from "./provenance";
 import type { GradesFile, Grade } from "./result";
 import { studentKey, type Student } from "./student";
+import { disagreementBetween } from "./students/shard-tables";
 
 /** The grades of one shard. Its `absent` list covers the whole class, not just the shard. */
 export type Share = Omit<GradesFile, "format"> & { folder: string };
@@ -33,7 +34,8 @@ export function mergeGrades(shares: readonly Share[]): Merged | { conflict: stri
   const first = shares.find(({ provenance }) => versionsIn(provenance?.kit ?? {}).length > 0) ?? shares[0];
   const known = new Map<string, ShardGrade>();
   for (const share of shares) {
-    const conflict = mismatchBetween(first, share) ?? conflictingGradeIn(share, known);
+    const conflict =
+      mismatchBetween(first, share) ?? disagreementBetween(first, share) ?? conflictingGradeIn(share, known);
     if (conflict !== undefined) return { conflict };
     for (const grade of share.grades) known.set(grade.submission, { grade, folder: share.folder });
   }
@@ -50,7 +52,7 @@ export function mergeGrades(shares: readonly Share[]): Merged | { conflict: stri
   return { provenance, grades, absent, ledger: ledgerIn(shares), missing };
 }
 
-/** One shard may have adjusted a student as absent, while another has a --match for her submission. */
+/** An older shard may have adjusted a student as absent, while another has a --match for her submission. */
 function absenteeWithSubmission(grades: readonly Grade[]): string | undefined {
   const keysOf = ({ students = [] }: Grade): string[] => students.map(studentKey);
   const submitters = new Set(grades.filter(({ isAbsent }) => !isAbsent).flatMap(keysOf));
@@ -69,7 +71,7 @@ function ledgerIn(shares: readonly Share[]): GradesFile["ledger"] {
     .sort(byEntry);
 }
 
-/** One shard may have a --match that the others lack, so a student with a grade in any shard isn't absent. */
+/** An older shard may have a --match that the others lack, so a student with a grade in any shard isn't absent. */
 function absentIn(shares: readonly Share[], grades: readonly Grade[]): Student[] | undefined {
   const graded = new Set(grades.flatMap(({ students = [] }) => students.map(studentKey)));
   const lists = shares.flatMap(({ absent }) => (absent === undefined ? [] : [absent]));

@@ -87,6 +87,11 @@ export class Cells {
     return isUnassigned ? "isn't assigned this work or is still anonymous (N/A)" : undefined;
   }
 
+  /** Whether the platform takes no grade in this cell, whatever its value. */
+  isClosed(row: Row): boolean {
+    return this.whyExcused(row) !== undefined || this.worksheet?.isLocked(row) === true;
+  }
+
   filled(label: string, row: Row, whole: Grade): CellChange {
     const { points, worksheet, target } = this;
     const { grade, sheet } = sheetFor(whole, target.parts);

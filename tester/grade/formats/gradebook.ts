@@ -98,6 +98,7 @@ export function fillGradebook(book: Gradebook, graded: GradedClass, options: Gra
   for (const decision of decisions) checkSum(decision, all);
   const written = decisions.filter(({ changes }) => changes.some(({ texts }) => texts.size > 0));
   const published = new Map(written.map((each) => [each.student, withCells(each)]));
+  const closed = new Map(decisions.map(({ student, entry }) => [student, closedColumnsOf(entry, all)]));
   const filled = written.filter(({ grade }) => grade !== undefined);
   const [first] = graded.grades;
   return {
@@ -117,7 +118,7 @@ export function fillGradebook(book: Gradebook, graded: GradedClass, options: Gra
     filled: filled.length,
     listed: decisions.length,
     isForMoodle: all[0].worksheet !== undefined,
-    students: graded.students.map((row) => published.get(row) ?? row),
+    students: graded.students.map((row) => ({ ...(published.get(row) ?? row), closedColumns: closed.get(row) })),
   };
 }
 
@@ -152,6 +153,11 @@ function decisionsFor(
     const told = changes.map((each) => ({ ...each, notes: (isInFile && each.notesInFile) || each.notes }));
     return { student, entry, label, grade, changes: told };
   });
+}
+
+function closedColumnsOf({ rows }: GradebookEntry, all: readonly Cells[]): string[] | undefined {
+  const closed = all.filter((cells) => cells.isClosed(rows[0]));
+  return closed.length === 0 ? undefined : closed.map(({ target }) => target.column.name);
 }
 
 function excusedParts({ rows }: GradebookEntry, all: readonly Cells[]): string[] {

@@ -42,10 +42,16 @@ export function studentsOf(
   );
   const { attempts } = attribute([], submissions, { late, roster: table, hashes });
   const factsOf = book && factsFinder(book, reading?.labs?.graded ?? []);
-  const rows = table.students.map(({ key, row }): StudentRow => {
+  const rows = table.students.map(({ key, row, extension }): StudentRow => {
     const own = attempts.get(key) ?? [];
     const isWaiting = own.length === 0 && waiting.has(key);
-    return { ...row, submissions: own, gradedWith: factsOf?.(row), ...(isWaiting && { isWaiting }) };
+    return {
+      ...row,
+      submissions: own,
+      extension: extension || undefined,
+      gradedWith: factsOf?.(row),
+      ...(isWaiting && { isWaiting }),
+    };
   });
   const members = indexBy(table.students, "key");
   checkSuccessors(rows, stored, ({ key }) => table.directory.uniqueNameOf(members.get(key)!) ?? "");

@@ -62,6 +62,10 @@ export const studentRowSchema = z.object({
   submissions: z.array(attemptSchema),
   /** Set if a further submission may be hers. */
   isWaiting: z.literal(true).optional(),
+  /** Her own extension when the class was last graded. */
+  extension: z.string().optional(),
+  /** The columns in which the last export takes no grade for her, because she is excused or the grade is locked. */
+  closedColumns: texts.optional(),
   /** What the export said when the class was last graded. */
   gradedWith: exportedFactsSchema.optional(),
   /** How a later export contradicts her grade, as a clause that follows her name. */

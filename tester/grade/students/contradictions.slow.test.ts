@@ -1,0 +1,61 @@
+/** If two sources contradict each other about a student, the command stops or warns, and names her. */
+import { join } from "node:path";
+import { UNCONFINED } from "../../run/sandbox/sandbox";
+import { adjustClass } from "../class/adjust-class";
+import { gradeClass } from "../class/grade-class";
+import { mergeFolders } from "../class/merge-folders";
+import type { GradeOptions } from "../class/resolve-options";
+import { filesIn, folderWith, put } from "../folder/files.fixture";
+import { noListener } from "../listener";
+
+const BOOK = "Student,ID,SIS Login ID,Raft (41)\nPoints Possible,,,3\nAnn A,1,ann,\nBob B,2,bob,\n";
+const LATE = { due: "2026-12-07 23:59", timeZone: "UTC", latePenalty: 10 };
+const USUAL = { labs: ["2a/lone-server"], seeds: 1, env: {}, jobs: 1, timeoutMs: 600_000 };
+
+/** The submissions are in a language that the kit doesn't know, so nothing runs. */
+function courseWith(files: Record<string, string>) {
+  const root = folderWith({ "book.csv": BOOK, ...files });
+  const at = (name: string): string => join(root, name);
+  const tables = { gradebook: at("book.csv"), ...("roster.csv" in files && { roster: at("roster.csv") }) };
+  const usual = { ...USUAL, ...tables, out: at("out"), confined: { confinement: UNCONFINED } };
+  return {
+    at,
+    write: (changed: Record<string, string>) => put(root, changed),
+    grade: (options: Partial<GradeOptions> = {}) => gradeClass(at("class"), { ...usual, ...options }, noListener),
+    adjust: (options: Partial<GradeOptions> = {}) => adjustClass({ out: at("out"), env: {}, ...options }, noListener),
+    warnings: () => /<section id="attention">.*?<\/section>/s.exec(filesIn(at("out"))["report.html"])![0],
+  };
+}
+
+describe("a merge", () => {
+  const roster = "login,team,submitted,extension\nann,,2026-12-09 10:00,\nbob,,2026-12-09 10:00,\n";
+  const files = { "class/ann/raft.py": "", "class/bob/raft.py": "other", "roster.csv": roster };
+  const excused = { "book.csv": BOOK.replace("bob,", "bob,EX") };
+
+  test.each<[string, Record<string, string>, string[] | undefined]>([
+    ["Ann A (ann) has another extension", { "roster.csv": roster.replace("10:00,", "10:00,2") }, undefined],
+    ["Ann A (ann) has another submission time", { "roster.csv": roster.replace("12-09", "12-06") }, undefined],
+    ["Ann A (ann) has another row in the roster", { "roster.csv": roster.replace("ann,", "ann,owls") }, undefined],
+    ["Bob B (bob) has another row in the gradebook", excused, undefined],
+    ["two lists eve", { "roster.csv": `${roster}eve,,,\n` }, undefined],
+    ["Ann A (ann) has another submission;", {}, ["ann=bob", "bob=ann"]],
+  ])("refuses shards in either order, and says: %s", async (words, changed, match) => {
+    const { at, write, grade } = courseWith(files);
+    await grade({ ...LATE, out: at("one"), shard: { number: 1, of: 2 } });
+    write(changed);
+    await grade({ ...LATE, out: at("two"), shard: { number: 2, of: 2 }, ...(match && { match }) });
+    const merge = (...shards: string[]) => mergeFolders(shards.map(at), { out: at("out") }, noListener);
+    expect(() => merge("one", "two")).toThrow(words);
+    expect(() => merge("two", "one")).toThrow(words);
+    await grade({ out: at("one"), ...(match && { match }) });
+    expect(() => merge("one", "two")).not.toThrow();
+  });
+
+  test("refuses a shard that alone was adjusted with a new export", async () => {
+    const { at, write, grade, adjust } = courseWith(files);
+    for (const [i, out] of ["one", "two"].entries()) await grade({ out: at(out), shard: { number: i + 1, of: 2 } });
+    write(excused);
+    adjust({ out: at("two"), gradebook: at("book.csv") });
+    expect(() => mergeFolders([at("one"), at("two")], { out: at("out") }, noListener)).toThrow("Bob B (bob) has");
+  });
+});
