@@ -59,3 +59,12 @@ describe("a merge", () => {
     expect(() => mergeFolders([at("one"), at("two")], { out: at("out") }, noListener)).toThrow("Bob B (bob) has");
   });
 });
+
+test("a name without accents means both students whose names differ only in their accents", async () => {
+  const { grade } = courseWith({
+    "class/ann/raft.py": "",
+    "book.csv": BOOK.replace("Ann A", "José García").replace("Bob B", "Jose Garcia"),
+    "out/adjustments.csv": "student,add,reason\nJose Garcia,1,Bonus",
+  });
+  await expect(grade()).rejects.toThrow("matches 2 students");
+});

@@ -108,10 +108,10 @@ export class Directory<T extends KnownStudent> {
     this.hasCanvasIds = people.some(({ canvasId }) => canvasId);
   }
 
-  /** Finds people by name. Accents are ignored, unless someone's name matches with the accents included. */
+  /** Finds people by name. Accents that match exactly tell students apart, but missing ones never do. */
   byName(name: string): readonly T[] {
-    const found = this.bySpelling(name);
-    return found.length > 0 ? found : [...new Set(plainSpellingsOf(name).flatMap(this.byPlainSpelling))];
+    const found = [...this.bySpelling(name), ...this.byPlainSpelling(name)];
+    return [...new Set(found.length > 0 ? found : plainSpellingsOf(name).flatMap(this.byPlainSpelling))];
   }
 
   /** Returns everyone whom a typed text could mean: as an id, a login, a full name or the start of an email address. */
