@@ -50,7 +50,8 @@ export async function gradeClass(
   const { out, confined, verify: sample } = options;
   const ledger = ledgerOf(download, grading, aboutClass);
   const plan = planOf(ledger, grading, aboutCommand);
-  const own = { out, memory: withCurrentMatches(grading.memory, grading.typedMatches, ledger.submissions), students };
+  const current = withCurrentMatches(grading.memory, grading.typedMatches, ledger.submissions);
+  const own = { out, memory: current, students, meanings: grading.earlier.memory?.meanings };
   const { adjustments, memory } = adjustmentsIn(own, plan.list, grading.check, aboutCommand);
   // The folder also remembers the adjustments that it carries over, which depend on the class.
   grading.memory = memory;

@@ -53,7 +53,8 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const list = classListOf(joined, found.missing);
   const fromShards = adjustmentsOfShards(shards, list, listener);
   const check = new AssignmentCheck(out, past, partsIn(found));
-  const { adjustments, memory } = adjustmentsIn({ out, memory: saved, fromShards }, list, check, listener);
+  const own = { out, memory: saved, fromShards, meanings: past.memory?.meanings };
+  const { adjustments, memory } = adjustmentsIn(own, list, check, listener);
   const file = withAdjustments(joined, adjustments);
   const graded = withHandGrades(markOutdated(file, [past.before, found]));
   const { grades } = graded;

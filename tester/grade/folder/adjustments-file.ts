@@ -1,5 +1,7 @@
 /** Reads the instructor's table of adjustments. raftlab never writes this file. */
 import type { Grade } from "../result";
+import { fullLabelOf } from "../roster/match/match";
+import { studentKey } from "../student";
 import { keyOf } from "../roster/table/columns";
 import { inQuotes, lettersOf, RowError, TableError, type Row } from "../roster/table/sheet";
 import { quotedList, Table, type Column, type TableSource } from "../roster/table/table";
@@ -10,6 +12,9 @@ export const ADJUSTMENTS_FILES = ["adjustments.csv", "adjustments.xlsx"];
 
 export type Adjustments = ReadonlyMap<string, readonly Adjustment[]>;
 
+/** The key of the student whom a row names, by the texts that name her. */
+export type Meanings = ReadonlyMap<string, string>;
+
 const SUBMISSION = "submission";
 
 /** Allows at most two decimals, so that `1,000` is rejected instead of being read as 1. */
@@ -17,6 +22,7 @@ const POINTS = /^'?([+\-−–]?) ?(\d{1,6}(?:[.,]\d\d?)?)$/;
 
 export class AdjustmentsTable {
   readonly adjustments = new Map<string, Adjustment[]>();
+  readonly meanings = new Map<string, string>();
   /** Messages that report which parts of the file were used and which were ignored. */
   readonly summary: readonly string[];
   readonly cautions: readonly string[];
@@ -26,11 +32,16 @@ export class AdjustmentsTable {
   private readonly reason: Column;
   private readonly lab: Column | undefined;
 
-  /** @param parts the graded lab parts, if the column "lab" should be checked @throws TableError */
+  /**
+   * @param parts the graded lab parts, if the column "lab" should be checked
+   * @param earlier whom the rows named in the folder's last command
+   * @throws TableError
+   */
   constructor(
     source: TableSource,
     private readonly list: ClassList,
     private readonly parts?: readonly string[],
+    private readonly earlier: Meanings = new Map(),
   ) {
     this.table = new Table(source, [SUBMISSION]);
     const people = (["name", "id", "login"] as const).flatMap((meaning) => this.table.columnsOf(meaning));
@@ -57,6 +68,7 @@ export class AdjustmentsTable {
 
   private enter(row: Row): void {
     const submission = this.submissionIn(row);
+    this.recordMeaning(row);
     const [column, other] = this.findFilled(row, this.amounts, "enter the points to add, or the total");
     if (other !== undefined)
       throw this.table.errorAt(
@@ -78,6 +90,27 @@ export class AdjustmentsTable {
     const lab = this.labIn(row, kind);
     earlier.push({ kind, points, reason, ...(lab !== "" && { lab }) });
     this.adjustments.set(submission, earlier);
+  }
+
+  /** @throws RowError if the same texts named another student in the last command */
+  private recordMeaning(row: Row): void {
+    const { table, list, who } = this;
+    const texts = JSON.stringify(who.map((column) => table.text(row, column)).filter(Boolean));
+    const [named] = who.flatMap((column) => {
+      const student = kindOf(column) === "submission" ? undefined : list.studentCalled(table.text(row, column));
+      return student === undefined ? [] : [{ column, student }];
+    });
+    if (named === undefined) return;
+    const key = studentKey(named.student);
+    const earlierKey = this.earlier.get(texts) ?? key;
+    this.meanings.set(texts, key);
+    if (earlierKey === key) return;
+    const former = list.studentWith(earlierKey);
+    throw table.errorAt(
+      row,
+      named.column,
+      `used to mean ${former ? fullLabelOf(former) : "another student"}, but now means ${fullLabelOf(named.student)}: name the right student in another way, such as by id or login`,
+    );
   }
 
   /** Returns the lab part that a row names, or "". @throws RowError */

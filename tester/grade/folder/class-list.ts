@@ -74,6 +74,16 @@ export class ClassList {
     return own.map(({ submission }) => submission);
   }
 
+  /** Returns the student whom a text names, if there is exactly one. */
+  studentCalled(text: string): KnownStudent | undefined {
+    const called = this.studentsCalled(text, this.submissionsNamed(text));
+    return called.length === 1 ? called[0] : undefined;
+  }
+
+  studentWith(key: string): KnownStudent | undefined {
+    return [...this.byStudent.keys()].find((student) => studentKey(student) === key);
+  }
+
   /** Returns a warning if the text selects a team by one member, or a student by a login that she no longer has. */
   cautionFor(text: string): string[] {
     const meant = this.meantBy(text);

@@ -11,7 +11,14 @@ import { type Listener, noListener, tellList, tellSummary, warning } from "../li
 import { hasTotal, type Grade } from "../result";
 import { NO_SUBMISSION, studentKey } from "../student";
 import { quotedList, Table } from "../roster/table/table";
-import { areSame, type Adjustments, adjustmentsOf, ADJUSTMENTS_FILES, AdjustmentsTable } from "./adjustments-file";
+import {
+  areSame,
+  type Adjustments,
+  adjustmentsOf,
+  ADJUSTMENTS_FILES,
+  AdjustmentsTable,
+  type Meanings,
+} from "./adjustments-file";
 import type { RememberedOptions } from "./memory-file";
 import type { ClassList } from "./class-list";
 import type { AssignmentCheck } from "./one-assignment";
@@ -61,21 +68,26 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
 }
 
 /** Reads a table of adjustments, if there is one. @throws UsageError */
-export function adjustmentsFrom(
+export function adjustmentsFrom(file: string | undefined, list: ClassList, listener: Listener): Adjustments {
+  return tableFrom(file, list, listener)?.adjustments ?? new Map();
+}
+
+function tableFrom(
   file: string | undefined,
   list: ClassList,
   listener: Listener,
   parts?: readonly string[],
-): Adjustments {
-  if (file === undefined || (isFile(file) && statSync(file).size === 0)) return new Map();
+  earlier?: Meanings,
+): AdjustmentsTable | undefined {
+  if (file === undefined || (isFile(file) && statSync(file).size === 0)) return undefined;
   const { table, summary, cautions } = readTable(
     file,
     "table of adjustments",
-    (source) => new AdjustmentsTable(source, list.withAbsentees(), parts),
+    (source) => new AdjustmentsTable(source, list.withAbsentees(), parts, earlier),
   );
   tellSummary(`Adjustments ${file}: ${counted(table.adjustments.size, "grade")}.`, summary, listener.note);
   tellSummary("In the adjustments:", cautions, warning(listener).note);
-  return table.adjustments;
+  return table;
 }
 
 function tablesIn(folder: string, choices: Choices): string[] {
@@ -110,6 +122,8 @@ interface Folder {
   fromShards?: Adjustments;
   /** The table of students from before this command, if it may have changed whose the submissions are. */
   students?: readonly StudentRow[];
+  /** Whom the table's rows named before this command. */
+  meanings?: Meanings | undefined;
 }
 
 /**
@@ -119,13 +133,14 @@ interface Folder {
  * @throws UsageError
  */
 export function adjustmentsIn(
-  { out, memory, fromShards, students = [] }: Folder,
+  { out, memory, fromShards, students = [], meanings }: Folder,
   list: ClassList,
   check: AssignmentCheck,
   listener: Listener,
 ): { adjustments: Adjustments; memory: RememberedOptions } {
   const file = adjustmentsFileIn(out, memory.choices, listener);
-  const own = adjustmentsFrom(file, list, listener, check.parts);
+  const table = tableFrom(file, list, listener, check.parts, meanings);
+  const own: Adjustments = table?.adjustments ?? new Map();
   check.checkAdjustments(own, `move ${file} out of this one`);
   const old = followingStudents(fromShards ?? memory.carried ?? new Map(), own, students, list);
   const carried = new Map(old.filter(([name]) => !own.has(name)));
@@ -135,7 +150,10 @@ export function adjustmentsIn(
     listener.note(`Adjustments are carried over from another folder for ${quotedList([...carried.keys()])}.`);
   if (replaced.length > 0)
     warning(listener).note(`The table replaces another folder's adjustments for ${quotedList(replaced)}.`);
-  return { adjustments: new Map([...carried, ...own]), memory: { ...memory, carried } };
+  return {
+    adjustments: new Map([...carried, ...own]),
+    memory: { ...memory, carried, meanings: table?.meanings.size ? table.meanings : undefined },
+  };
 }
 
 /**

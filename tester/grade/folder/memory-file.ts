@@ -34,6 +34,8 @@ export interface RememberedOptions {
   firstParts?: readonly string[] | undefined;
   /** The adjustments that `--compare` or `merge` took from other folders, by submission. */
   carried?: ReadonlyMap<string, readonly Adjustment[]> | undefined;
+  /** The key of the student whom each row of the table of adjustments named, by the row's texts. */
+  meanings?: ReadonlyMap<string, string> | undefined;
   /** The last export with its cells filled in, as CSV. A complaint fills it in again. */
   exported?: string | undefined;
   /** The last grading's warnings about the class, for the report. */
@@ -58,6 +60,7 @@ const fileSchema = z.object({
   unnamed: z.array(z.string()).optional(),
   firstParts: z.array(z.string()).optional(),
   carried: z.array(z.tuple([z.string(), z.array(adjustmentSchema)])).optional(),
+  meanings: z.array(z.tuple([z.string(), z.string()])).optional(),
   exported: z.string().optional(),
   cautions: z.array(z.array(z.string())).optional(),
   placements: z.array(placementSchema).optional(),
@@ -68,10 +71,9 @@ const fileSchema = z.object({
  *
  * @param folder must exist
  */
-export function memoryText(
-  { choices, fromSettings, writtenDue, salt, unnamed, firstParts, carried, exported, cautions }: RememberedOptions,
-  folder: string,
-): string {
+export function memoryText(memory: RememberedOptions, folder: string): string {
+  const { choices, fromSettings, writtenDue, salt, unnamed, firstParts, carried, meanings, exported, cautions } =
+    memory;
   const texts = textsOf(choices);
   const nearby: Record<string, string> = {};
   for (const name of namesWith("file")) {
@@ -89,6 +91,7 @@ export function memoryText(
     unnamed,
     firstParts,
     carried: carried?.size ? [...carried] : undefined,
+    meanings: meanings && [...meanings],
     exported,
     cautions: cautions?.length ? cautions : undefined,
   });
@@ -133,6 +136,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     unnamed = [],
     firstParts,
     carried,
+    meanings,
     exported,
     cautions,
     placements,
@@ -155,6 +159,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     unnamed: CHOICES.filter((name) => unnamed.includes(name)),
     firstParts,
     carried: carried && new Map(carried),
+    meanings: meanings && new Map(meanings),
     exported,
     cautions,
     placements,

@@ -68,3 +68,19 @@ test("a name without accents means both students whose names differ only in thei
   });
   await expect(grade()).rejects.toThrow("matches 2 students");
 });
+
+test("an unchanged adjustment doesn't pass to the student who has its name now", async () => {
+  const { at, write, grade, adjust } = courseWith({
+    "class/ann/raft.py": "",
+    "class/bob/raft.py": "other",
+    "out/adjustments.csv": "student,add,reason\nAnn A,1,Bonus",
+  });
+  await grade();
+  write({ "book.csv": BOOK.replace("Ann A", "Ann Smith").replace("Bob B", "Ann A") });
+  const words = "used to mean Ann Smith (ann), but now means Ann A (bob)";
+  await expect(grade()).rejects.toThrow(words);
+  expect(() => adjust({ gradebook: at("book.csv") })).toThrow(words);
+  write({ "out/adjustments.csv": "student,add,reason\nann,1,Bonus" });
+  await grade();
+  expect(filesIn(at("out"))["gradebook.csv"]).toContain("ann,1");
+});
