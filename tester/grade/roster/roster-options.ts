@@ -136,7 +136,12 @@ function tellDoubles({ doubles }: Attributed, listener: Listener): void {
     listener.result("A team shares one submission. If its members worked alone, clear their team on the roster.");
 }
 
-function tellTimes({ disputes, remote, untimed }: Attributed, listener: Listener): void {
+function tellTimes({ disputes, doubtfulTimes, remote, untimed }: Attributed, listener: Listener): void {
+  tellSummary(
+    "Check these late days before you publish, and correct the roster if they are wrong:",
+    doubtfulTimes,
+    listener.result,
+  );
   tellSummary(
     "These times differ, and the first one named counts. It may be missing or belong to another attempt, or the platform may have another deadline:",
     disputes,

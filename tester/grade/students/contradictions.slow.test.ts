@@ -84,3 +84,25 @@ test("an unchanged adjustment doesn't pass to the student who has its name now",
   await grade();
   expect(filesIn(at("out"))["gradebook.csv"]).toContain("ann,1");
 });
+
+describe("a match that moves a submission", () => {
+  const files = {
+    "class/ann/raft.py": "",
+    "class/work/raft.py": "other",
+    "roster.csv": "login,submitted\nann,2026-12-09 10:00\nbob,2026-12-06 10:00\n",
+  };
+
+  test("names each time that stays behind, and each that it brings in", async () => {
+    const { grade, warnings } = courseWith(files);
+    await grade({ ...LATE, match: ["ann=bob", "work=ann"] });
+    expect(warnings()).toMatch(/work\S* gets the time in the row of Ann A \(ann\), which may be the time of \S*ann/);
+    expect(warnings()).toMatch(/ann\S* gets the time in the row of Bob B \(bob\), only because of a match/);
+    expect(warnings()).toMatch(/ann\S* doesn\S*t get the time in the row of Ann A \(ann\)/);
+  });
+
+  test("raises no doubt if it only confirms the name", async () => {
+    const { grade, warnings } = courseWith(files);
+    await grade({ ...LATE, match: ["ann=ann", "work="] });
+    expect(warnings()).not.toContain("the time in the row");
+  });
+});
