@@ -11,6 +11,7 @@ import { matchOf } from "../roster/match/owners";
 import { inQuotes } from "../roster/table/sheet";
 import type { ClassTable } from "../students/enrollment";
 import { leftOver } from "../students/join";
+import { checkMatchedTeams } from "../students/matched-teams";
 import { factsFinder } from "../students/outdated";
 import { withLossesSettled } from "../students/published";
 import type { StudentRow } from "../students/row";
@@ -40,6 +41,8 @@ export function studentsOf(
     typed,
     (name) => before !== undefined && before.get(name)?.hash !== hashes.get(name),
   );
+  const saved = submissions.filter(({ name, confirmed }) => confirmed !== undefined && typed.of(name) === undefined);
+  checkMatchedTeams(saved, table, stored);
   const { attempts } = attribute([], submissions, { late, roster: table, hashes });
   const factsOf = book && factsFinder(book, reading?.labs?.graded ?? []);
   const rows = table.students.map(({ key, row, extension }): StudentRow => {

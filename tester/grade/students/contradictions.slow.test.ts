@@ -106,3 +106,16 @@ describe("a match that moves a submission", () => {
     expect(warnings()).not.toContain("the time in the row");
   });
 });
+
+test.each([
+  ["work=ann", ["ann"]],
+  ["work=ann+bob", ["ann", "bob"]],
+])("a saved match doesn't outlast its team, until %s settles it", async (match, logins) => {
+  const { write, grade } = courseWith({ "class/work/raft.py": "", "roster.csv": "login,team\nann,owls\nbob,owls\n" });
+  await grade({ match: ["work=ann+bob"] });
+  write({ "roster.csv": "login,team\nann,owls\nbob,\n" });
+  await expect(grade()).rejects.toThrow("The team of Bob B (bob) has changed");
+  await grade({ match: [match] });
+  const { graded } = await grade();
+  expect(graded!.grades[0].students!.map(({ login }) => login)).toEqual(logins);
+});
