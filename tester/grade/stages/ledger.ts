@@ -22,11 +22,13 @@ import {
   exportedTimesOf,
   NO_LISTING,
   overriddenExtensionsIn,
+  unconfirmedExtensionsIn,
   type ClassTable,
   type Listing,
 } from "../students/enrollment";
 import { joinStudents, withoutSubmissions } from "../students/join";
 import { linkInWords, linksBy } from "../students/links";
+import { factsFinder } from "../students/outdated";
 import type { StudentRow } from "../students/row";
 
 export interface Ledger {
@@ -104,9 +106,15 @@ function joinClass(
   const joined = links.length === 0 ? first : joinStudents(sources, links);
   const table = joined === first ? unlinked : classTableOf(withoutSubmissions(joined.rows), listing);
   matches.checkStudents(names, table.directory);
-  const changes = [...changesIn(table), ...overriddenExtensionsIn(table, listing)];
+  const changes = [...changesIn(table), ...extensionDoubtsIn(table, listing, asked)];
   for (const each of [...joined.guesses, ...links.map(linkInWords), ...changes]) warning(listener).result(each);
   return { held: { ...inventory, submissions }, table };
+}
+
+function extensionDoubtsIn(table: ClassTable, listing: Listing, { roster, book, reading }: LedgerOptions): string[] {
+  if (roster === undefined || book === undefined) return [];
+  const factsOf = factsFinder(book, reading?.labs?.graded ?? []);
+  return [...overriddenExtensionsIn(table, listing), ...unconfirmedExtensionsIn(table, factsOf)];
 }
 
 function withGradebookTimes(

@@ -119,3 +119,18 @@ test.each([
   const { graded } = await grade();
   expect(graded!.grades[0].students!.map(({ login }) => login)).toEqual(logins);
 });
+
+const WORKSHEET = "Identifier,Full name,Status,Group,Grade,Last modified (submission)";
+const GRANTED = "Submitted for grading - Extension granted until: 2026-12-10 23:59";
+
+test("an extension that a newer export lacks is named each time that it counts", async () => {
+  const sheetWith = (status: string): string => `${WORKSHEET}\nParticipant 7,Ann A,${status},,,2026-12-09 10:00\n`;
+  const sheet = sheetWith(GRANTED);
+  const { write, grade, warnings } = courseWith({ "class/Ann A/raft.py": "", "roster.csv": sheet, "book.csv": sheet });
+  await grade(LATE);
+  expect(warnings()).not.toContain("the gradebook has none");
+  write({ "book.csv": sheetWith("Submitted for grading") });
+  await grade();
+  await grade();
+  expect(warnings()).toContain("although the gradebook has none: Ann A");
+});

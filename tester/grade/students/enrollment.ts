@@ -6,7 +6,7 @@ import type { Enrolled, Enrollment, RosterFacts } from "../roster/roster";
 import { few } from "../../base/text/few";
 import { signatureOf } from "./join";
 import { pastOfRow, personFinder } from "./table";
-import type { StudentRow } from "./row";
+import type { ExportedFacts, StudentRow } from "./row";
 import { isNoTeam } from "../roster/table/person";
 import type { Times } from "../roster/table/times";
 
@@ -65,6 +65,16 @@ export function overriddenExtensionsIn({ students }: ClassTable, listing: Listin
     if (!exported || exported === student.extension) return [];
     return `The roster's extension for ${fullLabelOf(student)} (${student.extension}) overrides the gradebook's (${exported}).`;
   });
+}
+
+/** Names the students whose extension the platform may have taken back, since its place in the export is empty. */
+export function unconfirmedExtensionsIn(
+  { students }: ClassTable,
+  factsOf: (row: StudentRow) => ExportedFacts | undefined,
+): string[] {
+  const found = students.filter(({ extension, row }) => extension !== "" && factsOf(row)?.extension === "");
+  const names = found.map(fullLabelOf).join("; ");
+  return listUnder("The roster's extension counts for these students, although the gradebook has none", names);
 }
 
 const NAMES_SHOWN = 10;
