@@ -3,7 +3,7 @@ import { showName } from "../../submission/file-name";
 import type { HandedIn } from "../intake/handed-in";
 import type { LateRule } from "../time/deadline";
 import type { Grade } from "../result";
-import { movedTimesIn } from "./doubtful-times";
+import { doubtfulTimesIn } from "./doubtful-times";
 import type { Directory } from "./match/directory";
 import { fullLabelsOf, isExact, matchInWords } from "./match/match";
 import { matchOf } from "./match/owners";
@@ -125,7 +125,7 @@ export function attribute(
       late.dueMs === undefined ? [] : namesOf(({ timing }) => timing.submittedAtMs === undefined && !timing.dispute),
     remote: held.filter((each) => isRemote(each, late)).map(({ name }) => name),
     disputes: all.flatMap(({ name, timing }) => (timing.dispute ? `${showName(name)}: ${timing.dispute}.` : [])),
-    doubtfulTimes: roster === undefined || late.dueMs === undefined ? [] : movedTimesIn(all, roster),
+    doubtfulTimes: roster === undefined || late.dueMs === undefined ? [] : doubtfulTimesIn(all, teams, roster),
     ...(roster === undefined ? { shared: [], doubtfulTeams: [] } : teamGradesIn(all, teams, roster)),
     unused: roster === undefined ? [] : unusedCells(roster, { late, teams, submissionsOf }),
   };

@@ -20,6 +20,8 @@ export interface Enrolled extends Person, Times {
   key?: string;
   /** Set if only the gradebook or an earlier grading knows her, although there is a roster. */
   isOffRoster?: boolean;
+  /** Her team in the gradebook, even if the roster's teams count. */
+  exportedTeam?: string;
 }
 
 /** What a table says about a class. */

@@ -134,3 +134,35 @@ test("an extension that a newer export lacks is named each time that it counts",
   await grade();
   expect(warnings()).toContain("although the gradebook has none: Ann A");
 });
+
+function gradescopeExport(...submitters: [name: string, id: string, email: string][]): Record<string, string> {
+  const authors = submitters.map(
+    ([name, id, email]) => `  - :name: ${name}\n    :sid: "${id}"\n    :email: ${email}\n`,
+  );
+  return {
+    "class/submission_901/raft.py": "",
+    "class/submission_metadata.yml": `---\nsubmission_901:\n  :submitters:\n${authors.join("")}  :created_at: 2026-12-09 10:00:00.000000000 Z\n`,
+  };
+}
+
+describe("a late team's member outside the roster is named", () => {
+  test.each([
+    ["the download and the gradebook list", BOOK],
+    ["only the download lists", BOOK.replace("Bob B,2,bob,\n", "")],
+  ])("if %s him", async (_, book) => {
+    const download = gradescopeExport(["Ann A", "", "ann"], ["Bob B", "", "bob"]);
+    const { grade, warnings } = courseWith({ ...download, "book.csv": book, "roster.csv": "login\nann\n" });
+    await grade(LATE);
+    expect(warnings()).toMatch(/is late for Ann A \(ann\), but may lack an extension .* roster: Bob B/);
+  });
+
+  test("if only the gradebook puts him on the team", async () => {
+    const { grade, warnings } = courseWith({
+      "class/Team 1/raft.py": "",
+      "book.csv": `${WORKSHEET}\nParticipant 7,Ann A,,Team 1,,\nParticipant 8,Bob B,${GRANTED},Team 1,,\n`,
+      "roster.csv": "name,team,submitted\nAnn A,Team 1,2026-12-09 10:00\n",
+    });
+    await grade(LATE);
+    expect(warnings()).toMatch(/is late for Ann A.*, but may lack an extension .* roster: Bob B/);
+  });
+});

@@ -42,9 +42,10 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
     const place = placeOf(row);
     const listed = place === undefined ? undefined : listing.students[place];
     const { extension, submittedAtMs, dialect } = listed ?? NO_FACTS;
-    const exported = !hasTeams && row.listedBy.includes("gradebook") ? row.gradebook!.team : "";
+    const exportedTeam = row.listedBy.includes("gradebook") ? row.gradebook!.team : "";
+    const exported = hasTeams ? "" : exportedTeam;
     const granted = extension || (exportedTimesOf(row, listing)?.extension ?? "");
-    const facts = { extension: granted, submittedAtMs, dialect, team: listed?.team || exported };
+    const facts = { extension: granted, submittedAtMs, dialect, team: listed?.team || exported, exportedTeam };
     return { ...personOf(row), ...pastOfRow(row), ...facts, key: row.key, row, isOffRoster: listed === undefined };
   });
   const unreadTimes = listing.unreadTimes.map(({ name, cells }) => ({
