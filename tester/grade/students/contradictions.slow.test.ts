@@ -166,3 +166,16 @@ describe("a late team's member outside the roster is named", () => {
     expect(warnings()).toMatch(/is late for Ann A.*, but may lack an extension .* roster: Bob B/);
   });
 });
+
+test.each(["kim1", "kim1@example.edu"])(
+  "a submission with the id of a namesake of %s goes to neither",
+  async (login) => {
+    const { grade } = courseWith({
+      ...gradescopeExport(["Kim Lee", "202", "kim1@example.edu"]),
+      "book.csv": `Student,ID,SIS User ID,SIS Login ID,Raft (41)\nKim Lee,1,201,${login},\nKim Lee,2,202,kim2,\n`,
+    });
+    const { graded } = await grade();
+    expect(graded!.grades[0].students).toBeUndefined();
+    expect(graded!.ledger!.find(({ state }) => state === "open")!.reason).toMatch(/may belong to .*kim1.* or .*kim2/);
+  },
+);

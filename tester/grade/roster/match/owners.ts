@@ -17,7 +17,7 @@ import {
   together,
   type Match,
 } from "./match";
-import { sameStudent } from "./same-student";
+import { sameStudent, splitIdentity } from "./same-student";
 import { handleOf, isSameName, mayBeOne, wordsOf } from "./spellings";
 
 /** Matches the end of an assignment's name, such as `raft-labs`, `lab2` or `lab-2b`. */
@@ -85,7 +85,7 @@ class OwnerFinder<T extends KnownStudent> {
    * Matches a Gradescope submitter. If the student has no id, looks up the submission's number in Gradescope's table.
    */
   submitter(student: KnownStudent, part: string): Match<T> {
-    const match = sameStudent(this.directory, student);
+    const match = splitIdentity(this.directory, student) ?? sameStudent(this.directory, student);
     const listed = student.id === "" ? this.directory.bySubmission(part.slice(part.lastIndexOf("_") + 1)) : [];
     return exact(listed) ?? (match === NOBODY ? (this.partial(student.name) ?? NOBODY) : match);
   }

@@ -20,6 +20,19 @@ export function sameStudent<T extends KnownStudent>(directory: Directory<T>, stu
   return byIdOrLogin(directory, student) ?? byLikeness(directory, student) ?? NOBODY;
 }
 
+/** Returns a doubt if an author's id is one student's, and her email address another's. Her name doesn't settle it. */
+export function splitIdentity<T extends KnownStudent>(
+  directory: Directory<T>,
+  { id, login }: KnownStudent,
+): Match<T> | undefined {
+  const withId = directory.byHandle(id).filter(({ ids = [] }) => ids.some((each) => handleOf(each) === handleOf(id)));
+  const holders = [directory.byHandle(login), directory.byHandle(mailboxOf(login)), directory.byMailbox(login)];
+  const withLogin = holders.find(({ length }) => length > 0) ?? [];
+  if (withId.length === 0 || withLogin.length === 0 || withId.some((each) => withLogin.includes(each)))
+    return undefined;
+  return doubt([...withLogin, ...withId], "its id and its login belong to different students");
+}
+
 function byIdOrLogin<T extends KnownStudent>(directory: Directory<T>, student: KnownStudent): Match<T> | undefined {
   const { name, id, login, logins = [] } = student;
   const isNamesake = (person: T): boolean => isSameName(name, person.name);
