@@ -243,7 +243,7 @@ function stillWaiting(end: Ending, leader: ObservedNode, links: readonly Followe
     const text = `${name}, leader of term ${leader.term}, accepted a command for index ${open.index} at ${secondsOf(open.atUs)}, but has applied only up to index ${applied}`;
     return fact("leader-waits", text, [leader.id], { at: [reply.n], index: open.index });
   }
-  const due = end.eventsOf("apply", leader.id).findLast((each) => !end.isLate(each))?.index ?? 0;
+  const due = end.eventsOf("apply", leader.id, leader.bootAt).findLast((each) => !end.isLate(each))?.index ?? 0;
   const behind = links.find(({ follower, lately }) => appliedBy(follower) < due && lately.length > 0);
   if (behind === undefined) return [];
   const { follower, lately } = behind;
