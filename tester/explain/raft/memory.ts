@@ -23,19 +23,19 @@ export class LogInMemory {
   /** Undefined if a snapshot covers the last entry. */
   get end(): LogEnd | undefined {
     const index = this.lastIndex;
-    const term = this.termAt(index);
+    const term = this.termOfIndex(index);
     return term === undefined ? undefined : { index, term };
   }
 
   /** Returns undefined if the log ends before the index, or a snapshot covers it. */
-  termAt(index: number): number | undefined {
+  termOfIndex(index: number): number | undefined {
     if (index === 0) return 0;
     return index > this.lastIndex ? undefined : this.log.entries[index - this.log.first]?.term;
   }
 
   /** Returns undefined if a snapshot covers the index. */
   has({ index, term }: LogEnd): boolean | undefined {
-    return index > 0 && index < this.log.first ? undefined : this.termAt(index) === term;
+    return index > 0 && index < this.log.first ? undefined : this.termOfIndex(index) === term;
   }
 
   /** Whether a saved log has the same entries, apart from those that either has compacted. */

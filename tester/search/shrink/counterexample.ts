@@ -114,10 +114,11 @@ class CounterexampleSearch {
   }
 
   private async dropTimes(): Promise<boolean> {
-    const { reply } = (await this.confirmed()) ?? {};
-    if (reply === undefined) return false;
-    const run = { events: Trace.parse(reply.trace!).events, violation: reply.outcome.violation! };
-    return this.record(run, "effects", [...FIRST_SEEDS, reply.outcome.seed]);
+    const confirmed = await this.confirmed();
+    if (confirmed?.reply === undefined) return false;
+    const { trace, outcome } = confirmed.reply;
+    const run = { events: Trace.parse(trace!).events, violation: outcome.violation! };
+    return this.record(run, "effects", [...FIRST_SEEDS, outcome.seed]);
   }
 
   /** Writes a run as a list, and returns whether that fails too. If so, the search goes on from there. */

@@ -34,6 +34,6 @@ function lastUndisputed(request: AppendRequest, log: LogInMemory): number {
   const { prevLogTerm, entries } = request;
   const first = endOfAppend(request) - entries.length;
   const terms = [prevLogTerm, ...entries.map(({ term }) => term)];
-  const conflict = terms.findIndex((term, i) => first + i > 0 && (log.termAt(first + i) ?? term) !== term);
+  const conflict = terms.findIndex((term, i) => first + i > 0 && (log.termOfIndex(first + i) ?? term) !== term);
   return conflict < 0 ? log.lastIndex : first + conflict - 1;
 }
