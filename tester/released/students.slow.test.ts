@@ -26,7 +26,7 @@ test("a complaint keeps its totals and its pages' paths, and a withdrawn grade s
   const { files } = JSON.parse(SAMPLE["outputs.json"]) as { files: object };
   expect(pagesIn(Object.keys(filesIn(out)))).toEqual(pagesIn(Object.keys(files)));
   adjustClass({ out, env: {}, gradebook: join(folderWith({ "export.csv": EXPORT }), "export.csv") }, noListener);
-  expect(cellsIn(out)).toBe(CELLS.replace("Ann ", ""));
+  expect(cellsIn(out)).toBe(CELLS);
 });
 
 test("a regrade knows who has a published grade", async () => {
