@@ -32,7 +32,7 @@ export function findCode({ runReport, trace, states, code }: InspectedResult): F
   try {
     const run = new Recording(traceOf(runReport.run, trace).events, states, code);
     const { step, stuck, isLocked } = locate(runReport, run);
-    // Some laws are judged only after the run has gone on, and later code can't be the cause.
+    // Code that ran after the violation can't be its cause.
     const isInTime = step !== undefined && step.turn.n <= runReport.run.violation!.n;
     const found = { site: isInTime ? siteOf(run, step) : undefined, stuck: stuck?.map(shownLine), isLocked };
     known.set(states, { inputs: [runReport, code], found });

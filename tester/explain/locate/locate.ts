@@ -68,7 +68,7 @@ class Search {
     repeats = false,
   ): Suspect {
     const { n, writeAt } = this.violation;
-    const cursor = new RunCursor(this.run, { ...more, nodes, at: at ?? [n], writeAt, repeats });
+    const cursor = new RunCursor(this.run, { ...more, nodes, at: at ?? [n], writeAt, until: n, repeats });
     return locator?.(cursor);
   }
 

@@ -20,6 +20,8 @@ interface Subject {
   index?: number | undefined;
   /** The event in which a client began the write that went wrong. */
   writeAt?: number | undefined;
+  /** The event of the violation. Some laws are judged only after the run has gone on. */
+  until?: number | undefined;
   /** Whether the sentence is about an exchange that keeps repeating, rather than about one event. */
   repeats?: boolean | undefined;
 }
@@ -56,9 +58,9 @@ export class RunCursor {
     return this.at(this.subject.at[1]);
   }
 
-  /** The cursor at the end of the run. */
+  /** The cursor at the violation, or else at the end of the run. */
   get atEnd(): RunCursor {
-    return this.at(this.run.events.length - 1);
+    return this.at(Math.min(this.subject.until ?? Infinity, this.run.events.length - 1));
   }
 
   /** The condition or change that is most specific to the turn. Any program has one, whatever its names. */
