@@ -3,6 +3,7 @@
  * may, and what follows once a client has given up proves nothing.
  */
 import type { EventOf, TraceEvent } from "raftlab/kit";
+import { fieldsOf } from "../versioned/history";
 
 /** The longest time for which MIT's tests of the sharded store keep a client waiting for a group. */
 export const GO_LABS_OUTAGE_MS = 2_000;
@@ -12,13 +13,10 @@ const RESULTS: readonly unknown[] = ["OK", "ErrNoKey", "ErrVersion", "ErrMaybe",
 
 const FAILURES: readonly string[] = ["lose", "held", "noreply"];
 
-function fieldIn(json: string, name: string): unknown {
-  return (JSON.parse(json) as Record<string, unknown> | null)?.[name];
-}
-
 /** A request and its retries have the same topic, even if each has an id of its own. */
 function topicOf({ method, args }: EventOf<"send">): string {
-  return JSON.stringify([method, fieldIn(args, "key"), fieldIn(args, "shard")]);
+  const { key, shard } = fieldsOf(JSON.parse(args));
+  return JSON.stringify([method, key, shard]);
 }
 
 /** The time from a request's first try to its last, if none of them got a result. */
@@ -36,7 +34,7 @@ function unsettledRequests(events: readonly TraceEvent[], client: number): Retri
     if (event.kind === "send" && event.server === client) topics.set(event.call, topicOf(event));
     const topic = "call" in event ? topics.get(event.call) : undefined;
     if (topic === undefined) continue;
-    if (event.kind === "answer" && RESULTS.includes(fieldIn(event.reply, "status"))) settling.add(event.call);
+    if (event.kind === "answer" && RESULTS.includes(fieldsOf(JSON.parse(event.reply)).status)) settling.add(event.call);
     if (event.kind === "return" && settling.has(event.call)) unsettled.delete(topic);
     else if (event.kind === "send" || unsettled.has(topic))
       unsettled.set(topic, { first: unsettled.get(topic)?.first ?? event, lastUs: event.atUs });
