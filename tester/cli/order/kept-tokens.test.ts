@@ -1,7 +1,11 @@
 import { rmSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { sha256 } from "../../base/platform/sha256";
+import { writeWholeFile } from "../../base/whole-file";
 import { scenariosOf } from "../../course/registry";
 import { tokenOf } from "../../course/token";
-import { keepRun, keptFileOf, keptRuns } from "./kept-tokens";
+import { failuresFolder } from "../kept-failure";
+import { forgetRuns, keepRun, keptFileOf, keptRuns } from "./kept-tokens";
 
 const IMPL = `kept-tokens-${process.pid}`;
 const LIST = "2a/re-election/1+y3.0.1_x0";
@@ -27,4 +31,13 @@ test("damaged tokens and those of missing tests are ignored", () => {
   keepRun(IMPL, LIST);
   writeFileSync(keptFileOf(IMPL), ["\0{", "2a/gone/1", "9z/gone/1", LIST.slice(0, -3), LIST].join("\n"));
   expect(kept()).toEqual([LIST]);
+});
+
+test("the runs that 0.8 kept are played until they are forgotten", () => {
+  const file = join(failuresFolder(), `${sha256([resolve(IMPL)]).slice(0, 16)}.kept`);
+  writeWholeFile(file, LIST);
+  expect(kept()).toEqual([LIST]);
+  forgetRuns(IMPL, keptRuns(IMPL, scenariosOf("2a"), "raft"));
+  expect(kept()).toEqual([]);
+  rmSync(file);
 });

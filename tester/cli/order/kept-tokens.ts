@@ -1,7 +1,9 @@
 /** Stores a submission's counterexamples and failed replays, so that `raftlab test` can play them first. */
-import { join } from "node:path";
+import { existsSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { groupBy } from "../../base/group-by";
 import { unlessRefused } from "../../base/machine-error";
+import { sha256 } from "../../base/platform/sha256";
 import { readText } from "../../base/read-text";
 import { writeWholeFile } from "../../base/whole-file";
 import { fullName, type ListedScenario } from "../../course/choose-tests";
@@ -19,6 +21,11 @@ const TOKEN_LENGTH_MAX = 100_000;
 /** The file has a token on each line, the newest first. */
 export function keptFileOf(impl: string): string {
   return join(failuresFolder(), `${folderKeyOf(impl)}${KEPT_TOKENS}`);
+}
+
+/** Version 0.8 named the file after the folder's absolute path. */
+function olderFileOf(impl: string): string {
+  return join(failuresFolder(), `${sha256([resolve(impl)]).slice(0, 16)}${KEPT_TOKENS}`);
 }
 
 function isList({ edits }: RunName): boolean {
@@ -39,7 +46,10 @@ function runIn(token: string): RunName[] {
 
 function read(impl: string): RunName[] {
   try {
-    return readText(keptFileOf(impl)).split("\n").flatMap(runIn);
+    const file = keptFileOf(impl);
+    return readText(existsSync(file) ? file : olderFileOf(impl))
+      .split("\n")
+      .flatMap(runIn);
   } catch {
     return [];
   }
