@@ -14,6 +14,7 @@ export interface CodeContext extends FoundCode {
 export function codeContextOf(result: InspectedResult): CodeContext {
   const { runReport, trace } = result;
   if (runReport?.failure === undefined || !trace) return {};
-  const told = isListed(runReport.run) ? { story: storyIn(traceOf(runReport.run, trace).events) } : {};
+  const mistakeAt = runReport.failure.origin?.n;
+  const told = isListed(runReport.run) ? { story: storyIn(traceOf(runReport.run, trace).events, mistakeAt) } : {};
   return { ...told, ...findCode(result) };
 }

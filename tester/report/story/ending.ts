@@ -100,7 +100,7 @@ function resignationsIn(run: StoryRun, check: TraceEvent): string[] {
 
 function electionsIn(run: StoryRun, wait: readonly TraceEvent[]): string[] {
   const wins = run.states.filter(({ n, isLeader }) => n > wait[0].n && isLeader);
-  if (wins.length > 2) return [`Servers become leader ${wins.length} times.`];
+  if (wins.length > 2) return [`Servers claim leadership ${wins.length} times.`];
   const healthy = healthyIn(run);
   const isLed = wins.length > 0 || leadersAtEnd(run.events).some(({ server }) => healthy.includes(server));
   if (!isLed && run.states.length > 0) return ["No server becomes leader."];

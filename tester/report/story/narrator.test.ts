@@ -4,3 +4,8 @@ test("a step drops none of its effects silently", () => {
   expect(condensed(["applies", "replies", "replies"])).toEqual(["applies", "replies (2 times)"]);
   expect(condensed(["a", "b", "c", "d", "e", "f"])).toEqual(["does 3 other things", "d", "e", "f"]);
 });
+
+test("a step keeps its effects in order, and counts each one that it leaves out", () => {
+  expect(condensed(["a", "b", "a"])).toEqual(["a", "b", "a"]);
+  expect(condensed(["a", "a", "b", "c", "d", "a"])).toEqual(["does 3 other things", "c", "d", "a"]);
+});

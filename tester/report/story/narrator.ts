@@ -16,14 +16,16 @@ const PROMPT_US = 50_000;
 /** The most clauses about the effects of one action. */
 const CLAUSES_MAX = 4;
 
-/** Counts equal clauses, and says how many others are left out. The last ones matter most. */
+/** Counts a clause that repeats in a row, and says how many others are left out. The last ones matter most. */
 export function condensed(clauses: readonly string[]): string[] {
-  const all = [...groupBy(clauses, String)].map(([clause, { length }]) =>
-    length === 1 ? clause : `${clause} (${length} times)`,
-  );
+  const starts = [...clauses.keys()].filter((i) => clauses[i] !== clauses[i - 1]);
+  const all = starts.map((start, i) => {
+    const times = (starts[i + 1] ?? clauses.length) - start;
+    return times === 1 ? clauses[start] : `${clauses[start]} (${times} times)`;
+  });
   if (all.length <= CLAUSES_MAX) return all;
   const kept = all.slice(1 - CLAUSES_MAX);
-  return [`does ${all.length - kept.length} other things`, ...kept];
+  return [`does ${starts[all.length - kept.length]} other things`, ...kept];
 }
 
 export function callText(invoke: EventOf<"invoke">): string {

@@ -1,5 +1,5 @@
 import { TraceBuilder } from "../../explain/raft/trace-builder.fixture";
-import { storyOf } from "./story";
+import { storyIn, storyOf } from "./story";
 
 /** S0 asks S1 for a vote, and `getState` never shows that it has entered the term. */
 function askOutOfTerm(trace: TraceBuilder, term: number, more = {}): void {
@@ -21,14 +21,14 @@ test.each([
 
 test("a long story keeps the kill in its middle, and ends with the save that breaks the law", () => {
   const trace = new TraceBuilder();
-  for (let term = 1; term <= 40; term++) {
+  for (let term = 1; term <= 76; term++) {
     askOutOfTerm(trace, term);
-    if (term === 20) for (const server of [0, 1]) trace.record({ kind: "kill", server });
+    if (term === 32) for (const server of [0, 1]) trace.record({ kind: "kill", server });
   }
   trace.fire(1);
   trace.save(1, 0);
   const lines = storyOf(trace.events);
-  expect(lines.slice(8, 11)).toEqual([
+  expect(lines.slice(20, 23)).toEqual([
     "(The story leaves out 24 events here.)",
     "S0 is killed. S1 is killed.",
     "(The story leaves out 12 events here.)",
@@ -45,4 +45,14 @@ test.each([
   trace.record({ kind: "invoke", server: 3, operation: 1, op: "put", key: "k", value: "v" });
   trace.call(3, 0, "KV.submit", args);
   expect(storyOf(trace.events).join(" ")).toContain(`S0 gets C0's ${text}.`);
+});
+
+test("a story of 60 steps is told whole, and a longer one keeps the step with the mistake", () => {
+  const trace = new TraceBuilder();
+  for (let term = 1; term <= 60; term++) askOutOfTerm(trace, term);
+  expect(storyOf(trace.events)).toHaveLength(60);
+  const mistake = trace.events.findLast(({ kind }) => kind === "answer")!;
+  for (let term = 61; term <= 120; term++) askOutOfTerm(trace, term);
+  expect(storyOf(trace.events).join()).not.toContain("for term 60");
+  expect(storyIn(trace.events, mistake.n).lines[21].text).toContain("for term 60");
 });

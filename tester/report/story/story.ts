@@ -16,7 +16,7 @@ export interface Story {
 }
 
 /** The most lines for the listed steps, and for what follows them if the run isn't stuck. */
-const LINES_MAX = 24;
+const LINES_MAX = 60;
 const LATER_LINES_MAX = 6;
 /** The most lines about kills, crashes and boots that are added to those. */
 const FAULTS_MAX = 3;
@@ -26,18 +26,24 @@ export function storyOf(events: readonly TraceEvent[]): string[] {
   return storyIn(events).lines.map(({ text }) => text);
 }
 
-export function storyIn(events: readonly TraceEvent[]): Story {
+/** @param mistakeAt the event that the diagnosis blames, which even a long story must tell */
+export function storyIn(events: readonly TraceEvent[], mistakeAt?: number): Story {
   const run = new StoryRun(messagePhrasesIn(events));
   const check = events.find((event) => event.kind === "step" && event.text === FINAL_CHECK);
-  const listed = shortened(passagesOf(run, actionsIn(run, 0, check?.n ?? Infinity)), LINES_MAX);
-  return { run, lines: linesOf(run, listed, check), legend: legendOf(events, listed, check) };
+  const listed = shortened(passagesOf(run, actionsIn(run, 0, check?.n ?? Infinity)), LINES_MAX, mistakeAt);
+  return { run, lines: linesOf(run, listed, check, mistakeAt), legend: legendOf(events, listed, check) };
 }
 
-function linesOf(run: StoryRun, listed: readonly Passage[], check: TraceEvent | undefined): StoryLine[] {
+function linesOf(
+  run: StoryRun,
+  listed: readonly Passage[],
+  check: TraceEvent | undefined,
+  mistakeAt?: number,
+): StoryLine[] {
   if (check === undefined) return narrate(run, listed);
   const { kind } = run.events.at(-1)!;
   if (kind === "unmet" || kind === "overrun") return [...narrate(run, listed), ...waitLines(run, check)];
-  const later = shortened(passagesOf(run, actionsIn(run, check.n, Infinity)), LATER_LINES_MAX);
+  const later = shortened(passagesOf(run, actionsIn(run, check.n, Infinity)), LATER_LINES_MAX, mistakeAt);
   const lines = narrate(run, [...listed, { kind: "plain", actions: [] }, ...later]);
   lines[listed.length].text = reunionText(run);
   return lines;
@@ -48,19 +54,23 @@ function narrate(run: StoryRun, passages: readonly Passage[]): StoryLine[] {
   return passages.map((each) => ({ text: narrator.tell(each), actions: each.kind === "omitted" ? [] : each.actions }));
 }
 
-/** Keeps the beginning, the end, and the last faults between them, without which the end would make no sense. */
-function shortened(passages: readonly Passage[], most: number): readonly Passage[] {
+/** Keeps the beginning, the end, the mistake and the last faults, without which the end would make no sense. */
+function shortened(passages: readonly Passage[], most: number, mistakeAt?: number): readonly Passage[] {
   if (passages.length <= most) return passages;
   const first = Math.floor(most / 3);
   const middle = passages.slice(first, first + 1 - most);
   const faults = middle.filter(isFault).slice(-FAULTS_MAX);
   const told: Passage[] = [];
   for (const passage of middle) {
-    if (faults.includes(passage)) told.push(passage);
+    if (faults.includes(passage) || hasEvent(passage, mistakeAt)) told.push(passage);
     else if (told.at(-1)?.kind === "omitted") told.at(-1)!.actions.push(...passage.actions);
     else told.push({ kind: "omitted", actions: [...passage.actions] });
   }
   return passages.toSpliced(first, middle.length, ...told);
+}
+
+function hasEvent({ actions }: Passage, n: number | undefined): boolean {
+  return actions.some(({ cause, effects }) => [cause, ...effects].some((event) => event.n === n));
 }
 
 function isFault({ actions }: Passage): boolean {
