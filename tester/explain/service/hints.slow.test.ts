@@ -115,7 +115,8 @@ class ClientTrace {
     this.invoke("get");
     for (const to of [...servers, ...servers, ...servers, ...servers]) {
       const call = this.calls++;
-      this.trace.record(this.now, { kind: "send", server: CLERK, to, call, method: "KV.get", args: "{}" });
+      const method = to === 2 ? "Store.query" : "KV.get";
+      this.trace.record(this.now, { kind: "send", server: CLERK, to, call, method, args: "{}" });
       this.trace.record(this.now, { kind: "deliver", server: to, from: CLERK, call, copy: 0 });
     }
     this.trace.record(this.now + 9_000_000, { kind: "step", text: "no answer has come" });
@@ -240,7 +241,7 @@ test("reports a leader that repeatedly rejects a get", () => {
   clients.lead(0, true);
   clients.refusedGet(8);
   expect(clients.facts("operation")).toContain(
-    "C0 waits for its get. S0 received 4 of C0's last 4 requests as leader, applied 0 entries meanwhile, and last replied with {}.",
+    "C0 waits for its get. S0 received 4 of C0's last 4 write requests as leader, applied 0 entries meanwhile, and last replied with {}.",
   );
 });
 
@@ -269,11 +270,11 @@ describe("a get is stuck", () => {
     expect(clients.facts("operation").at(-1)!.endsWith(" S1 has replaced it as leader.")).toBe(isReplaced);
   });
 
-  test("requests to the store are included in the recent requests", () => {
+  test("a leader's share of the requests leaves out those for another method", () => {
     const clients = grouped();
     clients.lead(0, true);
     clients.unansweredGet(0, 0, 2);
-    expect(clients.facts("operation").at(-1)).toMatch(/ S0 received 4 of C0's last 6 requests as leader/);
+    expect(clients.facts("operation").at(-1)).toMatch(/ S0 received 4 of C0's last 4 get requests as leader/);
   });
 
   test("a client that polls one follower isn't told that it missed the leader", () => {

@@ -6,6 +6,7 @@ import { secondsOf, type EventOf } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import { SLOW_US } from "../../run/order/stuck-clerk";
 import type { Observation } from "../diagnosis";
+import { clientRequestText } from "../message-phrases";
 import { REFUSAL } from "./hints";
 import type { RpcAttempt, ServiceOperation, ServiceRun } from "./service-run";
 
@@ -92,8 +93,12 @@ function serversAsked(run: ServiceRun, { invoke, ok, attempts }: ServiceOperatio
     return { "no-leader-asked": { text, nodes: [clerk], at: [recent.at(-1)!.send.n] } };
   }
   const leader = last.send.to;
-  const own = recent.filter(({ send, isAtLeader }) => isAtLeader && send.to === leader);
-  const got = `${run.name(leader)} received ${own.length} of ${run.name(clerk)}'s last ${recent.length} requests as leader`;
+  const request = clientRequestText(last.send, invoke);
+  const alike = recent.filter(
+    ({ send }) => send.method === last.send.method && clientRequestText(send, invoke) === request,
+  );
+  const own = alike.filter(({ send, isAtLeader }) => isAtLeader && send.to === leader);
+  const got = `${run.name(leader)} received ${own.length} of ${run.name(clerk)}'s last ${alike.length} ${request} requests as leader`;
   const successor = run.successorOf(leader, last.arrival!.n);
   const entries = counted(run.eventsOf("apply", leader, own[0].arrival!.n, ok?.n).length, "entry", "entries");
   const text = `${waits} ${got}, applied ${entries} meanwhile, and ${lastAnswer(own)}.`;
