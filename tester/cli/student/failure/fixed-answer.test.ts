@@ -46,3 +46,9 @@ test("a different error under the same law isn't called another law", () => {
     "7 fails with another error now, but",
   );
 });
+
+test("an edit isn't called useless because the run breaks the same law", () => {
+  const found = { ...FOUND, answer: "unchanged", shows: FAILED } as const;
+  expect(answerText(found, "starter", false)).toMatch(/^Still failing\.[^]*Several mistakes can break one law/);
+  expect(answerText(found, "starter", true)).not.toContain("Several mistakes");
+});

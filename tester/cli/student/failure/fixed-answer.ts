@@ -62,6 +62,8 @@ export function answerText(found: FixFinding, impl: string, isSameCode: boolean,
   const head = answer === "masked" && !isSameCause ? line`Still failing.` : line`${HEAD[answer]}`;
   const lines = [head, wrapHanging(line`  ${sentenceFor(found)}`, width, 2)];
   if (isSameCode) lines.push(line`  The code is the same as when it failed.`);
+  else if (answer === "unchanged")
+    lines.push(line`  Several mistakes can break one law, so see what the replay says now.`);
   const token = shows?.token ?? found.warned;
   if (token !== undefined) lines.push(line``, line`  Replay:    ${replayCommand(token, impl)}`);
   return paragraph(lines);
@@ -70,7 +72,7 @@ export function answerText(found: FixFinding, impl: string, isSameCode: boolean,
 const HEAD = {
   fixed: "Fixed.",
   masked: "Masked, not fixed.",
-  unchanged: "Unchanged.",
+  unchanged: "Still failing.",
   "broken elsewhere": "Broken elsewhere.",
   warning: "Only a warning.",
 } as const;

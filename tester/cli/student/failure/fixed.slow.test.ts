@@ -25,11 +25,11 @@ async function failedBy(text: string): Promise<string> {
   return impl;
 }
 
-test("compares the saved failing code with the current code, and reports Unchanged or Broken elsewhere", async () => {
+test("compares the saved failing code with the current code, and reports Still failing or Broken elsewhere", async () => {
   const impl = await failedBy(EVERYONE_LEADS);
   const same = await raftlab(["fixed", TOKEN, "--impl", impl]);
   expect(same.stdout).toContain(
-    `Unchanged.\n  ${TOKEN} still breaks the same law: A leader is elected by a\n  majority.`,
+    `Still failing.\n  ${TOKEN} still breaks the same law: A leader is elected by a\n  majority.`,
   );
   expect(same.stdout).toContain("The code is the same as when it failed.");
   const file = join(impl, "answer.json");
@@ -58,12 +58,12 @@ test("a failure of the same run in another folder isn't taken for this one's", a
   const impl = await failedBy(EVERYONE_LEADS);
   await failedBy(QUIET);
   const { stdout } = await raftlab(["fixed", TOKEN, "--impl", impl]);
-  expect(stdout).toMatch(/^Unchanged\.[^]*The code is the same as when it failed\./);
+  expect(stdout).toMatch(/^Still failing\.[^]*The code is the same as when it failed\./);
 });
 
 test("a failure that wasn't saved is checked with the current code alone", async () => {
   const { stdout, code } = await raftlab(["fixed", "2a/initial-election/999", "--impl", folders.add(EVERYONE_LEADS)]);
-  expect(stdout).toContain("Unchanged.\n  2a/initial-election/999 still breaks the same law");
+  expect(stdout).toContain("Still failing.\n  2a/initial-election/999 still breaks the same law");
   expect(code).toBe(1);
 });
 
@@ -78,7 +78,7 @@ longTest(
     const again = await raftlab(["replay", file, "--impl", impl]);
     const withoutTime = (text: string): string => text.replace(/in \d+\.\d s/g, "");
     expect(withoutTime(again.stdout)).toBe(withoutTime(replayed.stdout));
-    expect((await raftlab(["fixed", file, "--impl", impl])).stdout).toContain("Unchanged.");
+    expect((await raftlab(["fixed", file, "--impl", impl])).stdout).toContain("Still failing.");
     expect((await raftlab(["replay", "no.token"])).stderr).toContain("There is no file no.token.");
   },
   120_000,
