@@ -32,7 +32,11 @@ export const go: Language<"go"> = {
   replacedIn(files, holdsToSkeleton) {
     const isRestored = holdsToSkeleton && files.some(({ name }) => name.endsWith(`/${PERSISTER_FILE}`));
     const persister = isRestored ? `, and the original methods of ${PERSISTER_FILE}` : "";
-    return `The grader uses its own labrpc and labgob${persister}, so changes to those have no effect.`;
+    const hasConfig = files.some((file) => file.name.endsWith("/config.go") && isCourseFile(file));
+    const config = hasConfig
+      ? " It runs its own tests in place of config.go, and keeps only the helpers that your code uses from it."
+      : "";
+    return `The grader uses its own labrpc and labgob${persister}, so changes to those have no effect.${config}`;
   },
   folderAround: moduleAround,
   substituteReplicaAt,
