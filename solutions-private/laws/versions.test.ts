@@ -158,3 +158,13 @@ test.each<[TimedEventData[], string[]]>([
     'C1: get("k") → ErrNoKey',
   ]);
 });
+
+test("the evidence has a put's first attempt, which may have taken effect without an OK", () => {
+  const script = empty().begin(C0, "put", "k", "a", 0);
+  for (const status of ["ErrWrongLeader", "ErrVersion"]) script.call(C0, STORE, "Store.put", { key: "k" }, { status });
+  script.end(C0, "ErrVersion");
+  expect(script.evidenceOf(versionsAreLinearizable())).toEqual([
+    'C0: put("k") → ErrWrongLeader',
+    'C0: put("k") → ErrVersion',
+  ]);
+});

@@ -128,7 +128,7 @@ test("the evidence is listed, and clerks are shown by name", () => {
   const outcome = outcomeWith({ verdict: "fail", violation });
   const lines = failureText(runReportOf(outcome), plain).split("\n");
   expect(lines[2]).toBe("    at 1.204 s, C1 and C2");
-  const heading = "  What the clients did:";
+  const heading = "  What the clients did (an excerpt):";
   expect(lines.slice(7, 11)).toEqual(["", heading, ...evidence.map((line) => `    ${line}`)]);
 });
 

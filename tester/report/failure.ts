@@ -76,7 +76,7 @@ export function evidenceSection(
   { paint, width = WIDTH }: FailureOptions,
   rows?: number,
 ): Shown[] {
-  return listSection(line`What the clients did`, violation.evidence ?? [], paint, width, rows);
+  return listSection(line`What the clients did (an excerpt)`, violation.evidence ?? [], paint, width, rows);
 }
 
 /** Whether the code frame marks the line at the top of a violation's stack. */

@@ -115,12 +115,14 @@ export function versionsAreLinearizable(locateKey = NOWHERE): ReturnType<typeof 
           const restore = restoreBehind(contradiction, operation, restores);
           const earlier = register!.operations.filter((each) => each !== operation && each.ended !== undefined);
           const context = contradiction.witnesses.some((each) => each !== operation) ? [] : earlier.slice(-1);
-          const kept = [operation, ...contradiction.witnesses, ...context].flatMap((each) => linesOf(each, history));
+          const cited = [operation, ...contradiction.witnesses, ...context];
+          const kept = cited.flatMap((each) => linesOf(each, history));
+          const tries = cited.flatMap((each) => history.linesOfCalls(uncertainAttempts(each)));
           return {
             what: `${history.tell(operation)} ${contradiction.what}${sentence}`,
             expected: contradiction.expected,
             got: showResult(operation.result),
-            ...history.evidence(lines, restore === undefined ? kept : [...kept, restore]),
+            ...history.evidence([...lines, ...tries], restore === undefined ? kept : [...kept, restore]),
           };
         },
       };
@@ -150,6 +152,12 @@ function linesOf(operation: Operation, history: History): Line[] {
   );
   const isPassedOn = last?.isReturned && showResult(last.answers[0].reply) === showResult(operation.result);
   return [...history.linesOfCalls(relevant), ...(isPassedOn ? [] : [history.lineOf(operation)])];
+}
+
+/** If no attempt of a put got OK, any of them may have taken effect, even one that a deposed leader refused. */
+function uncertainAttempts(operation: Operation): Call[] {
+  const attempts = operation.op === "put" ? attemptsOf(operation) : [];
+  return attempts.some(({ answers }) => answers[0]?.reply.status === "OK") ? [] : attempts;
 }
 
 /** Returns the requests that a clerk sent to perform an operation. */

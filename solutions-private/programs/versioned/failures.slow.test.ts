@@ -76,7 +76,7 @@ test.each([
   );
   expect(text).toMatch(words);
   expect(text).toMatch(/Layer: (this law is about|the cause may be in) the service( or in Raft)?\.(?! The tester)/);
-  expect(text).toMatch(/What the clients did:[^]*configuration \d/);
+  expect(text).toMatch(/What the clients did \(an excerpt\):[^]*configuration \d/);
 });
 
 test.each([
