@@ -1,6 +1,9 @@
 /** Renders a stored failure for one student's folder. Equal programs share their stored texts, which use starter/. */
 import { DEFAULT_IMPL, implOption, WHERE_TO_RUN, withoutFetching } from "../report/run-commands";
 import type { Grade, LabGrade, TestGrade } from "./result";
+import { HIDDEN_TOKEN } from "./hidden";
+
+type StoredText = Pick<NonNullable<TestGrade["failure"]>, "message" | "token">;
 
 export function ownPath(folder: string, file: string): string {
   return ["", "."].includes(folder) ? file : `${folder}/${file}`;
@@ -11,18 +14,15 @@ export function inFolder(text: string, folder = DEFAULT_IMPL): string {
   return withoutFetching(text).replace(/(?<=^|[\s(])starter\/(?=\S+:\d)/g, () => ownPath(folder, ""));
 }
 
-/** Some releases stored the command with `--no-install`. */
-const COMMAND = /npx (--no-install )?raftlab/;
-
 /** A stored message ends in a paragraph with its replay command, unless its run is withheld. */
-export function partsOfMessage(message: string): { report: string; command?: string } {
+export function partsOfMessage({ message, token }: StoredText): { report: string; command?: string } {
   const paragraphs = message.split("\n\n");
-  const command = paragraphs.pop()!;
-  return COMMAND.test(command) ? { report: paragraphs.join("\n\n"), command } : { report: message };
+  if (token === HIDDEN_TOKEN || paragraphs.length === 1) return { report: message };
+  return { report: paragraphs.slice(0, -1).join("\n\n"), command: paragraphs.at(-1)! };
 }
 
-function ownMessage(message: string, folder = DEFAULT_IMPL): string {
-  const { report, command } = partsOfMessage(message);
+function ownMessage(failure: StoredText, folder = DEFAULT_IMPL): string {
+  const { report, command } = partsOfMessage(failure);
   if (command === undefined) return inFolder(report, folder);
   return `${inFolder(report, folder)}\n\n  ${WHERE_TO_RUN}\n${withoutFetching(command)}${implOption(folder)}`;
 }
@@ -30,7 +30,7 @@ function ownMessage(message: string, folder = DEFAULT_IMPL): string {
 export function withOwnPaths(grade: Grade): Grade {
   const ownTest = ({ failure, ...test }: TestGrade): TestGrade => ({
     ...test,
-    failure: failure && { ...failure, message: ownMessage(failure.message, grade.folder) },
+    failure: failure && { ...failure, message: ownMessage(failure, grade.folder) },
   });
   const ownLab = (lab: LabGrade): LabGrade => ({ ...lab, tests: lab.tests.map(ownTest) });
   return { ...grade, labs: grade.labs.map(ownLab), preview: grade.preview?.map(ownLab) };

@@ -137,7 +137,7 @@ function failureParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOpt
   const link = timeline === undefined ? "" : ` <a href="${escape(timeline)}">Timeline of this run</a>`;
   const code = inFolder(options.codeOf?.(test) ?? "", options.folder);
   return [
-    ...explanationParts(code, textBlock(inFolder(partsOfMessage(message).report, options.folder))),
+    ...explanationParts(code, textBlock(inFolder(partsOfMessage({ message, token }).report, options.folder))),
     `<p>Replay: ${replayMarkup(token, options.impl)}${link}</p>`,
     ...(isOnline(lab) && !test.hidden ? [`<p>Browser: ${commandMarkup(linkCommand(token, options.impl))}</p>`] : []),
   ];
