@@ -31,60 +31,30 @@ export function absencesAt(events: readonly TraceEvent[], n: number, from: NodeI
   return new Map(all.filter(([, how]) => how !== ""));
 }
 
+function clausesOf(absences: Iterable<[NodeId, string]>, events: readonly TraceEvent[]): string | undefined {
+  const { servers } = events[0] as EventOf<"run">;
+  const clauses = [...groupBy([...absences], ([, how]) => how)].map(
+    ([how, all]) => `${listed(all.map(([id]) => nameOf(id, servers)))} ${all.length === 1 ? "is" : "are"} ${how}`,
+  );
+  return clauses.length === 0 ? undefined : clauses.join(", and ");
+}
+
 /**
  * Returns a sentence such as `S1 is cut off, and S2 is paused.`, or undefined if all servers are up and can reach
- * `from`. It leaves out the servers that {@link withAbsences} marks in the texts `marked`.
+ * `from`.
  */
-export function absentServers(
-  events: readonly TraceEvent[],
-  n: number,
-  from: NodeId,
-  marked: readonly string[] = [],
-): string | undefined {
-  const { servers } = events[0] as EventOf<"run">;
-  const absences = absencesAt(events, n, from);
-  const named = marked.flatMap(serversIn);
-  const untold = [...absences].flatMap(([id, how]) => (named.includes(id) && how !== STATES.kill ? [] : id));
-  const absent = groupBy(untold, (id) => absences.get(id)!);
-  const clauses = [...absent].map(
-    ([how, ids]) => `${listed(ids.map((id) => nameOf(id, servers)))} ${ids.length === 1 ? "is" : "are"} ${how}`,
+export function absentServers(events: readonly TraceEvent[], n: number, from: NodeId = 0): string | undefined {
+  const clauses = clausesOf(absencesAt(events, n, from), events);
+  return clauses && `${clauses}.`;
+}
+
+/** Returns a remark on those of `servers` that a fault has hit, as the first of them sees it: `S1 is cut off`. */
+export function absentAmong(servers: readonly NodeId[], events: readonly TraceEvent[], n: number): string | undefined {
+  const absences = [...absencesAt(events, n, servers[0])];
+  return clausesOf(
+    absences.filter(([id, how]) => servers.includes(id) && how !== STATES.kill),
+    events,
   );
-  return clauses.length === 0 ? undefined : `${clauses.join(", and ")}.`;
-}
-
-/** Matches a server's name, or a quoted value, which may look like one. */
-const NAME = /"(?:\\.|[^"\\])*"?|\bS(\d+)\b('s)?/g;
-const NAME_OR_END = new RegExp(`${NAME.source}|(\\.(?=\\s|$)|$)`, "g");
-
-function serversIn(text: string): NodeId[] {
-  return [...text.matchAll(NAME)].flatMap(([, id]) => (id === undefined ? [] : Number(id)));
-}
-
-/**
- * Marks each server that is paused, down or cut off at event `n`, where a text first names it: `S1 (now paused)`. A
- * possessive such as `S1's` is marked at the end of its sentence. A partition is seen from the text's first server.
- *
- * @param tellsCrashes whether the text itself says which of its servers are down
- */
-export function withAbsences(
-  text: string,
-  events: readonly TraceEvent[],
-  n: number,
-  { tellsCrashes = false } = {},
-): string {
-  const from = serversIn(text).at(0);
-  if (from === undefined) return text;
-  const untold = absencesAt(events, n, from);
-  const deferred: string[] = [];
-  return text.replace(NAME_OR_END, (name, id?: string, possessive?: string, end?: string) => {
-    if (end !== undefined) return deferred.length === 0 ? end : ` (${listed(deferred.splice(0))})${end}`;
-    const how = untold.get(Number(id));
-    untold.delete(Number(id));
-    if (how === undefined || how === STATES.kill || (tellsCrashes && how === STATES.crash)) return name;
-    if (possessive === undefined) return `${name} (now ${how})`;
-    deferred.push(`S${id} is now ${how}`);
-    return name;
-  });
 }
 
 /** A history is checked when the run ends, which may be long after the time of its violation. */

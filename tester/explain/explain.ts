@@ -2,14 +2,14 @@
  * The commands' only entry point to the diagnosis. They explain a result here, and then pass it to report/ for
  * printing.
  */
-import { line, shown, type Shown } from "../base/text/shown";
+import { line, shown } from "../base/text/shown";
 import type { TraceEvent } from "../engine/trace/event";
 import { protocolIn } from "../protocols/protocols";
 import { REPLAY_TRACE_MAX } from "../run/limits";
 import type { RunOutcome } from "../run/outcome";
 import type { ScenarioResult, SuiteResult } from "../run/result";
-import { eventOfViolation, withAbsences } from "./absent-servers";
-import { OWN_ERRORS, runReportOf, type RunReport } from "./run-report";
+import { absentAmong, absentServers, eventOfViolation } from "./absent-servers";
+import { runReportOf, type RunReport } from "./run-report";
 import type { Diagnosis, Explanation } from "./diagnosis";
 import { traceOf } from "./parsed-trace";
 import { readAgainFor } from "./read-again";
@@ -62,22 +62,17 @@ function reportOn({ shown: run, trace: jsonl, traceExceeds, states }: TracedRun)
   return withAbsentServers(diagnosedReport(run, events, states), events);
 }
 
-/** Every sentence about the failure says which of its servers are absent. The stored diagnosis stays as it is. */
+/** Says which servers are absent. The stored diagnosis stays as it is. */
 function withAbsentServers(report: RunReport, events: readonly TraceEvent[]): RunReport {
   const failure = report.failure!;
-  const { violation, origin, facts } = failure;
-  const mark = (text: Shown, n: number): Shown => shown(withAbsences(text, events, n));
-  const end = eventOfViolation(events, report.run.violation!);
-  // These texts quote the user's own words or code.
-  const isQuoted = OWN_ERRORS.has(violation.law) || violation.law === "own";
-  // A demand's `got` describes each server's state.
-  const got = shown(
-    withAbsences(violation.got, events, end, { tellsCrashes: events.at(violation.n)?.kind === "unmet" }),
-  );
+  const { origin, facts } = failure;
+  const violation = report.run.violation!;
+  const isRelevant = facts.length > 0 || events.at(violation.n)?.kind === "unmet";
+  const absent = isRelevant && absentServers(events, eventOfViolation(events, violation), violation.servers.at(0));
+  const remark = origin && absentAmong(report.diagnosis!.broken[0].servers, events, origin.n);
   const marked = {
-    violation: isQuoted ? violation : { ...violation, what: mark(violation.what, end), got },
-    origin: origin && { ...origin, what: mark(origin.what, origin.n) },
-    facts: facts.map((text) => mark(text, end)),
+    origin: remark ? { ...origin, what: line`${origin.what} (${shown(remark)})` } : origin,
+    absent: absent ? shown(absent) : undefined,
   };
   return { ...report, failure: { ...failure, ...marked } };
 }

@@ -41,6 +41,8 @@ export interface Failure {
   layer: Shown;
   /** Observations from the trace, one sentence each. There is at most one if the cause is certain. */
   facts: readonly Shown[];
+  /** The servers that are out of the cluster at the end, if that may explain a fact or an unmet demand. */
+  absent?: Shown | undefined;
   /** The events under "What led to this". If this is empty, the report shows `before` instead. */
   story: readonly Displayed<KeyEvent>[];
   /** The last events before the failure, one line each. */

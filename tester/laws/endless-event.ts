@@ -1,5 +1,6 @@
 import { isEndless, nameOf, type Thrown } from "../engine/trace/event";
 import type { Law } from "./law";
+import { parseFrame } from "../engine/trace/stack-frame";
 
 /** The name of this law. The watchdog uses the same name when it stops a loop whose steps aren't counted. */
 export const ENDLESS_EVENT = "endless-event";
@@ -35,7 +36,7 @@ export const endlessEvent: Law = {
 
 /** Describes the loop (`a loop at raft.ts:31: while (votes < 2)`), or the function that keeps being called. */
 function loopOf({ text: loop, frames }: Thrown): string {
-  const [, name, file, line] = /^at (?:async )?(?:(.*) \()?(.*?):(\d+)(?::\d+)?\)?$/.exec(frames[0] ?? "") ?? [];
+  const { name, file, line } = parseFrame(frames.at(0)) ?? {};
   const at = file === undefined ? "" : ` at ${file}:${line}`;
   if (loop !== "") return `a loop${at}: ${loop}`;
   return `an endless chain of calls: ${name ?? "a function"}${at} keeps being called.`;

@@ -22,11 +22,11 @@ test.each<[Partial<Thrown>, string]>([
 });
 
 test.each<[Partial<Thrown>, string]>([
-  [{ text: "RangeError: Maximum call stack size exceeded" }, "stack overflow"],
-  [{ text: "TypeError: Cannot read properties of undefined (reading 'term')" }, "missing value"],
-  [{ text: "panic: runtime error: index out of range [3] with length 3" }, "missing value"],
+  [{ text: "RangeError: Maximum call stack size exceeded" }, "other"],
+  [{ text: "TypeError: Cannot read properties of undefined (reading 'term')" }, "other"],
+  [{ text: "panic: runtime error: index out of range [3] with length 3" }, "other"],
   [{ how: "misuse", halt: "exit" }, "exit"],
   [{ text: "Error: this server exited, with its call stack size out of range" }, "other"],
-])("the error %j is of the kind %s", (error, kind) => {
+])("the error %j is of the kind %s, whatever its text", (error, kind) => {
   expect(violationIn([throws(error)])?.error?.kind).toBe(kind);
 });

@@ -1,17 +1,7 @@
 /** Turns an error in the submission's code into a violation, and recognizes the same error in another run. */
-import { nameOf, todoText, type NodeId, type Thrown } from "../engine/trace/event";
+import { nameOf, todoText, type NodeId } from "../engine/trace/event";
 import type { Law } from "./law";
 import type { Violation } from "./violation";
-
-/** The errors that a language's runtime raises itself. Only their text tells them apart. */
-const STACK_OVERFLOW = /^RangeError: Maximum call stack size exceeded$/;
-const MISSING_VALUE = /^(TypeError: .* of undefined|panic: runtime error: .* out of range)/;
-
-function kindOf({ halt, text }: Thrown): NonNullable<Violation["error"]>["kind"] {
-  if (halt !== undefined) return halt;
-  if (STACK_OVERFLOW.test(text)) return "stack overflow";
-  return MISSING_VALUE.test(text) ? "missing value" : "other";
-}
 
 /** Identifies an error across runs and edits. Ignores its numbers, and whether the caller was async. */
 export function errorKey({ error, what }: Pick<Violation, "error" | "what">): string {
@@ -36,14 +26,14 @@ export const submissionErrors: Law = {
       if (kind === "send") callers[event.call] = event.server;
       if (kind === "deliver") current.set(event.server, event.call);
       if (kind !== "throw") return undefined;
-      const { text, frames, how, code, todo } = event.error;
+      const { text, frames, how, code, todo, halt } = event.error;
       const caller = callers[current.get(event.server) ?? -1] as NodeId | undefined;
       const name = nameOf(event.server, servers);
       const speaker = code === "no-handler" && caller !== undefined ? nameOf(caller, servers) : name;
       const verb = how === "throw" ? "threw " : how === "rejection" ? "has an unhandled rejection: " : "";
       const colon = verb === "" && speaker === name && code !== "no-such-method" ? ": " : " ";
       const what = todo === undefined ? `${speaker}${colon}${verb}${text}` : todoText(todo);
-      const error = { kind: kindOf(event.error), text };
+      const error = { kind: halt ?? "other", text } as const;
       return { servers: [event.server], what, expected: "", got: "", frames: collapseRepeats(frames), error, todo };
     };
   },

@@ -16,8 +16,7 @@ const trafficSchema = z.object({
 });
 
 const errorSchema = z.object({
-  /** A `missing value` is the language's own error for a member of `undefined`, or for an index out of range. */
-  kind: z.enum(["exit", "deadlock", "stack overflow", "missing value", "other"]),
+  kind: z.enum(["exit", "deadlock", "other"]),
   /** The error alone, without the server. The submission may have written it. */
   text: text(),
 });

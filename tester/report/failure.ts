@@ -15,8 +15,9 @@ import type { Story } from "./story/story";
 import { storyLines } from "./story/story-text";
 import type { Paint } from "./terminal/paint";
 import { clipToRows, rowsOf } from "./terminal/rows";
-import { quotedFrom, withPaths } from "./source-lines";
+import { frameIn, quotedFrame } from "./source-lines";
 import { WIDTH } from "./terminal/width";
+import { hasFrameAt } from "../engine/trace/stack-frame";
 
 export interface FailureOptions {
   paint: Paint;
@@ -82,7 +83,7 @@ export function evidenceSection(
 /** Whether the code frame marks the line at the top of a violation's stack. */
 function isFramed({ frames }: Failure["violation"], { codeContext }: Pick<FailureOptions, "codeContext">): boolean {
   const site = codeContext?.site;
-  return site !== undefined && frames.at(0)?.includes(`${site.file}:${site.line}:`) === true;
+  return site !== undefined && hasFrameAt(frames.slice(0, 1), site);
 }
 
 /** Formats what happened. If the violation points to the student's code, a source line that has no frame is quoted. */
@@ -91,10 +92,10 @@ export function violationLines(
   { impl, sources = impl, width = WIDTH, codeContext }: FailureOptions,
 ): { what: Shown; frames: Shown[]; compared: Shown[] } {
   const { what, expected, got, frames } = violation;
-  const quoted = isFramed(violation, { codeContext }) ? [] : quotedFrom(frames[0] ?? what, sources, width);
-  const places = frames.map((frame) => line`      ${withPaths(frame, impl)}`);
+  const quoted = isFramed(violation, { codeContext }) ? [] : quotedFrame(frames.at(0), sources, width);
+  const places = frames.map((frame) => line`      ${frameIn(impl, frame)}`);
   return {
-    what: line`  ${withPaths(what, impl)}`,
+    what: line`  ${what}`,
     frames: places.toSpliced(1, 0, ...quoted),
     compared: [
       ...(expected.length > 0 ? [line`    expected  ${expected}`] : []),
@@ -107,8 +108,7 @@ export function violationLines(
 export function stormLines({ storm }: Failure, { impl, sources = impl, width = WIDTH }: FailureOptions): Shown[] {
   if (storm === undefined) return [];
   const [place] = storm.frames;
-  const lines =
-    place === undefined ? [] : [line`      ${withPaths(place, impl)}`, ...quotedFrom(place, sources, width)];
+  const lines = place === undefined ? [] : [line`      ${frameIn(impl, place)}`, ...quotedFrame(place, sources, width)];
   return [line`  ${storm.what}`, ...lines];
 }
 
@@ -128,9 +128,10 @@ export function originLines({ origin }: Failure): Shown[] {
   return origin?.isNews === true ? [line`    ${origin.at}  ${origin.what}.`] : [];
 }
 
-/** Returns the facts of the trace, after those that say who is stuck where. */
-export function factsOf({ facts }: Failure, { codeContext }: Pick<FailureOptions, "codeContext">): Shown[] {
-  return [...new Set([...(codeContext?.stuck ?? []), ...facts])];
+/** Returns the facts of the trace, after those that say who is stuck where. Either list names the absent servers. */
+export function factsOf({ facts, absent }: Failure, { codeContext }: Pick<FailureOptions, "codeContext">): Shown[] {
+  if (codeContext?.stuck !== undefined) return [...new Set([...codeContext.stuck, ...facts])];
+  return absent === undefined ? [...facts] : [...facts, absent];
 }
 
 function listKeyEvents({ story, before }: Failure): [Shown, readonly Shown[]] {
@@ -153,10 +154,10 @@ export function codeSection(
 }
 
 /** Repeats the best sentence if there is a code frame, which may scroll it off a small terminal. */
-function reminderLines(run: RunReport["run"], failure: Failure, { impl, codeContext }: FailureOptions): Shown[] {
+function reminderLines(run: RunReport["run"], failure: Failure, { codeContext }: FailureOptions): Shown[] {
   if (codeContext?.site === undefined) return [];
   const { source, sentences } = bestSentences({ run, failure }, codeContext);
-  return [line`  In short: ${withPaths(sentences[0], impl)}${source === "rule" ? "." : ""}`];
+  return [line`  In short: ${sentences[0]}${source === "rule" ? "." : ""}`];
 }
 
 function failureLines(run: RunReport["run"], failure: Failure, options: FailureOptions): Shown[] {

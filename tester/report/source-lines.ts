@@ -6,17 +6,10 @@ import { decodeText } from "../base/text/decode";
 import { isSubstitute } from "../submission/substitute-file";
 import { languageOfFile } from "../submission/languages";
 import { cutTo, wrapLine } from "./terminal/wrap";
+import { parseFrame, withPath } from "../engine/trace/stack-frame";
 
 /** A longer source line is cut, so that generated code can't fill the screen. */
 export const CODE_MAX = 240;
-
-/** Matches a source location as the tester prints it: `raft.ts:88:39` or `util/log.ts:3`. */
-const PLACE = /(?<![\p{L}\w./\\-])([\p{L}\w-][\p{L}\w./-]{0,99}\.m?ts):(\d+)/gu;
-
-/** Whether `file` is relative to the submission's folder, rather than outside it or already prefixed with `impl`. */
-function isOwn(impl: string, file: string): boolean {
-  return !file.includes("/") || (!file.includes("..") && existsSync(join(impl, file)));
-}
 
 /**
  * Returns a file's actual path in the submission. In the Go labs, a top-level file is reported as if it were in its
@@ -33,11 +26,9 @@ export function pathIn(impl: string, file: string): Shown {
   return shownLine(`${impl.replace(/[\\/]+$/, "")}/${onDisk(impl, file)}`);
 }
 
-/** Prefixes each of the submission's source locations in a text with the submission's folder. */
-export function withPaths(text: Shown, impl: string): Shown {
-  return dressed(text, (plain) =>
-    plain.replace(PLACE, (place, file: string) => (isOwn(impl, file) ? pathIn(impl, place) : place)),
-  );
+/** Returns a stack frame with a path that starts at the folder in which the command was run. */
+export function frameIn(impl: string, frame: Shown): Shown {
+  return dressed(frame, (plain) => withPath(plain, (file) => pathIn(impl, file)));
 }
 
 /** Returns the student's source line with its number, or nothing if it can't be read. */
@@ -62,8 +53,8 @@ export function quotedLine(impl: string, file: string, number: number, width: nu
   });
 }
 
-/** Quotes the student's source line at the first location that a text mentions. */
-export function quotedFrom(text: string, impl: string, width: number): Shown[] {
-  const place = [...text.matchAll(PLACE)].find(([, file]) => isOwn(impl, file));
-  return place === undefined ? [] : quotedLine(impl, place[1], Number(place[2]), width);
+/** Quotes the source line of a stack frame. A program can write its own stack, so the file must be in its folder. */
+export function quotedFrame(frame: string | undefined, impl: string, width: number): Shown[] {
+  const place = parseFrame(frame);
+  return place === undefined || place.file.includes("..") ? [] : quotedLine(impl, place.file, place.line, width);
 }

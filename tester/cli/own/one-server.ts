@@ -11,6 +11,7 @@ import { todoText, type Thrown } from "../../engine/trace/event";
 import { SteppedClock } from "./stepped-clock";
 import type { OneServer, Received, Saved, SentCall, ServerSurroundings } from "./testing";
 import { turnInJest } from "./turn-in-jest";
+import { withPath } from "../../engine/trace/stack-frame";
 
 /** The timeout for a call that gets no reply, as documented in docs/students/interface.md. */
 const NO_REPLY_US = 7_000_000;
@@ -212,9 +213,7 @@ function sentenceOf({ how, code, text, todo }: Thrown): string {
 /** @param folder the absolute path of the submission */
 function errorOfServer(thrown: Thrown, folder: string): Error {
   const error = new Error(sentenceOf(thrown));
-  const frames = thrown.frames.map((frame) =>
-    frame.replace(/([^\s(]+)(:\d+:\d+\)?)$/, (_, file: string, place: string) => `${join(folder, file)}${place}`),
-  );
+  const frames = thrown.frames.map((frame) => withPath(frame, (file) => join(folder, file)));
   const ofTest = (error.stack ?? "").split("\n").filter((text) => /^\s+at .*\.ts:\d/.test(text));
   error.stack = [String(error), ...frames.map((frame) => `    ${frame}`), ...ofTest].join("\n");
   return error;

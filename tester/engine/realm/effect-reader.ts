@@ -1,10 +1,10 @@
-import { placeIn } from "../trace/event";
 import { parseJson } from "../trace/json-text";
 import { serversOf } from "./entries";
 import type { Program } from "./program";
 import { EffectChecker } from "./effects";
 import { misuse, type Effect } from "./mailbox";
 import { Positions } from "./source-map";
+import { placeIn } from "../trace/stack-frame";
 
 /** Reads the output of one program's realms. It works the same for every JavaScript engine. */
 export class EffectReader {

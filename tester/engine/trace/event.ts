@@ -112,13 +112,6 @@ export interface TrafficLimit extends TrafficMeasure {
   bound: "upper" | "lower";
 }
 
-/**
- * Returns the position of the innermost frame in the student's code: `raft.ts:12:3`. Only TypeScript has the column.
- */
-export function placeIn(frames: readonly string[]): string | undefined {
-  return /([\w./-]+\.(?:ts:\d+:\d+|\w+:\d+))\)?$/.exec(frames[0] ?? "")?.[1];
-}
-
 /** Whether the error is an endless loop or recursion. If so, `text` is the loop's first line, or "" for recursion. */
 export function isEndless({ how }: Thrown): boolean {
   return how === "endless" || how === "busy-wait";

@@ -1,8 +1,8 @@
 /** Chooses the locator to follow for a failure, and returns the step that it makes suspect. */
-import { placeIn, secondsOf, type NodeId } from "../../engine/trace/event";
+import { secondsOf, type NodeId } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
 import { protocolIn } from "../../protocols/protocols";
-import { absentServers, eventOfViolation, withAbsences } from "../absent-servers";
+import { absentServers, eventOfViolation } from "../absent-servers";
 import type { Broken, Fact, Observation } from "../diagnosis";
 import { isAboutProgress } from "../ranking";
 import type { AnnotatedStep, Recording } from "../replay/recording";
@@ -18,6 +18,7 @@ import {
   SERVICE_LAW_LOCATORS,
   SERVICE_RULE_LOCATORS,
 } from "./service-locators";
+import { parseFrame } from "../../engine/trace/stack-frame";
 
 const BY_RULE = new Map(Object.entries({ ...RULE_LOCATORS, ...SERVICE_RULE_LOCATORS }));
 const BY_LAW = new Map(Object.entries({ ...LAW_LOCATORS, ...SERVICE_LAW_LOCATORS }));
@@ -95,15 +96,17 @@ class Search {
     const { run, violation } = this;
     const turn = run.lines.turnAt(violation.n);
     const steps = violation.frames.slice(0, FRAMES_MAX).flatMap((frame, depth): AnnotatedStep[] => {
-      const [file, line, column] = placeIn([frame])?.split(":") ?? [];
-      if (turn === undefined || line === undefined) return [];
+      const place = parseFrame(frame);
+      if (turn === undefined || place === undefined) return [];
+      const { file, line, column } = place;
       const note = depth === 0 ? "the run stopped here" : "the run stopped in this call";
-      return [{ ...run.stepAtLine(turn, { file, line: Number(line) }, note), column: Number(column) || undefined }];
+      return [{ ...run.stepAtLine(turn, { file, line }, note), column }];
     });
-    // A missing value in an accessor comes from its caller.
-    const isMissing = violation.error?.kind === "missing value";
-    const caller = steps.find(({ probe }) => !run.structure.isInShortFunction(probe)) ?? steps.at(1);
-    return (isMissing ? caller : undefined) ?? steps.at(0);
+    const event = run.events.at(violation.n);
+    const isException = event?.kind === "throw" && ["throw", "rejection"].includes(event.error.how);
+    if (!isException) return steps.at(0);
+    // An exception in an accessor or in an assertion comes from its caller.
+    return steps.find(({ probe }) => !run.structure.isInShortFunction(probe)) ?? steps.at(1) ?? steps.at(0);
   }
 
   /** Follows the most telling fact about progress. It says only what the recording shows. */
@@ -125,18 +128,14 @@ class Search {
     return { step, stuck: this.withAbsentServers(sentences, nodes.at(0)) };
   }
 
-  /**
-   * Marks the absent servers that the sentences name, and adds the others that `from` couldn't reach in the end.
-   *
-   * @param ending completes the last sentence, and already marks its own servers
-   */
-  private withAbsentServers(sentences: readonly string[], from: NodeId | undefined, ending = ""): string[] {
+  /** Adds the servers that `from` couldn't reach in the end. */
+  private withAbsentServers(
+    sentences: readonly string[],
+    from: NodeId | undefined = this.violation.servers.at(0),
+  ): string[] {
     const { events } = this.run;
-    const n = eventOfViolation(events, this.violation);
-    const marked = sentences.map((text) => withAbsences(text, events, n));
-    const others = from === undefined ? undefined : absentServers(events, n, from, [...marked, ending]);
-    const whole = marked.with(-1, `${marked.at(-1)}${ending}`);
-    return others === undefined ? whole : [...whole, others];
+    const absent = absentServers(events, eventOfViolation(events, this.violation), from);
+    return absent === undefined ? [...sentences] : [...sentences, absent];
   }
 
   /** Without a fact, says what the first of the violation's servers was waiting for. */
@@ -144,8 +143,8 @@ class Search {
     const { diagnosis, failure } = this.report;
     const waiting = diagnosis?.waiting.find(({ server }) => this.violation.servers.includes(server));
     if (waiting === undefined || failure!.origin !== undefined || diagnosis!.facts?.length) return undefined;
-    const ending = ` ${waiting.text} (since ${secondsOf(waiting.sinceUs)}).`;
-    return this.withAbsentServers([this.violation.what, this.run.nameOf(waiting.server)], waiting.server, ending);
+    const state = `${this.run.nameOf(waiting.server)} ${waiting.text} (since ${secondsOf(waiting.sinceUs)}).`;
+    return this.withAbsentServers([this.violation.what, state], waiting.server);
   }
 }
 

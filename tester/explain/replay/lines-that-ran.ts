@@ -3,12 +3,13 @@
  */
 import { getOrInsert } from "../../base/get-or-insert";
 import type { Branch, Code } from "../../engine/realm/program";
-import { placeIn, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import { loggedTurns, type LoggedTurn } from "./logged-turns";
 import { ProgramStructure } from "./program-structure";
 import { executionsOf, reportsIn, valuesIn, type ProbedValue, type Step } from "./probed";
 import { isSameFunction, type ListedLine } from "./ran-line";
+import { hasFrameAt } from "../../engine/trace/stack-frame";
 
 /** A line that ran. */
 export interface RanLine extends ListedLine {
@@ -138,7 +139,7 @@ export class RunLines {
   lastExecution(turn: LoggedTurn, place: SourceLine): Step[] | undefined {
     // A long loop may also report the end of an earlier pass, which starts with another probe.
     const executions = this.executionsOf(turn, place).filter(([{ probe }], _, all) => probe === all.at(-1)![0].probe);
-    const hasThrown = turn.frames.some((frame) => `${placeIn([frame])}:`.startsWith(`${place.file}:${place.line}:`));
+    const hasThrown = hasFrameAt(turn.frames, place);
     const isFinal = executions.at(-1)?.includes(this.stepsOf(turn).findLast((step) => !endsWait(step))!);
     if (!hasThrown || executions.length === 1 || isFinal) return executions.at(-1);
     const [least, ...others] = executions.sort((a, b) => a.length - b.length);
@@ -243,8 +244,7 @@ function inReadingOrder(lines: readonly RanLine[]): RanLine[] {
  * lines.
  */
 function beforeThrow(lines: RanLine[], frames: readonly string[]): RanLine[] {
-  const places = frames.map((frame) => placeIn([frame]) ?? "");
-  const last = lines.filter(({ file, line }) => places.some((place) => `${place}:`.startsWith(`${file}:${line}:`)));
+  const last = lines.filter((each) => hasFrameAt(frames, each));
   return lines.filter((each) => {
     const own = last.filter((other) => isSameFunction(each, other));
     return own.length === 0 || own.some(({ line }) => each.line <= line);

@@ -1,6 +1,6 @@
 /** Explains a service's run by layer: it says whether the replicas or the service on top of them are at fault. */
 import { groupsIn } from "../../engine/trace/groups";
-import { placeIn, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
+import { type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
 import type { Violation } from "../../laws/violation";
 import { isLawOfReplicas } from "../../protocols/judge-run";
@@ -10,6 +10,7 @@ import { brokenRules, diagnose } from "../explainers";
 import { isAboutProgress } from "../ranking";
 import { leadersAtEnd } from "../trace-index";
 import { brokenInWhole, factInWhole, groupTracesIn, type GroupTrace } from "../groups";
+import { parseFrame } from "../../engine/trace/stack-frame";
 
 /** The demands that the replicas must meet without the service's help. */
 const REPLICA_DEMANDS: readonly string[] = ["leader", "same-term", "calm", "agreement"];
@@ -60,8 +61,8 @@ export function diagnoseLayers(
     return { ...diagnoseGroup(own, violation), layer };
   }
   if (groups.length === 0) return { ...PLAIN, layer: "" };
-  const place = placeIn(violation.frames);
-  if (place?.startsWith(`${protocol.replica.file}:`))
+  const place = parseFrame(violation.frames.at(0));
+  if (place?.file === protocol.replica.file)
     return { ...PLAIN, layer: `Layer: the error is in ${below}. Also check what the service passes to it.` };
   if (place !== undefined) return { ...PLAIN, layer: "" };
   return ofService(events, violation, groups, below);

@@ -8,6 +8,7 @@ import { DEFAULT_IMPL } from "../../report/run-commands";
 import { extraRunName } from "../extra-runs";
 import { ownPath } from "../own-paths";
 import { sheetOf, sheetLines, totalInWords } from "../sheet";
+import { parseFrame } from "../../engine/trace/stack-frame";
 
 /**
  * The maximum length of a message. It keeps a summary of six lab parts under 1 MiB, as GitHub drops larger summaries.
@@ -80,11 +81,8 @@ function failureOf(lab: Shown, test: Displayed<TestGrade>, folder: string): Show
 
 /** Returns the line in the student's code that threw, from the topmost frame with a location such as `raft.ts:12:5`. */
 function placeIn(frames: readonly string[], folder: string): Properties {
-  for (const frame of frames) {
-    const found = /([^\s()]+\.(?:ts|go)):(\d+)(?::(\d+))?/.exec(frame);
-    if (found !== null) return { file: ownPath(folder, found[1]), line: Number(found[2]), col: Number(found[3] ?? 1) };
-  }
-  return {};
+  const place = frames.map(parseFrame).find((frame) => frame !== undefined);
+  return place === undefined ? {} : { file: ownPath(folder, place.file), line: place.line, col: place.column ?? 1 };
 }
 
 type Properties = Readonly<Record<string, string | number | undefined>>;

@@ -6,12 +6,13 @@ import type { Paint } from "./paint";
 import { pathIn } from "../source-lines";
 import { labName } from "./test-lines";
 import { WIDTH } from "./width";
+import { placeIn } from "../../engine/trace/stack-frame";
 
 export type ReachedGap = Pick<Violation, "todo" | "frames">;
 
 /** Returns the location of the `todo`, such as `starter/raft.ts:85`, or the entry file if the location is unknown. */
 function gapPlace({ frames }: ReachedGap, impl: string): Shown {
-  return pathIn(impl, /\(?([\w./-]+:\d+:\d+)\)?$/.exec(frames[0] ?? "")?.[1] ?? "raft.ts");
+  return pathIn(impl, placeIn(frames) ?? "raft.ts");
 }
 
 /** Returns the message for a run that reached a `todo`. It never includes a stack trace. */

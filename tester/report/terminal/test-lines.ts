@@ -11,6 +11,7 @@ import type { Paint } from "./paint";
 import { WIDTH } from "./width";
 import type { ExplainedResult } from "../../explain/explain";
 import { skippedNote } from "../story/listed-run";
+import { parseFrame } from "../../engine/trace/stack-frame";
 
 /** Test titles in the table are truncated to this width, so that a line fits in 80 columns. */
 const TITLE_WIDTH = 41;
@@ -85,8 +86,8 @@ function causeOf(result: ExplainedResult): Shown {
   const cause = certainCause(result);
   if (cause !== undefined) return line`, broken first: ${shownLine(cause)}`;
   const { title = "", frames = [] } = result.shown?.violation ?? {};
-  const place = /[^\s(:]+:\d+/.exec(frames[0] ?? "")?.[0];
-  return line`${place === undefined ? "" : line`, at ${shownLine(place)}`}: ${shownLine(title)}`;
+  const place = parseFrame(frames.at(0));
+  return line`${place === undefined ? "" : line`, at ${shownLine(place.file)}:${place.line}`}: ${shownLine(title)}`;
 }
 
 /** Returns the reason that a test earned no points. Tests with the same reason are grouped. */

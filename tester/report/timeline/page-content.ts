@@ -1,5 +1,5 @@
 /** Collects the text and data for a run's page. */
-import { placeIn, type TraceEvent } from "../../engine/trace/event";
+import { type TraceEvent } from "../../engine/trace/event";
 import { spansOf } from "../../engine/trace/turns";
 import type { Inspected } from "../../engine/trace/inspected";
 import { baseProtocolOf } from "../../protocols/base-protocol";
@@ -23,6 +23,7 @@ import { listingsOf } from "./listings";
 import { marksOf } from "./marks";
 import { KEY_EVENTS_MAX, type TimelineMark, type TimelineReport } from "./timeline-data";
 import { waitUsOf } from "./wait";
+import { placeIn } from "../../engine/trace/stack-frame";
 
 /** The maximum number of events on a page. In a longer run, the earliest events are dropped. */
 const EVENTS_MAX = 200_000;
@@ -58,7 +59,7 @@ function factsOf(failure: Failure): Shown[] {
   if (got.length > 0) facts.push(line`got       ${got}`);
   facts.push(...evidence);
   if (storm !== undefined) facts.push(storm.what, ...storm.frames);
-  facts.push(rule, ...failure.facts);
+  facts.push(rule, ...failure.facts, failure.absent ?? line``);
   return [...facts, ...waiting, ...hidden, often, readAgain].filter((text) => text.length > 0);
 }
 

@@ -5,6 +5,7 @@ import { RUN_CPU_LIMIT_MS, type Limits } from "../limits";
 import type { RunRequest, PositionReport } from "./child-messages";
 import type { RunOutcome, Verdict } from "../outcome";
 import { tokenOf } from "../../course/token";
+import { parseFrame, placeText } from "../../engine/trace/stack-frame";
 
 /** The limit that a run exceeded. The heap and total memory limits count as one, since either may be hit first. */
 export type ExceededLimit = "cpu" | "memory";
@@ -66,7 +67,9 @@ function withoutColumn(frame: string): string {
 }
 
 function placeOf(frames: readonly string[]): string {
-  return frames.length === 0 ? "" : ` ${frames[0].replace(/^at (\S+) \((.*)\)$/, "in $1 ($2)")}`;
+  const top = parseFrame(frames.at(0));
+  if (top === undefined) return "";
+  return top.name === undefined ? ` at ${placeText(top)}` : ` in ${top.name} (${placeText(top)})`;
 }
 
 function sentence(

@@ -55,10 +55,15 @@ export class Inspector {
   };
 }
 
-/** Probes need stack too, so a stack overflows at another column of the same recursion. */
+/**
+ * The same error in the same event counts, wherever its stack ends. Probes need stack too, so a stack overflows at
+ * another column of the same recursion.
+ */
 function isSameRun(replay: RunOutcome, { traceHash, violation }: RunOutcome): boolean {
-  const isOverflow = violation?.error?.kind === "stack overflow" && replay.violation?.error?.kind === "stack overflow";
-  return replay.traceHash === traceHash || (isOverflow && violation.n === replay.violation!.n);
+  if (replay.traceHash === traceHash) return true;
+  const other = replay.violation;
+  if (violation?.error === undefined || other?.error === undefined) return false;
+  return other.n === violation.n && other.atUs === violation.atUs && other.error.text === violation.error.text;
 }
 
 async function replayForStates(run: RunOutcome, { program, runner }: Runnable): Promise<StatesAndCode | undefined> {
