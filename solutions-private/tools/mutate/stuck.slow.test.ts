@@ -42,7 +42,7 @@ test("a leader that waits for all replies names the one that is missing, and why
       "await Promise.all(this.others().map((peer) => this.replicate(peer)));\nthis.heartbeatTimer",
     ),
   );
-  expect(says).toMatch(/S2 has waited at raft.ts for a reply from S4 \(now paused\)\.$/);
+  expect(says).toMatch(/S2 has waited at raft.ts for a reply from S4\. S4 is paused\.$/);
   expect(line).toContain("await Promise.all");
 });
 
