@@ -6,6 +6,8 @@ test.each([
   ["at wählen.ts:4:9", undefined, "wählen.ts:4:9"],
   ["at Raft.send (raft.ts:5:2), repeatedly", "Raft.send", "raft.ts:5:2"],
   ["at (*Raft).Start (raft/raft.go:88)", "(*Raft).Start", "raft/raft.go:88"],
+  ["at Raft.Start (raft/raft (1).go:88)", "Raft.Start", "raft/raft (1).go:88"],
+  ["at log (old).ts:4:9", undefined, "log (old).ts:4:9"],
   ["at other.ts:1:1 (raft.ts:2:2)", "other.ts:1:1", "raft.ts:2:2"],
   ["at Array.map (<anonymous>)", undefined, undefined],
 ])("%j is in %j at %j", (frame, name, place) => {

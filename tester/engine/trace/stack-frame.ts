@@ -16,7 +16,7 @@ export interface StackFrame extends SourcePlace {
 }
 
 /** A frame is `at NAME (PLACE)` or `at PLACE`. A remark may follow, after a comma. */
-const FRAME = /^(\s*(?:at (?:async )?)?(?:(.*) \()?)([^():]+\.\w+):(\d+)(?::(\d+))?\)?(?:, [^()]*)?$/;
+const FRAME = /^(\s*(?:at (?:async )?)?(?:(.*) \()?)((?:[^():]|\([^():]*\))+\.\w+):(\d+)(?::(\d+))?\)?(?:, [^()]*)?$/;
 
 /** Returns undefined if there is no frame, or if it has no place. */
 export function parseFrame(text = ""): StackFrame | undefined {
