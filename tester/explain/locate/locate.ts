@@ -106,7 +106,7 @@ class Search {
     const isException = event?.kind === "throw" && ["throw", "rejection"].includes(event.error.how);
     if (!isException) return steps.at(0);
     // An exception in an accessor or in an assertion comes from its caller.
-    return steps.find(({ probe }) => !run.structure.isInShortFunction(probe)) ?? steps.at(1) ?? steps.at(0);
+    return steps.find(({ probe }) => !run.structure.isInAccessor(probe)) ?? steps.at(1) ?? steps.at(0);
   }
 
   /** Follows the most telling fact about progress. It says only what the recording shows. */

@@ -80,6 +80,13 @@ export class ProgramStructure {
     );
   }
 
+  /** Whether a probe's function is short and changes no field, like an accessor or an assertion. */
+  isInAccessor(probe: Probe): boolean {
+    const own = this.functionAround(probe);
+    const changesField: ProbeFilter = (each) => this.functionAround(each) === own && changedField(each) !== undefined;
+    return this.isInShortFunction(probe) && !this.probes.some(changesField);
+  }
+
   /** Returns the probe of the condition that selects a branch. For a loop over a list, returns those of its header. */
   testsOf(branch: Branch): Probe[] {
     const { test, file, decidedAt, within } = branch;
