@@ -8,10 +8,12 @@ import type { UnitConditions } from "./unit";
 
 const run = jest.fn();
 const found = jest.fn();
+const storyOf = jest.fn(() => ["S0 throws."]);
 const withPool = jest.fn((_program: Program, _options: object, use: (run: unknown) => unknown) => use(run));
 jest.doMock("../../run/child/with-pool", () => ({ withPool }));
 jest.doMock("../../engine/trace/trace", () => ({ Trace: { parse: () => ({ events: [] }) } }));
-jest.doMock("../../report/story/story", () => ({ storyOf: () => ["S0 throws."] }));
+jest.doMock("../../explain/explain", () => ({ explain: () => ({ failure: { origin: { n: 42 } } }) }));
+jest.doMock("../../report/story/story", () => ({ storyOf }));
 jest.doMock("../../search/shrink/counterexample", () => ({
   shrinkBudget: () => ({ isSpent: false }),
   shrinkRun: (name: RunRequest, plan: ShrinkPlan) => plan.run(name).then(found),
@@ -36,6 +38,11 @@ test("the search runs in the grade's sandbox, and its time counts", async () => 
   expect(result.tests[0].failure!.counterexample).toEqual({ token: "a token", story: ["S0 throws."] });
   expect(cpuMs).toBe(7);
   expect((withPool.mock.calls[0][1] as UnitConditions).confinement).toBe(CONDITIONS.confinement);
+});
+
+test("the story is given the event that the diagnosis blames", async () => {
+  await add();
+  expect(storyOf).toHaveBeenLastCalledWith([], 42);
 });
 
 test.each<[string, () => unknown]>([

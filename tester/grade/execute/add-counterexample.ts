@@ -4,6 +4,7 @@ import { cutShown, shownLine } from "../../base/text/shown";
 import { parseToken } from "../../course/token";
 import type { Program } from "../../engine/realm/program";
 import { Trace } from "../../engine/trace/trace";
+import { explain } from "../../explain/explain";
 import { storyOf } from "../../report/story/story";
 import { withPool } from "../../run/child/with-pool";
 import { GRADED_TRACE_MAX } from "../../run/limits";
@@ -80,6 +81,7 @@ function forHandingOver({
   const { events } = Trace.parse(trace!);
   const methods = new Set(events.flatMap((event) => (event.kind === "send" ? methodName(event.method) : [])));
   if (list.steps.some((step) => step.kind === "timer" && step.method && !methods.has(step.method))) return undefined;
-  const story = storyOf(events).map((sentence) => cutShown(shownLine(sentence), SENTENCE_MAX));
+  const mistakeAt = explain({ shown: outcome, trace }).failure?.origin?.n;
+  const story = storyOf(events, mistakeAt).map((sentence) => cutShown(shownLine(sentence), SENTENCE_MAX));
   return { token: outcome.token, story };
 }

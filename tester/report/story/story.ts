@@ -22,8 +22,8 @@ const LATER_LINES_MAX = 6;
 const FAULTS_MAX = 3;
 
 /** Returns the story's lines. They refer to each other as steps, so number them from 1. The text is untrusted. */
-export function storyOf(events: readonly TraceEvent[]): string[] {
-  return storyIn(events).lines.map(({ text }) => text);
+export function storyOf(events: readonly TraceEvent[], mistakeAt?: number): string[] {
+  return storyIn(events, mistakeAt).lines.map(({ text }) => text);
 }
 
 /** @param mistakeAt the event that the diagnosis blames, which even a long story must tell */

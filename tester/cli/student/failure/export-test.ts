@@ -7,6 +7,7 @@ import { UsageError } from "../../../base/usage-error";
 import type { RunName } from "../../../course/run-name";
 import { stepListIn } from "../../../engine/trace/edit";
 import { Trace } from "../../../engine/trace/trace";
+import { explain } from "../../../explain/explain";
 import { ownTestText } from "../../../report/story/own-test";
 import { storyIn } from "../../../report/story/story";
 import type { RunReply } from "../../../run/child/child-messages";
@@ -34,7 +35,8 @@ export async function exportTest(token: string, options: SubmissionAsked & { out
   const uninterrupted = { jobs: 1, signal: new AbortController().signal };
   const { outcome, trace } = await withPool(program, uninterrupted, (run) => listedRun(name, run));
   if (trace === undefined) throw new UsageError("This run takes too much time or memory to be exported.");
-  const text = ownTestText(scenario, stepListIn(outcome.edits)!, outcome, storyIn(Trace.parse(trace).events));
+  const story = storyIn(Trace.parse(trace).events, explain({ shown: outcome, trace }).failure?.origin?.n);
+  const text = ownTestText(scenario, stepListIn(outcome.edits)!, outcome, story);
   const { out } = options;
   if (out === undefined) printData(shownLines(text));
   else {
