@@ -50,6 +50,13 @@ test("a further fact is shown whole or not at all", () => {
   expect(screens.at(-1)).toContain("refused");
 });
 
+test("a kept lock doesn't hide the absent servers", () => {
+  const { run, failure } = runReportOf(FAILED);
+  const report = { run, failure: { ...failure!, absent: shown("S1 is cut off.") } };
+  const codeContext = { stuck: [shown("S0 keeps its lock.")], isLocked: true as const };
+  expect(briefFailure(report, { ...PLAIN, codeContext }, 20).join()).toContain("S1 is cut off.");
+});
+
 test("if the servers printed something, the screen says where to see it", () => {
   expect(screenOf(8, {})).toContain("The replay shows what your servers printed.");
   expect(briefFailure(runReportOf({ ...FAILED, logs: [] }), PLAIN, 8).join()).not.toContain("printed");

@@ -130,8 +130,10 @@ export function originLines({ origin }: Failure): Shown[] {
 
 /** Returns the facts of the trace, after those that say who is stuck where. Either list names the absent servers. */
 export function factsOf({ facts, absent }: Failure, { codeContext }: Pick<FailureOptions, "codeContext">): Shown[] {
-  if (codeContext?.stuck !== undefined) return [...new Set([...codeContext.stuck, ...facts])];
-  return absent === undefined ? [...facts] : [...facts, absent];
+  const { stuck, isLocked } = codeContext ?? {};
+  const all = [...new Set([...(stuck ?? []), ...facts])];
+  const isTold = stuck !== undefined && !isLocked;
+  return absent === undefined || isTold ? all : [...all, absent];
 }
 
 function listKeyEvents({ story, before }: Failure): [Shown, readonly Shown[]] {
