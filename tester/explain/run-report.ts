@@ -73,7 +73,7 @@ export interface RunReport {
  * We don't guess a cause for these laws: the stack trace is more useful, and a dialect's law already names the broken
  * rule.
  */
-export const OWN_ERRORS: ReadonlySet<string> = new Set([
+const OWN_ERRORS: ReadonlySet<string> = new Set([
   "submission",
   "endless-event",
   "budget",
