@@ -17,9 +17,6 @@ import { tellComparison } from "./publication";
 import { resolveOptions, type GradeOptions } from "./resolve-options";
 import { withCurrentMatches } from "../folder/saved-options";
 
-/** The start of the only notice about the sandbox that warns of nothing. */
-const STRICT_NOTICE = "Sandbox: strict";
-
 interface GradedClass {
   /** The contents of grades.json, or undefined if the grading was stopped before all submissions were tested. */
   graded: GradesFile | undefined;
@@ -57,7 +54,7 @@ export async function gradeClass(
   grading.memory = memory;
   makeOut(out);
   for (const notice of confined.notice?.split("\n") ?? [])
-    tellLines(notice, notice.startsWith(STRICT_NOTICE) ? listener : warning(aboutClass));
+    tellLines(notice, notice === confined.routineNotice ? listener : warning(aboutClass));
   const context = { options, confinement: confined.confinement, signal, listener };
   const held = new HeldFolder(out, listener);
   try {

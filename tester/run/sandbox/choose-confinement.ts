@@ -12,6 +12,8 @@ const MEMORY_MAX_MB = 65_536;
 export interface Confined {
   confinement: Confinement;
   notice?: string | undefined;
+  /** The line of `notice` that warns of nothing. */
+  routineNotice?: string | undefined;
 }
 
 /** @throws UsageError if `strict` is requested but unavailable; there is no silent fallback */
@@ -19,7 +21,8 @@ export function confinementFrom(kind: string, memory?: string): Confined {
   const { sandbox, notice: chosen } = sandboxFrom(kind);
   const lacking = kind === "none" ? [] : missingGuarantees(abilities());
   const notice = [...(chosen === undefined ? [] : [chosen]), ...lacking].join("\n") || undefined;
-  return { confinement: { sandbox, limits: limitsOf(memoryFrom(memory)) }, notice };
+  const routineNotice = sandbox.kind === "strict" ? chosen : undefined;
+  return { confinement: { sandbox, limits: limitsOf(memoryFrom(memory)) }, notice, routineNotice };
 }
 
 export const SANDBOX_KINDS: readonly unknown[] = ["strict", "process", "none", "auto"];
