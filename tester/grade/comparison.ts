@@ -3,7 +3,17 @@ import { isHandGraded } from "./hand-graded";
 import { studentKey } from "./student";
 import { fullLabelOf, fullLabelsOf } from "./roster/match/match";
 import { counted } from "../base/text/counted";
-import { hasTotal, isUnsettled, whyOpen, type Grade, type GradesFile, type LabGrade, type TestGrade } from "./result";
+import {
+  hasTotal,
+  isOneOfSeveral,
+  isUnsettled,
+  openDoubtsOf,
+  whyOpen,
+  type Grade,
+  type GradesFile,
+  type LabGrade,
+  type TestGrade,
+} from "./result";
 import { sheetOf, deductionsInWords, deductionsOf } from "./sheet";
 import { adjustmentInWords, latenessInWords } from "../score/corrections";
 import { LAB_POINTS } from "../score/rules";
@@ -103,7 +113,7 @@ export function pairGrades(before: readonly Grade[], after: readonly Grade[]): P
   return [...pairs, ...[...gone].map((was) => ({ submission: was.submission, was }))];
 }
 
-function keysOf({ students = [] }: Grade): string {
+export function keysOf({ students = [] }: Grade): string {
   return students.map(studentKey).sort().join("\n");
 }
 
@@ -121,7 +131,8 @@ function reasonsOf(before: Grade | undefined, after: Grade | undefined, testsMax
 function changesBetween(before: Grade, after: Grade, testsMax: number): string[] {
   const adjusted = adjustmentChanges(before, after);
   if (whyOpen(after) !== undefined) return ["The submission is now open in the ledger.", ...adjusted];
-  if (isUnsettled(after)) return ["The student now has several submissions."];
+  if (isOneOfSeveral(after)) return ["The student now has several submissions."];
+  if (isUnsettled(after)) return openDoubtsOf(after).map(({ text }) => text);
   if (whyOpen(before) !== undefined || isUnsettled(before)) return ["The submission is now settled.", ...adjusted];
   const isAsLate = (before.lateness?.percent ?? 0) === (after.lateness?.percent ?? 0);
   return [

@@ -247,6 +247,19 @@ export type TestGrade = z.infer<typeof testSchema>;
 export type LabGrade = z.infer<typeof labSchema>;
 export type Unit = z.infer<typeof unitSchema>;
 
+/** A contradiction among the inputs that may change whose a grade is, or its points. */
+const doubtSchema = z.object({
+  about: z.enum(["owners", "late days", "stale time", "stale total"]),
+  /** Sentences for the instructor. They may name other students. */
+  text: z.string(),
+  /** The adjustments that the grade had before this doubt, in words. They can't be an answer to it. */
+  olderRows: z.array(z.string()).optional(),
+  /** Set if an adjustment has settled it. */
+  isSettled: z.literal(true).optional(),
+});
+
+export type Doubt = z.infer<typeof doubtSchema>;
+
 const gradeSchema = z.strictObject({
   submission: z.string(),
   submissionHash: z.string(),
@@ -271,6 +284,8 @@ const gradeSchema = z.strictObject({
   times: z.object({ submitted: z.string(), due: z.string() }).optional(),
   /** Set if the download or the gradebook gives other late days than the time that counts. */
   timeDispute: z.string().optional(),
+  /** There is no total until each of these is settled. */
+  doubts: z.array(doubtSchema).optional(),
   adjustments: z.array(adjustmentSchema).optional(),
   /** The weight of each lab part in the total, where it differs from 100. */
   worth: z.record(z.string(), z.number().positive()).optional(),
@@ -335,12 +350,25 @@ export function testsOf<Test>({ labs }: { labs: readonly { tests: readonly Test[
 }
 
 /** Whether one of the submission's students also has another submission, so that it is unclear which one counts. */
-export function isUnsettled({ students = [] }: Pick<Grade, "students">): boolean {
+export function isOneOfSeveral({ students = [] }: Pick<Grade, "students">): boolean {
   return students.some(({ submissions }) => submissions !== undefined);
 }
 
+export function openDoubtsOf({ doubts = [] }: Pick<Grade, "doubts">): Doubt[] {
+  return doubts.filter(({ isSettled }) => !isSettled);
+}
+
+export function isWithheld(grade: Pick<Grade, "doubts">): boolean {
+  return openDoubtsOf(grade).length > 0;
+}
+
+/** Whether the total waits for the instructor's decision, whatever the tests say. */
+export function isUnsettled(grade: Pick<Grade, "students" | "doubts">): boolean {
+  return isOneOfSeveral(grade) || isWithheld(grade);
+}
+
 /** Whether the submission's total counts. Every output that shows or compares totals asks this. */
-export function hasTotal(grade: Pick<Grade, "labs" | "students">): boolean {
+export function hasTotal(grade: Pick<Grade, "labs" | "students" | "doubts">): boolean {
   return isGraded(grade) && !isUnsettled(grade);
 }
 

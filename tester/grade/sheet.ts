@@ -8,7 +8,7 @@ import { isUnsettled, noGradeWords, type Grade, type LabGrade, type TestGrade, i
 export type GradeSheet = Sheet<TestGrade>;
 export type LabSheet = PartSheet<TestGrade>;
 
-type Counted = Pick<Grade, "labs" | "lateness" | "worth" | "adjustments" | "students">;
+type Counted = Pick<Grade, "labs" | "lateness" | "worth" | "adjustments" | "students" | "doubts">;
 
 /**
  * Adds the rest of the sum to the results of the tests: the lateness, and the weights that differ from the usual one.

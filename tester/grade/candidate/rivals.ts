@@ -46,8 +46,10 @@ export function declaresRaft(text: string): boolean {
 export function rivalIn(tree: Tree, folder: Path, files: readonly SubmittedFile[]): Path | undefined {
   const main = mainFileOf(files);
   const isBlank = hasNoWork(files);
-  // In a copy of the handout, the student's own tests ran the main file.
-  if (!isBlank && folder.includes("starter")) return undefined;
+  // In a copy of the handout, the student's own tests ran the main file. Only one beside starter/ competes with it.
+  const isInHandout = !isBlank && folder.includes("starter");
+  const top = folder.slice(0, folder.indexOf("starter")).join("/");
+  const isAtTop = (path: Path): boolean => path.slice(0, -1).join("/") === top && isMainFile(path.at(-1)!);
   const isBeside = (path: Path): boolean => path.slice(0, -1).join("/") === folder.join("/");
   const isCopy = (path: Path): boolean => {
     const name = path.at(-1)!;
@@ -59,8 +61,8 @@ export function rivalIn(tree: Tree, folder: Path, files: readonly SubmittedFile[
   const taken = new Set(files.map(({ name }) => [...folder, name].join("/")));
   const isOutside = (path: Path): boolean =>
     path.at(-1)!.endsWith(".ts") && !isBeside(path) && !taken.has(path.join("/")) && !path.some(isDraft);
-  const suspects = surveyOf(tree).files.filter(
-    (path) => isCopy(path) || (isSource(path.at(-1)!) && (isBlank || isOutside(path))),
+  const suspects = surveyOf(tree).files.filter((path) =>
+    isInHandout ? isAtTop(path) : isCopy(path) || (isSource(path.at(-1)!) && (isBlank || isOutside(path))),
   );
   return suspects
     .sort((a, b) => mentionsRaft(b) - mentionsRaft(a))

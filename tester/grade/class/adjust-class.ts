@@ -17,6 +17,8 @@ import { AssignmentCheck, partsIn } from "../folder/one-assignment";
 import { ownGradebook } from "../folder/older-students";
 import { markOutdated, tellOutdated } from "../folder/resubmissions";
 import { reusedChoices } from "../folder/saved-options";
+import { withDoubtsWeighed } from "../doubts";
+import { worstExitCode } from "../../run/outcome";
 import { withHandGrades } from "../hand-graded";
 import { keeping, warning, type Caution, type Listener } from "../listener";
 import { CHOICES, choicesIn, optionOf } from "../options";
@@ -76,7 +78,9 @@ function adjust(typed: AdjustOptions, plain: Listener): number {
   const { choices } = folder.memory;
   const { graded: joined, book } = withGradebook(stored, exportFor(typed, past), choices, listener);
   const { adjustments, memory } = adjustmentsIn(folder, classListOf(joined, ungradedIn(joined)), check, listener);
-  const graded = withHandGrades(markOutdated(withAdjustments(joined, adjustments), [stored]));
+  const graded = withDoubtsWeighed(withHandGrades(markOutdated(withAdjustments(joined, adjustments), [stored])), [
+    stored,
+  ]);
   const { grades } = graded;
   const changed = new Set(changedGrades(stored.grades, grades));
   const sent = pagesIn(
@@ -95,7 +99,7 @@ function adjust(typed: AdjustOptions, plain: Listener): number {
     warning(listener).result(`gradebook: ${book === undefined ? NO_GRADEBOOK : MAY_UNDO}`);
   publication.finish();
   if (changed.size === 0 && grades.length === stored.grades.length) listener.result("No adjustment has changed.");
-  return code;
+  return worstExitCode([code, publication.exitCode]);
 }
 
 function memoryAfter(typed: AdjustOptions, memory: RememberedOptions): RememberedOptions {
@@ -105,6 +109,7 @@ function memoryAfter(typed: AdjustOptions, memory: RememberedOptions): Remembere
     ...memory,
     choices: { ...reused, ...choicesIn(typed) },
     carried: forget.includes("adjustments") ? undefined : memory.carried,
+    shards: forget.includes("adjustments") ? undefined : memory.shards,
   };
 }
 

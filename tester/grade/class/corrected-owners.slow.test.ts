@@ -124,7 +124,7 @@ test.each([
   ["Kites", { match: ["work=Kites"] }],
 ])("a complaint reaches the team %s, which only a column of the Canvas export names", async (team, options) => {
   const header = "Student,SIS Login ID,Section,Team,Raft (41)\nPoints Possible,,,,3\n";
-  const course = courseWith({ "book.csv": `${header}Ann A,ann,A,${team},\nBob B,bob,B,${team},\n` });
+  const course = courseWith({ "book.csv": `${header}Ann A,ann,A,${team},\nBob B,bob,A,${team},\n` });
   await course.grade(options);
   put(course.root, { "out/adjustments.csv": `${ADJUSTMENTS}work,1,Complaint` });
   course.adjust();
@@ -175,15 +175,18 @@ test("a replaced attempt's total that was set by hand goes with the next attempt
   expect(course.cells()).toEqual(["bob,0"]);
 });
 
-test.each([{}, { gradebookStudent: "Student" }])(
-  "lost points leave a renamed student's cell, with %j",
-  async (options) => {
+test.each([
+  [{}, 0, ["bob,2"]],
+  [{ gradebookStudent: "Student" }, 2, ["ann,2", "bob,2"]],
+])(
+  "lost points leave a renamed student's cell if the roster still finds her: %j gives exit code %d",
+  async (options, code, cells) => {
     const course = courseWith();
     await course.grade({ ...options, match: ["work=ann"] });
     put(course.root, { "book.csv": BOOK.replace("Ann A,ann,", "Ann Smith,ann,2") });
     course.adjust({ gradebook: course.gradebook });
-    await course.grade({ match: ["work=bob"] });
-    expect(course.cells()).toEqual(["bob,2"]);
+    expect((await course.grade({ match: ["work=bob"] })).exitCode).toBe(code);
+    expect(course.cells()).toEqual(cells);
   },
 );
 

@@ -162,7 +162,7 @@ describe("a time that doesn't count is reported, also in the class report", () =
     const roster = rosterWith("login,submitted\nada,2026-12-06 12:00\n");
     const { said, report } = await heard(CLASS, { roster, gradebook: worksheet(time) });
     expect(said).toContain(words);
-    expect(report.includes("Disputed time: 1")).toBe(isDisputed);
+    expect(report.includes("Withheld: 1")).toBe(isDisputed);
   });
 
   test("only a file's name has a date", async () => {
@@ -170,6 +170,6 @@ describe("a time that doesn't count is reported, also in the class report", () =
     const { said, report } = await heard(folder, { roster: rosterWith("login,submitted\nada,\n") });
     expect(said).toContain("no time on the roster, 7 days late by the download.");
     expect(said).not.toContain("so no late days are counted");
-    expect(report).toContain("Disputed time: 1");
+    expect(report).toContain("Withheld: 1");
   });
 });

@@ -9,10 +9,18 @@ import { argumentsOf, type Choices, choicesIn } from "../options";
 import type { RememberedOptions } from "../folder/memory-file";
 import { graderKit } from "../execute/grader-kit";
 import { mergeGrades, namesOf, type Merged } from "../merge";
+import { withDoubtsWeighed } from "../doubts";
+import { worstExitCode } from "../../run/outcome";
 import { withHandGrades } from "../hand-graded";
 import { possibleTimelines, TIMELINES, removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
 import { wantedBy, withGradebook } from "./stored-class";
-import { adjustmentsIn, tellUnusedAdjustments, adjustmentsOfShards, type Shard } from "../folder/folder-adjustments";
+import {
+  adjustmentsIn,
+  tellUnusedAdjustments,
+  adjustmentsOfShards,
+  recordsOfShards,
+  type Shard,
+} from "../folder/folder-adjustments";
 import { markOutdated, tellOutdated } from "../folder/resubmissions";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
 import { HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
@@ -53,10 +61,16 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const list = classListOf(joined, found.missing);
   const fromShards = adjustmentsOfShards(shards, list, listener);
   const check = new AssignmentCheck(out, past, partsIn(found));
-  const own = { out, memory: saved, fromShards, meanings: past.memory?.meanings };
+  const own = {
+    out,
+    memory: { ...saved, shards: past.memory?.shards },
+    fromShards,
+    records: recordsOfShards(out, shards, list),
+    meanings: past.memory?.meanings,
+  };
   const { adjustments, memory } = adjustmentsIn(own, list, check, listener);
   const file = withAdjustments(joined, adjustments);
-  const graded = withHandGrades(markOutdated(file, [past.before, found]));
+  const graded = withDoubtsWeighed(withHandGrades(markOutdated(file, [past.before, found])), [found]);
   const { grades } = graded;
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
   const timelines = possibleTimelines(grades, found.provenance?.kit ?? graderKit(), showHidden);
@@ -80,7 +94,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     tellOutdated(grades, past.before, warning(listener));
     gatherTimelines(folders, found, timelines, out);
     publication.finish();
-    return code;
+    return worstExitCode([code, publication.exitCode]);
   } finally {
     held.release();
   }

@@ -20,7 +20,9 @@ jest.spyOn(LocalExecutor.prototype, "execute").mockImplementation(async (_, { te
 /** Grades a submission that earns 3 points. Returns the cells of the two namesakes, and the command's messages. */
 async function gradeIntoGradebook(name: string, rows: string, { match = "", latePenalty = 10 } = {}) {
   const root = folderWith({
-    [/_\d+$/.test(name) ? `class/${name}_9001_raft.ts` : `class/${name}/raft.ts`]: "export class Raft {}",
+    [/_\d+$/.test(name)
+      ? `class/${rows === BOTH ? name.replace("_", "_LATE_") : name}_9001_raft.ts`
+      : `class/${name}/raft.ts`]: "export class Raft {}",
     "roster.csv": `name,id,login,submitted,team\n${rows}`,
     "book.csv": BOOK,
   });
@@ -78,7 +80,7 @@ test.each([
   ["work", "kl1+kl2", BOTH, ["2.4", "2.4"]],
   ["kim", "kl1", "Kim Lee,999,kim,2026-12-09 10:00,\n", ["2.4", ""]],
   ["work", "kl1", BOTH.replace(/,$/gm, ",owls"), ["2.4", "2.4"]],
-  ["work", "wizard+kl1", "Bo Ek,1,wizard,2026-12-09 10:00,\n", ["2.4", ""]],
+  ["work", "wizard+kl1", "Bo Ek,1,wizard,2026-12-09 10:00,\nKim Lee,203,kl1,,\n", ["2.4", ""]],
 ])("--match %s=%s charges the late days on the roster", async (name, match, rows, cells) => {
   expect((await gradeIntoGradebook(name, rows, { match })).cells).toEqual(cells);
 });

@@ -37,6 +37,7 @@ import { withGradesPublished } from "../students/published";
 import type { StudentRow } from "../students/row";
 import { personOf, rowsBySubmission } from "../students/table";
 import { gradedPartsOf, partsIn, partsInWords } from "../folder/one-assignment";
+import { EXIT } from "../../run/outcome";
 import { todayIn } from "../time/zone";
 
 interface PublishedContents {
@@ -116,6 +117,10 @@ export class Publication {
       ...this.anonymousFiles(),
       ...sent,
     ]);
+  }
+
+  get exitCode(): number {
+    return this.gradebook?.hasOpenCells ? EXIT.unknown : EXIT.pass;
   }
 
   /** Reports the changed totals, backs up the old grades, replaces every output, and removes outdated timelines. */

@@ -151,8 +151,11 @@ class Course {
     const rows = parse(readFileSync(join(this.out, "gradebook.csv")), { bom: true }).filter((row) =>
       /noor/.test(row.join()),
     );
+    const { adjustment, day } = this;
+    const isWithheld = adjustment?.kind === "total" ? adjustment.day < day : this.rosterDay < day && this.earned > 0;
+    expect(rows.length === 0).toBe(isWithheld);
     for (const row of rows) expect(Math.abs(parseFloat(row.at(-1)!) - (50 * total) / WORTH)).toBeLessThan(0.006);
-    const isSkipped = this.term.gradebook === "moodle" && (total === 0 || total > WORTH + 1e-9);
+    const isSkipped = !isWithheld && this.term.gradebook === "moodle" && (total === 0 || total > WORTH + 1e-9);
     expect(/Moodle \w+ skip Noor/.test(this.said)).toBe(isSkipped);
   }
 

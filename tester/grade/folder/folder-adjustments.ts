@@ -19,9 +19,11 @@ import {
   AdjustmentsTable,
   type Meanings,
 } from "./adjustments-file";
-import type { RememberedOptions } from "./memory-file";
+import { checkShards, refreshed, shardRecordOf } from "./shard-adjustments";
+import { isConverted } from "../students/shard-tables";
+import type { RememberedOptions, ShardRecord } from "./memory-file";
 import type { ClassList } from "./class-list";
-import type { AssignmentCheck } from "./one-assignment";
+import { gradedPartsOf, type AssignmentCheck } from "./one-assignment";
 import type { EarlierGrading } from "./graded-folder";
 import { statSync } from "node:fs";
 import { join } from "node:path";
@@ -120,6 +122,8 @@ interface Folder {
   memory: RememberedOptions;
   /** In a merge, the shards' adjustments, which belong to the grades that they come with. */
   fromShards?: Adjustments;
+  /** In a merge, what each shard says now. */
+  records?: readonly ShardRecord[];
   /** The table of students from before this command, if it may have changed whose the submissions are. */
   students?: readonly StudentRow[];
   /** Whom the table's rows named before this command. */
@@ -133,7 +137,7 @@ interface Folder {
  * @throws UsageError
  */
 export function adjustmentsIn(
-  { out, memory, fromShards, students = [], meanings }: Folder,
+  { out, memory, fromShards, records, students = [], meanings }: Folder,
   list: ClassList,
   check: AssignmentCheck,
   listener: Listener,
@@ -145,6 +149,10 @@ export function adjustmentsIn(
   const old = followingStudents(fromShards ?? memory.carried ?? new Map(), own, students, list);
   const carried = new Map(old.filter(([name]) => !own.has(name)));
   if (fromShards === undefined) check.checkAdjustments(carried, "add --forget adjustments");
+  const read = (path: string | undefined): Adjustments =>
+    tableFrom(path, list, noListener, check.parts)?.adjustments ?? new Map();
+  const shards = records ?? (memory.shards && refreshed(out, memory.shards, read));
+  checkShards(shards ?? [], memory.shards ?? [], { out, list, own, carried });
   const replaced = old.filter(([name, each]) => own.has(name) && !areSame(own.get(name), each)).map(([name]) => name);
   if (carried.size > 0)
     listener.note(`Adjustments are carried over from another folder for ${quotedList([...carried.keys()])}.`);
@@ -152,7 +160,7 @@ export function adjustmentsIn(
     warning(listener).note(`The table replaces another folder's adjustments for ${quotedList(replaced)}.`);
   return {
     adjustments: new Map([...carried, ...own]),
-    memory: { ...memory, carried, meanings: table?.meanings.size ? table.meanings : undefined },
+    memory: { ...memory, carried, shards, meanings: table?.meanings.size ? table.meanings : undefined },
   };
 }
 
@@ -200,6 +208,11 @@ export interface Shard extends EarlierGrading {
   folder: string;
 }
 
+/** @throws UsageError */
+export function recordsOfShards(out: string, shards: readonly Shard[], list: ClassList): ShardRecord[] {
+  return shards.map((shard) => shardRecordOf(out, shard.folder, currentIn(shard, list, noListener)));
+}
+
 /** If the shards disagree, the one that graded the submission wins, or else the last one. @throws UsageError */
 export function adjustmentsOfShards(shards: readonly Shard[], list: ClassList, listener: Listener): Adjustments {
   const tables = shards.map((shard) => ({ shard, rows: [...currentIn(shard, list, listener)] }));
@@ -224,10 +237,11 @@ function currentIn({ folder, before, memory }: Shard, list: ClassList, listener:
   const stored = adjustmentsOf(before?.grades ?? []);
   if (file === undefined) return stored;
   try {
-    return new Map([...(memory?.carried ?? []), ...adjustmentsFrom(file, list, noListener)]);
+    const table = tableFrom(file, list, noListener, before && gradedPartsOf(before));
+    return new Map([...(memory?.carried ?? []), ...(table?.adjustments ?? [])]);
   } catch (error) {
     // The table may be valid: older grades don't know all of a student's ids and logins.
-    if (!(error instanceof UsageError)) throw error;
+    if (!(error instanceof UsageError) || (before?.ledger && !isConverted(before))) throw error;
     warning(listener).note(`${error.message} The shard keeps the adjustments that it was graded with.`);
     return stored;
   }

@@ -51,6 +51,7 @@ export function inheritedFrom(
       salt: memory.salt,
       unnamed,
       carried: adjustmentsOf(withOrigins(before)),
+      shards: undefined,
     },
   };
 }

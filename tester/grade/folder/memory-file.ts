@@ -19,6 +19,15 @@ const FORMAT = "raftlab/grading/1";
 /** The placeholder fingerprint for grades that have hidden seeds but don't record their salt. */
 export const SOME_SALT = "unknown";
 
+/** A shard's path from the merged folder, its table's hash, and each adjustment's submission and words. */
+const shardSchema = z.object({
+  folder: z.string(),
+  hash: z.string(),
+  rows: z.array(z.tuple([z.string(), z.string()])),
+});
+
+export type ShardRecord = z.infer<typeof shardSchema>;
+
 /** The options that a folder was last graded with. */
 export interface RememberedOptions {
   choices: Choices;
@@ -34,6 +43,8 @@ export interface RememberedOptions {
   firstParts?: readonly string[] | undefined;
   /** The adjustments that `--compare` or `merge` took from other folders, by submission. */
   carried?: ReadonlyMap<string, readonly Adjustment[]> | undefined;
+  /** In a merged folder, what the shards' tables of adjustments said at the last command. */
+  shards?: readonly ShardRecord[] | undefined;
   /** The key of the student whom each row of the table of adjustments named, by the row's texts. */
   meanings?: ReadonlyMap<string, string> | undefined;
   /** The last export with its cells filled in, as CSV. A complaint fills it in again. */
@@ -60,6 +71,7 @@ const fileSchema = z.object({
   unnamed: z.array(z.string()).optional(),
   firstParts: z.array(z.string()).optional(),
   carried: z.array(z.tuple([z.string(), z.array(adjustmentSchema)])).optional(),
+  shards: z.array(shardSchema).optional(),
   meanings: z.array(z.tuple([z.string(), z.string()])).optional(),
   exported: z.string().optional(),
   cautions: z.array(z.array(z.string())).optional(),
@@ -91,6 +103,7 @@ export function memoryText(memory: RememberedOptions, folder: string): string {
     unnamed,
     firstParts,
     carried: carried?.size ? [...carried] : undefined,
+    shards: memory.shards,
     meanings: meanings && [...meanings],
     exported,
     cautions: cautions?.length ? cautions : undefined,
@@ -159,6 +172,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     unnamed: CHOICES.filter((name) => unnamed.includes(name)),
     firstParts,
     carried: carried && new Map(carried),
+    shards: read.data.shards,
     meanings: meanings && new Map(meanings),
     exported,
     cautions,

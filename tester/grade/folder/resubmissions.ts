@@ -4,7 +4,7 @@ import { adjustmentInWords, type Adjustment } from "../../score/corrections";
 import { pairGrades } from "../comparison";
 import { isHandGraded } from "../hand-graded";
 import { type Listener, tellList } from "../listener";
-import { hasTotal, whyOpen, type Grade, type GradesFile } from "../result";
+import { hasTotal, isGraded, whyOpen, type Grade, type GradesFile } from "../result";
 import { quotedList } from "../roster/table/table";
 import { sheetOf } from "../sheet";
 
@@ -62,7 +62,7 @@ export function tellOutdated(grades: readonly Grade[], before: Graded | undefine
   const untimely = pairGrades(before?.grades ?? [], grades).filter(
     ({ was, is }) =>
       was?.times &&
-      hasTotal(was) &&
+      isGraded(was) &&
       was.times.submitted === is?.times?.submitted &&
       was.submissionHash !== is.submissionHash,
   );

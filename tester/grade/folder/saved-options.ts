@@ -135,9 +135,9 @@ export class SavedOptions<T extends MemoryAsked> {
     const fromSettings = namesWith("setting").filter(
       (name) => name in choices && (named[name] === undefined || this.isOldSetting(name)),
     );
-    const carried = this.forgotten.includes("adjustments") ? undefined : this.saved.memory?.carried;
+    const kept = this.forgotten.includes("adjustments") ? undefined : this.saved.memory;
     const writtenDue = this.remembered.due === undefined ? this.options.due : this.saved.memory!.writtenDue;
-    return { choices, fromSettings, writtenDue, salt, carried };
+    return { choices, fromSettings, writtenDue, salt, carried: kept?.carried, shards: kept?.shards };
   }
 
   /** The saved options that apply although the command doesn't mention them. */

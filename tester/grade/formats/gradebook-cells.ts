@@ -18,6 +18,8 @@ export interface CellChange {
   notes: string[];
   /** These replace the notes if another of her cells puts her row into the file to import. */
   notesInFile?: string[];
+  /** Set if the platform may have wrong points that only the instructor can remove. */
+  isOpen?: true;
 }
 
 export const NO_CHANGE: CellChange = { texts: new Map(), notes: [] };
@@ -56,6 +58,12 @@ export class Cells {
     if (feedback !== undefined) texts.set(feedback, withSheet(row.cells.at(feedback)?.text ?? "", []));
     const note = `${label} no longer has a grade, so the cell is now empty. An import erases whatever the platform has there, so check that nobody has entered a new grade. To give this student points, use adjustments.csv.`;
     return { texts, notes: [note] };
+  }
+
+  /** Another TA grades a student who isn't on the roster, and may have given her the same points. */
+  contested(label: string, row: Row): CellChange {
+    const note = `${label} isn't on the roster, and the cell has ${this.textAt(row)}, which may be the grade that you withdrew or a colleague's. If it is yours, empty it on the platform and export again. Otherwise, delete that row from the export.`;
+    return { ...NO_CHANGE, notes: [note], isOpen: true };
   }
 
   /** An empty cell may be older than the import of her points, or a colleague may have filled it since. */

@@ -3,7 +3,7 @@ import { groupBy } from "../../base/group-by";
 import { counted } from "../../base/text/counted";
 import { UsageError } from "../../base/usage-error";
 import { currentCourse } from "../../course/course";
-import { hasTotal, isUnsettled, noGradeWords, type Grade } from "../result";
+import { hasTotal, isOneOfSeveral, noGradeWords, type Grade } from "../result";
 import type { Gradebook, GradebookEntry } from "../roster/gradebook-rows";
 import { fullLabelOf, labelOf } from "../roster/match/match";
 import { mayBeOne } from "../roster/match/spellings";
@@ -51,6 +51,8 @@ export interface FilledGradebook {
   /** The number of students in the export. */
   listed: number;
   isForMoodle: boolean;
+  /** Whether a student is left out because the export contradicts the folder. */
+  hasOpenCells: boolean;
   /** The table, with what is now published. */
   students: StudentRow[];
 }
@@ -117,6 +119,7 @@ export function fillGradebook(book: Gradebook, graded: GradedClass, options: Gra
     columns: all.map(({ target }) => target.column.name),
     filled: filled.length,
     listed: decisions.length,
+    hasOpenCells: decisions.some(({ student, changes }) => isOutdated(student) || changes.some(({ isOpen }) => isOpen)),
     isForMoodle: all[0].worksheet !== undefined,
     students: graded.students.map((row) => ({ ...(published.get(row) ?? row), closedColumns: closed.get(row) })),
   };
@@ -144,6 +147,7 @@ function decisionsFor(
       if (grade !== undefined) return cells.filled(label, row, grade);
       if (!cells.isWithdrawn(row, student)) return cells.left(label, row, why!);
       const name = fullLabelOf(entry.person);
+      if (hasRoster && !student.listedBy.includes("roster") && !cells.isEmpty(row)) return cells.contested(name, row);
       return wasEmptied(student) && cells.isEmpty(row) ? cells.emptiedBefore(name) : cells.emptied(name, row);
     };
     const changes = entry.rows.flatMap((row) =>
@@ -153,6 +157,10 @@ function decisionsFor(
     const told = changes.map((each) => ({ ...each, notes: (isInFile && each.notesInFile) || each.notes }));
     return { student, entry, label, grade, changes: told };
   });
+}
+
+function isOutdated({ outdated, submissions }: StudentRow): boolean {
+  return outdated !== undefined && submissions.length > 0;
 }
 
 function closedColumnsOf({ rows }: GradebookEntry, all: readonly Cells[]): string[] | undefined {
@@ -171,7 +179,7 @@ function whyNoGrade({ submissions, isWaiting, outdated }: StudentRow, grade: Gra
   if (submissions.length > 1) return `has ${count} submissions, ${quotedList(submissions.map(({ name }) => name))}`;
   if (isWaiting) return "may have made a submission that you haven't matched";
   if (grade === undefined) return "has no submission";
-  if (isUnsettled(grade)) return "shares a submission with a student who has several";
+  if (isOneOfSeveral(grade)) return "shares a submission with a student who has several";
   return sheetOf(grade).certainty === "final" ? undefined : `has ${noGradeWords(grade)}`;
 }
 

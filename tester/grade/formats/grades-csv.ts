@@ -8,7 +8,8 @@ import { TOGETHER } from "../intake/gradescope-export";
 import {
   hasTotal,
   isGraded,
-  isUnsettled,
+  isOneOfSeveral,
+  isWithheld,
   unsupportedLabs,
   whyOpen,
   type Absent,
@@ -107,7 +108,7 @@ export function gradesCsv(grades: readonly Grade[], absent: readonly Absent[] = 
   const rows = grades.map((grade) => {
     const { earned, points } = sheetOf(grade);
     return rowOf(shownLine(grade.submission), grade.students, lateCell(grade), [
-      isUnsettled(grade) ? "several submissions" : statusOf(grade),
+      isOneOfSeveral(grade) ? "several submissions" : isWithheld(grade) ? "open" : statusOf(grade),
       hasTotal(grade) ? String(earned) : "",
       points,
       ...grade.labs.map((lab) => (isLabGraded(lab) ? String(lab.earned) : "")),

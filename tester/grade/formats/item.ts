@@ -6,7 +6,7 @@ import { problemLine } from "../../report/problems";
 import { counterexampleText } from "../counterexamples";
 import { EXTRA_RUN_WORDS } from "../extra-runs";
 import { HIDDEN_TOKEN, failedOnHiddenSeed, HIDDEN_TEST_WORDS } from "../hidden";
-import { type Grade, type LabGrade, type TestGrade, isUnsettled } from "../result";
+import { type Grade, type LabGrade, type TestGrade, isOneOfSeveral, isUnsettled } from "../result";
 import { breaksOnlyUnchecked } from "../../score/run";
 import { keepsPoints, sheetOf, type GradeSheet, type LabSheet } from "../sheet";
 
@@ -45,7 +45,7 @@ export function itemsOf(
 ): ScoreItem[] {
   return sheet.parts.flatMap((part, i) => [
     ...partItems(part, grade.labs[i], grade.folder),
-    ...(i === 0 && isUnsettled(grade) ? [unsettledItem(part)] : []),
+    ...(i === 0 && isUnsettled(grade) ? [unsettledItem(part, grade)] : []),
   ]);
 }
 
@@ -63,8 +63,10 @@ export function notesOf({ notes }: Grade, { corrections, certainty }: GradeSheet
   );
 }
 
-function unsettledItem({ lab }: LabSheet): ScoreItem {
-  const message = line`Not graded: there are several submissions, and the instructor must first settle which one counts.`;
+function unsettledItem({ lab }: LabSheet, grade: Pick<Grade, "students">): ScoreItem {
+  const message = isOneOfSeveral(grade)
+    ? line`Not graded: there are several submissions, and the instructor must first settle which one counts.`
+    : line`Not graded: the instructor must first check the team, the late days or an adjustment.`;
   return {
     lab: shown(lab),
     key: line`submission`,

@@ -7,7 +7,7 @@ import { builtFile } from "../../run/kit-identity";
 import { withoutCounterexamples } from "../counterexamples";
 import { withoutHiddenTests, withholdRuns, labWithoutHiddenTests } from "../hidden";
 import { folderName } from "../candidate/folder-name";
-import { type Absent, type Grade, type TestGrade, isUnsettled, type LabGrade } from "../result";
+import { type Absent, type Grade, type TestGrade, isOneOfSeveral, type LabGrade } from "../result";
 import { classPage } from "./class-page";
 import { PAGE_FOLDERS, pageFolder } from "./markup";
 import { studentPage } from "./student-page";
@@ -92,12 +92,13 @@ function orderOf({ submission, submissionHash }: Grade): string {
 export function withoutNames(grades: readonly Grade[]): Grade[] {
   const digits = String(grades.length).length;
   const inOrder = grades.map(withoutCounterexamples).sort((a, b) => (orderOf(a) < orderOf(b) ? -1 : 1));
-  return inOrder.map(({ labs, lateness, worth, adjustments, students }, i) => ({
+  return inOrder.map(({ labs, lateness, worth, adjustments, students, doubts }, i) => ({
     submission: `student-${String(i + 1).padStart(digits, "0")}`,
     submissionHash: "",
     notes: [],
     ...withholdRuns({ labs: labs.map(labWithoutHiddenTests).map(withoutReasons) }, () => true),
-    ...(isUnsettled({ students }) && { students: [WITH_SEVERAL] }),
+    ...(isOneOfSeveral({ students }) && { students: [WITH_SEVERAL] }),
+    doubts: doubts?.map(({ about, isSettled }) => ({ about, isSettled, text: "" })),
     lateness,
     worth,
     adjustments: adjustments?.map((each) => ({ ...each, reason: "" })),

@@ -3,7 +3,7 @@ import { DEFAULT_IMPL, implOption, WHERE_TO_RUN } from "../../report/run-command
 import { documentOf, escape, isolate } from "../../report/markup";
 import { forStudents } from "../hidden";
 import { shortHash } from "../candidate/submission";
-import { hasTotal, isUnsettled, noGradeWords, type Grade } from "../result";
+import { hasTotal, isOneOfSeveral, noGradeWords, type Grade } from "../result";
 import { severalSubmissionsInWords } from "../student";
 import { sheetOf, type GradeSheet } from "../sheet";
 import { nameMarkup, visibleName, BANNER } from "./markup";
@@ -82,7 +82,7 @@ function instructorLines({ students, submission, timeDispute }: Grade): string[]
 function otherNotes(grade: Grade, sheet: GradeSheet): string[] {
   const stated = new Set([
     ...shownCorrections(sheet).map(({ reason }) => reason),
-    ...(isUnsettled(grade)
+    ...(isOneOfSeveral(grade)
       ? grade.students!.filter(({ submissions }) => submissions).map(severalSubmissionsInWords)
       : []),
   ]);

@@ -2,8 +2,8 @@
 import { showName } from "../../submission/file-name";
 import type { HandedIn } from "../intake/handed-in";
 import type { LateRule } from "../time/deadline";
-import type { Grade } from "../result";
-import { doubtfulTimesIn } from "./doubtful-times";
+import type { Doubt, Grade } from "../result";
+import { timeChecker } from "./doubtful-times";
 import type { Directory } from "./match/directory";
 import { fullLabelsOf, isExact, matchInWords } from "./match/match";
 import { matchOf } from "./match/owners";
@@ -52,8 +52,6 @@ export interface Attributed extends TeamGrades {
   remote: string[];
   /** A sentence for each submission whose time on the roster contradicts the download or the gradebook. */
   disputes: string[];
-  /** Sentences about the submissions whose late days may be wrong, although no other time contradicts them. */
-  doubtfulTimes: string[];
   /** Sentences about the roster's cells that reach no grade. */
   unused: string[];
 }
@@ -108,10 +106,13 @@ export function attribute(
   const doubtful = all.filter(({ candidates }) => candidates.length > 0);
   const namesOf = (isWanted: (each: (typeof all)[number]) => boolean): string[] =>
     all.filter(isWanted).map(({ name }) => name);
+  const teamGrades: TeamGrades = roster ? teamGradesIn(all, teams, roster) : { shared: [], doubtfulTeams: new Map() };
+  const checkTime = timeChecker(all, teams, roster, late);
   return {
     grades: grades.map((grade) => {
       const each = byName.get(grade.submission)!;
-      return withStudents(withRecords(grade, each, late, worth), each.students.map(studentOf));
+      const doubted = withDoubts(grade, teamGrades.doubtfulTeams.get(each.name), checkTime(each));
+      return withStudents(withRecords(doubted, each, late, worth), each.students.map(studentOf));
     }),
     absent: roster?.students.filter((student) => !byStudent.has(student) && !student.isOffRoster).map(studentOf),
     offRoster: [...byStudent.keys()].filter(({ isOffRoster }) => isOffRoster).map(studentOf),
@@ -125,14 +126,19 @@ export function attribute(
       late.dueMs === undefined ? [] : namesOf(({ timing }) => timing.submittedAtMs === undefined && !timing.dispute),
     remote: held.filter((each) => isRemote(each, late)).map(({ name }) => name),
     disputes: all.flatMap(({ name, timing }) => (timing.dispute ? `${showName(name)}: ${timing.dispute}.` : [])),
-    doubtfulTimes: roster === undefined || late.dueMs === undefined ? [] : doubtfulTimesIn(all, teams, roster),
-    ...(roster === undefined ? { shared: [], doubtfulTeams: [] } : teamGradesIn(all, teams, roster)),
+    ...teamGrades,
     unused: roster === undefined ? [] : unusedCells(roster, { late, teams, submissionsOf }),
   };
 }
 
 function copiesIn(attempts: readonly Attempt[]): string[] {
   return [...new Set(attempts.flatMap(({ name, copies }) => (copies ? [name, ...copies] : [])))].sort();
+}
+
+function withDoubts(grade: Grade, team: string | undefined, times: readonly string[]): Grade {
+  const doubts = times.map((text): Doubt => ({ about: "late days", text }));
+  if (team !== undefined) doubts.unshift({ about: "owners", text: team });
+  return doubts.length === 0 ? grade : { ...grade, doubts };
 }
 
 function withRecords(

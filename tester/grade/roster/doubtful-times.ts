@@ -1,4 +1,4 @@
-/** Finds the submissions whose late days may rest on the wrong row of the roster, or on a missing one. */
+/** Finds the submissions whose late days depend on which input is believed. */
 import { groupBy } from "../../base/group-by";
 import type { HandedIn } from "../intake/handed-in";
 import type { KnownStudent } from "./match/directory";
@@ -10,60 +10,80 @@ import type { Enrolled, Enrollment } from "./roster";
 import { isNoTeam } from "./table/person";
 import { inQuotes } from "./table/sheet";
 import type { Ownership, Teams } from "./teams";
-import type { Timing } from "./timing";
+import { daysInWords, daysLate, longestExtension, type Timing } from "./timing";
+import type { LateRule } from "../time/deadline";
 
 type Owned = HandedIn & Ownership & { timing: Timing };
 
-export function doubtfulTimesIn(all: readonly Owned[], teams: Teams, roster: Enrollment): string[] {
-  return [...movedTimesIn(all, roster), ...outsideTeammatesIn(all, teams, roster)];
+/** Returns each reason to doubt a submission's late days. */
+type Check = (submission: Owned) => string[];
+
+export function timeChecker(
+  all: readonly Owned[],
+  teams: Teams,
+  roster: Enrollment | undefined,
+  late: LateRule,
+): Check {
+  if (late.dueMs === undefined) return () => [];
+  const checks = roster === undefined ? [] : [movedTimes(all, teams, roster, late), outsideTeammates(teams, roster)];
+  return (each) => {
+    const reasons = [
+      ...disputedTime(each),
+      ...disputedExtension(each, late),
+      ...checks.flatMap((check) => check(each)),
+    ];
+    return reasons.map((reason) => `It counts as ${daysInWords(each.timing.lateness?.days)}, but ${reason}.`);
+  };
+}
+
+function disputedTime({ isLate, timing }: Owned): string[] {
+  if (timing.dispute !== undefined) return [`its times differ: ${timing.dispute}`];
+  return isLate && timing.submittedAtMs === undefined ? ['it has a LATE flag, and no "submitted" time'] : [];
+}
+
+function disputedExtension({ owners, timing }: Owned, late: LateRule): string[] {
+  const exported = owners.map((each) => ({ ...each, extension: each.exportedExtension ?? each.extension }));
+  const days = daysLate({ ...timing, extension: longestExtension(exported, late) }, late);
+  return days === timing.lateness?.days ? [] : [`it is ${daysInWords(days)} by the gradebook's extensions`];
 }
 
 function hasTime({ submittedAtMs }: Enrolled): boolean {
   return submittedAtMs !== undefined;
 }
 
-/**
- * A match moves a submission, but a time stays in its row. Returns a sentence for each time that a match has parted
- * from a submission, or joined with one.
- */
-function movedTimesIn(all: readonly Owned[], { directory }: Enrollment): string[] {
-  const matched = all.filter(({ confirmed }) => confirmed !== undefined);
-  const unmatched = new Map(
-    matched.map((each) => [each, matchOf(directory, each.name, { ...each, confirmed: undefined })]),
-  );
-  const formerOwnersOf = (each: Owned): Enrolled[] =>
-    unmatched.get(each)?.owners.filter((student) => !each.owners.includes(student)) ?? [];
-  const lost = new Map(matched.flatMap((each) => formerOwnersOf(each).map((student) => [student, each.name])));
-  const doubtsAbout = (each: Owned, student: Enrolled): string[] => {
-    const start = `${inQuotes(each.name)} gets the time in the row of ${fullLabelOf(student)}`;
-    if (lost.has(student)) return [`${start}, which may be the time of ${inQuotes(lost.get(student)!)}.`];
-    const { owners, candidates } = unmatched.get(each) ?? { owners: each.authors, candidates: [] };
-    const isBrought = each.authors.includes(student) && ![...owners, ...candidates].includes(student);
-    return isBrought ? [`${start}, only because of a match.`] : [];
-  };
-  return all
-    .filter(({ owners }) => owners.length > 0)
-    .flatMap((each) => [
-      ...each.owners.filter(hasTime).flatMap((student) => doubtsAbout(each, student)),
-      ...formerOwnersOf(each)
-        .filter(hasTime)
+/** A match moves a submission, but a time stays in its row, and may belong to either the student or the files. */
+function movedTimes(all: readonly Owned[], teams: Teams, { directory }: Enrollment, late: LateRule): Check {
+  const namedAfter = (each: Owned): readonly Enrolled[] =>
+    each.confirmed === undefined
+      ? each.owners
+      : teams.withTeammates(matchOf(directory, each.name, { ...each, confirmed: undefined }).owners);
+  const leftBehind = (each: Owned): Enrolled[] => namedAfter(each).filter((student) => !each.owners.includes(student));
+  const lost = new Map(all.flatMap((each) => leftBehind(each).map((student) => [student, each.name])));
+  return (each) => {
+    // A time in the download moves with the files, and is compared with the roster's anyway.
+    if (each.submittedAtMs !== undefined) return [];
+    const named = namedAfter(each).filter(hasTime);
+    if (each.confirmed === undefined || named.length === 0)
+      return each.owners
+        .filter((student) => hasTime(student) && lost.has(student))
         .map(
-          (student) =>
-            `${inQuotes(each.name)} doesn't get the time in the row of ${fullLabelOf(student)}, because of a match.`,
-        ),
-    ]);
+          (student) => `the time in the row of ${fullLabelOf(student)} may be that of ${inQuotes(lost.get(student)!)}`,
+        );
+    if (leftBehind(each).length === 0 && each.owners.length === namedAfter(each).length) return [];
+    const submittedAtMs = Math.max(...named.map((student) => student.submittedAtMs!));
+    const days = daysLate({ ...each.timing, submittedAtMs }, late);
+    if (days === each.timing.lateness?.days) return [];
+    return [`it is ${daysInWords(days)} by the time of ${fullLabelsOf(named)}, which counts without the match`];
+  };
 }
 
-/**
- * A team gets its longest extension, but a section's roster has only its own students'. Returns a sentence for each
- * late submission that the download or the gradebook shares with someone else.
- */
-function outsideTeammatesIn(all: readonly Owned[], teams: Teams, { students, directory }: Enrollment): string[] {
+/** A team gets its longest extension, but a section's roster has only its own students'. */
+function outsideTeammates(teams: Teams, { students, directory }: Enrollment): Check {
   const outside = students.filter(({ isOffRoster, exportedTeam = "" }) => isOffRoster && !isNoTeam(exportedTeam));
   const byTeam = groupBy(outside, ({ exportedTeam }) => teamOf(exportedTeam!));
   const teammatesOf = ({ team, exportedTeam = "" }: Enrolled): Enrolled[] =>
     teams.areShared && !isNoTeam(team) ? [team, exportedTeam].flatMap((name) => byTeam.get(teamOf(name)) ?? []) : [];
-  return all.flatMap(({ name, owners, submitters = [], confirmed, timing }) => {
+  return ({ owners, submitters = [], confirmed, timing }) => {
     const enrolled = owners.filter(({ isOffRoster }) => !isOffRoster);
     if (timing.lateness?.days === undefined || enrolled.length === 0) return [];
     const authors = confirmed === undefined && submitters.length > owners.length ? submitters : [];
@@ -73,6 +93,6 @@ function outsideTeammatesIn(all: readonly Owned[], teams: Teams, { students, dir
       ...authors.filter((author) => sameStudent(directory, author).owners.length === 0),
     ]);
     if (others.size === 0) return [];
-    return `${inQuotes(name)} is late for ${fullLabelsOf(enrolled)}, but may lack an extension of a teammate who isn't on the roster: ${fullLabelsOf([...others])}.`;
-  });
+    return [`a teammate who isn't on the roster may have an extension: ${fullLabelsOf([...others])}`];
+  };
 }

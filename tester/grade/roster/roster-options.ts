@@ -77,14 +77,6 @@ function warnOfAll(heading: string, lines: readonly string[], { keep, result }: 
   tellSummary(heading, few(lines, NAMES_SHOWN), result);
 }
 
-export function tellDoubtfulTeams({ doubtfulTeams }: Attributed, listener: Listener): void {
-  warnOfAll(
-    "Check these teams before you publish. Give each real team its own name, and clear the cells of students who worked alone:",
-    doubtfulTeams,
-    listener,
-  );
-}
-
 /** Reports missing and duplicate submissions, guessed matches, missing or suspicious times, and unused cells. */
 export function tellRoster(attributed: Attributed, listener: Listener): void {
   const { undecided, strangers, guesses, shared, offRoster, copies } = attributed;
@@ -136,12 +128,7 @@ function tellDoubles({ doubles }: Attributed, listener: Listener): void {
     listener.result("A team shares one submission. If its members worked alone, clear their team on the roster.");
 }
 
-function tellTimes({ disputes, doubtfulTimes, remote, untimed }: Attributed, listener: Listener): void {
-  tellSummary(
-    "Check these late days before you publish, and correct the roster if they are wrong:",
-    doubtfulTimes,
-    listener.result,
-  );
+function tellTimes({ disputes, remote, untimed }: Attributed, listener: Listener): void {
   tellSummary(
     "These times differ, and the first one named counts. It may be missing or belong to another attempt, or the platform may have another deadline:",
     disputes,

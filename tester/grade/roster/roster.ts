@@ -22,6 +22,8 @@ export interface Enrolled extends Person, Times {
   isOffRoster?: boolean;
   /** Her team in the gradebook, even if the roster's teams count. */
   exportedTeam?: string;
+  /** Her extension in the gradebook beside a roster. Undefined if the gradebook has no place for one. */
+  exportedExtension?: string | undefined;
 }
 
 /** What a table says about a class. */

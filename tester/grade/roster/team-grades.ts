@@ -13,25 +13,28 @@ type Counted = HandedIn & Ownership & { students: readonly Enrolled[] };
 export interface TeamGrades {
   /** A sentence for each submission that gives a student a grade only because of her team. */
   shared: string[];
-  /** The same sentence with an objection and advice, for each such team that the table itself makes doubtful. */
-  doubtfulTeams: string[];
+  /** The same sentence with an objection and advice, if the table itself makes the team doubtful, by submission. */
+  doubtfulTeams: Map<string, string>;
 }
 
 export function teamGradesIn(all: readonly Counted[], teams: Teams, { directory }: Enrollment): TeamGrades {
-  const found: TeamGrades = { shared: [], doubtfulTeams: [] };
+  const found: TeamGrades = { shared: [], doubtfulTeams: new Map() };
   for (const each of all) {
     const [team, other] = teams.teamsOf(each.authors);
     const named = namedAuthorsOf(each, team);
     const others = each.students.filter((student) => !named.includes(student));
     if (team === undefined || other !== undefined || others.length === 0) continue;
     const source = named.length === 0 ? `the submission ${showName(each.name)}` : fullLabelsOf(named);
-    const sentence = `The team ${inQuotes(team[0].team)} gives the grade of ${source} to ${fullLabelsOf(others)}.`;
-    found.shared.push(sentence);
     const doubt = teams.doubtAbout(team);
-    if (doubt === undefined) continue;
+    const sentence = `The team ${inQuotes(team[0].team)} ${doubt === undefined ? "gives" : "would give"} the grade of ${source} to ${fullLabelsOf(others)}.`;
+    if (doubt === undefined) {
+      found.shared.push(sentence);
+      continue;
+    }
     const members = each.students.map((student) => directory.uniqueNameOf(student) ?? "LOGIN").join("+");
-    found.doubtfulTeams.push(
-      `${sentence} But ${doubt}. If they worked together, add --match ${shellWord(`${each.name}=${members}`)}.`,
+    found.doubtfulTeams.set(
+      each.name,
+      `${sentence} But ${doubt}. If they worked together, add --match ${shellWord(`${each.name}=${members}`)}. Otherwise, clear or correct their team cells.`,
     );
   }
   return found;

@@ -11,6 +11,10 @@ type NamedAuthor = AuthorInfo & { name: string };
 /** A "group" with more members is a tutorial, however few of them have submitted. */
 const TEAM_SIZE_MAX = 6;
 
+/** Words of a cell that answers the question about a team, instead of naming one. */
+const REMARK =
+  /\b(no|not|none|nobody|without|alone|solo|(my)?self|individual(ly)?|partners?|looking|pending|unknown|tb[ad])\b|\?/i;
+
 export interface Ownership {
   /** The students whom the submission's name, the platform or --match identifies. */
   authors: readonly Enrolled[];
@@ -26,6 +30,8 @@ export class Teams {
   private readonly members: ReadonlyMap<string, readonly Enrolled[]>;
   /** The median size of the teams with several members, or undefined if there aren't two of them. */
   private readonly usualSize: number | undefined;
+  /** Whether most teams have a number in their name. */
+  private readonly areNumbered: boolean;
 
   /** @param held the whole class, even if only one shard is graded */
   constructor(
@@ -36,6 +42,8 @@ export class Teams {
     this.members = joined === undefined ? new Map() : groupBy(joined, ({ team }) => teamKey(team));
     const sizes = [...this.members.values()].map(({ length }) => length).filter((size) => size > 1);
     this.usualSize = sizes.length < 2 ? undefined : sizes.sort((a, b) => a - b)[Math.floor((sizes.length - 1) / 2)];
+    const numbered = [...this.members.keys()].filter((name) => /\d/.test(name));
+    this.areNumbered = numbered.length > this.members.size / 2;
     this.areShared = roster?.grouping === "teams" || (roster?.grouping === "groups" && this.submitTogether(held));
   }
 
@@ -64,7 +72,10 @@ export class Teams {
     if (sections.size > 1) return "its members are in different sections";
     if (this.usualSize !== undefined && team.length >= 2 * this.usualSize)
       return `it has ${team.length} members, while a typical team has ${this.usualSize}`;
-    return team.length > TEAM_SIZE_MAX ? `it has ${team.length} members` : undefined;
+    if (team.length > TEAM_SIZE_MAX) return `it has ${team.length} members`;
+    const [{ team: name }] = team;
+    const isOdd = !/\d/.test(name) && (this.areNumbered || REMARK.test(name));
+    return isOdd ? "that cell may be a remark, not a team's name" : undefined;
   }
 
   private matchOf(submission: NamedAuthor): Pick<Ownership, "owners" | "candidates"> {

@@ -19,6 +19,10 @@ export function daysLate({ submittedAtMs, extension }: Times, rule: LateRule): n
   return latenessOf({ submittedAtMs, extension }, rule)?.days;
 }
 
+export function daysInWords(days: number | undefined): string {
+  return days === undefined ? "on time" : `${counted(days, "day")} late`;
+}
+
 /** Returns the two times that the late days were counted from, so that a student can check them. */
 export function timesOf(timing: Timing, { dueMs, zone }: LateRule): Pick<Grade, "times"> {
   const { submittedAtMs, extension } = timing;
@@ -59,10 +63,7 @@ function timesIn({ platform, isLate, submittedAtMs, datesMs = [] }: Dated, { due
  */
 function disputeOf(download: Dated, { submittedAtMs, extension }: Times, rule: LateRule): string | undefined {
   if (rule.dueMs === undefined) return undefined;
-  const wordsAt = (ms: number | undefined): string => {
-    const days = daysLate({ submittedAtMs: ms, extension }, rule);
-    return days === undefined ? "on time" : `${counted(days, "day")} late`;
-  };
+  const wordsAt = (ms: number | undefined): string => daysInWords(daysLate({ submittedAtMs: ms, extension }, rule));
   const { isLate, submittedAtMs: platformMs, gradebookMs = 0 } = download;
   const dated = timesIn(download, rule).map(wordsAt);
   // The platform may not know of an extension or a grace period, so its flag is compared with the class's deadline.

@@ -1,4 +1,5 @@
 /** The fifth stage of grading a class: gives the results their students, weights, late penalties and adjustments. */
+import { withDoubtsWeighed } from "../doubts";
 import { withAdjustments } from "../folder/absentees";
 import type { Adjustments } from "../folder/adjustments-file";
 import { markOutdated } from "../folder/resubmissions";
@@ -40,5 +41,5 @@ export function gradesOf(
     { format: "raftlab/grades/1", provenance, grades: attributed.grades, ...recordOf(ledger, attributed), students },
     adjustments,
   );
-  return { ledger, attributed, graded: withHandGrades(markOutdated(file, earlier)) };
+  return { ledger, attributed, graded: withDoubtsWeighed(withHandGrades(markOutdated(file, earlier)), earlier) };
 }

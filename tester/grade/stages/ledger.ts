@@ -76,7 +76,14 @@ export function ledgerOf(download: Download, asked: LedgerOptions, listener: Lis
 
 function listingIn({ roster, book, options, reading = {} }: LedgerOptions, listener: Listener): Listing {
   if (roster !== undefined)
-    return { ...roster, table: "roster", ...(book && { exportedTimes: timesIn(book, reading, listener) }) };
+    return {
+      ...roster,
+      table: "roster",
+      ...(book && {
+        exportedTimes: timesIn(book, reading, listener),
+        factsOf: factsFinder(book, reading.labs?.graded ?? []),
+      }),
+    };
   return book === undefined ? NO_LISTING : listingOf(options.gradebook!, book, reading, listener);
 }
 
@@ -106,15 +113,9 @@ function joinClass(
   const joined = links.length === 0 ? first : joinStudents(sources, links);
   const table = joined === first ? unlinked : classTableOf(withoutSubmissions(joined.rows), listing);
   matches.checkStudents(names, table.directory);
-  const changes = [...changesIn(table), ...extensionDoubtsIn(table, listing, asked)];
+  const changes = [...changesIn(table), ...overriddenExtensionsIn(table), ...unconfirmedExtensionsIn(table)];
   for (const each of [...joined.guesses, ...links.map(linkInWords), ...changes]) warning(listener).result(each);
   return { held: { ...inventory, submissions }, table };
-}
-
-function extensionDoubtsIn(table: ClassTable, listing: Listing, { roster, book, reading }: LedgerOptions): string[] {
-  if (roster === undefined || book === undefined) return [];
-  const factsOf = factsFinder(book, reading?.labs?.graded ?? []);
-  return [...overriddenExtensionsIn(table, listing), ...unconfirmedExtensionsIn(table, factsOf)];
 }
 
 function withGradebookTimes(

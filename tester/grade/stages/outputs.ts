@@ -6,7 +6,7 @@ import { graderKit } from "../execute/grader-kit";
 import type { Copies } from "../folder/graded-folder";
 import { tellGrades } from "../folder/grades-file";
 import { wantedTimelines } from "../pages/timelines";
-import { tellDoubtfulTeams, tellRoster } from "../roster/roster-options";
+import { tellRoster } from "../roster/roster-options";
 import { studentKey } from "../student";
 import type { ClassGrades } from "./grades";
 import type { Grading } from "../class/resolve-options";
@@ -21,7 +21,7 @@ export interface Cautions {
   passing: Caution[];
 }
 
-/** Returns the exit codes for the grades and for the timelines. */
+/** Returns the exit codes for the grades, the gradebook and the timelines. */
 export async function writeOutputs(
   { ledger, graded, attributed }: ClassGrades,
   { grading, adjustments, cautions }: { grading: Grading; adjustments: Adjustments; cautions: Cautions },
@@ -33,10 +33,7 @@ export async function writeOutputs(
   const timelines = wantedTimelines(graded.grades, graderKit(), { choice, showHidden });
   // A student who may be the author of an open entry isn't known to be absent.
   const absent = attributed.absent?.filter((student) => !ledger.waiting.has(studentKey(student)));
-  const lasting: Caution[] = [];
-  // These come first, because they may give a student a stranger's grade.
-  tellDoubtfulTeams(attributed, keeping(lasting, noListener));
-  lasting.push(...cautions.lasting);
+  const lasting = [...cautions.lasting];
   tellRoster({ ...attributed, absent }, keeping(lasting, noListener));
   const wanted = { ...grading, memory: { ...grading.memory, cautions: lasting } };
   const publication = new Publication(
@@ -47,11 +44,10 @@ export async function writeOutputs(
   );
   publication.write(copies);
   const code = tellGrades(graded.grades, out, listener);
-  tellDoubtfulTeams(attributed, plain);
   tellRoster({ ...attributed, absent }, plain);
   const drawn = await drawTimelines(timelines, { out, listener, atOnce: jobs, confinement, signal });
   tellUnusedAdjustments(adjustments, graded.grades, warning(listener));
   tellOutdated(graded.grades, grading.past.before ?? grading.compared, warning(listener));
   publication.finish();
-  return [code, drawn];
+  return [code, publication.exitCode, drawn];
 }

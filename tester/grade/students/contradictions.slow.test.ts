@@ -1,4 +1,4 @@
-/** If two sources contradict each other about a student, the command stops or warns, and names her. */
+/** If two sources contradict each other about a student, the command stops or withholds her grade, and names her. */
 import { join } from "node:path";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { adjustClass } from "../class/adjust-class";
@@ -6,13 +6,41 @@ import { gradeClass } from "../class/grade-class";
 import { mergeFolders } from "../class/merge-folders";
 import type { GradeOptions } from "../class/resolve-options";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
+import { LocalExecutor } from "../execute/local";
+import { labWith, LOST_TEST } from "../grade.fixture";
 import { noListener } from "../listener";
 
 const BOOK = "Student,ID,SIS Login ID,Raft (41)\nPoints Possible,,,3\nAnn A,1,ann,\nBob B,2,bob,\n";
 const LATE = { due: "2026-12-07 23:59", timeZone: "UTC", latePenalty: 10 };
-const USUAL = { labs: ["2a/lone-server"], seeds: 1, env: {}, jobs: 1, timeoutMs: 600_000 };
+const USUAL = {
+  labs: ["2a/lone-server"],
+  seeds: 2,
+  safetyCap: "none" as const,
+  credit: "fraction" as const,
+  timelines: "none" as const,
+  env: {},
+  jobs: 1,
+  timeoutMs: 600_000,
+};
 
-/** The submissions are in a language that the kit doesn't know, so nothing runs. */
+/** Nothing runs: each submission earns half the points. */
+LocalExecutor.prototype.execute = async (_, { lab, tests: [{ name: scenario, title, points }] }) => {
+  const test = {
+    ...LOST_TEST,
+    scenario,
+    title,
+    points,
+    earned: points / 2,
+    seedsPlanned: 2,
+    seedsRun: 2,
+    seedsPassed: 1,
+  };
+  return { result: labWith([test], { lab }), cost: { cpuMs: 0, wallMs: 0, attempts: 1 } };
+};
+
+const RAFT = "export class Raft {}";
+const ADJUSTMENTS = "student,add,reason\n";
+
 function courseWith(files: Record<string, string>) {
   const root = folderWith({ "book.csv": BOOK, ...files });
   const at = (name: string): string => join(root, name);
@@ -23,6 +51,7 @@ function courseWith(files: Record<string, string>) {
     write: (changed: Record<string, string>) => put(root, changed),
     grade: (options: Partial<GradeOptions> = {}) => gradeClass(at("class"), { ...usual, ...options }, noListener),
     adjust: (options: Partial<GradeOptions> = {}) => adjustClass({ out: at("out"), env: {}, ...options }, noListener),
+    imported: () => filesIn(at("out"))["gradebook.csv"],
     warnings: () => /<section id="attention">.*?<\/section>/s.exec(filesIn(at("out"))["report.html"])![0],
   };
 }
@@ -82,29 +111,7 @@ test("an unchanged adjustment doesn't pass to the student who has its name now",
   expect(() => adjust({ gradebook: at("book.csv") })).toThrow(words);
   write({ "out/adjustments.csv": "student,add,reason\nann,1,Bonus" });
   await grade();
-  expect(filesIn(at("out"))["gradebook.csv"]).toContain("ann,1");
-});
-
-describe("a match that moves a submission", () => {
-  const files = {
-    "class/ann/raft.py": "",
-    "class/work/raft.py": "other",
-    "roster.csv": "login,submitted\nann,2026-12-09 10:00\nbob,2026-12-06 10:00\n",
-  };
-
-  test("names each time that stays behind, and each that it brings in", async () => {
-    const { grade, warnings } = courseWith(files);
-    await grade({ ...LATE, match: ["ann=bob", "work=ann"] });
-    expect(warnings()).toMatch(/work\S* gets the time in the row of Ann A \(ann\), which may be the time of \S*ann/);
-    expect(warnings()).toMatch(/ann\S* gets the time in the row of Bob B \(bob\), only because of a match/);
-    expect(warnings()).toMatch(/ann\S* doesn\S*t get the time in the row of Ann A \(ann\)/);
-  });
-
-  test("raises no doubt if it only confirms the name", async () => {
-    const { grade, warnings } = courseWith(files);
-    await grade({ ...LATE, match: ["ann=ann", "work="] });
-    expect(warnings()).not.toContain("the time in the row");
-  });
+  expect(filesIn(at("out"))["gradebook.csv"]).toContain("ann,2.5");
 });
 
 test.each([
@@ -145,28 +152,6 @@ function gradescopeExport(...submitters: [name: string, id: string, email: strin
   };
 }
 
-describe("a late team's member outside the roster is named", () => {
-  test.each([
-    ["the download and the gradebook list", BOOK],
-    ["only the download lists", BOOK.replace("Bob B,2,bob,\n", "")],
-  ])("if %s him", async (_, book) => {
-    const download = gradescopeExport(["Ann A", "", "ann"], ["Bob B", "", "bob"]);
-    const { grade, warnings } = courseWith({ ...download, "book.csv": book, "roster.csv": "login\nann\n" });
-    await grade(LATE);
-    expect(warnings()).toMatch(/is late for Ann A \(ann\), but may lack an extension .* roster: Bob B/);
-  });
-
-  test("if only the gradebook puts him on the team", async () => {
-    const { grade, warnings } = courseWith({
-      "class/Team 1/raft.py": "",
-      "book.csv": `${WORKSHEET}\nParticipant 7,Ann A,,Team 1,,\nParticipant 8,Bob B,${GRANTED},Team 1,,\n`,
-      "roster.csv": "name,team,submitted\nAnn A,Team 1,2026-12-09 10:00\n",
-    });
-    await grade(LATE);
-    expect(warnings()).toMatch(/is late for Ann A.*, but may lack an extension .* roster: Bob B/);
-  });
-});
-
 test.each(["kim1", "kim1@example.edu"])(
   "a submission with the id of a namesake of %s goes to neither",
   async (login) => {
@@ -179,3 +164,145 @@ test.each(["kim1", "kim1@example.edu"])(
     expect(graded!.ledger!.find(({ state }) => state === "open")!.reason).toMatch(/may belong to .*kim1.* or .*kim2/);
   },
 );
+
+const ANN = { "class/ann/raft.ts": RAFT };
+const BOTH = { ...ANN, "class/bob/raft.ts": `${RAFT};` };
+const TIMES = "login,submitted\nann,2026-12-09 10:00\nbob,2026-12-06 10:00\n";
+const PAIR = { ...gradescopeExport(["Ann A", "", "ann"], ["Bob B", "", "bob"]), "class/submission_901/raft.ts": RAFT };
+const SWAP = ["ann=bob", "bob=ann"];
+
+describe.each<[string, Record<string, string>, string[]]>([
+  ["on time by the time of Bob B", { ...BOTH, "roster.csv": TIMES }, SWAP],
+  [
+    "the time in the row of Ann A (ann) may be that of",
+    { ...ANN, "class/work/raft.ts": RAFT, "roster.csv": TIMES },
+    ["ann=", "work=ann"],
+  ],
+  [
+    "2 days late by the gradebook",
+    {
+      "class/Ann A/raft.ts": RAFT,
+      "roster.csv": "name,submitted,extension\nAnn A,2026-12-09 10:00,3\n",
+      "book.csv": `${WORKSHEET}\nParticipant 7,Ann A,Submitted,,,2026-12-09 10:00\n`,
+    },
+    [],
+  ],
+  ["may have an extension: Bob B", { ...PAIR, "roster.csv": "login\nann\n" }, []],
+  [
+    "may have an extension: Bob B",
+    { ...PAIR, "roster.csv": "login\nann\n", "book.csv": BOOK.replace("Bob B,2,bob,\n", "") },
+    [],
+  ],
+  [
+    "may have an extension: Bob B",
+    {
+      "class/Team 1/raft.ts": RAFT,
+      "book.csv": `${WORKSHEET}\nParticipant 7,Ann A,,Team 1,,\nParticipant 8,Bob B,${GRANTED},Team 1,,\n`,
+      "roster.csv": "name,team,submitted\nAnn A,Team 1,2026-12-09 10:00\n",
+    },
+    [],
+  ],
+  ["its times differ", { ...PAIR, "roster.csv": TIMES }, []],
+  ["it has a LATE flag", { "class/aann_LATE_1_90001_raft.ts": RAFT }, []],
+])("doubt %# about the late days, %s,", (words, files, match) => {
+  test("withholds the grade until a row with 0 points confirms them", async () => {
+    const { grade, adjust, write, warnings, imported } = courseWith(files);
+    const { exitCode, graded } = await grade({ ...LATE, match });
+    expect([exitCode, adjust()]).toEqual([2, 2]);
+    expect(warnings()).toContain(words);
+    expect(imported()).not.toContain("Ann A");
+    const rows = graded!.grades.map(({ submission }) => `${submission},0,Checked\n`);
+    write({ "out/adjustments.csv": `submission,add,reason\n${rows.join("")}` });
+    expect([adjust(), (await grade()).exitCode]).toEqual([0, 0]);
+    expect(imported()).toContain("Ann A");
+  });
+
+  test("withholds nothing without a penalty", async () => {
+    expect((await courseWith(files).grade({ ...LATE, latePenalty: 0, match })).exitCode).toBe(0);
+  });
+});
+
+test.each([
+  [TIMES, ["ann=ann"]],
+  [TIMES.replace("12-09", "12-05"), SWAP],
+])("match %# changes no late days, so it withholds nothing", async (roster, match) => {
+  expect((await courseWith({ ...BOTH, "roster.csv": roster }).grade({ ...LATE, match })).exitCode).toBe(0);
+});
+
+test("a row with 0 points doesn't confirm a later doubt", async () => {
+  const { grade, write } = courseWith({
+    ...PAIR,
+    "roster.csv": "login\nann\nbob\n",
+    "out/adjustments.csv": `${ADJUSTMENTS}Ann A_901 + Bob B_901,0,Rejected`,
+  });
+  expect((await grade(LATE)).exitCode).toBe(0);
+  write({ "roster.csv": TIMES });
+  expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([2, 2]);
+});
+
+test.each([
+  ["time", { "roster.csv": TIMES }, { "roster.csv": TIMES.replace("12-09", "12-10") }],
+  [
+    "total",
+    { "out/adjustments.csv": "student,total,reason\nann,1,Old" },
+    { "out/adjustments.csv": "student,total,reason\nann,1,New" },
+  ],
+])("new files have no grade while they have their old %s", async (_, old, renewed) => {
+  const { grade, write } = courseWith({ ...ANN, ...old });
+  await grade(LATE);
+  write({ "class/ann/raft.ts": `${RAFT};` });
+  expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([2, 2]);
+  write(renewed);
+  expect((await grade()).exitCode).toBe(0);
+});
+
+test.each(["ann,owls,A\nbob,owls,B", "ann,no partner,A\nbob,no partner,A", "ann,allein,\nbob,allein,\ncy,T1,\ndi,T2,"])(
+  "the team in %j has no grade until a match confirms it",
+  async (rows) => {
+    const { grade, warnings, imported } = courseWith({ ...ANN, "roster.csv": `login,team,section\n${rows}` });
+    expect((await grade()).exitCode).toBe(2);
+    expect(warnings()).toMatch(/to Bob B \(bob\)\. But .* --match \S*ann=ann\+bob/);
+    expect(imported()).not.toContain("bob");
+    await grade({ match: ["ann=ann+bob"] });
+    expect((await grade()).exitCode).toBe(0);
+    expect(imported()).toContain("bob,1.5");
+  },
+);
+
+test.each([
+  [`${RAFT};`, 2],
+  [RAFT, 0],
+])("a raft.ts beside starter/ with %j gives exit code %d", async (text, code) => {
+  const { grade } = courseWith({ "class/ann/starter/raft.ts": RAFT, "class/ann/raft.ts": text });
+  expect((await grade()).exitCode).toBe(code);
+});
+
+test("withdrawn points stay if they may be a colleague's", async () => {
+  const { grade, write, warnings, imported } = courseWith({ ...BOTH, "roster.csv": "login\nann\nbob\n" });
+  await grade();
+  write({ "roster.csv": "login\nann\n", "book.csv": BOOK.replace("bob,", "bob,1.5") });
+  expect((await grade({ match: ["bob="] })).exitCode).toBe(2);
+  expect(imported()).not.toContain("bob");
+  expect(warnings()).toMatch(/Bob B \(bob\) .* or a colleague/);
+  write({ "book.csv": BOOK.replace("Bob B,2,bob,\n", "") });
+  expect((await grade()).exitCode).toBe(0);
+});
+
+test("a merged folder ignores no change to a shard's adjustments", async () => {
+  const { at, grade, adjust, write, imported } = courseWith(BOTH);
+  for (const [i, out] of ["one", "two"].entries()) await grade({ out: at(out), shard: { number: i + 1, of: 2 } });
+  const merge = () => mergeFolders([at("one"), at("two")], { out: at("out") }, noListener);
+  const words = "The adjustments of Ann A (ann) in";
+  merge();
+  write({ "one/adjustments.csv": `${ADJUSTMENTS}ann,1,Bonus` });
+  expect(adjust).toThrow(words);
+  await expect(grade()).rejects.toThrow(words);
+  expect([merge(), adjust()]).toEqual([0, 0]);
+  expect(imported()).toContain("ann,2.5");
+  write({ "two/adjustments.csv": `${ADJUSTMENTS}ann,0.5,Style` });
+  expect(merge).toThrow(words);
+  write({ "two/adjustments.csv": `${ADJUSTMENTS}ann,half,Style` });
+  expect(merge).toThrow('"half"');
+  write({ "one/adjustments.csv": "", "two/adjustments.csv": "" });
+  expect(adjust).toThrow(words);
+});

@@ -25,6 +25,8 @@ export interface Listing extends RosterFacts {
   table: "roster" | "gradebook";
   /** Beside a roster, the gradebook's times by the signature of their rows. */
   exportedTimes?: ReadonlyMap<string, Times>;
+  /** Beside a roster, finds the texts in her row of the gradebook. */
+  factsOf?: (row: StudentRow) => ExportedFacts | undefined;
 }
 
 export const NO_LISTING: Listing = { table: "roster", students: [], grouping: "none", unreadTimes: [] };
@@ -44,8 +46,17 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
     const { extension, submittedAtMs, dialect } = listed ?? NO_FACTS;
     const exportedTeam = row.listedBy.includes("gradebook") ? row.gradebook!.team : "";
     const exported = hasTeams ? "" : exportedTeam;
-    const granted = extension || (exportedTimesOf(row, listing)?.extension ?? "");
-    const facts = { extension: granted, submittedAtMs, dialect, team: listed?.team || exported, exportedTeam };
+    const exportedExtension =
+      listing.factsOf?.(row)?.extension === "" ? "" : exportedTimesOf(row, listing)?.extension || undefined;
+    const granted = extension || (exportedExtension ?? "");
+    const facts = {
+      extension: granted,
+      submittedAtMs,
+      dialect,
+      team: listed?.team || exported,
+      exportedTeam,
+      exportedExtension,
+    };
     return { ...personOf(row), ...pastOfRow(row), ...facts, key: row.key, row, isOffRoster: listed === undefined };
   });
   const unreadTimes = listing.unreadTimes.map(({ name, cells }) => ({
@@ -60,20 +71,17 @@ export function exportedTimesOf({ listedBy, gradebook }: StudentRow, { exportedT
 }
 
 /** Returns a sentence for each extension of the gradebook that the roster overrides. */
-export function overriddenExtensionsIn({ students }: ClassTable, listing: Listing): string[] {
+export function overriddenExtensionsIn({ students }: ClassTable): string[] {
   return students.flatMap((student) => {
-    const exported = exportedTimesOf(student.row, listing)?.extension;
+    const exported = student.exportedExtension;
     if (!exported || exported === student.extension) return [];
     return `The roster's extension for ${fullLabelOf(student)} (${student.extension}) overrides the gradebook's (${exported}).`;
   });
 }
 
 /** Names the students whose extension the platform may have taken back, since its place in the export is empty. */
-export function unconfirmedExtensionsIn(
-  { students }: ClassTable,
-  factsOf: (row: StudentRow) => ExportedFacts | undefined,
-): string[] {
-  const found = students.filter(({ extension, row }) => extension !== "" && factsOf(row)?.extension === "");
+export function unconfirmedExtensionsIn({ students }: ClassTable): string[] {
+  const found = students.filter(({ extension, exportedExtension }) => extension !== "" && exportedExtension === "");
   const names = found.map(fullLabelOf).join("; ");
   return listUnder("The roster's extension counts for these students, although the gradebook has none", names);
 }

@@ -37,7 +37,7 @@ export function disagreementBetween(one: ShardTable, other: ShardTable): string 
 }
 
 /** A table that was built from an older version's grades knows only its own shard's submissions. */
-function isConverted({ students = [] }: ShardTable): boolean {
+export function isConverted({ students = [] }: Pick<GradesFile, "students">): boolean {
   return students.some(({ submissions }) => submissions.some(({ matchedBy }) => matchedBy === "earlier"));
 }
 

@@ -108,6 +108,8 @@ export class Model {
   readonly labs: readonly string[];
   /** The gradebook's column for each lab part. */
   readonly columns: readonly string[];
+  /** The reason with which the TA has confirmed late days, by the points of the files. */
+  readonly confirmed = new Map<number, string>();
   private counter = 0;
 
   constructor(
@@ -250,10 +252,14 @@ export class Model {
     const columns = this.term.roster === "full" ? ["name", "id", "login", "team"] : ["login", "team"];
     const times = this.term.days === null ? [] : (["submitted", "extension"] as const);
     const exported = this.term.roster === "none" ? times : [];
-    const rows = own.flatMap(({ adjustedAs, number }) => (adjustedAs ? [[adjustedAs, BONUS, `for-${number}`]] : []));
+    const rows = own.flatMap(({ adjustedAs, number }) =>
+      adjustedAs ? [[adjustedAs, "", BONUS, `for-${number}`]] : [],
+    );
+    for (const { name, earned } of this.uploadsIn(section).filter((each) => each !== this.lost))
+      if (this.confirmed.has(earned)) rows.push(["", name, 0, this.confirmed.get(earned)!]);
     put(this.at(section), {
       "roster.csv": stringify(own.map(withTime).reverse(), { header: true, columns: [...columns, ...times] }),
-      "out/adjustments.csv": stringify([["student", "add", "reason"], ...rows]),
+      "out/adjustments.csv": stringify([["student", "submission", "add", "reason"], ...rows]),
     });
     return (cells) =>
       stringify([
@@ -279,7 +285,9 @@ export class Model {
     if (this.uploads.some((each) => each !== old && each.name === name && each.author.section === author.section))
       return;
     if (old !== undefined && isFolder) this.remove(old);
-    const file = isFolder ? name : `${name}_${9000 + this.counter}_raft.ts`;
+    const file = isFolder
+      ? name
+      : `${slug}${author.late > 0 ? "_LATE" : ""}_${author.number}_${9000 + this.counter}_raft.ts`;
     put(this.at(author.section, "class"), {
       [isFolder ? `${file}/raft.ts` : file]: `export class Raft { n = ${earned}; } // ${earned}`,
     });

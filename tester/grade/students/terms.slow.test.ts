@@ -104,6 +104,8 @@ class Course {
       if (complaint.includes("adjustments.csv,") && pupil.adjustedAs !== undefined)
         pupil.adjustedAs = model.teamOf(pupil).length > 1 ? undefined : pupil.id;
     }
+    for (const { name, earned } of model.uploadsIn(section))
+      if (complaint.includes(`submission ${name}: It `)) model.confirmed.set(earned, `Checked ${counts.stops}`);
     const named = [...complaint.matchAll(/--match ([a-z]\w*)=/g)].map(([, name]) => name);
     const enrolled = model.uploadsIn(section).filter(({ author }) => model.pupils.includes(author));
     const authors = new Map(enrolled.map(({ name, author }) => [name, author.id]));

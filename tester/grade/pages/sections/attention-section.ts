@@ -4,7 +4,16 @@ import { escape, isolate, table } from "../../../report/markup";
 import { isRounding } from "../../../score/scale";
 import { dependsOnMachine } from "../../execute/repetition";
 import { hasOutdatedAdjustment } from "../../folder/resubmissions";
-import { hasTotal, isGraded, unsupportedLabs, whyOpen, type Grade, isUnsettled, testsOf } from "../../result";
+import {
+  hasTotal,
+  isGraded,
+  unsupportedLabs,
+  whyOpen,
+  type Grade,
+  isOneOfSeveral,
+  isWithheld,
+  testsOf,
+} from "../../result";
 import type { Student } from "../../student";
 import { faint, nameLink, section } from "../markup";
 import { sheetOf, deductionsOf } from "../../sheet";
@@ -48,7 +57,12 @@ const CONCERNS: readonly Concern[] = [
   {
     title: "Several submissions",
     advice: "Remove the ones that don’t count, and grade again.",
-    applies: isUnsettled,
+    applies: isOneOfSeveral,
+  },
+  {
+    title: "Withheld",
+    advice: "The inputs contradict each other. The warnings below say how to settle that.",
+    applies: isWithheld,
   },
   {
     title: "Adjusted for earlier files",

@@ -5,7 +5,7 @@ import { escape } from "../../../report/markup";
 import { hasOutdatedAdjustment, OUTDATED_ADVICE } from "../../folder/resubmissions";
 import { UNSUPPORTED_ADVICE } from "../../hand-graded";
 import { LEDGER_FILE } from "../../intake/ledger";
-import { isGraded, unsupportedLabs, whyOpen, type Grade, isUnsettled } from "../../result";
+import { isGraded, unsupportedLabs, whyOpen, type Grade, isOneOfSeveral, isWithheld } from "../../result";
 import { section } from "../markup";
 import type { Caution } from "../../listener";
 
@@ -47,6 +47,8 @@ function stepsToFinish(grades: readonly Grade[], { shard, waiting = 0, knowsStud
     decisions.push(
       `<b>Match ${counted(strays, "submission")} to a student,</b> with <code>--match SUBMISSION=LOGIN</code>. If one isn’t from your class, remove it, or leave out the login.`,
     );
+  if (grades.some(isWithheld))
+    decisions.push("<b>Settle the withheld grades.</b> The warnings in the first section say how.");
   if (grades.some(hasOutdatedAdjustment))
     decisions.push(`<b>Review the adjustments that were made for earlier files.</b> ${OUTDATED_ADVICE}`);
   const retried = grades.filter(needsRetry).length;
@@ -75,7 +77,7 @@ function settleOpen(grades: readonly Grade[], waiting: number): string[] {
 }
 
 function chooseAmongSeveral(grades: readonly Grade[]): string[] {
-  if (!grades.some(isUnsettled)) return [];
+  if (!grades.some(isOneOfSeveral)) return [];
   return [
     `<b>Keep one submission for each student.</b> <code>${LEDGER_FILE}</code> lists the students who have several.`,
   ];

@@ -7,7 +7,7 @@ import { few } from "../../../base/text/few";
 import { groupBy } from "../../../base/group-by";
 import { escape, isolate } from "../../../report/markup";
 import type { OpenKind } from "../../candidate/candidate";
-import { hasTotal, isUnsettled, noGradeWords, type Grade, type LabGrade, isAwaited } from "../../result";
+import { hasTotal, isOneOfSeveral, isWithheld, noGradeWords, type Grade, type LabGrade, isAwaited } from "../../result";
 import { labsInWords, NO_GRADE_ANCHOR } from "./words";
 import { section } from "../markup";
 
@@ -49,12 +49,22 @@ const SEVERAL: Cause = {
   next: "The instructor will choose one. Tell the instructor which one you meant.",
 };
 
+const WITHHELD: Cause = {
+  why: "The course’s records disagree about this submission’s team, its late days or an adjustment.",
+  next: "The instructor will check them. You don’t need to do anything.",
+};
+
 const TESTS_SHOWN = 5;
 
 /** Returns nothing if there is a grade. The instructor also gets the lab parts' own reasons. */
 export function noGradeSection(grade: Grade, reader: { isInstructor: boolean }): string[] {
   if (hasTotal(grade)) return [];
-  const causes = [...faultCauses(grade.labs), ...awaitedTests(grade.labs), ...(isUnsettled(grade) ? [SEVERAL] : [])];
+  const causes = [
+    ...faultCauses(grade.labs),
+    ...awaitedTests(grade.labs),
+    ...(isOneOfSeveral(grade) ? [SEVERAL] : []),
+    ...(isWithheld(grade) ? [WITHHELD] : []),
+  ];
   const paragraphs = [...groupBy(causes, ({ next }) => next)].flatMap(([next, same]) => [
     ...same.map(({ why }) => `<p>${why}</p>`),
     `<p><b>What happens next:</b> ${next}</p>`,
