@@ -98,7 +98,10 @@ class Course {
     if (step === "merge") mergeFolders([old], { out: this.out }, this.listener);
     else await this.grade(step === "compare" ? old : undefined);
     this.checkGradebook();
-    expect(this.said.includes("made for earlier files")).toBe((this.adjustment?.day ?? this.day) < this.day);
+    const hasEffect = this.adjustment?.kind === "total" || !this.isWithheld;
+    expect(this.said.includes("made for earlier files")).toBe(
+      hasEffect && (this.adjustment?.day ?? this.day) < this.day,
+    );
     expect(this.said.includes("late holds ivo")).toBe(this.hasLatecomer);
     if (step !== "merge") this.checkTime(typeof step === "object" && !step.isRecorded);
   }
@@ -145,14 +148,18 @@ class Course {
     this.forget = [];
   }
 
+  private get isWithheld(): boolean {
+    const { adjustment, day } = this;
+    return adjustment?.kind === "total" ? adjustment.day < day : this.rosterDay < day && this.earned > 0;
+  }
+
   private checkGradebook(): void {
     const tested = (this.earned / POINTS) * WORTH * (1 - (this.rosterDay - DUE_DAY) / 10);
     const total = { none: tested, add: tested + 0.1, total: 0.1 }[this.adjustment?.kind ?? "none"];
     const rows = parse(readFileSync(join(this.out, "gradebook.csv")), { bom: true }).filter((row) =>
       /noor/.test(row.join()),
     );
-    const { adjustment, day } = this;
-    const isWithheld = adjustment?.kind === "total" ? adjustment.day < day : this.rosterDay < day && this.earned > 0;
+    const { isWithheld } = this;
     expect(rows.length === 0).toBe(isWithheld);
     for (const row of rows) expect(Math.abs(parseFloat(row.at(-1)!) - (50 * total) / WORTH)).toBeLessThan(0.006);
     const isSkipped = !isWithheld && this.term.gradebook === "moodle" && (total === 0 || total > WORTH + 1e-9);

@@ -232,6 +232,11 @@ export function adjustmentsOfShards(shards: readonly Shard[], list: ClassList, l
   return all;
 }
 
+/** Older grades don't know all of a student's ids and logins, so a table that they reject may be valid. */
+function knowsAllAliases(grades: Shard["before"]): boolean {
+  return grades?.ledger !== undefined && !isConverted(grades);
+}
+
 function currentIn({ folder, before, memory }: Shard, list: ClassList, listener: Listener): Adjustments {
   const file = adjustmentsFileIn(folder, memory?.choices ?? {}, listener);
   const stored = adjustmentsOf(before?.grades ?? []);
@@ -240,8 +245,7 @@ function currentIn({ folder, before, memory }: Shard, list: ClassList, listener:
     const table = tableFrom(file, list, noListener, before && gradedPartsOf(before));
     return new Map([...(memory?.carried ?? []), ...(table?.adjustments ?? [])]);
   } catch (error) {
-    // The table may be valid: older grades don't know all of a student's ids and logins.
-    if (!(error instanceof UsageError) || (before?.ledger && !isConverted(before))) throw error;
+    if (!(error instanceof UsageError) || knowsAllAliases(before)) throw error;
     warning(listener).note(`${error.message} The shard keeps the adjustments that it was graded with.`);
     return stored;
   }

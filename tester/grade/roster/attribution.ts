@@ -103,7 +103,6 @@ export function attribute(
       };
     });
   const attempts = new Map([...byStudent.keys()].map((student) => [studentKey(student), attemptsOf(student)]));
-  const doubtful = all.filter(({ candidates }) => candidates.length > 0);
   const namesOf = (isWanted: (each: (typeof all)[number]) => boolean): string[] =>
     all.filter(isWanted).map(({ name }) => name);
   const teamGrades: TeamGrades = roster ? teamGradesIn(all, teams, roster) : { shared: [], doubtfulTeams: new Map() };
@@ -119,7 +118,7 @@ export function attribute(
     attempts,
     copies: copiesIn([...attempts.values()].flat()),
     strangers: roster === undefined ? [] : namesOf(({ owners, confirmed }) => owners.length === 0 && confirmed !== ""),
-    undecided: new Map(doubtful.map(({ name, candidates }) => [name, candidates.map(studentOf)])),
+    undecided: undecidedIn(all, studentOf),
     guesses: roster === undefined ? [] : guessesIn(held, roster),
     doubles: doublesIn(byStudent, studentOf),
     untimed:
@@ -129,6 +128,11 @@ export function attribute(
     ...teamGrades,
     unused: roster === undefined ? [] : unusedCells(roster, { late, teams, submissionsOf }),
   };
+}
+
+function undecidedIn(all: readonly Owned[], studentOf: (each: Enrolled) => Student): Map<string, Student[]> {
+  const doubtful = all.filter(({ candidates }) => candidates.length > 0);
+  return new Map(doubtful.map(({ name, candidates }) => [name, candidates.map(studentOf)]));
 }
 
 function copiesIn(attempts: readonly Attempt[]): string[] {
