@@ -13,6 +13,7 @@ export type { Delivery, RunView, TermAndRole } from "./laws/goals/run-view";
 export { hasReached } from "./laws/goals/so-far";
 export { myCounterexample, myScenario, type MySettings } from "./course/own-scenario";
 export { law, type LawContext, type LawData, type LawFinding, type LawHandlers } from "./course/lab-law";
+export type { LabStep } from "./course/lab-step";
 export { lab, withPoints, type LabDefinition, type LabPart } from "./course/lab-part";
 export type { LabScope } from "./course/scope";
 export type { ServiceTables } from "./submission/language-list";

@@ -38,6 +38,11 @@ export default lab({
     operationsEnd,
   ],
   gaps: ["starter/versioned/store.ts", "starter/versioned/clerk.ts"],
+  steps: [
+    { title: "write the store, and a clerk that sends each request once", tests: ["one-clerk", "any-key", "race"] },
+    { title: "make the clerk retry", tests: ["server-away"] },
+    { title: "return `ErrMaybe` where the outcome is uncertain", tests: ["lost-reply", "lost-request"] },
+  ],
   scenarios: {
     "one-clerk": oneClerk,
     "any-key": anyKey,

@@ -30,6 +30,15 @@ export default lab({
   laws: [messagesKeepTheirForm(formsOf("Store")), onlyGetAndPut("Store"), oneOkPerVersion("Store"), operationsEnd],
   dependsOn: ["1a"],
   gaps: ["starter/versioned/lock.ts"],
+  steps: [
+    {
+      title: "write `acquire` and `release`",
+      details: "Assume a network that loses nothing.",
+      tests: ["one-client", "basic", "many-clients"],
+    },
+    { title: "handle `ErrMaybe` in `acquire`", tests: ["lost-reply-of-acquire", "lost-request-of-acquire"] },
+    { title: "handle `ErrMaybe` in `release`", tests: ["lost-release"] },
+  ],
   scenarios: {
     basic,
     nested,

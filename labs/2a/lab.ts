@@ -54,6 +54,24 @@ export default lab({
     "only-leaders-append": 8,
     "requests-are-answered": "build",
   },
+  steps: [
+    {
+      title: "add the state, `getState` and the election timer",
+      details: "Let a server that is alone elect itself.",
+      tests: ["lone-server"],
+    },
+    {
+      title: "ask for votes, and answer such requests",
+      details: "Let the winner send heartbeats, and the others accept them.",
+      tests: ["initial-election", "heartbeats"],
+    },
+    {
+      title: "step down wherever Figure 2 says so",
+      details: "That goes for leaders and for candidates.",
+      tests: ["re-election", "many-elections"],
+    },
+    { title: "deal with requests and replies that arrive late", tests: ["stale-votes", "stale-leaders"] },
+  ],
   scenarios: {
     "initial-election": initialElection,
     "re-election": reElection,

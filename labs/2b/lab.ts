@@ -69,6 +69,29 @@ export default lab({
     "log-holds-commands-alone": "build",
     "silent-when-killed": "build",
   },
+  steps: [
+    {
+      title: "write `start`",
+      details: "Let a leader that is alone commit its entries and apply them.",
+      tests: ["lone-server"],
+    },
+    {
+      title: "send entries to the followers, and commit them",
+      details: "Let the followers apply them too.",
+      tests: ["basic-agreement", "rpc-bytes"],
+    },
+    {
+      title: "repair logs, and restrict who may be elected",
+      details: "See §5.3 for a follower that rejects a request, and §5.4.1 for votes.",
+      tests: ["disconnected-follower", "rejoin-of-partitioned-leader", "backup"],
+    },
+    { title: "check your rule for commits against §5.4.2", tests: ["figure-8"] },
+    {
+      title: "deal with requests and replies that arrive late",
+      tests: ["late-append-entries", "stale-append-replies"],
+    },
+    { title: "write `kill`", tests: ["kill"] },
+  ],
   scenarios: {
     "basic-agreement": basicAgreement,
     "rpc-bytes": rpcBytes,

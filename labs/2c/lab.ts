@@ -40,6 +40,15 @@ export default lab({
     "restored-as-saved": "build",
     "vote-survives-a-crash": "build",
   },
+  steps: [
+    { title: "write `persist` and `readPersist`, and call `persist`", tests: ["lone-server", "servers-restart"] },
+    { title: "survive a restart in the middle of an election", tests: ["term-outlives-crash", "vote-outlives-crash"] },
+    { title: "check that a crash between any two actions does no harm", tests: ["crash-around-save"] },
+    {
+      title: "fix the bugs from Lab 2B that only a bad network reveals",
+      tests: ["figure-8-unreliable", "unreliable-churn"],
+    },
+  ],
   scenarios: {
     "servers-restart": serversRestart,
     "majorities-take-turns": majoritiesTakeTurns,

@@ -41,6 +41,22 @@ export default lab({
     "snapshot-sent-where-entries-are-gone": 6,
     "log-cut-at-the-snapshot": "build",
   },
+  steps: [
+    {
+      title: "write `snapshot`, and restart from a snapshot",
+      details: "First prepare your code for a log that doesn't start at index 1.",
+      tests: ["lone-server"],
+    },
+    {
+      title: "send snapshots, and write `installSnapshot`",
+      details: "Obey the README's laws.",
+      tests: ["snapshot-basic", "install-after-disconnect", "install-after-crash"],
+    },
+    {
+      title: "check each handler against messages that arrive late",
+      tests: ["late-append-entries", "stale-snapshots"],
+    },
+  ],
   scenarios: {
     "snapshot-basic": snapshotBasic,
     "lone-server": loneServer,

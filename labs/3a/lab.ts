@@ -48,6 +48,17 @@ export default lab({
     "waiters-woken": 4,
     "clerk-tries-on": 6,
   },
+  steps: [
+    {
+      title: "write the clerk, the handlers and the apply loop",
+      details: "The clerk must find the leader.",
+      tests: ["basic", "concurrent"],
+    },
+    { title: "make it fast", details: "You may have to change your Raft.", tests: ["speed"] },
+    { title: "make retries safe", tests: ["unreliable", "lost-answers"] },
+    { title: "handle a change of leader while handlers wait", tests: ["one-partition", "waiters-are-woken"] },
+    { title: "write `kill`", tests: ["kill"] },
+  ],
   scenarios: {
     basic,
     "any-key-and-value": anyKeyAndValue,

@@ -31,6 +31,14 @@ export default lab({
     "snapshot-holds-the-service": 1,
     "snapshot-when-asked-for": 4,
   },
+  steps: [
+    {
+      title: "write both methods, and take snapshots",
+      details: "Read them at startup, and when Raft delivers one.",
+      tests: ["snapshot-size", "snapshot-rpc"],
+    },
+    { title: "check that a snapshot loses nothing", tests: ["retry-over-a-snapshot", "any-text-in-a-snapshot"] },
+  ],
   scenarios: {
     "snapshot-rpc": snapshotRpc,
     "snapshot-size": snapshotSize,

@@ -38,6 +38,15 @@ export default lab({
   laws: [ownResults, allGetResults, allReturn, nonLeadersReplyPromptly(SUBMIT), operationsEnd],
   dependsOn: ["2c"],
   gaps: ["starter/versioned/rsm.ts"],
+  steps: [
+    { title: "write the loop and `submit` for a leader that stays leader", tests: ["basic", "concurrent"] },
+    {
+      title: "handle a server that doesn't lead, or stops leading",
+      tests: ["followers-refuse", "leader-partition", "replaced-entry"],
+    },
+    { title: "check restarts, and a cluster of one server", tests: ["restart-submit", "lone-server"] },
+    { title: "write `kill`", tests: ["shutdown"] },
+  ],
   scenarios: {
     basic,
     concurrent,

@@ -31,6 +31,12 @@ export default lab({
   requires: ["kill", "no-snapshot"],
   dependsOn: ["4a"],
   gaps: ["starter/versioned/replicated-store.ts", "starter/versioned/replicated-clerk.ts"],
+  steps: [
+    { title: "write the server, and a clerk that finds the leader", tests: ["basic", "speed"] },
+    { title: "return `ErrMaybe` where the outcome is uncertain", tests: ["lost-reply", "deposed-with-a-write"] },
+    { title: "check what your clerk does without a working leader", tests: ["leader-cut-off", "no-leader"] },
+    { title: "write `kill`", tests: ["kill"] },
+  ],
   scenarios: {
     basic,
     "any-key": anyKey,

@@ -25,6 +25,11 @@ export default lab({
   requires: ["kill", "short-log"],
   dependsOn: ["4b", "2d"],
   gaps: ["starter/versioned/rsm.ts", "starter/versioned/replicated-store.ts"],
+  steps: [
+    { title: "let `Rsm` take snapshots and restore them", tests: ["counter"] },
+    { title: "write the store's `snapshot` and `restore`", tests: ["restart", "snapshot-rpc", "any-key"] },
+    { title: "handle a snapshot that arrives while `submit` waits", tests: ["snapshot-over-a-submit"] },
+  ],
   scenarios: {
     restart,
     "snapshot-rpc": snapshotRpc,

@@ -41,6 +41,24 @@ export default lab({
   walks: { "random-faults": 8_000 },
   dependsOn: ["1a", "4c"],
   gaps: ["starter/versioned/shard-server.ts", "starter/versioned/shard-clerk.ts", "starter/versioned/controller.ts"],
+  steps: [
+    {
+      title: "let `G1` serve everything",
+      details: "Write `initConfig`, `query`, the clerk, and the server's `get` and `put`.",
+      tests: ["first-config", "one-group"],
+    },
+    {
+      title: "write the three steps of a move, and `changeConfigTo`",
+      details: "Let the clerk follow a shard that has moved.",
+      tests: ["join", "join-leave"],
+    },
+    { title: "add snapshots", tests: ["delete", "any-key"] },
+    {
+      title: "deal with move requests that arrive late or twice",
+      tests: ["late-freeze", "late-install", "late-delete"],
+    },
+    { title: "write `kill`", tests: ["kill"] },
+  ],
   scenarios: {
     "first-config": firstConfig,
     "one-group": oneGroup,

@@ -15,6 +15,15 @@ export default lab({
   title: "a controller that fails",
   dependsOn: ["5a"],
   gaps: ["starter/versioned/controller.ts"],
+  steps: [
+    {
+      title: "write an `initController` that does nothing",
+      details: "These tests check your code from Lab 5A.",
+      tests: ["nothing-to-finish", "groups-down"],
+    },
+    { title: "let a new controller finish the change of an old one", tests: ["recover", "crash-after-each-message"] },
+    { title: "handle `ErrMaybe` from the store", tests: ["lost-replies-of-the-store"] },
+  ],
   scenarios: {
     "groups-down": groupsDown,
     "nothing-to-finish": nothingToFinish,

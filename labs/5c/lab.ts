@@ -19,6 +19,15 @@ export default lab({
   ...SHARDED,
   title: "rival controllers",
   dependsOn: ["5b"],
+  steps: [
+    { title: "ignore a proposal that is late", tests: ["late-proposal"] },
+    { title: "let only one of several proposals win", tests: ["rivals", "two-claims"] },
+    {
+      title: "check what a delayed controller does when it resumes",
+      tests: ["comebacks", "overtaken-at-each-message"],
+    },
+    { title: "let that controller return even if a group is gone", tests: ["old-controller-returns"] },
+  ],
   scenarios: {
     rivals,
     "rivals-unreliable": rivalsUnreliable,

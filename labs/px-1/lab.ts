@@ -66,6 +66,24 @@ export default lab({
     "messages-in-measure": "build",
     "silent-when-killed": "build",
   },
+  steps: [
+    {
+      title: "add the state, `getState`, the timer and phase 1",
+      details: "Let the leader send heartbeats.",
+      tests: ["initial-election", "re-election"],
+    },
+    {
+      title: "write `start` and phase 2",
+      details: "Let every server apply what is decided.",
+      tests: ["basic-agreement", "rpc-bytes"],
+    },
+    { title: "let a new leader finish its predecessors' slots", tests: ["leader-failure"] },
+    {
+      title: "write `decide`, so that a server can catch up",
+      tests: ["disconnected-follower", "highest-ballot-wins", "hole-after-a-change-of-leader"],
+    },
+    { title: "write `kill`", tests: ["kill"] },
+  ],
   scenarios: {
     "initial-election": withPoints(2, initialElection),
     "re-election": withPoints(4, reElection),

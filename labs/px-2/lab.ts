@@ -37,6 +37,17 @@ export default lab({
   gaps: ["starter/px/replica.ts"],
   targetCpuMs: 60,
   teaches: { "saved-before-answered": 1, "forgotten-slots-are-in-a-snapshot": 5 },
+  steps: [
+    {
+      title: "write `persist` and `readPersist`, and call `persist`",
+      tests: ["servers-restart", "promise-outlives-crash"],
+    },
+    {
+      title: "write `snapshot`, and send snapshots where needed",
+      tests: ["snapshot-basic", "install-after-disconnect"],
+    },
+    { title: "check what happens if such a server tries to lead", tests: ["forgotten-slots"] },
+  ],
   scenarios: {
     "servers-restart": withPoints(5, serversRestart),
     "majorities-take-turns": withPoints(4, majoritiesTakeTurns),

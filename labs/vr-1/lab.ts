@@ -60,6 +60,22 @@ export default lab({
     "state-transfer-catches-up": 7,
     "silent-when-killed": "build",
   },
+  steps: [
+    {
+      title: "add the state and `getState`",
+      details: "Let the primary of view 0 send `commit` messages while it is idle.",
+      tests: ["initial-election"],
+    },
+    {
+      title: "write `start` and `prepare`, and commit operations (§4.1)",
+      details: "Most tests also need the next step.",
+      tests: ["lone-server"],
+    },
+    { title: "add the view change (§4.2)", tests: ["heartbeats", "basic-agreement"] },
+    { title: "add state transfer (§5.2)", tests: ["re-election", "disconnected-follower"] },
+    { title: "deal with messages that are lost or late", tests: ["lossy-network", "late-view-changes"] },
+    { title: "write `kill`", tests: ["kill"] },
+  ],
   scenarios: {
     "initial-election": withPoints(2, initialElection),
     "re-election": withPoints(4, reElection),

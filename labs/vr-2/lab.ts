@@ -45,6 +45,14 @@ export default lab({
     "view-outlives-a-crash": 4,
     "log-kept-until-replaced": 5,
   },
+  steps: [
+    { title: "write `recover`, and the handler that answers it", tests: ["servers-restart", "majorities-take-turns"] },
+    { title: "fix the paper's two flaws", tests: ["view-outlives-a-crash", "log-kept-until-replaced"] },
+    {
+      title: "write `snapshot`, and send checkpoints where needed",
+      tests: ["snapshot-basic", "install-after-disconnect", "checkpoint-in-place-of-the-log"],
+    },
+  ],
   scenarios: {
     "servers-restart": withPoints(4, serversRestart),
     "majorities-take-turns": withPoints(4, majoritiesTakeTurns),

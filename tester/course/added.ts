@@ -10,6 +10,7 @@ import { guardLaw, isLaw } from "./lab-law";
 import type { LabPart } from "./lab-part";
 import { isScenario, type ScenarioDefinition } from "./scenario";
 import { LAB_POINTS } from "../score/rules";
+import { checkTestsOfSteps } from "./lab-step";
 
 /** The default exports of the files that a lab part's lab.ts doesn't list, by folder and file name. */
 interface AddedExports {
@@ -36,7 +37,8 @@ function checkTest(part: LabPart, file: string, name: string, test: unknown): vo
 /**
  * Returns the lab part with the found tests appended, hidden tests last.
  *
- * @throws UsageError if a file's export doesn't match its folder, or if `walks` names a test that is hidden or missing
+ * @throws UsageError if a file's export doesn't match its folder, or if `walks` or a step names a test that is hidden
+ *   or missing
  */
 export function withAdded(part: LabPart, found: AddedExports): LabPart {
   const testsIn = (kind: "scenarios" | "hidden", marks: Pick<ScenarioDefinition, "isAdded" | "isHidden">) =>
@@ -51,8 +53,10 @@ export function withAdded(part: LabPart, found: AddedExports): LabPart {
     if (isLaw(law)) return guardLaw({ ...law, name }, `labs/${found.lab}/laws/${name}.ts`);
     throw new UsageError(`The default export of labs/${found.lab}/laws/${name}.ts must be a law().`);
   });
-  // `walks` may name only public tests, because students can read lab.ts.
+  // `walks` and `steps` may name only public tests, because students can read lab.ts.
   const openNames = [...listedNames(part), ...open.map(([name]) => name)];
+  const laterNames = (part.additions ?? []).flatMap(({ scenarios = {} }) => Object.keys(scenarios));
+  checkTestsOfSteps(`labs/${found.lab}/lab.ts`, part.steps ?? [], [...openNames, ...laterNames]);
   // Check the deprecated `searched` first. Its entries are copied into `walks`, so an error would otherwise name the
   // wrong field.
   for (const field of ["searched", "walks"] as const)

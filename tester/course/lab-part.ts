@@ -22,6 +22,7 @@ import { isScenario, type Abilities, type Scenario, type ScenarioDefinition } fr
 import { checkScopes, type LabScope } from "./scope";
 import { isService, type Service } from "./service";
 import type { OptionalRequirement, Race } from "../stories/test-traits";
+import { checkSteps, type LabStep } from "./lab-step";
 
 /** The actions that a search for failures may take, in addition to losing and delaying messages. */
 export interface SearchAbilities {
@@ -37,6 +38,8 @@ export interface LabDefinition {
   title: string;
   /** Its tests, in order. A test's name is the middle part of its replay tokens. */
   scenarios?: Readonly<Record<string, ScenarioDefinition>>;
+  /** Its order of work. The tester shows a failure of the earliest unfinished step. Steps don't affect points. */
+  steps?: readonly LabStep[];
   /** Laws that check all of its runs, in addition to the protocol's laws. */
   laws?: readonly Law[];
   /** The service that students build on their replica. Without one, the tests run the replica alone. */
@@ -101,6 +104,7 @@ type WithoutDefault =
   | "continuationRounds"
   | "sequels"
   | "dependsOn"
+  | "steps"
   | "laws"
   | "search"
   | "service"
@@ -133,6 +137,7 @@ const EVENTS_BY_TEST = optional({
 const FIELDS: Readonly<Record<keyof LabDefinition, FieldRule>> = {
   title: TITLE,
   scenarios: optional({ ...OBJECT, wanted: "an object that maps names to scenarios" }),
+  steps: optional(listField("objects", isObject)),
   laws: optional(listField("laws made with law()", isLaw)),
   service: optional({ wanted: "made with service()", fits: isService }),
   protocol: optional(NAME),
@@ -164,6 +169,7 @@ export function lab(definition: LabDefinition): LabPart {
   const { scenarios = {}, laws = [], protocol = "raft", gaps = [] } = definition;
   const { targetCpuMs = 150, teaches = {} } = definition;
   checkFollowUps(owner, definition);
+  checkSteps(owner, definition.steps ?? []);
   const role = definition.service?.interface.name ?? "raft";
   for (const [name, test] of Object.entries(scenarios)) {
     checkValue(owner, "the name of a scenario", name, NAME);

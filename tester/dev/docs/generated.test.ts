@@ -3,8 +3,10 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { helps } from "../../cli/help.fixture";
 import { kitRoot } from "../../base/kit-root";
-import { commandsPage, withModules } from "./generated";
+import { commandsPage, withModules, withSteps } from "./generated";
 import { apiPage, surfaceOf } from "./api-page";
+import { labNames, labPart } from "../../course/registry";
+import { stepsOf } from "../../course/order-of-work";
 
 const root = kitRoot();
 const ARCHITECTURE = join(root, "docs", "internals", "architecture.md");
@@ -24,6 +26,13 @@ test("docs/reference/commands.md says what --help prints", () => {
   const pages = helps();
   expect(pages.size).toBeGreaterThan(10);
   expectPage(COMMANDS, commandsPage(pages));
+});
+
+test.each(labNames())("labs/%s/README.md shows the steps of its lab.ts, whose tests all count", (lab) => {
+  const readme = join(root, "labs", lab, "README.md");
+  expect(stepsOf(lab).length).toBeGreaterThan(1);
+  expect(stepsOf(lab)).toEqual(labPart(lab).steps);
+  expectPage(readme, withSteps(readFileSync(readme, "utf8"), stepsOf(lab)));
 });
 
 test("each folder of tester/ has a row in docs/internals/architecture.md", () => {

@@ -1,6 +1,7 @@
-/** Generates two parts of the docs from the code: the table of modules, and the command reference. */
+/** Generates parts of the docs from the code: the table of modules, each lab part's steps, and the command reference. */
 import { anchorOf } from "../../build/handbook";
 import { MODULES } from "../import-rules";
+import type { LabStep } from "../../course/lab-step";
 
 const BEGIN = "<!-- rooms: written by `make docs` -->";
 const END = "<!-- end of rooms -->";
@@ -8,6 +9,19 @@ const END = "<!-- end of rooms -->";
 export function withModules(page: string): string {
   const rows = Object.entries(MODULES).map(([room, job]) => [`\`tester/${room}\``, job]);
   return `${page.slice(0, page.indexOf(BEGIN))}${BEGIN}\n\n${tableOf([["module", "contents"], ...rows])}\n\n${page.slice(page.indexOf(END))}`;
+}
+
+const STEPS_TABLE = /^\| step .*(?:\n\|.*)*/m;
+
+/** Replaces the table of steps in a lab part's README. @throws Error if it has none */
+export function withSteps(readme: string, steps: readonly LabStep[]): string {
+  if (!STEPS_TABLE.test(readme)) throw new Error("the README has no table of steps");
+  const rows = steps.map(({ title, details = "", tests }, i) => [
+    String(i + 1),
+    `${title[0].toUpperCase()}${title.slice(1)}. ${details}`.trim(),
+    tests.map((name) => `\`${name}\``).join(", "),
+  ]);
+  return readme.replace(STEPS_TABLE, () => tableOf([["step", "what to do", "tests"], ...rows]));
 }
 
 /** Formats a table with aligned columns, as the formatter would. The first row is the header. */
