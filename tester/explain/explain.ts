@@ -72,7 +72,7 @@ function withAbsentServers(report: RunReport, events: readonly TraceEvent[]): Ru
   const remark = origin && absentAmong(report.diagnosis!.broken[0].servers, events, origin.n);
   const marked = {
     origin: remark ? { ...origin, what: line`${origin.what} (${shown(remark)})` } : origin,
-    absent: absent ? shown(absent) : undefined,
+    absent: absent ? line`At the end, ${shown(absent)}` : undefined,
   };
   return { ...report, failure: { ...failure, ...marked } };
 }

@@ -133,7 +133,8 @@ export function factsOf({ facts, absent }: Failure, { codeContext }: Pick<Failur
   const { stuck, isLocked } = codeContext ?? {};
   const all = [...new Set([...(stuck ?? []), ...facts])];
   const isTold = stuck !== undefined && !isLocked;
-  return absent === undefined || isTold ? all : [...all, absent];
+  // It qualifies the first fact, and a small screen drops the later ones first.
+  return absent === undefined || isTold ? all : all.toSpliced(1, 0, absent);
 }
 
 function listKeyEvents({ story, before }: Failure): [Shown, readonly Shown[]] {

@@ -98,7 +98,12 @@ function serversAsked(run: ServiceRun, { invoke, ok, attempts }: ServiceOperatio
     ({ send }) => send.method === last.send.method && clientRequestText(send, invoke) === request,
   );
   const own = alike.filter(({ send, isAtLeader }) => isAtLeader && send.to === leader);
-  const got = `${run.name(leader)} received ${own.length} of ${run.name(clerk)}'s last ${alike.length} ${request} requests as leader`;
+  const lastOf = `${run.name(clerk)}'s last`;
+  const some =
+    alike.length === 1
+      ? `${lastOf} ${request} request`
+      : `${own.length} of ${lastOf} ${alike.length} ${request} requests`;
+  const got = `${run.name(leader)} received ${some} as leader`;
   const successor = run.successorOf(leader, last.arrival!.n);
   const entries = counted(run.eventsOf("apply", leader, own[0].arrival!.n, ok?.n).length, "entry", "entries");
   const text = `${waits} ${got}, applied ${entries} meanwhile, and ${lastAnswer(own)}.`;

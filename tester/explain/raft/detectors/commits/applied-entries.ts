@@ -113,7 +113,7 @@ export class AppliedEntries extends Detector {
     const reason =
       known.leaderCommit < index
         ? `the highest leaderCommit it has received is ${world.numberWords(known.leaderCommit, "commit")}`
-        : `no request from its leader has matched its log beyond index ${known.matched}`;
+        : `no AppendEntries from its leader has matched its log beyond index ${known.matched}`;
     this.blame(
       "commit-to-the-last-new-entry",
       apply,
