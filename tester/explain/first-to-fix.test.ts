@@ -63,3 +63,26 @@ test("a todo in a more basic test takes priority over any failure", () => {
   const gap = withRunReport(resultWith([{ ...FAILED, verdict: "not-started" }], { verdict: "not-started" }));
   expect(firstToFix([gap, failure({ certain: "a" })], false)).toBe(gap);
 });
+
+function ofTest(scenario: string, result: ExplainedResult, verdict: "fail" | "not-started" = "fail"): ExplainedResult {
+  return { ...result, scenario, verdict, shown: { ...result.shown!, scenario, verdict } };
+}
+
+test("an earlier step comes before a clearer failure, and doesn't wait for later steps", () => {
+  const first = ofTest("lone-server", failure({}));
+  expect(firstToFix([ofTest("stale-votes", failure({ throws: true })), first])).toBe(first);
+  expect(firstToFix([first], false)).toBe(first);
+});
+
+test("an extra run that reaches a todo waits for the steps", () => {
+  const gap = ofTest("lone-server", failure({ isAudit: true }), "not-started");
+  const own = ofTest("stale-votes", failure({}));
+  expect(firstToFix([gap], false)).toBeUndefined();
+  expect(firstToFix([gap, own])).toBe(own);
+  expect(firstToFix([gap])).toBe(gap);
+});
+
+test("a step that isn't started comes before a failed extra run", () => {
+  const gap = ofTest("stale-votes", failure({}), "not-started");
+  expect(firstToFix([ofTest("lone-server", failure({ isAudit: true })), gap])).toBe(gap);
+});

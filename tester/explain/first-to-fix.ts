@@ -1,16 +1,15 @@
-/**
- * Chooses the failure that a student reads first. Tests are listed in the order in which students implement the
- * features.
- */
+/** Chooses the failure that a student reads first: the easiest one of her earliest unfinished step. */
 import { bySimplicity, isOwnError } from "../run/order/simplicity";
 import { isStuck } from "../run/order/early-stop";
 import { LONG_EVENTS } from "../run/limits";
 import type { Candidates } from "../run/order/first-failure";
 import type { ScenarioResult } from "../run/result";
-import { isFailedFollowUp } from "../score/run";
+import { isFailedFollowUp, isFailure } from "../score/run";
 import { sumBy } from "../base/sum";
 import { byEaseOfFixing, clarityOf, type FailureTraits } from "./ease-of-fixing";
 import { withRunReport, type ExplainedResult } from "./explain";
+import { AFTER_STEPS, stepOfTest, stepsOf } from "../course/order-of-work";
+import { stepOfRun } from "../run/order/step-of-run";
 
 /** How many events of later runs to search for a simpler failure. Unlike a time limit, a count is deterministic. */
 const LOOK_AHEAD_EVENTS = 5_000;
@@ -25,21 +24,36 @@ function traitsOf({ shown, runReport }: ExplainedResult): FailureTraits {
   };
 }
 
+function stepOf({ shown }: ScenarioResult): number {
+  return shown === undefined ? AFTER_STEPS : stepOfRun(shown);
+}
+
+/** Keeps the tests of the earliest step. Extra runs count only if no test fails by itself. */
+function earliestOf(unfinished: readonly ExplainedResult[]): ExplainedResult[] {
+  const own = unfinished.filter(({ shown }) => !isFailedFollowUp(shown!));
+  const step = Math.min(...own.map(stepOf));
+  return own.length === 0 ? [...unfinished] : own.filter((each) => stepOf(each) === step);
+}
+
 /**
- * Returns the easiest failure to fix, and the earliest among equals. A test that reaches a `todo` before any fails
- * comes first.
+ * Returns the earliest step's easiest failure, and the first among equals. A test that reaches a `todo` before any
+ * other of its step fails comes first.
  *
- * @param results the results of one lab part, in order
+ * @param results the results of one lab part, in the order of work
  * @param isAll whether all results are in. If not, returns undefined while later results are worth waiting for.
  */
 export function firstToFix(results: readonly ExplainedResult[], isAll = true): ExplainedResult | undefined {
-  const index = results.findIndex(({ verdict }) => verdict === "fail" || verdict === "not-started");
-  const first = results[index] as ExplainedResult | undefined;
-  if (first?.verdict !== "fail") return first;
-  const [best] = results
-    .filter(({ verdict }) => verdict === "fail")
-    .sort((a, b) => byEaseOfFixing(traitsOf(a), traitsOf(b)));
-  return isAll || isGoodEnough(best, results.slice(index + 1)) ? best : undefined;
+  const earliest = earliestOf(results.filter(isFailure));
+  const first = earliest.at(0);
+  if (first === undefined) return undefined;
+  const failures = earliest.filter(({ verdict }) => verdict === "fail");
+  const [best] = first.verdict === "fail" ? failures.sort((a, b) => byEaseOfFixing(traitsOf(a), traitsOf(b))) : [first];
+  return isAll || isGoodEnough(best, results.slice(results.findIndex(isFailure) + 1)) ? best : undefined;
+}
+
+/** Whether a result's test is the last one of this step, or belongs to a later one. */
+function endsStep({ lab, scenario: name }: ScenarioResult, step: number): boolean {
+  return stepOfTest({ lab, name }) > step || stepsOf(lab).at(step)?.tests.at(-1) === name;
 }
 
 /**
@@ -48,6 +62,7 @@ export function firstToFix(results: readonly ExplainedResult[], isAll = true): E
  */
 function isGoodEnough(best: ExplainedResult, later: readonly ExplainedResult[]): boolean {
   if (isFailedFollowUp(best.shown!)) return false;
+  if (best.verdict === "not-started" || [best, ...later].some((each) => endsStep(each, stepOf(best)))) return true;
   if (isOwnError(best.shown!) || isStuck(best) || best.shown!.stats.events > LONG_EVENTS) return true;
   if (isInDoubt(best) && later.length < LOOK_AHEAD) return false;
   return sumBy(later, ({ shown }) => shown?.stats.events ?? 0) >= LOOK_AHEAD_EVENTS;
@@ -59,7 +74,7 @@ export async function firstAmong({ failure, isRepeated, others }: Candidates): P
   // A test without points is optional. It waits for the results of the others.
   if (failure.points === 0) return isRepeated ? seen[0] : undefined;
   const runs = others[Symbol.asyncIterator]();
-  while (firstToFix(seen, false) === undefined) {
+  while (firstToFix(seen, false) === undefined || (isRepeated && mayMissEarlierStep(seen))) {
     const next = await runs.next();
     if (next.done) break;
     seen.push(explainedIfBetter(next.value, firstToFix(seen)!));
@@ -67,6 +82,13 @@ export async function firstAmong({ failure, isRepeated, others }: Candidates): P
   const best = firstToFix(seen)!;
   // Another test's audit may show the cause. If this one failed last time, it was the best of them.
   return isFailedFollowUp(best.shown!) && !hasKnownCause(best) && !isRepeated ? undefined : best;
+}
+
+/** A run that failed last time is played out of order, but her edit may have broken an earlier step. */
+function mayMissEarlierStep(seen: readonly ExplainedResult[]): boolean {
+  const best = firstToFix(seen)!;
+  if (best.shown!.language !== undefined || stepsOf(best.lab).length === 0 || stepOf(best) === 0) return false;
+  return seen.slice(1).every(({ lab, scenario: name }) => stepOfTest({ lab, name }) < stepOf(best));
 }
 
 /** A diagnosis takes about as long as a run, so a run that can't replace the best failure gets none. */

@@ -37,6 +37,7 @@ import { rowOf } from "./test-row";
 import { firstToFix } from "../explain/first-to-fix";
 import { withRunReport, type ExplainedResult } from "../explain/explain";
 import { startRunners, WorkerPool } from "./worker-pool";
+import { inOrderOfWork } from "../course/order-of-work";
 
 const JOBS = Math.min(navigator.hardwareConcurrency, 8);
 
@@ -119,7 +120,7 @@ async function test(asked: TestRequest, assets: Assets): Promise<SuiteSummary | 
   const isWatched = name !== "";
   const width = widthOf({ columns }, {});
   const { role } = labPart(lab);
-  const scenarios = isWatched ? [findScenario(lab, name)!] : scenariosOf(lab);
+  const scenarios = isWatched ? [findScenario(lab, name)!] : inOrderOfWork(scenariosOf(lab));
   const protocol = protocolOfLab(lab);
   const tree = new MemoryTree(files);
   const compiled = await compile(tree, role, protocol);

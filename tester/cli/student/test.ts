@@ -16,7 +16,7 @@ import { isInEdition } from "../../course/editions";
 import { chooseTests, isMine } from "../own/own-files";
 import { testMine } from "../own/test-mine";
 import { keptRuns } from "../order/kept-tokens";
-import { runForStudent } from "../order/student-suite";
+import { runForStudent, type StudentSuite } from "../order/student-suite";
 import { confinementFrom } from "../../run/sandbox/choose-confinement";
 import { interruptSignal } from "../interrupt";
 import { printMarks, terminalReport, writeAsked, writeResults } from "../output";
@@ -26,6 +26,8 @@ import { sayAside } from "../say";
 import { submissionFolder, withSubmissionHash, type SubmissionAsked } from "../submission";
 import type { SuiteOutput } from "../suite-output";
 import { runHere } from "../rerun";
+import { inOrderOfWork } from "../../course/order-of-work";
+import { languageIn } from "../../submission/sources";
 
 /** The raw command-line options of `raftlab test`. */
 export interface TestOptions extends SubmissionAsked {
@@ -104,23 +106,40 @@ export function testsAskedFor(what: readonly string[], { name, beyond, impl }: T
   return name === undefined ? named : filterScenarios(named, name);
 }
 
-export async function test(what: readonly string[], options: TestOptions, watched?: WatchContext): Promise<number> {
-  if (isMine(what)) return mine(options, watched);
-  const scenarios = testsAskedFor(what, options);
-  const protocol = protocolFor(scenarios, options.protocol);
+type AskedSuite = StudentSuite & Required<Pick<StudentSuite, "protocol" | "kept" | "confinement">>;
+
+/** Stored results and a grade's spare seeds depend on the order of the tests, so those keep the lab part's own. */
+function inRunningOrder(
+  tests: readonly ListedScenario[],
+  { impl, json, seeds }: TestOptions,
+): readonly ListedScenario[] {
+  return json === undefined && seeds !== "grade" && languageIn(impl) === undefined ? inOrderOfWork(tests) : tests;
+}
+
+/** Turns the options into a suite of these tests, and prints any notice about the sandbox. @throws UsageError */
+export function suiteAskedFor(tests: readonly ListedScenario[], options: TestOptions): AskedSuite {
+  const protocol = protocolFor(tests, options.protocol);
   const impl = submissionFolder(options, protocol);
   const seeds = chooseSeeds(options.seed, options.seeds);
   const base = chooseSeed(options.base);
   const { confinement, notice } = confinementFrom(options.sandbox, options.memory);
   if (notice !== undefined) sayAside(shown(notice));
-  const kept = keptFor({ ...options, impl }, scenarios, protocol);
+  const kept = keptFor({ ...options, impl }, tests, protocol);
+  const scenarios = inRunningOrder(tests, { ...options, impl });
+  return { impl, protocol, scenarios, seeds, base, kept, confinement, ...howToRun(options) };
+}
+
+export async function test(what: readonly string[], options: TestOptions, watched?: WatchContext): Promise<number> {
+  if (isMine(what)) return mine(options, watched);
+  const scenarios = testsAskedFor(what, options);
+  const asked = suiteAskedFor(scenarios, options);
+  const { impl, protocol, seeds, base, kept, confinement } = asked;
   const screen = { footer: watched?.footer, parts: labsIn(scenarios).length, hasKept: kept.length > 0, protocol };
   const report = terminalReport(impl, { verbose: options.verbose === true, printsAll: options.all }, screen);
   const { warm = new WarmProcesses(confinement), signal = options.signal ?? interruptSignal() } = watched ?? {};
-  const asked = { impl, protocol, scenarios, seeds, base, kept, confinement, signal, ...howToRun(options) };
   const suite = options.inProcess
     ? await inProcess(impl, scenarios, options, protocol)
-    : await runForStudent({ ...asked, ...(watched && { startsWithLastFailure: true }) }, report, warm);
+    : await runForStudent({ ...asked, signal, ...(watched && { startsWithLastFailure: true }) }, report, warm);
   if (watched === undefined) warm.close();
   if (signal.reason === SUPERSEDED) {
     report.abandon();

@@ -1,4 +1,4 @@
-/** Generates parts of the docs from the code: the table of modules, each lab part's steps, and the command reference. */
+/** Generates parts of the docs: the table of modules, each lab part's steps, and the command reference. */
 import { anchorOf } from "../../build/handbook";
 import { MODULES } from "../import-rules";
 import type { LabStep } from "../../course/lab-step";

@@ -23,8 +23,9 @@ import { runWarnings, untriedLocks } from "../run-warnings";
 import { noProgress, type Progress } from "./progress";
 import { clipToRows, FAILURE_ROWS, isCopyable, rowsOf, SCREEN_ROWS } from "./rows";
 import { briefSummary, briefSummaryRows, summaryText, type SummaryOptions } from "./summary";
-import { groupedLines, labName, passedCount, passedLine, passedTable, tableHead } from "./test-lines";
+import { groupedLines, labName, labTitle, passedCount, passedLine, passedTable, tableHead } from "./test-lines";
 import { WIDTH } from "./width";
+import { stepDetails, stepHeading } from "./step-lines";
 
 export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   write: (text: Shown) => void;
@@ -50,6 +51,11 @@ export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   timelineOf?: (failure: ExplainedResult) => string | undefined;
   /** Receives the first failure to fix, once it has been printed. */
   remember?: (failure: ExplainedResult) => void;
+  /**
+   * Set if the caller has keys in place of commands, and prints no summary after a failure. It receives the first test
+   * to fix, once that has been printed with the details of its step.
+   */
+  guide?: ((first: ExplainedResult) => void) | undefined;
   /** Returns the first `todo` of a lab part that is still in the submission's source. */
   gapIn?: (lab: string) => ReachedGap | undefined;
 }
@@ -89,7 +95,7 @@ export class TerminalReport {
   }
 
   progress(done: number, total: number): void {
-    this.progressLine.update(done, total);
+    if (this.options.guide === undefined || this.first === undefined) this.progressLine.update(done, total);
   }
 
   problems(problems: readonly Problem[]): void {
@@ -219,17 +225,32 @@ export class TerminalReport {
   }
 
   private printFirst(first: ExplainedResult): void {
-    const { impl, paint } = this.options;
+    const { impl, paint, guide } = this.options;
     this.first = first;
     const gap = this.gapBefore(first);
     const gapText = gap === undefined ? [] : [notStartedText(gap, impl, paintFor(false), this.width)];
     const isGap = first.verdict === "not-started";
     const warnings = this.heldWarnings.map((each) => warningsText([each], impl, this.width));
+    const stepRows = this.printStep(first);
     if (gapText.length > 0 && (isGap || !this.isBrief)) this.paragraph(paragraph(gapText.map(paint.doubt)));
-    if (isGap) return;
-    if (this.isBrief) this.failedBriefly(first, gapText, warnings);
+    if (isGap) return guide?.(first);
+    if (this.isBrief) this.failedBriefly(first, gapText, warnings, stepRows);
     else this.reportFailure(first, warnings);
     this.options.remember?.(first);
+    guide?.(first);
+  }
+
+  /** Names the step that a test belongs to, right above its report. Returns the number of rows. */
+  private printStep({ lab, shown: run }: ExplainedResult): number {
+    const { guide, paint, rowsTaken, numbers } = this.options;
+    const finalCheck = guide && line`${labTitle(lab, numbers)}, final check: all tests, also with extra faults`;
+    const heading = rowsTaken && run && (stepHeading(run) ?? finalCheck);
+    if (heading === undefined) return 0;
+    const details = guide === undefined ? [] : stepDetails(run!);
+    const rows = [...clipToRows([heading], 2, this.width).map(paint.strong), ...clipToRows(details, 3, this.width)];
+    this.paragraph(paragraph(rows));
+    this.isAfterBlankLine = true;
+    return rows.length;
   }
 
   private reportPass(result: ScenarioResult): void {
@@ -255,14 +276,19 @@ export class TerminalReport {
    * Prints a shortened failure, leaving room for the summary that follows the last test. Warnings go next to the
    * diagnosis.
    */
-  private failedBriefly(result: ExplainedResult, gap: readonly Shown[], warnings: readonly Shown[]): void {
-    const { timelineOf, draw, rowsTaken } = this.options;
+  private failedBriefly(
+    result: ExplainedResult,
+    gap: readonly Shown[],
+    warnings: readonly Shown[],
+    rowsAbove: number,
+  ): void {
+    const { timelineOf, draw, rowsTaken, guide } = this.options;
     const options = this.failureOptions(result);
-    const path = timelineOf?.(result);
+    const path = guide ? undefined : timelineOf?.(result);
     const page = path === undefined ? undefined : line`Timeline: ${shownLine(path)}`;
-    const offers = this.offersFor(result, options);
-    const leastRows = briefSummaryRows(result, this.options);
-    const rows = Math.max(FAILURE_ROWS_MIN, FAILURE_ROWS - rowsTaken!() - this.head(result) - leastRows);
+    const offers = guide ? [] : this.offersFor(result, options);
+    const leastRows = guide ? 0 : briefSummaryRows(result, this.options);
+    const rows = Math.max(FAILURE_ROWS_MIN, FAILURE_ROWS - rowsTaken!() - rowsAbove - this.head(result) - leastRows);
     const lines = briefFailure(result.runReport!, { ...options, gap, warnings, offers, page }, rows);
     this.summaryRows = leastRows + rows - rowsOf(lines, this.width);
     this.print(paragraph(lines));

@@ -4,6 +4,7 @@ import type { RunReply } from "../child/child-messages";
 import type { ScenarioResult } from "../result";
 import type { EarlyStep } from "./early-runs";
 import type { Tally } from "./tally";
+import { isFailedFollowUp } from "../../score/run";
 
 /** The suite's first failure, and the runs that may fail in a simpler way. */
 export interface Candidates {
@@ -78,7 +79,7 @@ export class FirstFailure {
     for (; tallies[this.passed]?.isIdle; this.passed++) {
       const tally = tallies[this.passed];
       const result = tally.result();
-      if (result.verdict === "not-started") break;
+      if (result.verdict === "not-started" && !isFailedFollowUp(result.shown!)) break;
       if (result.verdict === "fail") return { tally, failure: result, isRepeated: false };
       if (this.suite.endsAfter(result)) break;
     }

@@ -2,6 +2,7 @@
 import { submissionErrors } from "../../laws/submission-errors";
 import { isFailedFollowUp } from "../../score/run";
 import type { RunOutcome } from "../outcome";
+import { stepOfRun } from "./step-of-run";
 
 /** Whether the submission's own error ended the run, such as an uncaught exception. */
 export function isOwnError({ violation }: Pick<RunOutcome, "violation">): boolean {
@@ -9,9 +10,13 @@ export function isOwnError({ violation }: Pick<RunOutcome, "violation">): boolea
 }
 
 /**
- * Sorts the simplest failure first. A test's own run comes before an audit or a walk, and then an error before a broken
- * law.
+ * Sorts the simplest failure first. An earlier step comes before a later one, a test's own run before an audit or a
+ * walk, and then an error before a broken law.
  */
 export function bySimplicity(a: RunOutcome, b: RunOutcome): number {
-  return Number(isFailedFollowUp(a)) - Number(isFailedFollowUp(b)) || Number(isOwnError(b)) - Number(isOwnError(a));
+  return (
+    stepOfRun(a) - stepOfRun(b) ||
+    Number(isFailedFollowUp(a)) - Number(isFailedFollowUp(b)) ||
+    Number(isOwnError(b)) - Number(isOwnError(a))
+  );
 }

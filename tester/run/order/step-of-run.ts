@@ -1,0 +1,12 @@
+import { AFTER_STEPS, stepOfTest } from "../../course/order-of-work";
+import { isFailedFollowUp } from "../../score/run";
+import type { RunOutcome } from "../outcome";
+
+/**
+ * Returns the position of the step that a run tests, or {@link AFTER_STEPS}. An extra run or a counterexample may need
+ * the code of any step. A program in another language follows its own course's handout, so it has no steps.
+ */
+export function stepOfRun(run: RunOutcome): number {
+  const hasStep = run.language === undefined && run.edits === "" && !isFailedFollowUp(run);
+  return hasStep ? stepOfTest({ lab: run.lab, name: run.scenario }) : AFTER_STEPS;
+}
