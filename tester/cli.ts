@@ -214,7 +214,6 @@ function addTestCommand(raftlab: Command): void {
       new Option("--part-by-part", "run the lab parts in turn, and stop after the first that doesn't pass").conflicts([
         "json",
         "lcov",
-        "watch",
       ]),
     )
     .option("--all", "show every test and every failure in full, and continue after an endless loop")
@@ -222,12 +221,12 @@ function addTestCommand(raftlab: Command): void {
     .option("--lcov <file>", "write which lines ran, as lcov for editors")
     .option("--marks", "for test authors: show how often each goal and each step of a test was reached")
     .option("--no-shrink", `don't spend up to ${SHRINK_WITHIN_S} s looking for a smaller version of the first failure`)
-    .option("--watch", "run again after each change to the submission")
+    .option("--watch", "run again after each change; with --part-by-part, go through the steps one at a time")
     .option(VARIABLES, "also read options from the environment, as make does: SEED=7, TEST=election")
     .option("--in-process", "run one seed in this process, for a debugger; disables the time and memory limits")
     .addHelpText("after", EXIT_CODES)
     .action(async (what: string[], { watch, partByPart, ...options }: TestOptions & TestModes) => {
-      if (watch) await load.watch().watch(what, options);
+      if (watch) await (partByPart ? load.watch().watchPartByPart : load.watch().watch)(what, options);
       const test = partByPart ? load.partByPart().testPartByPart : load.test().test;
       process.exitCode = await test(what, options);
     });

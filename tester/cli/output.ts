@@ -28,7 +28,7 @@ import { firstGapIn } from "./order/unwritten";
 import type { CourseEdition } from "../submission/language";
 import { editionAt } from "./course-numbers";
 import { SuiteOutput, type SuiteOutputOptions } from "./suite-output";
-import { withRunReports } from "../explain/explain";
+import { withRunReports, type ExplainedResult } from "../explain/explain";
 import { traceOf } from "../explain/parsed-trace";
 import { isWorthShrinking } from "../search/shrink/worth-shrinking";
 import { failuresFolder } from "./kept-failure";
@@ -59,7 +59,7 @@ function rowsAfter({ footer = MAKES_LINE, parts, hasKept }: Screen, width: numbe
 /** Creates a report on standard output, with a progress line on a terminal. A failure is sized to fit `screen`. */
 export function terminalReport(
   impl: string,
-  choice: Pick<SuiteOutputOptions, "verbose" | "printsAll"> = { verbose: false },
+  choice: Pick<SuiteOutputOptions, "verbose" | "printsAll" | "guide"> = { verbose: false },
   screen?: Screen,
 ): SuiteOutput {
   const width = widthOfOutput();
@@ -82,12 +82,19 @@ export function terminalReport(
     beyond: (lab) => testsBeyond(lab).map(({ name }) => name),
     isOnline,
     remember: (failure) => keepLastShown({ token: failure.shown!.token, impl }),
-    hasHint: (failure) => areHintsAllowed() && hasHint(failure),
-    canShrink: ({ shown: run, trace }) =>
-      trace !== undefined && isWorthShrinking(traceOf(run!, trace).events, run!.violation!),
+    hasHint: offersHint,
+    canShrink,
     progress: progressOn(process.stderr),
     failures: failureFiles(),
   });
+}
+
+export function offersHint(failure: ExplainedResult): boolean {
+  return areHintsAllowed() && hasHint(failure);
+}
+
+export function canShrink({ shown: run, trace }: ExplainedResult): boolean {
+  return trace !== undefined && isWorthShrinking(traceOf(run!, trace).events, run!.violation!);
 }
 
 export function failureFiles(): SuiteOutputOptions["failures"] {

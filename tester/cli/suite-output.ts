@@ -69,6 +69,11 @@ export class SuiteOutput extends TerminalReport {
     const unrun = keepCoverage(suite, this.settings.width ?? WIDTH);
     super.end(suite, this.hasFailed ? undefined : unrun);
     if (this.keptFailure !== undefined) this.endKept(this.keptFailure, suite);
+    this.tidyUp(suite);
+  }
+
+  /** Deletes the files of failures that are fixed or old. */
+  tidyUp(suite: SuiteResult): void {
     forgetFixed(suite, this.settings.failures.folder, this.keptFailure?.shown?.token);
   }
 

@@ -37,7 +37,16 @@ interface RehearseOptions {
 }
 
 /** Returns the exit code. */
-export async function rehearse(names: readonly string[], options: RehearseOptions): Promise<number> {
+export function rehearse(names: readonly string[], options: RehearseOptions): Promise<number> {
+  return rehearseUntil(() => interruptSignal(FINISH_MS), names, options);
+}
+
+/** @param listen returns the signal that stops the trials. It is called once the code has compiled. */
+export async function rehearseUntil(
+  listen: () => AbortSignal,
+  names: readonly string[],
+  options: RehearseOptions,
+): Promise<number> {
   chooseGradedScope(options.impl);
   const labs = chooseParts(names, options.impl);
   const protocol = chooseProtocol(options.protocol) ?? protocolOfParts(labs);
@@ -46,7 +55,7 @@ export async function rehearse(names: readonly string[], options: RehearseOption
   const programs = await compileParts(labs, impl, protocol);
   if (programs === undefined) return EXIT.fail;
   const children = new SpareChildren(UNCONFINED);
-  const shared = { impl, jobs, children, signal: interruptSignal(FINISH_MS) };
+  const shared = { impl, jobs, children, signal: listen() };
   try {
     for (const [lab, program] of programs) {
       const code = await rehearsePart(lab, { ...shared, program });

@@ -7,7 +7,7 @@ import { problemsText } from "../../../report/problems";
 import { replayCommand } from "../../../report/run-commands";
 import { EXIT } from "../../../run/outcome";
 import { tokenOf } from "../../../course/token";
-import { line, paragraph } from "../../../base/text/shown";
+import { line, paragraph, type Shown } from "../../../base/text/shown";
 import { UsageError } from "../../../base/usage-error";
 import { runAgain } from "../../rerun";
 import { chooseRepeatableRun } from "../../choose";
@@ -24,23 +24,28 @@ import { withRunReport } from "../../../explain/explain";
 
 const NONE = line`The tester has no hints beyond what the failure report already says.`;
 
-function printHints(token: string, impl: string, { rule, event, hints }: Hints): void {
+/** Takes one more hint. The text also has those that she has already seen. */
+export function nextHint(token: string, { rule, hints }: Hints): { text: Shown; isLast: boolean } {
   const before = takeHint(token, rule, hints.length);
   const hintLines = hints
     .slice(0, before + 1)
     .flatMap((hint, i) => [line`Hint ${i + 1} of ${hints.length}:`, ...hint, line``]);
-  const isLast = before + 1 >= hints.length;
+  return { text: paragraph(hintLines), isLast: before + 1 >= hints.length };
+}
+
+function printHints(token: string, impl: string, hints: Hints): void {
+  const { text, isLast } = nextHint(token, hints);
+  sayWrapped(text);
   // The debugger supports only TypeScript, so for other languages suggest the log.
   const [advice, option] =
     languageIn(impl) !== undefined
       ? [line`Print the server's state at the failure, and read it in the log:`, line`--log`]
-      : [line`A debugger can stop at the failure, as docs/students/debugging.md shows:`, line`--break ${event}`];
+      : [line`A debugger can stop at the failure, as docs/students/debugging.md shows:`, line`--break ${hints.event}`];
   const closing = isLast
     ? line`There are no more hints. ${advice}`
     : line`For the next hint, run the same command again. ${HINTS_FILE} counts your hints.`;
-  const lines = [...hintLines, closing];
   const command = isLast ? [line`  ${replayCommand(token, impl)} ${option}`] : [];
-  say(paragraph([...lines.map((text) => fitToWidth(text, widthOfOutput())), ...command]));
+  say(paragraph([fitToWidth(closing, widthOfOutput()), ...command]));
 }
 
 export async function hint(text: string | undefined, options: FailureAsked): Promise<number> {

@@ -74,7 +74,7 @@ async function originalIfBetter(
   return evidenceIn(result) > evidenceIn(short) ? result : undefined;
 }
 
-function headingOf({ counterexample, isComplete, isInterrupted }: Searched): Shown {
+export function headingOf({ counterexample, isComplete, isInterrupted }: Searched): Shown {
   const { reply, messages, list } = counterexample!;
   const size = line`${counted(reply.runSize!.servers, "server")} and ${counted(messages, "message")}`;
   const until = list.steps.at(-1)?.kind === "check" ? " before the faults end" : "";

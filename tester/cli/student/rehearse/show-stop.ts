@@ -35,7 +35,7 @@ const OTHER_ROWS = 2;
 export async function showStop(trial: Shown, suite: SuiteResult, setup: TrialSetup): Promise<void> {
   const failure = suite.scenarios.find(({ verdict }) => verdict === "fail");
   if (failure !== undefined) return showFailure(trial, failure, setup);
-  if (suite.isInterrupted) return say(line`${trial} was interrupted. Run the same command to resume.`);
+  if (suite.isInterrupted) return say(line`${trial} was interrupted. Rehearse again to resume.`);
   say(line`${trial} couldn't finish.\n`);
   printRuns({ ...suite, scenarios: suite.scenarios.filter(({ verdict }) => verdict !== "pass") });
 }

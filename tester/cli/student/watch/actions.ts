@@ -1,0 +1,74 @@
+/** What the keys of `make watch` do with the failure on the screen. */
+import { pathToFileURL } from "node:url";
+import { openInBrowser } from "../../../base/platform/open-in-browser";
+import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
+import type { ExplainedResult } from "../../../explain/explain";
+import { codeContextOf } from "../../../report/code-context";
+import { failureWithoutCommands, indentLines } from "../../../report/failure";
+import { isListed } from "../../../report/story/listed-run";
+import { testNote } from "../../../report/test-note";
+import { SHRINK_BUDGET_S } from "../../../run/limits";
+import { timelinePath } from "../../failure-files";
+import { failuresFolder } from "../../kept-failure";
+import { canShrink, offersHint } from "../../output";
+import { paintOfOutput, say, sayWrapped, widthOfOutput } from "../../say";
+import { nextHint } from "../failure/hint";
+import { hintsFor } from "../failure/hints";
+import { searchAndKeep } from "../failure/shrink";
+import { headingOf } from "../failure/show-counterexample";
+import { whyNoCounterexample } from "../failure/find-counterexample";
+import { chooseRepeatableRun } from "../../choose";
+import { compiledFor } from "../../compiled-program";
+import { counterexampleLines } from "../../../report/story/counterexample";
+import { fitToWidth } from "../../../report/terminal/wrap";
+
+/** A key that has more to say than fits on the screen returns its text, which is then shown page by page. */
+export interface Action {
+  key: Shown;
+  label: Shown;
+  run(signal: AbortSignal): Promise<Shown | void> | Shown | void;
+}
+
+function showHint(failure: ExplainedResult): void {
+  const { text, isLast } = nextHint(failure.shown!.token, hintsFor(failure)!);
+  sayWrapped(line`${text}\n${isLast ? "There are no more hints." : "Press h again for the next hint."}`);
+}
+
+/** The suite has already replayed the run, to find its code frame. */
+function replayText(failure: ExplainedResult, impl: string): Shown {
+  const width = widthOfOutput();
+  const options = { impl, paint: paintOfOutput(), width, codeContext: codeContextOf(failure) };
+  const note = indentLines([testNote(failure.shown!)]).map((text) => fitToWidth(text, width));
+  return paragraph([...note, failureWithoutCommands(failure.runReport!, options)]);
+}
+
+async function counterexampleText(token: string, impl: string, signal: AbortSignal): Promise<Shown | undefined> {
+  const { run } = chooseRepeatableRun(token);
+  const program = await compiledFor(run.lab, impl, run.protocol);
+  if (program === undefined) return undefined;
+  sayWrapped(line`Searching for a short run that fails in the same way. Ctrl-C ends the search.`);
+  const { searched, diagnosed } = await searchAndKeep(run, { impl, program, seconds: SHRINK_BUDGET_S, signal });
+  const width = widthOfOutput();
+  if (diagnosed === undefined) return fitToWidth(whyNoCounterexample(searched), width);
+  const story = counterexampleLines(diagnosed.result, diagnosed.original, { impl, paint: paintOfOutput(), width });
+  return paragraph([fitToWidth(headingOf(searched), width), ...story]);
+}
+
+function showTimeline(path: string): void {
+  say(line`If no browser opens the timeline, use this address:\n${shownLine(pathToFileURL(path).href)}`);
+  openInBrowser(path);
+}
+
+/** Returns only the actions that have something to show. */
+export function actionsFor(failure: ExplainedResult, impl: string): Action[] {
+  if (failure.verdict !== "fail") return [];
+  const run = failure.shown!;
+  const page = timelinePath(failure, impl, failuresFolder());
+  const shrink: Action["run"] = (signal) => counterexampleText(run.token, impl, signal);
+  return [
+    ...(offersHint(failure) ? [{ key: line`h`, label: line`hint`, run: () => showHint(failure) }] : []),
+    { key: line`r`, label: line`replay`, run: () => replayText(failure, impl) },
+    ...(!isListed(run) && canShrink(failure) ? [{ key: line`s`, label: line`shrink`, run: shrink }] : []),
+    ...(page === undefined ? [] : [{ key: line`t`, label: line`timeline`, run: () => showTimeline(page) }]),
+  ];
+}

@@ -1,0 +1,153 @@
+/** `make watch`: keeps track of a student's lab part and step, and tests them after each save. */
+import { line, type Shown } from "../../../base/text/shown";
+import { AFTER_STEPS } from "../../../course/order-of-work";
+import { currentScope, useScope } from "../../../course/registry";
+import { stepOfRun } from "../../../run/order/step-of-run";
+import { EXIT } from "../../../run/outcome";
+import { explain } from "../../ending";
+import { paintOfOutput, say } from "../../say";
+import { checkImpl } from "../../submission";
+import { rehearseUntil } from "../rehearse";
+import { onSave } from "../saves";
+import type { TestOptions } from "../test";
+import { actionsFor, type Action } from "./actions";
+import { checkAll, checkSteps, type CheckContext, type Standing } from "./check-part";
+import { hasPassed, partsToRecheck, partsToWatch, programOf, type WatchedPart } from "./parts";
+import { clearScreen, showKeys, showPage, showPassed, showTesting } from "./screen";
+import { onKey, Session } from "./session";
+
+class Guide {
+  private readonly session: Session;
+  private part: WatchedPart;
+  /** The part whose steps all passed last time. The final check covers them, so it runs alone. */
+  private inFinalCheck: WatchedPart | undefined;
+  /** What the keys do now. There are none while tests run. */
+  private actions: Action[] = [];
+  /** The part of a long text that she has yet to see. */
+  private unread: Shown | undefined;
+  private isActing = false;
+
+  constructor(
+    private readonly parts: readonly WatchedPart[],
+    private readonly options: TestOptions,
+  ) {
+    this.part = parts.find((part) => !hasPassed(part, options)) ?? parts.at(-1)!;
+    this.session = new Session(options);
+  }
+
+  /** @param skipsPassed whether to go on to the next part by itself, rather than wait for a key */
+  test({ skipsPassed = !process.stdin.isTTY } = {}): void {
+    this.actions = [];
+    this.start(async (signal) => {
+      const context = { options: this.options, warm: this.session.warm, signal };
+      while ((await this.round(context)) === "passed" && skipsPassed && this.next !== undefined) this.part = this.next;
+    });
+  }
+
+  press(key: string): void {
+    const action = this.offered.find((each) => each.key === key);
+    if (key === "q") this.session.end(EXIT.pass);
+    // An empty task only ends the action, which then shows what it has found so far.
+    else if (key === "ctrl-c" && this.isActing) this.start(() => Promise.resolve());
+    else if (key === "ctrl-c") this.session.end();
+    else if (key === "return") this.test();
+    else if (action !== undefined) this.start((signal) => this.act(action, signal));
+  }
+
+  private get next(): WatchedPart | undefined {
+    return this.parts.at(this.parts.indexOf(this.part) + 1);
+  }
+
+  private get offered(): Action[] {
+    const { unread, actions } = this;
+    return unread === undefined ? actions : [{ key: line`m`, label: line`more`, run: () => unread }, ...actions];
+  }
+
+  private start(task: (signal: AbortSignal) => Promise<void>): void {
+    this.session.start(async (signal) => {
+      await task(signal).catch(explain);
+      if (!signal.aborted) showKeys(this.offered);
+    });
+  }
+
+  private async act(action: Action, signal: AbortSignal): Promise<void> {
+    this.isActing = true;
+    say(line``);
+    try {
+      const text = await action.run(signal);
+      this.unread = text ? showPage(text) : undefined;
+    } finally {
+      this.isActing = false;
+    }
+  }
+
+  private async round(context: CheckContext): Promise<Standing["kind"]> {
+    this.actions = [];
+    this.unread = undefined;
+    clearScreen();
+    const own = await this.checkPart(context);
+    const standing = own.kind === "passed" ? ((await this.recheckEarlier(context)) ?? own) : own;
+    if (context.signal.aborted) return "undecided";
+    if (standing.kind === "unfinished") {
+      this.inFinalCheck = stepOfRun(standing.first.shown!) === AFTER_STEPS ? this.part : undefined;
+      this.actions = actionsFor(standing.first, programOf(this.part, this.options).impl);
+    }
+    if (standing.kind === "passed") {
+      for (const warning of standing.warnings) say(paintOfOutput().doubt(warning));
+      showPassed(this.part, this.next, this.options);
+      this.actions = this.actionsAfterPass();
+    }
+    return standing.kind;
+  }
+
+  private async checkPart(context: CheckContext): Promise<Standing> {
+    const { part } = this;
+    showTesting(part.lab, this.options.impl);
+    if (this.inFinalCheck !== part) {
+      const standing = await checkSteps(part.tests, context);
+      if (standing.kind !== "passed") return standing;
+      this.inFinalCheck = part;
+      showTesting(part.lab, this.options.impl, line` in full, as a final check`);
+    }
+    return checkAll(part.tests, context);
+  }
+
+  /** Her new work may have broken an earlier part. If so, she goes back to that part, and this returns its standing. */
+  private async recheckEarlier(context: CheckContext): Promise<Standing | undefined> {
+    for (const part of await partsToRecheck(this.part.lab, this.parts, this.options)) {
+      showTesting(part.lab, this.options.impl, line` again, because your code has changed`);
+      const standing = await checkAll(part.tests, context);
+      if (standing.kind === "unfinished") this.part = part;
+      if (standing.kind !== "passed") return standing;
+    }
+    return undefined;
+  }
+
+  private actionsAfterPass(): Action[] {
+    const { next } = this;
+    const rehearsal: Action = { key: line`g`, label: line`rehearse`, run: (signal) => this.rehearse(signal) };
+    if (next === undefined) return [rehearsal];
+    const goOn = (): void => {
+      this.part = next;
+      this.test();
+    };
+    return [rehearsal, { key: line`n`, label: line`next part`, run: goOn }];
+  }
+
+  /** A rehearsal keeps its failure, so the next round shows it with the usual keys. */
+  private async rehearse(signal: AbortSignal): Promise<void> {
+    const scope = currentScope();
+    const exitCode = await rehearseUntil(() => signal, [this.part.lab], this.options).finally(() => useScope(scope));
+    if (exitCode === EXIT.fail && !signal.aborted) say(line`Press Enter to work on this failure.`);
+  }
+}
+
+/** Never returns. @throws UsageError */
+export function guide(what: readonly string[], options: TestOptions): Promise<never> {
+  const folder = checkImpl(options.impl);
+  const watcher = new Guide(partsToWatch(what, options), options);
+  onSave(folder, () => watcher.test());
+  onKey((key) => watcher.press(key));
+  watcher.test({ skipsPassed: true });
+  return new Promise(() => undefined);
+}

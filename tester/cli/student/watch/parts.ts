@@ -1,0 +1,60 @@
+/** The lab parts that `make watch` goes through, and what their latest results say. */
+import { fullName, type ListedScenario } from "../../../course/choose-tests";
+import { dependenciesOf } from "../../../course/lab-part";
+import { labPart } from "../../../course/registry";
+import { protocolFor } from "../../choose";
+import { latestResults, type LatestResult } from "../../latest-results";
+import { CurrentPrograms } from "../../order/current-programs";
+import { chooseTests } from "../../own/own-files";
+import { submissionFolder } from "../../submission";
+import { testsByPart } from "../part-by-part";
+import type { TestOptions } from "../test";
+
+export interface WatchedPart {
+  lab: string;
+  tests: readonly ListedScenario[];
+}
+
+/** A test without points is optional, so it holds nobody up, unless she has selected only such tests. */
+export function partsToWatch(what: readonly string[], options: TestOptions): WatchedPart[] {
+  return testsByPart(what, options).map((names) => {
+    const tests = chooseTests(names);
+    const counted = tests.filter(({ points }) => points > 0);
+    return { lab: tests[0].lab, tests: counted.length > 0 ? counted : tests };
+  });
+}
+
+export function programOf({ tests }: WatchedPart, options: TestOptions): { impl: string; protocol: string } {
+  const protocol = protocolFor(tests, options.protocol);
+  return { impl: submissionFolder(options, protocol), protocol };
+}
+
+function passesOf(part: WatchedPart, options: TestOptions): LatestResult[] {
+  const latest = latestResults(programOf(part, options).impl);
+  return part.tests.map((test) => latest[fullName(test)]).filter((result) => result?.verdict === "pass");
+}
+
+/** Whether the part passed when it last ran, which may have been with older code. */
+export function hasPassed(part: WatchedPart, options: TestOptions): boolean {
+  return passesOf(part, options).length === part.tests.length;
+}
+
+function isBuiltOn(lab: string, earlier: string): boolean {
+  return dependenciesOf(labPart(lab)).some((each) => each === earlier || isBuiltOn(each, earlier));
+}
+
+/** Returns the parts that `lab` depends on, and that the current code hasn't passed. */
+export async function partsToRecheck(
+  lab: string,
+  parts: readonly WatchedPart[],
+  options: TestOptions,
+): Promise<WatchedPart[]> {
+  const programs = new CurrentPrograms();
+  const outdated: WatchedPart[] = [];
+  for (const part of parts.filter((each) => isBuiltOn(lab, each.lab))) {
+    const { impl, protocol } = programOf(part, options);
+    const isCurrent = await programs.haveRun(passesOf(part, options), impl, labPart(part.lab).role, protocol);
+    if (!isCurrent || !hasPassed(part, options)) outdated.push(part);
+  }
+  return outdated;
+}

@@ -1,0 +1,60 @@
+/** The lines that `make watch` prints around a failure's report, and in place of one. */
+import { counted } from "../../../base/text/counted";
+import { joined, line, paragraph, shownLine, type Shown } from "../../../base/text/shown";
+import { numbersIn } from "../../../course/editions";
+import { labPart, pointsElsewhere, scenariosOf } from "../../../course/registry";
+import { hiddenLines } from "../../../report/terminal/summary";
+import { labTitle } from "../../../report/terminal/test-lines";
+import { editionAt } from "../../course-numbers";
+import { rehearsalOffer } from "../../rehearsal-offer";
+import { paintOfOutput, print, say, sayWrapped } from "../../say";
+import type { TestOptions } from "../test";
+import type { Action } from "./actions";
+import type { WatchedPart } from "./parts";
+
+function titleOf(lab: string, impl: string): Shown {
+  return labTitle(lab, numbersIn(editionAt(impl)));
+}
+
+/** A terminal starts each round on an empty screen. */
+export function clearScreen(): void {
+  print(line`${process.stdout.isTTY ? "\x1b[2J\x1b[H" : "\n"}`);
+}
+
+/** An editor's task takes this line as the start of a round, and that of {@link showKeys} as its end. */
+export function showTesting(lab: string, impl: string, remark: Shown = line``): void {
+  say(paintOfOutput().faint(line`Testing ${titleOf(lab, impl)}${remark} …`));
+}
+
+/** Prints as much of a text as fits above the keys, and returns the rest. */
+export function showPage(text: Shown): Shown | undefined {
+  const lines = text.split("\n") as Shown[];
+  const rows = Math.max(1, (process.stdout.rows || Infinity) - 2);
+  say(paragraph(lines.slice(0, rows)));
+  return lines.length > rows ? paragraph(lines.slice(rows)) : undefined;
+}
+
+export function showKeys(actions: readonly Action[]): void {
+  const { strong } = paintOfOutput();
+  const keys = actions.map(({ key, label }) => line`${strong(key)} ${label}   `);
+  const offer = process.stdin.isTTY ? line`${joined(keys, "")}${strong(line`q`)} quit` : line`Ctrl-C quit`;
+  say(line`Save to rerun.   ${offer}`);
+}
+
+function nextLine(lab: string, impl: string): Shown {
+  const text = editionAt(impl) === undefined ? line`labs/${shownLine(lab)}/README.md` : line`your course's handout`;
+  return line`Next: ${titleOf(lab, impl)}, ${shownLine(labPart(lab).title)}. Read ${text}.`;
+}
+
+export function showPassed({ lab, tests }: WatchedPart, next: WatchedPart | undefined, options: TestOptions): void {
+  const { impl, protocol } = options;
+  const isWhole = scenariosOf(lab).every((test) => test.points === 0 || tests.includes(test));
+  const passed = isWhole ? line`all its tests` : line`the ${counted(tests.length, "test")} that you selected`;
+  say(paintOfOutput().good(line`${titleOf(lab, impl)} passes ${passed}.`));
+  const offer = process.stdin.isTTY
+    ? line`The grader may use other seeds. Press g to rehearse your grade on new ones.`
+    : rehearsalOffer([lab], impl, protocol);
+  say(paragraph([...hiddenLines(lab, pointsElsewhere(lab)), offer]));
+  if (next !== undefined) sayWrapped(nextLine(next.lab, impl));
+  say(line``);
+}

@@ -1,0 +1,50 @@
+/** Runs the tasks of a watch mode one at a time, and listens for the keys and signals that start or end them. */
+import { emitKeypressEvents, type Key } from "node:readline";
+import { WarmChecker } from "../../../run/gate/warm-checker";
+import { confinementFrom } from "../../../run/sandbox/choose-confinement";
+import { WarmProcesses } from "../../../run/suite-in-children";
+import { INTERRUPTED } from "../../interrupt";
+import { whenPrinted } from "../../say";
+import { SUPERSEDED, type TestOptions } from "../test";
+
+/** It must handle its own errors. */
+type Task = (signal: AbortSignal) => Promise<void>;
+
+export class Session {
+  readonly warm: WarmProcesses;
+  private controller = new AbortController();
+  /** Resolves when the latest task has finished. */
+  private ended = Promise.resolve();
+  private isEnding = false;
+
+  constructor({ sandbox, memory }: TestOptions) {
+    this.warm = new WarmProcesses(confinementFrom(sandbox, memory).confinement, new WarmChecker());
+    process.on("SIGINT", () => this.end());
+    process.on("SIGTERM", () => this.end());
+  }
+
+  /** Aborts the current task, and starts this one once that has finished. */
+  start(task: Task): void {
+    if (this.isEnding) return;
+    this.controller.abort(SUPERSEDED);
+    this.controller = new AbortController();
+    const { signal } = this.controller;
+    this.ended = this.ended.then(() => (signal.aborted ? undefined : task(signal)));
+  }
+
+  /** Aborts the current task, and exits once it has printed its partial results. */
+  end(exitCode: number = INTERRUPTED): void {
+    if (this.isEnding) process.exit(exitCode);
+    this.isEnding = true;
+    this.controller.abort();
+    void this.ended.then(() => whenPrinted(() => process.exit(exitCode)));
+  }
+}
+
+/** Reports each key by a name such as `q`, `return` or `ctrl-c`. Without a terminal, there are no keys. */
+export function onKey(pressed: (name: string) => void): void {
+  if (!process.stdin.isTTY) return;
+  process.stdin.setRawMode(true);
+  emitKeypressEvents(process.stdin);
+  process.stdin.on("keypress", (_: string, { name = "", ctrl }: Key) => pressed(ctrl ? `ctrl-${name}` : name));
+}
