@@ -51,8 +51,7 @@ export class Raft {
    * Creates a server that is new or restarted. It starts as a follower, with the state that the persister holds.
    *
    * Must return at once. Start background work here, as timers and async functions.
-   * @param peers all servers of the cluster, in the same order everywhere. `peers[i].call("Raft.requestVote", args)`
-   *   calls a method of server i and resolves to the reply, or to `undefined` if there is none
+   * @param peers all servers of the cluster, in the same order everywhere
    * @param me the index of this server in `peers`
    * @param persister stores the state that must survive a crash
    * @param applyCh receives the committed entries, each once and in the order of the log
@@ -68,6 +67,23 @@ export class Raft {
 
     todo("2a", "the constructor of Raft");
   }
+
+  // A timer that you can restart. Math.random() and setInterval work too.
+  //
+  // private timer: number | undefined;
+  //
+  // private restartTimer(delayMs: number): void {
+  //   clearTimeout(this.timer);
+  //   this.timer = setTimeout(() => console.log("time is up"), delayMs);
+  // }
+
+  // A call to another server. It can take seconds, so start it without waiting: void this.ask(server, args);
+  //
+  // private async ask(server: number, args: RequestVoteArgs): Promise<void> {
+  //   const reply = await this.peers[server].call("Raft.requestVote", args);
+  //   if (reply === undefined) return; // No reply came.
+  //   console.log(reply);
+  // }
 
   /**
    * Returns the current term, and whether this server believes that it is the leader.

@@ -17,9 +17,15 @@ const COMPARED_MAX = 50;
 
 let starter: readonly string[] | undefined;
 
+/** Drops blank lines and lines of comment, in which the starters of different releases differ. */
+function codeOf(text: string): string {
+  const lines = withPlainLineEnds(text).split("\n");
+  return lines.filter((line) => !/^\s*(\/\/|\/?\*|$)/.test(line)).join("\n");
+}
+
 function isUntouched(text: string): boolean {
-  starter ??= filesIn(`${kitRoot()}/starter`).map((file) => withPlainLineEnds(file.text));
-  return starter.includes(withPlainLineEnds(text));
+  starter ??= filesIn(`${kitRoot()}/starter`).map((file) => codeOf(file.text));
+  return starter.includes(codeOf(text));
 }
 
 export function mainFileOf(files: readonly SubmittedFile[]): SubmittedFile | undefined {
