@@ -5,6 +5,7 @@ import { kitRoot } from "../../base/kit-root";
 import { labNames } from "../../course/registry";
 import { FAILED, VIOLATION } from "../../run/result.fixture";
 import { runReportOf } from "../../explain/run-report";
+import type { Site } from "../../explain/locate/site";
 import { failureText } from "../../report/failure";
 import { paintFor } from "../../report/terminal/paint";
 import { problemsText, warningsText } from "../../report/problems";
@@ -12,13 +13,18 @@ import { problemsText, warningsText } from "../../report/problems";
 type MatcherField = "file" | "line" | "column" | "message" | "severity";
 type Pattern = { regexp: string } & Partial<Record<MatcherField, number>>;
 
+interface Matcher {
+  pattern: Pattern | Pattern[];
+  background?: { beginsPattern: string; endsPattern: string };
+}
+
 interface Tasks {
-  tasks: { problemMatcher: { pattern: Pattern | Pattern[] }[]; options: { env: { COLUMNS: string } } }[];
+  tasks: { problemMatcher: Matcher[]; options: { env: { COLUMNS: string } } }[];
   inputs: { options: string[] }[];
 }
 
 const { tasks, inputs } = JSON.parse(readFileSync(join(kitRoot(), ".vscode", "tasks.json"), "utf8")) as Tasks;
-const [{ problemMatcher, options }] = tasks;
+const [{ problemMatcher, options }, watchTask] = tasks;
 const width = Number(options.env.COLUMNS);
 const paint = paintFor(false);
 
@@ -67,4 +73,26 @@ test("type errors and warnings are marked, each with its severity", () => {
 test("a failure with no location in student code marks nothing, and every lab part can be selected", () => {
   expect(marksIn(failureText(runReportOf(FAILED), { impl: "starter", paint, width }))).toEqual([]);
   expect([...inputs[0].options].sort()).toEqual([...labNames()].sort());
+});
+
+test.each(["starter", "/my labs"])("a broken law marks the line of its code frame in %s", (impl) => {
+  const site: Site = {
+    file: "raft.ts",
+    source: ["ring() {", "  this.bell++; // see oven.ts:7, too", "}"],
+    line: 2,
+    n: 1,
+    within: { name: "ring", first: 1, last: 3 },
+    when: "on S0 at 1.321 s",
+    note: "this line ran",
+  };
+  const text = failureText(runReportOf(FAILED), { impl, paint, width, codeContext: { site } });
+  expect(marksIn(text)).toEqual([{ file: `${impl}/raft.ts`, line: "2", message: "in ring, on S0 at 1.321 s" }]);
+});
+
+test("the watch task has the same matchers, and each knows where a round begins and ends", () => {
+  const { background } = watchTask.problemMatcher[0];
+  expect(watchTask.problemMatcher).toEqual(problemMatcher.map((matcher) => ({ ...matcher, background })));
+  const rows = ["Testing Lab 2A", "Lab 2A, step 2 of 4: ask for votes", "h hint   q quit", "Ctrl-C quit"];
+  expect(rows.filter((row) => row.match(background!.beginsPattern))).toEqual(rows.slice(0, 1));
+  expect(rows.filter((row) => row.match(background!.endsPattern))).toEqual(rows.slice(2));
 });
