@@ -11,7 +11,7 @@
 #   SHRINK=0          don't look for a smaller failing run
 #   VERBOSE=1         also show the servers' output for passing runs
 #   GO_ENV="A=1 B=2"  environment for replaying Go code; also gets VERBOSE=1
-#   TOKEN=2a/x/7      the run for make replay, make fixed or make hint
+#   TOKEN=2a/x/7      the run for make replay, shrink, fixed or hint
 
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory --no-builtin-rules
@@ -28,22 +28,33 @@ INSTALLED := node_modules/.raftlab-installed
 # The lab parts in labs/, plus their labs: 2a, 2b and 2.
 PARTS := $(shell ls labs/*/lab.ts | sed -E 's|labs/(.*)/.*|\1|; p; s/([0-9])[a-z]$$|-[0-9]$$/\1/' | sort -u)
 
-.PHONY: help test-mine watch-mine packages build clean live progress replay fixed hint list submit-check
+.PHONY: help help-more watch test-mine watch-mine packages build clean live progress replay shrink fixed hint list submit-check
 
-# Prints the help lines for the lab parts.
-PARTS_HELP = awk 'FNR == 1 { split(FILENAME, path, "/"); sub("\# ", ""); print "  make test-" path[2] "\t" $$0 }' \
-  labs/*/README.md | expand -t 22; $(if $(filter 2,$(PARTS)),echo '  make test-2         all parts of Lab 2')
+EXAMPLE := $(firstword $(filter 2a,$(PARTS)) $(PARTS))
+HELP_ROW := "  make %-15s%s\n"
 
+# `help` lists the targets whose comment starts with two number signs, and `help-more` those with three.
 help:
 	@echo 'Work on the labs:'
-	@$(PARTS_HELP)
-	@echo '  make watch-PART     run test-PART again after each change'
-	@echo '  make rehearse-PART  try the runs of a grade ten times, on new seeds'
-	@awk -F ':.*## ' '/^##@ / { print "\n" substr($$0, 5) ":" } /^[a-z0-9-]*:.*## / { printf "  make %-15s%s\n", $$1, $$2 }' \
-	  $(MAKEFILE_LIST)
+	@printf $(HELP_ROW) watch 'start here: shows your next step, and tests each save' \
+	  test-$(EXAMPLE) 'test a lab part once; add TEST=name to choose tests' \
+	  rehearse-$(EXAMPLE) 'try the runs of a grade ten times, on new seeds'
+	@awk -F ':.* ## ' '/^##@ / { print "\n" substr($$0, 5) ":" } /^[a-z0-9-]*:.* ## / { printf $(HELP_ROW), $$1, $$2 }' $(MAKEFILE_LIST)
 	@echo
-	@echo 'Variables:'
-	@sed -n 's/^#   \([A-Z]*=.*\)/  \1/p' Makefile
+	@echo 'make help-more lists the lab parts, the other targets and the variables.'
+
+help-more:
+	@echo 'Lab parts:'
+	@awk 'FNR == 1 { split(FILENAME, path, "/"); printf $(HELP_ROW), "test-" path[2], substr($$0, 3) }' labs/*/README.md
+	@$(if $(filter 2,$(PARTS)),printf $(HELP_ROW) test-2 'all parts of Lab 2')
+	@printf '\nOther targets:\n'
+	@printf $(HELP_ROW) watch-$(EXAMPLE) 'run test-$(EXAMPLE) again after each change'
+	@awk -F ':.* ### ' '/^[a-z0-9-]*:.* ### / { printf $(HELP_ROW), $$1, $$2 }' $(MAKEFILE_LIST)
+	@printf '\nVariables:\n'
+	@sed -n 's/^#   \([A-Z_]*=.*\)/  \1/p' Makefile
+
+watch: packages
+	@$(RAFTLAB) test --watch --part-by-part
 
 # Another course may number these labs differently. In that case, raftlab prints the right target.
 ANY_PARTS := $(sort $(PARTS) 3 3a 3b 3c 3d 4 4a 4b)
@@ -54,14 +65,17 @@ $(ANY_PARTS:%=test-%): test-%: packages
 $(ANY_PARTS:%=rehearse-%): rehearse-%: packages
 	@$(RAFTLAB) rehearse $* $(IMPL_OPTION) $(PROTOCOL_OPTION)
 
-test-mine: packages ## run your own tests in my-tests/
+test-mine: packages ### run your own tests in my-tests/
 	@$(RAFTLAB) test mine --variables
 
 watch-mine: packages
 	@$(RAFTLAB) test mine --watch
 
-replay: packages ## repeat a run exactly: TOKEN=2a/x/7
+replay: packages ## repeat the last failure, and show its full report
 	@$(RAFTLAB) replay "$(TOKEN)" $(IMPL_OPTION) $(if $(VERBOSE),--verbose --env "VERBOSE=$(VERBOSE)") $(addprefix --env ,$(GO_ENV))
+
+shrink: packages ## find a short run that fails in the same way
+	@$(RAFTLAB) shrink "$(TOKEN)" $(IMPL_OPTION)
 
 fixed: packages ## check whether a change fixed the last failure
 	@$(RAFTLAB) fixed "$(TOKEN)" $(IMPL_OPTION)
@@ -75,16 +89,16 @@ $(PARTS:%=watch-%): watch-%: packages
 progress: packages ## show your points in all labs so far
 	@$(RAFTLAB) progress $(IMPL_OPTION) $(PROTOCOL_OPTION)
 
-list: packages ## list all tests, with points and seeds
+list: packages ### list all tests, with points and seeds
 	@$(RAFTLAB) list $(IMPL_OPTION)
 
-live: packages ## run your servers as real processes, and use them with curl
+live: packages ### run your servers as real processes, and use them with curl
 	@$(RAFTLAB) live $(IMPL_OPTION) $(PROTOCOL_OPTION)
 
 submit-check: packages ## check that the grader will accept your files
 	@$(RAFTLAB) submit-check $(IMPL_OPTION) $(PROTOCOL_OPTION)
 
-clean: ## delete the pages and logs of failed runs
+clean: ### delete the pages and logs of failed runs
 	@rm -rf .raftlab/failures
 
 # The rest defines RAFTLAB, which starts the command, and the targets `packages` and `build`.

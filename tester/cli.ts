@@ -10,7 +10,7 @@ import { kitRoot } from "./base/kit-root";
 import { shownLines } from "./base/text/shown";
 import { UsageError } from "./base/usage-error";
 import { builtForCourse } from "./build/installed/delegate";
-import { DEFAULT_IMPL } from "./report/run-commands";
+import { chooseSpelling, DEFAULT_IMPL } from "./report/run-commands";
 import { TOPIC_NAMES } from "./report/topics";
 import { kitVersion } from "./run/kit-identity";
 import { SHRINK_BUDGET_S, SHRINK_WITHIN_S } from "./run/limits";
@@ -39,6 +39,7 @@ const load = {
   link: () => require("./cli/student/failure/link") as typeof import("./cli/student/failure/link"),
   hint: () => require("./cli/student/failure/hint") as typeof import("./cli/student/failure/hint"),
   fixed: () => require("./cli/student/failure/fixed") as typeof import("./cli/student/failure/fixed"),
+  lastShown: () => require("./cli/student/failure/last-shown") as typeof import("./cli/student/failure/last-shown"),
   search: () => require("./cli/student/search") as typeof import("./cli/student/search"),
   explore: () => require("./cli/student/explore") as typeof import("./cli/student/explore"),
   checkHistory: () => require("./cli/student/check-history") as typeof import("./cli/student/check-history"),
@@ -68,6 +69,9 @@ interrupted; 3 an error in raftlab or the machine.`;
 const REHEARSE_NOTES = `
 It stops at the first failure. After Ctrl-C, the same command resumes, unless
 your code has changed.${EXIT_CODES}`;
+
+const LAST_FAILURE = `
+Without a token, it uses the last failure that you were shown.`;
 
 const FIXED_NOTES = `
 Without a token, it checks the last failure that you were shown.
@@ -270,8 +274,20 @@ function withoutDefaultImpl(command: Command): object {
   return command.getOptionValueSource("impl") === "default" ? { ...options, impl: undefined } : options;
 }
 
+/** Fills in a missing token, and by default the folder, from the last failure shown. A graded run has no default. */
+function defaultToLastFailure(command: Command): void {
+  const asked: Partial<SubmissionAsked> = withoutDefaultImpl(command);
+  if (command.processedArgs[0] || asked.grades !== undefined) return;
+  const { token, impl } = load.lastShown().chooseFailure(undefined, asked.impl);
+  command.processedArgs[0] = token;
+  command.setOptionValue("impl", impl);
+  load.scope().chooseScope({ impl });
+}
+
 function addReplayCommand(raftlab: Command): void {
-  aboutRun(raftlab, "replay", "repeat a run exactly")
+  aboutRun(raftlab, "replay", "repeat a run exactly", "[token]")
+    .hook("preAction", defaultToLastFailure)
+    .addHelpText("after", LAST_FAILURE)
     .option("--trace <file>", "write the run's trace, one event per line (JSONL)")
     .option("--log", "print the whole run, with a column for each server")
     .option("--html <file>", "write the run's timeline as a self-contained web page")
@@ -316,7 +332,9 @@ function addExportCommand(raftlab: Command): void {
 }
 
 function addShrinkCommand(raftlab: Command): void {
-  aboutRun(raftlab, "shrink", "turn a failure into a short counterexample")
+  aboutRun(raftlab, "shrink", "turn a failure into a short counterexample", "[token]")
+    .hook("preAction", defaultToLastFailure)
+    .addHelpText("after", LAST_FAILURE)
     .option("--budget <seconds>", "how long to search, in CPU seconds of a typical machine", String(SHRINK_BUDGET_S))
     .option(jobsOf("runs")[0], "has no effect: the search plays one run at a time")
     .option(...RESULT_FILE)
@@ -625,6 +643,7 @@ async function run(raftlab: Command): Promise<void> {
 }
 
 export function main(): void {
+  chooseSpelling(process.env);
   watchOutput(() => WRITERS.has(process.argv[2]));
   // Make sure that we can read the files that we write, regardless of the shell's umask.
   const umask = process.umask(0o077);

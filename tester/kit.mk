@@ -7,8 +7,6 @@ TOOLS := $(REFRESH) tools.js && node .raftlab/tools.js
 # $(call option,--runs,$(RUNS)) is the option with its value, or nothing if the variable is empty.
 option = $(if $(2),$(1) "$(2)")
 
-PARTS_HELP = printf '  %-20s%s\n' 'make test-2a' 'test a lab part, or with test-2 a whole lab'
-
 .PHONY: demo handout site site-serve check test test-all test-long check-judge golden budgets mutate-judge types lint format-check \
   format docs messages trust mutate bench tools
 

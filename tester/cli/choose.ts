@@ -36,8 +36,7 @@ export interface ChosenRun {
 export function chooseRun(text: string): ChosenRun {
   const token = tokenIn(text);
   const run = parseToken(token);
-  // `make replay` without TOKEN= passes an empty token.
-  if (token === "") throw new UsageError("Which run? Add the token of a failure, such as TOKEN=2a/initial-election/7.");
+  if (token === "") throw new UsageError("Which run? Add the token of a failure, such as 2a/initial-election/7.");
   if (run === undefined) throw new UsageError(`"${token}" is not a replay token. A token has the form ${TOKEN_FORM}.`);
   checkTypedEdits(run.edits);
   const scenario = testNamed(run.lab, run.scenario);

@@ -45,7 +45,7 @@ test.each([
     ["replay", "7"],
     'raftlab: "7" is not a replay token. A token has the form <lab>/<scenario>/<seed>, as in 2a/initial-election/7.\n',
   ],
-  [["replay", ""], "raftlab: Which run? Add the token of a failure, such as TOKEN=2a/initial-election/7.\n"],
+  [["export", "", "--to", "log"], "raftlab: Which run? Add the token of a failure, such as 2a/initial-election/7.\n"],
   [
     ["replay", "2a/lone-server/7", "--expect", "gold"],
     'raftlab: --expect takes kit:HASH, submission:HASH, trace:HASH (a prefix of the hash is enough), node:MAJOR, or a file that --json wrote, not "gold".\n',

@@ -2,14 +2,12 @@
 import { listIn, textOfList } from "../engine/trace/step-text";
 import type { Step, StepList } from "../engine/trace/steps";
 import type { Law } from "../laws/law";
+import { OWN_PREFIX } from "../submission/file-name";
 import { checkFields, checkNames, checkValue, listField, optional, TITLE } from "./definition";
 import { isLaw } from "./lab-law";
 import { scenario, type Scenario, type ScenarioData, type ScenarioDefinition } from "./scenario";
 
-export { OWN_FOLDER } from "../submission/file-name";
-
-/** The prefix of a student's own test. It keeps tokens for these tests distinct from those for the course's tests. */
-export const OWN_PREFIX = "my-";
+export { OWN_FOLDER, OWN_PREFIX } from "../submission/file-name";
 
 /** The settings of your own scenario. By default the network is `reliable`, and `shows` is empty. */
 export interface MySettings extends Partial<Omit<ScenarioData, "points" | "classic" | "measuresSpeed">> {

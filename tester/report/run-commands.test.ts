@@ -1,7 +1,17 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { replayCommand, testCommand } from "./run-commands";
+import {
+  chooseSpelling,
+  fixedCommand,
+  hintCommand,
+  npxReplayCommand,
+  rehearseCommand,
+  replayCommand,
+  shrinkCommand,
+  testCommand,
+} from "./run-commands";
+import { OWN_PREFIX } from "../course/own-scenario";
 import { keepToken } from "../cli/failure-files";
 
 test.each([
@@ -35,4 +45,25 @@ test("a long token is replaced by the path of the file that stores it", () => {
   } finally {
     rmSync(folder, { recursive: true });
   }
+});
+
+describe("under a handout's make", () => {
+  beforeAll(() => chooseSpelling({ RAFTLAB_MAKE: "1" }));
+  afterAll(() => chooseSpelling({}));
+
+  test("commands are make targets", () => {
+    expect([hintCommand(), fixedCommand(), shrinkCommand("2a/x/7", "starter")]).toEqual([
+      "make hint",
+      "make fixed",
+      "make shrink",
+    ]);
+    expect(replayCommand("2a/x/7", "my labs")).toBe('make replay TOKEN=2a/x/7 IMPL="my labs"');
+    expect(testCommand("vr:3a/x/7", "starter/vr")).toBe("make test-3a TEST=x SEED=7 PROTOCOL=vr");
+    expect(rehearseCommand(["3a", "3b"], "starter", "px")).toBe("make rehearse-3a rehearse-3b PROTOCOL=px");
+  });
+
+  test("pages and the student's own tests keep npx", () => {
+    expect(npxReplayCommand("2a/x/7", "starter")).toBe("npx raftlab replay 2a/x/7");
+    expect(testCommand(`2a/${OWN_PREFIX}x/1`, "starter")).toBe(`npx raftlab test 2a/${OWN_PREFIX}x`);
+  });
 });

@@ -1,9 +1,20 @@
 /** The commands that a report suggests for a run. */
 import { BUILT } from "../base/outputs";
 import { fnv1a } from "../base/fnv1a";
-import { line, shownLine, type Shown } from "../base/text/shown";
+import { joined, line, shownLine, type Shown } from "../base/text/shown";
+import { OWN_PREFIX } from "../submission/file-name";
 
 export const DEFAULT_IMPL = "starter";
+
+let isForMake = false;
+
+/**
+ * Chooses how screens spell commands. A handout's Makefile sets the variable, so a student who has typed `make` is told
+ * its targets. Everybody else is told `npx raftlab`, which needs no make.
+ */
+export function chooseSpelling({ RAFTLAB_MAKE }: Readonly<Record<string, string | undefined>>): void {
+  isForMake = RAFTLAB_MAKE === "1";
+}
 
 /** Whether `impl` is a folder that commands use by default: `starter`, or another protocol's starter inside it. */
 function isStarter(impl: string): boolean {
@@ -52,11 +63,26 @@ export function ownTestCommand(token: string, impl: string): Shown {
 }
 
 export function replayCommand(token: string, impl: string): Shown {
+  if (!isForMake) return npxReplayCommand(token, impl);
+  return line`make replay${variable("TOKEN", tokenFile(token) ?? token)}${implVariable(impl)}`;
+}
+
+/** Use this spelling on a page, which may be read without make, and before further options. */
+export function npxReplayCommand(token: string, impl: string): Shown {
   return runCommand("replay", token, impl);
 }
 
+/** The run must be the last failure shown, because make's spelling doesn't name it. */
 export function shrinkCommand(token: string, impl: string): Shown {
-  return runCommand("shrink", token, impl);
+  return isForMake ? line`make shrink` : runCommand("shrink", token, impl);
+}
+
+export function hintCommand(): Shown {
+  return isForMake ? line`make hint` : line`npx raftlab hint`;
+}
+
+export function fixedCommand(): Shown {
+  return isForMake ? line`make fixed` : line`npx raftlab fixed`;
 }
 
 export function linkCommand(token: string, impl: string): Shown {
@@ -72,13 +98,20 @@ export function exportCommand(token: string, impl: string): Shown {
  * first.
  */
 export function testCommand(token: string, impl: string): Shown {
-  const [, protocol, test, seed] = /^(?:([\w-]+):)?([\w-]+\/[\w-]+)\/(\d+)/.exec(token)!;
-  const command = line`${runCommand("test", test, impl)}${seed === "1" ? "" : line` --seed ${shownLine(seed)}`}`;
-  return protocol === undefined ? command : line`${command} --protocol ${shownLine(protocol)}`;
+  const [, protocol, lab, name, number] = /^(?:([\w-]+):)?([\w-]+)\/([\w-]+)\/(\d+)/.exec(token)!;
+  const seed = number === "1" ? undefined : number;
+  // A lab part's target doesn't include the student's own tests.
+  if (!isForMake || name.startsWith(OWN_PREFIX))
+    return line`${runCommand("test", `${lab}/${name}`, impl)}${option("seed", seed)}${option("protocol", protocol)}`;
+  const run = line`${variable("TEST", name)}${variable("SEED", seed)}`;
+  return line`make test-${shownLine(lab)}${run}${implVariable(impl)}${variable("PROTOCOL", protocol)}`;
 }
 
-export function rehearseCommand(labs: readonly string[], impl: string): Shown {
-  return line`npx raftlab rehearse ${shownLine(labs.join(" "))}${implOption(impl)}`;
+export function rehearseCommand(labs: readonly string[], impl: string, protocol?: string): Shown {
+  if (!isForMake)
+    return line`npx raftlab rehearse ${shownLine(labs.join(" "))}${implOption(impl)}${option("protocol", protocol)}`;
+  const targets = labs.map((lab) => line`rehearse-${shownLine(lab)}`);
+  return line`make ${joined(targets, " ")}${implVariable(impl)}${variable("PROTOCOL", protocol)}`;
 }
 
 function runCommand(name: "replay" | "shrink" | "link" | "export" | "test", what: string, impl: string): Shown {
@@ -86,5 +119,17 @@ function runCommand(name: "replay" | "shrink" | "link" | "export" | "test", what
 }
 
 export function implOption(impl: string): Shown {
-  return isStarter(impl) ? line`` : line` --impl ${quoteArgument(impl)}`;
+  return isStarter(impl) ? line`` : option("impl", impl);
+}
+
+function implVariable(impl: string): Shown {
+  return isStarter(impl) ? line`` : variable("IMPL", impl);
+}
+
+function option(name: string, value: string | undefined): Shown {
+  return value === undefined ? line`` : line` --${shownLine(name)} ${quoteArgument(value)}`;
+}
+
+function variable(name: string, value: string | undefined): Shown {
+  return value === undefined ? line`` : line` ${shownLine(name)}=${quoteArgument(value)}`;
 }

@@ -83,6 +83,9 @@ export function isDraft(name: string): boolean {
 /** The folder for a student's own tests, next to `starter/`. */
 export const OWN_FOLDER = "my-tests";
 
+/** The prefix of a student's own test. It keeps tokens for these tests distinct from those for the course's tests. */
+export const OWN_PREFIX = "my-";
+
 /** Whether a file is a jest test. Tests are not part of a submission. */
 export function isTestFile(name: string): boolean {
   return /\.(test|spec)\.ts$/i.test(name);

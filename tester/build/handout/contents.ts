@@ -31,7 +31,7 @@ const TASKS = ".vscode/tasks.json";
 /** Lets an editor resolve the imports of the labs' tests. The jest suites import a bundle, which has no types. */
 const LABS_CONFIG = { extends: "../my-tests/tsconfig.json", include: ["**/*.ts"], exclude: ["**/*.test.ts"] };
 
-function makefileOf(root: string): string {
+export function makefileOf(root: string): string {
   const parts = readText(root, "Makefile").split(KIT_TARGETS);
   if (parts.length !== 2) throw new Error(`the Makefile must contain the line "${KIT_TARGETS.trim()}" exactly once`);
   return parts.join(readText(root, OWN_TARGETS));

@@ -1,12 +1,15 @@
 RAFTLAB := node node_modules/raftlab/tester/build/raftlab.cjs
 NPM_CI := npm ci --ignore-scripts --no-audit --no-fund
 
+# Tells the tester to suggest make targets instead of npx commands.
+export RAFTLAB_MAKE := 1
+
 .PHONY: test check
 
-test: packages ## test the lab parts in order, until one fails
+test: packages ### test the lab parts in order, until one fails
 	@$(RAFTLAB) test --part-by-part --variables
 
-check: packages ## type-check starter/, and check that the grader accepts it
+check: packages ### type-check starter/, and check that the grader accepts it
 	@$(RAFTLAB) submit-check
 	@node node_modules/typescript/bin/tsc --noEmit -p starter
 

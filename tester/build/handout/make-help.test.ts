@@ -1,17 +1,44 @@
-/** Tests the help that `make` prints for students. The help is static, so it can be read from the Makefiles. */
-import { readFileSync } from "node:fs";
+/** Tests the help that `make` prints in a handout with all lab parts. */
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { WIDTH } from "../../report/terminal/width";
+import { makefileOf } from "./contents";
 
-/** The width of the column before a target's description. */
-const INDENT = 22;
+const withMake = spawnSync("make", ["--version"]).status === 0 ? test : test.skip;
 
-test("the help listing of a handout fits in a terminal", () => {
-  const files = ["Makefile", "tester/build/handout/handout.mk"];
-  const text = files.map((path) => readFileSync(join(kitRoot(), path), "utf8")).join("");
-  const targets = [...text.matchAll(/^[\w-]+:.*## (.*)$/gm)].map(([, what]) => " ".repeat(INDENT) + what);
-  const variables = [...text.matchAll(/^# ( {2}[A-Z]+=.*)$/gm)].map(([, line]) => line);
-  expect(targets.length * variables.length).toBeGreaterThan(0);
-  expect([...targets, ...variables].filter((line) => line.length > WIDTH)).toEqual([]);
+function make(...words: string[]): string {
+  const cwd = mkdtempSync(join(tmpdir(), "make-help-"));
+  try {
+    writeFileSync(join(cwd, "Makefile"), makefileOf(kitRoot()));
+    symlinkSync(join(kitRoot(), "labs"), join(cwd, "labs"), "junction");
+    return execFileSync("make", ["-o", "packages", ...words], {
+      cwd,
+      env: { PATH: process.env.PATH },
+      encoding: "utf8",
+    });
+  } finally {
+    rmSync(cwd, { recursive: true });
+  }
+}
+
+withMake("make lists what a student needs on one screen, with watch first", () => {
+  const rows = make().split("\n");
+  expect(rows.length).toBeLessThan(24);
+  expect(rows[1]).toMatch(/^ {2}make watch /);
+  expect(rows.at(-2)).toContain("make help-more");
+});
+
+withMake("the two listings name each described target once, within a terminal's width", () => {
+  const rows = make("help", "help-more").split("\n");
+  const targets = makefileOf(kitRoot()).match(/^[\w-]+(?=:.*## )/gm)!;
+  const count = (name: string): number => rows.filter((row) => row.startsWith(`  make ${name} `)).length;
+  expect(targets.filter((name) => count(name) !== 1)).toEqual([]);
+  expect(rows.filter((row) => row.length > WIDTH)).toEqual([]);
+});
+
+withMake("the tester learns that make has started it", () => {
+  expect(make("watch", "RAFTLAB=echo $$RAFTLAB_MAKE")).toBe("1 test --watch --part-by-part\n");
 });

@@ -29,10 +29,11 @@ const JEST_CONFIG = {
 const TYPES = "tsc --noEmit -p starter";
 
 function scriptsOf(labs: readonly string[], kit: KitManifest): HandoutScripts {
-  const commands = ["replay", "fixed", "hint", "live", "submit-check"];
+  const commands = ["replay", "shrink", "fixed", "hint", "live", "submit-check"];
   return {
     check: `raftlab submit-check && ${TYPES}`,
     test: "raftlab test --part-by-part --variables",
+    watch: "raftlab test --watch --part-by-part",
     ...labScripts(labs, "raftlab"),
     explorer: kit.scripts.explorer,
     ...Object.fromEntries(commands.map((name) => [name, `raftlab ${name}`])),
@@ -49,7 +50,6 @@ function oldScriptsOf(kit: KitManifest): HandoutScripts {
   const hooks = ["prepare", "precheck", "preexplorer", "prelab", "pretest"];
   return {
     types: TYPES,
-    watch: "raftlab test --watch",
     lab: kit.scripts["jest:labs"],
     "jest:labs": kit.scripts["jest:labs"],
     "jest:kit": "raftlab doctor",

@@ -10,7 +10,7 @@ import { line, paragraph, shown } from "../../base/text/shown";
 import { sha256 } from "../../base/platform/sha256";
 import { sumBy } from "../../base/sum";
 import { wordsOfLaw } from "../../explain/law-words";
-import { DEFAULT_IMPL, replayCommand } from "../../report/run-commands";
+import { DEFAULT_IMPL, npxReplayCommand } from "../../report/run-commands";
 import type { FreshRuns } from "../../run/fresh-runs";
 import type { RunOutcome } from "../../run/outcome";
 import type { RunRequest } from "../../run/child/child-messages";
@@ -140,7 +140,7 @@ function failureOf({ token }: RunOutcome): NonNullable<TestGrade["failure"]> {
   return {
     token,
     violation: { law: LAW, ...words, n: 0, atUs: 0, servers: [], what: WHAT, ...facts, frames: [] },
-    message: paragraph([...text, line``, line`  Replay:    ${replayCommand(token, DEFAULT_IMPL)}`]),
+    message: paragraph([...text, line``, line`  Replay:    ${npxReplayCommand(token, DEFAULT_IMPL)}`]),
     outline: paragraph(text),
     cause: words.title,
   };

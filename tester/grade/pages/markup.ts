@@ -1,6 +1,6 @@
 /** What the pages share: the folders for the student and for the instructor, and the markup of names and commands. */
 import { escape } from "../../report/markup";
-import { replayCommand, withoutFetching } from "../../report/run-commands";
+import { npxReplayCommand, withoutFetching } from "../../report/run-commands";
 import { cutShown, shownLine, type Shown } from "../../base/text/shown";
 import { folderName } from "../candidate/folder-name";
 
@@ -54,7 +54,7 @@ export function commandMarkup(command: string): string {
 
 /** Returns the command that replays a run, as markup. */
 export function replayMarkup(token: string, impl: string): string {
-  return commandMarkup(replayCommand(token, impl));
+  return commandMarkup(npxReplayCommand(token, impl));
 }
 
 /** @param parts markup */

@@ -14,7 +14,7 @@ import { bestSentences } from "../best-sentence";
 import type { CodeContext } from "../code-context";
 import { codeSection } from "../failure";
 import { warningsText } from "../problems";
-import { replayCommand, shortToken } from "../run-commands";
+import { npxReplayCommand, shortToken } from "../run-commands";
 import { diagramOf } from "../story/diagram";
 import { paintFor } from "../terminal/paint";
 import { testNote } from "../test-note";
@@ -126,7 +126,7 @@ export function timelineReport(
       : headingOf(runReport.run, failure, codeContext, kinds)),
     test: failure === undefined ? "" : [auditNote(runReport.run), testNote(runReport.run)].filter(Boolean).join(" "),
     isFailure: verdict === "fail",
-    replay: replayCommand(token, impl),
+    replay: npxReplayCommand(token, impl),
     frame: [warningsText(warnings, impl), frameText(codeContext, impl, FRAME_ROWS)].filter(Boolean).join("\n\n"),
     diagram: codeContext.story && diagramOf(codeContext.story),
     data: {

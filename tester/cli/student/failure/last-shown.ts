@@ -1,4 +1,4 @@
-/** Remembers the failure that the student saw last, so that `raftlab hint` and `raftlab fixed` need no token. */
+/** Remembers the failure that the student saw last, so that the commands about a failure need no token. */
 import { join, relative, resolve } from "node:path";
 import { BUILT } from "../../../base/outputs";
 import { parsedJson } from "../../../base/text/json";

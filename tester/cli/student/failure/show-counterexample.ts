@@ -4,7 +4,7 @@ import { line, paragraph, shownLine, type Shown } from "../../../base/text/shown
 import type { Program } from "../../../engine/realm/program";
 import { withRunReport, type ExplainedResult } from "../../../explain/explain";
 import { replayLine } from "../../../report/failure";
-import { ownTestCommand } from "../../../report/run-commands";
+import { fixedCommand, ownTestCommand } from "../../../report/run-commands";
 import { BEST_EVIDENCE, counterexampleLines, evidenceIn } from "../../../report/story/counterexample";
 import type { RunReply } from "../../../run/child/child-messages";
 import { isHarmless } from "../../../run/outcome";
@@ -54,7 +54,7 @@ export function showCounterexample(searched: Searched, { result, original, page 
       ...(page === undefined ? [] : [line`  Diagram:   ${shownLine(page)}`]),
       replayLine(token, impl),
       line`  As a test: ${ownTestCommand(token, impl)}`,
-      line`  Once you have edited your code: npx raftlab fixed`,
+      line`  Once you have edited your code: ${fixedCommand()}`,
     ]),
   );
 }

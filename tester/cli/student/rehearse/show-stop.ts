@@ -7,6 +7,7 @@ import { briefFailure } from "../../../report/brief-failure";
 import { codeContextOf } from "../../../report/code-context";
 import { harmNote } from "../../../report/harm-note";
 import { warningsText } from "../../../report/problems";
+import { fixedCommand, hintCommand } from "../../../report/run-commands";
 import { failureName } from "../../../report/terminal/failure-name";
 import { FAILURE_ROWS, rowsOf } from "../../../report/terminal/rows";
 import { briefReplayLine } from "../../../report/terminal/summary";
@@ -56,7 +57,7 @@ async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSe
   if (failure.shown!.harm === "repeated") ending.unshift(harmNote(failure.shown!)!);
   const problems = signal.aborted ? [] : await typeWarnings(failure.lab, setup);
   const warnings = problems.map((each) => warningsText([each], impl, width));
-  const offers = areHintsAllowed() && hasHint(result) ? [line`Hint: npx raftlab hint`] : [];
+  const offers = areHintsAllowed() && hasHint(result) ? [line`Hint: ${hintCommand()}`] : [];
   const options = { impl, width, warnings, offers, paint: paintOfOutput(), codeContext: codeContextOf(result) };
   const rows = FAILURE_ROWS - OTHER_ROWS - rowsOf([heading, ...ending, ...takeAsides()], width);
   say(paragraph([...briefFailure(result.runReport!, options, rows), ...ending]));
@@ -83,7 +84,7 @@ async function explainFailure(
   const { result, original } = diagnosed;
   const note =
     original === undefined
-      ? line`The cause above is from a counterexample. After an edit, try: npx raftlab fixed`
-      : line`The replay shows a shorter counterexample. After an edit, try: npx raftlab fixed`;
+      ? line`The cause above is from a counterexample. After an edit, try: ${fixedCommand()}`
+      : line`The replay shows a shorter counterexample. After an edit, try: ${fixedCommand()}`;
   return { result: original ?? result, ending: [note, briefReplayLine(result.shown!.token, impl, width)] };
 }
