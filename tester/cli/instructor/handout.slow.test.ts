@@ -22,6 +22,7 @@ import { INSTALLED } from "../../build/handout/selection";
 import { LAUNCHER } from "../../build/lab-scripts";
 import type { LockFile } from "../../build/lock-part";
 import { kitLock } from "../../build/runtime-lock";
+import { toyRaft } from "../../run/toy.fixture";
 import { raftlab, runNode } from "../command.fixture";
 import { expectOwnTests } from "../own/own-tests.fixture";
 import { longTest } from "../../dev/sample.fixture";
@@ -226,6 +227,22 @@ test("the tester is one file that runs from node_modules, and writes its output 
   expect(await runNode([native, "-p", "labs"], { cwd: packed })).toMatchObject({ stdout: "", code: 0 });
   await expectPlainJest(packed);
   expectOwnTests(packed, launcher);
+});
+
+test("replay and shrink default to the last failure and its folder, and only screens name make", async () => {
+  const cwd = join(scratch, "last-failure");
+  expect(await raftlab(["handout", cwd, "--labs", "2a"])).toMatchObject({ code: 0 });
+  install(cwd);
+  mkdirSync(join(cwd, "idle"));
+  writeFileSync(join(cwd, "idle/raft.ts"), toyRaft(""));
+  const run = (...words: string[]) =>
+    runNode([join(INSTALLED, LAUNCHER), ...words], { cwd, env: { RAFTLAB_MAKE: "1" } });
+  expect((await run("replay")).stderr).toContain("There is no recent failure.");
+  const command = "make replay TOKEN=2a/lone-server/1 IMPL=idle";
+  expect((await run("test", "2a/lone-server", "--impl", "idle")).stdout).toContain(command);
+  expect((await run("replay", "", "--html", "run.html")).stdout).toContain(command);
+  expect(readFileSync(join(cwd, "run.html"), "utf8")).toContain("raftlab replay 2a/lone-server/1 --impl idle");
+  expect((await run("shrink", "--budget", "1")).stdout).toMatch(/make replay TOKEN=2a\/lone-server\/1\S* IMPL=idle/);
 });
 
 test("with the sources, the commands in the Makefiles of released handouts still work", async () => {
