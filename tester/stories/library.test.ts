@@ -29,8 +29,9 @@ test("an audit or a stall plays each story", () => {
   expect(unplayed.map(({ name }) => name)).toEqual(["stalls", "stall-sweep"]);
 });
 
-test("the students' page lists each story that an audit names", () => {
-  const page = readFileSync(join(kitRoot(), "docs/students/limits.md"), "utf8");
+test("the students' pages list each story that an audit names", () => {
+  const files = ["docs/students/limits.md", "labs/vr-2/README.md"];
+  const page = files.map((file) => readFileSync(join(kitRoot(), file), "utf8")).join("\n");
   const names = STORIES.filter(({ audits }) => audits).map(({ name }) => name);
   expect(names.filter((name) => !page.includes(`\`${name}\``))).toEqual([]);
 });
