@@ -12,7 +12,7 @@ import type { ExplainedResult } from "../../explain/explain";
 import { codeContextOf } from "../code-context";
 import { briefFailure } from "../brief-failure";
 import { failureText, logSection, smallerLine, type FailureOptions } from "../failure";
-import { shortToken, shrinkCommand } from "../run-commands";
+import { hintCommand, shortToken, shrinkCommand } from "../run-commands";
 import { isListed, skippedNote } from "../story/listed-run";
 import { testNote } from "../test-note";
 import { notStartedText, type ReachedGap } from "./not-started";
@@ -303,7 +303,7 @@ export class TerminalReport {
     const needsCounterexample = !isExplained && !isListed(result.shown!) && canShrink?.(result);
     return [
       ...(needsCounterexample ? [line`Counterexample: ${shrinkCommand(result.shown!.token, impl)}`] : []),
-      ...(hasHint?.(result) ? [line`Hint: npx raftlab hint`] : []),
+      ...(hasHint?.(result) ? [line`Hint: ${hintCommand()}`] : []),
     ].filter((text) => isCopyable(text, this.width));
   }
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { fitToWidth } from "../../../report/terminal/wrap";
 import { notStartedText } from "../../../report/terminal/not-started";
 import { problemsText } from "../../../report/problems";
-import { replayCommand } from "../../../report/run-commands";
+import { npxReplayCommand } from "../../../report/run-commands";
 import { EXIT } from "../../../run/outcome";
 import { tokenOf } from "../../../course/token";
 import { line, paragraph, type Shown } from "../../../base/text/shown";
@@ -44,7 +44,7 @@ function printHints(token: string, impl: string, hints: Hints): void {
   const closing = isLast
     ? line`There are no more hints. ${advice}`
     : line`For the next hint, run the same command again. ${HINTS_FILE} counts your hints.`;
-  const command = isLast ? [line`  ${replayCommand(token, impl)} ${option}`] : [];
+  const command = isLast ? [line`  ${npxReplayCommand(token, impl)} ${option}`] : [];
   say(paragraph([fitToWidth(closing, widthOfOutput()), ...command]));
 }
 
