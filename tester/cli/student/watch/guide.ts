@@ -6,13 +6,12 @@ import { stepOfRun } from "../../../run/order/step-of-run";
 import { EXIT } from "../../../run/outcome";
 import { explain } from "../../ending";
 import { paintOfOutput, say } from "../../say";
-import { checkImpl } from "../../submission";
 import { rehearseUntil } from "../rehearse";
 import { onSave } from "../saves";
 import type { TestOptions } from "../test";
 import { actionsFor, type Action } from "./actions";
 import { checkAll, checkSteps, type CheckContext, type Standing } from "./check-part";
-import { hasPassed, partsToRecheck, partsToWatch, programOf, type WatchedPart } from "./parts";
+import { currentPart, partsToRecheck, partsToWatch, programOf, type WatchedPart } from "./parts";
 import { clearScreen, showKeys, showPage, showPassed, showTesting } from "./screen";
 import { onKey, Session } from "./session";
 
@@ -31,7 +30,7 @@ class Guide {
     private readonly parts: readonly WatchedPart[],
     private readonly options: TestOptions,
   ) {
-    this.part = parts.find((part) => !hasPassed(part, options)) ?? parts.at(-1)!;
+    this.part = currentPart(parts, options);
     this.session = new Session(options);
   }
 
@@ -144,9 +143,11 @@ class Guide {
 
 /** Never returns. @throws UsageError */
 export function guide(what: readonly string[], options: TestOptions): Promise<never> {
-  const folder = checkImpl(options.impl);
-  const watcher = new Guide(partsToWatch(what, options), options);
-  onSave(folder, () => watcher.test());
+  const parts = partsToWatch(what, options);
+  const watcher = new Guide(parts, options);
+  // Each protocol has its own starter.
+  for (const folder of new Set(parts.map((part) => programOf(part, options).impl)))
+    onSave(folder, () => watcher.test());
   onKey((key) => watcher.press(key));
   watcher.test({ skipsPassed: true });
   return new Promise(() => undefined);

@@ -29,18 +29,30 @@ export function programOf({ tests }: WatchedPart, options: TestOptions): { impl:
   return { impl: submissionFolder(options, protocol), protocol };
 }
 
-function passesOf(part: WatchedPart, options: TestOptions): LatestResult[] {
+function resultsOf(part: WatchedPart, options: TestOptions): LatestResult[] {
   const latest = latestResults(programOf(part, options).impl);
-  return part.tests.map((test) => latest[fullName(test)]).filter((result) => result?.verdict === "pass");
+  return part.tests.flatMap((test) => latest[fullName(test)] ?? []);
+}
+
+function passesOf(part: WatchedPart, options: TestOptions): LatestResult[] {
+  return resultsOf(part, options).filter(({ verdict }) => verdict === "pass");
 }
 
 /** Whether the part passed when it last ran, which may have been with older code. */
-export function hasPassed(part: WatchedPart, options: TestOptions): boolean {
+function hasPassed(part: WatchedPart, options: TestOptions): boolean {
   return passesOf(part, options).length === part.tests.length;
 }
 
 function isBuiltOn(lab: string, earlier: string): boolean {
   return dependenciesOf(labPart(lab)).some((each) => each === earlier || isBuiltOn(each, earlier));
+}
+
+/** Returns the first part that hasn't passed. A course may skip some, so one that she has begun comes before others. */
+export function currentPart(parts: readonly WatchedPart[], options: TestOptions): WatchedPart {
+  const open = parts.filter((part) => !hasPassed(part, options));
+  const ready = open.filter(({ lab }) => !open.some((earlier) => isBuiltOn(lab, earlier.lab)));
+  const begun = ready.find((part) => resultsOf(part, options).some(({ verdict }) => verdict !== "not-started"));
+  return begun ?? open.at(0) ?? parts.at(-1)!;
 }
 
 /** Returns the parts that `lab` depends on, and that the current code hasn't passed. */
