@@ -118,7 +118,7 @@ function nextLine(rows: readonly ProgressRow[], protocol: string | undefined, nu
 }
 
 /** Sorts a protocol's lab parts before those of the services built on it, regardless of their names. */
-function labsInOrder(labs: readonly string[], protocol: string | undefined): readonly string[] {
+export function labsInOrder(labs: readonly string[], protocol: string | undefined): readonly string[] {
   const isService = (lab: string): number => Number(labPart(lab).role !== "raft");
   return protocol === undefined ? labs : [...labs].sort((a, b) => isService(a) - isService(b));
 }

@@ -1,26 +1,38 @@
 /** The lab parts that `make watch` goes through, and what their latest results say. */
-import { fullName, type ListedScenario } from "../../../course/choose-tests";
+import { fullName, labsIn, type ListedScenario } from "../../../course/choose-tests";
 import { dependenciesOf } from "../../../course/lab-part";
-import { labPart } from "../../../course/registry";
-import { protocolFor } from "../../choose";
+import { allLabsAbout, defaultLabs, defaultProtocol, labNames, labPart } from "../../../course/registry";
+import { chooseProtocol, labsFor, protocolFor } from "../../choose";
 import { latestResults, type LatestResult } from "../../latest-results";
 import { CurrentPrograms } from "../../order/current-programs";
-import { chooseTests } from "../../own/own-files";
 import { submissionFolder } from "../../submission";
-import { testsByPart } from "../part-by-part";
-import type { TestOptions } from "../test";
+import { testsAskedFor, type TestOptions } from "../test";
+import { labsInOrder } from "../progress";
+import { editionAt } from "../../course-numbers";
+import { isInEdition } from "../../../course/editions";
 
 export interface WatchedPart {
   lab: string;
   tests: readonly ListedScenario[];
 }
 
+/** A named protocol has its own lab parts, and another language has only those of the course's protocol. */
+function labsOfSubmission({ impl, protocol }: TestOptions): readonly string[] {
+  const asked = chooseProtocol(protocol);
+  if (asked !== undefined) return labsInOrder(labsFor(asked), asked);
+  const edition = editionAt(impl);
+  const all = edition === undefined ? labNames() : allLabsAbout(defaultProtocol());
+  return [...new Set([...defaultLabs(), ...all])].filter((lab) => isInEdition(edition, lab));
+}
+
 /** A test without points is optional, so it holds nobody up, unless she has selected only such tests. */
 export function partsToWatch(what: readonly string[], options: TestOptions): WatchedPart[] {
-  return testsByPart(what, options).map((names) => {
-    const tests = chooseTests(names);
+  const labs = labsOfSubmission(options);
+  const selected = testsAskedFor(what.length > 0 ? what : labs, options);
+  return [...new Set([...labs, ...labsIn(selected)])].flatMap((lab) => {
+    const tests = selected.filter((test) => test.lab === lab);
     const counted = tests.filter(({ points }) => points > 0);
-    return { lab: tests[0].lab, tests: counted.length > 0 ? counted : tests };
+    return tests.length === 0 ? [] : { lab, tests: counted.length > 0 ? counted : tests };
   });
 }
 

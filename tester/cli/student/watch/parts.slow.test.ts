@@ -21,3 +21,7 @@ test.each<[Record<string, "pass" | "fail" | "not-started">, string]>([
   jest.mocked(latestResults).mockReturnValue(Object.fromEntries(results));
   expect(currentPart(partsToWatch(["1", "2"], OPTIONS), OPTIONS).lab).toBe(lab);
 });
+
+test("another protocol's parts come before the service", () => {
+  expect(partsToWatch([], { ...OPTIONS, protocol: "vr" }).map(({ lab }) => lab)).toEqual(["vr-1", "vr-2", "3a", "3b"]);
+});
