@@ -57,20 +57,42 @@ export default lab({
   steps: [
     {
       title: "add the state, `getState` and the election timer",
-      details: "Let a server that is alone elect itself.",
+      details:
+        "Start the timer in the constructor. When it fires, begin an election (§5.2). " +
+        "Send nothing yet: a server that is alone must elect itself.",
       tests: ["lone-server"],
     },
     {
-      title: "ask for votes, and answer such requests",
-      details: "Let the winner send heartbeats, and the others accept them.",
+      title: "ask for votes, and send heartbeats",
+      details:
+        "A candidate calls `requestVote` on its peers. The winner calls `appendEntries` about every 100 ms. " +
+        "Write both handlers too (Figure 2).",
       tests: ["initial-election", "heartbeats"],
     },
     {
-      title: "step down wherever Figure 2 says so",
-      details: "That goes for leaders and for candidates.",
-      tests: ["re-election", "many-elections"],
+      title: "step down, and settle contested elections",
+      details:
+        "Now servers get cut off, come back, and compete for votes. " +
+        "Check your leaders, candidates and voters against Figure 2.",
+      tests: [
+        "re-election",
+        "many-elections",
+        "two-servers",
+        "four-servers",
+        "servers-in-step",
+        "duelling-candidates",
+        "loser-yields",
+        "paused-leader",
+        "split-vote-storm",
+      ],
     },
-    { title: "deal with requests and replies that arrive late", tests: ["stale-votes", "stale-leaders"] },
+    {
+      title: "deal with requests and replies that arrive late",
+      details:
+        "A message may arrive several elections after it was sent. " +
+        "Check both handlers, and the code that runs when a reply arrives.",
+      tests: ["stale-votes", "old-votes-alone", "stale-leaders", "late-requests-for-votes"],
+    },
   ],
   scenarios: {
     "initial-election": initialElection,

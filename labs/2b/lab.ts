@@ -71,26 +71,53 @@ export default lab({
   },
   steps: [
     {
-      title: "write `start`",
-      details: "Let a leader that is alone commit its entries and apply them.",
+      title: "add the log, and write `start`",
+      details:
+        "Send no entries yet. A leader that is alone must commit each command, and pass it to `applyCh.send`. " +
+        "The first index is 1.",
       tests: ["lone-server"],
     },
     {
       title: "send entries to the followers, and commit them",
-      details: "Let the followers apply them too.",
-      tests: ["basic-agreement", "rpc-bytes"],
+      details:
+        "Add `nextIndex` and `matchIndex`, and extend `appendEntries` (Figure 2). " +
+        "The followers must apply the committed entries too.",
+      tests: ["basic-agreement", "concurrent-starts", "rpc-bytes", "leader-failure"],
     },
     {
       title: "repair logs, and restrict who may be elected",
-      details: "See §5.3 for a follower that rejects a request, and §5.4.1 for votes.",
-      tests: ["disconnected-follower", "rejoin-of-partitioned-leader", "backup"],
+      details:
+        "Now servers get cut off, so their logs differ. " +
+        "Extend both sides of `appendEntries` (§5.3), and both sides of `requestVote` (§5.4.1).",
+      tests: [
+        "disconnected-follower",
+        "follower-failure",
+        "no-majority",
+        "rejoin-of-partitioned-leader",
+        "out-of-date-candidate",
+        "longer-but-older-log",
+        "backup",
+      ],
     },
-    { title: "check your rule for commits against §5.4.2", tests: ["figure-8"] },
+    {
+      title: "check your rule for commits against §5.4.2",
+      details: "Follow Figure 8 on paper. Then read the code in which your leader advances `commitIndex`.",
+      tests: ["figure-8"],
+    },
     {
       title: "deal with requests and replies that arrive late",
+      details:
+        "Messages may arrive out of order, or several terms late. " +
+        "Check `appendEntries`, and the code that runs when its reply arrives.",
       tests: ["late-append-entries", "stale-append-replies"],
     },
-    { title: "write `kill`", tests: ["kill"] },
+    {
+      title: "write `kill`",
+      details:
+        "Stop your timers and loops. " +
+        "A killed server must stop sending, saving and applying, even if messages still reach it.",
+      tests: ["kill"],
+    },
   ],
   scenarios: {
     "basic-agreement": basicAgreement,

@@ -41,12 +41,36 @@ export default lab({
     "vote-survives-a-crash": "build",
   },
   steps: [
-    { title: "write `persist` and `readPersist`, and call `persist`", tests: ["lone-server", "servers-restart"] },
-    { title: "survive a restart in the middle of an election", tests: ["term-outlives-crash", "vote-outlives-crash"] },
-    { title: "check that a crash between any two actions does no harm", tests: ["crash-around-save"] },
     {
-      title: "fix the bugs from Lab 2B that only a bad network reveals",
-      tests: ["figure-8-unreliable", "unreliable-churn"],
+      title: "write `persist` and `readPersist`, and call `persist`",
+      details:
+        "Pass the persistent state of Figure 2 to `persister.save` as one string. " +
+        "Committed entries must survive a restart.",
+      tests: [
+        "lone-server",
+        "servers-restart",
+        "partitioned-pair-crashes",
+        "everyone-crashes",
+        "bare-majority-crashes",
+      ],
+    },
+    {
+      title: "survive a restart in the middle of an election",
+      details: "Now candidates and voters crash too. Look for places in your code that still need to call `persist`.",
+      tests: ["term-outlives-crash", "vote-outlives-crash", "own-vote-outlives-crash"],
+    },
+    {
+      title: "check that a crash at any moment does no harm",
+      details:
+        "A server may crash between any two actions, even within one handler. " +
+        "Check when, and on which paths, you call `persist`.",
+      tests: [
+        "truncation-outlives-crash",
+        "half-saved-term",
+        "acknowledged-by-heartbeat",
+        "crash-around-save",
+        "crash-during-election",
+      ],
     },
   ],
   scenarios: {

@@ -44,17 +44,32 @@ export default lab({
   steps: [
     {
       title: "write `snapshot`, and restart from a snapshot",
-      details: "First prepare your code for a log that doesn't start at index 1.",
+      details:
+        "First prepare your code for a log that doesn't start at index 1. " +
+        "Then drop the entries that a snapshot covers, and save it.",
       tests: ["lone-server"],
     },
     {
       title: "send snapshots, and write `installSnapshot`",
-      details: "Obey the README's laws.",
-      tests: ["snapshot-basic", "install-after-disconnect", "install-after-crash"],
+      details:
+        "Write both sides of Figure 13, and pass the snapshot to `applyCh.send`. " +
+        "Entries or a snapshot may arrive twice, or after a newer snapshot.",
+      tests: [
+        "snapshot-basic",
+        "install-after-disconnect",
+        "install-after-crash",
+        "log-ends-at-snapshot",
+        "installed-snapshot-outlives-crash",
+        "late-append-entries",
+        "stale-snapshots",
+      ],
     },
     {
-      title: "check each handler against messages that arrive late",
-      tests: ["late-append-entries", "stale-snapshots"],
+      title: "handle a snapshot of entries that a server already has",
+      details:
+        "A follower may catch up while a snapshot is on its way. " +
+        "Check what `installSnapshot` then does to the log and to the service.",
+      tests: ["snapshot-of-what-is-applied", "entries-after-the-snapshot"],
     },
   ],
   scenarios: {

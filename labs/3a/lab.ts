@@ -51,13 +51,36 @@ export default lab({
   steps: [
     {
       title: "write the clerk, the handlers and the apply loop",
-      details: "The clerk must find the leader.",
-      tests: ["basic", "concurrent"],
+      details:
+        "The clerk (client.ts) looks for the leader. " +
+        "A handler (server.ts) calls `raft.start`, and waits until a loop over `applyCh` applies the command.",
+      tests: ["basic", "any-key-and-value", "concurrent"],
     },
-    { title: "make it fast", details: "You may have to change your Raft.", tests: ["speed"] },
-    { title: "make retries safe", tests: ["unreliable", "lost-answers"] },
-    { title: "handle a change of leader while handlers wait", tests: ["one-partition", "waiters-are-woken"] },
-    { title: "write `kill`", tests: ["kill"] },
+    {
+      title: "make it fast",
+      details:
+        "An operation may take 33 ms on average. " +
+        "Find out where yours waits: in the clerk, in the server, or in your Raft.",
+      tests: ["speed"],
+    },
+    {
+      title: "make retries safe",
+      details:
+        "Now requests and replies get lost or delayed, so the clerk sends some operations again. " +
+        "Each must still take effect only once.",
+      tests: ["lost-answers", "late-requests", "unreliable"],
+    },
+    {
+      title: "handle a change of leader while handlers wait",
+      details:
+        "A leader may be cut off before it commits a command. Its clerks must still get correct answers, and soon.",
+      tests: ["one-partition", "waiters-are-woken", "stale-read"],
+    },
+    {
+      title: "write `KVServer.kill`",
+      details: "Stop the server's Raft, and any timers and loops that you have added.",
+      tests: ["kill"],
+    },
   ],
   scenarios: {
     basic,

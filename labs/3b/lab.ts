@@ -33,11 +33,17 @@ export default lab({
   },
   steps: [
     {
-      title: "write both methods, and take snapshots",
-      details: "Read them at startup, and when Raft delivers one.",
-      tests: ["snapshot-size", "snapshot-rpc"],
+      title: "write `makeSnapshot` and `readSnapshot`, and use them",
+      details:
+        "Call `raft.snapshot` when Raft's saved state nears `maxRaftState`. " +
+        "Read a snapshot at startup, and when `applyCh` delivers one.",
+      tests: ["snapshot-size", "snapshot-rpc", "laggard-leads", "any-text-in-a-snapshot"],
     },
-    { title: "check that a snapshot loses nothing", tests: ["retry-over-a-snapshot", "any-text-in-a-snapshot"] },
+    {
+      title: "check that a snapshot loses nothing",
+      details: "A server that has read a snapshot must behave exactly like one that has applied every entry.",
+      tests: ["retry-over-a-snapshot", "restarted-from-snapshot"],
+    },
   ],
   scenarios: {
     "snapshot-rpc": snapshotRpc,

@@ -10,7 +10,8 @@ import { releaseOf } from "../../../tester/build/course/release";
 import { closureOf } from "../../../tester/build/sources";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { readableFilesOf } from "../../../tester/build/handout/contents";
-import { allMutants } from "../../programs/bank";
+import { allMutants, sourcesOf } from "../../programs/bank";
+import { stepPrograms } from "../../programs/steps/steps";
 import { LeakSearch, SAME_SHAPE, tokensOf, type Leak, type FileText } from "./search";
 import { secrets } from "./secrets";
 import { longTest } from "../../../tester/dev/sample.fixture";
@@ -148,6 +149,10 @@ describe("a planted leak is found", () => {
   test("a helper's name", () => expect(planted("// see resetElectionTimer")).toEqual(["word"]));
   test("a mutant's name", () => expect(planted(`// ${allMutants[0].name}`)).toEqual(["word"]));
   test("a mutant's bug description", () => expect(planted(` ${allMutants[0].sin}`)).toEqual(["line"]));
+  test("a line that only a step's solution has", () => {
+    const lines = sourcesOf(stepPrograms()[2].after)["raft.ts"].split("\n");
+    expect(planted(lines.find((line) => line.includes("prevLogIndex: 0"))!)).toContain("line");
+  });
   test("a checksum", () => expect(planted(createHash("sha256").update(reference).digest("hex"))).toEqual(["checksum"]));
 
   test("with renamed identifiers", () => expect(planted(renamed(code))).toEqual(["renamed code"]));

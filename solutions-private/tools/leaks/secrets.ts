@@ -4,6 +4,7 @@ import { join } from "node:path";
 import ts from "typescript";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { allMutants, allVariants } from "../../programs/bank";
+import { stepPrograms } from "../../programs/steps/steps";
 import type { Secrets, FileText } from "./search";
 
 /** Names from Figures 2 and 13 of the paper. Every Raft uses them, so they aren't secret. */
@@ -49,9 +50,12 @@ export function secrets(): Secrets {
   const isGiven = ({ text }: FileText): boolean => shared.some((each) => each.text === text);
   const reference = textsUnder("solutions-private/reference");
   const whole = textsUnder("solutions-private/programs/variants").filter(({ path }) => path.endsWith("/raft.ts"));
-  const banked = [...allMutants, ...allVariants];
+  const unfinished = stepPrograms().flatMap(({ before, after, mistakes }) => [before, after, ...mistakes]);
+  const banked = [...allMutants, ...allVariants, ...unfinished];
   const sentences = allMutants.flatMap(({ sin, indistinguishable }) => [sin, indistinguishable ?? ""]);
-  const changes = banked.flatMap(({ changes }) => changes.flatMap(({ find, replace }) => [find, replace]));
+  const changes = [
+    ...new Set(banked.flatMap(({ changes }) => changes.flatMap(({ find, replace }) => [find, replace]))),
+  ];
   return {
     programs: [
       ...reference,
