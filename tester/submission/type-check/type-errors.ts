@@ -10,6 +10,7 @@ import { callWarnings } from "./call-warnings";
 import { demandsOf, interfacesSource, type DemandedClass, type RequiredExport } from "./demands";
 import { mayNeedExactJson, useExactJson } from "./exact-json";
 import { LIB_FILES } from "./lib";
+import { isMissingAwait, MISSING_AWAIT } from "./missing-await";
 import type { Problem } from "../compiler/problem";
 import { promiseWarnings } from "./promise-warnings";
 import { INTERFACES_FILE, hostFor, OWN_FOLDER } from "./type-host";
@@ -283,7 +284,10 @@ function errorsIn(
   const found = own
     .flatMap((source) => program.getSemanticDiagnostics(source))
     .filter(({ code }) => code !== NEEDLESS_EXPECTATION);
-  const diagnostics = found.slice(0, PROBLEMS_MAX).map((diagnostic) => problemOf(diagnostic));
+  const diagnostics = found.slice(0, PROBLEMS_MAX).map((diagnostic) => {
+    const problem = problemOf(diagnostic);
+    return isMissingAwait(program.getTypeChecker(), diagnostic) ? { ...problem, text: MISSING_AWAIT } : problem;
+  });
   for (const source of own) diagnostics.push(...libraryReferences(source), ...absentNames(program, source));
   const contract = new Contract(program, replica, demandedFile);
   for (const demand of demandsOf(role, replica))

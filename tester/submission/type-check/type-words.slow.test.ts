@@ -46,3 +46,32 @@ test("no TypeScript error about code suggests changing a setting or installing a
   const advice = /--[a-z]|compiler option|'(lib|target|module\w*)' (option|is|to)|tsconfig|npm i|turning on|is enabled/;
   expect(said.filter((text) => advice.test(text))).toEqual([]);
 });
+
+describe("a type error about a promise", () => {
+  const errorsAround = (code: string): string[] =>
+    errorsIn(`export interface Reply { term: number }
+      declare function call(): Promise<Reply | undefined>;
+      declare function count(): Promise<number>;
+      declare function take(reply: Reply): void;
+      ${code}`);
+
+  test.each([
+    "const reply = call(); void reply.term;",
+    "const { term } = call();",
+    "take(call());",
+    "const reply: Reply | undefined = call();",
+    "let n = 0; n = count();",
+    "void (count() > 1);",
+  ])("asks for an await in %s", (code) =>
+    expect(errorsAround(code)).toEqual([expect.stringContaining("put await before the call")]),
+  );
+
+  test.each([
+    "call().thne();",
+    "take(count());",
+    "void (await call())?.index;",
+    "async function f(): Promise<Reply> { return call(); }",
+  ])("stays as it is in %s, where an await wouldn't help", (code) =>
+    expect(errorsAround(code)).toEqual([expect.stringMatching(/^error TS/)]),
+  );
+});
