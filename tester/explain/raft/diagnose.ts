@@ -2,16 +2,15 @@
 import type { Violation } from "../../laws/violation";
 import { isEndless, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import type { Inspected } from "../../engine/trace/inspected";
-import { leadersAtEnd } from "../trace-index";
 import { withoutHarmlessRepeats } from "./confirming/harmless-repeats";
 import { detectorsFor } from "./detectors/detectors";
 import type { Broken, Explanation } from "../diagnosis";
 import { brokenFrom, Findings } from "../finding";
 import { hiddenIn } from "./unreadable-parts";
-import { COMMAND_DEMANDS, isAboutProgress, rankFindings } from "../ranking";
+import { isAboutProgress, rankFindings } from "../ranking";
 import { messageWordsIn } from "./message-words";
 import { comparable, hasOwnIndices, OWN_INDICES } from "./own-indices";
-import { originsOf } from "./origins";
+import { isStuckUnderLeader, originsOf } from "./origins";
 import { RULES, type RuleName, type RaftFinding } from "./rule";
 import { selectKeyEvents } from "../key-events";
 import { factsOf } from "./facts/facts";
@@ -62,8 +61,6 @@ function afterKill({ events }: World, { law, n, atUs, servers, what }: Violation
 }
 
 const ELECTION_TIMING_RULE: RuleName = "timer-reset-by-the-right-things";
-/** A generous upper bound on the time that a healthy majority needs to elect a leader. */
-const ELECTION_US = 5_000_000;
 /** The rules that affect only liveness. Breaking them can't violate a safety law. */
 const LIVENESS_RULES: readonly RuleName[] = [ELECTION_TIMING_RULE, "requests-are-answered"];
 
@@ -91,16 +88,7 @@ function matters(finding: RaftFinding, { events }: World, violation: Violation):
  * submission, and it doesn't explain commands that got stuck under a stable leader.
  */
 function mayBeElectionTiming(events: readonly TraceEvent[], violation: Violation): boolean {
-  const { law } = violation;
-  return law !== "submission" && !([...COMMAND_DEMANDS, "end"].includes(law) && isSteady(events, violation));
-}
-
-/**
- * Whether there was a leader, and no server changed its term or role, during the last ELECTION_US before the violation.
- */
-function isSteady(events: readonly TraceEvent[], { atUs }: Violation): boolean {
-  const isChanging = events.some((event) => event.kind === "state" && event.atUs > atUs - ELECTION_US);
-  return !isChanging && leadersAtEnd(events).length > 0;
+  return violation.law !== "submission" && !isStuckUnderLeader(events, violation);
 }
 
 /** Whether a mistake had any effect. A missing save matters only if the server then crashes. */

@@ -42,3 +42,21 @@ test("a rule that was broken in earlier terms too comes before one that wasn't",
   const violation = { ...builder.violation("one-leader-a-term"), n: builder.events.length - 2 };
   expect(originsOf(found, new World(builder.events), violation)).toEqual([found[2]]);
 });
+
+test("an election mistake isn't blamed for a stuck command once its server has long followed a later leader", () => {
+  const builder = new TraceBuilder();
+  builder.state(0, 1, "leader");
+  builder.state(1, 3, "leader");
+  const found = [
+    finding("higher-term-adopted", 3),
+    finding("leader-leads-on", 1),
+    finding("only-leaders-append", 3),
+    finding("conflicts-removed", 1),
+  ];
+  const originsAt = (atUs: number): RaftFinding[] =>
+    originsOf(found, new World(builder.events), { ...builder.violation("agreement"), atUs });
+  expect(originsAt(10_000_000)).toEqual(found);
+  builder.state(0, 3);
+  expect(originsAt(1_000_000)).toEqual(found);
+  expect(originsAt(10_000_000)).toEqual(found.slice(2));
+});

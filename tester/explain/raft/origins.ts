@@ -1,5 +1,7 @@
+import type { TraceEvent } from "../../engine/trace/event";
 import type { Violation } from "../../laws/violation";
-import { isAboutProgress } from "../ranking";
+import { COMMAND_DEMANDS, isAboutProgress } from "../ranking";
+import { leadersAtEnd } from "../trace-index";
 import type { RaftFinding, RuleName } from "./rule";
 import type { World } from "./world";
 
@@ -58,6 +60,9 @@ const OF_ONE_SERVER = ["terms-never-go-back", "applied-in-order"];
 /** These laws are about what a server passes to its service or persister, whatever its term and vote are. */
 const WITHOUT_TERMS = ["applied-in-order", "snapshots-cover-what-was-applied", "submission"];
 
+/** A generous upper bound on the time that a healthy majority needs to elect a leader. */
+const ELECTION_US = 5_000_000;
+
 /** Drops the findings that can't have led to the violation. A program may have several unrelated bugs. */
 export function originsOf(found: readonly RaftFinding[], world: World, violation: Violation): RaftFinding[] {
   const { law, servers } = violation;
@@ -72,17 +77,39 @@ export function originsOf(found: readonly RaftFinding[], world: World, violation
 function isOnTheWayTo(violation: Violation, { events }: World): (finding: RaftFinding) => boolean {
   const { law, n } = violation;
   if (WITHOUT_TERMS.includes(law)) return (each) => !losesTermOrVote(each) && !ELECTION_RULES.includes(each.rule);
-  if (isAboutProgress(violation)) {
-    // Two later elections have repaired whatever went wrong in a term. The last one alone may be the failure itself.
-    const led = events.flatMap((event) => (event.kind === "state" && event.isLeader ? event.term : []));
-    const since = led.at(-2) ?? 0;
-    return ({ rule, term = since }) => !ELECTION_RULES.includes(rule) || term >= since;
-  }
+  if (isAboutProgress(violation)) return isUnrepaired(events, violation);
   const index = OF_ONE_ENTRY.includes(law)
     ? events.slice(0, n + 1).findLast((event) => event.kind === "apply")?.index
     : undefined;
   return (each) =>
     !each.isStandstill && (index === undefined || !COMMIT_RULES.includes(each.rule) || each.index === index);
+}
+
+/**
+ * Two later elections have repaired whatever went wrong in a term's election. The last one alone may be the failure
+ * itself, unless its winner has stayed in office and the server at fault has joined its term. An ignored term no
+ * longer matters once the server has adopted it, and there has been time for an election.
+ */
+function isUnrepaired(events: readonly TraceEvent[], violation: Violation): (finding: RaftFinding) => boolean {
+  const states = events.filter((event) => event.kind === "state");
+  const led = states.filter(({ isLeader }) => isLeader).map(({ term }) => term);
+  const longAgo = states.filter(({ atUs }) => atUs <= violation.atUs - ELECTION_US);
+  const termsLongAgo = new Map(longAgo.map(({ server, term }) => [server, term]));
+  const isSteady = isStuckUnderLeader(events, violation);
+  return ({ rule, term, servers }) => {
+    if (term === undefined || !ELECTION_RULES.includes(rule)) return true;
+    const reached = termsLongAgo.get(servers[0]) ?? 0;
+    if (rule === "higher-term-adopted" && reached >= term) return false;
+    const hasJoined = isSteady && reached === led.at(-1);
+    return term >= (led.at(hasJoined ? -1 : -2) ?? 0);
+  };
+}
+
+/** Whether commands got stuck although there was a leader, and no term or role changed in the last ELECTION_US. */
+export function isStuckUnderLeader(events: readonly TraceEvent[], { law, atUs }: Violation): boolean {
+  if (![...COMMAND_DEMANDS, "end"].includes(law)) return false;
+  const isChanging = events.some((event) => event.kind === "state" && event.atUs > atUs - ELECTION_US);
+  return !isChanging && leadersAtEnd(events).length > 0;
 }
 
 function losesTermOrVote({ rule, index }: RaftFinding): boolean {
