@@ -36,9 +36,9 @@ export default lab({
   gaps: ["starter/raft.ts"],
   targetCpuMs: 60,
   teaches: {
-    "saved-before-answered": 2,
-    "restored-as-saved": "build",
-    "vote-survives-a-crash": "build",
+    "saved-before-answered": 1,
+    "restored-as-saved": 3,
+    "vote-survives-a-crash": 3,
   },
   steps: [
     {

@@ -36,7 +36,7 @@ export default lab({
   teaches: {
     "old-snapshots-ignored": 3,
     "snapshot-replaces-its-prefix": 4,
-    "positions-count-the-snapshot": 1,
+    "positions-count-the-snapshot": 2,
     "snapshot-saved-with-its-state": "build",
     "snapshot-sent-where-entries-are-gone": 6,
     "log-cut-at-the-snapshot": "build",

@@ -38,5 +38,5 @@ test("no reading is suggested without a rule", () => {
 });
 
 test("an election rule refers the student to lab 2A", () => {
-  expect(readAgainFor("one-vote-a-term")).toBe('labs/2a/README.md, "What to build"');
+  expect(readAgainFor("terms-only-grow")).toBe('labs/2a/README.md, "What to build"');
 });

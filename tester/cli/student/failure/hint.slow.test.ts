@@ -7,10 +7,12 @@ import { Trace } from "../../../engine/trace/trace";
 import type { Broken } from "../../../explain/diagnosis";
 import { withRunReport } from "../../../explain/explain";
 import { FORGETFUL, inspectLines } from "../../../explain/replay/lines.fixture";
+import { RULES as PAXOS_RULES } from "../../../explain/px/rule";
+import { RULES } from "../../../explain/raft/rule";
 import { runReportOf } from "../../../explain/run-report";
 import { FAILED } from "../../../run/result.fixture";
-import { numberedHint } from "./readme-hint";
-import { fieldsReadIn } from "./hinted-fields";
+import { numberedHint, readmeHint } from "./readme-hint";
+import { fieldsOf, fieldsReadIn } from "./hinted-fields";
 import { hintsFor } from "./hints";
 import { chooseFailure, keepLastShown, lastShown } from "./last-shown";
 import { HINTS_FILE, takeHint } from "./taken-hints";
@@ -51,6 +53,22 @@ test("a README's hint is offered for a broken rule, but not for a mere observati
   };
   expect(hintsWith([rule])[0]).toMatch(/ \(labs\/2a\/README.md, hint \d+\)$/);
   expect(hintsWith([])).toEqual([]);
+});
+
+test.each([
+  ["saved-before-answered", "Is each change saved"],
+  ["lower-term-refused", "out of date"],
+  ["leader-steps-down", "All Servers"],
+  ["one-vote-a-term", "votedFor"],
+  ["previous-entry-checked", "What must a follower check"],
+  ["vote-for-up-to-date-logs", "§5.4.1"],
+])("the hint for %s is about that rule", (rule, words) => expect(readmeHint(rule, "raft")).toContain(words));
+
+test("a hint names only the field that wasn't saved, and no field of Raft in another protocol", () => {
+  const rule = "saved-before-answered";
+  expect(fieldsOf({ rule, ...RULES[rule], subcase: "unsaved-term" })).toEqual(["currentTerm"]);
+  expect(fieldsOf({ rule, ...RULES[rule] })).toEqual(["currentTerm", "votedFor", "log"]);
+  expect(fieldsOf({ rule, ...PAXOS_RULES[rule] })).toEqual([]);
 });
 
 test("a README's hint is quoted whole, on one line", () => {

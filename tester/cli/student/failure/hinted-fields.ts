@@ -1,5 +1,6 @@
 /** Maps each rule to the Figure 2 fields that it concerns. */
-import type { RuleName } from "../../../explain/raft/rule";
+import type { Broken, Subcase } from "../../../explain/diagnosis";
+import { RULES, type RuleName } from "../../../explain/raft/rule";
 
 const FIELDS: Readonly<Partial<Record<RuleName, readonly string[]>>> = {
   "one-vote-a-term": ["votedFor"],
@@ -34,11 +35,22 @@ const FIELDS: Readonly<Partial<Record<RuleName, readonly string[]>>> = {
   "positions-count-the-snapshot": ["lastIncludedIndex", "lastIncludedTerm"],
 };
 
+/** These cases concern other fields than their rule as a whole. */
+const FIELDS_OF_SUBCASE: Readonly<Partial<Record<Subcase, readonly string[]>>> = {
+  "unsaved-term": ["currentTerm"],
+  "unsaved-vote": ["votedFor"],
+  "unsaved-snapshot": ["lastIncludedIndex"],
+};
+
 const GIVEN = ["me", "peers", "persister", "applyCh"];
 
 /** Returns a rule's fields. The list is empty if the rule concerns no field or belongs to another protocol. */
-export function fieldsOf(rule: string): readonly string[] {
-  return (FIELDS as Readonly<Record<string, readonly string[]>>)[rule] ?? [];
+export function fieldsOf({ rule, source, subcase }: Pick<Broken, "rule" | "source" | "subcase">): readonly string[] {
+  const name = rule as RuleName;
+  const fields = FIELDS[name];
+  // Another protocol may have a rule of the same name.
+  if (fields === undefined || RULES[name].source !== source) return [];
+  return (subcase && FIELDS_OF_SUBCASE[subcase]) ?? fields;
 }
 
 /** Returns the server's fields that a line reads. Its methods and what the tester gave it don't count. */

@@ -72,8 +72,8 @@ function subjectOf(
   events: readonly TraceEvent[],
 ): HintSubject | undefined {
   const broken = runReport!.failure?.origin?.isCertain ? runReport!.diagnosis!.broken[0] : undefined;
-  if (broken !== undefined && fieldsOf(broken.rule).length > 0)
-    return { fields: fieldsOf(broken.rule), server: broken.servers[0], n: broken.n, isOfRule: true };
+  if (broken !== undefined && fieldsOf(broken).length > 0)
+    return { fields: fieldsOf(broken), server: broken.servers[0], n: broken.n, isOfRule: true };
   const event = site && events[site.n];
   if (site === undefined || event === undefined || !("server" in event) || event.server === undefined) return undefined;
   const fields = fieldsReadIn(site.source[site.line - 1]);
