@@ -113,7 +113,10 @@ export function storedScore(latest: LatestResult, points: number): TestScore {
  * Saves a suite's results, except for passes with fewer seeds than usual, which aren't conclusive. Write errors are
  * ignored.
  */
-export function keepLatest({ impl, scenarios, compiled }: StudentResult, project = projectRoot()): void {
+export function keepLatest(
+  { impl, scenarios, compiled }: Pick<StudentResult, "impl" | "scenarios" | "compiled">,
+  project = projectRoot(),
+): void {
   const language = languageIn(impl);
   const conclusive = scenarios.filter(({ lab, scenario, verdict, runs }) => {
     const usual = language?.quickSeeds ?? seedCountOf(findScenario(lab, scenario) ?? {}, "quick");

@@ -10,7 +10,6 @@ import { guardLaw, isLaw } from "./lab-law";
 import type { LabPart } from "./lab-part";
 import { isScenario, type ScenarioDefinition } from "./scenario";
 import { LAB_POINTS } from "../score/rules";
-import { checkTestsOfSteps } from "./lab-step";
 
 /** The default exports of the files that a lab part's lab.ts doesn't list, by folder and file name. */
 interface AddedExports {
@@ -55,8 +54,7 @@ export function withAdded(part: LabPart, found: AddedExports): LabPart {
   });
   // `walks` and `steps` may name only public tests, because students can read lab.ts.
   const openNames = [...listedNames(part), ...open.map(([name]) => name)];
-  const laterNames = (part.additions ?? []).flatMap(({ scenarios = {} }) => Object.keys(scenarios));
-  checkTestsOfSteps(`labs/${found.lab}/lab.ts`, part.steps ?? [], [...openNames, ...laterNames]);
+  checkNames(`the steps of labs/${found.lab}/lab.ts`, "public test", part.unlistedInSteps, openNames);
   // Check the deprecated `searched` first. Its entries are copied into `walks`, so an error would otherwise name the
   // wrong field.
   for (const field of ["searched", "walks"] as const)

@@ -22,7 +22,7 @@ import { isScenario, type Abilities, type Scenario, type ScenarioDefinition } fr
 import { checkScopes, type LabScope } from "./scope";
 import { isService, type Service } from "./service";
 import type { OptionalRequirement, Race } from "../stories/test-traits";
-import { checkSteps, type LabStep } from "./lab-step";
+import { checkSteps, unlistedTestsOf, type LabStep } from "./lab-step";
 
 /** The actions that a search for failures may take, in addition to losing and delaying messages. */
 export interface SearchAbilities {
@@ -125,6 +125,8 @@ export interface LabPart
   races?: Readonly<Record<string, Race>>;
   /** @internal */
   requires?: readonly OptionalRequirement[];
+  /** @internal The tests of its steps that must be files. A copy of this part may drop any of the others. */
+  unlistedInSteps?: Readonly<Record<string, number>>;
   /** The name of its service, or `raft` if it has none. */
   role: Role;
 }
@@ -179,7 +181,8 @@ export function lab(definition: LabDefinition): LabPart {
   checkScopes(owner, definition.scopes ?? {}, tests);
   const walks = { ...definition.searched, ...definition.walks };
   const dependsOn = dependenciesOf(definition);
-  const part = { ...definition, scenarios, laws, role, protocol, gaps, targetCpuMs, teaches, walks };
+  const unlistedInSteps = unlistedTestsOf(definition.steps ?? [], tests);
+  const part = { ...definition, unlistedInSteps, scenarios, laws, role, protocol, gaps, targetCpuMs, teaches, walks };
   return withBothNames(withBothNames({ ...part, dependsOn, standsOn: dependsOn }, "dependsOn"), "continuationRounds");
 }
 

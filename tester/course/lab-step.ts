@@ -1,6 +1,6 @@
 /** Defines a step of a lab part's order of work. */
 import { UsageError } from "../base/usage-error";
-import { checkDefinition, checkNames, NAME, optional, TEXT, TITLE, type FieldRule } from "./definition";
+import { checkDefinition, NAME, optional, TEXT, TITLE, type FieldRule } from "./definition";
 
 /** A piece of work that a student finishes before she starts the next. Both texts may have `code`. */
 export interface LabStep {
@@ -28,9 +28,8 @@ export function checkSteps(owner: string, steps: readonly LabStep[]): void {
   if (twice !== undefined) throw new UsageError(`In ${owner}, the steps list the test "${twice}" twice.`);
 }
 
-/** @throws UsageError if a step names a test that isn't among `known` */
-export function checkTestsOfSteps(owner: string, steps: readonly LabStep[], known: readonly string[]): void {
-  steps.forEach(({ tests }, i) => {
-    checkNames(`step ${i + 1} of ${owner}`, "public test", Object.fromEntries(tests.map((name) => [name, i])), known);
-  });
+/** Returns the number of each test's step, for the tests that aren't among `listed`. */
+export function unlistedTestsOf(steps: readonly LabStep[], listed: readonly string[]): Record<string, number> {
+  const all = steps.flatMap(({ tests }, i) => tests.map((name) => [name, i + 1] as const));
+  return Object.fromEntries(all.filter(([name]) => !listed.includes(name)));
 }

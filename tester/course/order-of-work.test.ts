@@ -23,7 +23,7 @@ test.each([
   [{ title: "x", tests: [] }, "tests must be a list of one or more test names"],
   [{ title: "x", test: ["beats"] }, `"test" isn't a known field`],
   [{ title: "x", tests: ["beats", "beats"] }, 'the steps list the test "beats" twice'],
-  [{ title: "x", tests: ["beat"] }, `In step 1 of labs/9a/lab.ts, "beat" isn't a public test`],
+  [{ title: "x", tests: ["beat"] }, `In the steps of labs/9a/lab.ts, "beat" isn't a public test`],
   [{ title: "x", tests: ["secret"] }, `"secret" isn't a public test`],
 ])("the step %j is refused", (step, message) => {
   const { heartbeats } = labPart("2a").scenarios;

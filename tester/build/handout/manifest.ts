@@ -33,7 +33,8 @@ function scriptsOf(labs: readonly string[], kit: KitManifest): HandoutScripts {
   return {
     check: `raftlab submit-check && ${TYPES}`,
     test: "raftlab test --part-by-part --variables",
-    watch: "raftlab test --watch --part-by-part",
+    start: "raftlab test --watch --part-by-part",
+    watch: "raftlab test --watch",
     ...labScripts(labs, "raftlab"),
     explorer: kit.scripts.explorer,
     ...Object.fromEntries(commands.map((name) => [name, `raftlab ${name}`])),

@@ -18,7 +18,7 @@ const PRIVATE = "grades/\n/grades-*/\n/class/\n/class-*/\n/export.csv\n/export-*
 
 const SCRIPTS = {
   test: "raftlab test",
-  watch: "raftlab test --watch --part-by-part",
+  start: "raftlab test --watch --part-by-part",
   list: "raftlab list",
   handout: "raftlab handout",
   grade: "raftlab grade",

@@ -28,7 +28,7 @@ function olderFileOf(impl: string): string {
   return join(failuresFolder(), `${sha256([resolve(impl)]).slice(0, 16)}${KEPT_TOKENS}`);
 }
 
-function isList({ edits }: RunName): boolean {
+export function isList({ edits }: RunName): boolean {
   return stepListIn(edits) !== undefined;
 }
 

@@ -17,6 +17,12 @@ export function stepHeading(run: RunOutcome): Shown | undefined {
   return step && line`Lab ${labName(run.lab)}, step ${position + 1} of ${steps.length}: ${withoutMarkup(step.title)}`;
 }
 
+/** Returns the heading for a run that fails after the last step, or undefined if its program follows no steps. */
+export function finalCheckHeading({ lab, language }: RunOutcome): Shown | undefined {
+  const hasSteps = language === undefined && stepsOf(lab).length > 0;
+  return hasSteps ? line`Lab ${labName(lab)}, final check: look for the mistakes that the steps missed` : undefined;
+}
+
 /** Returns what else to know about a run's step. It includes the steps just before it that this course doesn't test. */
 export function stepDetails(run: RunOutcome): Shown[] {
   const steps = stepsOf(run.lab);

@@ -112,7 +112,7 @@ function nextLines(suite: SuiteResult, scores: readonly LabScore[], options: Sum
   if (first !== undefined) {
     const { token } = first.shown!;
     if (isListed(first.shown!)) return [line`Fix this counterexample first:`, line`  ${replayCommand(token, impl)}`];
-    return [line`Fix ${shownLine(token)} first. To run only that test:`, line`  ${testCommand(token, impl)}`];
+    return [line`Fix ${shownLine(token)} first. To run that test again:`, line`  ${testCommand(token, impl)}`];
   }
   return afterPassLines(scores, options);
 }

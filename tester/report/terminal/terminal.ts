@@ -23,9 +23,9 @@ import { runWarnings, untriedLocks } from "../run-warnings";
 import { noProgress, type Progress } from "./progress";
 import { clipToRows, FAILURE_ROWS, isCopyable, rowsOf, SCREEN_ROWS } from "./rows";
 import { briefSummary, briefSummaryRows, summaryText, type SummaryOptions } from "./summary";
-import { groupedLines, labName, labTitle, passedCount, passedLine, passedTable, tableHead } from "./test-lines";
+import { groupedLines, labName, passedCount, passedLine, passedTable, tableHead } from "./test-lines";
 import { WIDTH } from "./width";
-import { stepDetails, stepHeading } from "./step-lines";
+import { finalCheckHeading, stepDetails, stepHeading } from "./step-lines";
 
 export interface TerminalOptions extends Omit<SummaryOptions, "first"> {
   write: (text: Shown) => void;
@@ -241,12 +241,14 @@ export class TerminalReport {
   }
 
   /** Names the step that a test belongs to, right above its report. Returns the number of rows. */
-  private printStep({ lab, shown: run }: ExplainedResult): number {
-    const { guide, paint, rowsTaken, numbers } = this.options;
-    const finalCheck = guide && line`${labTitle(lab, numbers)}, final check: all tests, also with extra faults`;
-    const heading = rowsTaken && run && (stepHeading(run) ?? finalCheck);
+  private printStep({ points, shown: run }: ExplainedResult): number {
+    const { guide, paint, rowsTaken } = this.options;
+    if (rowsTaken === undefined || run === undefined) return 0;
+    // A kept run has no points. It is played first, so its step needn't be the earliest.
+    const step = points > 0 ? stepHeading(run) : undefined;
+    const heading = step ?? (guide && finalCheckHeading(run));
     if (heading === undefined) return 0;
-    const details = guide === undefined ? [] : stepDetails(run!);
+    const details = guide && step ? stepDetails(run) : [];
     const rows = [...clipToRows([heading], 2, this.width).map(paint.strong), ...clipToRows(details, 3, this.width)];
     this.paragraph(paragraph(rows));
     this.isAfterBlankLine = true;

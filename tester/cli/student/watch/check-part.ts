@@ -4,7 +4,7 @@ import { line, type Shown } from "../../../base/text/shown";
 import type { ListedScenario } from "../../../course/choose-tests";
 import { AFTER_STEPS, stepOfTest } from "../../../course/order-of-work";
 import type { ExplainedResult } from "../../../explain/explain";
-import { runWarnings } from "../../../report/run-warnings";
+import { runWarnings, untriedLocks } from "../../../report/run-warnings";
 import { EXIT } from "../../../run/outcome";
 import type { ScenarioResult } from "../../../run/result";
 import type { WarmProcesses } from "../../../run/suite-in-children";
@@ -15,6 +15,7 @@ import { runForStudent, type StudentSuite } from "../../order/student-suite";
 import { terminalReport } from "../../output";
 import { widthOfOutput } from "../../say";
 import { suiteAskedFor, type TestOptions } from "../test";
+import { keepCoverage } from "../../kept-coverage";
 
 /** A part is `undecided` if its code doesn't compile, if a run has no verdict, or if the check was aborted. */
 export type Standing =
@@ -26,16 +27,21 @@ export interface CheckContext {
   options: TestOptions;
   warm: WarmProcesses;
   signal: AbortSignal;
+  /** Receives each suite, which may outlast its check. */
+  suites: Promise<unknown>[];
 }
 
 /** The keys take one row below the failure. */
 const FOOTER = line``;
 
-/** Plays only the own runs of the steps' tests, which is much faster than the final check. */
-export async function checkSteps(tests: readonly ListedScenario[], context: CheckContext): Promise<Standing> {
-  const ofSteps = tests.filter((test) => stepOfTest(test) !== AFTER_STEPS);
-  if (ofSteps.length === 0 || languageIn(context.options.impl) !== undefined) return { kind: "passed", warnings: [] };
-  const suite = suiteAskedFor(ofSteps, context.options);
+/** Returns the tests that belong to a step. A program in another language has no steps. */
+export function testsOfSteps(tests: readonly ListedScenario[], impl: string): ListedScenario[] {
+  return languageIn(impl) === undefined ? tests.filter((test) => stepOfTest(test) !== AFTER_STEPS) : [];
+}
+
+/** Plays only the tests' own runs, which is much faster than the final check. */
+export function checkOwnRuns(tests: readonly ListedScenario[], context: CheckContext): Promise<Standing> {
+  const suite = suiteAskedFor(tests, context.options);
   return check({ ...suite, edits: "", kept: [], startsWithLastFailure: false }, context);
 }
 
@@ -49,10 +55,14 @@ function withoutAudits(result: ScenarioResult): ScenarioResult {
 }
 
 /** After a failure, the suite goes on silently. That keeps its processes warm, and `raftlab progress` up to date. */
-function check(asked: StudentSuite & { protocol: string }, { warm, signal }: CheckContext): Promise<Standing> {
+function check(asked: StudentSuite & { protocol: string }, { warm, signal, suites }: CheckContext): Promise<Standing> {
   const { impl, protocol } = asked;
   const shown = defer<Standing>();
-  const guide = (first: ExplainedResult): void => shown.resolve({ kind: "unfinished", first });
+  const guide = (first: ExplainedResult): void => {
+    // A key may end the suite before it stores its results.
+    if (report.keptFailure === undefined) keepLatest({ impl, scenarios: [first] });
+    shown.resolve({ kind: "unfinished", first });
+  };
   const report = terminalReport(impl, { verbose: false, guide }, { footer: FOOTER, parts: 1, protocol });
   const finished = runForStudent({ ...asked, isOneScreen: true, signal }, report, warm).then((suite): Standing => {
     report.abandon();
@@ -61,10 +71,13 @@ function check(asked: StudentSuite & { protocol: string }, { warm, signal }: Che
     keepLatest(known);
     report.endPart();
     report.tidyUp(known);
+    if (asked.edits === undefined) keepCoverage(suite, widthOfOutput());
     if (report.firstToFix !== undefined) return { kind: "unfinished", first: report.firstToFix };
-    if (exitCodeOf(suite) === EXIT.pass) return { kind: "passed", warnings: runWarnings(suite, impl, widthOfOutput()) };
+    if (exitCodeOf(suite) === EXIT.pass)
+      return { kind: "passed", warnings: [...runWarnings(suite, impl, widthOfOutput()), ...untriedLocks(suite)] };
     report.end(suite);
     return { kind: "undecided" };
   });
+  suites.push(finished);
   return Promise.race([shown.promise, finished]);
 }

@@ -10,8 +10,8 @@ import { rehearseUntil } from "../rehearse";
 import { onSave } from "../saves";
 import type { TestOptions } from "../test";
 import { actionsFor, type Action } from "./actions";
-import { checkAll, checkSteps, type CheckContext, type Standing } from "./check-part";
-import { currentPart, partsToRecheck, partsToWatch, programOf, type WatchedPart } from "./parts";
+import { checkAll, checkOwnRuns, testsOfSteps, type CheckContext, type Standing } from "./check-part";
+import { currentPart, keptRunsOf, partsToRecheck, partsToWatch, programOf, type WatchedPart } from "./parts";
 import { clearScreen, showKeys, showPage, showPassed, showTesting } from "./screen";
 import { onKey, Session } from "./session";
 
@@ -24,6 +24,7 @@ class Guide {
   private actions: Action[] = [];
   /** The part of a long text that she has yet to see. */
   private unread: Shown | undefined;
+  private readonly suites: CheckContext["suites"] = [];
   private isActing = false;
 
   constructor(
@@ -38,7 +39,7 @@ class Guide {
   test({ skipsPassed = !process.stdin.isTTY } = {}): void {
     this.actions = [];
     this.start(async (signal) => {
-      const context = { options: this.options, warm: this.session.warm, signal };
+      const context = { options: this.options, warm: this.session.warm, signal, suites: this.suites };
       while ((await this.round(context)) === "passed" && skipsPassed && this.next !== undefined) this.part = this.next;
     });
   }
@@ -66,6 +67,7 @@ class Guide {
     this.session.start(async (signal) => {
       await task(signal).catch(explain);
       if (!signal.aborted) showKeys(this.offered);
+      await Promise.all(this.suites.splice(0)).catch(explain);
     });
   }
 
@@ -102,8 +104,10 @@ class Guide {
   private async checkPart(context: CheckContext): Promise<Standing> {
     const { part } = this;
     showTesting(part.lab, this.options.impl);
-    if (this.inFinalCheck !== part) {
-      const standing = await checkSteps(part.tests, context);
+    const ofSteps = testsOfSteps(part.tests, programOf(part, this.options).impl);
+    // The final check starts with the kept runs, which would hide a step that has broken.
+    if (ofSteps.length > 0 && (this.inFinalCheck !== part || keptRunsOf(part, this.options).length > 0)) {
+      const standing = await checkOwnRuns(ofSteps, context);
       if (standing.kind !== "passed") return standing;
       this.inFinalCheck = part;
       showTesting(part.lab, this.options.impl, line` in full, as a final check`);

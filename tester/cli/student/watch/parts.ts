@@ -10,6 +10,8 @@ import { testsAskedFor, type TestOptions } from "../test";
 import { labsInOrder } from "../progress";
 import { editionAt } from "../../course-numbers";
 import { isInEdition } from "../../../course/editions";
+import { isList, keptRuns } from "../../order/kept-tokens";
+import type { RunName } from "../../../course/run-name";
 
 export interface WatchedPart {
   lab: string;
@@ -50,9 +52,17 @@ function passesOf(part: WatchedPart, options: TestOptions): LatestResult[] {
   return resultsOf(part, options).filter(({ verdict }) => verdict === "pass");
 }
 
-/** Whether the part passed when it last ran, which may have been with older code. */
+export function keptRunsOf(part: WatchedPart, options: TestOptions): RunName[] {
+  const { impl, protocol } = programOf(part, options);
+  return keptRuns(impl, part.tests, protocol);
+}
+
+/**
+ * Whether the part passed when it last ran, which may have been with older code. Only a counterexample is kept after it
+ * passes, so any other kept run, such as a rehearsal's, still failed then.
+ */
 function hasPassed(part: WatchedPart, options: TestOptions): boolean {
-  return passesOf(part, options).length === part.tests.length;
+  return passesOf(part, options).length === part.tests.length && keptRunsOf(part, options).every(isList);
 }
 
 function isBuiltOn(lab: string, earlier: string): boolean {
@@ -67,7 +77,7 @@ export function currentPart(parts: readonly WatchedPart[], options: TestOptions)
   return begun ?? open.at(0) ?? parts.at(-1)!;
 }
 
-/** Returns the parts that `lab` depends on, and that the current code hasn't passed. */
+/** Returns the parts that the current code hasn't passed, among those that `lab` needs or that she did before it. */
 export async function partsToRecheck(
   lab: string,
   parts: readonly WatchedPart[],
@@ -75,7 +85,9 @@ export async function partsToRecheck(
 ): Promise<WatchedPart[]> {
   const programs = new CurrentPrograms();
   const outdated: WatchedPart[] = [];
-  for (const part of parts.filter((each) => isBuiltOn(lab, each.lab))) {
+  const position = parts.findIndex((each) => each.lab === lab);
+  const earlier = parts.filter((each, i) => isBuiltOn(lab, each.lab) || (i < position && hasPassed(each, options)));
+  for (const part of earlier) {
     const { impl, protocol } = programOf(part, options);
     const isCurrent = await programs.haveRun(passesOf(part, options), impl, labPart(part.lab).role, protocol);
     if (!isCurrent || !hasPassed(part, options)) outdated.push(part);

@@ -49,7 +49,7 @@ function nextLine(lab: string, impl: string): Shown {
 export function showPassed({ lab, tests }: WatchedPart, next: WatchedPart | undefined, options: TestOptions): void {
   const { impl, protocol } = options;
   const isWhole = scenariosOf(lab).every((test) => test.points === 0 || tests.includes(test));
-  const passed = isWhole ? line`all its tests` : line`the ${counted(tests.length, "test")} that you selected`;
+  const passed = isWhole ? line`all its graded tests` : line`the ${counted(tests.length, "test")} that you selected`;
   say(paintOfOutput().good(line`${titleOf(lab, impl)} passes ${passed}.`));
   const offer = process.stdin.isTTY
     ? line`The grader may use other seeds. Press g to rehearse your grade on new ones.`
