@@ -12,7 +12,7 @@ import { RULES } from "../../../explain/raft/rule";
 import { runReportOf } from "../../../explain/run-report";
 import { FAILED } from "../../../run/result.fixture";
 import { numberedHint, readmeHint } from "./readme-hint";
-import { fieldsOf, fieldsReadIn } from "./hinted-fields";
+import { fieldsOf } from "./hinted-fields";
 import { hintsFor } from "./hints";
 import { chooseFailure, keepLastShown, lastShown } from "./last-shown";
 import { HINTS_FILE, takeHint } from "./taken-hints";
@@ -76,8 +76,13 @@ test("a README's hint is quoted whole, on one line", () => {
   expect([2, 4].map((number) => numberedHint(readme, number))).toEqual(["See the table.", undefined]);
 });
 
-test("a marked line's fields leave out methods, assigned fields and what the tester provides", () => {
-  expect(fieldsReadIn("this.a = this.f(this.b[this.me], this.#c === this.b); // this.d")).toEqual(["b", "c"]);
+test("an exception proves no rule, so it gets no list of fields", async () => {
+  const members = MEMBERS.replace("this.currentTerm = 0", "throw new Error(`${this.currentTerm}`)");
+  const result = await inspectLines(
+    `${members.replace("currentTerm = 1", "raise()")}\nraise() {\n  this.currentTerm = 1;\n}`,
+  );
+  expect(result.runReport!.run.violation!.law).toBe("submission");
+  expect(hintsFor(result)!.hints).toEqual([]);
 });
 
 test("there is no hint without a diagnosis", () => {
@@ -115,4 +120,8 @@ test("without a token, a command takes the last failure shown, and its folder un
   expect(chooseFailure("", "starter", project)).toEqual({ token: "2a/x/1", impl: "starter" });
   expect(chooseFailure(undefined, "other", project)).toEqual({ token: "2a/x/1", impl: "other" });
   expect(chooseFailure("2a/y/2", undefined, project)).toEqual({ token: "2a/y/2", impl: "starter" });
+});
+
+test("no hint names a field that the program doesn't have", async () => {
+  expect(hintsFor(await inspectLines(FORGETFUL))!.hints).toEqual([]);
 });

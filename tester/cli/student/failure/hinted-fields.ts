@@ -29,7 +29,6 @@ const FIELDS: Readonly<Partial<Record<RuleName, readonly string[]>>> = {
   "applied-once-in-order": ["lastApplied"],
   "command-stays-as-taken": ["log"],
   "saved-before-answered": ["currentTerm", "votedFor", "log"],
-  "restored-as-saved": ["currentTerm", "votedFor", "log"],
   "old-snapshots-ignored": ["lastIncludedIndex", "lastApplied"],
   "snapshot-replaces-its-prefix": ["lastIncludedIndex", "log"],
   "positions-count-the-snapshot": ["lastIncludedIndex", "lastIncludedTerm"],
@@ -42,8 +41,6 @@ const FIELDS_OF_SUBCASE: Readonly<Partial<Record<Subcase, readonly string[]>>> =
   "unsaved-snapshot": ["lastIncludedIndex"],
 };
 
-const GIVEN = ["me", "peers", "persister", "applyCh"];
-
 /** Returns a rule's fields. The list is empty if the rule concerns no field or belongs to another protocol. */
 export function fieldsOf({ rule, source, subcase }: Pick<Broken, "rule" | "source" | "subcase">): readonly string[] {
   const name = rule as RuleName;
@@ -51,10 +48,4 @@ export function fieldsOf({ rule, source, subcase }: Pick<Broken, "rule" | "sourc
   // Another protocol may have a rule of the same name.
   if (fields === undefined || RULES[name].source !== source) return [];
   return (subcase && FIELDS_OF_SUBCASE[subcase]) ?? fields;
-}
-
-/** Returns the server's fields that a line reads. Its methods and what the tester gave it don't count. */
-export function fieldsReadIn(text: string): string[] {
-  const reads = text.replace(/\/\/.*/, "").matchAll(/\bthis\.#?(\w+)\b(?!\(|\s*=[^=])/g);
-  return [...new Set(Array.from(reads, ([, name]) => name))].filter((name) => !GIVEN.includes(name));
 }

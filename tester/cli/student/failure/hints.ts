@@ -1,7 +1,7 @@
 /** Works out the hints for a failure. Each one says something that the failure's report doesn't. */
 import { joined, line, shownLine, type Shown } from "../../../base/text/shown";
 import { nameOf, secondsOf, type TraceEvent } from "../../../engine/trace/event";
-import { changedField } from "../../../explain/replay/names";
+import { changedField, pathOf } from "../../../explain/replay/names";
 import { RunLines, type RanLine } from "../../../explain/replay/lines-that-ran";
 import { traceOf } from "../../../explain/parsed-trace";
 import type { ExplainedResult } from "../../../explain/explain";
@@ -10,7 +10,7 @@ import { failureText } from "../../../report/failure";
 import { paintFor } from "../../../report/terminal/paint";
 import { protocolIn } from "../../../protocols/protocols";
 import { readmeHint } from "./readme-hint";
-import { fieldsOf, fieldsReadIn } from "./hinted-fields";
+import { fieldsOf } from "./hinted-fields";
 
 type HintInputs = Pick<ExplainedResult, "runReport" | "trace" | "states" | "code">;
 
@@ -31,8 +31,6 @@ interface HintSubject {
   fields: readonly string[];
   server: number;
   n: number;
-  /** Whether the fields are those of a broken rule. Otherwise, the code frame's marked line reads them. */
-  isOfRule: boolean;
 }
 
 const CHANGES_MAX = 6;
@@ -61,39 +59,31 @@ function* eachHint(result: HintInputs): Generator<Shown[]> {
   const isSupported = failure?.origin !== undefined && !hasOtherHandout;
   const question = isSupported ? readmeHint(diagnosis.broken[0].rule, protocolIn(events).name) : undefined;
   if (question !== undefined) yield [question];
-  const codeContext = codeContextOf(result);
-  const subject = subjectOf(result, codeContext, events);
-  if (subject !== undefined) yield* fieldHints(result, subject, codeContext);
+  // Without a proven rule, any choice of fields would be a guess.
+  const [broken] = diagnosis.broken;
+  const fields = failure?.origin?.isCertain ? fieldsOf(broken) : [];
+  if (fields.length > 0 && usesNames(result, fields))
+    yield* fieldHints(result, { fields, server: broken.servers[0], n: broken.n }, codeContextOf(result));
 }
 
-function subjectOf(
-  { runReport }: HintInputs,
-  { site }: CodeContext,
-  events: readonly TraceEvent[],
-): HintSubject | undefined {
-  const broken = runReport!.failure?.origin?.isCertain ? runReport!.diagnosis!.broken[0] : undefined;
-  if (broken !== undefined && fieldsOf(broken).length > 0)
-    return { fields: fieldsOf(broken), server: broken.servers[0], n: broken.n, isOfRule: true };
-  const event = site && events[site.n];
-  if (site === undefined || event === undefined || !("server" in event) || event.server === undefined) return undefined;
-  const fields = fieldsReadIn(site.source[site.line - 1]);
-  return fields.length === 0 ? undefined : { fields, server: event.server, n: site.n, isOfRule: false };
+/** If her fields have other names than the paper's, a list of them would be wrong or incomplete. */
+function usesNames({ code }: HintInputs, fields: readonly string[]): boolean {
+  const names = new Set(code?.probes?.flatMap((probe) => pathOf(probe)).map((name) => name.toLowerCase()));
+  return fields.every((field) => names.has(field.toLowerCase()));
 }
 
 function* fieldHints(result: HintInputs, subject: HintSubject, codeContext: CodeContext): Generator<Shown[]> {
-  const { fields, n, isOfRule } = subject;
+  const { fields, n } = subject;
   const report = failureText(result.runReport!, { impl: "", paint: paintFor(false), codeContext });
   const names = joined(fields.map(shownLine), ", ");
-  if (isOfRule && !fields.some((field) => new RegExp(`\\b${field}\\b`).test(report)))
+  if (!fields.some((field) => new RegExp(`\\b${field}\\b`).test(report)))
     yield [line`Find every place in your code that reads or changes: ${names}.`];
   const changes = lastChanges(result, subject);
   const isFramed = (each: FieldChange): boolean =>
     each.file === codeContext.site?.file && report.includes(` ${each.line} | `);
   if (changes.every(isFramed)) return;
   const server = shownLine(nameOf(subject.server, result.runReport!.run.stats.servers));
-  const heading = isOfRule
-    ? line`These lines change a field that matters here (${names}). The mistake appears at event ${n}.`
-    : line`These lines change a field that the marked line reads (${names}). That line ran at event ${n}.`;
+  const heading = line`These lines change a field that matters here (${names}). The mistake appears at event ${n}.`;
   yield [line`${heading} Here is when ${server} last ran each one, up to that event:`, ...changes.flatMap(changeLines)];
 }
 
