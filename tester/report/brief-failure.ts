@@ -132,6 +132,7 @@ function claimsOf(
     ["stack", 2],
     ["story", 6],
     ["rule", 3],
+    ["facts", 3],
     ...seen,
     ["prints"],
     ["frame", USUAL_FRAME_ROWS],

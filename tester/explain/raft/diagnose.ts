@@ -13,7 +13,7 @@ import { comparable, hasOwnIndices, OWN_INDICES } from "./own-indices";
 import { isStuckUnderLeader, originsOf } from "./origins";
 import { RULES, type RuleName, type RaftFinding } from "./rule";
 import { selectKeyEvents } from "../key-events";
-import { factsOf } from "./facts/facts";
+import { factsOf, needlessElection } from "./facts/facts";
 import { serviceHint } from "../service/hints";
 import { waitingAt } from "./waiting";
 import { World } from "./world";
@@ -35,7 +35,10 @@ export function diagnose(
   const broken = rankFindings(likely, world, violation);
   // A lack of progress may have several causes, so we report its facts even if one cause is certain.
   const isCause = broken.some(({ isHint }) => isHint !== true);
-  const facts = isCause && !isAboutProgress(violation) ? [] : factsOf(world, violation, isRenumbered);
+  const facts =
+    isCause && !isAboutProgress(violation)
+      ? needlessElection(world, violation)
+      : factsOf(world, violation, isRenumbered);
   return {
     broken: broken.map((each) => brokenFrom(RULES, each)),
     facts,

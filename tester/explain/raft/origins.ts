@@ -58,7 +58,7 @@ const ORIGINS: { readonly [law: string]: readonly RuleName[] } = {
 const OF_ONE_SERVER = ["terms-never-go-back", "applied-in-order"];
 
 /** These laws are about what a server passes to its service or persister, whatever its term and vote are. */
-const WITHOUT_TERMS = ["applied-in-order", "snapshots-cover-what-was-applied", "submission"];
+const WITHOUT_TERMS = ["applied-in-order", "only-started-commands", "snapshots-cover-what-was-applied", "submission"];
 
 /** A generous upper bound on the time that a healthy majority needs to elect a leader. */
 const ELECTION_US = 5_000_000;
@@ -76,6 +76,9 @@ export function originsOf(found: readonly RaftFinding[], world: World, violation
 
 function isOnTheWayTo(violation: Violation, { events }: World): (finding: RaftFinding) => boolean {
   const { law, n } = violation;
+  const last = events.at(n);
+  // No broken rule makes a method return a value of the wrong type.
+  if (last?.kind === "throw" && last.error.how === "contract" && last.error.code === undefined) return () => false;
   if (WITHOUT_TERMS.includes(law)) return (each) => !losesTermOrVote(each) && !ELECTION_RULES.includes(each.rule);
   if (isAboutProgress(violation)) return isUnrepaired(events, violation);
   const index = OF_ONE_ENTRY.includes(law)

@@ -134,7 +134,7 @@ export class RunLines {
 
   /**
    * A turn goes on after an async function throws, so the line may run again. If anything ran after its last execution,
-   * the one that threw is the one that read the least.
+   * the one that threw is the one that read the least. If they all read the same, it doesn't matter which.
    */
   lastExecution(turn: LoggedTurn, place: SourceLine): Step[] | undefined {
     // A long loop may also report the end of an earlier pass, which starts with another probe.
@@ -143,7 +143,8 @@ export class RunLines {
     const isFinal = executions.at(-1)?.includes(this.stepsOf(turn).findLast((step) => !endsWait(step))!);
     if (!hasThrown || executions.length === 1 || isFinal) return executions.at(-1);
     const [least, ...others] = executions.sort((a, b) => a.length - b.length);
-    return others.some(({ length }) => length > least.length) ? least : undefined;
+    const isAlike = (steps: Step[]): boolean => steps.every(({ result }, i) => result === least[i].result);
+    return others.some(({ length }) => length > least.length) || others.every(isAlike) ? least : undefined;
   }
 
   /** Returns the last of the further indented lines that continue a line. */

@@ -223,7 +223,7 @@ test("reports a leader that applies an entry with a get's key but doesn't reply"
   clients.lead(0, true);
   clients.waitsForGet();
   expect(clients.facts("operation")).toEqual([
-    expect.stringMatching(/^S0 left C0's request unanswered for 4\.002 s\. It applied a matching entry/),
+    expect.stringMatching(/^S0 left C0's request unanswered for 4\.002 s\. A matching entry was sent to its applyCh/),
   ]);
 });
 

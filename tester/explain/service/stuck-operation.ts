@@ -68,7 +68,8 @@ function longestWait(run: ServiceRun, { invoke, attempts }: ServiceOperation, en
   const applied = appliedFor(run, attempt);
   const deposed = attempt.isAtLeader ? own.find((each) => each.kind === "state" && !each.isLeader) : undefined;
   const lost = deposed === undefined ? "" : ` It stopped being leader at ${secondsOf(deposed.atUs)}.`;
-  const meanwhile = applied === undefined ? lost : ` It applied a matching entry at ${secondsOf(applied.atUs)}.`;
+  const meanwhile =
+    applied === undefined ? lost : ` A matching entry was sent to its applyCh at ${secondsOf(applied.atUs)}.`;
   const lastN = attempt.answer === undefined ? end.n : run.turnOf(attempt.answer)!.trigger.n - 1;
   return {
     text: `${run.name(arrival.server)} left ${run.name(invoke.server)}'s request unanswered for ${secondsOf(waitUs)}.${meanwhile}`,

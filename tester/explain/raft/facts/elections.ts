@@ -166,6 +166,7 @@ function timersSince(end: Ending, { id }: ObservedNode, { n }: TraceEvent): Obse
   if (pending.length === 0) return { text: "It has no pending timer" };
   if (cleared > fired)
     return { text: `Since then it has cleared a pending timer ${counted(cleared, "time")}`, subcase: "timer-cleared" };
-  if (fired > 0) return { text: `Since then its timers have fired ${counted(fired, "time")}` };
+  const longest = `Its longest pending timer is set for ${ms(Math.max(...pending.map(({ delayUs }) => delayUs)))}`;
+  if (fired > 0) return { text: `${longest}, and its timers have fired ${counted(fired, "time")} since then` };
   return { text: `Its shortest pending timer is set for ${ms(Math.min(...pending.map(({ delayUs }) => delayUs)))}` };
 }

@@ -1,6 +1,6 @@
 /** Chooses which facts to collect for each law. */
 import { brief } from "../../../engine/trace/brief";
-import { secondsOf } from "../../../engine/trace/event";
+import { secondsOf, type TraceEvent } from "../../../engine/trace/event";
 import type { Violation } from "../../../laws/violation";
 import type { Fact } from "../../diagnosis";
 import { sentForeignSnapshot } from "../../foreign-snapshot";
@@ -36,6 +36,9 @@ const COUNTERS: Readonly<Partial<Record<string, readonly FactFinder[]>>> = {
   "snapshots-cover-what-was-applied": [foreignSnapshot],
 };
 
+const ELECTION_LAWS = ["one-leader-a-term", "elected-by-a-majority"];
+const FAULTS: readonly TraceEvent["kind"][] = ["fault", "lose", "held", "pause", "crash", "stall"];
+
 /** The facts that compare an index that the service saw with an index in the log. */
 const INDEX_FACTS = [
   "not-committed",
@@ -51,6 +54,15 @@ export function factsOf(world: World, violation: Violation, isRenumbered: boolea
   const end = new Ending(world, violation);
   const facts = [...misplacedLog(end), ...(COUNTERS[violation.law] ?? []).flatMap((count) => count(end))];
   return facts.filter(({ kind }) => !isRenumbered || !INDEX_FACTS.includes(kind));
+}
+
+/**
+ * Says why a leader was challenged, if a law about elections broke in a run without faults. That election shouldn't
+ * have begun, so whatever went wrong in it is the second mistake.
+ */
+export function needlessElection(world: World, violation: Violation): Fact[] {
+  const hasFaults = world.events.some(({ kind }) => FAULTS.includes(kind));
+  return hasFaults || !ELECTION_LAWS.includes(violation.law) ? [] : lostLeaderFacts(new Ending(world, violation));
 }
 
 /** Returns facts about elections, but only if the run ends with no leader or with leadership still changing. */

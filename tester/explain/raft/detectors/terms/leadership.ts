@@ -19,10 +19,12 @@ export class Leadership extends Detector {
   private checkNewTerm(scene: Scene): void {
     const { turn, now, before } = scene;
     const leader = `, leader of term ${before.term}`;
-    if (now.isLeader && !asksForVotes(scene)) {
+    // A server that is alone has nobody to ask, and nobody to learn a term from.
+    const isElection = asksForVotes(scene) || scene.world.run.servers === 1;
+    if (now.isLeader && !isElection) {
       const what = `${leader}, learns of term ${now.term}, but remains leader in that term`;
       this.blame("leader-steps-down", turn.trigger, what, { term: now.term });
-    } else if (turn.trigger.kind === "fire" && asksForVotes(scene) && now.term === before.term + 1) {
+    } else if (turn.trigger.kind === "fire" && isElection && now.term === before.term + 1) {
       // An election raises the term by exactly one. A larger jump comes from a request that was waiting for a lock.
       const what = `${leader}, starts an election for term ${now.term} when one of its timers fires`;
       this.blame("leader-leads-on", turn.trigger, what, {
