@@ -48,7 +48,8 @@ function gap(title: string): ScenarioResult {
   return resultWith([run], { title, scenario: title, verdict: "not-started", earned: 0, seedsPlanned: 8 });
 }
 
-const GAP = `Not started: you still have to write the constructor of Raft for Lab 2A.
+const GAP = `Lab 2A, step 2 of 4: ask for votes, and send heartbeats
+Not started: you still have to write the constructor of Raft for Lab 2A.
 It goes here:       starter/raft.ts:69:5
 What to build:      labs/2a/README.md
 `;

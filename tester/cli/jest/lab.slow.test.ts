@@ -35,7 +35,7 @@ test("a failure is reported once", async () => {
   const { stdout, stderr, code } = await testLab({ IMPL: folders.add(LEADER), TEST: "initial", SEED: "4" });
   expect(stderr).toBe("");
   expect(stdout).toMatch(
-    /^FAILED {2}initial election \(Lab 2A, seed 4\)\n[^]* {2}Broken law: A leader is elected by a majority/,
+    /^Lab 2A, step 2 of 4: .*\nFAILED {2}initial election \(Lab 2A, seed 4\)\n[^]* {2}Broken law: A leader is elected by a majority/,
   );
   expect(stdout.match(/FAILED/g)).toHaveLength(1);
   expect(stdout).not.toContain("not passed:");
@@ -82,7 +82,7 @@ longTest("an untouched starter earns nothing", async () => {
     const { stdout, stderr, code } = await testLab({}, lab);
     expect(stderr).toBe("");
     expect(stdout).toMatch(
-      /^Not started: you still have to write the constructor of Raft for Lab 2A\.\nIt goes here: +starter\/raft\.ts:\d+:\d+\nWhat to build: +labs\/2a\/README\.md\n\nSee all .*\nLab 2[AD]: 0 of 100 points \(\d+ not started: -100\)\n$/,
+      /^Lab 2A, step 1 of 4: .*\nNot started: you still have to write the constructor of Raft for Lab 2A\.\nIt goes here: +starter\/raft\.ts:\d+:\d+\nWhat to build: +labs\/2a\/README\.md\n\nSee all .*\nLab 2[AD]: 0 of 100 points \(\d+ not started: -100\)\n$/,
     );
     expect(code).toBe(1);
   }

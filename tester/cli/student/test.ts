@@ -108,12 +108,11 @@ export function testsAskedFor(what: readonly string[], { name, beyond, impl }: T
 
 type AskedSuite = StudentSuite & Required<Pick<StudentSuite, "protocol" | "kept" | "confinement">>;
 
-/** Stored results and a grade's spare seeds depend on the order of the tests, so those keep the lab part's own. */
-function inRunningOrder(
-  tests: readonly ListedScenario[],
-  { impl, json, seeds }: TestOptions,
-): readonly ListedScenario[] {
-  return json === undefined && seeds !== "grade" && languageIn(impl) === undefined ? inOrderOfWork(tests) : tests;
+/** A full report, stored results and a grade's spare seeds keep the lab part's own order. */
+function inRunningOrder(tests: readonly ListedScenario[], options: TestOptions): readonly ListedScenario[] {
+  const { impl, all, json, seeds = "quick" } = options;
+  const followsSteps = !all && json === undefined && seeds === "quick" && languageIn(impl) === undefined;
+  return followsSteps ? inOrderOfWork(tests) : tests;
 }
 
 /** Turns the options into a suite of these tests, and prints any notice about the sandbox. @throws UsageError */

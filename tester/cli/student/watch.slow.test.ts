@@ -31,7 +31,7 @@ test("each save reuses the same processes, and cancels runs of the old code", as
     return until(words);
   };
   try {
-    expect(await until("Waiting for a change")).toMatch(/^FAILED .*seed 3\)[^]*Error: first/);
+    expect(await until("Waiting for a change")).toMatch(/^Lab 2A, step 1 of 4: .*\nFAILED .*seed 3\)[^]*Error: first/);
     const processes = childrenOf(child.pid!);
     expect(await saved(LEADER)).toContain("Passed  a cluster of one");
     expect(await saved(toyRaft('throw new Error("second");'))).toContain("Error: second");

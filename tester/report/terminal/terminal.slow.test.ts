@@ -67,7 +67,7 @@ test("a failure takes at most 24 rows, with passed tests, warnings and long path
       testCount: () => 99,
     });
     expect(rowsOf(screen)).toBeLessThanOrEqual(FAILURE_ROWS_MAX);
-    expect(screen).toMatch(/^FAILED[^]*\nLab 2A: \d+ tests passed.*\nReplay: .*\n$/);
+    expect(screen).toMatch(/^Lab 2A, step 2 of 4: .*\nFAILED[^]*\nLab 2A: \d+ tests passed.*\nReplay: .*\n$/);
   });
   fc.assert(property, { numRuns: shareOf(60, 3) });
 });
@@ -94,7 +94,9 @@ test("a terminal of 24 rows still shows the diagnosis, the code, the hint, the s
   };
   const screen = captureOutput(tell, { hasHint: () => true });
   expect(rowsOf(screen)).toBeLessThanOrEqual(FAILURE_ROWS_MAX);
-  expect(screen).toMatch(/^FAILED[^]*Broken law: [^]*> 22 \|[^]*\nHint: [^]*Lab 2A: .*\nReplay: .*\n$/);
+  expect(screen).toMatch(
+    /^Lab 2A, step 2 of 4: .*\nFAILED[^]*Broken law: [^]*> 22 \|[^]*\nHint: [^]*Lab 2A: .*\nReplay: .*\n$/,
+  );
   expect(screen.match(/^[ >]+\d+ \|/gm)!.length).toBeGreaterThanOrEqual(7);
 });
 

@@ -242,8 +242,8 @@ export class TerminalReport {
 
   /** Names the step that a test belongs to, right above its report. Returns the number of rows. */
   private printStep({ points, shown: run }: ExplainedResult): number {
-    const { guide, paint, rowsTaken } = this.options;
-    if (rowsTaken === undefined || run === undefined) return 0;
+    const { guide, paint } = this.options;
+    if (!this.isBrief || run === undefined) return 0;
     // A kept run has no points. It is played first, so its step needn't be the earliest.
     const step = points > 0 ? stepHeading(run) : undefined;
     const heading = step ?? (guide && finalCheckHeading(run));

@@ -53,8 +53,9 @@ async function showFailure(trial: Shown, failure: ScenarioResult, setup: TrialSe
   say(paintOfOutput().bad(heading));
   if (signal.aborted) return say(briefReplayLine(token, impl, width));
   const { result, ending } = await explainFailure(failure, setup);
-  // The run that is explained was played alone, so it can't know that.
-  if (failure.shown!.harm === "repeated") ending.unshift(harmNote(failure.shown!)!);
+  // If the run that is explained was played alone, it can't know that.
+  if (failure.shown!.harm === "repeated" && result.shown!.harm !== "repeated")
+    ending.unshift(harmNote(failure.shown!)!);
   const problems = signal.aborted ? [] : await typeWarnings(failure.lab, setup);
   const warnings = problems.map((each) => warningsText([each], impl, width));
   const offers = areHintsAllowed() && hasHint(result) ? [line`Hint: ${hintCommand()}`] : [];

@@ -2,7 +2,7 @@
 import { defer } from "../../../base/deferred";
 import { line, type Shown } from "../../../base/text/shown";
 import type { ListedScenario } from "../../../course/choose-tests";
-import { AFTER_STEPS, stepOfTest } from "../../../course/order-of-work";
+import { AFTER_STEPS, inOrderOfWork, stepOfTest } from "../../../course/order-of-work";
 import type { ExplainedResult } from "../../../explain/explain";
 import { runWarnings, untriedLocks } from "../../../report/run-warnings";
 import { EXIT } from "../../../run/outcome";
@@ -41,7 +41,7 @@ export function testsOfSteps(tests: readonly ListedScenario[], impl: string): Li
 
 /** Plays only the tests' own runs, which is much faster than the final check. */
 export function checkOwnRuns(tests: readonly ListedScenario[], context: CheckContext): Promise<Standing> {
-  const suite = suiteAskedFor(tests, context.options);
+  const suite = suiteAskedFor(inOrderOfWork(tests), context.options);
   return check({ ...suite, edits: "", kept: [], startsWithLastFailure: false }, context);
 }
 

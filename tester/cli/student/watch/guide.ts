@@ -11,9 +11,10 @@ import { onSave } from "../saves";
 import type { TestOptions } from "../test";
 import { actionsFor, type Action } from "./actions";
 import { checkAll, checkOwnRuns, testsOfSteps, type CheckContext, type Standing } from "./check-part";
-import { currentPart, keptRunsOf, partsToRecheck, partsToWatch, programOf, type WatchedPart } from "./parts";
+import { currentPart, isBuiltOn, keptRunsOf, partsToRecheck, partsToWatch, programOf, type WatchedPart } from "./parts";
 import { clearScreen, showKeys, showPage, showPassed, showTesting } from "./screen";
 import { onKey, Session } from "./session";
+import type { ExplainedResult } from "../../../explain/explain";
 
 class Guide {
   private readonly session: Session;
@@ -76,7 +77,7 @@ class Guide {
     say(line``);
     try {
       const text = await action.run(signal);
-      this.unread = text ? showPage(text) : undefined;
+      if (text) this.unread = showPage(text);
     } finally {
       this.isActing = false;
     }
@@ -92,11 +93,15 @@ class Guide {
     if (standing.kind === "unfinished") {
       this.inFinalCheck = stepOfRun(standing.first.shown!) === AFTER_STEPS ? this.part : undefined;
       this.actions = actionsFor(standing.first, programOf(this.part, this.options).impl);
+      if (this.maySkip(standing.first)) this.actions.push(...this.goOn(line`skip this part`));
     }
     if (standing.kind === "passed") {
       for (const warning of standing.warnings) say(paintOfOutput().doubt(warning));
       showPassed(this.part, this.next, this.options);
-      this.actions = this.actionsAfterPass();
+      this.actions = [
+        { key: line`g`, label: line`rehearse`, run: (signal) => this.rehearse(signal) },
+        ...this.goOn(line`next part`),
+      ];
     }
     return standing.kind;
   }
@@ -126,15 +131,21 @@ class Guide {
     return undefined;
   }
 
-  private actionsAfterPass(): Action[] {
+  /** Her course may leave out a part that the next one doesn't need. */
+  private maySkip({ verdict, shown: run }: ExplainedResult): boolean {
+    const isUntouched = verdict === "not-started" && stepOfRun(run!) === 0;
+    return isUntouched && this.next !== undefined && !isBuiltOn(this.next.lab, this.part.lab);
+  }
+
+  /** Returns the key for the next part, if there is one. */
+  private goOn(label: Shown): Action[] {
     const { next } = this;
-    const rehearsal: Action = { key: line`g`, label: line`rehearse`, run: (signal) => this.rehearse(signal) };
-    if (next === undefined) return [rehearsal];
-    const goOn = (): void => {
+    if (next === undefined) return [];
+    const run = (): void => {
       this.part = next;
       this.test();
     };
-    return [rehearsal, { key: line`n`, label: line`next part`, run: goOn }];
+    return [{ key: line`n`, label, run }];
   }
 
   /** A rehearsal keeps its failure, so the next round shows it with the usual keys. */

@@ -65,7 +65,7 @@ function hasPassed(part: WatchedPart, options: TestOptions): boolean {
   return passesOf(part, options).length === part.tests.length && keptRunsOf(part, options).every(isList);
 }
 
-function isBuiltOn(lab: string, earlier: string): boolean {
+export function isBuiltOn(lab: string, earlier: string): boolean {
   return dependenciesOf(labPart(lab)).some((each) => each === earlier || isBuiltOn(each, earlier));
 }
 
