@@ -59,7 +59,7 @@ export default lab({
       title: "add the state, `getState` and the election timer",
       details:
         "Start the timer in the constructor. When it fires, begin an election (§5.2). " +
-        "Send nothing yet: a server that is alone must elect itself.",
+        "A server that is alone needs no messages to win, and to stay leader.",
       tests: ["lone-server"],
     },
     {

@@ -73,7 +73,7 @@ export default lab({
     {
       title: "add the log, and write `start`",
       details:
-        "Send no entries yet. A leader that is alone must commit each command, and pass it to `applyCh.send`. " +
+        "This step needs no messages. A leader that is alone must commit each command, and pass it to `applyCh.send`. " +
         "The first index is 1.",
       tests: ["lone-server"],
     },

@@ -52,8 +52,8 @@ export default lab({
     {
       title: "write the clerk, the handlers and the apply loop",
       details:
-        "The clerk (client.ts) looks for the leader. " +
-        "A handler (server.ts) calls `raft.start`, and waits until a loop over `applyCh` applies the command.",
+        "The clerk looks for the leader. " +
+        "A handler calls `raft.start`, and waits until a loop over `applyCh` applies the command.",
       tests: ["basic", "any-key-and-value", "concurrent"],
     },
     {

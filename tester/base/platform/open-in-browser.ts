@@ -1,3 +1,4 @@
+/** Shows a page in the user's browser. */
 import { spawn } from "node:child_process";
 import { resolve } from "node:path";
 

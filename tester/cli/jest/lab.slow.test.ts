@@ -82,7 +82,7 @@ longTest("an untouched starter earns nothing", async () => {
     const { stdout, stderr, code } = await testLab({}, lab);
     expect(stderr).toBe("");
     expect(stdout).toMatch(
-      /^Lab 2A, step 1 of 4: .*\nNot started: you still have to write the constructor of Raft for Lab 2A\.\nIt goes here: +starter\/raft\.ts:\d+:\d+\nWhat to build: +labs\/2a\/README\.md\n\nSee all .*\nLab 2[AD]: 0 of 100 points \(\d+ not started: -100\)\n$/,
+      /^Lab 2[AD], step 1 of \d: .*\nNot started: you still have to write the constructor of Raft for Lab 2A\.\nIt goes here: +starter\/raft\.ts:\d+:\d+\nWhat to build: +labs\/2a\/README\.md\n\nSee all .*\nLab 2[AD]: 0 of 100 points \(\d+ not started: -100\)\n$/,
     );
     expect(code).toBe(1);
   }

@@ -33,12 +33,14 @@ test("text from a submission can't bloat a grade", () => {
   expect(message.length).toBeLessThan(2_000);
 });
 
-test("quotes the line from the submission, but shows its path under starter/", () => {
+test("quotes the stack's line from the submission, but shows its path under starter/", () => {
   const folder = mkdtempSync(join(tmpdir(), "failure-"));
   writeFileSync(join(folder, "raft.ts"), "// first\nthis.student.wrote.this();\n");
-  const { message } = failureOf(failing(undefined, "S0 threw at raft.ts:2:6"), folder)!;
+  const result = failing(undefined, "S0 threw Error: see raft.ts:1:1");
+  const violation = { ...result.shown!.violation!, frames: ["at raft.ts:2:6"] };
+  const { message } = failureOf({ ...result, shown: { ...result.shown!, violation } }, folder)!;
   rmSync(folder, { recursive: true });
-  expect(message).toMatch(/S0 threw at starter\/raft\.ts:2:6\n +2 \| this\.student\.wrote\.this\(\);\n/);
+  expect(message).toMatch(/see raft\.ts:1:1\n +at starter\/raft\.ts:2:6\n +2 \| this\.student\.wrote\.this\(\);\n/);
 });
 
 test("pass and unknown verdicts have no failure", () => {

@@ -6,6 +6,7 @@ import type { ObservedNode, ObservedCall } from "../observed-node";
 import { ms, REPEATS_MIN, fact, LATELY, type Ending } from "./ending";
 import { pendingTimers } from "../../trace-index";
 import { voteFacts } from "./votes";
+import { groupBy } from "../../../base/group-by";
 
 /**
  * How many elections must have the same timing to rule out coincidence, even if a coarse ticker rounds the timeouts.
@@ -106,7 +107,8 @@ function samePace(end: Ending, asked: readonly ObservedCall[]): Fact[] {
 function sameTerm(end: Ending, lately: readonly ObservedCall[]): Fact[] {
   for (const { id } of end.up) {
     const own = lately.filter(({ send, isProbe }) => send.server === id && !isProbe);
-    const rounds = new Set(own.map(({ send }) => send.atUs)).size;
+    // One round may ask the peers one after another.
+    const rounds = Math.max(0, ...Array.from(groupBy(own, ({ send }) => send.to).values(), ({ length }) => length));
     if (rounds < REPEATS_MIN || own.some(({ request }) => request!.term !== own[0].request!.term)) continue;
     return fact(
       "same-term",
