@@ -16,18 +16,6 @@ const TERM_RULES: readonly RuleName[] = [
 
 const ONE_VOTE_RULES: readonly RuleName[] = ["one-vote-a-term", "vote-kept-in-its-term", "vote-survives-a-crash"];
 
-/**
- * A double vote can't explain violations of these laws: its only harm is a second leader, which would have ended the
- * run.
- */
-const AFTER_ELECTIONS = [
-  "same-command-same-index",
-  "committed-by-a-majority",
-  "applied-in-order",
-  "linearizable",
-  "submission",
-];
-
 /** The rules about who leads a term. */
 const ELECTION_RULES: readonly RuleName[] = [
   ...ONE_VOTE_RULES,
@@ -123,8 +111,10 @@ function losesTermOrVote({ rule, index }: RaftFinding): boolean {
  * Keeps the findings whose rule can explain the law. For a law about elections, it prefers findings in the violation's
  * term, because the same mistake did no harm in other terms.
  */
-function allowedByLaw(found: readonly RaftFinding[], { events }: World, { law, n }: Violation): RaftFinding[] {
-  if (AFTER_ELECTIONS.includes(law))
+function allowedByLaw(found: readonly RaftFinding[], { events }: World, violation: Violation): RaftFinding[] {
+  const { law, n } = violation;
+  // A double vote's only harm to safety is a second leader, which would have ended the run under a law about elections.
+  if (!isAboutProgress(violation) && !(law in ORIGINS))
     return found.filter(({ rule }) => rule !== "no-vote-unasked" && !ONE_VOTE_RULES.includes(rule));
   if (law === "agreement" || law === "operation") return found.filter(({ rule }) => !ONE_VOTE_RULES.includes(rule));
   const rules = ORIGINS[law];

@@ -5,7 +5,6 @@ import { RULES, type RuleName } from "../../../explain/raft/rule";
 const FIELDS: Readonly<Partial<Record<RuleName, readonly string[]>>> = {
   "one-vote-a-term": ["votedFor"],
   "vote-kept-in-its-term": ["votedFor", "currentTerm"],
-  "vote-survives-a-crash": ["votedFor"],
   "vote-for-up-to-date-logs": ["lastLogTerm", "lastLogIndex"],
   "request-vote-tells-the-own-log": ["lastLogTerm", "lastLogIndex"],
   "majority-elects": ["voteGranted"],

@@ -31,7 +31,9 @@ export interface Action {
 
 function showHint(failure: ExplainedResult): void {
   const { text, isLast } = nextHint(failure.shown!.token, hintsFor(failure)!);
-  sayWrapped(line`${text}\n${isLast ? "There are no more hints." : "Press h again for the next hint."}`);
+  sayWrapped(
+    line`${text}\n${isLast ? "That was the last hint. Press h to read it again." : "Press h again for the next hint."}`,
+  );
 }
 
 /** The suite has already replayed the run, to find its code frame. */
