@@ -38,12 +38,16 @@ export interface ChangedTotal {
  */
 export function compare(before: readonly Grade[], after: readonly Grade[], testsMax = Infinity): ChangedTotal[] {
   const changed = pairGrades(before, after).filter(({ was, is }) => !haveSameTotal(was, is));
+  const owners = new Set(after.flatMap(({ students = [] }) => students.map(studentKey)));
   return changed.map(({ submission, was, is }) => ({
     submission,
     students: fullLabelsOf((is ?? was)!.students ?? []) || undefined,
     before: totalOf(was),
     after: totalOf(is),
-    because: reasonsOf(was, is, testsMax),
+    because:
+      !is && was?.isAbsent && owners.has(keysOf(was))
+        ? ["The student now has a submission."]
+        : reasonsOf(was, is, testsMax),
   }));
 }
 
@@ -175,7 +179,7 @@ function adjustmentChanges(before: Grade, after: Grade): string[] {
 /** Returns the texts that occur more often in `one` than in `other`. */
 function surplusOf(one: readonly string[], other: readonly string[]): string[] {
   const countIn = (all: readonly string[], text: string): number => all.filter((each) => each === text).length;
-  return [...new Set(one)].filter((text) => countIn(one, text) > countIn(other, text));
+  return one.filter((text, i) => countIn(one.slice(0, i + 1), text) > countIn(other, text));
 }
 
 function labChange(before: LabGrade | undefined, after: LabGrade, testsMax: number): string[] {

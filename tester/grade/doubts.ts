@@ -1,10 +1,12 @@
 /**
  * Decides which contradictions among the inputs withhold a grade. A doubt about the owners lasts until a match or the
- * roster ends it. An adjustment can also settle a doubt about the late days.
+ * roster ends it. An adjustment can also settle a doubt about the late days or the attempt.
  */
 import { adjustmentInWords, type Adjustment } from "../score/corrections";
 import { keysOf, pairGrades } from "./comparison";
 import type { Doubt, Grade, GradesFile } from "./result";
+import { fullLabelsOf } from "./roster/match/match";
+import { staleFilesFinder } from "./folder/stale-files";
 import { sheetOf } from "./sheet";
 
 export const LATE_DAYS_ADVICE =
@@ -13,7 +15,7 @@ export const LATE_DAYS_ADVICE =
 const STALE_TIME: Doubt = { about: "stale time", text: 'It has new files, but its old "submitted" time.' };
 const STALE_TOTAL: Doubt = {
   about: "stale total",
-  text: "Its total was made for earlier files. Remove it from adjustments.csv, or confirm it with a new reason.",
+  text: "Its total was made for earlier files, or for no submission. Remove it from adjustments.csv, or confirm it with a new reason.",
 };
 
 export function isAboutLateDays({ about }: Doubt): boolean {
@@ -27,20 +29,35 @@ export function isAboutLateDays({ about }: Doubt): boolean {
  */
 export function withDoubtsWeighed(
   file: GradesFile,
-  earlier: readonly (Pick<GradesFile, "grades"> | undefined)[],
+  earlier: readonly (Pick<GradesFile, "grades" | "students"> | undefined)[],
 ): GradesFile {
   const pairs = earlier.map((each) => pairGrades(each?.grades ?? [], file.grades));
+  const finders = earlier.map((each) => staleFilesFinder(each?.students, file.students));
   const hasPenalty = (file.provenance?.late?.percentADay ?? 0) > 0;
   const grades = file.grades.map(({ doubts: known = [], ...grade }, i): Grade => {
-    const was = pairs.map((each) => each[i].was).find(Boolean);
-    const all = known.filter(({ about }) => about !== "stale total");
-    if (hasStaleTime(grade, was) && !all.some(({ about }) => about === "stale time")) all.push(STALE_TIME);
-    if (grade.adjustments?.some(({ kind, madeFor }) => kind === "total" && madeFor)) all.push(STALE_TOTAL);
+    const first = pairs.findIndex((each) => each[i].was);
+    const was = pairs.at(first)?.[i].was;
+    const all = known.filter(({ about }) => about !== "stale total" && about !== "moved adjustment");
+    const stale = [...(hasStaleTime(grade, was) ? [STALE_TIME] : []), ...(was ? finders[first](grade, was) : [])];
+    all.push(...stale.filter((each) => !all.some(({ about }) => about === each.about)), ...adjustmentDoubts(grade));
     const canCost = hasPenalty && sheetOf({ labs: grade.labs }).earned > 0;
-    const doubts = all.flatMap((each) => (!isAboutLateDays(each) ? each : canCost ? weighed(each, grade, was) : []));
+    const doubts = all
+      .filter((each) => canCost || !isAboutLateDays(each))
+      .map((each) => (isAboutLateDays(each) || each.about === "stale files" ? weighed(each, grade, was) : each));
     return doubts.length === 0 || grade.isForNobody ? grade : { ...grade, doubts };
   });
   return { ...file, grades };
+}
+
+function adjustmentDoubts({ adjustments = [], students }: Grade): Doubt[] {
+  if (students !== undefined && adjustments.some(({ madeForStudents }) => madeForStudents)) {
+    const text = `Its adjustment now reaches ${fullLabelsOf(students)}, but was made for a different student or team. Correct adjustments.csv, or confirm the row with a new reason.`;
+    return [{ about: "moved adjustment", text }];
+  }
+  // Points that were added to no submission were the whole total.
+  const isStale = ({ kind, points, madeFor }: Adjustment): boolean =>
+    kind === "total" ? madeFor !== undefined : madeFor === "" && points > 0;
+  return adjustments.some(isStale) ? [STALE_TOTAL] : [];
 }
 
 function hasStaleTime(grade: Grade, was: Grade | undefined): boolean {
@@ -51,11 +68,12 @@ function hasStaleTime(grade: Grade, was: Grade | undefined): boolean {
   return was.submissionHash !== grade.submissionHash && was.labs.some(({ status }) => status === "graded");
 }
 
-/** A total makes the late days irrelevant. A row with 0 points confirms them, unless it is older than the doubt. */
+/** A total makes the doubt irrelevant. A row with 0 points settles it, unless the row is older. */
 function weighed({ about, text }: Doubt, { adjustments = [] }: Grade, was: Grade | undefined): Doubt {
   const same = was?.doubts?.find((each) => each.text === text);
   const olderRows = same?.olderRows ?? was?.adjustments?.map(adjustmentInWords) ?? [];
   const settles = (each: Adjustment): boolean =>
-    each.kind === "total" || (each.points === 0 && !each.madeFor && !olderRows.includes(adjustmentInWords(each)));
+    each.kind === "total" ||
+    (each.points === 0 && each.madeFor === undefined && !olderRows.includes(adjustmentInWords(each)));
   return { about, text, olderRows, ...(adjustments.some(settles) && { isSettled: true }) };
 }

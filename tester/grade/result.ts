@@ -20,6 +20,7 @@ export const adjustmentSchema = z.object({
   points: z.number(),
   reason: z.string(),
   madeFor: z.string().optional(),
+  madeForStudents: z.array(z.string()).optional(),
   /** The lab part whose column in a gradebook gets the points. */
   lab: z.string().optional(),
 }) satisfies z.ZodType<Adjustment>;
@@ -249,7 +250,7 @@ export type Unit = z.infer<typeof unitSchema>;
 
 /** A contradiction among the inputs that may change whose a grade is, or its points. */
 const doubtSchema = z.object({
-  about: z.enum(["owners", "late days", "stale time", "stale total"]),
+  about: z.enum(["owners", "late days", "stale time", "stale total", "stale files", "moved adjustment"]),
   /** Sentences for the instructor. They may name other students. */
   text: z.string(),
   /** The adjustments that the grade had before this doubt, in words. They can't be an answer to it. */
@@ -286,6 +287,8 @@ const gradeSchema = z.strictObject({
   timeDispute: z.string().optional(),
   /** There is no total until each of these is settled. */
   doubts: z.array(doubtSchema).optional(),
+  /** The attempt's place in the platform's order. It is greater for a newer attempt. */
+  uploadOrder: z.number().optional(),
   adjustments: z.array(adjustmentSchema).optional(),
   /** The weight of each lab part in the total, where it differs from 100. */
   worth: z.record(z.string(), z.number().positive()).optional(),
@@ -296,6 +299,8 @@ export type Grade = z.infer<typeof gradeSchema>;
 const absentSchema = studentSchema.extend({
   /** Set if a submission may be this student's. It says which, and how to settle that. */
   open: z.string().optional(),
+  /** Her earlier adjustments, which wait with her and keep what they were made for. */
+  adjustments: z.array(adjustmentSchema).optional(),
 });
 
 export type Absent = z.infer<typeof absentSchema>;

@@ -16,6 +16,8 @@ export interface Adjustment {
   reason: string;
   /** A hash of the files that it was made for. A grade has it only if those aren't the graded files. */
   madeFor?: string | undefined;
+  /** The keys of the students whom it was made for. A grade has them only if those aren't its students. */
+  madeForStudents?: string[] | undefined;
 }
 
 export interface Correction {

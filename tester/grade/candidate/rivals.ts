@@ -44,12 +44,18 @@ export function declaresRaft(text: string): boolean {
 }
 
 /**
- * Returns a numbered copy beside the main file, or an unused Raft in another folder. If the main file has no work,
- * returns any other Raft.
+ * Returns a numbered copy beside the main file, or an unused Raft beside it or in another folder. If the main file has
+ * no work, returns any other Raft.
  *
  * @param files the files that were selected from `folder`
+ * @param isOrdered set for separate uploads, whose order decides between the files
  */
-export function rivalIn(tree: Tree, folder: Path, files: readonly SubmittedFile[]): Path | undefined {
+export function rivalIn(
+  tree: Tree,
+  folder: Path,
+  files: readonly SubmittedFile[],
+  { isOrdered = false } = {},
+): Path | undefined {
   const main = mainFileOf(files);
   const isBlank = hasNoWork(files);
   // In a copy of the handout, the student's own tests ran the main file. Only one beside starter/ competes with it.
@@ -57,18 +63,26 @@ export function rivalIn(tree: Tree, folder: Path, files: readonly SubmittedFile[
   const top = folder.slice(0, folder.indexOf("starter")).join("/");
   const isAtTop = (path: Path): boolean => path.slice(0, -1).join("/") === top && isMainFile(path.at(-1)!);
   const isBeside = (path: Path): boolean => path.slice(0, -1).join("/") === folder.join("/");
+  const isImported = (name: string): boolean =>
+    files.some(({ text }) => text.includes(`./${name.replace(/\.ts$/, "")}`));
   const isCopy = (path: Path): boolean => {
     const name = path.at(-1)!;
-    const isImported = (): boolean => files.some(({ text }) => text.includes(`./${name.replace(/\.ts$/, "")}`));
-    return isBeside(path) && !isMainFile(name) && isMainFile(originalName(name)) && !isDraft(name) && !isImported();
+    return isBeside(path) && !isMainFile(name) && isMainFile(originalName(name)) && !isDraft(name) && !isImported(name);
   };
   const isSource = (name: string): boolean => /\.(ts|go)$/.test(foldName(originalName(name))) && !isTestFile(name);
   const mentionsRaft = (path: Path): number => Number(/raft/i.test(path.at(-1)!));
   const taken = new Set(files.map(({ name }) => [...folder, name].join("/")));
   const isOutside = (path: Path): boolean =>
     path.at(-1)!.endsWith(".ts") && !isBeside(path) && !taken.has(path.join("/")) && !path.some(isDraft);
-  const suspects = surveyOf(tree).files.filter((path) =>
-    isInHandout ? isAtTop(path) : isCopy(path) || (isSource(path.at(-1)!) && (isBlank || isOutside(path))),
+  const isUnused = (path: Path): boolean => {
+    const name = path.at(-1)!;
+    const isUsed = name.endsWith(".ts") ? isImported(name) : taken.has(path.join("/"));
+    return !isOrdered && isBeside(path) && isSource(name) && !isMainFile(name) && !isUsed;
+  };
+  const suspects = surveyOf(tree).files.filter(
+    (path) =>
+      isUnused(path) ||
+      (isInHandout ? isAtTop(path) : isCopy(path) || (isSource(path.at(-1)!) && (isBlank || isOutside(path)))),
   );
   return suspects
     .sort((a, b) => mentionsRaft(b) - mentionsRaft(a))

@@ -10,7 +10,15 @@ import { checksumOf } from "../../run/gate/checksum";
 import { interfaceOf } from "../../run/gate/compile";
 import { defaultProtocol } from "../../course/registry";
 import { serviceFiles } from "../../course/roles";
-import { archiveEnding, foldName, isDocument, isDraft, isTestFile, showName } from "../../submission/file-name";
+import {
+  archiveEnding,
+  foldName,
+  isDocument,
+  isDraft,
+  isTestFile,
+  showName,
+  withoutArchiveEnding,
+} from "../../submission/file-name";
 import { FolderTree, isMachineError, openBytes } from "../../submission/folder-tree";
 import { isMainFile, takeFiles } from "../../submission/take";
 import { openArchive, openInnerArchive } from "../../submission/archive";
@@ -55,6 +63,8 @@ export interface Submission extends FileSelection {
   routineNote?: string | undefined;
   /** The folder that holds the files. Absent for an archive, and if a name on disk differs. */
   folder?: string | undefined;
+  /** The names of the folders and archives around the files, within the submission. */
+  innerNames?: readonly string[];
   /** See `Grade.folder`. */
   ownFolder?: string | undefined;
   /** Set if the machine caused the problem, not the student. The sentence says what to do. */
@@ -161,11 +171,14 @@ class Collector {
     const taken = takeFiles(restored, place.folder, interfaceOf(this.protocol).replica.file, serviceFiles());
     const folder = top !== undefined && place.folder.length > 0 ? join(top, ...place.folder) : top;
     const rival =
-      this.looksForRivals && taken.problem === undefined ? rivalIn(tree, place.folder, taken.files) : undefined;
+      this.looksForRivals && taken.problem === undefined
+        ? rivalIn(tree, place.folder, taken.files, { isOrdered: tree instanceof LooseFiles })
+        : undefined;
     return {
       ...taken,
       ignored: [...few(tree.strays, STRAYS_MAX, "more such names"), ...taken.ignored],
       notes: [...place.notes, ...restored.notes, ...taken.notes],
+      innerNames: place.folder,
       routineNote: place.routineNote,
       ownFolder: folderInRepository(tree, place.folder, taken.files),
       folder: folder !== undefined && restored.notes.size === 0 && pathOnDisk(folder) === folder ? folder : undefined,
@@ -206,6 +219,7 @@ class Collector {
     const { archive, ...inner } = packed.find((each) => each.instead === undefined) ?? packed[0];
     return {
       ...inner,
+      innerNames: [...withoutArchiveEnding(archive).split("/"), ...(inner.innerNames ?? [])],
       notes: inner.problem === undefined ? [`The files were read from ${archive}.`, ...inner.notes] : inner.notes,
       problem: inner.problem && `${archive}: ${inner.problem}`,
       instead: instead && inner.instead,

@@ -150,12 +150,11 @@ describe("a class whose download and roster are gone", () => {
     expect(() => adjust(out, { match: ["ada=bo"] })).toThrow("needs the folder of submissions");
   });
 
-  test("a folder that inherits from this one warns of an absent student's new row", async () => {
+  test("a folder that inherits from this one takes an absent student's new row", async () => {
     const out = await grade(CLASS);
     put(out, rows("bo,2,Oral exam"));
-    const note = jest.fn();
-    inheritedFrom(out, pastOf(out, noListener), { out: folderWith() }, { ...noListener, note });
-    expect(note).toHaveBeenCalledWith(expect.stringContaining("may have changed"));
+    const { carried } = inheritedFrom(out, pastOf(out, noListener), { out: folderWith() }, noListener)!.memory!;
+    expect([...carried!.values()]).toMatchObject([[{ points: 2, reason: "Oral exam" }]]);
   });
 
   test("Gradescope's email address still finds the gradebook's row", async () => {

@@ -33,9 +33,9 @@ import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
 import type { Gradebook } from "../roster/gradebook-rows";
 import { fullLabelsOf } from "../roster/match/match";
 import { quotedList } from "../roster/table/table";
-import { withGradesPublished } from "../students/published";
+import { missingIn, withGradesPublished } from "../students/published";
 import type { StudentRow } from "../students/row";
-import { personOf, rowsBySubmission } from "../students/table";
+import { labelOfRow, personOf, rowsBySubmission } from "../students/table";
 import { gradedPartsOf, partsIn, partsInWords } from "../folder/one-assignment";
 import { EXIT } from "../../run/outcome";
 import { todayIn } from "../time/zone";
@@ -70,6 +70,8 @@ const TESTS_SHOWN = 3;
 
 const MOODLE_SKIPS =
   "Moodle skips every student who was graded after you downloaded the worksheet, even by your own upload. In that case, download it again, and add --gradebook FILE.";
+const MISSING =
+  "The platform says that these students have submitted, but the download lacks their work. Download it again, give them a total in adjustments.csv, or use a roster without them:";
 const REASSIGNED = "These students' totals have changed with the roster, the teams or the matches:";
 
 export class Publication {
@@ -120,7 +122,7 @@ export class Publication {
   }
 
   get exitCode(): number {
-    return this.gradebook?.hasOpenCells ? EXIT.unknown : EXIT.pass;
+    return this.gradebook?.hasOpenCells || missingIn(this.graded).length > 0 ? EXIT.unknown : EXIT.pass;
   }
 
   /** Reports the changed totals, backs up the old grades, replaces every output, and removes outdated timelines. */
@@ -158,6 +160,7 @@ export class Publication {
   private tell(): void {
     const { out, anonymous, format: formats = [] } = this.options;
     tellDeadline(this.options, this.graded.grades, this.listener);
+    tellSummary(MISSING, missingIn(this.graded).map(labelOfRow), warning(this.listener).result);
     const missed = this.graded.grades.filter((grade) => testsOf(grade).some((each) => each.notExercised));
     if (missed.length > 0)
       this.listener.note(

@@ -134,13 +134,10 @@ describe("--compare", () => {
     expect(said).toContain(`replaces another folder's adjustments for "ada"`);
   });
 
-  test("reports a row that was written after the old grading", () => {
+  test("takes a row that was written after the old grading", () => {
     const compare = oldFolder();
-    grade(folderWith(), "2a", { compare });
-    expect(said).not.toContain("may have changed");
-    put(compare, { "adjustments.csv": `${TABLE}ada,3,Appeal` });
-    grade(folderWith(), "2a", { compare });
-    expect(said).toContain("may have changed since that grading");
+    put(compare, { "adjustments.csv": TABLE.replace("-1", "3") });
+    expect(grade(folderWith(), "2a", { compare }).added).toBe(3);
   });
 
   test("takes nothing from another assignment", () => {

@@ -1,6 +1,9 @@
 /** Reads the instructor's table of adjustments. raftlab never writes this file. */
 import type { Grade } from "../result";
-import { fullLabelOf } from "../roster/match/match";
+import { labNames } from "../../course/registry";
+import { LabNames } from "../roster/table/lab-columns";
+import { isNoTeam, teamColumns } from "../roster/table/person";
+import { fullLabelOf, fullLabelsOf } from "../roster/match/match";
 import { studentKey } from "../student";
 import { keyOf } from "../roster/table/columns";
 import { inQuotes, lettersOf, RowError, TableError, type Row } from "../roster/table/sheet";
@@ -30,7 +33,9 @@ export class AdjustmentsTable {
   private readonly who: readonly Column[];
   private readonly amounts: readonly Column[];
   private readonly reason: Column;
-  private readonly lab: Column | undefined;
+  private readonly labs: readonly Column[];
+  /** The columns that can't select a student, but must fit her. */
+  private readonly details: readonly Column[];
 
   /**
    * @param parts the graded lab parts, if the column "lab" should be checked
@@ -46,17 +51,34 @@ export class AdjustmentsTable {
     this.table = new Table(source, [SUBMISSION]);
     const people = (["name", "id", "login"] as const).flatMap((meaning) => this.table.columnsOf(meaning));
     this.who = this.requireColumns([...this.findColumns(SUBMISSION), ...people], '"student"');
-    this.amounts = this.requireColumns([...this.findColumns("add"), ...this.findColumns("total")], '"add" or "total"');
+    this.amounts = this.requireColumns([...this.findAmounts("add"), ...this.findAmounts("total")], '"add" or "total"');
     [this.reason] = this.requireColumns(this.findColumns("reason"), '"reason"');
-    this.lab = this.findColumns("lab").at(0);
+    this.details = [...this.table.columnsOf("first"), ...this.table.columnsOf("last"), ...teamColumns(this.table)];
+    const used = [...this.who, ...this.details, ...this.amounts, this.reason];
+    const labs = new LabNames({ graded: [], all: labNames() }).labColumnsIn(this.table);
+    this.labs = [...this.findColumns("lab"), ...labs].filter((column) => !used.includes(column));
     for (const row of this.table.rows) this.enter(row);
     const names = new Set(this.table.rows.flatMap((row) => this.who.map((column) => this.table.text(row, column))));
     this.cautions = [...names].flatMap((name) => list.cautionFor(name));
-    this.summary = this.table.summary([...this.who, ...this.amounts, this.reason, ...(this.lab ? [this.lab] : [])]);
+    this.summary = this.table.summary([...used, ...this.labs]);
   }
 
   private findColumns(key: string): Column[] {
     return this.table.columns.filter(({ name }) => keyOf(name) === key);
+  }
+
+  /** @throws TableError if a header has another unit than points, or any other remark */
+  private findAmounts(kind: Adjustment["kind"]): Column[] {
+    const columns = this.table.columns.filter(({ name }) =>
+      [name, name.replace(/[([].*/s, "")].map(keyOf).includes(kind),
+    );
+    const odd = columns.find(
+      ({ name }) => /[%‰×]/.test(name.normalize("NFKC")) || !/^(add|total)(points|pts)?$/.test(keyOf(name)),
+    );
+    if (odd === undefined) return columns;
+    throw new TableError(
+      `its column ${inQuotes(odd.name)} may not hold the grade's points: enter points, and name it "${kind}"`,
+    );
   }
 
   private requireColumns(columns: Column[], name: string): Column[] {
@@ -68,6 +90,7 @@ export class AdjustmentsTable {
 
   private enter(row: Row): void {
     const submission = this.submissionIn(row);
+    this.checkDetails(row, submission);
     this.recordMeaning(row);
     const [column, other] = this.findFilled(row, this.amounts, "enter the points to add, or the total");
     if (other !== undefined)
@@ -76,7 +99,7 @@ export class AdjustmentsTable {
         other,
         `conflicts with the value in ${inQuotes(column.name)}: fill in only one of the two`,
       );
-    const kind = keyOf(column.name) === "add" ? "add" : "total";
+    const kind = keyOf(column.name).startsWith("add") ? "add" : "total";
     const points = this.pointsIn(row, column, kind);
     this.findFilled(row, [this.reason], "enter the reason for the adjustment");
     const earlier = this.adjustments.get(submission) ?? [];
@@ -87,9 +110,29 @@ export class AdjustmentsTable {
         `is a second adjustment for ${inQuotes(submission)}, but a "total" can't be combined with other adjustments`,
       );
     const reason = this.table.text(row, this.reason).replace(/\s+/g, " ");
-    const lab = this.labIn(row, kind);
+    const filled = this.labs.filter((each) => this.table.text(row, each) !== "");
+    const [lab = "", otherLab] = new Set(filled.map((each) => this.labIn(row, each, kind)).filter(Boolean));
+    if (otherLab !== undefined) throw this.table.conflictAt(row, filled.at(-1)!, filled[0]);
     earlier.push({ kind, points, reason, ...(lab !== "" && { lab }) });
     this.adjustments.set(submission, earlier);
+  }
+
+  /** @throws RowError if a first name, a last name or a team fits none of the submission's students */
+  private checkDetails(row: Row, submission: string): void {
+    const { table, list } = this;
+    const students = list.studentsOf(submission) ?? [];
+    const called = list.studentCalled(`${table.value(row, "first")} ${table.value(row, "last")}`.trim());
+    for (const column of this.details) {
+      const isTeam = column.meaning === "team";
+      if (isTeam ? isNoTeam(table.text(row, column)) : called && students.includes(called)) continue;
+      const known = students.flatMap(({ name, team = "" }) => wordsOf(isTeam ? team : name));
+      if (known.length > 0 && !wordsOf(table.text(row, column)).every((word) => known.includes(word)))
+        throw table.errorAt(
+          row,
+          column,
+          `doesn't fit ${fullLabelsOf(students)}, whom the row selects: correct the row`,
+        );
+    }
   }
 
   /** @throws RowError if the same texts named another student in the last command */
@@ -114,16 +157,13 @@ export class AdjustmentsTable {
   }
 
   /** Returns the lab part that a row names, or "". @throws RowError */
-  private labIn(row: Row, kind: Adjustment["kind"]): string {
-    const { table, lab: column, parts } = this;
-    const lab =
-      column === undefined
-        ? ""
-        : table
-            .text(row, column)
-            .toLowerCase()
-            .replace(/^lab ?/, "");
-    if (column === undefined || lab === "" || parts === undefined) return lab;
+  private labIn(row: Row, column: Column, kind: Adjustment["kind"]): string {
+    const { table, parts } = this;
+    const lab = table
+      .text(row, column)
+      .toLowerCase()
+      .replace(/^lab[ _-]?/, "");
+    if (lab === "" || parts === undefined) return lab;
     if (!parts.some((part) => part === lab || part.replace(/(?<=\d)[a-z]$/, "") === lab))
       throw table.errorAt(
         row,
@@ -185,6 +225,13 @@ export class AdjustmentsTable {
       );
     return Number(digits.replace(",", ".")) * (sign === "" || sign === "+" ? 1 : -1);
   }
+}
+
+function wordsOf(text: string): string[] {
+  return text
+    .split(/[\s,-]/)
+    .map(keyOf)
+    .filter(Boolean);
 }
 
 function kindOf({ name, meaning }: Column): NameKind {

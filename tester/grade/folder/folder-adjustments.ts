@@ -70,8 +70,13 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
 }
 
 /** Reads a table of adjustments, if there is one. @throws UsageError */
-export function adjustmentsFrom(file: string | undefined, list: ClassList, listener: Listener): Adjustments {
-  return tableFrom(file, list, listener)?.adjustments ?? new Map();
+export function adjustmentsFrom(
+  file: string | undefined,
+  list: ClassList,
+  listener: Listener,
+  parts?: readonly string[],
+): Adjustments {
+  return tableFrom(file, list, listener, parts)?.adjustments ?? new Map();
 }
 
 function tableFrom(
@@ -149,8 +154,7 @@ export function adjustmentsIn(
   const old = followingStudents(fromShards ?? memory.carried ?? new Map(), own, students, list);
   const carried = new Map(old.filter(([name]) => !own.has(name)));
   if (fromShards === undefined) check.checkAdjustments(carried, "add --forget adjustments");
-  const read = (path: string | undefined): Adjustments =>
-    tableFrom(path, list, noListener, check.parts)?.adjustments ?? new Map();
+  const read = (path: string | undefined): Adjustments => adjustmentsFrom(path, list, noListener, check.parts);
   const shards = records ?? (memory.shards && refreshed(out, memory.shards, read));
   checkShards(shards ?? [], memory.shards ?? [], { out, list, own, carried });
   const replaced = old.filter(([name, each]) => own.has(name) && !areSame(own.get(name), each)).map(([name]) => name);
@@ -237,16 +241,21 @@ function knowsAllAliases(grades: Shard["before"]): boolean {
   return grades?.ledger !== undefined && !isConverted(grades);
 }
 
-function currentIn({ folder, before, memory }: Shard, list: ClassList, listener: Listener): Adjustments {
+/** Returns the adjustments that another folder has now. @throws UsageError */
+export function currentIn(
+  { folder, before, memory }: Pick<Shard, "folder" | "before" | "memory">,
+  list: ClassList,
+  listener: Listener,
+): Adjustments {
   const file = adjustmentsFileIn(folder, memory?.choices ?? {}, listener);
   const stored = adjustmentsOf(before?.grades ?? []);
   if (file === undefined) return stored;
   try {
-    const table = tableFrom(file, list, noListener, before && gradedPartsOf(before));
+    const table = tableFrom(file, list, noListener, before && gradedPartsOf(before), memory?.meanings);
     return new Map([...(memory?.carried ?? []), ...(table?.adjustments ?? [])]);
   } catch (error) {
     if (!(error instanceof UsageError) || knowsAllAliases(before)) throw error;
-    warning(listener).note(`${error.message} The shard keeps the adjustments that it was graded with.`);
+    warning(listener).note(`${error.message} That folder keeps the adjustments that it was graded with.`);
     return stored;
   }
 }

@@ -60,19 +60,19 @@ describe("with files", () => {
   afterEach(() => rmSync(folder, { recursive: true }));
 
   test.each([
-    [undefined, undefined, 0],
-    ["ada,5", undefined, 0],
-    ["ada,6", undefined, 1],
-    ["nobody,5", undefined, 1],
-    ["", undefined, 1],
-    ["", new Map([["ada", adjustments]]), 0],
-  ])("old table %# is reported only if it differs from the grades, whose adjustments count", (row, carried, notes) => {
+    [undefined, undefined, 5, 0],
+    ["ada,5", undefined, 5, 0],
+    ["ada,6", undefined, 6, 0],
+    ["nobody,5", undefined, 5, 1],
+    ["", undefined, undefined, 0],
+    ["", new Map([["ada", adjustments]]), 5, 0],
+  ])("old table %# counts as it is now, or is reported", (row, carried, points, notes) => {
     if (row !== undefined) writeFileSync(join(folder, "adjustments.csv"), row && `student,add,reason\n${row},Bonus`);
     const hear = jest.fn();
     const past = { ...pastWith({}), memory: { choices: {}, fromSettings: [], carried } };
     const saved = inheritedFrom(folder, past, { out: "new" }, { ...noListener, note: hear, result: hear });
-    expect(saved?.memory?.carried).toEqual(CARRIED);
-    expect(hear.mock.calls).toEqual(Array(notes).fill([expect.stringContaining("may have changed")]));
+    expect(saved?.memory?.carried?.get("ada")).toEqual(points && [{ ...CARRIED.get("ada")![0], points }]);
+    expect(hear.mock.calls).toEqual(Array(notes).fill([expect.stringContaining("keeps the adjustments")]));
   });
 
   test("a bug hunt shares only with a hunt that has the same key", () => {

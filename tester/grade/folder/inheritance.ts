@@ -1,15 +1,13 @@
 /** What a new folder takes over from the one that `--compare` names, so that only the tests can change a total. */
-import { UsageError } from "../../base/usage-error";
 import { chooseScenarios } from "../../course/choose-tests";
-import { noListener, warning, type Listener } from "../listener";
-import type { GradesFile } from "../result";
-import { adjustmentsOf, areSame } from "./adjustments-file";
-import type { RememberedOptions } from "./memory-file";
+import { warning, type Listener } from "../listener";
+import { ungradedIn } from "../result";
+import { adjustmentsOf } from "./adjustments-file";
 import type { EarlierGrading } from "./graded-folder";
 import { partsIn, partsInWords, partsOf } from "./one-assignment";
-import { withOrigins } from "./resubmissions";
+import { markOutdated, withOrigins } from "./resubmissions";
 import type { MemoryAsked, FolderOptions } from "./saved-options";
-import { adjustmentsFileIn, adjustmentsFrom } from "./folder-adjustments";
+import { currentIn } from "./folder-adjustments";
 import { choicesIn, namesWith } from "../options";
 import { classListOf } from "./class-list";
 import { huntFrom } from "../hunt/hunt-grade";
@@ -28,10 +26,10 @@ export function inheritedFrom(
     listener.note(`${folder} is the folder of ${partsInWords(parts)}, so no deadline or adjustment is taken from it.`);
     return undefined;
   }
-  if (!isTableApplied(folder, before, memory))
-    warning(listener).note(
-      `The table of adjustments in ${folder} may have changed since that grading. To apply it as it is now, copy it into the new folder and add --forget adjustments.`,
-    );
+  const current = typed.forget?.includes("adjustments")
+    ? adjustmentsOf(before.grades)
+    : currentIn({ folder, before, memory }, classListOf(before, ungradedIn(before)), listener);
+  const adjusted = markOutdated(withAdjustments(before, current), [before]);
   // The old export may be gone, or be the next lab's by now, so it isn't taken over.
   const matching = typed.gradebook === undefined ? [] : (["gradebookStudent"] as const);
   const { roster, gradebook } = memory.choices;
@@ -50,26 +48,10 @@ export function inheritedFrom(
       writtenDue: memory.writtenDue,
       salt: memory.salt,
       unnamed,
-      carried: adjustmentsOf(withOrigins(before)),
+      carried: new Map([...current, ...adjustmentsOf(withOrigins(adjusted))]),
       shards: undefined,
     },
   };
-}
-
-/** Whether the folder's grades have the adjustments that its table has now. */
-function isTableApplied(folder: string, before: GradesFile, { choices, carried }: RememberedOptions): boolean {
-  try {
-    const file = adjustmentsFileIn(folder, choices, noListener);
-    if (file === undefined) return true;
-    const rows = adjustmentsFrom(file, classListOf(before), noListener);
-    if (withAdjustments(before, rows).grades.length > before.grades.length) return false;
-    return before.grades.every(({ submission, adjustments }) =>
-      areSame(adjustments, rows.get(submission) ?? carried?.get(submission)),
-    );
-  } catch (error) {
-    if (error instanceof UsageError) return false;
-    throw error;
-  }
 }
 
 function asksFor(

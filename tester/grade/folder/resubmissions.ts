@@ -1,6 +1,8 @@
 /** Finds the adjustments and the submission times that have outlived the files that they were entered for. */
 import { sha256 } from "../../base/platform/sha256";
 import { adjustmentInWords, type Adjustment } from "../../score/corrections";
+import { groupBy } from "../../base/group-by";
+import { studentKey } from "../student";
 import { pairGrades } from "../comparison";
 import { isHandGraded } from "../hand-graded";
 import { type Listener, tellList } from "../listener";
@@ -8,7 +10,7 @@ import { hasTotal, isGraded, whyOpen, type Grade, type GradesFile } from "../res
 import { quotedList } from "../roster/table/table";
 import { sheetOf } from "../sheet";
 
-type Graded = Pick<GradesFile, "grades" | "ledger">;
+type Graded = Pick<GradesFile, "grades" | "ledger" | "absent">;
 
 /** Identifies a submission's files. The hash of an open one may miss its newest upload, so its entries count too. */
 function filesOf({ submission, submissionHash, labs }: Grade, { ledger = [] }: Graded): string {
@@ -16,31 +18,70 @@ function filesOf({ submission, submissionHash, labs }: Grade, { ledger = [] }: G
   return sha256([submissionHash, ...ledger.filter((row) => row.submission === submission).map(({ entry }) => entry)]);
 }
 
-/** Returns the grades with `madeFor` in every adjustment, so that the adjustments can leave their grades. */
+function studentKeysOf({ students }: Grade): string[] | undefined {
+  return students?.map(studentKey).sort();
+}
+
+/** Returns the grades with their files and students in every adjustment, so that it can leave its grade. */
 export function withOrigins(file: Graded): Grade[] {
   return file.grades.map((grade) => ({
     ...grade,
-    adjustments: grade.adjustments?.map((each) => ({ ...each, madeFor: each.madeFor ?? filesOf(grade, file) })),
+    adjustments: grade.adjustments?.map((each) => ({
+      ...each,
+      madeFor: each.madeFor ?? filesOf(grade, file),
+      madeForStudents: each.madeForStudents ?? studentKeysOf(grade),
+    })),
   }));
 }
 
+/** Returns a function that finds the adjustments that any of some students, or a submission, had in a grading. */
+function originFinder(file: Graded): (keys: readonly string[], submission?: string) => Adjustment[] {
+  const grades = withOrigins(file);
+  const byName = groupBy(grades, ({ submission }) => submission);
+  const owners = grades.flatMap(({ students = [], adjustments }) => students.map((each) => ({ ...each, adjustments })));
+  const byStudent = groupBy([...owners, ...(file.absent ?? [])], studentKey);
+  return (keys, submission = "") =>
+    [...(byName.get(submission) ?? []), ...keys.flatMap((key) => byStudent.get(key) ?? [])].flatMap(
+      ({ adjustments = [] }) => adjustments,
+    );
+}
+
 /**
- * Sets `madeFor` in exactly the adjustments that first met other files. An adjustment is the same one for as long as
- * its points and its reason are.
+ * Marks exactly the adjustments that first met other files or other students. An adjustment is the same one for as long
+ * as its points and its reason are.
  *
  * @param earlier the gradings that may have had these adjustments; the first that had one decides
  */
 export function markOutdated(file: GradesFile, earlier: readonly (Graded | undefined)[]): GradesFile {
-  const pairs = earlier.map((each) => pairGrades(each === undefined ? [] : withOrigins(each), file.grades));
-  const grades = file.grades.map((grade, i) => {
-    const known = pairs.flatMap((each) => each[i].was?.adjustments ?? []);
-    const marked = ({ madeFor: carried, ...each }: Adjustment): Adjustment => {
-      const madeFor = known.find((old) => adjustmentInWords(old) === adjustmentInWords(each))?.madeFor ?? carried;
-      return madeFor === undefined || madeFor === filesOf(grade, file) ? each : { ...each, madeFor };
-    };
-    return grade.adjustments === undefined ? grade : { ...grade, adjustments: grade.adjustments.map(marked) };
+  const finders = earlier.filter((each) => each !== undefined).map(originFinder);
+  const grades = file.grades.map((grade) => {
+    if (grade.adjustments === undefined) return grade;
+    const keys = studentKeysOf(grade) ?? [];
+    const known = finders.map((find) => find(keys, grade.submission));
+    return { ...grade, adjustments: grade.adjustments.map((each) => marked(each, known, filesOf(grade, file), keys)) };
   });
-  return { ...file, grades };
+  const absent = file.absent?.map((student) => {
+    const adjustments = finders.map((find) => find([studentKey(student)])).find(({ length }) => length > 0);
+    return student.open === undefined ? student : { ...student, adjustments };
+  });
+  return { ...file, grades, absent };
+}
+
+function marked(
+  adjustment: Adjustment,
+  known: readonly Adjustment[][],
+  files: string,
+  keys: readonly string[],
+): Adjustment {
+  const isTheirs = ({ madeForStudents }: Adjustment): boolean => (madeForStudents ?? keys).join() === keys.join();
+  const isSame = (old: Adjustment): boolean => adjustmentInWords(old) === adjustmentInWords(adjustment);
+  const same = known.find((all) => all.some(isSame))?.filter(isSame) ?? [adjustment];
+  const origin = same.find(isTheirs) ?? same[0];
+  return {
+    ...adjustment,
+    madeFor: origin.madeFor === files ? undefined : origin.madeFor,
+    madeForStudents: isTheirs(origin) ? undefined : origin.madeForStudents,
+  };
 }
 
 export function hasOutdatedAdjustment(grade: Grade): boolean {

@@ -25,6 +25,9 @@ export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs"> {
   /** The submission's name, without an archive's extension. */
   name: string;
   path: Attempt["path"];
+  innerNames?: Attempt["contents"]["innerNames"] | undefined;
+  /** See `Grade.uploadOrder`. */
+  uploadOrder?: number | undefined;
   /** Set if the submission gets no grade until the instructor acts. It says why, and what to do. */
   open?: string | undefined;
   openKind?: OpenKind | undefined;
@@ -89,13 +92,40 @@ export function isUnlisted({ name }: HandedIn): boolean {
   return isExportedName(name);
 }
 
-function submissionOf({ attempt: { entries, path }, open, openKind }: ChosenAttempt, start: string): HandedIn {
+function submissionOf(
+  {
+    attempt: {
+      entries,
+      path,
+      order,
+      contents: { innerNames },
+    },
+    open,
+    openKind,
+  }: ChosenAttempt,
+  start: string,
+): HandedIn {
   const { owner } = entries.at(-1)!;
   const [{ name: entry, attempt, isWhole, submittedAtMs, datesMs, submitters, platform, author }] = entries;
   // A dated folder or archive keeps its own name, which saved matches and adjustments may use.
   const name = attempt !== undefined && isWhole ? withoutArchiveEnding(entry) : (attempt ?? owner);
   const isLate = entries.some((each) => each.isLate && !isLooseDocument(each));
-  return { name, path, open, openKind, isLate, submittedAtMs, datesMs, submitters, platform, author, start };
+  const uploadOrder = (platform ?? submitters) && order > 0 && Number.isFinite(order) ? order : undefined;
+  return {
+    name,
+    path,
+    innerNames,
+    uploadOrder,
+    open,
+    openKind,
+    isLate,
+    submittedAtMs,
+    datesMs,
+    submitters,
+    platform,
+    author,
+    start,
+  };
 }
 
 const NAMES_SHOWN = 5;

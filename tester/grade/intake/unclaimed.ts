@@ -23,7 +23,7 @@ function areOfTwoAccounts(one: HandedIn, other: HandedIn): boolean {
 }
 
 function question(name: string, students: readonly Enrolled[]): string {
-  const who = few(students.map(labelOf), NAMES_SHOWN).join(" or ");
+  const who = few(students.map(labelOf), NAMES_SHOWN).join(students.length > NAMES_SHOWN ? "; " : " or ");
   return `${showName(name)} may belong to ${who}. To settle this, add --match ${shellWord(`${name}=STUDENT`)} (empty for nobody), and keep one submission per student.`;
 }
 

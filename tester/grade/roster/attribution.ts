@@ -5,7 +5,7 @@ import type { LateRule } from "../time/deadline";
 import type { Doubt, Grade } from "../result";
 import { timeChecker } from "./doubtful-times";
 import type { Directory } from "./match/directory";
-import { fullLabelsOf, isExact, matchInWords } from "./match/match";
+import { fullLabelsOf, isExact, matchInWords, shellWord } from "./match/match";
 import { matchOf } from "./match/owners";
 import type { Enrolled, Enrollment } from "./roster";
 import { type Student, studentKey, severalSubmissionsInWords } from "../student";
@@ -110,7 +110,8 @@ export function attribute(
   return {
     grades: grades.map((grade) => {
       const each = byName.get(grade.submission)!;
-      const doubted = withDoubts(grade, teamGrades.doubtfulTeams.get(each.name), checkTime(each));
+      const owners = teamGrades.doubtfulTeams.get(each.name) ?? (roster && otherAuthorIn(each, roster));
+      const doubted = withDoubts(grade, owners, checkTime(each));
       return withStudents(withRecords(doubted, each, late, worth), each.students.map(studentOf));
     }),
     absent: roster?.students.filter((student) => !byStudent.has(student) && !student.isOffRoster).map(studentOf),
@@ -139,15 +140,32 @@ function copiesIn(attempts: readonly Attempt[]): string[] {
   return [...new Set(attempts.flatMap(({ name, copies }) => (copies ? [name, ...copies] : [])))].sort();
 }
 
-function withDoubts(grade: Grade, team: string | undefined, times: readonly string[]): Grade {
+/** Matches the folders that anyone may have, even if a login, an id or a team has that name. */
+const USUAL_FOLDER = /^(starter|src|raft|labs?)?[ _-]?(\d{1,2}[a-z]?)?$/i;
+
+/** Returns a doubt if the files are in a folder or an archive that is named after someone else. */
+function otherAuthorIn(
+  { name, innerNames = [], owners, confirmed, start }: Owned,
+  { directory }: Enrollment,
+): string | undefined {
+  if (confirmed !== undefined || owners.length === 0) return undefined;
+  for (const inner of innerNames.filter((each) => !USUAL_FOLDER.test(each))) {
+    const named = matchOf(directory, inner, { start }).owners;
+    if (named.length === 0 || named.some((each) => owners.includes(each))) continue;
+    return `Its files are in ${inQuotes(inner)}, which is named after ${fullLabelsOf(named)}. To say whose they are, add --match ${shellWord(`${name}=LOGIN`)}`;
+  }
+  return undefined;
+}
+
+function withDoubts(grade: Grade, owners: string | undefined, times: readonly string[]): Grade {
   const doubts = times.map((text): Doubt => ({ about: "late days", text }));
-  if (team !== undefined) doubts.unshift({ about: "owners", text: team });
+  if (owners !== undefined) doubts.unshift({ about: "owners", text: owners });
   return doubts.length === 0 ? grade : { ...grade, doubts };
 }
 
 function withRecords(
   grade: Grade,
-  { timing, submitters, confirmed }: HandedIn & { timing: Timing },
+  { timing, submitters, confirmed, uploadOrder }: HandedIn & { timing: Timing },
   late: LateRule,
   worth: Readonly<Record<string, number>>,
 ): Grade {
@@ -155,6 +173,7 @@ function withRecords(
     ...withCircumstances(grade, timing.lateness, worth),
     ...timesOf(timing, late),
     ...(submitters && { submitters: [...submitters] }),
+    ...(uploadOrder && { uploadOrder }),
     ...(confirmed === "" && { isForNobody: true }),
     ...(timing.dispute && { timeDispute: timing.dispute }),
   };

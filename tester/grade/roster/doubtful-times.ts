@@ -29,6 +29,7 @@ export function timeChecker(
   return (each) => {
     const reasons = [
       ...disputedTime(each),
+      ...disputedStatus(each, late),
       ...disputedExtension(each, late),
       ...checks.flatMap((check) => check(each)),
     ];
@@ -39,6 +40,16 @@ export function timeChecker(
 function disputedTime({ isLate, timing }: Owned): string[] {
   if (timing.dispute !== undefined) return [`its times differ: ${timing.dispute}`];
   return isLate && timing.submittedAtMs === undefined ? ['it has a LATE flag, and no "submitted" time'] : [];
+}
+
+/** Moodle counts from the start of the deadline's minute. */
+const MINUTE_MS = 60_000;
+
+function disputedStatus({ authors, timing }: Owned, late: LateRule): string[] {
+  const lateMs = Math.max(0, ...authors.map(({ status }) => status?.lateMs ?? 0));
+  const days = daysLate({ ...timing, submittedAtMs: late.dueMs! + lateMs - MINUTE_MS }, late) ?? 0;
+  if (days <= (timing.lateness?.days ?? 0)) return [];
+  return [`it is ${daysInWords(days)} by its status, so check the deadline and --time-zone`];
 }
 
 function disputedExtension({ owners, timing }: Owned, late: LateRule): string[] {

@@ -45,13 +45,14 @@ export function studentsOf(
   checkMatchedTeams(saved, table, stored);
   const { attempts } = attribute([], submissions, { late, roster: table, hashes });
   const factsOf = book && factsFinder(book, reading?.labs?.graded ?? []);
-  const rows = table.students.map(({ key, row, extension }): StudentRow => {
+  const rows = table.students.map(({ key, row, extension, status, isOffRoster }): StudentRow => {
     const own = attempts.get(key) ?? [];
     const isWaiting = own.length === 0 && waiting.has(key);
     return {
       ...row,
       submissions: own,
       extension: extension || undefined,
+      isMissing: (status?.hasSubmitted && own.length === 0 && !isWaiting && !isOffRoster) || undefined,
       gradedWith: factsOf?.(row),
       ...(isWaiting && { isWaiting }),
     };

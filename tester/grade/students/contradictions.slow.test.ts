@@ -1,4 +1,5 @@
 /** If two sources contradict each other about a student, the command stops or withholds her grade, and names her. */
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { adjustClass } from "../class/adjust-class";
@@ -305,4 +306,99 @@ test("a merged folder ignores no change to a shard's adjustments", async () => {
   expect(merge).toThrow('"half"');
   write({ "one/adjustments.csv": "", "two/adjustments.csv": "" });
   expect(adjust).toThrow(words);
+});
+
+const TEAM = { "roster.csv": "login,team\nann,owls\nbob,owls\n" };
+
+test.each<[string, string, Record<string, string>, string[]]>([
+  ["for no submission", "student,total,reason\nbob,0,Old", BOTH, []],
+  ["for no submission", "student,add,reason\nbob,2,Old", BOTH, []],
+  ["now reaches Ann A (ann) and Bob B (bob)", "student,add,reason\nann,-1,Old", TEAM, []],
+  ["now reaches Bob B (bob)", "submission,add,reason\nann,-1,Old", {}, ["ann=bob"]],
+])("adjustment %# needs a new reason once its files or students change: %s", async (words, table, changed, match) => {
+  const { grade, adjust, write, warnings } = courseWith({
+    ...ANN,
+    "roster.csv": "login\nann\nbob\n",
+    "out/adjustments.csv": table,
+  });
+  expect((await grade()).exitCode).toBe(0);
+  write(changed);
+  expect([(await grade({ match })).exitCode, adjust(), (await grade()).exitCode]).toEqual([2, 2, 2]);
+  expect(warnings()).toContain(words);
+  write({ "out/adjustments.csv": table.replace("Old", "New") });
+  expect([adjust(), (await grade()).exitCode]).toEqual([0, 0]);
+});
+
+test("a total for no submission doesn't pass to work that first had to wait for a match", async () => {
+  const { grade, write, warnings } = courseWith({ ...ANN, "out/adjustments.csv": "student,total,reason\nbob,0,Old" });
+  await grade();
+  write({ "class/bob-or-not/raft.ts": RAFT });
+  expect((await grade()).graded!.absent![0].open).toBeDefined();
+  expect((await grade({ match: ["bob-or-not=bob"] })).exitCode).toBe(2);
+  expect(warnings()).toContain("for no submission");
+});
+
+test.each([
+  ["out/adjustments.csv", "login,Last name,add,reason\nann,B,1,x", "doesn't fit Ann A", ",B", ",A"],
+  ["out/adjustments.csv", "login,task,add,reason\nann,Lab 2B,1,x", "not a graded lab part", "2B", "2A"],
+  ["out/adjustments.csv", "login,add (%),reason\nann,1,x", "enter points", "%", "points"],
+  ["roster.csv", "login,lab,extension\nann,2B,3", "is not Lab 2A", "2B", "2A"],
+  ["roster.csv", "login,extension (%)\nann,3", "unit that isn't supported", "%", "days"],
+])("%s with %j stops the command", async (file, text, words, wrong, right) => {
+  const { grade, write } = courseWith({ ...ANN, [file]: text });
+  await expect(grade(LATE)).rejects.toThrow(words);
+  write({ [file]: text.replace(wrong, right) });
+  expect((await grade(LATE)).exitCode).toBe(0);
+});
+
+const worksheetWith = (status: string, day: number): Record<string, string> => ({
+  "class/Ann A/raft.ts": RAFT,
+  "book.csv": `${WORKSHEET}\nParticipant 7,Ann A,Submitted for grading${status},,,2026-12-0${day} 10:00\n`,
+});
+
+test.each([
+  ["1 day late by its status", worksheetWith("", 7), worksheetWith(" - 7 hours 1 min late", 7)],
+  ["2 days late by its status", worksheetWith(" - 10 hours late", 8), worksheetWith(" - 1 day 2 hours late", 8)],
+  ["a newer submission time", worksheetWith("", 5), worksheetWith("", 7)],
+  ["an older attempt", { "class/aann_1_90020_raft.ts": RAFT }, { "class/aann_1_90001_raft.ts": `${RAFT};` }],
+])("a grade with %s waits for a row with 0 points", async (words, first, second) => {
+  const { at, grade, adjust, write, warnings } = courseWith(first);
+  expect((await grade(LATE)).exitCode).toBe(0);
+  rmSync(at("class"), { recursive: true });
+  write(second);
+  expect([(await grade()).exitCode, adjust(), (await grade()).exitCode]).toEqual([2, 2, 2]);
+  expect(warnings()).toContain(words);
+  write({ "out/adjustments.csv": `${ADJUSTMENTS}Ann A,0,Checked` });
+  expect([adjust(), (await grade()).exitCode]).toEqual([0, 0]);
+});
+
+test("a student whom the download lacks, although she has submitted, needs a decision", async () => {
+  const files = worksheetWith("", 5);
+  files["book.csv"] += "Participant 8,Bob B,Submitted for grading,,,\n";
+  const { grade, adjust, write, warnings } = courseWith(files);
+  expect([(await grade()).exitCode, adjust()]).toEqual([2, 2]);
+  expect(warnings()).toMatch(/the download lacks[^]*Bob B/);
+  write({ "out/adjustments.csv": "student,total,reason\nBob B,0,No code" });
+  expect(adjust()).toBe(0);
+});
+
+test("files in a folder with a classmate's name need a match", async () => {
+  const { grade } = courseWith({ "class/ann/bob/raft.ts": RAFT, "class/bob/bob/raft.ts": RAFT });
+  expect([(await grade()).exitCode, (await grade({ match: ["ann=ann"] })).exitCode]).toEqual([2, 0]);
+});
+
+test.each([
+  [RAFT, 2],
+  ['export { Raft } from "./final";', 0],
+])("another Raft beside a raft.ts with %j gives exit code %d", async (text, code) => {
+  const { grade } = courseWith({ "class/ann/raft.ts": text, "class/ann/final.ts": `${RAFT};` });
+  expect((await grade()).exitCode).toBe(code);
+});
+
+test("a lab part's own extension overrides the general one", async () => {
+  const { grade } = courseWith({
+    ...ANN,
+    "roster.csv": "login,submitted,extension,Extension (2A)\nann,2026-12-09 10:00,3,1",
+  });
+  expect((await grade(LATE)).graded!.grades[0].lateness?.days).toBe(1);
 });

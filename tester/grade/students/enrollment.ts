@@ -52,6 +52,7 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
     const facts = {
       extension: granted,
       submittedAtMs,
+      status: exportedTimesOf(row, listing)?.status ?? listed?.status,
       dialect,
       team: listed?.team || exported,
       exportedTeam,

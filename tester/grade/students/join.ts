@@ -135,8 +135,20 @@ function withHistory(current: readonly StudentRow[], { roster, stored }: Sources
     const formerLogins = formerLoginsOf(was, row, roster === undefined ? was.roster?.logins : []);
     const submissions = [...indexBy([...was.submissions, ...(half?.submissions ?? [])], "name").values()];
     const isWaiting = was.isWaiting ?? half?.isWaiting;
-    const { extension, gradedWith, outdated } = was;
-    return { ...row, ...kept, key, formerLogins, submissions, isWaiting, extension, gradedWith, outdated, published };
+    const { extension, gradedWith, outdated, isMissing } = was;
+    return {
+      ...row,
+      ...kept,
+      key,
+      formerLogins,
+      submissions,
+      isWaiting,
+      isMissing,
+      extension,
+      gradedWith,
+      outdated,
+      published,
+    };
   });
   const unlisted = stored.filter((row) => !pairs.leftOf.has(row) && !halves.leftOf.has(row));
   return withKeys([...rows, ...unlisted.map((row) => ({ ...row, listedBy: [] }))]);
@@ -149,6 +161,7 @@ export function withoutSubmissions(rows: readonly StudentRow[]): StudentRow[] {
     ...row,
     submissions: [],
     isWaiting: undefined,
+    isMissing: undefined,
     extension: undefined,
     gradedWith: undefined,
     outdated: undefined,

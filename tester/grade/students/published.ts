@@ -20,6 +20,14 @@ export function gradeFinder(grades: readonly Grade[]): (row: StudentRow) => Grad
     submissions.length > 1 || isWaiting ? undefined : byName.get(submissions.at(0)?.name ?? NO_SUBMISSION + key);
 }
 
+/** Returns the students whose work the download lacks, and about whom the instructor has decided nothing. */
+export function missingIn({ grades, students = [] }: GradesFile): StudentRow[] {
+  const gradeOf = gradeFinder(grades);
+  return students.filter(
+    (row) => row.isMissing && !gradeOf(row) && !row.published?.isWithdrawn && !row.closedColumns?.length,
+  );
+}
+
 export interface Decisions {
   /** All submissions of the class. */
   names: ReadonlySet<string>;

@@ -62,6 +62,8 @@ export const studentRowSchema = z.object({
   submissions: z.array(attemptSchema),
   /** Set if a further submission may be hers. */
   isWaiting: z.literal(true).optional(),
+  /** Set if her status says that she has submitted, but the download has nothing of hers. */
+  isMissing: z.literal(true).optional(),
   /** Her own extension when the class was last graded. */
   extension: z.string().optional(),
   /** The columns in which the last export takes no grade for her, because she is excused or the grade is locked. */

@@ -68,6 +68,8 @@ export interface Pupil {
   cells: readonly string[];
   /** The text that names her in adjustments.csv. */
   adjustedAs?: string | undefined;
+  /** What the TA has added to the reason, to confirm that row. */
+  remark?: string;
 }
 
 export interface Upload {
@@ -252,8 +254,8 @@ export class Model {
     const columns = this.term.roster === "full" ? ["name", "id", "login", "team"] : ["login", "team"];
     const times = this.term.days === null ? [] : (["submitted", "extension"] as const);
     const exported = this.term.roster === "none" ? times : [];
-    const rows = own.flatMap(({ adjustedAs, number }) =>
-      adjustedAs ? [[adjustedAs, "", BONUS, `for-${number}`]] : [],
+    const rows = own.flatMap(({ adjustedAs, number, remark = "" }) =>
+      adjustedAs ? [[adjustedAs, "", BONUS, `for-${number}${remark}`]] : [],
     );
     for (const { name, earned } of this.uploadsIn(section).filter((each) => each !== this.lost))
       if (this.confirmed.has(earned)) rows.push(["", name, 0, this.confirmed.get(earned)!]);

@@ -98,14 +98,16 @@ class Course {
 
   private remedyFor(section: string, complaint: string): string[] {
     const { model } = this;
+    const doubts = complaint.split("\n").filter((line) => /Its (adjustment now|total was)/.test(line));
     model.restore();
     for (const pupil of model.pupils.filter((each) => each.section === section)) {
       for (const extra of model.uploadsOf(pupil).slice(1)) model.remove(extra);
-      if (complaint.includes("adjustments.csv,") && pupil.adjustedAs !== undefined)
+      if (doubts.some((line) => line.includes(pupil.login))) pupil.remark = `, checked ${counts.stops}`;
+      if (doubts.length === 0 && complaint.includes("adjustments.csv,") && pupil.adjustedAs !== undefined)
         pupil.adjustedAs = model.teamOf(pupil).length > 1 ? undefined : pupil.id;
     }
     for (const { name, earned } of model.uploadsIn(section))
-      if (complaint.includes(`submission ${name}: It `)) model.confirmed.set(earned, `Checked ${counts.stops}`);
+      if (complaint.includes(`submission ${name}: It`)) model.confirmed.set(earned, `Checked ${counts.stops}`);
     const named = [...complaint.matchAll(/--match ([a-z]\w*)=/g)].map(([, name]) => name);
     const enrolled = model.uploadsIn(section).filter(({ author }) => model.pupils.includes(author));
     const authors = new Map(enrolled.map(({ name, author }) => [name, author.id]));

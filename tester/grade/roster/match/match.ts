@@ -95,7 +95,8 @@ export function matchInWords<T extends KnownStudent>(
   const advice = (people: readonly T[]): string => {
     const names = people.map((person) => directory.uniqueNameOf(person));
     const { id, login } = people[names.indexOf(undefined)] ?? {};
-    if (login || id) return `first keep only one of the rows that have the same ${login ? "login" : "id"}`;
+    if (login || id)
+      return `first correct your tables, so that only one student has the ${login ? "login" : "id"} ${inQuotes(login || id!)}`;
     if (names.includes(undefined)) return "first give the students with this name an id or a login";
     return `add --match ${shellWord(`${submission}=${names.join("+")}`)}`;
   };

@@ -18,6 +18,9 @@ export interface LabColumns {
 const NUMBERED =
   /(?<!\p{L})(?:hw|homework|assignment|project|pset)[ _-]?\d+|(?<!\p{L})lab[ _-]?\d+[a-z]?|(?<![\d+])\d[a-z]/u;
 
+const PER_LAB: readonly (Meaning | undefined)[] = ["extension", "deadline", "submitted", "team", "dialect"];
+const LAB_HEADER = /^(lab|labpart|part|assignment|homework|project|exercise)(name|title)?$/;
+
 export class LabNames {
   private readonly pattern: RegExp;
 
@@ -27,7 +30,7 @@ export class LabNames {
   }
 
   /** Returns whether a column's name mentions a lab part or another assignment. */
-  isSpecial(column: Column): boolean {
+  isSpecial(column: Pick<Column, "name">): boolean {
     return this.namedBy(column).length > 0;
   }
 
@@ -59,8 +62,37 @@ export class LabNames {
     });
   }
 
+  /** Returns the columns whose cells say which lab a row is for. */
+  labColumnsIn(table: Table): Column[] {
+    return table.columns.filter((column) => {
+      if (this.meaningOf(column) !== undefined) return false;
+      const texts = table.rows.map((row) => table.peek(row, column)).filter((text) => keyOf(text) !== "");
+      if (LAB_HEADER.test(keyOf(column.name))) return texts.some((name) => this.isSpecial({ name }));
+      return texts.length > 0 && texts.every((text) => keyOf(this.withoutLabs(text)) === "");
+    });
+  }
+
+  /** A whole table may be named after one of the graded parts, but a single row must be for all. @throws RowError */
+  private checkRows(table: Table, column: Column): void {
+    const { graded } = this.labs;
+    const isUniform = new Set(table.rows.map((row) => table.peek(row, column))).size === 1;
+    for (const row of table.rows) {
+      const cell = { name: table.peek(row, column) };
+      const others = this.isSpecial(cell) ? graded.filter((lab) => !this.isFor(cell, lab)) : [];
+      if (others.length === 0 || (isUniform && others.length < graded.length)) continue;
+      const part = others[0].toUpperCase();
+      throw table.errorAt(
+        row,
+        column,
+        `is not Lab ${part}, but the row would count for it: remove this column, and name the lab parts in the headers, as in "extension (${part})"`,
+      );
+    }
+  }
+
   /** Makes a table read the teams, submissions and dialects of the graded lab parts. @throws TableError */
   narrow(table: Table): void {
+    if (table.columns.some((column) => PER_LAB.includes(this.meaningOf(column)) && !this.isSpecial(column)))
+      for (const column of this.labColumnsIn(table)) this.checkRows(table, column);
     for (const meaning of ["team", "submission", "dialect"] as const) {
       const [first, ...others] = this.labs.graded.map((lab) => this.preferredColumns(table, meaning, lab));
       for (const other of others) checkSame(table, first, other, "grade these lab parts separately");
@@ -87,12 +119,12 @@ export class LabNames {
     return knownAs(this.withoutLabs(name))?.meaning;
   }
 
-  private namedBy({ name }: Column): string[] {
+  private namedBy({ name }: Pick<Column, "name">): string[] {
     return (name.match(this.pattern) ?? []).map((text) => keyOf(text).replace(/^lab/, ""));
   }
 
   /** A column for `Lab 2` applies to all parts of that lab. */
-  private isFor(column: Column, lab: string): boolean {
+  private isFor(column: Pick<Column, "name">, lab: string): boolean {
     return this.namedBy(column).some((named) => named === keyOf(lab) || named === lab.replace(/(?<=\d)[a-z]$/, ""));
   }
 }

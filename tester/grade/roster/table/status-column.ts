@@ -1,5 +1,5 @@
 /**
- * Reads extensions from the Status column of Moodle's worksheet: `Submitted for grading - Extension granted until: …`.
+ * Reads the Status column of Moodle's worksheet: `Submitted for grading - Extension granted until: …`.
  */
 import { readingsOf } from "../../time/readings";
 import { keyOf } from "./columns";
@@ -51,6 +51,24 @@ export function statusExtensions(table: Table, rows: readonly Row[]): string[] {
   const isMoodle = isWorksheet(table);
   const labelled = (part: string): string => (EXTENSION.test(part) ? part : `Extension: ${part}`);
   return rows.map((row) => extensionsIn(table.peek(row, column), isMoodle).map(labelled).join(" - "));
+}
+
+/** What an English status says about a student's submission. */
+export interface SubmissionStatus {
+  hasSubmitted: boolean;
+  /** It is 0 unless the status has a part such as `7 hours 1 min late`. */
+  lateMs: number;
+}
+
+const UNITS_MS = { day: 86_400_000, hour: 3_600_000, min: 60_000 };
+
+export function statusIn(table: Table, row: Row): SubmissionStatus | undefined {
+  const column = statusColumnOf(table);
+  if (column === undefined) return undefined;
+  const text = table.text(row, column);
+  const span = /(\d{1,3} [a-z]+ ){1,3}late\b/.exec(text)?.[0] ?? "";
+  const parts = Object.entries(UNITS_MS).map(([unit, ms]) => ms * Number(span.match(`(\\d+) ${unit}`)?.[1] ?? 0));
+  return { hasSubmitted: /^(submitted|ungraded)\b/i.test(text), lateMs: parts.reduce((a, b) => a + b) };
 }
 
 export class StatusColumn {

@@ -7,7 +7,7 @@ import { assignmentIn, keyOf, remarkIn, type Meaning } from "./columns";
 import { LabNames, type LabColumns } from "./lab-columns";
 import { OddDates, TimeColumn, type TimeOptions } from "./time-column";
 import { inQuotes, RowError, TableError, type Row } from "./sheet";
-import { StatusColumn, statusExtensions } from "./status-column";
+import { StatusColumn, statusExtensions, statusIn, type SubmissionStatus } from "./status-column";
 import type { Column, Table } from "./table";
 
 /** Matches the ways in which users and platforms write "no value". */
@@ -20,7 +20,8 @@ const UNITS: readonly [unit: "days" | "hours", times: number, words: RegExp][] =
 ];
 
 /** Matches unsupported units, such as minutes or business days, in a column's name. */
-const OTHER_UNIT = /\b(min|mins|minutes?|minuten|seconds?|months?|business|working|school|werktage)\b/i;
+const OTHER_UNIT =
+  /%|\b(percent|points|min|mins|minutes?|minuten|seconds?|months?|business|working|school|werktage)\b/i;
 
 /** Patterns for unrecognized columns that may hold extensions or submission times. */
 const SUSPECT = {
@@ -53,6 +54,7 @@ export interface Times {
   /** `3 days`, `48 hours`, a time with its UTC offset, or "" for no extension. */
   extension: string;
   submittedAtMs?: number | undefined;
+  status?: SubmissionStatus | undefined;
 }
 
 export interface UnreadColumn {
@@ -160,7 +162,7 @@ export class RosterTimes {
       this.submittedIn(row, column, extension),
     );
     if (submittedAtMs !== undefined) this.compareLateness(row, submittedAtMs, extension);
-    return { extension, submittedAtMs };
+    return { extension, submittedAtMs, status: statusIn(this.table, row) };
   }
 
   private noteUnused(row: Row, { column }: TimeColumn, reason: string): void {
@@ -216,12 +218,14 @@ export class RosterTimes {
     );
   }
 
-  /** Returns the row's value in these columns. @throws RowError if they differ */
+  /** Returns the row's value in these columns, of which a lab's own come first. @throws RowError if they differ */
   private valueIn<T>(row: Row, columns: readonly TimeColumn[], read: (column: TimeColumn) => T): T | undefined {
     const filled = columns.filter(({ column }) => !NOTHING.test(this.table.text(row, column)));
-    const values = filled.map(read);
+    const own = filled.filter(({ column }) => this.labNames.isSpecial(column));
+    const counting = own.length > 0 ? own : filled;
+    const values = counting.map(read);
     const other = values.findIndex((value) => value !== values[0]);
-    if (other > 0) throw this.table.conflictAt(row, filled[other].column, filled[0].column);
+    if (other > 0) throw this.table.conflictAt(row, counting[other].column, counting[0].column);
     return values.at(0);
   }
 
