@@ -37,12 +37,20 @@ function courseWith(files: Record<string, string> = {}) {
     const cellOf = (row: string[]) => rows.find(([name]) => name === row[0])?.at(-1) ?? row.at(-1);
     return stringify(parse(filesIn(root)["book.csv"]).map((row) => [...row.slice(0, -1), cellOf(row)]));
   };
+  let confirmations = 0;
+  /** The 2 points are meant for whoever owns "work", so each grading confirms them with a new reason. */
+  const confirmIn = (folder: string): void => {
+    if (/^student,add,reason\nwork,2,By hand[ \d]*\n$/.test(filesIn(out)["adjustments.csv"]))
+      put(folder, { "adjustments.csv": ADJUSTMENTS.replace("hand", `hand ${++confirmations}`) });
+  };
   return {
     root,
     gradebook,
     imported,
-    grade: (options: Partial<GradeOptions> = {}) =>
-      gradeClass(join(root, "class"), { ...usual, ...machine, ...options }, listener),
+    grade: (options: Partial<GradeOptions> = {}) => {
+      confirmIn(options.compare === undefined ? out : (options.out ?? out));
+      return gradeClass(join(root, "class"), { ...usual, ...machine, ...options }, listener);
+    },
     adjust: (options: Partial<GradeOptions> = {}) => adjustClass({ out, env: {}, ...options }, listener),
     importAndExport: () => put(root, { "book.csv": imported() }),
     cells: () => imported().match(/\w+,[\d.]+$/gm),
