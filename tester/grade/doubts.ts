@@ -37,9 +37,13 @@ export function withDoubtsWeighed(
   const grades = file.grades.map(({ doubts: known = [], ...grade }, i): Grade => {
     const first = pairs.findIndex((each) => each[i].was);
     const was = pairs.at(first)?.[i].was;
-    const all = known.filter(({ about }) => about !== "stale total" && about !== "moved adjustment");
+    const all = known.filter((each) => !isAboutAdjustment(each));
     const stale = [...(hasStaleTime(grade, was) ? [STALE_TIME] : []), ...(was ? finders[first](grade, was) : [])];
-    all.push(...stale.filter((each) => !all.some(({ about }) => about === each.about)), ...adjustmentDoubts(grade));
+    const history = pairs.flatMap((each) => each[i].was ?? []);
+    all.push(
+      ...stale.filter((each) => !all.some(({ about }) => about === each.about)),
+      ...adjustmentDoubts(grade, history),
+    );
     const canCost = hasPenalty && sheetOf({ labs: grade.labs }).earned > 0;
     const doubts = all
       .filter((each) => canCost || !isAboutLateDays(each))
@@ -49,7 +53,8 @@ export function withDoubtsWeighed(
   return { ...file, grades };
 }
 
-function adjustmentDoubts({ adjustments = [], students }: Grade): Doubt[] {
+function adjustmentDoubts(grade: Grade, history: readonly Grade[]): Doubt[] {
+  const { adjustments = [], students } = grade;
   if (students !== undefined && adjustments.some(({ madeForStudents }) => madeForStudents)) {
     const text = `Its adjustment now reaches ${fullLabelsOf(students)}, but was made for a different student or team. Correct adjustments.csv, or confirm the row with a new reason.`;
     return [{ about: "moved adjustment", text }];
@@ -57,7 +62,18 @@ function adjustmentDoubts({ adjustments = [], students }: Grade): Doubt[] {
   // Points that were added to no submission were the whole total.
   const isStale = ({ kind, points, madeFor }: Adjustment): boolean =>
     kind === "total" ? madeFor !== undefined : madeFor === "" && points > 0;
-  return adjustments.some(isStale) ? [STALE_TOTAL] : [];
+  const counted = history.filter((was) => was.submissionHash === grade.submissionHash).flatMap(undoubtedRowsOf);
+  return adjustments.some((each) => isStale(each) && !counted.includes(adjustmentInWords(each))) ? [STALE_TOTAL] : [];
+}
+
+/** Returns the adjustments for other files that have counted anyway, as in the folders of older releases. */
+function undoubtedRowsOf({ adjustments = [], doubts = [], isForNobody }: Grade): string[] {
+  if (isForNobody || doubts.some(isAboutAdjustment)) return [];
+  return adjustments.filter(({ madeFor }) => madeFor !== undefined).map(adjustmentInWords);
+}
+
+function isAboutAdjustment({ about }: Doubt): boolean {
+  return about === "stale total" || about === "moved adjustment";
 }
 
 function hasStaleTime(grade: Grade, was: Grade | undefined): boolean {

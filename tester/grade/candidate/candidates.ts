@@ -47,7 +47,15 @@ export function candidateOf(
   substitute?: SubstituteReplica,
   fatal: readonly string[] = [],
 ): Candidate {
-  const { files: own, ignored, notes, problem, fault, ownFolder } = collectSubmission(path, protocol);
+  const {
+    files: own,
+    ignored,
+    notes,
+    problem,
+    fault,
+    ownFolder,
+    spareNote,
+  } = collectSubmission(path, protocol, { looksForRivals: true });
   const { files, replicaNotes, keepsOwnReplica } = withSubstituteReplica(
     languageOfFiles(own)?.hasThreads ? own.map(asOwn) : own,
     substitute,
@@ -62,7 +70,7 @@ export function candidateOf(
     impl,
     folder: ownFolder,
     language: language?.id,
-    notes: [...notes, ...replaced, ...replicaNotes, ...left],
+    notes: [...notes, ...replaced, ...replicaNotes, ...left, ...(spareNote ? [spareNote] : [])],
     keepsOwnReplica,
     problem,
     fault: fault ?? unstaged,

@@ -43,25 +43,38 @@ export function declaresRaft(text: string): boolean {
   return /^(export class Raft\b|func Make\()/m.test(text);
 }
 
+/** Captures the file's own name in a name from Canvas, Moodle, Blackboard or Brightspace. */
+const UPLOAD = /^(?:.*(?:_\d+_\d+|anon_\w{5}_\d+|_assignsubmission_file|_\d{4}(?:-\d\d){5})_|\d+-\d+ - .* - )(.+)$/;
+
+function isUploadedMain(name: string): boolean {
+  return isMainFile(originalName(UPLOAD.exec(name)?.[1] ?? ""));
+}
+
+export interface OtherVersions {
+  /** A copy or an upload of the main file, or an unused Raft in another folder. If there is no work, any Raft. */
+  rival?: Path | undefined;
+  /** An unused Raft beside the main file or beside starter/, such as a checkpoint. It is only reported. */
+  spare?: Path | undefined;
+}
+
 /**
- * Returns a numbered copy beside the main file, or an unused Raft beside it or in another folder. If the main file has
- * no work, returns any other Raft.
+ * Returns the files that hold another Raft than the main file does.
  *
  * @param files the files that were selected from `folder`
  * @param isOrdered set for separate uploads, whose order decides between the files
  */
-export function rivalIn(
+export function otherVersionsIn(
   tree: Tree,
   folder: Path,
   files: readonly SubmittedFile[],
   { isOrdered = false } = {},
-): Path | undefined {
+): OtherVersions {
   const main = mainFileOf(files);
   const isBlank = hasNoWork(files);
-  // In a copy of the handout, the student's own tests ran the main file. Only one beside starter/ competes with it.
+  // In a copy of the handout, the student's own tests ran the main file.
   const isInHandout = !isBlank && folder.includes("starter");
   const top = folder.slice(0, folder.indexOf("starter")).join("/");
-  const isAtTop = (path: Path): boolean => path.slice(0, -1).join("/") === top && isMainFile(path.at(-1)!);
+  const isAtTop = (path: Path): boolean => path.slice(0, -1).join("/") === top && isSource(path.at(-1)!);
   const isBeside = (path: Path): boolean => path.slice(0, -1).join("/") === folder.join("/");
   const isImported = (name: string): boolean =>
     files.some(({ text }) => text.includes(`./${name.replace(/\.ts$/, "")}`));
@@ -77,18 +90,17 @@ export function rivalIn(
   const isUnused = (path: Path): boolean => {
     const name = path.at(-1)!;
     const isUsed = name.endsWith(".ts") ? isImported(name) : taken.has(path.join("/"));
-    return !isOrdered && isBeside(path) && isSource(name) && !isMainFile(name) && !isUsed;
+    return !isOrdered && isBeside(path) && isSource(name) && !isMainFile(name) && !isDraft(name) && !isUsed;
   };
-  const suspects = surveyOf(tree).files.filter(
-    (path) =>
-      isUnused(path) ||
-      (isInHandout ? isAtTop(path) : isCopy(path) || (isSource(path.at(-1)!) && (isBlank || isOutside(path)))),
-  );
-  return suspects
-    .sort((a, b) => mentionsRaft(b) - mentionsRaft(a))
-    .slice(0, COMPARED_MAX)
-    .find((path) => {
-      const text = textAt(tree, path);
-      return text !== main?.text && !isUntouched(text) && (isCopy(path) || declaresRaft(text));
-    });
+  const isSpare = (path: Path): boolean => isUnused(path) || (isInHandout && isAtTop(path));
+  const isRival = (path: Path): boolean =>
+    (isSpare(path) && isUploadedMain(path.at(-1)!)) ||
+    (!isInHandout && (isCopy(path) || (isSource(path.at(-1)!) && (isBlank || isOutside(path)))));
+  const differs = (path: Path): boolean => {
+    const text = textAt(tree, path);
+    return text !== main?.text && !isUntouched(text) && (isCopy(path) || declaresRaft(text));
+  };
+  const all = [...surveyOf(tree).files].sort((a, b) => mentionsRaft(b) - mentionsRaft(a));
+  const rival = all.filter(isRival).slice(0, COMPARED_MAX).find(differs);
+  return rival ? { rival } : { spare: all.filter(isSpare).slice(0, COMPARED_MAX).find(differs) };
 }

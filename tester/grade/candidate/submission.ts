@@ -30,7 +30,7 @@ import { itemsOf, Refusal, Unreadable, type Path, type Tree, type TreeItem } fro
 import { surveyOf, type Survey } from "../../submission/survey";
 import { textAt } from "../../submission/source-text";
 import type { SubmittedFile, FileSelection } from "../../submission/file-selection";
-import { declaresRaft, hasNoWork, rivalIn } from "./rivals";
+import { declaresRaft, hasNoWork, otherVersionsIn, type OtherVersions } from "./rivals";
 
 export { isEntryFile } from "../../submission/take";
 export type { SubmittedFile } from "../../submission/file-selection";
@@ -75,6 +75,8 @@ export interface Submission extends FileSelection {
   instead?: "documents" | "other files" | undefined;
   /** A sentence, if the student may have meant other files than the selected ones. */
   doubt?: string | undefined;
+  /** A sentence that names another Raft, which raises no doubt. */
+  spareNote?: string | undefined;
 }
 
 /** Returns a problem with a submission, rather than throwing it. */
@@ -170,10 +172,10 @@ class Collector {
     const place = placeOf(restored, this.protocol, serviceFiles());
     const taken = takeFiles(restored, place.folder, interfaceOf(this.protocol).replica.file, serviceFiles());
     const folder = top !== undefined && place.folder.length > 0 ? join(top, ...place.folder) : top;
-    const rival =
+    const { rival, spare }: OtherVersions =
       this.looksForRivals && taken.problem === undefined
-        ? rivalIn(tree, place.folder, taken.files, { isOrdered: tree instanceof LooseFiles })
-        : undefined;
+        ? otherVersionsIn(tree, place.folder, taken.files, { isOrdered: tree instanceof LooseFiles })
+        : {};
     return {
       ...taken,
       ignored: [...few(tree.strays, STRAYS_MAX, "more such names"), ...taken.ignored],
@@ -183,6 +185,7 @@ class Collector {
       ownFolder: folderInRepository(tree, place.folder, taken.files),
       folder: folder !== undefined && restored.notes.size === 0 && pathOnDisk(folder) === folder ? folder : undefined,
       doubt: rival && mayBeMeant(showName(rival.join("/"))),
+      spareNote: spare && `${showName(spare.join("/"))} holds another Raft, which was not graded.`,
     };
   }
 

@@ -39,16 +39,17 @@ function courseWith(files: Record<string, string> = {}) {
   };
   let confirmations = 0;
   /** The 2 points are meant for whoever owns "work", so each grading confirms them with a new reason. */
-  const confirmIn = (folder: string): void => {
-    if (/^student,add,reason\nwork,2,By hand[ \d]*\n$/.test(filesIn(out)["adjustments.csv"]))
-      put(folder, { "adjustments.csv": ADJUSTMENTS.replace("hand", `hand ${++confirmations}`) });
+  const confirm = (): void => {
+    const table = filesIn(out)["adjustments.csv"];
+    if (/^student,add,reason\nwork,2,By hand[ \d]*\n(work,1,Complaint[ \d]*)?$/.test(table))
+      put(out, { "adjustments.csv": table.replace(/(hand|Complaint)[ \d]*/g, `$1 ${++confirmations}`) });
   };
   return {
     root,
     gradebook,
     imported,
-    grade: (options: Partial<GradeOptions> = {}) => {
-      confirmIn(options.compare === undefined ? out : (options.out ?? out));
+    grade: (options: Partial<GradeOptions> = {}, { isConfirmed = true } = {}) => {
+      if (isConfirmed && options.compare === undefined) confirm();
       return gradeClass(join(root, "class"), { ...usual, ...machine, ...options }, listener);
     },
     adjust: (options: Partial<GradeOptions> = {}) => adjustClass({ out, env: {}, ...options }, listener),
@@ -379,7 +380,9 @@ test("a lost submission changes nothing until its grade is withdrawn, and a new 
   course.importAndExport();
   const published = filesIn(join(course.root, "out"));
   renameSync(join(course.root, "class/cyd"), join(course.root, "aside"));
-  await expect(course.grade()).rejects.toThrow('Cyd C (cyd): "cyd" is gone. To withdraw that grade, add --match cyd=');
+  await expect(course.grade({}, { isConfirmed: false })).rejects.toThrow(
+    'Cyd C (cyd): "cyd" is gone. To withdraw that grade, add --match cyd=',
+  );
   expect(filesIn(join(course.root, "out"))).toEqual(published);
   await course.grade({ match: ["cyd="] });
   expect(course.cells()).toEqual(["ann,2"]);

@@ -43,7 +43,7 @@ function courseWith(names: readonly string[], files: Record<string, string>) {
   };
 }
 
-test("the report names everyone who gets a teammate's grade, and a doubtful team has none", async () => {
+test("the report names everyone who gets a teammate's grade, and a doubtful team heads its warnings", async () => {
   const teams = [..."abcdefghijkl"];
   const rows = teams.map((team) => `${team}1,Mon,${team},\n${team}2,${team === "l" ? "Tue" : "Mon"},${team},\n`);
   const authors = teams.map((team) => `${team}1`);
@@ -52,10 +52,10 @@ test("the report names everyone who gets a teammate's grade, and a doubtful team
     confined: { confinement: UNCONFINED, notice: "All is well.\nNode lacks b.", routineNotice: "All is well." },
   });
   const report = course.output("report.html");
-  for (const team of teams.slice(0, -1)) expect(report).toContain(`gives the grade of ${team}1 to ${team}2.`);
-  expect(report).toMatch(/Withheld: 1[^]*would give the grade of l1 to l2.*--match l1=l1\+l2/);
+  for (const team of teams) expect(report).toContain(`gives the grade of ${team}1 to ${team}2.`);
+  expect(report).toMatch(/warned about: \d+<\/b><\/summary>\s*<ul>\s*<li>Check these teams.*--match l1=l1\+l2/);
   expect([report.includes("All is well."), report.includes("Node lacks b.")]).toEqual([false, true]);
-  expect(course.said()).toMatch(/and 1 more[^]*22 of 24 rows filled in/);
+  expect(course.said()).toMatch(/and 2 more[^]*24 of 24 rows filled in/);
   expect(course.output("grades.csv")).toContain("a1,,,a1 + a2,");
   await course.grade({ match: ["l1=l1+l2"] });
   expect(course.output("report.html")).not.toContain("Check these teams");

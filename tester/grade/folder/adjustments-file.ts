@@ -54,30 +54,38 @@ export class AdjustmentsTable {
     this.amounts = this.requireColumns([...this.findAmounts("add"), ...this.findAmounts("total")], '"add" or "total"');
     [this.reason] = this.requireColumns(this.findColumns("reason"), '"reason"');
     this.details = [...this.table.columnsOf("first"), ...this.table.columnsOf("last"), ...teamColumns(this.table)];
-    const used = [...this.who, ...this.details, ...this.amounts, this.reason];
+    const used = [...this.who, ...this.details, this.reason];
     const labs = new LabNames({ graded: [], all: labNames() }).labColumnsIn(this.table);
     this.labs = [...this.findColumns("lab"), ...labs].filter((column) => !used.includes(column));
     for (const row of this.table.rows) this.enter(row);
     const names = new Set(this.table.rows.flatMap((row) => this.who.map((column) => this.table.text(row, column))));
     this.cautions = [...names].flatMap((name) => list.cautionFor(name));
-    this.summary = this.table.summary([...used, ...this.labs]);
+    const read = new Set(this.table.rows.flatMap((row) => this.amountsIn(row)));
+    const amounts = this.amounts.filter((column) => isPlainAmount(column) || read.has(column));
+    this.summary = this.table.summary([...this.who, ...this.details, ...amounts, this.reason, ...this.labs]);
   }
 
   private findColumns(key: string): Column[] {
     return this.table.columns.filter(({ name }) => keyOf(name) === key);
   }
 
-  /** @throws TableError if a header has another unit than points, or any other remark */
   private findAmounts(kind: Adjustment["kind"]): Column[] {
-    const columns = this.table.columns.filter(({ name }) =>
-      [name, name.replace(/[([].*/s, "")].map(keyOf).includes(kind),
-    );
-    const odd = columns.find(
-      ({ name }) => /[%‰×]/.test(name.normalize("NFKC")) || !/^(add|total)(points|pts)?$/.test(keyOf(name)),
-    );
+    return this.table.columns.filter(({ name }) => [name, name.replace(/[([].*/s, "")].map(keyOf).includes(kind));
+  }
+
+  /**
+   * Returns the row's filled amounts with the plainest headers, so that "Total (before)" is ignored beside "add".
+   *
+   * @throws TableError if such a header has another unit than points, or any other remark
+   */
+  private amountsIn(row: Row): Column[] {
+    const filled = this.findFilled(row, this.amounts, "enter the points to add, or the total");
+    const columns =
+      [filled.filter(isPlainAmount), filled.filter(holdsPoints)].find(({ length }) => length > 0) ?? filled;
+    const odd = columns.find((column) => !holdsPoints(column));
     if (odd === undefined) return columns;
     throw new TableError(
-      `its column ${inQuotes(odd.name)} may not hold the grade's points: enter points, and name it "${kind}"`,
+      `its column ${inQuotes(odd.name)} may not hold the grade's points: enter points, and name it "add" or "total"`,
     );
   }
 
@@ -92,7 +100,7 @@ export class AdjustmentsTable {
     const submission = this.submissionIn(row);
     this.checkDetails(row, submission);
     this.recordMeaning(row);
-    const [column, other] = this.findFilled(row, this.amounts, "enter the points to add, or the total");
+    const [column, other] = this.amountsIn(row);
     if (other !== undefined)
       throw this.table.errorAt(
         row,
@@ -225,6 +233,14 @@ export class AdjustmentsTable {
       );
     return Number(digits.replace(",", ".")) * (sign === "" || sign === "+" ? 1 : -1);
   }
+}
+
+function isPlainAmount({ name }: Column): boolean {
+  return /^(add|total)$/.test(keyOf(name));
+}
+
+function holdsPoints({ name }: Column): boolean {
+  return !/[%‰×]/.test(name.normalize("NFKC")) && /^(add|total)(points|pts)?$/.test(keyOf(name));
 }
 
 function wordsOf(text: string): string[] {

@@ -1,45 +1,82 @@
 /** Finds the submissions whose files may not be their students' newest attempt, as when a download is out of date. */
 import { indexBy } from "../../base/group-by";
-import { keysOf } from "../comparison";
-import { isGraded, type Doubt, type Grade } from "../result";
+import { keysOf, pairGrades } from "../comparison";
+import { tellSummary, type Listener } from "../listener";
+import { fullLabelsOf } from "../roster/match/match";
+import { isGraded, type Doubt, type Grade, type GradesFile } from "../result";
 import { studentKey } from "../student";
 import type { StudentRow } from "../students/row";
 import { readingsOf } from "../time/readings";
 
-function doubtThat(clause: string): Doubt {
-  return {
-    about: "stale files",
-    text: `${clause}. Download the submissions again, or confirm these files with a new row in adjustments.csv that adds 0 points.`,
-  };
-}
+const OLDER_ATTEMPT: Doubt = {
+  about: "stale files",
+  text: "It is an older attempt than the one that was graded before. Download the submissions again, or confirm these files with a new row in adjustments.csv that adds 0 points.",
+};
+const NEWER_TIME: Doubt = {
+  about: "stale files",
+  text: "The platform has a newer submission time, which raises the penalty, but the files are the same. If the same code was uploaded again, accept the penalty with a new row in adjustments.csv that adds 0 points. Otherwise, download the submissions again.",
+};
 
-/** Returns each reading of her time on the platform's clock. A time on the instructor's own roster may be a correction. */
+/** Returns each reading of her time on the platform's clock. A time on the instructor's roster may be a correction. */
 function platformTimesOf(row: StudentRow | undefined): number[] {
   const text = row?.gradedWith?.submitted ?? (row?.roster?.participant && row.submissions.at(0)?.time?.slice(0, 16));
   return text ? readingsOf(text, undefined).map(({ moment }) => moment.toMillis()) : [];
 }
 
-/** Returns a function that compares a grade with the earlier one. A doubt lasts for as long as the attempt does. */
-export function staleFilesFinder(
+/** Returns a function that says whether the platform's time has advanced without new files. */
+function newerTimeFinder(
   before: readonly StudentRow[] = [],
   after: readonly StudentRow[] = [],
-): (grade: Grade, was: Grade) => Doubt[] {
+): (grade: Grade, was: Grade) => boolean {
   const tables = [before, after].map((rows) => indexBy(rows, "key"));
   const hasNewerTime = (key: string): boolean => {
     const [old, now] = tables.map((rows) => platformTimesOf(rows.get(key)));
     return !now.some((ms) => old.includes(ms)) && Math.max(...now) > Math.min(...old);
   };
+  return (grade, was) =>
+    !grade.isAbsent &&
+    grade.submissionHash === was.submissionHash &&
+    !(advanceOf(grade, was) > 0) &&
+    // If the files came first, the time has only caught up with them.
+    !was.doubts?.some(({ about }) => about === "stale time") &&
+    (grade.students ?? []).map(studentKey).some(hasNewerTime);
+}
+
+/** Returns NaN if the download doesn't order the attempts. */
+function advanceOf(grade: Grade, was: Grade): number {
+  return (grade.uploadOrder ?? NaN) - (was.uploadOrder ?? NaN);
+}
+
+function penaltyOf({ lateness }: Grade): number {
+  return lateness?.percent ?? 0;
+}
+
+/** Returns a function that compares a grade with the earlier one. A doubt ends with the attempt or its penalty. */
+export function staleFilesFinder(
+  before?: readonly StudentRow[],
+  after?: readonly StudentRow[],
+): (grade: Grade, was: Grade) => Doubt[] {
+  const hasNewerTime = newerTimeFinder(before, after);
   return (grade, was) => {
-    const advance = (grade.uploadOrder ?? NaN) - (was.uploadOrder ?? NaN);
+    const advance = advanceOf(grade, was);
     if (advance > 0 || grade.isAbsent) return [];
     if (grade.submissionHash !== was.submissionHash)
-      return advance < 0 && isGraded(was) && keysOf(was) === keysOf(grade)
-        ? [doubtThat("It is an older attempt than the one that was graded before")]
-        : [];
-    const { doubts = [] } = was;
-    // If the files came first, the time has only caught up with them.
-    if (!doubts.some(({ about }) => about === "stale time") && grade.students?.map(studentKey).some(hasNewerTime))
-      return [doubtThat("The platform has a newer submission time, but the files are the same")];
-    return doubts.filter(({ about }) => about === "stale files");
+      return advance < 0 && isGraded(was) && keysOf(was) === keysOf(grade) ? [OLDER_ATTEMPT] : [];
+    if (hasNewerTime(grade, was) && penaltyOf(grade) > penaltyOf(was)) return [NEWER_TIME];
+    const known = (was.doubts ?? []).filter(({ about }) => about === "stale files");
+    return known.filter(({ text }) => text !== NEWER_TIME.text || penaltyOf(grade) > 0);
   };
+}
+
+/** Reports the newer times that withhold nothing. */
+export function tellNewerTimes(file: GradesFile, before: GradesFile | undefined, listener: Listener): void {
+  const hasNewerTime = newerTimeFinder(before?.students, file.students);
+  const names = pairGrades(before?.grades ?? [], file.grades).flatMap(({ was, is }) =>
+    was && is?.students && hasNewerTime(is, was) && penaltyOf(is) <= penaltyOf(was) ? fullLabelsOf(is.students) : [],
+  );
+  tellSummary(
+    "These students have a newer time on the platform, but the same files. Check that your download is current:",
+    names,
+    listener.result,
+  );
 }

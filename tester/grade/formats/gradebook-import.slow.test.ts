@@ -165,7 +165,7 @@ describe("a maximum in the header", () => {
 test("rows with one login but different names get no grade, and the advice says why", () => {
   const { csv, guesses } = fillGradebook("name,login,grade\nKim Lee,7001,\nK. Lee,7001,\nK. Lee,kl,\n", [GRADE]);
   expect(csv).not.toContain("62");
-  expect(guesses.join()).toContain("rows that have the same login");
+  expect(guesses.join()).toContain('only one student has the login "7001"');
 });
 
 const HEADERS = {

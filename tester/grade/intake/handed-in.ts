@@ -19,13 +19,14 @@ import type { LedgerRow } from "../result";
 import type { OpenKind } from "../candidate/candidate";
 import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
 import { accountIn } from "./platform-name";
-import { type Listener, tellList, warning } from "../listener";
+import { type Listener, tellList, tellSummary, warning } from "../listener";
 
 export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs"> {
   /** The submission's name, without an archive's extension. */
   name: string;
   path: Attempt["path"];
   innerNames?: Attempt["contents"]["innerNames"] | undefined;
+  spareNote?: string | undefined;
   /** See `Grade.uploadOrder`. */
   uploadOrder?: number | undefined;
   /** Set if the submission gets no grade until the instructor acts. It says why, and what to do. */
@@ -98,7 +99,7 @@ function submissionOf(
       entries,
       path,
       order,
-      contents: { innerNames },
+      contents: { innerNames, spareNote },
     },
     open,
     openKind,
@@ -115,6 +116,7 @@ function submissionOf(
     name,
     path,
     innerNames,
+    spareNote,
     uploadOrder,
     open,
     openKind,
@@ -153,6 +155,8 @@ export function tellLeftOut({ rows, submissions }: Inventory, listener: Listener
     entries("not a submission"),
   );
   tellList(listener.note, "These entries were replaced by a newer or identical attempt", entries("replaced"));
+  const spares = submissions.flatMap(({ name, spareNote }) => (spareNote ? `${showName(name)}: ${spareNote}` : []));
+  tellSummary("These submissions have more than one Raft:", spares, warning(listener).note);
   const unlisted = someNames(submissions.filter(isUnlisted).map(({ name }) => name));
   tellList(
     warning(listener).note,

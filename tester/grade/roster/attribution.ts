@@ -3,7 +3,7 @@ import { showName } from "../../submission/file-name";
 import type { HandedIn } from "../intake/handed-in";
 import type { LateRule } from "../time/deadline";
 import type { Doubt, Grade } from "../result";
-import { timeChecker } from "./doubtful-times";
+import { disputedStatus, timeChecker } from "./doubtful-times";
 import type { Directory } from "./match/directory";
 import { fullLabelsOf, isExact, matchInWords, shellWord } from "./match/match";
 import { matchOf } from "./match/owners";
@@ -52,6 +52,8 @@ export interface Attributed extends TeamGrades {
   remote: string[];
   /** A sentence for each submission whose time on the roster contradicts the download or the gradebook. */
   disputes: string[];
+  /** A sentence for each submission whose status on Moodle gives more late days. */
+  lateStatuses: string[];
   /** Sentences about the roster's cells that reach no grade. */
   unused: string[];
 }
@@ -105,12 +107,12 @@ export function attribute(
   const attempts = new Map([...byStudent.keys()].map((student) => [studentKey(student), attemptsOf(student)]));
   const namesOf = (isWanted: (each: (typeof all)[number]) => boolean): string[] =>
     all.filter(isWanted).map(({ name }) => name);
-  const teamGrades: TeamGrades = roster ? teamGradesIn(all, teams, roster) : { shared: [], doubtfulTeams: new Map() };
+  const teamGrades = teamGradesIn(all, teams, roster);
   const checkTime = timeChecker(all, teams, roster, late);
   return {
     grades: grades.map((grade) => {
       const each = byName.get(grade.submission)!;
-      const owners = teamGrades.doubtfulTeams.get(each.name) ?? (roster && otherAuthorIn(each, roster));
+      const owners = teamGrades.withheldTeams.get(each.name) ?? (roster && otherAuthorIn(each, roster));
       const doubted = withDoubts(grade, owners, checkTime(each));
       return withStudents(withRecords(doubted, each, late, worth), each.students.map(studentOf));
     }),
@@ -122,12 +124,22 @@ export function attribute(
     undecided: undecidedIn(all, studentOf),
     guesses: roster === undefined ? [] : guessesIn(held, roster),
     doubles: doublesIn(byStudent, studentOf),
-    untimed:
-      late.dueMs === undefined ? [] : namesOf(({ timing }) => timing.submittedAtMs === undefined && !timing.dispute),
-    remote: held.filter((each) => isRemote(each, late)).map(({ name }) => name),
-    disputes: all.flatMap(({ name, timing }) => (timing.dispute ? `${showName(name)}: ${timing.dispute}.` : [])),
+    ...timeWarningsIn(all, late),
     ...teamGrades,
     unused: roster === undefined ? [] : unusedCells(roster, { late, teams, submissionsOf }),
+  };
+}
+
+function timeWarningsIn(
+  all: readonly (Owned & { timing: Timing })[],
+  late: LateRule,
+): Pick<Attributed, "untimed" | "remote" | "disputes" | "lateStatuses"> {
+  const untimed = all.filter(({ timing }) => timing.submittedAtMs === undefined && !timing.dispute);
+  return {
+    untimed: late.dueMs === undefined ? [] : untimed.map(({ name }) => name),
+    remote: all.filter((each) => isRemote(each, late)).map(({ name }) => name),
+    disputes: all.flatMap(({ name, timing }) => (timing.dispute ? `${showName(name)}: ${timing.dispute}.` : [])),
+    lateStatuses: all.flatMap((each) => disputedStatus(each, late)),
   };
 }
 

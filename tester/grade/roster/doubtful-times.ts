@@ -26,10 +26,11 @@ export function timeChecker(
 ): Check {
   if (late.dueMs === undefined) return () => [];
   const checks = roster === undefined ? [] : [movedTimes(all, teams, roster, late), outsideTeammates(teams, roster)];
+  const hasTimes = roster?.students.some(hasTime) ?? false;
   return (each) => {
     const reasons = [
-      ...disputedTime(each),
-      ...disputedStatus(each, late),
+      ...(isOverridden(each) ? [] : disputedTime(each)),
+      ...(hasTimes ? missingTime(each) : []),
       ...disputedExtension(each, late),
       ...checks.flatMap((check) => check(each)),
     ];
@@ -37,19 +38,31 @@ export function timeChecker(
   };
 }
 
-function disputedTime({ isLate, timing }: Owned): string[] {
-  if (timing.dispute !== undefined) return [`its times differ: ${timing.dispute}`];
+/** If the download has the exact time, another one on the roster is the instructor's correction, and only reported. */
+function isOverridden({ submittedAtMs, timing }: Owned): boolean {
+  return submittedAtMs !== undefined && timing.submittedAtMs !== submittedAtMs;
+}
+
+function disputedTime({ timing }: Owned): string[] {
+  return timing.dispute === undefined ? [] : [`its times differ: ${timing.dispute}`];
+}
+
+function missingTime({ isLate, timing }: Owned): string[] {
   return isLate && timing.submittedAtMs === undefined ? ['it has a LATE flag, and no "submitted" time'] : [];
 }
 
 /** Moodle counts from the start of the deadline's minute. */
 const MINUTE_MS = 60_000;
 
-function disputedStatus({ authors, timing }: Owned, late: LateRule): string[] {
+/** Returns a warning, not a doubt, because the course's deadline may be later than Moodle's. */
+export function disputedStatus({ authors, timing }: Owned, late: LateRule): string[] {
+  if (late.dueMs === undefined) return [];
   const lateMs = Math.max(0, ...authors.map(({ status }) => status?.lateMs ?? 0));
-  const days = daysLate({ ...timing, submittedAtMs: late.dueMs! + lateMs - MINUTE_MS }, late) ?? 0;
+  const days = daysLate({ ...timing, submittedAtMs: late.dueMs + lateMs - MINUTE_MS }, late) ?? 0;
   if (days <= (timing.lateness?.days ?? 0)) return [];
-  return [`it is ${daysInWords(days)} by its status, so check the deadline and --time-zone`];
+  return [
+    `The work of ${fullLabelsOf(authors)} counts as ${daysInWords(timing.lateness?.days)}, but is ${daysInWords(days)} by its status.`,
+  ];
 }
 
 function disputedExtension({ owners, timing }: Owned, late: LateRule): string[] {
@@ -70,9 +83,13 @@ function movedTimes(all: readonly Owned[], teams: Teams, { directory }: Enrollme
       : teams.withTeammates(matchOf(directory, each.name, { ...each, confirmed: undefined }).owners);
   const leftBehind = (each: Owned): Enrolled[] => namedAfter(each).filter((student) => !each.owners.includes(student));
   const lost = new Map(all.flatMap((each) => leftBehind(each).map((student) => [student, each.name])));
+  const hasOtherOwners = (each: Owned): boolean =>
+    leftBehind(each).length > 0 || each.owners.length !== namedAfter(each).length;
+  const isMoved = (each: Owned): boolean =>
+    namedAfter(each).length > 0 ? hasOtherOwners(each) : each.owners.some((student) => lost.has(student));
   return (each) => {
-    // A time in the download moves with the files, and is compared with the roster's anyway.
-    if (each.submittedAtMs !== undefined) return [];
+    // A time in the download moves with the files, so the new owner's row may not be a correction of it.
+    if (each.submittedAtMs !== undefined) return isOverridden(each) && isMoved(each) ? disputedTime(each) : [];
     const named = namedAfter(each).filter(hasTime);
     if (each.confirmed === undefined || named.length === 0)
       return each.owners
@@ -80,7 +97,7 @@ function movedTimes(all: readonly Owned[], teams: Teams, { directory }: Enrollme
         .map(
           (student) => `the time in the row of ${fullLabelOf(student)} may be that of ${inQuotes(lost.get(student)!)}`,
         );
-    if (leftBehind(each).length === 0 && each.owners.length === namedAfter(each).length) return [];
+    if (!hasOtherOwners(each)) return [];
     const submittedAtMs = Math.max(...named.map((student) => student.submittedAtMs!));
     const days = daysLate({ ...each.timing, submittedAtMs }, late);
     if (days === each.timing.lateness?.days) return [];

@@ -77,6 +77,10 @@ function warnOfAll(heading: string, lines: readonly string[], { keep, result }: 
   tellSummary(heading, few(lines, NAMES_SHOWN), result);
 }
 
+export function tellDoubtfulTeams({ doubtfulTeams }: Attributed, listener: Listener): void {
+  warnOfAll("Check these teams before you publish:", doubtfulTeams, listener);
+}
+
 /** Reports missing and duplicate submissions, guessed matches, missing or suspicious times, and unused cells. */
 export function tellRoster(attributed: Attributed, listener: Listener): void {
   const { undecided, strangers, guesses, shared, offRoster, copies } = attributed;
@@ -128,7 +132,12 @@ function tellDoubles({ doubles }: Attributed, listener: Listener): void {
     listener.result("A team shares one submission. If its members worked alone, clear their team on the roster.");
 }
 
-function tellTimes({ disputes, remote, untimed }: Attributed, listener: Listener): void {
+function tellTimes({ disputes, lateStatuses, remote, untimed }: Attributed, listener: Listener): void {
+  tellSummary(
+    "Moodle counts more late days. Unless its deadline is earlier than yours, check --due and --time-zone:",
+    lateStatuses,
+    listener.result,
+  );
   tellSummary(
     "These times differ, and the first one named counts. It may be missing or belong to another attempt, or the platform may have another deadline:",
     disputes,

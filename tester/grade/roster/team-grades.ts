@@ -5,7 +5,7 @@ import type { HandedIn } from "../intake/handed-in";
 import { fullLabelsOf, shellWord } from "./match/match";
 import type { Enrolled, Enrollment } from "./roster";
 import { inQuotes } from "./table/sheet";
-import type { Ownership, Teams } from "./teams";
+import { isRemark, type Ownership, type Teams } from "./teams";
 
 /** `students` are the owners for whom the submission counts. */
 type Counted = HandedIn & Ownership & { students: readonly Enrolled[] };
@@ -13,29 +13,30 @@ type Counted = HandedIn & Ownership & { students: readonly Enrolled[] };
 export interface TeamGrades {
   /** A sentence for each submission that gives a student a grade only because of her team. */
   shared: string[];
-  /** The same sentence with an objection and advice, if the table itself makes the team doubtful, by submission. */
-  doubtfulTeams: Map<string, string>;
+  /** The same sentence with an objection and advice, if the table itself makes the team doubtful. */
+  doubtfulTeams: string[];
+  /** The same by submission, if the cell says that there is no team. */
+  withheldTeams: Map<string, string>;
 }
 
-export function teamGradesIn(all: readonly Counted[], teams: Teams, { directory }: Enrollment): TeamGrades {
-  const found: TeamGrades = { shared: [], doubtfulTeams: new Map() };
+export function teamGradesIn(all: readonly Counted[], teams: Teams, roster: Enrollment | undefined): TeamGrades {
+  const found: TeamGrades = { shared: [], doubtfulTeams: [], withheldTeams: new Map() };
+  if (roster === undefined) return found;
   for (const each of all) {
     const [team, other] = teams.teamsOf(each.authors);
     const named = namedAuthorsOf(each, team);
     const others = each.students.filter((student) => !named.includes(student));
     if (team === undefined || other !== undefined || others.length === 0) continue;
     const source = named.length === 0 ? `the submission ${showName(each.name)}` : fullLabelsOf(named);
-    const doubt = teams.doubtAbout(team);
-    const sentence = `The team ${inQuotes(team[0].team)} ${doubt === undefined ? "gives" : "would give"} the grade of ${source} to ${fullLabelsOf(others)}.`;
-    if (doubt === undefined) {
-      found.shared.push(sentence);
-      continue;
-    }
-    const members = each.students.map((student) => directory.uniqueNameOf(student) ?? "LOGIN").join("+");
-    found.doubtfulTeams.set(
-      each.name,
-      `${sentence} But ${doubt}. If they worked together, add --match ${shellWord(`${each.name}=${members}`)}. Otherwise, clear or correct their team cells.`,
-    );
+    const isWithheld = isRemark(team[0].team);
+    const doubt = isWithheld ? "that cell is a remark, not a team's name" : teams.doubtAbout(team);
+    const sentence = `The team ${inQuotes(team[0].team)} ${isWithheld ? "would give" : "gives"} the grade of ${source} to ${fullLabelsOf(others)}.`;
+    if (!isWithheld) found.shared.push(sentence);
+    if (doubt === undefined) continue;
+    const members = each.students.map((student) => roster.directory.uniqueNameOf(student) ?? "LOGIN").join("+");
+    const objection = `${sentence} But ${doubt}. If they worked together, add --match ${shellWord(`${each.name}=${members}`)}. Otherwise, clear or correct their team cells.`;
+    if (isWithheld) found.withheldTeams.set(each.name, objection);
+    else found.doubtfulTeams.push(objection);
   }
   return found;
 }

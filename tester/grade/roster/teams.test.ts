@@ -78,7 +78,7 @@ test.each([
   ["login,section,team\na,Mon,1\nb,Tue,1", "a + b", undefined],
   ["login,team\na,x\nb,x\nc,x\ne,y\nf,y", "a", undefined],
 ])("in %j, the team of %s gets the objection %j", (table, name, words) => {
-  expect([...gradeTeams(table, [name]).doubtfulTeams.values()]).toEqual(words ? [expect.stringContaining(words)] : []);
+  expect(gradeTeams(table, [name]).doubtfulTeams).toEqual(words ? [expect.stringContaining(words)] : []);
 });
 
 const TRIO = "login,team\na,x\nb,x\nc,x";

@@ -11,9 +11,17 @@ type NamedAuthor = AuthorInfo & { name: string };
 /** A "group" with more members is a tutorial, however few of them have submitted. */
 const TEAM_SIZE_MAX = 6;
 
-/** Words of a cell that answers the question about a team, instead of naming one. */
-const REMARK =
-  /\b(no|not|none|nobody|without|alone|solo|(my)?self|individual(ly)?|partners?|looking|pending|unknown|tb[ad])\b|\?/i;
+const MATE = "(a )?(lab )?(partner|team|teammate|group)s?";
+const ALONE = "(work(s|ed|ing)? )?(alone|solo|individual(ly)?|(by )?(my)?self|on my own)";
+const REMARK = new RegExp(
+  `^(i )?((have )?(no|without|not in|needs?|looking for) ${MATE}|${ALONE}|none|nobody|no one|not( assigned| sure)?|looking|pending|unknown)( yet)?$`,
+  "i",
+);
+
+/** Whether a whole cell answers the question about a team, instead of naming one. */
+export function isRemark(cell: string): boolean {
+  return REMARK.test(cell.replace(/[\s\p{P}]+/gu, " ").trim());
+}
 
 export interface Ownership {
   /** The students whom the submission's name, the platform or --match identifies. */
@@ -74,7 +82,7 @@ export class Teams {
       return `it has ${team.length} members, while a typical team has ${this.usualSize}`;
     if (team.length > TEAM_SIZE_MAX) return `it has ${team.length} members`;
     const [{ team: name }] = team;
-    const isOdd = !/\d/.test(name) && (this.areNumbered || REMARK.test(name));
+    const isOdd = !/\d/.test(name) && this.areNumbered;
     return isOdd ? "that cell may be a remark, not a team's name" : undefined;
   }
 

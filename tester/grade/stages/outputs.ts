@@ -6,13 +6,14 @@ import { graderKit } from "../execute/grader-kit";
 import type { Copies } from "../folder/graded-folder";
 import { tellGrades } from "../folder/grades-file";
 import { wantedTimelines } from "../pages/timelines";
-import { tellRoster } from "../roster/roster-options";
+import { tellDoubtfulTeams, tellRoster } from "../roster/roster-options";
 import { studentKey } from "../student";
 import type { ClassGrades } from "./grades";
 import type { Grading } from "../class/resolve-options";
 import type { Adjustments } from "../folder/adjustments-file";
 import { tellUnusedAdjustments } from "../folder/folder-adjustments";
 import { tellOutdated } from "../folder/resubmissions";
+import { tellNewerTimes } from "../folder/stale-files";
 import { keeping, noListener, warning, type Caution } from "../listener";
 
 /** The warnings so far. The lasting ones are about the class, and stay in the report until it is graded again. */
@@ -33,7 +34,10 @@ export async function writeOutputs(
   const timelines = wantedTimelines(graded.grades, graderKit(), { choice, showHidden });
   // A student who may be the author of an open entry isn't known to be absent.
   const absent = attributed.absent?.filter((student) => !ledger.waiting.has(studentKey(student)));
-  const lasting = [...cautions.lasting];
+  const lasting: Caution[] = [];
+  // These come first, because they may give a student a stranger's grade.
+  tellDoubtfulTeams(attributed, keeping(lasting, noListener));
+  lasting.push(...cautions.lasting);
   tellRoster({ ...attributed, absent }, keeping(lasting, noListener));
   const wanted = { ...grading, memory: { ...grading.memory, cautions: lasting } };
   const publication = new Publication(
@@ -44,10 +48,12 @@ export async function writeOutputs(
   );
   publication.write(copies);
   const code = tellGrades(graded.grades, out, listener);
+  tellDoubtfulTeams(attributed, plain);
   tellRoster({ ...attributed, absent }, plain);
   const drawn = await drawTimelines(timelines, { out, listener, atOnce: jobs, confinement, signal });
   tellUnusedAdjustments(adjustments, graded.grades, warning(listener));
   tellOutdated(graded.grades, grading.past.before ?? grading.compared, warning(listener));
+  tellNewerTimes(graded, grading.past.before ?? grading.compared, warning(listener));
   publication.finish();
   return [code, publication.exitCode, drawn];
 }

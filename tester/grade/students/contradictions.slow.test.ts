@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { adjustClass } from "../class/adjust-class";
 import { gradeClass } from "../class/grade-class";
+import { objectionToUpload } from "../class/lone-submission";
 import { mergeFolders } from "../class/merge-folders";
 import type { GradeOptions } from "../class/resolve-options";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
@@ -203,8 +204,12 @@ describe.each<[string, Record<string, string>, string[]]>([
     },
     [],
   ],
-  ["its times differ", { ...PAIR, "roster.csv": TIMES }, []],
-  ["it has a LATE flag", { "class/aann_LATE_1_90001_raft.ts": RAFT }, []],
+  ["its times differ", { "class/aann_1_90001_raft.ts": RAFT, "roster.csv": TIMES }, []],
+  [
+    "it has a LATE flag",
+    { "class/aann_LATE_1_90001_raft.ts": RAFT, "roster.csv": TIMES.replace("2026-12-09 10:00", "") },
+    [],
+  ],
 ])("doubt %# about the late days, %s,", (words, files, match) => {
   test("withholds the grade until a row with 0 points confirms them", async () => {
     const { grade, adjust, write, warnings, imported } = courseWith(files);
@@ -232,9 +237,9 @@ test.each([
 
 test("a row with 0 points doesn't confirm a later doubt", async () => {
   const { grade, write } = courseWith({
-    ...PAIR,
+    "class/aann_1_90001_raft.ts": RAFT,
     "roster.csv": "login\nann\nbob\n",
-    "out/adjustments.csv": `${ADJUSTMENTS}Ann A_901 + Bob B_901,0,Rejected`,
+    "out/adjustments.csv": `${ADJUSTMENTS}ann,0,Rejected`,
   });
   expect((await grade(LATE)).exitCode).toBe(0);
   write({ "roster.csv": TIMES });
@@ -257,7 +262,7 @@ test.each([
   expect((await grade()).exitCode).toBe(0);
 });
 
-test.each(["ann,owls,A\nbob,owls,B", "ann,no partner,A\nbob,no partner,A", "ann,allein,\nbob,allein,\ncy,T1,\ndi,T2,"])(
+test.each(["ann,no partner,A\nbob,no partner,A", "ann,(working alone),\nbob,(working alone),"])(
   "the team in %j has no grade until a match confirms it",
   async (rows) => {
     const { grade, warnings, imported } = courseWith({ ...ANN, "roster.csv": `login,team,section\n${rows}` });
@@ -271,11 +276,15 @@ test.each(["ann,owls,A\nbob,owls,B", "ann,no partner,A\nbob,no partner,A", "ann,
 );
 
 test.each([
-  [`${RAFT};`, 2],
-  [RAFT, 0],
-])("a raft.ts beside starter/ with %j gives exit code %d", async (text, code) => {
-  const { grade } = courseWith({ "class/ann/starter/raft.ts": RAFT, "class/ann/raft.ts": text });
-  expect((await grade()).exitCode).toBe(code);
+  ["starter/raft.ts", "raft.ts"],
+  ["raft.ts", "raft_2a.ts"],
+])("%s is graded, and the other Raft in %s is named", async (main, other) => {
+  const { at, grade, warnings } = courseWith({ [`class/ann/${main}`]: RAFT, [`class/ann/${other}`]: `${RAFT};` });
+  const { exitCode, graded } = await grade();
+  const note = `${other} holds another Raft, which was not graded.`;
+  expect([exitCode, objectionToUpload(at("class/ann"), undefined, noListener)]).toEqual([0, undefined]);
+  expect(graded!.grades[0].notes).toContain(note);
+  expect(warnings()).toContain(`ann: ${note}`);
 });
 
 test("withdrawn points stay if they may be a colleague's", async () => {
@@ -357,11 +366,9 @@ const worksheetWith = (status: string, day: number): Record<string, string> => (
 });
 
 test.each([
-  ["1 day late by its status", worksheetWith("", 7), worksheetWith(" - 7 hours 1 min late", 7)],
-  ["2 days late by its status", worksheetWith(" - 10 hours late", 8), worksheetWith(" - 1 day 2 hours late", 8)],
-  ["a newer submission time", worksheetWith("", 5), worksheetWith("", 7)],
+  ["the same code was uploaded again", worksheetWith("", 5), worksheetWith("", 9)],
   ["an older attempt", { "class/aann_1_90020_raft.ts": RAFT }, { "class/aann_1_90001_raft.ts": `${RAFT};` }],
-])("a grade with %s waits for a row with 0 points", async (words, first, second) => {
+])("a grade waits for a row with 0 points: %s", async (words, first, second) => {
   const { at, grade, adjust, write, warnings } = courseWith(first);
   expect((await grade(LATE)).exitCode).toBe(0);
   rmSync(at("class"), { recursive: true });
@@ -388,11 +395,83 @@ test("files in a folder with a classmate's name need a match", async () => {
 });
 
 test.each([
-  [RAFT, 2],
-  ['export { Raft } from "./final";', 0],
-])("another Raft beside a raft.ts with %j gives exit code %d", async (text, code) => {
-  const { grade } = courseWith({ "class/ann/raft.ts": text, "class/ann/final.ts": `${RAFT};` });
+  ["raft.ts", RAFT, 2],
+  ["starter/raft.ts", RAFT, 2],
+  ["raft.ts", 'export { Raft } from "./aann_1_90001_raft";', 0],
+])("a platform's upload beside %s with %j gives exit code %d", async (main, text, code) => {
+  const { grade } = courseWith({ [`class/ann/${main}`]: text, "class/ann/aann_1_90001_raft.ts": `${RAFT};` });
   expect((await grade()).exitCode).toBe(code);
+});
+
+test.each<[string, Record<string, string>]>([
+  ["aann_1", { "class/aann_LATE_1_90001_raft.ts": RAFT }],
+  ["different sections", { ...ANN, "roster.csv": "login,team,section\nann,owls,A\nbob,owls,B" }],
+  ["may be a remark", { ...ANN, "roster.csv": "login,team\nann,owls\nbob,owls\ncy,T1\ndi,T2" }],
+  ["No Quorum", { ...ANN, "roster.csv": "login,team\nann,No Quorum\nbob,No Quorum" }],
+  ["Ann A.* counts as on time, but is 1 day late by its status", worksheetWith(" - 3 hours late", 7)],
+  ["2 days late by its status", worksheetWith(" - 1 day 2 hours late", 8)],
+])("consistent inputs only warn: %s", async (words, files) => {
+  const { grade, warnings, imported } = courseWith(files);
+  expect((await grade(LATE)).exitCode).toBe(0);
+  expect(warnings()).toMatch(new RegExp(words));
+  expect(imported()).toContain("Ann A");
+});
+
+test("a roster's time overrides Gradescope's, unless a match has moved the submission", async () => {
+  const { grade, warnings, imported } = courseWith({
+    ...gradescopeExport(["Ann A", "", "ann"]),
+    "class/submission_901/raft.ts": RAFT,
+    "roster.csv": TIMES.replace("12-09", "12-05"),
+  });
+  const { exitCode, graded } = await grade(LATE);
+  const [{ submission }] = graded!.grades;
+  expect([exitCode, (await grade({ match: [`${submission}=ann`] })).exitCode]).toEqual([0, 0]);
+  expect(imported()).toContain("ann,1.5");
+  expect((await grade({ match: [`${submission}=bob`] })).exitCode).toBe(2);
+  expect(warnings()).toContain("its times differ");
+});
+
+test.each([
+  ["the same code", RAFT, LATE],
+  ["new files", `${RAFT};`, {}],
+])("a newer time that costs nothing only warns after %s", async (_, text, options) => {
+  const { grade, write, warnings } = courseWith(worksheetWith("", 5));
+  await grade(options);
+  write({ "class/Ann A/raft.ts": text });
+  await grade();
+  write({ "book.csv": worksheetWith("", 7)["book.csv"] });
+  expect((await grade()).exitCode).toBe(0);
+  expect(warnings()).toMatch(/a newer time on the platform[^]*Ann A/);
+});
+
+test.each([
+  ["tutorial", "1A", "1B"],
+  ["Lab", "Lab 01", "Lab 02"],
+  ["Lab", "2B", "9F"],
+])("a column %s with %s and %s lists sections", async (header, one, other) => {
+  const { grade } = courseWith({ ...ANN, "roster.csv": `login,${header},extension\nann,${one},3\nbob,${other},` });
+  expect((await grade(LATE)).exitCode).toBe(0);
+});
+
+test("an outdated total that an older release counted still counts, until the files change again", async () => {
+  const { at, grade, adjust, write } = courseWith({ ...ANN, "out/adjustments.csv": "student,total,reason\nann,1,Old" });
+  await grade();
+  write({ "class/ann/raft.ts": `${RAFT};` });
+  await grade();
+  const stored: unknown = JSON.parse(filesIn(at("out"))["grades.json"]);
+  write({ "out/grades.json": JSON.stringify(stored, (key, value: unknown) => (key === "doubts" ? undefined : value)) });
+  expect([adjust(), (await grade()).exitCode]).toEqual([0, 0]);
+  write({ "class/ann/raft.ts": `${RAFT};;` });
+  expect((await grade()).exitCode).toBe(2);
+});
+
+test.each(["Total (before)", "Total (points)"])("a column %s is ignored beside an amount", async (header) => {
+  const { grade, imported } = courseWith({
+    ...ANN,
+    "out/adjustments.csv": `student,${header},add,reason\nann,1.5,1,x`,
+  });
+  await grade();
+  expect(imported()).toContain("ann,2.5");
 });
 
 test("a lab part's own extension overrides the general one", async () => {

@@ -83,7 +83,9 @@ class Course {
       const { complaint, hasWritten } = outcome;
       counts.stops++;
       if (hasWritten) this.importGradebook(section);
-      const isFine = stops < STOPS_MAX && [...this.concerned].some((word) => complaint.includes(word));
+      const isConcerned = (text: string): boolean => [...this.concerned].some((word) => text.includes(word));
+      const withheld = complaint.split("\n").flatMap((line) => /^(.*), submission .*?: /.exec(line)?.[1] ?? []);
+      const isFine = stops < STOPS_MAX && [complaint, ...withheld].every(isConcerned);
       expect(isFine ? "" : complaint).toBe("");
       outcome = await this.run(section, this.remedyFor(section, complaint), { change: "upload", isStale: false });
     }

@@ -19,7 +19,7 @@ const NUMBERED =
   /(?<!\p{L})(?:hw|homework|assignment|project|pset)[ _-]?\d+|(?<!\p{L})lab[ _-]?\d+[a-z]?|(?<![\d+])\d[a-z]/u;
 
 const PER_LAB: readonly (Meaning | undefined)[] = ["extension", "deadline", "submitted", "team", "dialect"];
-const LAB_HEADER = /^(lab|labpart|part|assignment|homework|project|exercise)(name|title)?$/;
+const LAB_HEADER = /^(lab|labpart|part|assignment|homework|project|exercise|task)(name|title)?$/;
 
 export class LabNames {
   private readonly pattern: RegExp;
@@ -42,7 +42,7 @@ export class LabNames {
     return this.labs.graded.some((lab) => this.isFor(column, lab));
   }
 
-  partsNamedBy(column: Column): string[] {
+  partsNamedBy(column: Pick<Column, "name">): string[] {
     return this.labs.all.filter((lab) => this.isFor(column, lab));
   }
 
@@ -65,10 +65,11 @@ export class LabNames {
   /** Returns the columns whose cells say which lab a row is for. */
   labColumnsIn(table: Table): Column[] {
     return table.columns.filter((column) => {
-      if (this.meaningOf(column) !== undefined) return false;
-      const texts = table.rows.map((row) => table.peek(row, column)).filter((text) => keyOf(text) !== "");
-      if (LAB_HEADER.test(keyOf(column.name))) return texts.some((name) => this.isSpecial({ name }));
-      return texts.length > 0 && texts.every((text) => keyOf(this.withoutLabs(text)) === "");
+      if (this.meaningOf(column) !== undefined || !LAB_HEADER.test(keyOf(column.name))) return false;
+      const cells = table.rows.map((row) => ({ name: table.peek(row, column) })).filter((cell) => this.isSpecial(cell));
+      const real = cells.filter((cell) => this.partsNamedBy(cell).length > 0);
+      // "Lab" may also list sections, some of which happen to have a lab part's name.
+      return real.length > 0 && (keyOf(column.name) !== "lab" || real.length === cells.length);
     });
   }
 
