@@ -153,7 +153,7 @@ else
     test("an edit hides the list of tests, and another lab removes it", async () => {
       await run("", "1");
       expect(await page.locator("#tests li").count()).toBe(scenariosOf("2a").length);
-      expect(await page.locator("#tests .row").first().innerText()).toMatch(/Not started\s+initial election/);
+      expect(await page.locator("#tests .row").first().innerText()).toMatch(/Not started\s+a cluster of one/);
       await page.locator(".cm-content").press("x");
       expect([await page.isVisible("#tests"), await page.innerText("#state")]).toEqual([false, "Ready"]);
       await page.click("#show-old");

@@ -169,9 +169,9 @@ export function lab(definition: LabDefinition): LabPart {
   const owner = typeof definition?.title === "string" ? `the lab "${definition.title}"` : "a lab";
   checkDefinition(owner, definition, FIELDS);
   const { scenarios = {}, laws = [], protocol = "raft", gaps = [] } = definition;
-  const { targetCpuMs = 150, teaches = {} } = definition;
+  const { targetCpuMs = 150, teaches = {}, steps = [] } = definition;
   checkFollowUps(owner, definition);
-  checkSteps(owner, definition.steps ?? []);
+  checkSteps(owner, steps);
   const role = definition.service?.interface.name ?? "raft";
   for (const [name, test] of Object.entries(scenarios)) {
     checkValue(owner, "the name of a scenario", name, NAME);
@@ -181,7 +181,7 @@ export function lab(definition: LabDefinition): LabPart {
   checkScopes(owner, definition.scopes ?? {}, tests);
   const walks = { ...definition.searched, ...definition.walks };
   const dependsOn = dependenciesOf(definition);
-  const unlistedInSteps = unlistedTestsOf(definition.steps ?? [], tests);
+  const unlistedInSteps = unlistedTestsOf(steps, tests);
   const part = { ...definition, unlistedInSteps, scenarios, laws, role, protocol, gaps, targetCpuMs, teaches, walks };
   return withBothNames(withBothNames({ ...part, dependsOn, standsOn: dependsOn }, "dependsOn"), "continuationRounds");
 }

@@ -26,7 +26,7 @@ test("the README shows the real output of the demo and of its failure, despite l
   const unfinished = gradesFileIn(grades).grades.find(({ submission }) => submission === "unfinished")!;
   expect(unfinished.labs[0].tests.map(({ verdict }) => verdict)).toContain("not-started");
 
-  const [, failure] = /^```text\n(FAILED[^]*?)^```/m.exec(readme)!;
+  const [, failure] = /^```text\n(Lab 2A, step .*\nFAILED[^]*?)^```/m.exec(readme)!;
   const student = await raftlab(["test", "2a", "--no-shrink", "--impl", ".raftlab/demo/class/wrong"]);
   if (!isShown(failure, student.stdout)) expect(student.stdout).toBe(failure);
 });
