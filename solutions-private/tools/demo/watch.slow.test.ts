@@ -1,24 +1,33 @@
 /** A student's way through `make watch`, in a pseudo-terminal of 80 by 24 and without one. */
 import { spawn, spawnSync, type ChildProcessWithoutNullStreams } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, renameSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { stripVTControlCharacters } from "node:util";
 import { kitRoot } from "../../../tester/base/kit-root";
-import { builtPath } from "../../../tester/base/outputs";
+import { builtPath, outputsOf } from "../../../tester/base/outputs";
 import { folderWith } from "../../../tester/build/course/course.fixture";
 import { demoClass } from "./demo-class";
 
 const [RIGHT, VOTES_TWICE] = demoClass().map(({ sources }) => sources["raft.ts"]);
 const STARTER = readFileSync(join(kitRoot(), "starter/raft.ts"), "utf8");
-const CLI = join(kitRoot(), builtPath("cli.js"));
+const CLI = join(installedKit(), builtPath("cli.js"));
 const TESTS = "2a/lone-server 2a/initial-election 2a/many-elections 2a/split-vote-storm 2b/basic-agreement";
 const env = { ...process.env, NO_COLOR: "1", FORCE_COLOR: undefined, BROWSER: "true" };
 
+/** Installs the kit in a new project, so that hints.json and the latest results stay out of the checkout. */
+function installedKit(): string {
+  const kit = join(folderWith({}), "node_modules", "raftlab");
+  for (const path of ["package.json", "tester", "labs", "starter", ...outputsOf("package").map(builtPath)])
+    cpSync(join(kitRoot(), path), join(kit, path), { recursive: true });
+  symlinkSync(join(kitRoot(), "node_modules"), join(kit, "node_modules"));
+  return kit;
+}
+
 /** Only the test of Lab 2A's first step has a single server. */
 function failingAlone(source: string): string {
-  return source.replace(/getState\(\)[^{]*\{/, '$& if (this.peers.length === 1) throw new Error("alone");');
+  return source.replace(/getState\(\)[^{]*\{/, "$& if (this.peers.length === 1) return { term: 0, isLeader: false };");
 }
 
 class Watcher {
@@ -56,10 +65,7 @@ class Watcher {
 }
 
 let watcher: Watcher | undefined;
-const HINTS = join(kitRoot(), "hints.json");
-const hadHints = existsSync(HINTS);
 afterEach(() => void watcher?.child.kill());
-afterAll(() => hadHints || rmSync(HINTS, { force: true }));
 
 const hasScript = spawnSync("script", ["--version"]).status === 0;
 
@@ -83,7 +89,7 @@ const hasScript = spawnSync("script", ["--version"]).status === 0;
     expect(existsSync(fileURLToPath(/file:\S+/.exec(await watcher.press("t"))![0]))).toBe(true);
     expect(await watcher.press("\r")).toContain("FAILED");
 
-    expect(await watcher.save(failingAlone(VOTES_TWICE))).toMatch(/step 1 of 4[^]*Error: alone/);
+    expect(await watcher.save(failingAlone(VOTES_TWICE))).toMatch(/step 1 of 4[^]*a cluster of one/);
     expect(await watcher.save(RIGHT)).toMatch(/passes the 4 tests that you selected[^]*g rehearse {3}n next part/);
     const rehearsal = watcher.press("g");
     await once(watcher.child.stdout, "data");

@@ -123,5 +123,8 @@ test("without a token, a command takes the last failure shown, and its folder un
 });
 
 test("no hint names a field that the program doesn't have", async () => {
-  expect(hintsFor(await inspectLines(FORGETFUL))!.hints).toEqual([]);
+  const result = await inspectLines(FORGETFUL);
+  const rule = "applied-once-in-order";
+  Object.assign(result.runReport!.diagnosis!.broken[0], { rule, ...RULES[rule] });
+  expect(hintsFor(result)!.hints.join()).not.toContain("changes: lastApplied");
 });
