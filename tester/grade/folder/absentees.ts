@@ -1,6 +1,6 @@
 /** A student who submitted nothing has a grade for as long as an adjustment names her. */
 import type { Absent, Grade, GradesFile, LabGrade } from "../result";
-import { absenteeName } from "../student";
+import { absenteeName, NO_SUBMISSION } from "../student";
 import { applyAdjustments, areSame, type Adjustments } from "./adjustments-file";
 import { labelOfRow } from "../students/table";
 import { quotedList } from "../roster/table/table";
@@ -12,8 +12,12 @@ export function withAdjustments(file: GradesFile, adjustments: Adjustments): Gra
   const submitted = file.grades.filter(({ isAbsent }) => !isAbsent);
   const earlier = file.grades.flatMap(({ isAbsent, students = [] }) => (isAbsent ? students : []));
   const absent: Absent[] = [...earlier, ...(file.absent ?? [])];
+  // Added points say nothing about work that the download lacks.
+  const missing = new Set(file.students?.filter(({ isMissing }) => isMissing).map(({ key }) => NO_SUBMISSION + key));
+  const isDecided = (name: string): boolean =>
+    adjustments.get(name)?.some(({ kind }) => kind === "total" || !missing.has(name)) === true;
   const named = absent.filter(
-    (student) => submitted.length > 0 && student.open === undefined && adjustments.has(absenteeName(student)),
+    (student) => submitted.length > 0 && student.open === undefined && isDecided(absenteeName(student)),
   );
   const grades = [...submitted, ...named.map((student) => emptyGrade(student, submitted[0]))];
   return {

@@ -10,6 +10,7 @@ import { inQuotes, lettersOf, RowError, TableError, type Row } from "../roster/t
 import { quotedList, Table, type Column, type TableSource } from "../roster/table/table";
 import type { ClassList, NameKind, NameLookup } from "./class-list";
 import { adjustmentInWords, type Adjustment } from "../../score/corrections";
+import { teamOf } from "../roster/match/spellings";
 
 export const ADJUSTMENTS_FILES = ["adjustments.csv", "adjustments.xlsx"];
 
@@ -130,9 +131,11 @@ export class AdjustmentsTable {
     const { table, list } = this;
     const students = list.studentsOf(submission) ?? [];
     const called = list.studentCalled(`${table.value(row, "first")} ${table.value(row, "last")}`.trim());
+    const fitsTeam = (cell: string): boolean =>
+      isNoTeam(cell) || students.some(({ team = "" }) => teamOf(team) === teamOf(cell));
     for (const column of this.details) {
       const isTeam = column.meaning === "team";
-      if (isTeam ? isNoTeam(table.text(row, column)) : called && students.includes(called)) continue;
+      if (isTeam ? fitsTeam(table.text(row, column)) : called && students.includes(called)) continue;
       const known = students.flatMap(({ name, team = "" }) => wordsOf(isTeam ? team : name));
       if (known.length > 0 && !wordsOf(table.text(row, column)).every((word) => known.includes(word)))
         throw table.errorAt(

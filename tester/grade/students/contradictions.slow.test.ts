@@ -382,9 +382,12 @@ test.each([
 test("a student whom the download lacks, although she has submitted, needs a decision", async () => {
   const files = worksheetWith("", 5);
   files["book.csv"] += "Participant 8,Bob B,Submitted for grading,,,\n";
-  const { grade, adjust, write, warnings } = courseWith(files);
+  const { grade, adjust, write, warnings, imported } = courseWith(files);
   expect([(await grade()).exitCode, adjust()]).toEqual([2, 2]);
   expect(warnings()).toMatch(/the download lacks[^]*Bob B/);
+  write({ "out/adjustments.csv": "student,add,reason\nBob B,1,Bonus" });
+  expect([adjust(), (await grade()).exitCode]).toEqual([2, 2]);
+  expect(imported()).not.toContain("Bob B");
   write({ "out/adjustments.csv": "student,total,reason\nBob B,0,No code" });
   expect(adjust()).toBe(0);
 });
@@ -480,4 +483,18 @@ test("a lab part's own extension overrides the general one", async () => {
     "roster.csv": "login,submitted,extension,Extension (2A)\nann,2026-12-09 10:00,3,1",
   });
   expect((await grade(LATE)).graded!.grades[0].lateness?.days).toBe(1);
+});
+
+test.each(["still looking", "no partner found", "I don't have a partner"])(
+  "the remark %j makes no team",
+  async (cell) => {
+    const { grade } = courseWith({ ...ANN, "roster.csv": `login,team\nann,${cell}\nbob,${cell}` });
+    expect((await grade()).exitCode).toBe(2);
+  },
+);
+
+test("an adjustment may spell a team in another way", async () => {
+  const adjustments = "login,team,add,reason\nann,Team 3,1,Bonus";
+  const { grade } = courseWith({ ...ANN, "roster.csv": "login,team\nann,team3", "out/adjustments.csv": adjustments });
+  expect((await grade()).exitCode).toBe(0);
 });
