@@ -14,13 +14,15 @@ export interface System {
   syncsFolders: boolean;
   /** The environment variables that Node needs in order to start. */
   neededVariables: readonly string[];
+  /** The command that opens a file in its usual application. */
+  opener: string;
 }
 
 const UNIX = { hasProcessGroups: true, canStopProcesses: true, syncsFolders: true, neededVariables: [] } as const;
 
 const SYSTEMS: Readonly<Record<string, System>> = {
-  linux: { ...UNIX, name: "Linux", usageFrom: "proc", hasNamespaces: true },
-  darwin: { ...UNIX, name: "macOS", usageFrom: "ps", hasNamespaces: false },
+  linux: { ...UNIX, name: "Linux", usageFrom: "proc", hasNamespaces: true, opener: "xdg-open" },
+  darwin: { ...UNIX, name: "macOS", usageFrom: "ps", hasNamespaces: false, opener: "open" },
   win32: {
     name: "Windows",
     usageFrom: "nobody",
@@ -29,6 +31,7 @@ const SYSTEMS: Readonly<Record<string, System>> = {
     canStopProcesses: false,
     syncsFolders: false,
     neededVariables: ["SystemRoot"],
+    opener: "explorer",
   },
 };
 
