@@ -220,6 +220,7 @@ describe("unsafe and unusual entry names", () => {
     expect(collectZip(zipOf({ [name]: "evil", "server.ts": "s" }))).toEqual({
       files: [{ name: "server.ts", text: "s" }],
       ignored: [said],
+      innerNames: [],
       notes: [],
     });
     expect(readdirSync(scratch).length).toBe(before + 1);
