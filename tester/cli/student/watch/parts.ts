@@ -89,8 +89,10 @@ export async function partsToRecheck(
   const earlier = parts.filter((each, i) => isBuiltOn(lab, each.lab) || (i < position && hasPassed(each, options)));
   for (const part of earlier) {
     const { impl, protocol } = programOf(part, options);
-    const isCurrent = await programs.haveRun(passesOf(part, options), impl, labPart(part.lab).role, protocol);
-    if (!isCurrent || !hasPassed(part, options)) outdated.push(part);
+    const { role } = labPart(part.lab);
+    const isCurrent =
+      hasPassed(part, options) && (await programs.haveRun(passesOf(part, options), impl, role, protocol));
+    if (!isCurrent) outdated.push(part);
   }
   return outdated;
 }
