@@ -140,6 +140,20 @@ export interface RaftState {
   isLeader: boolean;
 }
 
+/** Lab 6: a command that changes which servers vote. */
+export interface VoterChange {
+  /** The servers that vote from this entry on, as indices into `peers`. */
+  voters: number[];
+  /** Tells this change apart from others with the same voters. */
+  id: string | number;
+}
+
+/** Lab 6: whether a command changes which servers vote. */
+export function isVoterChange(command: unknown): command is VoterChange {
+  const { voters, id } = (command ?? {}) as Partial<VoterChange>;
+  return Array.isArray(voters) && voters.every(Number.isInteger) && (typeof id === "string" || typeof id === "number");
+}
+
 /** Resolves after `ms` milliseconds of virtual time. It waits at least 1 ms, and may be up to 1 ms late. */
 export function sleep(ms: number): Promise<void> {
   return new Promise((resolve) => setTimeout(resolve, ms));

@@ -2,6 +2,8 @@
 import { UsageError } from "../base/usage-error";
 import type { Role } from "../engine/trace/event";
 import type { Law } from "../laws/law";
+import { baseProtocolOf } from "../protocols/base-protocol";
+import { safeChanges } from "../protocols/raft/laws/safe-changes";
 import {
   checkDefinition,
   checkValue,
@@ -52,6 +54,11 @@ export interface LabDefinition {
   standsOn?: readonly string[];
   /** Commands run this part only if it is named explicitly. */
   isElective?: true;
+  /**
+   * Whether a `VoterChange` changes which servers vote. Laws and demands then follow the voters. The part must test
+   * Raft alone, without `service`, `search`, audits or walks.
+   */
+  changesVoters?: true;
   /** Allows `raftlab explore` and `raftlab search` in a lab part without a service. */
   search?: SearchAbilities;
   /**
@@ -110,6 +117,7 @@ type WithoutDefault =
   | "service"
   | "isAudited"
   | "isElective"
+  | "changesVoters"
   | "scopes";
 
 /** A lab part with its defaults filled in. */
@@ -136,6 +144,8 @@ const EVENTS_BY_TEST = optional({
   fits: (value) => isObject(value) && Object.values(value).every(COUNT.fits),
 });
 
+const TRUE_OR_OMITTED = optional({ wanted: "true or omitted", fits: (value) => value === true });
+
 const FIELDS: Readonly<Record<keyof LabDefinition, FieldRule>> = {
   title: TITLE,
   scenarios: optional({ ...OBJECT, wanted: "an object that maps names to scenarios" }),
@@ -145,7 +155,8 @@ const FIELDS: Readonly<Record<keyof LabDefinition, FieldRule>> = {
   protocol: optional(NAME),
   dependsOn: optional(listField("names of lab parts", NAME.fits)),
   standsOn: optional(listField("names of lab parts", NAME.fits)),
-  isElective: optional({ wanted: "true or omitted", fits: (value) => value === true }),
+  isElective: TRUE_OR_OMITTED,
+  changesVoters: TRUE_OR_OMITTED,
   search: optional({
     wanted: "{ mayStart, mayCrash }, each true or false",
     fits: (value) => isObject(value) && typeof value.mayStart === "boolean" && typeof value.mayCrash === "boolean",
@@ -170,6 +181,7 @@ export function lab(definition: LabDefinition): LabPart {
   checkDefinition(owner, definition, FIELDS);
   const { scenarios = {}, laws = [], protocol = "raft", gaps = [] } = definition;
   const { targetCpuMs = 150, teaches = {}, steps = [] } = definition;
+  if (definition.changesVoters) checkChangingVoters(owner, definition);
   checkFollowUps(owner, definition);
   checkSteps(owner, steps);
   const role = definition.service?.interface.name ?? "raft";
@@ -191,6 +203,16 @@ export function lab(definition: LabDefinition): LabPart {
  */
 export function dependenciesOf(part: LabDefinition): readonly string[] {
   return renamedField(part, "dependsOn") ?? [];
+}
+
+/** The tester can't see the changes that a service submits, and generated runs assume that all servers vote. */
+function checkChangingVoters(owner: string, definition: LabDefinition): void {
+  const { service, search, isAudited, searched, walks, protocol = "raft" } = definition;
+  const hasWalks = Object.keys({ ...searched, ...walks }).length > 0;
+  const used = { service, search, isAudited, walks: hasWalks, protocol: baseProtocolOf(protocol) !== "raft" };
+  const [field] = Object.entries(used).find(([, value]) => value) ?? [];
+  if (field !== undefined)
+    throw new UsageError(`In ${owner}, remove "${field}": it needs fixed voters, but changesVoters is set.`);
 }
 
 /**
@@ -257,14 +279,15 @@ function abilitiesIn(
 export function fieldsFromPart(
   part: LabPart,
   placing: ScenarioPlacement = {},
-): Pick<Scenario, "role" | "service" | "laws" | "abilities" | "walkable"> {
-  const { role, service, search, laws = [] } = part;
+): Pick<Scenario, "role" | "service" | "laws" | "abilities" | "walkable" | "changesVoters"> {
+  const { role, service, search, changesVoters, laws = [] } = part;
   const abilities = abilitiesIn(part, placing);
   const hasWalks = (service === undefined ? search : service.walk) !== undefined;
   return {
     role,
     service: service?.interface,
     laws: service === undefined ? laws : [service.law, ...laws],
+    ...(changesVoters && { changesVoters, laws: [safeChanges, ...laws] }),
     abilities,
     walkable: { service: service?.interface, abilities, hasWalks },
   };

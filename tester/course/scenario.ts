@@ -169,6 +169,8 @@ export interface Scenario extends ScenarioDefinition {
   service?: ServiceInterface | undefined;
   /** The laws of its lab part and of that part's service. */
   laws?: readonly Law[] | undefined;
+  /** @internal Inherited from its lab part. */
+  changesVoters?: true | undefined;
   /** @internal The lab part's protocol, which tokens omit. The default is `raft`. */
   labProtocol?: string;
   /** @internal Why the test requires more than the course does, if it does. */

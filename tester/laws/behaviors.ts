@@ -1,6 +1,6 @@
 import { canonical } from "../engine/trace/canonical";
 import type { NodeId, TraceEvent } from "../engine/trace/event";
-import type { Majority } from "../engine/trace/majority";
+import type { Quorum } from "../engine/trace/majority";
 import { isWrite } from "../engine/trace/operations";
 
 /** A behavior that a test exercises, such as an election. A run without edits must show it to pass. */
@@ -11,7 +11,7 @@ export interface BehaviorCheck {
   what: string;
   expected: string;
   /** Creates the checker for one run. It returns true for the event that shows the behavior. */
-  fold(majority: Majority): (event: TraceEvent) => boolean;
+  fold(majority: Quorum): (event: TraceEvent) => boolean;
 }
 
 /**
@@ -121,7 +121,7 @@ class Agreements {
   private readonly led = new Map<NodeId, number | undefined>();
   private readonly appliers = new Map<string, Set<NodeId>>();
 
-  constructor(private readonly majority: Majority) {}
+  constructor(private readonly majority: Quorum) {}
 
   /**
    * If the event is an `apply`, and a majority has now applied that entry, returns the entry's term (or "of any term"

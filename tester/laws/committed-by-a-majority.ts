@@ -1,6 +1,8 @@
 import { canonical } from "../engine/trace/canonical";
 import { brief } from "../engine/trace/brief";
 import { nameIn, type EventOf, type NodeId } from "../engine/trace/event";
+import { majorityOfAny } from "../engine/trace/majority";
+import { configurationsText } from "../engine/trace/voters";
 import type { HappenedBefore } from "./happened-before";
 import type { Law } from "./law";
 
@@ -23,7 +25,7 @@ export const committedByAMajority: Law = {
   source: "Raft §5.3",
   kind: "other",
   watches: ["start", "return", "apply"],
-  fold: (run, before, majority) => {
+  fold: (run, before, majority, voters) => {
     if (run.role !== "raft") return () => undefined;
     const starts = new Map<string, Start[]>();
     /** For each server, the event at which each peer last replied to it. */
@@ -45,12 +47,16 @@ export const committedByAMajority: Law = {
       // The command was never passed to `start`. `onlyStartedCommands` reports that.
       if (known === undefined) return undefined;
       const stored = storedBy(event, known, before);
-      if (majority.isMadeBy(stored)) return undefined;
+      const deciding = voters?.deciding(event.index);
+      if ((deciding ? majorityOfAny(deciding) : majority).isMadeBy(stored)) return undefined;
+      const needed = deciding
+        ? `a majority of the voters ${configurationsText(run, deciding)}`
+        : `at least ${majority.size} of ${run.servers} servers`;
       const name = nameIn(run, event.server);
       return {
         servers: [event.server],
         what: `${name} applies index ${event.index}, but it can't know yet that a majority stores it.`,
-        expected: `at least ${majority.size} of ${run.servers} servers known to have ${brief(event.command)}${majority.weightsNote}`,
+        expected: `${needed} known to have ${brief(event.command)}${majority.weightsNote}`,
         got: stored.length === 0 ? "none" : stored.map((id) => nameIn(run, id)).join(", "),
         // The leader was in touch with a majority after the command arrived.
         ...(known.some(hasHeardMajority) && { clause: "early-commit" }),

@@ -1,5 +1,6 @@
 import type { EventOf, TraceEvent } from "../engine/trace/event";
 import { Majority, type Voting } from "../engine/trace/majority";
+import { Voters } from "../engine/trace/voters";
 import { HappenedBefore } from "./happened-before";
 import type { LawResult } from "./violation";
 
@@ -50,7 +51,8 @@ export interface Law {
   watches?: readonly TraceEvent["kind"][] | undefined;
   /**
    * Creates the checker for one run. The checker receives each event in order, and returns a violation if it finds one.
-   * `before` tracks what each node can know, and has already processed that event.
+   * `before` tracks what each node can know, and has already processed that event. So has `voters`, which is set only
+   * if the voters change. It then replaces `majority`.
    *
    * @internal
    */
@@ -58,6 +60,7 @@ export interface Law {
     run: EventOf<"run">,
     before: HappenedBefore,
     majority: Majority,
+    voters?: Voters,
   ): (event: TraceEvent) => ViolationDetails | undefined;
 }
 
@@ -77,9 +80,10 @@ export function judge(
 ): (event: TraceEvent) => Judgment | undefined {
   const before = new HappenedBefore(run);
   const majority = new Majority(run.servers, voting, 0, run);
+  const voters = run.facts.changesVoters && new Voters(run.servers);
   let folds = laws
     .filter(({ name }) => !without.includes(name))
-    .map((law) => ({ law, fold: law.fold(run, before, majority) }));
+    .map((law) => ({ law, fold: law.fold(run, before, majority, voters) }));
   const hasGroups = run.facts.groups !== undefined;
   const ofKind = new Map<TraceEvent["kind"], typeof folds>();
   const foldsOf = (kind: TraceEvent["kind"]): typeof folds => {
@@ -91,6 +95,7 @@ export function judge(
     const { kind } = event;
     // Tracking happened-before costs more with more nodes, so a run with groups tracks it separately for each group.
     if (!hasGroups) before.see(event);
+    voters?.see(event);
     if (kind === "stall" || kind === "kill") {
       folds = folds.filter(({ law }) => !(kind === "stall" ? law.endsAtStall : law.endsAtKill));
       ofKind.clear();

@@ -112,7 +112,11 @@ export function firstEvent(
     role = "raft",
     groups,
     service,
-  }: Pick<Scenario, "lab" | "name" | "shows" | "snapshotEvery" | "maxRaftState" | "role" | "groups" | "service">,
+    changesVoters,
+  }: Pick<
+    Scenario,
+    "lab" | "name" | "shows" | "snapshotEvery" | "maxRaftState" | "role" | "groups" | "service" | "changesVoters"
+  >,
   { seed, edits, servers }: Pick<EventOf<"run">, "seed" | "edits" | "servers">,
   program: Bootable["program"],
 ): EventData {
@@ -137,6 +141,7 @@ export function firstEvent(
       tellsLayers: service?.tellsLayers,
       hasOwnMessages,
       hasOwnHandout: languageOf(program) && true,
+      changesVoters,
     },
   };
 }

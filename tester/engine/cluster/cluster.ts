@@ -11,7 +11,8 @@ import { randomnessOf, type Randomness, type Stream } from "../sim/random";
 import { Simulator, type RunClock } from "../sim/simulator";
 import type { DemandName, EventOf, Fault, Group, JsonText, NodeId, Role, TraceEvent } from "../trace/event";
 import { nameOf } from "../trace/event";
-import { Majority, type Voting } from "../trace/majority";
+import { Majority, majorityOfAny, majorityOfEach, type Quorum, type Voting } from "../trace/majority";
+import { Voters } from "../trace/voters";
 import type { Recorder } from "../trace/trace";
 import { OVERTIME_FACTOR, REAL_BOOT_MS, REAL_PATIENCE, SLOW_LINKS_PATIENCE, UNAPPLIED_MAX } from "./bounds";
 import { Clerk } from "./clerk";
@@ -90,6 +91,7 @@ export interface ClusterOptions extends ClusterSetting {
   unreachableMaxMs: number;
   differences?: Differences | undefined;
   voting?: Voting | undefined;
+  changesVoters?: true | undefined;
   edits: Edits;
   record: Recorder;
   realm: () => Mailbox;
@@ -118,6 +120,8 @@ export class ClusterEngine implements Cluster {
   readonly marks = new Marks();
   /** Undefined if all servers form one cluster of replicas. */
   readonly groups: readonly Group[] | undefined;
+  /** Undefined if all servers always vote. */
+  readonly changingVoters: Voters | undefined;
   private readonly randomness: Randomness;
   private readonly host: Hosting;
   private readonly waiting: Waiting;
@@ -136,20 +140,11 @@ export class ClusterEngine implements Cluster {
   private readonly recoveries: Recoveries | undefined;
 
   constructor(private readonly options: ClusterOptions) {
-    const {
-      seed,
-      servers,
-      network,
-      record,
-      realm,
-      role,
-      unreachableMaxMs,
-      maxRaftState = -1,
-      edits,
-      isPunctual,
-    } = options;
+    const { seed, servers, network, realm, role, unreachableMaxMs, maxRaftState = -1, edits, isPunctual } = options;
     const { watch, inspected, real, durable } = options;
     this.groups = layoutOf(options);
+    this.changingVoters = options.changesVoters && new Voters(servers);
+    const record = this.changingVoters ? showingTo(this.changingVoters, options.record) : options.record;
     this.sim = real?.clock ?? new Simulator();
     this.randomness = randomnessOf(seed);
     this.rng = this.randomness.stream("scenario");
@@ -406,11 +401,26 @@ export class ClusterEngine implements Cluster {
     return this.options.servers;
   }
 
-  get majority(): number {
-    return this.majorityOf().size;
+  get voters(): readonly NodeId[] {
+    return this.changingVoters?.committed ?? this.servers;
   }
 
-  /** Returns the majority rule of the cluster, or of one group. */
+  get majority(): number {
+    return this.changingVoters ? Math.floor(this.voters.length / 2) + 1 : this.majorityOf().size;
+  }
+
+  /** Returns the rule for the servers that are sure to be enough for progress, in the cluster or in one group. */
+  quorumOf(group?: readonly NodeId[]): Quorum {
+    return this.changingVoters ? majorityOfEach(this.changingVoters.possible) : this.majorityOf(group);
+  }
+
+  /** Returns the members that vote in every configuration that may be in force. A leader may ignore the others. */
+  votersAmong(members: readonly NodeId[]): readonly NodeId[] {
+    const possible = this.changingVoters?.possible;
+    return possible ? members.filter((id) => possible.every((voters) => voters.includes(id))) : members;
+  }
+
+  /** Returns the majority rule of the cluster, or of one group, if all its servers vote. */
   majorityOf(group?: readonly NodeId[]): Majority {
     const first = group?.[0] ?? 0;
     const size = group?.length ?? this.size;
@@ -445,13 +455,13 @@ export class ClusterEngine implements Cluster {
   reachesMajority(node: NodeId, among = this.servers): boolean {
     const { links } = this.network;
     const reached = among.filter((id) => this.server(id).isRunning && links.isOpen(node, id) && links.isOpen(id, node));
-    return this.majorityOf().isMadeBy(reached);
+    return (this.changingVoters ? majorityOfAny(this.changingVoters.possible) : this.majorityOf()).isMadeBy(reached);
   }
 
   /** Returns the servers of the cluster, or of one group, that must make progress now (see healthy-majority.ts). */
   healthy(among?: readonly NodeId[]): NodeId[] | undefined {
     const { servers } = this.host;
-    return healthyMajority(among?.map((id) => servers[id]) ?? servers, this.network.links, this.majorityOf(among));
+    return healthyMajority(among?.map((id) => servers[id]) ?? servers, this.network.links, this.quorumOf(among));
   }
 
   get hasService(): boolean {
@@ -840,6 +850,13 @@ export class ClusterEngine implements Cluster {
     const capture = this.network.capture(selector);
     return () => capture.seen.length;
   }
+}
+
+function showingTo(voters: Voters, record: Recorder): Recorder {
+  return (event) => {
+    voters.see(event);
+    record(event);
+  };
 }
 
 /**

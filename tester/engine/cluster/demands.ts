@@ -4,6 +4,7 @@ import { brief } from "../trace/brief";
 import { canonical, canonicalOf } from "../trace/canonical";
 import type { ScenarioPart } from "../trace/edit";
 import type { DemandName, JsonText, NodeId, TrafficMeasure } from "../trace/event";
+import { isMajorityOf } from "../trace/majority";
 import {
   AGREE_UNDER_LOSS_WITHIN_MS,
   AGREE_WITHIN_MS,
@@ -67,7 +68,16 @@ export class Demands {
   }
 
   private get majority(): number {
-    return this.cluster.majorityOf(this.servers).size;
+    const { cluster } = this;
+    return cluster.changingVoters ? cluster.majority : cluster.majorityOf(this.servers).size;
+  }
+
+  /** Whether these servers have no vote to spare. A lone voter needs no messages. */
+  private isBare(members: readonly NodeId[]): boolean {
+    const possible = this.cluster.changingVoters?.possible;
+    if (possible === undefined) return members.length <= this.majority && this.servers.length > 1;
+    const allButOne = (voters: readonly NodeId[]): NodeId[] => members.filter((id) => voters.includes(id)).slice(1);
+    return possible.some((voters) => voters.length > 1 && !isMajorityOf(voters, allButOne(voters)));
   }
 
   /**
@@ -92,10 +102,10 @@ export class Demands {
       throw new Error("this scenario demands progress while messages are held back or a planned crash is pending");
     const members = cluster.healthy(this.servers);
     if (members === undefined) throw new Error("this scenario demands progress while no majority is healthy");
-    if (cluster.isLossy && members.length <= this.majority && this.servers.length > 1) {
+    if (cluster.isLossy && this.isBare(members)) {
       throw new Error("this scenario demands progress from a bare majority on a lossy network");
     }
-    if (!cluster.majorityOf(this.servers).isMadeBy(members.filter((id) => cluster.remembers(id))))
+    if (!cluster.quorumOf(this.servers).isMadeBy(members.filter((id) => cluster.remembers(id))))
       throw new PreconditionError("this scenario demands progress while too few healthy servers remember the log");
     if (cluster.network.isBlocked(members))
       throw new Error("this scenario demands progress while it is holding messages");
@@ -134,7 +144,9 @@ export class Demands {
     const leader = await this.leader();
     const { term } = cluster.server(leader);
     const astray = (): NodeId[] =>
-      cluster.differences.ownTerms === undefined ? members.filter((id) => cluster.server(id).term !== term) : [];
+      cluster.differences.ownTerms === undefined
+        ? cluster.votersAmong(members).filter((id) => cluster.server(id).term !== term)
+        : [];
     // A leader that has replaced the first one may have won just now, so it gets the same time to announce its term.
     if (term !== firstTerm && astray().length > 0) await cluster.waitUpTo(SETTLE_MS, () => astray().length === 0);
     if (astray().length > 0 && !this.isWaived("command", "wait")) {
@@ -174,7 +186,7 @@ export class Demands {
   }
 
   private isHalf(members: readonly NodeId[]): boolean {
-    return 2 * members.length === this.servers.length;
+    return !this.cluster.changingVoters && 2 * members.length === this.servers.length;
   }
 
   private nameOfFew(members: readonly NodeId[]): string {
@@ -208,9 +220,11 @@ export class Demands {
     const { cluster } = this;
     const members = this.owing();
     const command = options.command ?? cluster.command(label, options.sizeBytes);
-    const needed = options.by === "majority" ? Math.min(cluster.majority, members.length) : members.length;
     if (cluster.edits.next("command") === undefined) return cluster.accepted;
-    const whoApplies = options.by === "majority" ? "a majority applies" : "all healthy servers apply";
+    const whoApplies =
+      options.by === "majority"
+        ? "a majority applies"
+        : `all healthy ${cluster.changingVoters ? "voters" : "servers"} apply`;
     cluster.step(`submit ${JSON.stringify(label)} and wait until ${whoApplies} it`);
     const limitMs = this.agreeWithinMs(members);
     const endsAtMs = cluster.nowMs + cluster.deadlineMs(limitMs);
@@ -220,8 +234,10 @@ export class Demands {
     // Computed once, because the condition below runs after every event.
     const wanted = canonicalOf(command);
     this.submitted.add(wanted);
-    const agreed = (): Started | undefined =>
-      attempts.find(({ index }) => this.holders(members, index, wanted).length >= needed);
+    const agreed = (): Started | undefined => {
+      const { voters, needed } = this.appliers(members, options);
+      return attempts.find(({ index }) => this.holders(voters, index, wanted).length >= needed);
+    };
     while (leftUs() > 0) {
       const leader = cluster.claimant(members);
       const term = leader === undefined ? undefined : cluster.server(leader).term;
@@ -235,7 +251,15 @@ export class Demands {
       const found = agreed();
       if (found !== undefined) return found.index;
     }
-    return this.failAgreement(members, command, needed, attempts, limitMs);
+    const { voters, needed } = this.appliers(members, options);
+    return this.failAgreement(voters, command, needed, attempts, limitMs);
+  }
+
+  /** Returns who must apply a new command. Its commit decides any open change, so the answer may change with it. */
+  private appliers(members: readonly NodeId[], { by }: AgreeOptions): { voters: readonly NodeId[]; needed: number } {
+    const { changingVoters, majority } = this.cluster;
+    const voters = changingVoters ? members.filter((id) => changingVoters.committed.includes(id)) : members;
+    return { voters, needed: Math.max(1, by === "majority" ? Math.min(majority, voters.length) : voters.length) };
   }
 
   /**
@@ -247,7 +271,7 @@ export class Demands {
     const { cluster } = this;
     const members = this.owing();
     const limitMs = this.agreeWithinMs(members);
-    const behind = (): NodeId[] => members.filter((id) => cluster.server(id).applied < index);
+    const behind = (): NodeId[] => cluster.votersAmong(members).filter((id) => cluster.server(id).applied < index);
     if (this.isWaived("command")) return;
     const ledTerm = (): number =>
       Math.max(-1, ...members.map((id) => cluster.server(id)).map(({ isLeader, term }) => (isLeader ? term : -1)));
@@ -259,8 +283,9 @@ export class Demands {
       await this.agree("set post_election");
       return;
     }
-    const expected = `${cluster.name(...members)} apply everything up to index ${index} within ${limitMs} ms`;
-    cluster.unmet("agreement", behind(), expected, this.progress(members));
+    const voters = cluster.votersAmong(members);
+    const expected = `${cluster.name(...voters)} apply everything up to index ${index} within ${limitMs} ms`;
+    cluster.unmet("agreement", behind(), expected, this.progress(voters));
   }
 
   /** Whether more than one term has had a leader. Until then, no election can have lost an entry. */
@@ -351,7 +376,7 @@ export class Demands {
   holds(index: number, command: unknown): void {
     const { cluster } = this;
     const wanted = canonicalOf(command);
-    const without = this.owing().filter((id) => this.holders([id], index, wanted).length === 0);
+    const without = cluster.votersAmong(this.owing()).filter((id) => this.holders([id], index, wanted).length === 0);
     if (without.length === 0 || this.isWaived("command")) return;
     const got = without.map((id) => `${cluster.name(id)} has ${cluster.commandAt(id, index) ?? "nothing"} there`);
     cluster.unmet(
@@ -423,7 +448,7 @@ export class Demands {
     expected: string,
   ): void {
     const sizeOf = (id: NodeId): number => this.savedBytes(id, of);
-    const large = this.owing().filter((id) => sizeOf(id) > limitBytes);
+    const large = this.cluster.votersAmong(this.owing()).filter((id) => sizeOf(id) > limitBytes);
     const got = large.map((id) => `${this.cluster.name(id)} has ${sizeOf(id)} bytes`).join(", ");
     if (large.length > 0 && !this.isWaived("fault", "command", "wait"))
       this.cluster.unmet(demand, large, expected, got);

@@ -1,6 +1,6 @@
 import type { Links } from "../net/links";
 import type { NodeId } from "../trace/event";
-import type { Majority } from "../trace/majority";
+import type { Quorum } from "../trace/majority";
 import type { Server } from "./server";
 
 /**
@@ -8,7 +8,7 @@ import type { Server } from "./server";
  * (docs/internals/determinism.md#verdicts). They must form a majority with all links between them open in both
  * directions. Every other server must be down, paused, or cut off from all of them in both directions.
  */
-export function healthyMajority(servers: readonly Server[], links: Links, majority: Majority): NodeId[] | undefined {
+export function healthyMajority(servers: readonly Server[], links: Links, majority: Quorum): NodeId[] | undefined {
   const running = servers.filter((server) => server.isRunning).map(({ id }) => id);
   const touches = (a: NodeId, b: NodeId): boolean => links.isOpen(a, b) || links.isOpen(b, a);
   const reaches = (a: NodeId, b: NodeId): boolean => links.isOpen(a, b) && links.isOpen(b, a);

@@ -123,8 +123,10 @@ export interface ClusterView {
   readonly servers: readonly NodeId[];
   /** The number of servers. */
   readonly size: number;
+  /** The servers that vote: all of them, or with `changesVoters`, those of the newest change that was applied. */
+  readonly voters: readonly NodeId[];
   /**
-   * How many servers are always enough for a majority: more than half, unless the protocol counts votes differently.
+   * How many voters are always enough for a majority: more than half, unless the protocol counts votes differently.
    */
   readonly majority: number;
   /** The time since the start of the run, in ms. */

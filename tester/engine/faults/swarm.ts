@@ -66,7 +66,7 @@ const GAPS_MS = [
 /**
  * Runs a random schedule of faults. Each run omits some kinds of fault, so the remaining kinds occur in longer streaks
  * (swarm testing). At the end, a random majority is healthy on a reliable network and all other servers are
- * disconnected, so the scenario can require progress.
+ * disconnected, so the scenario can require progress. If the voters change, all servers are healthy.
  */
 export async function swarm(target: Cluster, options: SwarmOptions): Promise<void> {
   const cluster = engineOf(target);
@@ -225,7 +225,8 @@ function away(cluster: ClusterEngine, id: NodeId): void {
 function healMajority(cluster: ClusterEngine): void {
   const count = cluster.rng.int(cluster.majority, cluster.size);
   const members = cluster.rng.sample(cluster.servers, count);
-  const outside = cluster.except(...members);
+  // If the voters change, a number of servers says nothing about a majority.
+  const outside = cluster.changingVoters ? [] : cluster.except(...members);
   cluster.become(reliable);
   cluster.heal();
   if (outside.length > 0) cluster.disconnect(...outside);

@@ -51,6 +51,8 @@ interface RunFacts {
   hasOwnMessages?: true | undefined;
   /** True if the program isn't in TypeScript, so its author follows another course's handout. */
   hasOwnHandout?: true | undefined;
+  /** True if commands may change which servers vote. */
+  changesVoters?: true | undefined;
 }
 
 /** Which of an RPC's two messages this is. */

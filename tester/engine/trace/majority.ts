@@ -12,6 +12,24 @@ export interface Voting {
   needed?(allVotes: number): number;
 }
 
+/** A rule that says which sets of servers are enough. */
+export type Quorum = Pick<Majority, "isMadeBy">;
+
+/** Whether `members` include more than half of the voters. Voters that can change always have one vote each. */
+export function isMajorityOf(voters: readonly NodeId[], members: Iterable<NodeId>): boolean {
+  return 2 * [...members].filter((id) => voters.includes(id)).length > voters.length;
+}
+
+/** Returns the rule that a majority of any one of these sets of voters is enough. */
+export function majorityOfAny(configurations: readonly (readonly NodeId[])[]): Quorum {
+  return { isMadeBy: (members) => configurations.some((voters) => isMajorityOf(voters, members)) };
+}
+
+/** Returns the rule that needs a majority of each of these sets of voters. */
+export function majorityOfEach(configurations: readonly (readonly NodeId[])[]): Quorum {
+  return { isMadeBy: (members) => configurations.every((voters) => isMajorityOf(voters, members)) };
+}
+
 export class Majority {
   /** Any set of this many servers is a majority. With unequal votes, a smaller set may be a majority too. */
   readonly size: number;

@@ -70,6 +70,7 @@ const FIELDS: { readonly [K in EventData["kind"]]: Readonly<Record<string, Fits>
         isHunt: optional(flag),
         groups: optional(arrayOf(group)),
         tellsLayers: optional(flag),
+        changesVoters: optional(flag),
         hasOwnMessages: optional(flag),
         hasOwnHandout: optional(flag),
       }),

@@ -1,7 +1,8 @@
 /** The law that a leader needs the votes of a majority. */
 import { counted } from "../../../base/text/counted";
 import { nameIn, type Naming, type EventOf, type NodeId } from "../../../engine/trace/event";
-import type { Majority } from "../../../engine/trace/majority";
+import { majorityOfAny, type Majority, type Quorum } from "../../../engine/trace/majority";
+import { configurationsText, type Configuration } from "../../../engine/trace/voters";
 import type { HappenedBefore } from "../../../laws/happened-before";
 import type { Law, ViolationDetails } from "../../../laws/law";
 
@@ -11,6 +12,24 @@ interface Standing {
    * The server's logical time (see HappenedBefore) when it entered the term. It can't have requested votes any earlier.
    */
   epoch: number;
+  electorate: Electorate;
+}
+
+/** The servers whose votes a candidate needs. */
+interface Electorate extends Quorum {
+  text: string;
+  note: string;
+}
+
+function allServers(majority: Majority, { servers }: Naming): Electorate {
+  const text = `at least ${majority.size - 1} of the ${counted(servers - 1, "other server")}`;
+  return { isMadeBy: (members) => majority.isMadeBy(members), text, note: majority.weightsNote };
+}
+
+/** @param possible the configurations that may have been in force when the candidate entered its term */
+function votersAmong(possible: readonly Configuration[], run: Naming): Electorate {
+  const text = `a majority of the voters ${configurationsText(run, possible)}`;
+  return { ...majorityOfAny(possible), text, note: " (a voter counts itself)" };
 }
 
 interface TermArrival {
@@ -99,7 +118,9 @@ export const electedByAMajority: Law = {
   endsAtStall: true,
   kind: "other",
   watches: ["boot", "send", "state", "crash", "end"],
-  fold: (run, before, majority) => {
+  fold: (run, before, majority, changing) => {
+    const fixed = allServers(majority, run);
+    const electorateNow = (): Electorate => (changing ? votersAmong(changing.possible, run) : fixed);
     const standings = new Map<NodeId, Standing>();
     /**
      * For each server that crashed in the middle of a turn, before it could report its term: the logical time of that
@@ -126,14 +147,15 @@ export const electedByAMajority: Law = {
       const { server, term, isLeader } = event;
       const epoch = cut.get(server) ?? before.epochOf(server);
       cut.delete(server);
-      if (standings.get(server)?.term !== term) standings.set(server, { term, epoch });
+      if (standings.get(server)?.term !== term) standings.set(server, { term, epoch, electorate: electorateNow() });
       arrivals.see(server, standings.get(server)!);
       if (!isLeader) return undefined;
       const voters = before.listReached(server, server, standings.get(server)!.epoch).filter((id) => id !== server);
-      if (!majority.isMadeBy([server, ...voters])) return tooFewVoters(event, voters, majority, run);
+      const { electorate } = standings.get(server)!;
+      if (!electorate.isMadeBy([server, ...voters])) return tooFewVoters(event, voters, electorate, run);
       const free = voters.filter((id) => arrivals.canVote(id, term));
-      if (majority.isMadeBy([server, ...free])) elected.add(term);
-      else unelected.set(term, termEnteredWithoutElection(event, majority, run));
+      if (electorate.isMadeBy([server, ...free])) elected.add(term);
+      else unelected.set(term, termEnteredWithoutElection(event, electorate, run));
       return undefined;
     };
   },
@@ -150,14 +172,14 @@ function missingElection(
 
 function termEnteredWithoutElection(
   { server, term }: EventOf<"state">,
-  majority: Majority,
+  { text, note }: Electorate,
   run: Naming,
 ): ViolationDetails {
   const name = nameIn(run, server);
   return {
     servers: [server],
     what: `${name} led term ${term}, but the other servers had entered that term on their own, without requesting votes.`,
-    expected: `at least ${majority.size - 1} of the ${counted(run.servers - 1, "other server")} to have learned of term ${term} or campaigned in it${majority.weightsNote}`,
+    expected: `${text} to have learned of term ${term} or campaigned in it${note}`,
     got: "fewer",
   };
 }
@@ -165,7 +187,7 @@ function termEnteredWithoutElection(
 function tooFewVoters(
   { server, term }: EventOf<"state">,
   voters: readonly NodeId[],
-  majority: Majority,
+  { text, note }: Electorate,
   run: Naming,
 ): ViolationDetails {
   const name = nameIn(run, server);
@@ -173,7 +195,7 @@ function tooFewVoters(
   return {
     servers: [server],
     what: `${name} leads term ${term}, but no majority has elected it.`,
-    expected: `answers from at least ${majority.size - 1} of the ${counted(run.servers - 1, "other server")} to ${name}'s messages since it entered term ${term}${majority.weightsNote}`,
+    expected: `answers from ${text} to ${name}'s messages since it entered term ${term}${note}`,
     got: voters.length === 0 ? "none" : `answers from ${others}`,
   };
 }

@@ -1,0 +1,105 @@
+/** Follows who votes, in a lab part whose voters change (docs/extending/changing-voters.md). */
+import { isVoterChange } from "../../api";
+import { canonical } from "./canonical";
+import { nameIn, type EventData, type JsonText, type Naming, type NodeId } from "./event";
+
+/** The servers that vote. */
+export type Configuration = readonly NodeId[];
+
+/** A command that a leader has accepted. Its index is infinite until `start` returns, which a crash may prevent. */
+interface Proposal {
+  server: NodeId;
+  term: number;
+  index: number;
+  command: JsonText;
+  /** Set if the command is a change. */
+  voters: Configuration | undefined;
+}
+
+export type ProposedChange = Proposal & { voters: Configuration };
+
+/** Returns the voters that a command names, if it is a change. */
+export function votersIn(command: JsonText): Configuration | undefined {
+  const value: unknown = command.includes('"voters"') ? JSON.parse(command) : undefined;
+  return isVoterChange(value) ? value.voters : undefined;
+}
+
+/** Formats alternatives, such as `{S0, S1} or {S0, S1, S2}`. */
+export function configurationsText(run: Naming, configurations: readonly Configuration[]): string {
+  const texts = configurations.map((voters) => `{${voters.map((id) => nameIn(run, id)).join(", ")}}`);
+  return [...new Set(texts)].join(" or ");
+}
+
+/** Reads only what `start` accepts and what servers apply, so it holds for every design. */
+export class Voters {
+  /** The applied changes in the log's order, after the first configuration at index 0. */
+  readonly history: { index: number; voters: Configuration }[];
+  private readonly proposals: Proposal[] = [];
+  private readonly starting = new Map<NodeId, Proposal>();
+  private readonly terms: number[] = [];
+  /** The highest index that any server has applied, and a lower bound on that entry's term. */
+  private applied = { index: 0, term: 0 };
+
+  constructor(servers: number) {
+    this.history = [{ index: 0, voters: Array.from({ length: servers }, (_, id) => id) }];
+  }
+
+  see(event: EventData): void {
+    if (event.kind === "state") this.terms[event.server] = event.term;
+    else if (event.kind === "start") this.propose(event.server, canonical(event.command));
+    else if (event.kind === "started") this.answer(event.server, event.isLeader ? event.index : undefined);
+    else if (event.kind === "apply" && event.index > this.applied.index)
+      this.commit(event.index, canonical(event.command));
+  }
+
+  /** The newest configuration that any server has applied. */
+  get committed(): Configuration {
+    return this.history.at(-1)!.voters;
+  }
+
+  /** Every change that a leader has accepted, or may have. */
+  get changes(): ProposedChange[] {
+    return this.proposals.filter((each): each is ProposedChange => each.voters !== undefined);
+  }
+
+  /** The changes that may still be committed. None can follow an applied entry of a later term. */
+  get open(): ProposedChange[] {
+    return this.changes.filter(({ index, term }) => index > this.applied.index && term >= this.applied.term);
+  }
+
+  /** The configurations that may be in force: a server can win an election with any of them. */
+  get possible(): Configuration[] {
+    return [this.committed, ...this.open.map(({ voters }) => voters)];
+  }
+
+  /** Returns the configurations that may commit an index. A leader uses its newest one for earlier entries too. */
+  deciding(index: number): Configuration[] {
+    const base = this.history.findLast((each) => each.index <= index) ?? this.history[0];
+    const later = this.changes.filter((each) => each.index > index);
+    return [base, ...later].map(({ voters }) => voters);
+  }
+
+  private propose(server: NodeId, command: JsonText): void {
+    const proposal = { server, term: this.terms[server] ?? 0, index: Infinity, command, voters: votersIn(command) };
+    this.starting.set(server, proposal);
+    this.proposals.push(proposal);
+  }
+
+  private answer(server: NodeId, index: number | undefined): void {
+    const proposal = this.starting.get(server);
+    if (proposal === undefined) return;
+    this.starting.delete(server);
+    if (index === undefined) this.proposals.splice(this.proposals.lastIndexOf(proposal), 1);
+    else proposal.index = index;
+  }
+
+  private commit(index: number, command: JsonText): void {
+    // A retry may put the same command at the same index in several terms.
+    const terms = this.proposals
+      .filter((each) => each.command === command && (each.index === index || each.index === Infinity))
+      .map(({ term }) => term);
+    this.applied = { index, term: Math.max(this.applied.term, terms.length > 0 ? Math.min(...terms) : 0) };
+    const voters = votersIn(command);
+    if (voters !== undefined) this.history.push({ index, voters });
+  }
+}

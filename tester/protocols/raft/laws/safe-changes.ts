@@ -1,0 +1,96 @@
+/** The law on when a leader may accept a change of voters. Only a lab part whose voters change has it. */
+import { nameIn, type EventOf, type NodeId } from "../../../engine/trace/event";
+import { isMajorityOf } from "../../../engine/trace/majority";
+import { configurationsText, votersIn, type Configuration } from "../../../engine/trace/voters";
+import type { HappenedBefore } from "../../../laws/happened-before";
+import type { Law } from "../../../laws/law";
+import { protocolOf } from "../../protocols";
+
+/** A command that a leader has accepted, and the leader's logical time then (see happened-before.ts). */
+interface Accepted {
+  index: number;
+  epoch: number;
+}
+
+/** What one server has accepted in one term. */
+class Reign {
+  private first: Accepted | undefined;
+  private lastChange: Accepted | undefined;
+
+  /** @param possible the configurations that may be the newest in the server's log */
+  constructor(
+    readonly state: EventOf<"state">,
+    private possible: readonly Configuration[],
+    private readonly run: EventOf<"run">,
+    private readonly before: HappenedBefore,
+  ) {}
+
+  /** Notes an accepted command. If it is a change that the leader had to refuse, returns why. */
+  accept(index: number, voters: Configuration | undefined): string | undefined {
+    const objection = voters && (this.whyTooEarly() ?? this.whyTooLarge(voters));
+    const accepted = { index, epoch: this.before.epochOf(this.state.server) };
+    this.first ??= accepted;
+    if (voters !== undefined) {
+      this.lastChange = accepted;
+      this.possible = [voters];
+    }
+    return objection;
+  }
+
+  private whyTooEarly(): string | undefined {
+    const { first, lastChange } = this;
+    if (lastChange !== undefined && !this.mayBeCommitted(lastChange))
+      return `it can't have committed the previous change, at index ${lastChange.index}`;
+    // The tester doesn't see a leader append its own no-op.
+    const hasNoOp = protocolOf(this.run.protocol).differences?.noOps !== undefined;
+    if (hasNoOp || (first !== undefined && this.mayBeCommitted(first))) return undefined;
+    return `it can't have committed any entry of its own term ${this.state.term}`;
+  }
+
+  private whyTooLarge(voters: Configuration): string | undefined {
+    if (this.possible.some((old) => distance(old, voters) <= 1)) return undefined;
+    return `that differs from ${configurationsText(this.run, this.possible)} by more than one server`;
+  }
+
+  private mayBeCommitted({ epoch }: Accepted): boolean {
+    const reached = this.before.listReached(this.state.server, this.state.server, epoch);
+    return this.possible.some((voters) => isMajorityOf(voters, reached));
+  }
+}
+
+function distance(a: Configuration, b: Configuration): number {
+  return [...a, ...b].filter((id) => a.includes(id) !== b.includes(id)).length;
+}
+
+/**
+ * Configurations that are in force at the same time must have overlapping majorities. So a change adds or removes one
+ * voter, after the leader has committed both the previous change and an entry of its own term.
+ */
+export const safeChanges: Law = {
+  name: "safe-changes",
+  title: "A leader refuses an unsafe change of voters",
+  source: "Raft dissertation §4.1",
+  kind: "other",
+  watches: ["state", "start", "started"],
+  fold: (run, before, _majority, voters) => {
+    const reigns = new Map<NodeId, Reign>();
+    const offered = new Map<NodeId, Configuration | undefined>();
+    return (event) => {
+      // A reign begins with its candidacy. The votes may arrive after other leaders have changed the voters.
+      if (event.kind === "state" && (!event.isLeader || reigns.get(event.server)?.state.term !== event.term))
+        reigns.set(event.server, new Reign(event, voters!.possible, run, before));
+      if (event.kind === "start") offered.set(event.server, votersIn(event.command));
+      if (event.kind !== "started" || !event.isLeader) return undefined;
+      const { server, index } = event;
+      const change = offered.get(server);
+      const objection = reigns.get(server)?.accept(index, change);
+      if (objection === undefined) return undefined;
+      return {
+        servers: [server],
+        what: `${nameIn(run, server)} accepts a change to ${configurationsText(run, [change!])}, but ${objection}.`,
+        expected: "isLeader: false",
+        got: `isLeader: true, index ${index}`,
+      };
+    };
+  },
+};
