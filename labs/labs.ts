@@ -16,6 +16,8 @@ export { default as "4c" } from "./4c/lab";
 export { default as "5a" } from "./5a/lab";
 export { default as "5b" } from "./5b/lab";
 export { default as "5c" } from "./5c/lab";
+export { default as "6a" } from "./6a/lab";
+export { default as "6b" } from "./6b/lab";
 export { default as "px-1" } from "./px-1/lab";
 export { default as "px-2" } from "./px-2/lab";
 export { default as "vr-1" } from "./vr-1/lab";

@@ -1,0 +1,17 @@
+import { scenario, SWARM_CRASHES, SWARM_FAULTS } from "raftlab/kit";
+import { changeIsLost, randomChanges } from "../../shared/members/random-changes";
+
+/** Offers random changes to every leader, under all kinds of faults. */
+export default scenario(
+  "random changes, faults and crashes",
+  {
+    summary: "The test's plan: change the voters during random faults and crashes, and commit more after healing.",
+    points: 6,
+    goals: ["agreement", changeIsLost],
+    servers: 5,
+    quick: 5,
+    grade: 20,
+    faults: [...SWARM_FAULTS, ...SWARM_CRASHES],
+  },
+  randomChanges,
+);

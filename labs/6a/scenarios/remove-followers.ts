@@ -1,0 +1,19 @@
+import { scenario } from "raftlab/kit";
+import { shrinkTo } from "../../shared/members/changes";
+
+/** A leader commits with a majority of the voters, however many other servers there are (dissertation §4.1). */
+export default scenario(
+  "from five voters to one",
+  {
+    summary: "The test's plan: remove one follower at a time, and switch each off.",
+    points: 8,
+    goals: ["agreement"],
+    servers: 5,
+    faults: ["crash"],
+  },
+  async (context) => {
+    const { demands } = context;
+    await shrinkTo(context, 1);
+    await demands.agree("set a");
+  },
+);

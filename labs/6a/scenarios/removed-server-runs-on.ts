@@ -1,0 +1,55 @@
+import { AGREE_WITHIN_MS, committed, ELECTION_GRACE_MS, goal, scenario, SETTLE_MS } from "raftlab/kit";
+import { healAndAgree } from "../../shared/cluster-steps";
+import { beginChange, otherVoters } from "../../shared/members/changes";
+import { removedServerIsIgnored } from "../../shared/members/laws";
+import { twoVotersGoOn } from "../../shared/members/probes";
+
+const asksForVotes = goal("a removed server sends requests to the voters");
+
+/**
+ * A removed server that gets no more requests asks for votes, with ever higher terms. The second one has its removal,
+ * so its log is as good as anyone's (dissertation §4.2.3).
+ */
+export default scenario(
+  "a removed server keeps running",
+  {
+    summary: "The test's plan: remove two servers that never learn of the commit, and let them ask for votes.",
+    points: 6,
+    goals: ["agreement", asksForVotes],
+    servers: 5,
+    faults: ["hold", "crash", "disconnect"],
+  },
+  async (context) => {
+    const { cluster, demands } = context;
+    for (const getsRemoval of [false, true]) {
+      const accepted = await beginChange(context, (leader) => otherVoters(cluster, leader)[0]);
+      const { leader, term, server: removed } = accepted;
+      const { nowUs } = cluster;
+      const requests = cluster.hold({
+        to: removed,
+        part: "request",
+        where: ({ sentAtUs }) => !getsRemoval || sentAtUs > nowUs,
+      });
+      if (await committed(cluster, leader, accepted, AGREE_WITHIN_MS)) {
+        const sent = cluster.capture({ from: removed, part: "request" });
+        const isDeposed = (): boolean => !cluster.server(leader).isLeader || cluster.server(leader).term > term;
+        await cluster.waitUpTo(2 * ELECTION_GRACE_MS, isDeposed);
+        const expected = `${cluster.name(leader)} still leads term ${term}, whatever ${cluster.name(removed)} sends`;
+        demands.that(!isDeposed(), expected, demands.standing([leader, removed]), removedServerIsIgnored);
+        cluster.mark(asksForVotes.name, sent.seen.length > 0);
+        sent.close();
+      }
+      requests.drop();
+      // The removed server must not prevent an election either.
+      await demands.agree("set a");
+      if (!cluster.voters.includes(removed)) {
+        cluster.disconnect(leader);
+        await demands.agree("set b");
+        cluster.crash(removed);
+      }
+      await healAndAgree(context, "set c");
+      await cluster.sleep(SETTLE_MS);
+    }
+    await twoVotersGoOn(context);
+  },
+);

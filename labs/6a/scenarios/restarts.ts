@@ -1,0 +1,39 @@
+import { goal, SAVED_MS, scenario } from "raftlab/kit";
+import { healAndAgree, reboot } from "../../shared/cluster-steps";
+import { addServer, beginChange, otherVoters, shrinkTo } from "../../shared/members/changes";
+import { isDecided, twoVotersGoOn } from "../../shared/members/probes";
+
+const crashesWhileOpen = goal("all voters crash while a change is open");
+
+/**
+ * After a restart, a server goes by the newest change in its log, although it no longer knows what is committed
+ * (dissertation §4.1).
+ */
+export default scenario(
+  "the voters survive a restart",
+  {
+    summary: "The test's plan: restart the voters with an open change and with committed ones, down to a lone voter.",
+    points: 7,
+    goals: ["recovery", crashesWhileOpen],
+    servers: 5,
+    faults: ["crash", "restart", "cut", "disconnect"],
+  },
+  async (context) => {
+    const { cluster, demands } = context;
+    await shrinkTo(context, 4);
+    const accepted = await beginChange(context, (leader) => otherVoters(cluster, leader)[0]);
+    // The followers get the change, but their replies are lost.
+    for (const id of cluster.except(accepted.leader)) cluster.cut(id, accepted.leader);
+    await cluster.sleep(SAVED_MS);
+    cluster.mark(crashesWhileOpen.name, !isDecided(cluster, accepted));
+    await reboot(cluster, ...cluster.voters);
+    await twoVotersGoOn(context);
+    await healAndAgree(context, "set a");
+    for (const size of [2, 1]) {
+      await shrinkTo(context, size);
+      await reboot(cluster, ...cluster.voters);
+      await demands.agree("set b");
+    }
+    await addServer(context);
+  },
+);

@@ -1,0 +1,40 @@
+import { goal, scenario } from "raftlab/kit";
+import { addServer, beginChange, finishChange, otherVoters, shrinkTo, toggle } from "../../shared/members/changes";
+import { mustLead, twoVotersGoOn } from "../../shared/members/probes";
+
+const missesAddition = goal("a server misses its own addition");
+
+/**
+ * A server votes and takes entries even if its own configuration lacks the caller, or the server itself (dissertation
+ * §4.1).
+ */
+export default scenario(
+  "a server helps servers that it does not know",
+  {
+    summary:
+      "The test's plan: make the voters need a server that has missed its own addition, and one that has missed all others.",
+    points: 6,
+    goals: ["agreement", missesAddition],
+    servers: 5,
+    faults: ["crash", "restart", "disconnect"],
+  },
+  async (context) => {
+    const { cluster, demands } = context;
+    await shrinkTo(context, 3);
+    const spares = cluster.except(...cluster.voters);
+    const [laggard] = otherVoters(cluster, await demands.leader());
+    await toggle(context, laggard);
+    const accepted = await beginChange(context, () => laggard);
+    cluster.disconnect(laggard);
+    await finishChange(context, accepted);
+    if (!cluster.mark(missesAddition.name, cluster.voters.includes(laggard))) return twoVotersGoOn(context);
+    await mustLead(context, otherVoters(cluster, await demands.leader(), laggard)[0], laggard);
+
+    await demands.agree("set a");
+    cluster.disconnect(laggard);
+    const old = otherVoters(cluster, laggard);
+    for (const spare of spares) await addServer(context, spare);
+    await toggle(context, ...old);
+    await mustLead(context, otherVoters(cluster, await demands.leader(), laggard)[0], laggard);
+  },
+);

@@ -1,0 +1,3 @@
+import { lab } from "../../tester/cli/jest/lab";
+
+lab("6b");

@@ -1,0 +1,31 @@
+import { goal, SAVED_MS, scenario } from "raftlab/kit";
+import { pieces, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
+import { addServer, otherVoters, shrinkTo } from "../../shared/members/changes";
+import { mustLead } from "../../shared/members/probes";
+
+const installs = goal("a new voter gets a snapshot from before its addition");
+
+/** A new voter first gets a snapshot that doesn't list it. Copies of that snapshot arrive again later. */
+export default scenario(
+  "a server returns after the log was trimmed",
+  {
+    summary: "The test's plan: trim the logs, add a server, repeat its snapshot, and make it lead.",
+    points: 14,
+    goals: ["compaction", installs],
+    servers: 5,
+    snapshotEvery: SNAPSHOT_EVERY,
+    faults: ["crash", "restart", "disconnect", "echo", "snapshot"],
+  },
+  async (context) => {
+    const { cluster, demands } = context;
+    await shrinkTo(context, 2);
+    await twoSnapshots(context);
+    const added = cluster.rng.pick(cluster.except(...cluster.voters));
+    const sent = cluster.capture(pieces(context, undefined, added));
+    await addServer(context, added);
+    sent.close();
+    cluster.mark(installs.name, sent.seen.length > 0 && cluster.server(added).restored > 0);
+    await cluster.deliverAgain(sent.seen, { thenWaitMs: SAVED_MS });
+    await mustLead(context, added, otherVoters(cluster, added, await demands.leader())[0]);
+  },
+);

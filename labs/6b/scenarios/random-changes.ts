@@ -1,0 +1,23 @@
+import { scenario, SWARM_CRASHES, SWARM_FAULTS } from "raftlab/kit";
+import { SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
+import { changeIsLost, randomChanges } from "../../shared/members/random-changes";
+
+/** Offers random changes to every leader, under all kinds of faults, with a snapshot every ten entries. */
+export default scenario(
+  "random changes, crashes and snapshots",
+  {
+    summary:
+      "The test's plan: change the voters and take snapshots during random faults and crashes, and commit more after healing.",
+    points: 14,
+    goals: ["compaction", changeIsLost],
+    servers: 5,
+    quick: 5,
+    grade: 20,
+    snapshotEvery: SNAPSHOT_EVERY,
+    faults: [...SWARM_FAULTS, ...SWARM_CRASHES, "snapshot"],
+  },
+  async (context) => {
+    await randomChanges(context);
+    await twoSnapshots(context);
+  },
+);

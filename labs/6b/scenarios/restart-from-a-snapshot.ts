@@ -1,0 +1,34 @@
+import { scenario } from "raftlab/kit";
+import { healAndAgree, reboot } from "../../shared/cluster-steps";
+import { SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
+import { shrinkTo } from "../../shared/members/changes";
+import { twoVotersGoOn } from "../../shared/members/probes";
+
+/** A snapshot keeps the voters of its last index, and a newer change in the log overrides them (dissertation §5.1). */
+export default scenario(
+  "the voters survive a snapshot",
+  {
+    summary:
+      "The test's plan: drop all changes from the logs, elect and restart, and restart again after one more change.",
+    points: 16,
+    goals: ["compaction"],
+    servers: 5,
+    snapshotEvery: SNAPSHOT_EVERY,
+    faults: ["crash", "restart", "disconnect"],
+  },
+  async (context) => {
+    const { cluster, demands } = context;
+    await shrinkTo(context, 3);
+    await twoSnapshots(context);
+    await twoVotersGoOn(context);
+    await reboot(cluster, ...cluster.voters);
+    await twoVotersGoOn(context);
+    await healAndAgree(context, "set a");
+    for (const size of [2, 1]) {
+      await twoSnapshots(context);
+      await shrinkTo(context, size);
+      await reboot(cluster, ...cluster.voters);
+      await demands.agree("set b");
+    }
+  },
+);

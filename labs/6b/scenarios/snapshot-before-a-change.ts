@@ -1,0 +1,37 @@
+import { SAVED_MS, scenario } from "raftlab/kit";
+import { reboot } from "../../shared/cluster-steps";
+import { SNAPSHOT_EVERY, upToASnapshot } from "../../shared/compaction";
+import { beginChange, otherVoters, shrinkTo } from "../../shared/members/changes";
+import { mustLead, overwrite, overwritten, twoVotersGoOn } from "../../shared/members/probes";
+
+/**
+ * The snapshot ends before the change, so it must keep the earlier voters. They hold again when the change is
+ * overwritten.
+ */
+export default scenario(
+  "a snapshot while a change is open",
+  {
+    summary:
+      "The test's plan: give a snapshot to a leader with an open change, overwrite the change, and make that server lead.",
+    points: 14,
+    goals: ["compaction", overwritten],
+    servers: 5,
+    snapshotEvery: SNAPSHOT_EVERY,
+    faults: ["crash", "restart", "disconnect"],
+  },
+  async (context) => {
+    const { cluster } = context;
+    await shrinkTo(context, 3);
+    for (const restarts of [false, true]) {
+      await upToASnapshot(context, SNAPSHOT_EVERY);
+      const accepted = await beginChange(context, (leader) => otherVoters(cluster, leader)[0]);
+      const { leader, server } = accepted;
+      cluster.disconnect(leader);
+      await cluster.snapshot(leader);
+      await cluster.sleep(SAVED_MS);
+      if (restarts) await reboot(cluster, leader);
+      if (!(await overwrite(context, accepted))) return twoVotersGoOn(context);
+      await mustLead(context, leader, server);
+    }
+  },
+);

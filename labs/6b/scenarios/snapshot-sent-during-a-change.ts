@@ -1,0 +1,45 @@
+import { goal, scenario } from "raftlab/kit";
+import { SNAPSHOT_EVERY, snapshots, twoSnapshots, untilInstalled } from "../../shared/compaction";
+import { beginChange, otherVoters, shrinkTo } from "../../shared/members/changes";
+import { mustLead, overwrite, overwritten, twoVotersGoOn } from "../../shared/members/probes";
+
+const installs = goal("a leader with an open change sends a snapshot");
+
+/** A leader sends the voters of its snapshot, not its newest ones, which may never be committed. */
+export default scenario(
+  "a snapshot is sent while a change is open",
+  {
+    summary:
+      "The test's plan: let a server get a snapshot but not the open change after it, overwrite the change, and make that server lead.",
+    points: 13,
+    goals: ["compaction", installs, overwritten],
+    servers: 5,
+    snapshotEvery: SNAPSHOT_EVERY,
+    faults: ["crash", "restart", "hold", "disconnect", "snapshot"],
+  },
+  async (context) => {
+    const { cluster, demands } = context;
+    await shrinkTo(context, 3);
+    const [laggard] = otherVoters(cluster, await demands.leader());
+    // Held requests can be made to fail at once, so the leader won't wait for their timeouts.
+    const calls = cluster.hold({ to: laggard, part: "request" });
+    cluster.crash(laggard);
+    await twoSnapshots(context);
+    const accepted = await beginChange(context, (leader) => leader);
+    const { leader, change } = accepted;
+    const [other] = otherVoters(cluster, leader, laggard);
+    cluster.disconnect(other);
+    const isSnapshot = snapshots(context).where!;
+    const entries = cluster.hold({
+      to: laggard,
+      where: (message) => message.text.includes(`${change.id}`) && !isSnapshot(message),
+    });
+    await cluster.restart(laggard);
+    calls.drop();
+    cluster.mark(installs.name, await untilInstalled(cluster, laggard));
+    cluster.disconnect(leader);
+    entries.drop();
+    if (!(await overwrite(context, accepted))) return twoVotersGoOn(context);
+    await mustLead(context, laggard, leader);
+  },
+);

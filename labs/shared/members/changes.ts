@@ -1,0 +1,110 @@
+/** Steps that change the voters of a cluster. */
+import { AGREE_WITHIN_MS, LEADER_WITHIN_MS } from "raftlab/kit";
+import type { Cluster, NodeId, ScenarioContext, Started, VoterChange } from "raftlab/kit";
+import { changesAreMade } from "./laws";
+
+/** A leader may first bring a new voter up to date, and that server's term may cause elections. */
+const CHANGE_WITHIN_MS = 3 * (LEADER_WITHIN_MS + AGREE_WITHIN_MS);
+
+const OFFER_EVERY_MS = 200;
+
+/** A change that a leader has accepted. */
+export interface Accepted extends Started {
+  leader: NodeId;
+  change: VoterChange;
+}
+
+/** Returns the voters with each of these servers added if it is missing, and removed otherwise. */
+export function toggled(voters: readonly NodeId[], ...servers: NodeId[]): NodeId[] {
+  return [...voters, ...servers].filter((id) => voters.includes(id) !== servers.includes(id)).sort((a, b) => a - b);
+}
+
+/** Returns the voters except these, in random order. */
+export function otherVoters(cluster: Cluster, ...servers: NodeId[]): NodeId[] {
+  return cluster.rng.shuffle(cluster.voters.filter((id) => !servers.includes(id)));
+}
+
+/** Gives a change to one server, once. Returns undefined if the server refuses it. */
+export async function offer(
+  { cluster, demands }: ScenarioContext,
+  leader: NodeId,
+  voters: NodeId[],
+): Promise<Accepted | undefined> {
+  const change = { voters, id: cluster.command("change") };
+  const started = await demands.tryAt(leader, change);
+  return started && { ...started, leader, change };
+}
+
+/** Commits a command, which decides any open change, and returns a voter that leads and has committed in its term. */
+export async function readyLeader({ cluster, demands }: ScenarioContext): Promise<NodeId> {
+  await demands.agree("set x");
+  // The command may have committed its leader's removal.
+  if (cluster.claimant(cluster.voters) === undefined) await demands.agree("set y");
+  return cluster.claimant(cluster.voters) ?? demands.leader();
+}
+
+/**
+ * Requires a leader to accept a change that adds or removes one server. Returns before any message about it arrives,
+ * so a fault that follows at once keeps the change open.
+ *
+ * @param choose returns the server, given the current leader
+ */
+export async function beginChange(
+  context: ScenarioContext,
+  choose: (leader: NodeId) => NodeId,
+  endsAtMs = context.cluster.nowMs + CHANGE_WITHIN_MS,
+): Promise<Accepted & { server: NodeId }> {
+  const { cluster, demands } = context;
+  for (;;) {
+    const leader = await readyLeader(context);
+    const state = cluster.server(leader);
+    const { term } = state;
+    const server = choose(leader);
+    const voters = toggled(cluster.voters, server);
+    const action = `${voters.includes(server) ? "add" : "remove"} ${cluster.name(server)}`;
+    cluster.step(`ask ${cluster.name(leader)} to ${action}`);
+    do {
+      const expected = `the leader to ${action} within ${CHANGE_WITHIN_MS} ms`;
+      demands.that(cluster.nowMs < endsAtMs, expected, demands.standing([leader]), changesAreMade);
+      const accepted = await offer(context, leader, voters);
+      if (accepted !== undefined) return { ...accepted, server };
+      await cluster.waitUpTo(OFFER_EVERY_MS, () => false);
+    } while (state.isLeader && state.term === term);
+  }
+}
+
+/** Requires the voters to decide an accepted change. It needs no further command, unless its leader is deposed. */
+export async function finishChange({ demands }: ScenarioContext, accepted: Accepted): Promise<void> {
+  await demands.appliedWhileLeading(accepted.leader, accepted);
+  await demands.agree("set z");
+}
+
+/** Requires the cluster to add or remove each of these servers in turn. */
+export async function toggle(context: ScenarioContext, ...servers: NodeId[]): Promise<void> {
+  const { cluster } = context;
+  for (const server of servers) {
+    const wasVoter = cluster.voters.includes(server);
+    const endsAtMs = cluster.nowMs + CHANGE_WITHIN_MS;
+    while (cluster.voters.includes(server) === wasVoter)
+      await finishChange(context, await beginChange(context, () => server, endsAtMs));
+  }
+}
+
+/** Removes followers until this many voters remain. Each crashes as soon as its removal is complete. */
+export async function shrinkTo(context: ScenarioContext, size: number): Promise<void> {
+  const { cluster, demands } = context;
+  while (cluster.voters.length > size) {
+    const [follower] = otherVoters(cluster, await demands.leader());
+    await toggle(context, follower);
+    cluster.crash(follower);
+  }
+}
+
+/** Restarts a server that doesn't vote, adds it, and returns it. */
+export async function addServer(context: ScenarioContext, server?: NodeId): Promise<NodeId> {
+  const { cluster } = context;
+  const added = server ?? cluster.rng.pick(cluster.except(...cluster.voters));
+  await cluster.restart(added);
+  await toggle(context, added);
+  return added;
+}

@@ -1,0 +1,60 @@
+/** Steps that find out which configuration the servers go by, without reading their messages or their state. */
+import { goal, LEADER_WITHIN_MS, SETTLE_MS, type Cluster, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { submit } from "../cluster-steps";
+import { otherVoters, shrinkTo, toggled, type Accepted } from "./changes";
+
+/** The number of commands that may be needed to overwrite a change, since elections can lose some. */
+const ATTEMPTS = 4;
+
+export const overwritten = goal("an open change is overwritten");
+
+/** Connects these servers, and disconnects all others. */
+export function connectOnly(cluster: Cluster, servers: readonly NodeId[]): void {
+  cluster.heal();
+  cluster.disconnect(...cluster.except(...servers));
+}
+
+/** Whether any server has applied a change's index since it last booted. */
+export function isDecided(cluster: Cluster, { index }: Accepted): boolean {
+  return cluster.servers.some((id) => cluster.server(id).applied >= index);
+}
+
+/**
+ * Requires `candidate` to lead with the vote of `helper`, among three voters. The helper first misses an entry, so it
+ * can't win itself.
+ */
+export async function mustLead(context: ScenarioContext, candidate: NodeId, helper: NodeId): Promise<void> {
+  const { cluster, demands } = context;
+  connectOnly(cluster, otherVoters(cluster, helper));
+  await demands.agree("set a");
+  connectOnly(cluster, [candidate, helper]);
+  await demands.agree("set b");
+  cluster.heal();
+}
+
+/** Requires two of three voters to go on without their leader. A Raft that ignores changes can't. */
+export async function twoVotersGoOn(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  cluster.heal();
+  await demands.agree("set c");
+  await shrinkTo(context, 3);
+  const leader = await demands.leader();
+  connectOnly(cluster, cluster.voters.length < 3 ? cluster.voters : otherVoters(cluster, leader).slice(0, 2));
+  await demands.agree("set d");
+}
+
+/** Cuts off a leader with its open change, and lets the other voters overwrite that. Returns whether they did. */
+export async function overwrite(context: ScenarioContext, accepted: Accepted): Promise<boolean> {
+  const { cluster, demands } = context;
+  const others = otherVoters(cluster, accepted.leader);
+  connectOnly(cluster, others);
+  // The open change may have no healthy majority, so this step can only hope for progress.
+  for (let attempt = 0; attempt < ATTEMPTS && !isDecided(cluster, accepted); attempt++) {
+    await cluster.waitUpTo(LEADER_WITHIN_MS, () => cluster.claimant(others) !== undefined);
+    await submit(context, cluster.claimant(others) ?? others[0], "set e");
+    await cluster.waitUpTo(SETTLE_MS, () => isDecided(cluster, accepted));
+  }
+  cluster.heal();
+  await demands.agree("set f");
+  return cluster.mark(overwritten.name, toggled(cluster.voters, ...accepted.change.voters).length > 0);
+}
