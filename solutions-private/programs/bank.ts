@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { protocolOf } from "../../tester/protocols/protocols";
 import { kitRoot } from "../../tester/base/kit-root";
+import { protocolOfLab, type Lab } from "../../tester/course/registry";
 import { inPiecesVariant } from "./mutants/designs";
 import { mutants } from "./mutants/mutants";
 import { serviceVariants } from "./variants/service";
@@ -10,6 +11,9 @@ import { styles } from "./variants/styles";
 import { variants } from "./variants/variants";
 import { wireVariants } from "./variants/wire";
 import { dialectBanks } from "./dialects/banks";
+import { membersBank, membersFakes } from "./members/bank";
+import { electiveOf } from "./references";
+import { versionedBank, versionedFakes } from "./versioned/bank";
 import { px } from "./px/bank";
 import { versionedSources } from "./versioned/program";
 import { vr } from "./vr/bank";
@@ -17,6 +21,7 @@ import {
   applyChanges,
   type Bank,
   type Changed,
+  type Fake,
   type Mutant,
   type SourceFile,
   type Sources,
@@ -58,6 +63,21 @@ export function bankOf(protocol: string): Bank {
   return others[protocol] ?? ofDialects[protocol] ?? { mutants: [], variants: [] };
 }
 
+const ofElectives = { versioned: versionedBank, members: membersBank };
+
+/** The programs of all elective labs. */
+export const electiveBank: Bank = {
+  mutants: Object.values(ofElectives).flatMap((bank) => bank.mutants),
+  variants: Object.values(ofElectives).flatMap((bank) => bank.variants),
+};
+
+export const electiveFakes: readonly Fake[] = [...versionedFakes, ...membersFakes];
+
+export function bankOfLab(lab: Lab): Bank {
+  const elective = electiveOf(lab);
+  return elective === undefined ? bankOf(protocolOfLab(lab)) : ofElectives[elective];
+}
+
 /** Returns the path of a file in solutions-private. */
 function privatePath(...names: string[]): string {
   return join(kitRoot(), "solutions-private", ...names);
@@ -70,6 +90,12 @@ function sourcesIn(folder?: string): Sources {
     return readFileSync(own !== undefined && existsSync(own) ? own : privatePath("reference", file), "utf8");
   };
   return { "raft.ts": read("raft.ts"), "server.ts": read("server.ts"), "client.ts": read("client.ts") };
+}
+
+/** Returns the base file for Lab 6, which has no service. */
+function membersSources(folder?: string): Sources {
+  const own = folder === undefined ? privatePath("members", "reference") : privatePath("programs", folder);
+  return { "raft.ts": readFileSync(join(own, "raft.ts"), "utf8") };
 }
 
 /** Returns the base files for another protocol: its reference, plus the same key/value service. */
@@ -86,8 +112,9 @@ function sourcesOver(protocol: string): Sources {
  * once
  */
 export function sourcesOf(changed: Changed): Sources {
-  const { protocol, folder, isElective } = changed;
-  if (isElective) return applyChanges(versionedSources(changed), changed);
+  const { protocol, folder, elective } = changed;
+  if (elective === "members") return applyChanges(membersSources(folder), changed);
+  if (elective === "versioned") return applyChanges(versionedSources(changed), changed);
   if (protocol === undefined || protocol in ofDialects) return applyChanges(sourcesIn(folder), changed);
   return applyChanges(sourcesOver(protocol), changed);
 }

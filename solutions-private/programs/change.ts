@@ -19,6 +19,9 @@ type RuleOfDialect =
 /** A rule of any protocol. The elective labs have only laws, which their READMEs state. */
 export type RuleName = keyof typeof ALL_RULES | RuleOfVr | RuleOfPx | RuleOfDialect | "the-handout";
 
+/** The elective labs that share a reference, by its folder: Labs 1, 4 and 5, or Lab 6. */
+export type Elective = "versioned" | "members";
+
 /** A text replacement. `find` must occur exactly once. */
 export interface Change {
   /** Defaults to the file with the protocol's main class. */
@@ -37,9 +40,9 @@ export interface Changed {
    * A folder under programs/, such as `variants/outbox`. Its files replace the reference's before the changes apply.
    */
   folder?: string;
-  /** Marks a program for Labs 1, 4 and 5, whose changes apply to their reference (versioned/program.ts). */
-  isElective?: true;
-  /** For an elective program: a folder under programs/ whose raft.ts replaces the reference's. */
+  /** Marks a program for elective labs, whose changes apply to their reference. */
+  elective?: Elective;
+  /** For Labs 1, 4 and 5: a folder under programs/ whose raft.ts replaces the reference's. */
   raftOf?: string;
   changes: readonly Change[];
 }

@@ -7,7 +7,8 @@ import { interfaceOf } from "../../tester/run/gate/compile";
 import { findTypeErrors } from "../../tester/submission/type-check/type-errors";
 import { writeProgram } from "./build";
 import type { Changed } from "./change";
-import { electiveLabs, labPart } from "../../tester/course/registry";
+import { labsOfProgram } from "./references";
+import { labPart } from "../../tester/course/registry";
 import { roleInterface } from "../../tester/course/roles";
 
 /** Returns the type errors that a student would see in these programs. It takes about a second per program. */
@@ -17,7 +18,7 @@ export function typeErrorsOf(programs: readonly Changed[]): Promise<{ name: stri
       const own = join(folder, changed.name);
       writeProgram(own, changed);
       // Checking server.ts also checks raft.ts, which it imports.
-      const roles = changed.isElective ? new Set(electiveLabs().map((lab) => labPart(lab).role)) : ["kv"];
+      const roles = changed.elective ? new Set(labsOfProgram(changed).map((lab) => labPart(lab).role)) : ["kv"];
       const found = [...roles].map((role) =>
         findTypeErrors(own, roleInterface(role), interfaceOf(changed.protocol).replica, kitRoot()),
       );

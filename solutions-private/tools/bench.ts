@@ -20,7 +20,7 @@ import { EXIT, type RunOutcome } from "../../tester/run/outcome";
 import { benchJson, type MeasuredTest } from "./bench-json";
 import { drawingRatio, partsOf } from "./bench-parts";
 import { say } from "./commands";
-import { referenceOf } from "./reference";
+import { referenceOf } from "../programs/references";
 import { timeRuns } from "./timer";
 
 const SEEDS = 9;

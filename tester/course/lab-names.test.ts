@@ -40,7 +40,7 @@ test("no product code compares the names of labs", () => {
 });
 
 test("the tester names no elective lab part, and none of their files, folders or classes", () => {
-  const services = electiveLabs().map((lab) => labPart(lab).service!.interface);
+  const services = electiveLabs().flatMap((lab) => labPart(lab).service?.interface ?? []);
   const classes = JSON.stringify(services).match(/(?<="className":")[A-Z][a-z]+[A-Z]\w+/g)!;
   const folders = services.flatMap(filesOf).map((file) => `${file.split("/")[0]}/`);
   const labs = electiveLabs().flatMap((lab) => [

@@ -5,10 +5,11 @@ import type { RunOutcome } from "../../../tester/run/outcome";
 import { runOnce } from "../../../tester/run/run";
 import { buildProgram } from "../../programs/build";
 import type { Change } from "../../programs/change";
-import { electiveBank } from "../../programs/versioned/bank";
+import { versionedBank } from "../../programs/versioned/bank";
 import { inFile } from "../../programs/versioned/program";
 
-const changesOf = (name: string): readonly Change[] => electiveBank.mutants.find((each) => each.name === name)!.changes;
+const changesOf = (name: string): readonly Change[] =>
+  versionedBank.mutants.find((each) => each.name === name)!.changes;
 
 /** Returns the changed reference's violation, or undefined if it passes. */
 async function violationIn(
@@ -17,7 +18,7 @@ async function violationIn(
   hasOwnMessages?: true,
 ): Promise<RunOutcome["violation"]> {
   const [lab, name] = test.split("/");
-  const program = await buildProgram({ name, isElective: true, changes }, labPart(lab).role);
+  const program = await buildProgram({ name, elective: "versioned", changes }, labPart(lab).role);
   const { outcome } = await runOnce(new LoadedProgram({ ...program, hasOwnMessages }), findScenario(lab, name)!, 1, "");
   expect(outcome.verdict).toBe(outcome.violation === undefined ? "pass" : "fail");
   return outcome.violation;

@@ -45,7 +45,8 @@ const PAXOS = `if (Math.random() < 0.5) this.runForLeader();
 
 export const resigning: readonly Changed[] = [
   { name: "resigning-raft", changes: resignations(RAFT, START) },
-  { name: "resigning-raft-in-electives", isElective: true, changes: resignations(RAFT, START) },
+  { name: "resigning-raft-in-electives", elective: "versioned", changes: resignations(RAFT, START) },
+  { name: "resigning-raft-with-changes", elective: "members", changes: resignations(RAFT, START) },
   {
     name: "resigning-vr",
     protocol: "vr",

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { balanced, keyIn, shardOf, shardsOf } from "../../../labs/shared/sharded/config";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { allMutants, allVariants, sourcesOf } from "../bank";
-import { electiveBank, electiveFakes } from "./bank";
+import { versionedBank, versionedFakes } from "./bank";
 
-const programs = [...electiveBank.mutants, ...electiveBank.variants, ...electiveFakes];
+const programs = [...versionedBank.mutants, ...versionedBank.variants, ...versionedFakes];
 const readKitFile = (path: string): string => readFileSync(join(kitRoot(), path), "utf8");
 
 test.each(programs.map((program) => [program.name, program] as const))("the patches of %s apply", (_, program) => {

@@ -1,4 +1,4 @@
-/** The bank of the elective labs: the versioned store, the lock, the state machine layer and shards. */
+/** The bank of Labs 1, 4 and 5: the versioned store, the lock, the state machine layer and shards. */
 import type { Fake, Mutant, Variant } from "../change";
 import { replicatedMutants } from "./replicated-mutants";
 import { shardedFakes } from "./sharded-fakes";
@@ -8,9 +8,9 @@ import { storeMutants } from "./store-mutants";
 import { variants } from "./variants";
 
 /** The first variant is the reference. */
-export const electiveBank: { mutants: readonly Mutant[]; variants: readonly Variant[] } = {
+export const versionedBank: { mutants: readonly Mutant[]; variants: readonly Variant[] } = {
   mutants: [...storeMutants, ...replicatedMutants, ...shardedMutants],
   variants,
 };
 
-export const electiveFakes: readonly Fake[] = [...storeFakes, ...shardedFakes];
+export const versionedFakes: readonly Fake[] = [...storeFakes, ...shardedFakes];

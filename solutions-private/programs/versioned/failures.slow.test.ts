@@ -16,7 +16,7 @@ import { compile } from "../../../tester/run/gate/compile";
 import { runOnce } from "../../../tester/run/run";
 import type { Program } from "../../../tester/engine/realm/program";
 import { buildProgram, writeProgram } from "../build";
-import { electiveBank } from "./bank";
+import { versionedBank } from "./bank";
 import { inFile } from "./program";
 
 const RAFT = join(kitRoot(), "solutions-private", "reference", "raft.ts");
@@ -30,7 +30,7 @@ async function failureIn(program: Program, test: string, impl = "starter"): Prom
 }
 
 test("a run that ends right after a get served without a log entry still passes", async () => {
-  const readsAtOnce = electiveBank.mutants.find(({ name }) => name === "leader-reads-from-memory")!;
+  const readsAtOnce = versionedBank.mutants.find(({ name }) => name === "leader-reads-from-memory")!;
   expect(await failureIn(await buildProgram(readsAtOnce, "sharded"), "5a/first-config")).toBe("");
 });
 
@@ -69,7 +69,7 @@ test.each([
 ])("%s fails %s, and Raft is not blamed", async (name, test, words) => {
   const text = await failureIn(
     await buildProgram(
-      electiveBank.mutants.find((each) => each.name === name)!,
+      versionedBank.mutants.find((each) => each.name === name)!,
       "sharded",
     ),
     test,
@@ -85,7 +85,7 @@ test.each([
 ])("%s fails %s, and Raft is blamed", async (name, test) => {
   const text = await failureIn(
     await buildProgram(
-      electiveBank.mutants.find((each) => each.name === name)!,
+      versionedBank.mutants.find((each) => each.name === name)!,
       "sharded",
     ),
     test,
@@ -94,7 +94,7 @@ test.each([
 });
 
 test("no rule of Raft is broken in a run of several correct groups", async () => {
-  const program = new LoadedProgram(await buildProgram(electiveBank.variants[0], "sharded"));
+  const program = new LoadedProgram(await buildProgram(versionedBank.variants[0], "sharded"));
   const { trace } = await runOnce(program, findScenario("5a", "shutdown")!, 1, "");
   expect(brokenRules(trace.events)).toEqual([]);
 });
@@ -107,7 +107,11 @@ describe("with the course's Raft", () => {
     return inScratchFolder(async (folder) => {
       const [own, copy] = [join(folder, "own"), join(folder, "copy")];
       const find = "this.raft = this.rsm.raft;";
-      writeProgram(own, { name: "student", isElective: true, changes: [inFile("shard-server.ts", find, find + code)] });
+      writeProgram(own, {
+        name: "student",
+        elective: "versioned",
+        changes: [inFile("shard-server.ts", find, find + code)],
+      });
       writeFileSync(join(own, "raft.ts"), "not written yet");
       candidateOf("student", own, copy, undefined, replicaFrom(RAFT, planOf("5a")));
       const compiled = await compile(copy, "sharded");

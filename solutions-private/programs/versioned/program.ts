@@ -17,7 +17,7 @@ export function inFile(name: string, find: string, replace: string): Change {
 
 /** Defines a buggy service. `source` cites a published report of the same bug, if there is one. */
 export function wrong(mutant: Omit<Mutant, "rule" | "source"> & { source?: string }): Mutant {
-  return { rule: "the-handout", source: `Lab ${mutant.lab.toUpperCase()}`, ...mutant, isElective: true };
+  return { rule: "the-handout", source: `Lab ${mutant.lab.toUpperCase()}`, ...mutant, elective: "versioned" };
 }
 
 function filesIn(folder: string): [string, string][] {

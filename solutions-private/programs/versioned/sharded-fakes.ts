@@ -62,4 +62,4 @@ const fakes: readonly Fake[] = [
   },
 ];
 
-export const shardedFakes: readonly Fake[] = fakes.map((fake) => ({ ...fake, isElective: true }));
+export const shardedFakes: readonly Fake[] = fakes.map((fake) => ({ ...fake, elective: "versioned" }));

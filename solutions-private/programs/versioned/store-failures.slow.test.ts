@@ -6,7 +6,7 @@ import { failureText } from "../../../tester/report/failure";
 import { paintFor } from "../../../tester/report/terminal/paint";
 import { runOnce } from "../../../tester/run/run";
 import { buildProgram } from "../build";
-import { electiveBank } from "./bank";
+import { versionedBank } from "./bank";
 
 test.each([
   ["no-refusal-is-a-doubt", "1a/lost-reply", /returned ErrVersion, but /],
@@ -43,7 +43,7 @@ test.each([
 ])("%s fails %s", async (name, test, words) => {
   const [lab, scenario] = test.split("/");
   const program = await buildProgram(
-    electiveBank.mutants.find((each) => each.name === name)!,
+    versionedBank.mutants.find((each) => each.name === name)!,
     labPart(lab).role,
   );
   const { outcome, trace } = await runOnce(new LoadedProgram(program), findScenario(lab, scenario)!, 1, "");

@@ -105,4 +105,4 @@ const fakes: readonly Fake[] = [
   },
 ];
 
-export const storeFakes: readonly Fake[] = fakes.map((fake) => ({ ...fake, isElective: true }));
+export const storeFakes: readonly Fake[] = fakes.map((fake) => ({ ...fake, elective: "versioned" }));

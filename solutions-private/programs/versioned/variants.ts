@@ -34,4 +34,4 @@ const designs: readonly Variant[] = [
   },
 ];
 
-export const variants: readonly Variant[] = designs.map((design) => ({ ...design, isElective: true }));
+export const variants: readonly Variant[] = designs.map((design) => ({ ...design, elective: "versioned" }));

@@ -9,10 +9,10 @@ import { MemoryTree } from "../../../tester/submission/memory-tree";
 import { Sources } from "../../../tester/submission/sources";
 import { findTypeErrors } from "../../../tester/submission/type-check/type-errors";
 import { sourcesOf } from "../bank";
-import { electiveBank } from "./bank";
+import { versionedBank } from "./bank";
 
 test("a store without counter.ts fails only the test that runs the counter", async () => {
-  const files = { ...sourcesOf({ ...electiveBank.variants[0], changes: [] }) };
+  const files = { ...sourcesOf({ ...versionedBank.variants[0], changes: [] }) };
   delete files["versioned/counter.ts"];
   const [tree, role, protocol] = [new MemoryTree(files), roleInterface("replicated-store"), interfaceOf("raft")];
   const sources = new Sources(tree, undefined, serviceFiles());

@@ -1,8 +1,7 @@
 import { defaultLabs, findScenario, labNames, type Lab } from "../../../tester/course/registry";
 import { protocolOf } from "../../../tester/protocols/protocols";
 import { fakes } from "../../programs/fakes/fakes";
-import { electiveFakes } from "../../programs/versioned/bank";
-import { allMutants, allVariants, sourcesOf } from "../../programs/bank";
+import { allMutants, allVariants, electiveFakes, sourcesOf } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import { typeErrorsOf } from "../../programs/type-errors";
 import { longTest } from "../../../tester/dev/sample.fixture";

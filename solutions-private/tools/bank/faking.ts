@@ -10,7 +10,7 @@ import { kitIdentity } from "../../../tester/run/kit-identity";
 import { showSeeds } from "../../../tester/course/tiers";
 import type { Scenario } from "../../../tester/course/scenario";
 import { fakes } from "../../programs/fakes/fakes";
-import { electiveFakes } from "../../programs/versioned/bank";
+import { electiveFakes } from "../../programs/bank";
 import type { Row } from "./matrix/campaign";
 import type { Fake } from "../../programs/change";
 import { BEYOND_MAX, earnedBy, FOR_POINTS, type Earned } from "./earned";

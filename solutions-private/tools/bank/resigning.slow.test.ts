@@ -1,11 +1,12 @@
 /** A correct leader that resigns at random moments gets no safety verdict in any test, audit or walk. */
-import { electiveLabs, everyTestOf, labPart, labsAbout } from "../../../tester/course/registry";
+import { everyTestOf, labPart } from "../../../tester/course/registry";
 import { sampleOf } from "../../../tester/dev/sample.fixture";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { QUICK_FOLLOW_UPS } from "../../../tester/run/child/child-messages";
 import { perform } from "../../../tester/run/perform";
 import { buildProgram } from "../../programs/build";
 import type { Changed } from "../../programs/change";
+import { labsOfProgram } from "../../programs/references";
 import { resigning } from "../../programs/variants/resigning";
 
 async function accusations(changed: Changed, lab: string, scenario: string, seeds: number): Promise<string[]> {
@@ -28,7 +29,7 @@ async function accusations(changed: Changed, lab: string, scenario: string, seed
 }
 
 describe.each(resigning)("$name", (changed) => {
-  const labs = changed.isElective ? electiveLabs() : labsAbout(changed.protocol ?? "raft");
+  const labs = labsOfProgram(changed);
   const tests = labs.flatMap(everyTestOf).map(({ lab, name }) => [lab, name]);
 
   test.each(sampleOf(tests, 60, 3))("%s/%s", async (lab, name) => {

@@ -37,7 +37,7 @@ const COURSE = { ...currentCourse(), defaults: "0.7" as const };
 useCourse(() => COURSE);
 
 const VR = bankOf("vr").variants[0];
-const VERSIONED: Changed = { name: "versioned", isElective: true, changes: [] };
+const VERSIONED: Changed = { name: "versioned", elective: "versioned", changes: [] };
 
 /** Returns the name of the first test of Lab 2B whose audits play a story. */
 const testWith = (story: string) => scenariosOf("2b").find((test) => chainsOf(test, 1).flat().includes(story))!.name;

@@ -27,7 +27,7 @@ async function walk(source: Changed, lab: string, walks: "quick" | "grade" = "qu
   return search(program, test, { walks, isShared: true });
 }
 
-const VERSIONED: Changed = { name: "versioned", isElective: true, changes: [] };
+const VERSIONED: Changed = { name: "versioned", elective: "versioned", changes: [] };
 
 test.each([
   ["2d", REFERENCE],

@@ -6,7 +6,7 @@ import { perform } from "../../../tester/run/perform";
 import type { Runner } from "../../../tester/run/runner";
 import { runSuiteWith } from "../../../tester/run/suite/suite";
 import { loadProgram } from "../../../tester/submission/load";
-import { referenceOf } from "../reference";
+import { referenceOf } from "../../programs/references";
 
 export interface Work {
   /** The events that servers and clerks have handled, including their boots. */

@@ -5,12 +5,13 @@
  */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { labPart, protocolOfLab } from "../../../tester/course/registry";
+import { labPart } from "../../../tester/course/registry";
 import { parseToken } from "../../../tester/course/token";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { perform } from "../../../tester/run/perform";
-import { bankOf } from "../../programs/bank";
+import { bankOfLab } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
+import { referenceOf } from "../../programs/references";
 import golden from "./golden.json";
 
 const isWriting = process.env.GOLDEN === "write";
@@ -18,10 +19,9 @@ const hashes: Record<string, string> = { ...golden };
 const programs = new Map<string, LoadedProgram>();
 
 async function referenceFor(lab: string) {
-  const { role, isElective } = labPart(lab);
-  const protocol = protocolOfLab(lab);
-  const source = isElective ? { name: "versioned", isElective, changes: [] } : bankOf(protocol).variants[0];
-  const key = `${protocol} ${role}`;
+  const { role } = labPart(lab);
+  const [source] = bankOfLab(lab).variants;
+  const key = `${referenceOf(lab)} ${role}`;
   if (!programs.has(key)) programs.set(key, new LoadedProgram(await buildProgram(source, role)));
   return programs.get(key)!;
 }

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import ts from "typescript";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { allMutants, allVariants } from "../../programs/bank";
+import { membersBank } from "../../programs/members/bank";
 import { stepPrograms } from "../../programs/steps/steps";
 import type { Secrets, FileText } from "./search";
 
@@ -49,9 +50,11 @@ export function secrets(): Secrets {
     .concat(textsUnder("starter/versioned"));
   const isGiven = ({ text }: FileText): boolean => shared.some((each) => each.text === text);
   const reference = textsUnder("solutions-private/reference");
-  const whole = textsUnder("solutions-private/programs/variants").filter(({ path }) => path.endsWith("/raft.ts"));
+  const whole = ["variants", "members"]
+    .flatMap((folder) => textsUnder(`solutions-private/programs/${folder}`))
+    .filter(({ path }) => path.endsWith("/raft.ts"));
   const unfinished = stepPrograms().flatMap(({ before, after, mistakes }) => [before, after, ...mistakes]);
-  const banked = [...allMutants, ...allVariants, ...unfinished];
+  const banked = [...allMutants, ...allVariants, ...membersBank.mutants, ...unfinished];
   const sentences = allMutants.flatMap(({ sin, indistinguishable }) => [sin, indistinguishable ?? ""]);
   const changes = [
     ...new Set(banked.flatMap(({ changes }) => changes.flatMap(({ find, replace }) => [find, replace]))),
@@ -60,6 +63,7 @@ export function secrets(): Secrets {
     programs: [
       ...reference,
       ...textsUnder("solutions-private/versioned"),
+      ...textsUnder("solutions-private/members"),
       ...whole,
       ...changes.map((text) => ({ path: "a change", text })),
     ],

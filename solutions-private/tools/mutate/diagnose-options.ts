@@ -78,7 +78,7 @@ export async function diagnoseFolder(folder: string, selection: BankSelection): 
     const has = (file: string): boolean => existsSync(join(folder, name, file));
     const isFor = (lab: string): boolean =>
       listed.get(name)?.includes(lab) ??
-      (labPart(lab).role === "raft" || (has("server.ts") && !labPart(lab).isElective));
+      (!labPart(lab).isElective && (labPart(lab).role === "raft" || has("server.ts")));
     for (const lab of has("raft.ts") ? labNames().filter(isFor) : []) {
       const tests = testsIn(partsOfLabs([lab], selection.rightField));
       if (tests.length === 0) continue;

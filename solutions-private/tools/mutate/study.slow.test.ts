@@ -55,7 +55,7 @@ test("a verdicts-only study records the failing run's token, and scores no diagn
 
 test("a program of Labs 1, 4 and 5 is read with its folder", async () => {
   const versioned = join(folder, "versioned");
-  subjectOf({ name: "versioned", isElective: true, changes: [] }).write(versioned);
+  subjectOf({ name: "versioned", elective: "versioned", changes: [] }).write(versioned);
   const { files } = await Subject.read(versioned, "raft").program(labPart("4b").role);
   expect(files).toContain("versioned/rsm.ts");
 });

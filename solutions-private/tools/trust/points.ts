@@ -90,7 +90,7 @@ export interface Pair extends Changed {
 
 /** Returns undefined unless the mutants break different rules of one lab part, and their changes fit together. */
 function pairOf(a: Mutant, b: Mutant): Pair | undefined {
-  const isAlike = (["lab", "protocol", "folder", "isElective", "raftOf"] as const).every((key) => a[key] === b[key]);
+  const isAlike = (["lab", "protocol", "folder", "elective", "raftOf"] as const).every((key) => a[key] === b[key]);
   if (!isAlike || a.rule === b.rule) return undefined;
   const pair = { ...a, name: `${a.name} and ${b.name}`, changes: [...a.changes, ...b.changes], of: [a, b] as const };
   try {

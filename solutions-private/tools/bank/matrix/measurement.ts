@@ -2,9 +2,10 @@
 import { join } from "node:path";
 import { kitIdentity } from "../../../../tester/run/kit-identity";
 import { showSeeds } from "../../../../tester/course/tiers";
-import { electiveLabs, labNames, labsAbout, scenariosOf } from "../../../../tester/course/registry";
+import { labNames, scenariosOf } from "../../../../tester/course/registry";
 import { playRows, rowOfMutant, type Row } from "./campaign";
 import type { Variant } from "../../../programs/change";
+import { labsOfProgram } from "../../../programs/references";
 import { frozenKit, MATRIX_FOLDER } from "../frozen-kit";
 import { isOwed, type Canary, type Matrix } from "./matrix";
 import { labsFrom, partsOfVariant } from "./part";
@@ -32,7 +33,7 @@ export async function measure(selection: BankSelection, circumstances: MeasureOp
 }
 
 async function resultsOf(selection: BankSelection, circumstances: MeasureOptions): Promise<BankResults | undefined> {
-  const { mutants, variants, protocol, field, rightField } = selection;
+  const { mutants, variants, field, rightField } = selection;
   const hasRuns = ({ parts }: Row): boolean => parts.length > 0;
   const wrong = mutants.map((mutant) => rowOfMutant(mutant, field)).filter(hasRuns);
   const right = variants
@@ -40,8 +41,7 @@ async function resultsOf(selection: BankSelection, circumstances: MeasureOptions
     .filter(hasRuns);
   const played = await playAll([...wrong, ...right], selection, circumstances);
   if (played === undefined) return undefined;
-  const ofVariants = variants.some(({ isElective }) => isElective) ? electiveLabs() : labsAbout(protocol);
-  const inLabs = new Set(variants.length > 0 ? ofVariants : mutants.flatMap(({ lab }) => labsFrom(lab)));
+  const inLabs = new Set([...variants.flatMap(labsOfProgram), ...mutants.flatMap(({ lab }) => labsFrom(lab))]);
   return {
     mutants: wrong.map(({ changed }, i) => ({ mutant: changed, played: played[i] })),
     variants: right.map(({ changed }, i) => ({ variant: changed, played: played[wrong.length + i] })),

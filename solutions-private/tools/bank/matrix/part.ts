@@ -1,16 +1,10 @@
 /** Plans a program's runs and divides them into parts, one per child process. */
-import {
-  defaultProtocol,
-  electiveLabs,
-  type Lab,
-  labPart,
-  labNames,
-  labsAbout,
-} from "../../../../tester/course/registry";
+import { type Lab, labPart, labNames } from "../../../../tester/course/registry";
 import type { Role } from "../../../../tester/submission/compiler/compile";
 import { scheduleFor, type SeedChoice } from "../../../../tester/course/tiers";
 import { scenariosOf } from "../../../../tester/course/registry";
 import type { Scenario } from "../../../../tester/course/scenario";
+import { labsOfProgram, referenceOf } from "../../../programs/references";
 import { nameOfCell } from "./cell";
 import type { Change, Changed, Mutant, Variant } from "../../../programs/change";
 
@@ -49,10 +43,10 @@ export interface Field {
  */
 const RUNS_PER_PART = 2_000;
 
-/** Returns a lab part and the later parts that load the same files. */
+/** Returns a lab part and the later parts that load the same files of the same reference. */
 export function labsFrom(lab: Lab): readonly Lab[] {
-  const { role, protocol } = labPart(lab);
-  const isAlike = (later: Lab): boolean => labPart(later).role === role && labPart(later).protocol === protocol;
+  const { role } = labPart(lab);
+  const isAlike = (later: Lab): boolean => labPart(later).role === role && referenceOf(later) === referenceOf(lab);
   return labNames().slice(labNames().indexOf(lab)).filter(isAlike);
 }
 
@@ -84,9 +78,9 @@ function hasReferencesRaft({ folder, changes }: Changed): boolean {
  * Returns a correct program's runs, in parts: every lab in which it differs from the reference, minus its exempt tests.
  */
 export function partsOfVariant(variant: Changed & Partial<Variant>, field: Field): Part[] {
-  const { exempt = [], protocol } = variant;
-  if (variant.isElective) return partsOfLabs(electiveLabs(), field);
-  const own = labsAbout(protocol ?? defaultProtocol())
+  const { exempt = [] } = variant;
+  if (variant.elective) return partsOfLabs(labsOfProgram(variant), field);
+  const own = labsOfProgram(variant)
     .flatMap((lab) => scenariosOf(lab))
     .filter(({ lab, name }) => !exempt.includes(`${lab}/${name}`));
   const roles: readonly Role[] = hasReferencesRaft(variant) ? ["kv"] : ["raft", "kv"];

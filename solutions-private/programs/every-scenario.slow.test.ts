@@ -2,26 +2,17 @@
  * The reference solutions pass every scenario, including audits and walks. Each run is also identical in a second
  * process that has already executed other runs. CI repeats only a sample.
  */
-import { existsSync } from "node:fs";
-import { join } from "node:path";
-import { kitRoot } from "../base/kit-root";
-import { sampleOf, IS_LONG } from "../dev/sample.fixture";
-import { labNames, labPart, protocolOfLab, scenariosOf, defaultLabs } from "../course/registry";
-import { roleInterface } from "../course/roles";
-import { typecheck } from "../submission/type-check/typecheck";
-import { Pool } from "./child/pool";
-import { SpareChildren } from "./child/spare-children";
-import { compile, interfaceOf } from "./gate/compile";
-import { QUICK_FOLLOW_UPS } from "./child/child-messages";
-import { UNCONFINED } from "./sandbox/sandbox";
-
-const SOLUTIONS = join(kitRoot(), "solutions-private");
-
-function referenceFor(lab: string): string {
-  if (labPart(lab).isElective) return join(SOLUTIONS, "versioned", "reference");
-  const protocol = protocolOfLab(lab);
-  return join(SOLUTIONS, protocol === "raft" ? "" : protocol, "reference");
-}
+import { kitRoot } from "../../tester/base/kit-root";
+import { sampleOf, IS_LONG } from "../../tester/dev/sample.fixture";
+import { labNames, labPart, protocolOfLab, scenariosOf, defaultLabs } from "../../tester/course/registry";
+import { roleInterface } from "../../tester/course/roles";
+import { typecheck } from "../../tester/submission/type-check/typecheck";
+import { Pool } from "../../tester/run/child/pool";
+import { SpareChildren } from "../../tester/run/child/spare-children";
+import { compile, interfaceOf } from "../../tester/run/gate/compile";
+import { QUICK_FOLLOW_UPS } from "../../tester/run/child/child-messages";
+import { UNCONFINED } from "../../tester/run/sandbox/sandbox";
+import { referenceOf } from "./references";
 
 /** A sample is enough, since any nondeterminism would be in the shared engine. `make test-long` repeats all runs. */
 const ONE_IN = 12;
@@ -39,8 +30,8 @@ afterAll(() => children.forEach((each) => each.close()));
 /** Lab parts with the same role share a program. */
 const checked = new Set<string>();
 
-(existsSync(SOLUTIONS) ? test : test.skip).each(labNames())("lab %s", async (lab) => {
-  const impl = referenceFor(lab);
+test.each(labNames())("lab %s", async (lab) => {
+  const impl = referenceOf(lab);
   const { role } = labPart(lab);
   const protocol = protocolOfLab(lab);
   if (!checked.has(`${impl} ${role}`)) {

@@ -1,0 +1,13 @@
+/** The bank of Lab 6. A program changes the lab's reference, or the raft.ts in its `folder`, such as `members/x`. */
+import type { Bank, Fake, Variant } from "../change";
+import { fakes } from "./fakes";
+import { mutants } from "./mutants";
+
+const variants: readonly Variant[] = [{ name: "members-reference", way: "The reference of Lab 6.", changes: [] }];
+
+export const membersBank: Bank = {
+  mutants: mutants.map((mutant) => ({ ...mutant, rule: "the-handout", elective: "members" })),
+  variants: variants.map((variant) => ({ ...variant, elective: "members" })),
+};
+
+export const membersFakes: readonly Fake[] = fakes.map((fake) => ({ ...fake, elective: "members" }));
