@@ -230,7 +230,8 @@ export class Execution {
     const unknown =
       whyUnrepeatable(scenario.name, edited.all, this.token) ??
       whyUnwalkable(scenario, edited.last("walk")) ??
-      whyUnplayable(scenario);
+      whyUnplayable(scenario) ??
+      whyVotersMustBeFixed(scenario, powerCut ?? takeover ?? this.playback);
     if (unknown !== undefined) {
       this.violation = { ...NO_VIOLATION, unknown };
       return;
@@ -422,6 +423,11 @@ export class Execution {
       inspected: inspection && ((seen) => inspection.add({ n: trace.events.length - 1, ...seen })),
     });
   }
+}
+
+/** @param generated an audit or a list of steps, which a token or a student's own test may ask for in any lab part */
+function whyVotersMustBeFixed({ changesVoters }: Scenario, generated: object | undefined): string | undefined {
+  return changesVoters && generated && "A lab part whose voters change has no extra runs and no counterexamples.";
 }
 
 /** An audit can't continue past the end of a run or a `kill`. */

@@ -16,7 +16,12 @@ interface Proposal {
   voters: Configuration | undefined;
 }
 
-export type ProposedChange = Proposal & { voters: Configuration };
+type ProposedChange = Proposal & { voters: Configuration };
+
+/** Whether a trace is from a lab part whose voters change. */
+export function changesVoters([run]: readonly EventData[]): boolean {
+  return run?.kind === "run" && run.facts.changesVoters === true;
+}
 
 /** Returns the voters that a command names, if it is a change. */
 export function votersIn(command: JsonText): Configuration | undefined {

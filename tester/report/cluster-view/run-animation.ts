@@ -2,6 +2,7 @@
 import { groupsIn } from "../../engine/trace/groups";
 import { nameOf, type EventOf, type NodeId, type TraceEvent } from "../../engine/trace/event";
 import { partOf } from "../../engine/trace/turns";
+import { changesVoters, votersIn, type Configuration } from "../../engine/trace/voters";
 import type { Inspected } from "../../engine/trace/inspected";
 import { pictureOf } from "../../explain/pictures";
 import type { Gist, Picture } from "../../explain/picture";
@@ -78,6 +79,9 @@ export class RunAnimation {
   hasEntries = false;
   /** Whether any leader's nextIndex is known. */
   hasProgress = false;
+  /** The voters of the newest applied change. It is undefined before the first, and in most labs. */
+  readonly voters = new Changes<Configuration | undefined>(undefined);
+  private appliedIndex = 0;
   readonly tracker = new MessageTracker();
   private readonly flightOf = new Map<DrawnMessage, Flight>();
   private readonly flightsAt = new Map<number, Flight>();
@@ -160,6 +164,7 @@ export class RunAnimation {
     const place = this.events.push(event) - 1;
     this.setPace(event, "call" in event ? this.takeMessage(event, place) : undefined);
     this.kinds.take(event);
+    this.takeVoters(event, place);
     if (event.kind === "fault") this.cuts.take(event, place);
     else if (event.kind === "run") this.setGroups(groupsIn(event), place);
     else if (event.kind === "step" && event.owns !== undefined) this.setGroups(this.groups.last, place, event.owns);
@@ -173,6 +178,13 @@ export class RunAnimation {
     this.hasProgress ||= inspected.some(
       ({ server }) => this.picture.progressOf?.(this.states.at(place)[server], 0) !== undefined,
     );
+  }
+
+  private takeVoters(event: TraceEvent, place: number): void {
+    if (event.kind !== "apply" || event.index <= this.appliedIndex || !changesVoters(this.events)) return;
+    this.appliedIndex = event.index;
+    const voters = votersIn(event.command);
+    if (voters !== undefined) this.voters.set(place, voters);
   }
 
   /** Assigns the latest event its screen time. `flight` is that event's message, if it has one. */

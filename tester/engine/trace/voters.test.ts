@@ -1,0 +1,50 @@
+import { apply, start, started, state } from "../../laws/made-trace.fixture";
+import type { EventData } from "./event";
+import { Voters, votersIn } from "./voters";
+
+const change = (...voters: number[]) => JSON.stringify({ voters, id: "c" });
+const accepts = (server: number, term: number, index: number, command: string) => [
+  state(server, term, true),
+  start(server, command),
+  started(server, index, term),
+];
+
+function after(...events: EventData[]) {
+  const voters = new Voters(3);
+  for (const event of events) voters.see(event);
+  return voters;
+}
+
+const ALL = [0, 1, 2];
+const REMOVAL = accepts(0, 1, 5, change(0, 1));
+
+test.each(['"voters"', "null", '{"voters":[0]}', '{"voters":["a"],"id":1}', '{"op":{"voters":[0],"id":1}}'])(
+  "%s is an ordinary command",
+  (command) => expect(votersIn(command)).toBeUndefined(),
+);
+
+test.each<[string, EventData[], number[][]]>([
+  ["is accepted", REMOVAL, [ALL, [0, 1]]],
+  ["is refused", [start(0, change(0, 1)), started(0, 0, 1, false)], [ALL]],
+  ["gets no answer before a crash", REMOVAL.slice(0, 2), [ALL, [0, 1]]],
+  ["is applied", [...REMOVAL, apply(0, 5, change(0, 1))], [[0, 1]]],
+  ["loses its index", [...REMOVAL, apply(1, 5, '"x"')], [ALL]],
+  ["would follow an entry of a later term", [...REMOVAL, ...accepts(1, 2, 3, '"x"'), apply(1, 3, '"x"')], [ALL]],
+  [
+    "follows an entry that a later leader accepted too",
+    [...accepts(0, 1, 4, '"x"'), ...REMOVAL, ...accepts(1, 2, 4, '"x"'), apply(0, 4, '"x"')],
+    [ALL, [0, 1]],
+  ],
+])("the possible voters after a change that %s", (_, events, possible) => {
+  expect(after(...events).possible).toEqual(possible);
+});
+
+test("a restarted server that applies an old change again doesn't bring its voters back", () => {
+  const voters = after(apply(0, 1, change(0, 1)), apply(0, 2, change(0)), apply(1, 1, change(0, 1)));
+  expect(voters.committed).toEqual([0]);
+});
+
+test("only the new voters decide a change, but they may also decide earlier entries", () => {
+  const voters = after(...REMOVAL, apply(0, 5, change(0, 1)));
+  expect([4, 5, 6].map((index) => voters.deciding(index))).toEqual([[ALL, [0, 1]], [[0, 1]], [[0, 1]]]);
+});
