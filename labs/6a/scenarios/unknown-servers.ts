@@ -1,6 +1,7 @@
 import { goal, scenario } from "raftlab/kit";
 import { addServer, beginChange, finishChange, otherVoters, shrinkTo, toggle } from "../../shared/members/changes";
-import { mustLead, twoVotersGoOn } from "../../shared/members/probes";
+import { connectOnly, mustLead, twoVotersGoOn } from "../../shared/members/probes";
+import { regroup } from "../../shared/members/regroup";
 
 const missesAddition = goal("a server misses its own addition");
 
@@ -16,7 +17,7 @@ export default scenario(
     points: 6,
     goals: ["agreement", missesAddition],
     servers: 5,
-    faults: ["crash", "restart", "disconnect"],
+    faults: ["crash", "restart", "disconnect", "pause"],
   },
   async (context) => {
     const { cluster, demands } = context;
@@ -35,6 +36,9 @@ export default scenario(
     const old = otherVoters(cluster, laggard);
     for (const spare of spares) await addServer(context, spare);
     await toggle(context, ...old);
-    await mustLead(context, otherVoters(cluster, await demands.leader(), laggard)[0], laggard);
+    const strangers = [otherVoters(cluster, await demands.leader(), laggard)[0], laggard];
+    connectOnly(cluster, strangers);
+    await regroup(context, strangers);
+    await demands.agree("set b");
   },
 );

@@ -2,6 +2,7 @@
 import { AGREE_WITHIN_MS, LEADER_WITHIN_MS } from "raftlab/kit";
 import type { Cluster, NodeId, ScenarioContext, Started, VoterChange } from "raftlab/kit";
 import { changesAreMade } from "./laws";
+import { regroup } from "./regroup";
 
 /** A leader may first bring a new voter up to date, and that server's term may cause elections. */
 const CHANGE_WITHIN_MS = 3 * (LEADER_WITHIN_MS + AGREE_WITHIN_MS);
@@ -74,8 +75,10 @@ export async function beginChange(
 }
 
 /** Requires the voters to decide an accepted change. It needs no further command, unless its leader is deposed. */
-export async function finishChange({ demands }: ScenarioContext, accepted: Accepted): Promise<void> {
+export async function finishChange(context: ScenarioContext, accepted: Accepted): Promise<void> {
+  const { cluster, demands } = context;
   await demands.appliedWhileLeading(accepted.leader, accepted);
+  if (accepted.change.voters.length > cluster.voters.length) await regroup(context);
   await demands.agree("set z");
 }
 

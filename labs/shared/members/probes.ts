@@ -1,7 +1,7 @@
 /** Steps that find out which configuration the servers go by, without reading their messages or their state. */
-import { goal, LEADER_WITHIN_MS, SETTLE_MS, type Cluster, type NodeId, type ScenarioContext } from "raftlab/kit";
-import { submit } from "../cluster-steps";
+import { goal, type Cluster, type NodeId, type ScenarioContext } from "raftlab/kit";
 import { otherVoters, shrinkTo, toggled, type Accepted } from "./changes";
+import { tryToCommit } from "./regroup";
 
 /** The number of commands that may be needed to overwrite a change, since elections can lose some. */
 const ATTEMPTS = 4;
@@ -49,11 +49,7 @@ export async function overwrite(context: ScenarioContext, accepted: Accepted): P
   const others = otherVoters(cluster, accepted.leader);
   connectOnly(cluster, others);
   // The open change may have no healthy majority, so this step can only hope for progress.
-  for (let attempt = 0; attempt < ATTEMPTS && !isDecided(cluster, accepted); attempt++) {
-    await cluster.waitUpTo(LEADER_WITHIN_MS, () => cluster.claimant(others) !== undefined);
-    await submit(context, cluster.claimant(others) ?? others[0], "set e");
-    await cluster.waitUpTo(SETTLE_MS, () => isDecided(cluster, accepted));
-  }
+  for (let attempt = 0; attempt < ATTEMPTS; attempt++) if (await tryToCommit(context, others)) break;
   cluster.heal();
   await demands.agree("set f");
   return cluster.mark(overwritten.name, toggled(cluster.voters, ...accepted.change.voters).length > 0);

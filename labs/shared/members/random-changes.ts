@@ -3,6 +3,7 @@ import { goal, isVoterChange, percent, swarm, type NodeId, type ScenarioContext 
 import { splitOff, submit } from "../cluster-steps";
 import { offer, toggled, type Accepted } from "./changes";
 import { twoVotersGoOn } from "./probes";
+import { regroup } from "./regroup";
 
 const ROUNDS = 4;
 const FAULTS_A_ROUND = 6;
@@ -28,6 +29,7 @@ export async function randomChanges(context: ScenarioContext): Promise<void> {
     const faults = swarm(cluster, { steps: FAULTS_A_ROUND, commands: true, crashes: true });
     await Promise.all([faults.then(() => (isOver = true)), offerUntil(context, () => isOver)]);
     cluster.heal();
+    await regroup(context);
     await demands.agree("set b");
   }
   await twoVotersGoOn(context);
@@ -42,13 +44,15 @@ async function offerUntil(context: ScenarioContext, isOver: () => boolean): Prom
     for (const leader of cluster.servers.filter((id) => cluster.server(id).isLeader)) {
       const own = latest.get(leader);
       const base = own?.term === cluster.server(leader).term ? own.change.voters : cluster.voters;
-      const voters = toggled(base, rng.pick(cluster.servers));
+      // Few voters rarely outlast a fault, so they usually grow.
+      const grows = base.length < 4 && rng.chance(percent(50));
+      const voters = toggled(base, rng.pick(grows ? cluster.except(...base) : cluster.servers));
       const accepted = voters.length > 0 ? await offer(context, leader, voters) : undefined;
       if (accepted === undefined) await submit(context, leader, "set c");
       else latest.set(leader, accepted);
       // Another leader may then begin a competing change.
-      if (accepted && rng.chance(percent(20)))
-        splitOff(cluster, leader, ...rng.sample(cluster.except(leader), rng.int(0, 2)));
+      if (accepted && rng.chance(percent(35)))
+        splitOff(cluster, leader, ...rng.sample(cluster.except(leader), rng.int(0, 1)));
     }
     await cluster.waitUpTo(rng.int(1, rng.pick([5, 400])), isOver);
   }
