@@ -61,8 +61,8 @@ test("the reference passes the hidden test under the added law", () => {
 });
 
 test("a correct counter passes its lab part, and one that repeats additions breaks the model", () => {
-  expect(tested("6a", counter("request > (this.lastRequest.get(clerk) ?? 0)"))).toMatchObject({ status: 0 });
-  const { status, stdout } = tested("6a", counter("request > 0"));
+  expect(tested("counter-1", counter("request > (this.lastRequest.get(clerk) ?? 0)"))).toMatchObject({ status: 0 });
+  const { status, stdout } = tested("counter-1", counter("request > 0"));
   expect(stdout).toContain("No order of the operations on the service explains their results.");
   expect(status).toBe(1);
 });

@@ -13,6 +13,7 @@ import { packedFiles } from "./packed-files";
 import { manifestIn, wantedBy } from "./find-course";
 import { unpackedFiles } from "./unpacked";
 import { wholeSettings } from "./whole-settings";
+import { withoutYieldingLab } from "./yielding-lab";
 
 const COURSE_FOLDERS = ["labs", "starter"];
 
@@ -29,8 +30,8 @@ export class Overlay {
 
   constructor(kit: string, course: string) {
     const shipped = packedFiles(kit).filter((path) => !path.startsWith(BUILT) || path.startsWith(SITE_PARTS));
-    this.sources = new Map([...readFiles(kit, shipped), ...unpackedFiles(kit)]);
     const own = COURSE_FOLDERS.flatMap((folder) => filesAt(course, folder));
+    this.sources = new Map([...readFiles(kit, withoutYieldingLab(shipped, own)), ...unpackedFiles(kit)]);
     const settings = wholeSettings(kit, course, (note) => this.notes.push(note));
     this.own = readFiles(course, own).set(SETTINGS_FILE, Buffer.from(settings));
     this.links = Object.keys(wantedBy(manifestIn(kit))).flatMap((name): [string, string][] => {

@@ -48,7 +48,7 @@ function addToy(name: string, text: string): void {
 beforeAll(() => {
   follow(copy.root, recipe);
   writeFileSync(join(copy.root, "labs", "2b", "scenarios", "severed.ts"), SEVERED);
-  for (const lab of ["6a", "zab-1"]) writeFileSync(join(copy.root, "labs", lab, "README.md"), `# Lab ${lab}\n`);
+  for (const lab of ["counter-1", "zab-1"]) writeFileSync(join(copy.root, "labs", lab, "README.md"), `# Lab ${lab}\n`);
   addToy("idle", toyRaft(""));
   addToy("eager", toyRaft("").replace("kill()", "campaign(ms: number): void { console.log(ms + 1); }\n  kill()"));
   addToy("bold", toyRaft("").replace("isLeader: false };", "isLeader: true };"));
@@ -81,9 +81,13 @@ const USES: [title: string, args: string[], printed: RegExp][] = [
     ["grade-one", "idle", "--write", "plain-points=-", ...ONE_TEST],
     /a cluster of one: 0 of \d\n/,
   ],
-  ["both lab parts have their tests", ["list", "6a", "zab-1"], /6a\/two-clerks +100 [^]+zab-1\/basic-agreement +60 /],
+  [
+    "both lab parts have their tests",
+    ["list", "counter-1", "zab-1"],
+    /counter-1\/two-clerks +100 [^]+zab-1\/basic-agreement +60 /,
+  ],
   ["the law is broken", ["replay", "2a/lone-server/1", "--impl", "bold"], /Nobody leads term 0/],
-  ["the service asks for its files", ["test", "6a", "--impl", "idle"], /counter\.ts/],
+  ["the service asks for its files", ["test", "counter-1", "--impl", "idle"], /counter\.ts/],
   ["the fault happens", ["replay", "2b/severed/1", "--impl", "eager", "--log"], /sever S0, S1/],
   ["the method is called", ["replay", "2b/severed/1", "--impl", "eager", "--log"], /campaign\(7\)[^]+\| 8/],
   ["a replica lacks the method", ["replay", "2b/severed/1", "--impl", "idle"], /class Raft has no method campaign/],

@@ -1,0 +1,12 @@
+/** Courses made their own Lab 6 before the kit had one. In such a course, the kit's lab gives way as a whole. */
+
+/** Matches the folders of all parts that `make test-6` selects. */
+const PARTS = /^labs\/6(-?[^/])?\//;
+const SHARED = "labs/shared/members/";
+
+/** Returns the kit's paths that a course with these files gets. A course may still add tests to the kit's lab. */
+export function withoutYieldingLab(shipped: readonly string[], own: readonly string[]): readonly string[] {
+  const claimsIt = (path: string): boolean =>
+    path.replace(PARTS, "") === "lab.ts" || (path.startsWith(SHARED) && shipped.includes(path));
+  return own.some(claimsIt) ? shipped.filter((path) => !PARTS.test(path) && !path.startsWith(SHARED)) : shipped;
+}
