@@ -102,3 +102,9 @@ test.each([{ verdict: "fail" }, { isPart: true }] as const)("after %j there is o
   expect(lcov).toEqual(expect.arrayContaining([...branches, "DA:14,1", "DA:15,0", "DA:19,1", "DA:22,0"]));
   expect(lcov.slice(-2)).toEqual(["end_of_record", ""]);
 });
+
+test("an elective doesn't point to an earlier lab part for more coverage", async () => {
+  const { printed } = await after("", { labs: ["6a", "6b"] });
+  expect(printed).toContain("or for another lab part");
+  expect(printed).not.toContain("cover more");
+});

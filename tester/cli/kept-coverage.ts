@@ -70,7 +70,7 @@ function noteAfter(
   const parts = labsAbout(now.at(-1)!.protocol).filter((lab) => labPart(lab).role === labPart(last).role);
   const hasGap = (lab: string): boolean =>
     files.some(({ text }) => new RegExp(`todo\\(\\s*["'\`]${lab}\\W`).test(text));
-  const later = parts.slice(parts.indexOf(last) + 1);
+  const later = parts.includes(last) ? parts.slice(parts.indexOf(last) + 1) : [];
   const firstGap = later.findIndex(hasGap);
   const written = firstGap < 0 ? later : later.slice(0, firstGap);
   const waitsFor = written.filter((lab) => !isWithin(lab, tests)).at(-1);

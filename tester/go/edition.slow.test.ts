@@ -138,3 +138,9 @@ test("grade doesn't ask for a scope if the default already leaves out the tests 
   noteOpenScope([{ language: "go" } as Candidate], { ...noListener, note: (text) => notes.push(text) });
   expect(notes).toEqual([]);
 });
+
+test.each(["6a", "6b"])("Go has no lab part %s", (lab) => {
+  expect(gapOfEdition(courseEditionOf(filesOf({ "raft/raft.go": PRINCETON })), lab)).toBe(
+    "This lab part exists only in TypeScript, so Go code gets no grade for it.",
+  );
+});

@@ -78,12 +78,15 @@ export function seriesOf({ title, series = title }: Skeleton): string {
   return series;
 }
 
+const ONLY_TYPESCRIPT = "This lab part exists only in TypeScript, so Go code gets no grade for it.";
+
 /** Returns why these tests can't run on a skeleton, if they can't. */
 function gapInParts(
   skeleton: GoProgram["go"]["skeleton"],
   role: string,
   tests: readonly TestNeeds[],
 ): string | undefined {
+  if (tests.some(({ changesVoters }) => changesVoters)) return ONLY_TYPESCRIPT;
   const needs: [GoFeature, boolean][] = [
     ["services", role !== "raft" && role !== "kv"],
     ["store", role === "kv"],
@@ -117,7 +120,7 @@ function targetIn({ files, clues, skeleton }: Edition, role: RoleInterface, test
   if (table === undefined && name !== "raft" && name !== "kv")
     return { gap: "raftlab doesn't support this lab in Go, so there is no grade." };
   const gap = gapInParts(skeleton, name, tests);
-  if (gap !== undefined) return { gap: `${gap} ${skeleton.untaken}` };
+  if (gap !== undefined) return { gap: gap === ONLY_TYPESCRIPT ? gap : `${gap} ${skeleton.untaken}` };
   return name === "raft" ? { target: name } : storeOf(skeleton, clues);
 }
 

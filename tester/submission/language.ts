@@ -43,6 +43,7 @@ export interface BuildRequest {
 
 /** What a test needs from a submission's skeleton. */
 export interface TestNeeds {
+  changesVoters?: boolean | undefined;
   snapshotEvery?: number | undefined;
   maxRaftState?: number | undefined;
   faults?: readonly string[] | undefined;

@@ -2,7 +2,7 @@
 import type { Plugin } from "esbuild";
 import { sumBy } from "../../base/sum";
 import { UsageError } from "../../base/usage-error";
-import { ELSEWHERE, everyTestOf, labNames, scenariosOf } from "../../course/registry";
+import { ELSEWHERE, everyTestOf, labNames, labPart, scenariosOf } from "../../course/registry";
 import { fullName, partsNamed, type ListedScenario } from "../../course/choose-tests";
 import { resolveDefaults } from "../../course/defaults";
 import { courseSettings, type Settings } from "../../grade/settings";
@@ -28,9 +28,14 @@ export interface Release {
   plugin: Plugin;
 }
 
-/** Parses a list of lab parts such as `2a,2B` or `2`. Returns all lab parts if there is no list. @throws UsageError */
+/** Returns the parts that students get by default. An elective that changes the rules of their Raft must be named. */
+export function usuallyReleased(): string[] {
+  return labNames().filter((lab) => !(labPart(lab).isElective && labPart(lab).changesVoters));
+}
+
+/** Parses a list of lab parts such as `2a,2B` or `2`. Returns the usual ones if there is no list. @throws UsageError */
 export function labsFrom(typed: string | undefined): string[] {
-  if (typed === undefined) return [...labNames()];
+  if (typed === undefined) return usuallyReleased();
   const names = typed.toLowerCase().match(/[^\s,]+/g);
   if (names === null) throw new UsageError("--labs needs a list of lab parts, such as 2a,2b.");
   return names.flatMap(partsNamed);
@@ -77,7 +82,7 @@ function settingsFor(parts: readonly LabFiles[], settings: Settings): Settings {
 }
 
 /** Returns the part of the kit in `root` that students get. @throws UsageError if the settings are invalid */
-export function releaseOf(root: string, released: readonly string[] = labNames()): Release {
+export function releaseOf(root: string, released: readonly string[] = usuallyReleased()): Release {
   const parts = findLabs(root).filter(({ lab }) => released.includes(lab));
   const settings = settingsFor(parts, courseSettings());
   const open = parts.map((part) => ({ ...part, hidden: [] }));

@@ -9,9 +9,9 @@ import { updateFolder, type KeptFile } from "../../base/written-folder";
 import { filesAt } from "../../build/course/lab-files";
 import { handoutOf } from "../../build/handout/contents";
 import { isStudents, withDependencies } from "../../build/handout/starter";
-import { releaseOf } from "../../build/course/release";
+import { releaseOf, usuallyReleased } from "../../build/course/release";
 import { withEarlier, type HandoutOptions } from "../../build/handout/earlier";
-import { labNames, scenariosOf } from "../../course/registry";
+import { scenariosOf } from "../../course/registry";
 import { EXIT } from "../../run/outcome";
 import { say } from "../say";
 
@@ -47,7 +47,7 @@ function releaseLines(labs: readonly string[], asked: readonly string[]): Shown[
   const missing = withDependencies(labs).filter((lab) => !labs.includes(lab));
   const hidden = labs.flatMap((lab) => scenariosOf(lab)).filter(({ isHidden }) => isHidden).length;
   return [
-    ...(labs.length < labNames().length ? [line`Lab parts: ${named(labs)}.`] : []),
+    ...(labs.join() !== usuallyReleased().join() ? [line`Lab parts: ${named(labs)}.`] : []),
     ...(stayed.length > 0 ? [line`Kept from the earlier handout: ${named(stayed)}.`] : []),
     ...(missing.length > 0 ? [line`The handout is missing lab parts that these depend on: ${named(missing)}.`] : []),
     ...(hidden > 0 ? [line`Left out: ${counted(hidden, "hidden test")}.`] : []),

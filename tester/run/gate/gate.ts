@@ -1,5 +1,6 @@
 /** Decides whether a submission's code may run: it must compile, and pass the type check. */
 import { scenariosOf } from "../../course/registry";
+import { baseProtocolOf } from "../../protocols/base-protocol";
 import type { Program } from "../../engine/realm/program";
 import type { Role } from "../../submission/compiler/compile";
 import type { NotCompiled } from "../../submission/compiler/problem";
@@ -50,5 +51,9 @@ export async function gate(
 
 /** Returns why a program that builds can't be tested in a lab part, or undefined if it can be. */
 export function gapInLab(program: Program, lab: string): string | undefined {
-  return languageOf(program)?.gapIn(program, scenariosOf(lab));
+  const { protocol = "raft" } = program;
+  const tests = scenariosOf(lab);
+  if (baseProtocolOf(protocol) !== "raft" && tests.some(({ changesVoters }) => changesVoters))
+    return `This lab part exists only for Raft, so the protocol ${protocol} gets no grade for it.`;
+  return languageOf(program)?.gapIn(program, tests);
 }
