@@ -47,7 +47,7 @@ export function withDoubtsWeighed(
     const canCost = hasPenalty && sheetOf({ labs: grade.labs }).earned > 0;
     const doubts = all
       .filter((each) => canCost || !isAboutLateDays(each))
-      .map((each) => (isAboutLateDays(each) || each.about === "stale files" ? weighed(each, grade, was) : each));
+      .map((each) => (each.about === "owners" || isAboutAdjustment(each) ? each : weighed(each, grade, was)));
     return doubts.length === 0 || grade.isForNobody ? grade : { ...grade, doubts };
   });
   return { ...file, grades };
@@ -84,12 +84,16 @@ function hasStaleTime(grade: Grade, was: Grade | undefined): boolean {
   return was.submissionHash !== grade.submissionHash && was.labs.some(({ status }) => status === "graded");
 }
 
+function factsOf({ about, source, days, otherDays, students = [] }: Doubt): string {
+  return JSON.stringify([about, source, days, otherDays, [...students].sort()]);
+}
+
 /** A total makes the doubt irrelevant. A row with 0 points settles it, unless the row is older. */
-function weighed({ about, text }: Doubt, { adjustments = [] }: Grade, was: Grade | undefined): Doubt {
-  const same = was?.doubts?.find((each) => each.text === text);
+function weighed({ isSettled, ...doubt }: Doubt, { adjustments = [] }: Grade, was: Grade | undefined): Doubt {
+  const same = was?.doubts?.find((each) => factsOf(each) === factsOf(doubt));
   const olderRows = same?.olderRows ?? was?.adjustments?.map(adjustmentInWords) ?? [];
   const settles = (each: Adjustment): boolean =>
     each.kind === "total" ||
     (each.points === 0 && each.madeFor === undefined && !olderRows.includes(adjustmentInWords(each)));
-  return { about, text, olderRows, ...(adjustments.some(settles) && { isSettled: true }) };
+  return { ...doubt, olderRows, ...(adjustments.some(settles) && { isSettled: true }) };
 }

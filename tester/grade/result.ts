@@ -250,7 +250,23 @@ export type Unit = z.infer<typeof unitSchema>;
 
 /** A contradiction among the inputs that may change whose a grade is, or its points. */
 const doubtSchema = z.object({
-  about: z.enum(["owners", "late days", "stale time", "stale total", "stale files", "moved adjustment"]),
+  about: z.enum([
+    "owners",
+    "late days",
+    "stale time",
+    "stale total",
+    "older attempt",
+    "newer time",
+    "moved adjustment",
+  ]),
+  /** In a doubt about late days, the input that contradicts them. */
+  source: z.enum(["download", "flag", "gradebook", "extension", "match", "teammate"]).optional(),
+  /** The late days that count. Absent if there are none. */
+  days: z.number().optional(),
+  /** The late days by `source`. Absent if it gives none. */
+  otherDays: z.number().optional(),
+  /** The keys of the students whose time or extension is in question. */
+  students: z.array(z.string()).optional(),
   /** Sentences for the instructor. They may name other students. */
   text: z.string(),
   /** The adjustments that the grade had before this doubt, in words. They can't be an answer to it. */

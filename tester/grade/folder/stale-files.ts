@@ -9,11 +9,11 @@ import type { StudentRow } from "../students/row";
 import { readingsOf } from "../time/readings";
 
 const OLDER_ATTEMPT: Doubt = {
-  about: "stale files",
+  about: "older attempt",
   text: "It is an older attempt than the one that was graded before. Download the submissions again, or confirm these files with a new row in adjustments.csv that adds 0 points.",
 };
 const NEWER_TIME: Doubt = {
-  about: "stale files",
+  about: "newer time",
   text: "The platform has a newer submission time, which raises the penalty, but the files are the same. If the same code was uploaded again, accept the penalty with a new row in adjustments.csv that adds 0 points. Otherwise, download the submissions again.",
 };
 
@@ -63,8 +63,9 @@ export function staleFilesFinder(
     if (grade.submissionHash !== was.submissionHash)
       return advance < 0 && isGraded(was) && keysOf(was) === keysOf(grade) ? [OLDER_ATTEMPT] : [];
     if (hasNewerTime(grade, was) && penaltyOf(grade) > penaltyOf(was)) return [NEWER_TIME];
-    const known = (was.doubts ?? []).filter(({ about }) => about === "stale files");
-    return known.filter(({ text }) => text !== NEWER_TIME.text || penaltyOf(grade) > 0);
+    return (was.doubts ?? []).filter(
+      ({ about }) => about === "older attempt" || (about === "newer time" && penaltyOf(grade) > 0),
+    );
   };
 }
 

@@ -138,7 +138,7 @@ function timeWarningsIn(
   return {
     untimed: late.dueMs === undefined ? [] : untimed.map(({ name }) => name),
     remote: all.filter((each) => isRemote(each, late)).map(({ name }) => name),
-    disputes: all.flatMap(({ name, timing }) => (timing.dispute ? `${showName(name)}: ${timing.dispute}.` : [])),
+    disputes: all.flatMap(({ name, timing }) => (timing.dispute ? `${showName(name)}: ${timing.dispute.text}.` : [])),
     lateStatuses: all.flatMap((each) => disputedStatus(each, late)),
   };
 }
@@ -169,9 +169,8 @@ function otherAuthorIn(
   return undefined;
 }
 
-function withDoubts(grade: Grade, owners: string | undefined, times: readonly string[]): Grade {
-  const doubts = times.map((text): Doubt => ({ about: "late days", text }));
-  if (owners !== undefined) doubts.unshift({ about: "owners", text: owners });
+function withDoubts(grade: Grade, owners: string | undefined, times: Doubt[]): Grade {
+  const doubts: Doubt[] = owners === undefined ? times : [{ about: "owners", text: owners }, ...times];
   return doubts.length === 0 ? grade : { ...grade, doubts };
 }
 
@@ -187,7 +186,7 @@ function withRecords(
     ...(submitters && { submitters: [...submitters] }),
     ...(uploadOrder && { uploadOrder }),
     ...(confirmed === "" && { isForNobody: true }),
-    ...(timing.dispute && { timeDispute: timing.dispute }),
+    ...(timing.dispute && { timeDispute: timing.dispute.text }),
   };
 }
 

@@ -1,6 +1,8 @@
 /** Finds the submissions whose late days depend on which input is believed. */
 import { groupBy } from "../../base/group-by";
 import type { HandedIn } from "../intake/handed-in";
+import type { Doubt } from "../result";
+import { studentKey } from "../student";
 import type { KnownStudent } from "./match/directory";
 import { fullLabelOf, fullLabelsOf } from "./match/match";
 import { matchOf } from "./match/owners";
@@ -10,20 +12,20 @@ import type { Enrolled, Enrollment } from "./roster";
 import { isNoTeam } from "./table/person";
 import { inQuotes } from "./table/sheet";
 import type { Ownership, Teams } from "./teams";
-import { daysInWords, daysLate, longestExtension, type Timing } from "./timing";
+import { daysInWords, daysLate, longestExtension, type Dispute, type Timing } from "./timing";
 import type { LateRule } from "../time/deadline";
 
 type Owned = HandedIn & Ownership & { timing: Timing };
 
 /** Returns each reason to doubt a submission's late days. */
-type Check = (submission: Owned) => string[];
+type Check = (submission: Owned) => Dispute[];
 
 export function timeChecker(
   all: readonly Owned[],
   teams: Teams,
   roster: Enrollment | undefined,
   late: LateRule,
-): Check {
+): (submission: Owned) => Doubt[] {
   if (late.dueMs === undefined) return () => [];
   const checks = roster === undefined ? [] : [movedTimes(all, teams, roster, late), outsideTeammates(teams, roster)];
   const hasTimes = roster?.students.some(hasTime) ?? false;
@@ -34,7 +36,13 @@ export function timeChecker(
       ...disputedExtension(each, late),
       ...checks.flatMap((check) => check(each)),
     ];
-    return reasons.map((reason) => `It counts as ${daysInWords(each.timing.lateness?.days)}, but ${reason}.`);
+    const days = each.timing.lateness?.days;
+    return reasons.map(({ text, ...facts }) => ({
+      about: "late days",
+      days,
+      ...facts,
+      text: `It counts as ${daysInWords(days)}, but ${text}.`,
+    }));
   };
 }
 
@@ -43,12 +51,13 @@ function isOverridden({ submittedAtMs, timing }: Owned): boolean {
   return submittedAtMs !== undefined && timing.submittedAtMs !== submittedAtMs;
 }
 
-function disputedTime({ timing }: Owned): string[] {
-  return timing.dispute === undefined ? [] : [`its times differ: ${timing.dispute}`];
+function disputedTime({ timing: { dispute } }: Owned): Dispute[] {
+  return dispute === undefined ? [] : [{ ...dispute, text: `its times differ: ${dispute.text}` }];
 }
 
-function missingTime({ isLate, timing }: Owned): string[] {
-  return isLate && timing.submittedAtMs === undefined ? ['it has a LATE flag, and no "submitted" time'] : [];
+function missingTime({ isLate, timing }: Owned): Dispute[] {
+  if (!isLate || timing.submittedAtMs !== undefined) return [];
+  return [{ source: "flag", text: 'it has a LATE flag, and no "submitted" time' }];
 }
 
 /** Moodle counts from the start of the deadline's minute. */
@@ -65,10 +74,11 @@ export function disputedStatus({ authors, timing }: Owned, late: LateRule): stri
   ];
 }
 
-function disputedExtension({ owners, timing }: Owned, late: LateRule): string[] {
+function disputedExtension({ owners, timing }: Owned, late: LateRule): Dispute[] {
   const exported = owners.map((each) => ({ ...each, extension: each.exportedExtension ?? each.extension }));
   const days = daysLate({ ...timing, extension: longestExtension(exported, late) }, late);
-  return days === timing.lateness?.days ? [] : [`it is ${daysInWords(days)} by the gradebook's extensions`];
+  if (days === timing.lateness?.days) return [];
+  return [{ source: "extension", otherDays: days, text: `it is ${daysInWords(days)} by the gradebook's extensions` }];
 }
 
 function hasTime({ submittedAtMs }: Enrolled): boolean {
@@ -94,14 +104,17 @@ function movedTimes(all: readonly Owned[], teams: Teams, { directory }: Enrollme
     if (each.confirmed === undefined || named.length === 0)
       return each.owners
         .filter((student) => hasTime(student) && lost.has(student))
-        .map(
-          (student) => `the time in the row of ${fullLabelOf(student)} may be that of ${inQuotes(lost.get(student)!)}`,
-        );
+        .map((student) => ({
+          source: "match",
+          students: [studentKey(student)],
+          text: `the time in the row of ${fullLabelOf(student)} may be that of ${inQuotes(lost.get(student)!)}`,
+        }));
     if (!hasOtherOwners(each)) return [];
     const submittedAtMs = Math.max(...named.map((student) => student.submittedAtMs!));
     const days = daysLate({ ...each.timing, submittedAtMs }, late);
     if (days === each.timing.lateness?.days) return [];
-    return [`it is ${daysInWords(days)} by the time of ${fullLabelsOf(named)}, which counts without the match`];
+    const text = `it is ${daysInWords(days)} by the time of ${fullLabelsOf(named)}, which counts without the match`;
+    return [{ source: "match", otherDays: days, students: named.map(studentKey), text }];
   };
 }
 
@@ -121,6 +134,7 @@ function outsideTeammates(teams: Teams, { students, directory }: Enrollment): Ch
       ...authors.filter((author) => sameStudent(directory, author).owners.length === 0),
     ]);
     if (others.size === 0) return [];
-    return [`a teammate who isn't on the roster may have an extension: ${fullLabelsOf([...others])}`];
+    const text = `a teammate who isn't on the roster may have an extension: ${fullLabelsOf([...others])}`;
+    return [{ source: "teammate", students: [...others].map(studentKey), text }];
   };
 }

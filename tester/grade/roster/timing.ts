@@ -1,7 +1,7 @@
 /** Chooses the submission time and the extension that count, among those of the platform and of a team's members. */
 import { counted } from "../../base/text/counted";
 import type { HandedIn } from "../intake/handed-in";
-import type { Grade } from "../result";
+import type { Doubt, Grade } from "../result";
 import { instantOf, inZone } from "../time/parse-date";
 import { deadlineWith, extendedTo, latenessOf, type LateRule } from "../time/deadline";
 import type { Times } from "./table/times";
@@ -9,10 +9,13 @@ import type { Lateness } from "../../score/corrections";
 
 type Dated = Pick<HandedIn, "platform" | "isLate" | "submittedAtMs" | "datesMs" | "gradebookMs">;
 
+/** An input's objection to the late days that count. `text` is a clause. */
+export type Dispute = Pick<Doubt, "source" | "otherDays" | "students" | "text">;
+
 export interface Timing extends Times {
   lateness: Lateness | undefined;
   /** Set if the download or the gradebook contradicts the time that counts. It says how late each makes it. */
-  dispute: string | undefined;
+  dispute: Dispute | undefined;
 }
 
 export function daysLate({ submittedAtMs, extension }: Times, rule: LateRule): number | undefined {
@@ -61,19 +64,22 @@ function timesIn({ platform, isLate, submittedAtMs, datesMs = [] }: Dated, { due
  * Compares the time that counts with the download's own time, with the date in its names, with its `LATE` flag, and
  * with a newer time in the gradebook. A submission without a time counts as on time.
  */
-function disputeOf(download: Dated, { submittedAtMs, extension }: Times, rule: LateRule): string | undefined {
+function disputeOf(download: Dated, { submittedAtMs, extension }: Times, rule: LateRule): Dispute | undefined {
   if (rule.dueMs === undefined) return undefined;
-  const wordsAt = (ms: number | undefined): string => daysInWords(daysLate({ submittedAtMs: ms, extension }, rule));
+  const daysAt = (ms: number | undefined): number | undefined => daysLate({ submittedAtMs: ms, extension }, rule);
   const { isLate, submittedAtMs: platformMs, gradebookMs = 0 } = download;
-  const dated = timesIn(download, rule).map(wordsAt);
-  // The platform may not know of an extension or a grace period, so its flag is compared with the class's deadline.
-  const said = isLate && (submittedAtMs ?? Infinity) <= rule.dueMs ? ["late"] : dated;
-  const [own, newest] = [submittedAtMs, Math.max(submittedAtMs ?? 0, gradebookMs)].map(wordsAt);
+  const dated = timesIn(download, rule).map(daysAt);
+  const [own, newest] = [submittedAtMs, Math.max(submittedAtMs ?? 0, gradebookMs)].map(daysAt);
   const [source, other] =
     submittedAtMs === platformMs && platformMs !== undefined
       ? ["download", "its LATE flag"]
       : ["roster", "the download"];
-  const start = submittedAtMs === undefined ? "no time on the roster" : `${own} by the ${source}`;
-  if (said.length > 0 && !said.includes(own)) return `${start}, ${said[0]} by ${other}`;
-  return newest === own ? undefined : `${start}, ${newest} by the gradebook`;
+  const start = submittedAtMs === undefined ? "no time on the roster" : `${daysInWords(own)} by the ${source}`;
+  // The platform may not know of an extension or a grace period, so its flag is compared with the class's deadline.
+  if (isLate && (submittedAtMs ?? Infinity) <= rule.dueMs)
+    return { source: "flag", text: `${start}, late by ${other}` };
+  if (dated.length > 0 && !dated.includes(own))
+    return { source: "download", otherDays: dated[0], text: `${start}, ${daysInWords(dated[0])} by ${other}` };
+  if (newest === own) return undefined;
+  return { source: "gradebook", otherDays: newest, text: `${start}, ${daysInWords(newest)} by the gradebook` };
 }

@@ -11,6 +11,7 @@ import { filesIn, folderWith, put } from "../folder/files.fixture";
 import { LocalExecutor } from "../execute/local";
 import { labWith, LOST_TEST } from "../grade.fixture";
 import { noListener } from "../listener";
+import { isWithheld } from "../result";
 
 const BOOK = "Student,ID,SIS Login ID,Raft (41)\nPoints Possible,,,3\nAnn A,1,ann,\nBob B,2,bob,\n";
 const LATE = { due: "2026-12-07 23:59", timeZone: "UTC", latePenalty: 10 };
@@ -233,6 +234,17 @@ test.each([
   [TIMES.replace("12-09", "12-05"), SWAP],
 ])("match %# changes no late days, so it withholds nothing", async (roster, match) => {
   expect((await courseWith({ ...BOTH, "roster.csv": roster }).grade({ ...LATE, match })).exitCode).toBe(0);
+});
+
+test("a settled doubt stays settled if its sentence changes, but not if its late days do", async () => {
+  const { grade, write } = courseWith({ ...BOTH, "roster.csv": TIMES });
+  expect((await grade({ ...LATE, match: SWAP })).exitCode).toBe(2);
+  write({ "out/adjustments.csv": "submission,add,reason\nann,0,Checked\nbob,0,Checked" });
+  expect((await grade()).exitCode).toBe(0);
+  write({ "book.csv": BOOK.replace("Ann A", "Ann Smith") });
+  expect((await grade()).exitCode).toBe(0);
+  write({ "roster.csv": TIMES.replace("12-09", "12-10") });
+  expect((await grade()).graded!.grades.map(isWithheld)).toEqual([true, true]);
 });
 
 test("a row with 0 points doesn't confirm a later doubt", async () => {
