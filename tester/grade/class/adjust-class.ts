@@ -74,7 +74,7 @@ function adjust(typed: AdjustOptions, plain: Listener): number {
   const stored = past.before!;
   listener.note(`Adjusting the grades in ${out}. Changes to files, the roster or the settings need the class folder.`);
   const check = new AssignmentCheck(out, past, partsIn(stored));
-  const folder = { out, memory: memoryAfter(typed, past.memory!), meanings: past.memory!.meanings };
+  const folder = { out, memory: memoryAfter(typed, past.memory!), before: stored };
   const { choices } = folder.memory;
   const { graded: joined, book } = withGradebook(stored, exportFor(typed, past), choices, listener);
   const { adjustments, memory } = adjustmentsIn(folder, classListOf(joined, ungradedIn(joined)), check, listener);

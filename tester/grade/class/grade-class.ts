@@ -48,7 +48,7 @@ export async function gradeClass(
   const ledger = ledgerOf(download, grading, aboutClass);
   const plan = planOf(ledger, grading, aboutCommand);
   const current = withCurrentMatches(grading.memory, grading.typedMatches, ledger.submissions);
-  const own = { out, memory: current, students, meanings: grading.earlier.memory?.meanings };
+  const own = { out, memory: current, students, before: past.before };
   const { adjustments, memory } = adjustmentsIn(own, plan.list, grading.check, aboutCommand);
   // The folder also remembers the adjustments that it carries over, which depend on the class.
   grading.memory = memory;

@@ -66,7 +66,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     memory: { ...saved, shards: past.memory?.shards },
     fromShards,
     records: recordsOfShards(out, shards, list),
-    meanings: past.memory?.meanings,
+    before: past.before,
   };
   const { adjustments, memory } = adjustmentsIn(own, list, check, listener);
   const file = withAdjustments(joined, adjustments);

@@ -1,23 +1,21 @@
 /** Reads the instructor's table of adjustments. raftlab never writes this file. */
-import type { Grade } from "../result";
+import { ungradedIn, type Grade, type GradesFile } from "../result";
 import { labNames } from "../../course/registry";
 import { LabNames } from "../roster/table/lab-columns";
-import { isNoTeam, teamColumns } from "../roster/table/person";
+import { teamColumns } from "../roster/table/person";
 import { fullLabelOf, fullLabelsOf } from "../roster/match/match";
 import { studentKey } from "../student";
+import { gradeFinder } from "../students/published";
 import { keyOf } from "../roster/table/columns";
 import { inQuotes, lettersOf, RowError, TableError, type Row } from "../roster/table/sheet";
 import { quotedList, Table, type Column, type TableSource } from "../roster/table/table";
-import type { ClassList, NameKind, NameLookup } from "./class-list";
+import { classListOf, type ClassList, type NameKind, type NameLookup } from "./class-list";
 import { adjustmentInWords, type Adjustment } from "../../score/corrections";
-import { teamOf } from "../roster/match/spellings";
+import type { KnownStudent } from "../roster/match/directory";
 
 export const ADJUSTMENTS_FILES = ["adjustments.csv", "adjustments.xlsx"];
 
 export type Adjustments = ReadonlyMap<string, readonly Adjustment[]>;
-
-/** The key of the student whom a row names, by the texts that name her. */
-export type Meanings = ReadonlyMap<string, string>;
 
 const SUBMISSION = "submission";
 
@@ -26,7 +24,6 @@ const POINTS = /^'?([+\-−–]?) ?(\d{1,6}(?:[.,]\d\d?)?)$/;
 
 export class AdjustmentsTable {
   readonly adjustments = new Map<string, Adjustment[]>();
-  readonly meanings = new Map<string, string>();
   /** Messages that report which parts of the file were used and which were ignored. */
   readonly summary: readonly string[];
   readonly cautions: readonly string[];
@@ -40,14 +37,14 @@ export class AdjustmentsTable {
 
   /**
    * @param parts the graded lab parts, if the column "lab" should be checked
-   * @param earlier whom the rows named in the folder's last command
+   * @param before the folder's last grades
    * @throws TableError
    */
   constructor(
     source: TableSource,
     private readonly list: ClassList,
     private readonly parts?: readonly string[],
-    private readonly earlier: Meanings = new Map(),
+    before?: GradesFile,
   ) {
     this.table = new Table(source, [SUBMISSION]);
     const people = (["name", "id", "login"] as const).flatMap((meaning) => this.table.columnsOf(meaning));
@@ -58,6 +55,7 @@ export class AdjustmentsTable {
     const used = [...this.who, ...this.details, this.reason];
     const labs = new LabNames({ graded: [], all: labNames() }).labColumnsIn(this.table);
     this.labs = [...this.findColumns("lab"), ...labs].filter((column) => !used.includes(column));
+    if (before !== undefined) this.checkAgainst(before);
     for (const row of this.table.rows) this.enter(row);
     const names = new Set(this.table.rows.flatMap((row) => this.who.map((column) => this.table.text(row, column))));
     this.cautions = [...names].flatMap((name) => list.cautionFor(name));
@@ -100,7 +98,6 @@ export class AdjustmentsTable {
   private enter(row: Row): void {
     const submission = this.submissionIn(row);
     this.checkDetails(row, submission);
-    this.recordMeaning(row);
     const [column, other] = this.amountsIn(row);
     if (other !== undefined)
       throw this.table.errorAt(
@@ -126,45 +123,48 @@ export class AdjustmentsTable {
     this.adjustments.set(submission, earlier);
   }
 
-  /** @throws RowError if a first name, a last name or a team fits none of the submission's students */
+  /** @throws RowError if the row's name or team isn't that of the submission's students */
   private checkDetails(row: Row, submission: string): void {
     const { table, list } = this;
     const students = list.studentsOf(submission) ?? [];
-    const called = list.studentCalled(`${table.value(row, "first")} ${table.value(row, "last")}`.trim());
-    const fitsTeam = (cell: string): boolean =>
-      isNoTeam(cell) || students.some(({ team = "" }) => teamOf(team) === teamOf(cell));
+    const name = `${table.value(row, "first")} ${table.value(row, "last")}`.trim();
     for (const column of this.details) {
-      const isTeam = column.meaning === "team";
-      if (isTeam ? fitsTeam(table.text(row, column)) : called && students.includes(called)) continue;
-      const known = students.flatMap(({ name, team = "" }) => wordsOf(isTeam ? team : name));
-      if (known.length > 0 && !wordsOf(table.text(row, column)).every((word) => known.includes(word)))
+      const text = table.text(row, column);
+      if (
+        text !== "" &&
+        (column.meaning === "team" ? list.isOtherTeam(text, students) : list.isOtherName(name, students))
+      )
         throw table.errorAt(
           row,
           column,
-          `doesn't fit ${fullLabelsOf(students)}, whom the row selects: correct the row`,
+          `is in a row whose name or team doesn't fit ${fullLabelsOf(students)}: correct the row`,
         );
     }
   }
 
-  /** @throws RowError if the same texts named another student in the last command */
-  private recordMeaning(row: Row): void {
-    const { table, list, who } = this;
-    const texts = JSON.stringify(who.map((column) => table.text(row, column)).filter(Boolean));
-    const [named] = who.flatMap((column) => {
-      const student = kindOf(column) === "submission" ? undefined : list.studentCalled(table.text(row, column));
-      return student === undefined ? [] : [{ column, student }];
-    });
-    if (named === undefined) return;
-    const key = studentKey(named.student);
-    const earlierKey = this.earlier.get(texts) ?? key;
-    this.meanings.set(texts, key);
-    if (earlierKey === key) return;
-    const former = list.studentWith(earlierKey);
-    throw table.errorAt(
-      row,
-      named.column,
-      `used to mean ${former ? fullLabelOf(former) : "another student"}, but now means ${fullLabelOf(named.student)}: name the right student in another way, such as by id or login`,
-    );
+  /** @throws RowError if a row named another student in the last table of students, and may have applied to her */
+  private checkAgainst(before: GradesFile): void {
+    const earlier = classListOf(before, ungradedIn(before));
+    const unadjusted = unadjustedIn(before);
+    for (const row of this.table.rows) {
+      const [was, is] = [earlier, this.list].map((list) => this.studentIn(row, list));
+      if (was === undefined || is === undefined) continue;
+      const key = studentKey(was.student);
+      if (key === studentKey(is.student) || unadjusted.has(key)) continue;
+      throw this.table.errorAt(
+        row,
+        is.column,
+        `used to mean ${fullLabelOf(this.list.studentWith(key) ?? was.student)}, but now means ${fullLabelOf(is.student)}: name the right student in another way, such as by id or login`,
+      );
+    }
+  }
+
+  private studentIn(row: Row, list: ClassList): { column: Column; student: KnownStudent } | undefined {
+    for (const column of this.who.filter((each) => kindOf(each) !== "submission")) {
+      const student = list.studentCalled(this.table.text(row, column));
+      if (student !== undefined) return { column, student };
+    }
+    return undefined;
   }
 
   /** Returns the lab part that a row names, or "". @throws RowError */
@@ -246,11 +246,13 @@ function holdsPoints({ name }: Column): boolean {
   return !/[%‰×]/.test(name.normalize("NFKC")) && /^(add|total)(points|pts)?$/.test(keyOf(name));
 }
 
-function wordsOf(text: string): string[] {
-  return text
-    .split(/[\s,-]/)
-    .map(keyOf)
-    .filter(Boolean);
+/** Returns the keys of the students whom no row can have named. A row may wait for a grade that the folder lacks. */
+function unadjustedIn({ grades, students = [] }: GradesFile): Set<string> {
+  const gradeOf = gradeFinder(grades);
+  const rows = students.filter((row) =>
+    gradeOf(row) ? !gradeOf(row)!.adjustments : row.submissions.length === 0 && !row.isWaiting && !row.isMissing,
+  );
+  return new Set(rows.map(({ key }) => key));
 }
 
 function kindOf({ name, meaning }: Column): NameKind {

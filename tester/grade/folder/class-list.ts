@@ -3,7 +3,8 @@ import { groupBy } from "../../base/group-by";
 import type { GradesFile, LedgerRow } from "../result";
 import { Directory, type KnownStudent } from "../roster/match/directory";
 import { fullLabelsOf } from "../roster/match/match";
-import { handleOf } from "../roster/match/spellings";
+import { handleOf, mayBeOne, wordsOf } from "../roster/match/spellings";
+import { isNoTeam } from "../roster/table/person";
 import { absenteeName, studentKey } from "../student";
 import { withTable } from "../students/convert";
 import { pastOfRow, personOf } from "../students/table";
@@ -82,6 +83,24 @@ export class ClassList {
 
   studentWith(key: string): KnownStudent | undefined {
     return [...this.byStudent.keys()].find((student) => studentKey(student) === key);
+  }
+
+  /** Whether a name, or a part of one, is someone else's. A nickname that the table lacks contradicts nothing. */
+  isOtherName(name: string, students: readonly KnownStudent[]): boolean {
+    if (students.every((student) => student.name === "")) return false;
+    const words = wordsOf(name);
+    const [first = [], ...others] = words.map(this.directory.byWord);
+    const called = [
+      ...this.directory.byName(name),
+      ...first.filter((each) => others.every((all) => all.includes(each))),
+    ];
+    if (called.length > 0) return !called.some((student) => students.includes(student));
+    return words.length > 1 && !students.some((student) => mayBeOne(name, student.name));
+  }
+
+  isOtherTeam(name: string, students: readonly KnownStudent[]): boolean {
+    const members = students.filter(({ team = "" }) => !isNoTeam(team));
+    return !isNoTeam(name) && members.length > 0 && members.every((each) => this.directory.isOtherTeam(name, each));
   }
 
   /** Returns a warning if the text selects a team by one member, or a student by a login that she no longer has. */

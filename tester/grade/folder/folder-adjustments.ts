@@ -8,17 +8,10 @@ import { isFile, namesIn } from "../../base/disk";
 import { realPath } from "../../base/real-path";
 import { UsageError } from "../../base/usage-error";
 import { type Listener, noListener, tellList, tellSummary, warning } from "../listener";
-import { hasTotal, type Grade } from "../result";
+import { hasTotal, type Grade, type GradesFile } from "../result";
 import { NO_SUBMISSION, studentKey } from "../student";
 import { quotedList, Table } from "../roster/table/table";
-import {
-  areSame,
-  type Adjustments,
-  adjustmentsOf,
-  ADJUSTMENTS_FILES,
-  AdjustmentsTable,
-  type Meanings,
-} from "./adjustments-file";
+import { areSame, type Adjustments, adjustmentsOf, ADJUSTMENTS_FILES, AdjustmentsTable } from "./adjustments-file";
 import { checkShards, refreshed, shardRecordOf } from "./shard-adjustments";
 import { isConverted } from "../students/shard-tables";
 import type { RememberedOptions, ShardRecord } from "./memory-file";
@@ -75,26 +68,17 @@ export function adjustmentsFrom(
   list: ClassList,
   listener: Listener,
   parts?: readonly string[],
+  before?: GradesFile,
 ): Adjustments {
-  return tableFrom(file, list, listener, parts)?.adjustments ?? new Map();
-}
-
-function tableFrom(
-  file: string | undefined,
-  list: ClassList,
-  listener: Listener,
-  parts?: readonly string[],
-  earlier?: Meanings,
-): AdjustmentsTable | undefined {
-  if (file === undefined || (isFile(file) && statSync(file).size === 0)) return undefined;
+  if (file === undefined || (isFile(file) && statSync(file).size === 0)) return new Map();
   const { table, summary, cautions } = readTable(
     file,
     "table of adjustments",
-    (source) => new AdjustmentsTable(source, list.withAbsentees(), parts, earlier),
+    (source) => new AdjustmentsTable(source, list.withAbsentees(), parts, before),
   );
   tellSummary(`Adjustments ${file}: ${counted(table.adjustments.size, "grade")}.`, summary, listener.note);
   tellSummary("In the adjustments:", cautions, warning(listener).note);
-  return table;
+  return table.adjustments;
 }
 
 function tablesIn(folder: string, choices: Choices): string[] {
@@ -131,8 +115,8 @@ interface Folder {
   records?: readonly ShardRecord[];
   /** The table of students from before this command, if it may have changed whose the submissions are. */
   students?: readonly StudentRow[];
-  /** Whom the table's rows named before this command. */
-  meanings?: Meanings | undefined;
+  /** The folder's last grades. */
+  before?: GradesFile | undefined;
 }
 
 /**
@@ -142,14 +126,13 @@ interface Folder {
  * @throws UsageError
  */
 export function adjustmentsIn(
-  { out, memory, fromShards, records, students = [], meanings }: Folder,
+  { out, memory, fromShards, records, students = [], before }: Folder,
   list: ClassList,
   check: AssignmentCheck,
   listener: Listener,
 ): { adjustments: Adjustments; memory: RememberedOptions } {
   const file = adjustmentsFileIn(out, memory.choices, listener);
-  const table = tableFrom(file, list, listener, check.parts, meanings);
-  const own: Adjustments = table?.adjustments ?? new Map();
+  const own = adjustmentsFrom(file, list, listener, check.parts, before);
   check.checkAdjustments(own, `move ${file} out of this one`);
   const old = followingStudents(fromShards ?? memory.carried ?? new Map(), own, students, list);
   const carried = new Map(old.filter(([name]) => !own.has(name)));
@@ -162,10 +145,7 @@ export function adjustmentsIn(
     listener.note(`Adjustments are carried over from another folder for ${quotedList([...carried.keys()])}.`);
   if (replaced.length > 0)
     warning(listener).note(`The table replaces another folder's adjustments for ${quotedList(replaced)}.`);
-  return {
-    adjustments: new Map([...carried, ...own]),
-    memory: { ...memory, carried, shards, meanings: table?.meanings.size ? table.meanings : undefined },
-  };
+  return { adjustments: new Map([...carried, ...own]), memory: { ...memory, carried, shards } };
 }
 
 /**
@@ -251,8 +231,8 @@ export function currentIn(
   const stored = adjustmentsOf(before?.grades ?? []);
   if (file === undefined) return stored;
   try {
-    const table = tableFrom(file, list, noListener, before && gradedPartsOf(before), memory?.meanings);
-    return new Map([...(memory?.carried ?? []), ...(table?.adjustments ?? [])]);
+    const own = adjustmentsFrom(file, list, noListener, before && gradedPartsOf(before), before);
+    return new Map([...(memory?.carried ?? []), ...own]);
   } catch (error) {
     if (!(error instanceof UsageError) || knowsAllAliases(before)) throw error;
     warning(listener).note(`${error.message} That folder keeps the adjustments that it was graded with.`);

@@ -45,8 +45,6 @@ export interface RememberedOptions {
   carried?: ReadonlyMap<string, readonly Adjustment[]> | undefined;
   /** In a merged folder, what the shards' tables of adjustments said at the last command. */
   shards?: readonly ShardRecord[] | undefined;
-  /** The key of the student whom each row of the table of adjustments named, by the row's texts. */
-  meanings?: ReadonlyMap<string, string> | undefined;
   /** The last export with its cells filled in, as CSV. A complaint fills it in again. */
   exported?: string | undefined;
   /** The last grading's warnings about the class, for the report. */
@@ -72,7 +70,6 @@ const fileSchema = z.object({
   firstParts: z.array(z.string()).optional(),
   carried: z.array(z.tuple([z.string(), z.array(adjustmentSchema)])).optional(),
   shards: z.array(shardSchema).optional(),
-  meanings: z.array(z.tuple([z.string(), z.string()])).optional(),
   exported: z.string().optional(),
   cautions: z.array(z.array(z.string())).optional(),
   placements: z.array(placementSchema).optional(),
@@ -84,8 +81,7 @@ const fileSchema = z.object({
  * @param folder must exist
  */
 export function memoryText(memory: RememberedOptions, folder: string): string {
-  const { choices, fromSettings, writtenDue, salt, unnamed, firstParts, carried, meanings, exported, cautions } =
-    memory;
+  const { choices, fromSettings, writtenDue, salt, unnamed, firstParts, carried, exported, cautions } = memory;
   const texts = textsOf(choices);
   const nearby: Record<string, string> = {};
   for (const name of namesWith("file")) {
@@ -104,7 +100,6 @@ export function memoryText(memory: RememberedOptions, folder: string): string {
     firstParts,
     carried: carried?.size ? [...carried] : undefined,
     shards: memory.shards,
-    meanings: meanings && [...meanings],
     exported,
     cautions: cautions?.length ? cautions : undefined,
   });
@@ -149,7 +144,6 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     unnamed = [],
     firstParts,
     carried,
-    meanings,
     exported,
     cautions,
     placements,
@@ -173,7 +167,6 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     firstParts,
     carried: carried && new Map(carried),
     shards: read.data.shards,
-    meanings: meanings && new Map(meanings),
     exported,
     cautions,
     placements,

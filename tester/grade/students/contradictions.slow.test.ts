@@ -360,7 +360,8 @@ test("a total for no submission doesn't pass to work that first had to wait for 
 });
 
 test.each([
-  ["out/adjustments.csv", "login,Last name,add,reason\nann,B,1,x", "doesn't fit Ann A", ",B", ",A"],
+  ["out/adjustments.csv", "login,First name,add,reason\nann,Bob,1,x", "doesn't fit Ann A", "Bob", "Nancy"],
+  ["out/adjustments.csv", "login,First name,Last name,add,reason\nann,Cy,Young,1,x", "doesn't fit Ann A", "Cy", "Ann"],
   ["out/adjustments.csv", "login,task,add,reason\nann,Lab 2B,1,x", "not a graded lab part", "2B", "2A"],
   ["out/adjustments.csv", "login,add (%),reason\nann,1,x", "enter points", "%", "points"],
   ["roster.csv", "login,lab,extension\nann,2B,3", "is not Lab 2A", "2B", "2A"],
@@ -509,4 +510,24 @@ test("an adjustment may spell a team in another way", async () => {
   const adjustments = "login,team,add,reason\nann,Team 3,1,Bonus";
   const { grade } = courseWith({ ...ANN, "roster.csv": "login,team\nann,team3", "out/adjustments.csv": adjustments });
   expect((await grade()).exitCode).toBe(0);
+});
+
+test("an adjustment with a classmate's team stops the command", async () => {
+  const { grade } = courseWith({
+    ...ANN,
+    "roster.csv": "login,team\nann,3\nbob,4",
+    "out/adjustments.csv": "login,team,add,reason\nann,Team 4,1,Bonus",
+  });
+  await expect(grade()).rejects.toThrow("doesn't fit Ann A");
+});
+
+test("a new adjustment goes to the student who has its name now", async () => {
+  const { grade, write, imported } = courseWith(BOTH);
+  await grade();
+  write({
+    "book.csv": BOOK.replace("Ann A", "Ann Smith").replace("Bob B", "Ann A"),
+    "out/adjustments.csv": `${ADJUSTMENTS}Ann A,1,Bonus`,
+  });
+  await grade();
+  expect(imported()).toContain("bob,2.5");
 });
