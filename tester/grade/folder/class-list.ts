@@ -2,7 +2,7 @@
 import { groupBy } from "../../base/group-by";
 import type { GradesFile, LedgerRow } from "../result";
 import { Directory, type KnownStudent } from "../roster/match/directory";
-import { fullLabelsOf } from "../roster/match/match";
+import { fullLabelsOf, headcountOf } from "../roster/match/match";
 import { handleOf, mayBeOne, wordsOf } from "../roster/match/spellings";
 import { isNoTeam } from "../roster/table/person";
 import { absenteeName, studentKey } from "../student";
@@ -125,7 +125,7 @@ export class ClassList {
       return { entries: named, isByStudent: false };
     if (called.length > 1)
       return {
-        objection: `matches ${called.length} students: ${this.adviceFor(called, named)}`,
+        objection: `matches ${headcountOf(called)}: ${this.adviceFor(called, named)}`,
         among: [...own, ...named],
       };
     if (called.length === 0) return this.meantByEntry(text);

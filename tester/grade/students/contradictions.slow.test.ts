@@ -531,3 +531,15 @@ test("a new adjustment goes to the student who has its name now", async () => {
   await grade();
   expect(imported()).toContain("bob,2.5");
 });
+
+test("a roster's row that fits two namesakes isn't counted as a third student", async () => {
+  const { grade } = courseWith({
+    ...ANN,
+    "roster.csv": "name\nWei Li",
+    "book.csv": BOOK.replace(/Ann A|Bob B/g, "Wei Li"),
+    "out/adjustments.csv": `${ADJUSTMENTS}Wei Li,1,Bonus`,
+  });
+  const words = "1 student on the roster and 2 in the gradebook";
+  await expect(grade()).rejects.toThrow(words);
+  await expect(grade({ match: ["ann=Wei Li"] })).rejects.toThrow(words);
+});

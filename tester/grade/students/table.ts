@@ -30,7 +30,7 @@ export function personOf({ roster, gradebook }: StudentRow): Person {
 
 export function pastOfRow({ formerLogins, listedBy, published }: StudentRow): Past {
   const lastSubmission = published?.isWithdrawn ? undefined : published?.submission;
-  return { formerLogins, hasLeft: listedBy.length === 0, lastSubmission };
+  return { formerLogins, listedBy, lastSubmission };
 }
 
 /** Drops a former login once a match has given the submission of that name to the login's present holder. */

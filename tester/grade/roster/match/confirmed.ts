@@ -5,7 +5,7 @@ import type { AuthorInfo } from "../../intake/author-info";
 import { accountIn } from "../../intake/platform-name";
 import type { Directory, KnownStudent } from "./directory";
 import { confirmedOwners } from "./owners";
-import { fullLabelsOf } from "./match";
+import { fullLabelsOf, headcountOf } from "./match";
 
 /**
  * Normalizes a submission's name to its printed form, so that a suggested `--match` option still matches when pasted.
@@ -102,7 +102,7 @@ function checkOwners<T extends KnownStudent>(submission: string, who: string, di
     );
   const problem =
     found.length > 1
-      ? `${found.length} students match "${who}": ${fullLabelsOf(found.slice(0, NAMES_SHOWN))}`
+      ? `${headcountOf(found)} match "${who}": ${fullLabelsOf(found.slice(0, NAMES_SHOWN))}`
       : `no student matches "${who}"`;
   throw new UsageError(
     `--match ${submission}=${who}: ${problem}. Use an id or a login, or end it with "=" for nobody.`,

@@ -6,8 +6,8 @@ import { handleOf, mailboxOf, plainSpellingsOf, keepAlphanumerics, teamOf, rotat
 /** What a graded folder remembers about a student. */
 export interface Past {
   formerLogins: readonly string[];
-  /** Set if no table lists her any more, so that her id and her login may be someone else's by now. */
-  hasLeft: boolean;
+  /** The tables that list her. If none does, her id and her login may be someone else's by now. */
+  listedBy: readonly ("roster" | "gradebook")[];
   /** The submission of her published grade. */
   lastSubmission: string | undefined;
 }
@@ -41,6 +41,10 @@ function indexOf<T>(
     return all;
   };
   return (text) => (text === "" ? [] : ((lists ??= built()).get(keyFor(text)) ?? []));
+}
+
+function hasLeft({ listedBy }: KnownStudent): boolean {
+  return listedBy?.length === 0;
 }
 
 function handlesOf({ id, login, aliases = [], handles = [id, login, ...aliases] }: KnownStudent): readonly string[] {
@@ -81,9 +85,9 @@ export class Directory<T extends KnownStudent> {
     const handles = (person: T): string[] => [...handlesOf(person), participantNumberOf(person)].filter(Boolean);
     const former = (person: T): string[] => [
       ...(person.formerLogins ?? []),
-      ...(person.hasLeft ? handles(person) : []),
+      ...(hasLeft(person) ? handles(person) : []),
     ];
-    const byPresent = indexOf(people, (person) => (person.hasLeft ? [] : handles(person).map(handleOf)), handleOf);
+    const byPresent = indexOf(people, (person) => (hasLeft(person) ? [] : handles(person).map(handleOf)), handleOf);
     const byFormer = indexOf(people, (person) => former(person).map(handleOf), handleOf);
     this.byFormerHandle = byFormer;
     this.byHandle = (text: string): readonly T[] => (byPresent(text).length > 0 ? byPresent(text) : byFormer(text));

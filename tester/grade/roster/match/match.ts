@@ -1,4 +1,5 @@
 /** The result of matching a submission to students, and the messages that report it. */
+import { counted } from "../../../base/text/counted";
 import { inQuotes } from "../table/sheet";
 import type { Directory, KnownStudent } from "./directory";
 
@@ -20,7 +21,7 @@ export const NOBODY: Match<never> = { owners: [], candidates: [], reasons: [] };
  * Returns an exact match. Like `doubt` and `guess`, it returns undefined for an empty list, so that the next rule can
  * run.
  */
-export function exact<T>(owners: readonly T[]): Match<T> | undefined {
+export function exact<T extends KnownStudent>(owners: readonly T[]): Match<T> | undefined {
   return owners.length === 0 ? undefined : { ...NOBODY, owners };
 }
 
@@ -33,13 +34,13 @@ export function doubt<T>(candidates: readonly T[], reason: string): Match<T> | u
  * Returns an inexact match: the one person found gets the grade, and `reason` says why. If several are found, no one
  * gets it.
  */
-export function guess<T>(found: readonly T[], reason: string): Match<T> | undefined {
-  if (found.length !== 1) return doubt(found, `${found.length} students match it equally well`);
+export function guess<T extends KnownStudent>(found: readonly T[], reason: string): Match<T> | undefined {
+  if (found.length !== 1) return doubt(found, `${headcountOf(found)} match it equally well`);
   return { owners: found, candidates: [], reasons: [reason] };
 }
 
 /** Returns a {@link guess} among students who have the right name. */
-export function guessByName<T>(namesakes: readonly T[]): Match<T> | undefined {
+export function guessByName<T extends KnownStudent>(namesakes: readonly T[]): Match<T> | undefined {
   const match = guess(namesakes, "the name is the same");
   return match?.owners.length === 1 ? { ...match, isByNameAlone: true } : match;
 }
@@ -110,4 +111,13 @@ export function matchInWords<T extends KnownStudent>(
     ...(owners.length > 0 ? [`  To confirm it, ${advice(owners)}`] : []),
     ...new Set(others),
   ];
+}
+
+/** A student has two rows until the roster's is joined to the gradebook's, so such rows are counted by table. */
+export function headcountOf(found: readonly KnownStudent[]): string {
+  const listings = found.map(({ listedBy = [] }) => listedBy).filter(({ length }) => length > 0);
+  const enrolled = listings.filter((tables) => tables.includes("roster")).length;
+  const exported = listings.filter((tables) => tables.includes("gradebook")).length;
+  if (Math.max(enrolled, exported) === listings.length) return counted(found.length, "student");
+  return `${counted(enrolled, "student")} on the roster and ${exported} in the gradebook`;
 }
