@@ -8,7 +8,7 @@ import { withAdjustments } from "../folder/absentees";
 import { argumentsOf, type Choices, choicesIn } from "../options";
 import type { RememberedOptions } from "../folder/memory-file";
 import { graderKit } from "../execute/grader-kit";
-import { mergeGrades, namesOf, type Merged } from "../merge";
+import { mergeGrades, namesOf, type Merged, type Share } from "../merge";
 import { withDoubtsWeighed } from "../doubts";
 import { worstExitCode } from "../../run/outcome";
 import { withHandGrades } from "../hand-graded";
@@ -35,8 +35,9 @@ import { classListOf } from "../folder/class-list";
 import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { folderName, folderWithin, olderFolderName } from "../candidate/folder-name";
 import { PAGE_FOLDERS, timelineFor } from "../pages/markup";
-import { Confirmed } from "../roster/match/confirmed";
+import { Confirmed, matchesFor } from "../roster/match/confirmed";
 import { mergeTables } from "../students/merge-tables";
+import { areSections, asShards } from "../students/sections";
 import { withLossesSettled } from "../students/published";
 
 export interface MergeOptions {
@@ -50,10 +51,15 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const cautions: Caution[] = [];
   const listener = keeping(cautions, plain);
   const { out, env = {}, showHiddenRuns: showHidden = false } = options;
-  const found = mergeShards(folders, options, warning(listener));
+  const shares = sharesIn(folders, options);
+  const sections = areSections(shares) ? asShards(shares) : undefined;
+  const found = mergeShards(folders, sections ?? shares, options, warning(listener));
   if (folders.some((folder) => realPath(folder) === realPath(out)))
     throw new UsageError(`--out ${out} is one of the folders to merge. Choose a different output folder.`);
-  const shards = folders.filter(hasGrades).map((folder) => ({ folder, ...pastOf(folder, listener) }));
+  const shards = shares.map(({ folder }, i) => {
+    const shard = { folder, ...pastOf(folder, listener) };
+    return sections === undefined ? shard : asSection(shard, sections[i]);
+  });
   const past = pastOf(out, noListener);
   const saved = memoryOf(shards);
   const stored = withStudents(found, shards, past.before, saved.choices);
@@ -100,6 +106,25 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   }
 }
 
+/** No section's roster lists the class, so a later grading must name one. A match counts only with its grade. */
+function asSection(shard: Shard, { folder, ...share }: Share): Shard {
+  const { choices, cautions } = shard.memory!;
+  const submissions = share.provenance!.submissions.map(({ name }) => name);
+  const graded = share.grades.map(({ submission }) => submission);
+  const [gone, foreign] = [submissions, graded].map((names) => new Confirmed(choices.match).unknownAmong(names));
+  const match = matchesFor(choices.match ?? [], (name) => gone.has(name) || !foreign.has(name));
+  return {
+    ...shard,
+    before: { ...shard.before!, ...share },
+    memory: {
+      ...shard.memory!,
+      choices: choicesIn({ ...choices, roster: undefined, match: match.length === 0 ? undefined : match }),
+      unnamed: ["roster"],
+      cautions: cautions?.map(([first, ...rest]) => [`${folder}: ${first}`, ...rest]),
+    },
+  };
+}
+
 /** The merged folder remembers the first shard's options, and the matches of all shards. */
 function memoryOf(shards: readonly Shard[]): RememberedOptions {
   const first = shards[0].memory!;
@@ -140,12 +165,21 @@ function tellReplacedOptions(own: Choices, merged: Choices, listener: Listener):
   tellList(listener.note, "The shards' options replace this folder's own", replaced.join(", "));
 }
 
-/** @throws UsageError if the folders belong to different classes, or if a shard is missing */
-function mergeShards(folders: readonly string[], { allowMissing = false }: MergeOptions, listener: Listener): Merged {
+/** @throws UsageError if a folder has no grades */
+function sharesIn(folders: readonly string[], { allowMissing = false }: MergeOptions): Share[] {
   const unfinished = folders.filter((folder) => !hasGrades(folder));
   if (unfinished.length === folders.length || (unfinished.length > 0 && !allowMissing))
     throw new UsageError(`There are no grades in ${unfinished.join(", ")}. Run that grade command again to finish it.`);
-  const shares = folders.filter(hasGrades).map((folder) => ({ folder, ...gradesFileIn(folder) }));
+  return folders.filter(hasGrades).map((folder) => ({ folder, ...gradesFileIn(folder) }));
+}
+
+/** @throws UsageError if the folders belong to different classes, or if a shard is missing */
+function mergeShards(
+  folders: readonly string[],
+  shares: readonly Share[],
+  { allowMissing = false }: MergeOptions,
+  listener: Listener,
+): Merged {
   const found = mergeGrades(shares);
   if ("conflict" in found) throw new UsageError(`${found.conflict}.`);
   const names = namesOf(found.missing);

@@ -329,6 +329,62 @@ test("a merged folder ignores no change to a shard's adjustments", async () => {
   expect(adjust).toThrow(words);
 });
 
+describe("a merge of sections", () => {
+  const files = {
+    ...BOTH,
+    "mon.csv": "login,submitted\nann,2026-12-09 10:00",
+    "tue.csv": "login,submitted,extension\nbob,2026-12-09 10:00,1",
+    "all.csv": "login,submitted,extension\nann,2026-12-09 10:00,\nbob,2026-12-09 10:00,1",
+    "tue/adjustments.csv": `${ADJUSTMENTS}bob,1,Bonus`,
+  };
+
+  test.each(["one download", "a download each", "a match for nobody"])(
+    "keeps each TA's points, with %s",
+    async (how) => {
+      const { at, grade, adjust, write, imported } = courseWith(files);
+      for (const [out, other] of [
+        ["mon", "bob"],
+        ["tue", "ann"],
+      ]) {
+        if (how === "a download each") rmSync(at(`class/${other}`), { recursive: true });
+        await grade({
+          ...LATE,
+          out: at(out),
+          roster: at(`${out}.csv`),
+          match: how === "a match for nobody" ? [`${other}=`] : [],
+        });
+        write(BOTH);
+      }
+      const points = /ann,1\.2\s+Bob B,2,bob,2\.35\s/;
+      for (const order of [
+        ["mon", "tue"],
+        ["tue", "mon"],
+      ]) {
+        expect([mergeFolders(order.map(at), { out: at("out") }, noListener), adjust()]).toEqual([0, 0]);
+        expect(imported()).toMatch(points);
+      }
+      await expect(grade()).rejects.toThrow("--roster");
+      expect((await grade({ roster: at("all.csv") })).exitCode).toBe(0);
+      expect(imported()).toMatch(points);
+    },
+  );
+
+  test.each<[string, Record<string, string>, Partial<GradeOptions>]>([
+    ["its files", { "class/ann/raft.ts": `${RAFT};;` }, {}],
+    ["which section it belongs to", { "tue/adjustments.csv": "" }, { match: SWAP }],
+    ["another row in the gradebook for Bob B", { "book.csv": BOOK.replace("bob,", "bob,EX") }, {}],
+    ["no row in the gradebook for Ann A", { "book.csv": BOOK.replace("Ann A,1,ann,\n", "") }, {}],
+    ["its students", { "tue/adjustments.csv": "" }, { match: ["bob="] }],
+    ["a different rule for late submissions", {}, LATE],
+  ])("refuses folders that disagree: %s", async (words, changed, options) => {
+    const { at, grade, write } = courseWith(files);
+    await grade({ out: at("mon"), roster: at("mon.csv") });
+    write(changed);
+    await grade({ out: at("tue"), roster: at("tue.csv"), ...options });
+    expect(() => mergeFolders([at("mon"), at("tue")], { out: at("out") }, noListener)).toThrow(words);
+  });
+});
+
 const TEAM = { "roster.csv": "login,team\nann,owls\nbob,owls\n" };
 
 test.each<[string, string, Record<string, string>, string[]]>([

@@ -18,7 +18,7 @@ export function mergeTables(shards: readonly GradesFile[], own: readonly Student
       // The merged folder has a file to import of its own.
       published: row.published && { ...row.published, cells: {} },
     }));
-    merged = combined(merged, rows, withShard, (others) => others);
+    merged = combined(merged, rows, withShard);
   }
   // A shard can't tell what became of its points, so the merged folder's own record of them comes first.
   const withOwn = (row: StudentRow, was: StudentRow): StudentRow => ({
@@ -30,11 +30,11 @@ export function mergeTables(shards: readonly GradesFile[], own: readonly Student
   return rows.length === 0 ? undefined : rows;
 }
 
-function combined(
+export function combined(
   rows: readonly StudentRow[],
   others: readonly StudentRow[],
   combine: (row: StudentRow, other: StudentRow) => StudentRow,
-  keep: (unpaired: StudentRow[]) => StudentRow[],
+  keep: (unpaired: StudentRow[]) => StudentRow[] = (unpaired) => unpaired,
 ): StudentRow[] {
   const { rightOf, leftOf } = pairRows(rows, others);
   const keys = new Set(rows.map(({ key }) => key));

@@ -11,10 +11,14 @@ function listingIn(table: "roster" | "gradebook"): (row: StudentRow) => unknown 
   return (row) => row.listedBy.includes(table) && signatureOf(row[table]!);
 }
 
+export function exportedFactsOf(row: StudentRow): string {
+  return JSON.stringify([listingIn("gradebook")(row), row.gradedWith, row.outdated, row.closedColumns]);
+}
+
 /** What decides a student's grade or her cell, by the words that name it. */
 const FACTS: Record<string, (row: StudentRow) => unknown> = {
   "row in the roster": listingIn("roster"),
-  "row in the gradebook": (row) => [listingIn("gradebook")(row), row.gradedWith, row.outdated, row.closedColumns],
+  "row in the gradebook": exportedFactsOf,
   submission: ({ submissions, isWaiting }) => [submissions.map(({ name }) => name).sort(), isWaiting],
   "submission time": ({ submissions }) => submissions.flatMap(({ time }) => time ?? []).sort(),
   extension: ({ extension }) => extension,

@@ -1,0 +1,107 @@
+/** Turns the folders of sections, whose rosters share no student, into shards of one class. */
+import { indexBy } from "../../base/group-by";
+import { shownLine } from "../../base/text/shown";
+import { UsageError } from "../../base/usage-error";
+import type { Share } from "../merge";
+import { whyOpen, type Grade } from "../result";
+import { inQuotes } from "../roster/table/sheet";
+import { studentKey } from "../student";
+import { pairRows } from "./join";
+import { combined } from "./merge-tables";
+import type { StudentRow } from "./row";
+import { exportedFactsOf, isConverted } from "./shard-tables";
+import { labelOfRow, rowsBySubmission } from "./table";
+
+function rosterOf({ students = [] }: Share): StudentRow[] {
+  return students.filter(({ listedBy }) => listedBy.includes("roster"));
+}
+
+export function areSections(shares: readonly Share[]): boolean {
+  if (shares.length < 2 || shares.some((each) => !each.ledger || each.provenance?.shard || isConverted(each)))
+    return false;
+  const rosters = shares.map(rosterOf);
+  return (
+    indexBy(rosters.flat(), "key").size === rosters.flat().length &&
+    rosters.every((rows, i) => rows.length > 0 && pairRows(rows, rosters.slice(0, i).flat()).rightOf.size === 0)
+  );
+}
+
+/**
+ * Each shard lists the whole class, and keeps only the grades that its section decides.
+ *
+ * @throws UsageError if the sections disagree about a submission or the gradebook
+ */
+export function asShards(sections: readonly Share[]): Share[] {
+  const students = studentsIn(sections);
+  for (const section of sections) checkExport(section, students);
+  const graders = gradersIn(sections);
+  const owners = rowsBySubmission(students);
+  const all = sections.flatMap(({ provenance }) => provenance!.submissions);
+  const byName = indexBy(all, "name");
+  for (const { name, hash } of all) if (byName.get(name)!.hash !== hash) throw conflict(name, "its files");
+  const submissions = [...byName.values()].sort((a, b) => (a.name < b.name ? -1 : 1));
+  const absent = sections.flatMap((each) => each.absent ?? []);
+  const entries = sections.flatMap((each) =>
+    each.ledger!.filter((row) => (graders.get(row.submission) ?? each) === each),
+  );
+  const ledger = [...new Map(entries.map((row) => [JSON.stringify(row), row])).values()];
+  return sections.map((section) => {
+    const grades = section.grades.filter(({ submission }) => graders.get(submission) === section);
+    const moved = grades.find((grade) => !grade.isAbsent && !hasOwners(grade, owners.get(grade.submission)));
+    if (moved !== undefined) throw conflict(moved.submission, "its students");
+    return { ...section, provenance: { ...section.provenance!, submissions }, grades, students, absent, ledger };
+  });
+}
+
+/** A student's row comes from the section whose roster has her, or else from one that has her submission. */
+function studentsIn(sections: readonly Share[]): StudentRow[] {
+  const tables = sections.map(({ students = [] }) => students.filter(({ listedBy }) => !listedBy.includes("roster")));
+  const submitters = tables.map((rows) => rows.filter(({ submissions }) => submissions.length > 0));
+  return [...submitters, ...tables].reduce(
+    (rows, others) => combined(rows, others, (row) => row),
+    sections.flatMap(rosterOf),
+  );
+}
+
+/** The merged folder fills in one export, which mustn't undo what a student's own section knows, such as an excuse. */
+function checkExport({ folder, students: own = [] }: Share, students: readonly StudentRow[]): void {
+  const { rightOf } = pairRows(students, own);
+  for (const row of students.filter(({ listedBy }) => listedBy.includes("roster") && listedBy.includes("gradebook"))) {
+    const twin = rightOf.get(row);
+    if (twin !== undefined && exportedFactsOf(twin) === exportedFactsOf(row)) continue;
+    throw new UsageError(
+      shownLine(
+        `${folder} has ${twin ? "another" : "no"} row in the gradebook for ${labelOfRow(row)}. Grade each section again with the same --gradebook.`,
+      ),
+    );
+  }
+}
+
+/** Returns the section that decides each grade: the one whose student it is or may be, or else the first. */
+function gradersIn(sections: readonly Share[]): Map<string, Share> {
+  const graders = new Map<string, Share>();
+  for (const section of sections) {
+    const owned = rowsBySubmission(rosterOf(section));
+    const isWaiting = rosterOf(section).some((row) => row.isWaiting);
+    const claimed = section.grades.filter((grade) => owned.has(grade.submission) || (isWaiting && whyOpen(grade)));
+    for (const { submission } of claimed) {
+      if (graders.has(submission)) throw conflict(submission, "which section it belongs to");
+      graders.set(submission, section);
+    }
+  }
+  for (const section of sections)
+    for (const { submission } of section.grades) if (!graders.has(submission)) graders.set(submission, section);
+  return graders;
+}
+
+function hasOwners({ students = [] }: Grade, rows: readonly StudentRow[] = []): boolean {
+  return students.length === rows.length && students.every((each) => rows.some(({ key }) => key === studentKey(each)));
+}
+
+function conflict(submission: string, subject: string): UsageError {
+  return new UsageError(
+    shownLine(
+      `${inQuotes(submission)} can't be merged, because the folders disagree about ${subject}. Grade the whole class with one roster.`,
+    ),
+  );
+}
