@@ -1,4 +1,4 @@
-/** The jest transformer for all code outside starter/. It only strips types, and is ten times faster than ts-jest. */
+/** The jest transformer for all code outside starter/. It only strips types, so it is faster than ts-jest. */
 import { dirname, join } from "node:path";
 import type { SyncTransformer, TransformedSource, TransformOptions as JestOptions } from "@jest/transform";
 import { transformSync, version, type TransformOptions } from "esbuild";
