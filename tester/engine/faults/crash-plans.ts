@@ -1,6 +1,6 @@
 /**
  * Plans for crashing a server in the middle of an event. An event's effects are ordered, and only those before the
- * crash take place (docs/internals/determinism.md#crashes).
+ * crash take place (docs/internals/design/simulator.md#a-crash-cuts-the-list-of-effects).
  */
 import type { CrashPlan, Effect } from "../cluster/process";
 import type { ScenarioRng } from "../cluster/verbs";
