@@ -73,5 +73,8 @@ function recentRequests(run: TraceIndex, { committed }: Voters, { atUs, servers 
     return `${who} called ${receivers.length === 0 ? "nobody" : listed(receivers.map((peer) => nameIn(run.run, peer)))}`;
   };
   const none = shown.some((id) => leaders.includes(id)) ? "" : "The healthy servers have no leader. ";
-  return { kind: "recent-requests", text: `${none}In the last 4 s, ${shown.map(clauseOf).join("; ")}.` };
+  return {
+    kind: "recent-requests",
+    text: `${none}In the last ${LATELY_US / 1_000_000} s, ${shown.map(clauseOf).join("; ")}.`,
+  };
 }

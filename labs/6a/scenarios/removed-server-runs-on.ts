@@ -24,13 +24,10 @@ export default scenario(
     for (const getsRemoval of [false, true]) {
       const accepted = await beginChange(context, (leader) => otherVoters(cluster, leader)[0]);
       const { leader, term, server: removed } = accepted;
-      const { nowUs } = cluster;
-      const requests = cluster.hold({
-        to: removed,
-        part: "request",
-        where: ({ sentAtUs }) => !getsRemoval || sentAtUs > nowUs,
-      });
+      let heldFromUs = getsRemoval ? Infinity : 0;
+      const requests = cluster.hold({ to: removed, part: "request", where: ({ sentAtUs }) => sentAtUs >= heldFromUs });
       if (await committed(cluster, leader, accepted, AGREE_WITHIN_MS)) {
+        heldFromUs = Math.min(heldFromUs, cluster.nowUs);
         const sent = cluster.capture({ from: removed, part: "request" });
         const isDeposed = (): boolean => !cluster.server(leader).isLeader || cluster.server(leader).term > term;
         await cluster.waitUpTo(2 * ELECTION_GRACE_MS, isDeposed);

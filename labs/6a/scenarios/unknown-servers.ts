@@ -1,9 +1,11 @@
 import { goal, scenario } from "raftlab/kit";
+import { reboot } from "../../shared/cluster-steps";
 import { addServer, beginChange, finishChange, otherVoters, shrinkTo, toggle } from "../../shared/members/changes";
 import { connectOnly, mustLead, twoVotersGoOn } from "../../shared/members/probes";
 import { regroup } from "../../shared/members/regroup";
 
 const missesAddition = goal("a server misses its own addition");
+const electsStranger = goal("an election needs a server that knows no other voter");
 
 /**
  * A server votes and takes entries even if its own configuration lacks the caller, or the server itself (dissertation
@@ -15,7 +17,7 @@ export default scenario(
     summary:
       "The test's plan: make the voters need a server that has missed its own addition, and one that has missed all others.",
     points: 6,
-    goals: ["agreement", missesAddition],
+    goals: ["agreement", missesAddition, electsStranger],
     servers: 5,
     faults: ["crash", "restart", "disconnect", "pause"],
   },
@@ -33,12 +35,16 @@ export default scenario(
 
     await demands.agree("set a");
     cluster.disconnect(laggard);
+    // It may have become leader, and would then refuse every vote.
+    await reboot(cluster, laggard);
     const old = otherVoters(cluster, laggard);
     for (const spare of spares) await addServer(context, spare);
     await toggle(context, ...old);
     const strangers = [otherVoters(cluster, await demands.leader(), laggard)[0], laggard];
+    const { term } = cluster.server(strangers[0]);
     connectOnly(cluster, strangers);
-    await regroup(context, strangers);
+    await regroup(context);
     await demands.agree("set b");
+    cluster.mark(electsStranger.name, cluster.server(strangers[0]).term > term);
   },
 );

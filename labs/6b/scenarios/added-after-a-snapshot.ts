@@ -1,5 +1,5 @@
 import { goal, SAVED_MS, scenario } from "raftlab/kit";
-import { pieces, SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
+import { BEYOND_A_TAIL, pieces, SNAPSHOT_EVERY, upToASnapshot } from "../../shared/compaction";
 import { addServer, otherVoters, shrinkTo } from "../../shared/members/changes";
 import { mustLead } from "../../shared/members/probes";
 
@@ -19,12 +19,12 @@ export default scenario(
   async (context) => {
     const { cluster, demands } = context;
     await shrinkTo(context, 2);
-    await twoSnapshots(context);
+    const trimmed = await upToASnapshot(context, BEYOND_A_TAIL);
     const added = cluster.rng.pick(cluster.except(...cluster.voters));
     const sent = cluster.capture(pieces(context, undefined, added));
     await addServer(context, added);
     sent.close();
-    cluster.mark(installs.name, sent.seen.length > 0 && cluster.server(added).restored > 0);
+    cluster.mark(installs.name, sent.seen.length > 0 && cluster.server(added).restored === trimmed);
     await cluster.deliverAgain(sent.seen, { thenWaitMs: SAVED_MS });
     await mustLead(context, added, otherVoters(cluster, added, await demands.leader())[0]);
   },

@@ -1,8 +1,10 @@
-import { SAVED_MS, scenario } from "raftlab/kit";
+import { goal, SAVED_MS, scenario } from "raftlab/kit";
 import { reboot } from "../../shared/cluster-steps";
 import { SNAPSHOT_EVERY, upToASnapshot } from "../../shared/compaction";
 import { beginChange, otherVoters, shrinkTo } from "../../shared/members/changes";
 import { mustLead, overwrite, overwritten, twoVotersGoOn } from "../../shared/members/probes";
+
+const savesSnapshot = goal("a leader with an open change saves a snapshot");
 
 /**
  * The snapshot ends before the change, so it must keep the earlier voters. They hold again when the change is
@@ -14,7 +16,7 @@ export default scenario(
     summary:
       "The test's plan: give a snapshot to a leader with an open change, overwrite the change, and make that server lead.",
     points: 14,
-    goals: ["compaction", overwritten],
+    goals: ["compaction", savesSnapshot, overwritten],
     servers: 5,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["crash", "restart", "disconnect"],
@@ -27,8 +29,10 @@ export default scenario(
       const accepted = await beginChange(context, (leader) => otherVoters(cluster, leader)[0]);
       const { leader, server } = accepted;
       cluster.disconnect(leader);
+      const { snapshot } = cluster.server(leader).disk;
       await cluster.snapshot(leader);
       await cluster.sleep(SAVED_MS);
+      cluster.mark(savesSnapshot.name, cluster.server(leader).disk.snapshot !== snapshot);
       if (restarts) await reboot(cluster, leader);
       if (!(await overwrite(context, accepted))) return twoVotersGoOn(context);
       await mustLead(context, leader, server);

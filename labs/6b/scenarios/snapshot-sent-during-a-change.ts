@@ -1,6 +1,6 @@
 import { goal, scenario } from "raftlab/kit";
 import { SNAPSHOT_EVERY, snapshots, twoSnapshots, untilInstalled } from "../../shared/compaction";
-import { beginChange, otherVoters, shrinkTo } from "../../shared/members/changes";
+import { offer, otherVoters, readyLeader, shrinkTo, toggled } from "../../shared/members/changes";
 import { mustLead, overwrite, overwritten, twoVotersGoOn } from "../../shared/members/probes";
 
 const installs = goal("a leader with an open change sends a snapshot");
@@ -25,14 +25,20 @@ export default scenario(
     const calls = cluster.hold({ to: laggard, part: "request" });
     cluster.crash(laggard);
     await twoSnapshots(context);
-    const accepted = await beginChange(context, (leader) => leader);
-    const { leader, change } = accepted;
+    const leader = await readyLeader(context);
+    const accepted = await offer(context, leader, toggled(cluster.voters, leader));
+    // The leader may refuse, since the new voters have no healthy majority.
+    if (accepted === undefined) {
+      calls.drop();
+      await cluster.restart(laggard);
+      return twoVotersGoOn(context);
+    }
     const [other] = otherVoters(cluster, leader, laggard);
     cluster.disconnect(other);
     const isSnapshot = snapshots(context).where!;
     const entries = cluster.hold({
       to: laggard,
-      where: (message) => message.text.includes(`${change.id}`) && !isSnapshot(message),
+      where: (message) => message.text.includes(`${accepted.change.id}`) && !isSnapshot(message),
     });
     await cluster.restart(laggard);
     calls.drop();

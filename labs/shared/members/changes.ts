@@ -9,6 +9,9 @@ const CHANGE_WITHIN_MS = 3 * (LEADER_WITHIN_MS + AGREE_WITHIN_MS);
 
 const OFFER_EVERY_MS = 200;
 
+/** A healthy cluster loses a change only if its leader is deposed just then. */
+const LOSSES_MAX = 10;
+
 /** A change that a leader has accepted. */
 export interface Accepted extends Started {
   leader: NodeId;
@@ -53,9 +56,9 @@ export async function readyLeader({ cluster, demands }: ScenarioContext): Promis
 export async function beginChange(
   context: ScenarioContext,
   choose: (leader: NodeId) => NodeId,
-  endsAtMs = context.cluster.nowMs + CHANGE_WITHIN_MS,
 ): Promise<Accepted & { server: NodeId }> {
   const { cluster, demands } = context;
+  const endsAtMs = cluster.nowMs + CHANGE_WITHIN_MS;
   for (;;) {
     const leader = await readyLeader(context);
     const state = cluster.server(leader);
@@ -65,7 +68,7 @@ export async function beginChange(
     const action = `${voters.includes(server) ? "add" : "remove"} ${cluster.name(server)}`;
     cluster.step(`ask ${cluster.name(leader)} to ${action}`);
     do {
-      const expected = `the leader to ${action} within ${CHANGE_WITHIN_MS} ms`;
+      const expected = `a leader to accept the change to ${action} within ${CHANGE_WITHIN_MS} ms`;
       demands.that(cluster.nowMs < endsAtMs, expected, demands.standing([leader]), changesAreMade);
       const accepted = await offer(context, leader, voters);
       if (accepted !== undefined) return { ...accepted, server };
@@ -84,12 +87,14 @@ export async function finishChange(context: ScenarioContext, accepted: Accepted)
 
 /** Requires the cluster to add or remove each of these servers in turn. */
 export async function toggle(context: ScenarioContext, ...servers: NodeId[]): Promise<void> {
-  const { cluster } = context;
+  const { cluster, demands } = context;
   for (const server of servers) {
     const wasVoter = cluster.voters.includes(server);
-    const endsAtMs = cluster.nowMs + CHANGE_WITHIN_MS;
-    while (cluster.voters.includes(server) === wasVoter)
-      await finishChange(context, await beginChange(context, () => server, endsAtMs));
+    for (let lost = 0; cluster.voters.includes(server) === wasVoter; lost++) {
+      const got = `leaders accepted it ${lost} times, but no server applied it`;
+      demands.that(lost < LOSSES_MAX, "the change to be committed", got, changesAreMade);
+      await finishChange(context, await beginChange(context, () => server));
+    }
   }
 }
 

@@ -44,7 +44,7 @@ async function offerUntil(context: ScenarioContext, isOver: () => boolean): Prom
     for (const leader of cluster.servers.filter((id) => cluster.server(id).isLeader)) {
       const own = latest.get(leader);
       const base = own?.term === cluster.server(leader).term ? own.change.voters : cluster.voters;
-      // Few voters rarely outlast a fault, so they usually grow.
+      // Prefer additions in a small cluster, because almost any fault stops it.
       const grows = base.length < 4 && rng.chance(percent(50));
       const voters = toggled(base, rng.pick(grows ? cluster.except(...base) : cluster.servers));
       const accepted = voters.length > 0 ? await offer(context, leader, voters) : undefined;

@@ -20,10 +20,11 @@ export async function tryToCommit(context: ScenarioContext, servers: readonly No
 /**
  * A server that has missed changes runs its own elections, without asking the new voters. So it has usually voted for
  * itself when their requests arrive, and a correct Raft that needs its vote can take minutes to get it. This step
- * pauses all servers but one, whose term then gets ahead. It ends at the first commit, and demands nothing.
+ * pauses all healthy servers but one, whose term then gets ahead. It ends at the first commit, and demands nothing.
  */
-export async function regroup(context: ScenarioContext, servers = context.cluster.servers): Promise<void> {
-  const { cluster } = context;
+export async function regroup(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const servers = demands.owing();
   for (let round = 0; round < ROUNDS; round++) {
     for (const favorite of cluster.voters.filter((id) => servers.includes(id))) {
       if (await tryToCommit(context, servers)) return;

@@ -165,6 +165,6 @@ export const LAW_LOCATORS: Record<string, Locator> = {
   "only-started-commands": (cursor) => cursor.last(APPLIES),
   "same-term": (cursor) => cursor.back("deliver").focus,
   "start-keeps-its-promise": (cursor) => cursor.back("start").focus,
-  "safe-changes": (cursor) => cursor.first(changes("log")),
+  "safe-changes": (cursor) => (cursor.event?.kind === "started" ? cursor.first(changes("log")) : undefined),
   "committed-by-a-majority": commits,
 };

@@ -6,7 +6,11 @@ import { Changes } from "./changes";
 export type IsOpen = (from: NodeId, to: NodeId) => boolean;
 
 /** Whether a server can exchange messages with a majority of its group, with a minority, or with nobody. */
-export type Reach = "majority" | "in a minority" | "cut off";
+export type Reach = "majority" | "in a minority" | "cut off" | "unknown";
+
+export function isApart(reach: Reach): boolean {
+  return reach === "in a minority" || reach === "cut off";
+}
 
 /** A made-up node that belongs to no partition. A link to it is open unless the other end is disconnected. */
 const OUTSIDER = -1;

@@ -5,7 +5,7 @@ import { roleWord, type PeerProgress } from "../../explain/picture";
 import type { ObservedEntry, ObservedState, ServerRole } from "../../explain/server-state";
 import type { Applied } from "./applied";
 import { changesVoters } from "../../engine/trace/voters";
-import type { IsOpen, Reach } from "./cuts";
+import { isApart, type IsOpen, type Reach } from "./cuts";
 import type { RunAnimation, Flight, AnimatedGroup, AnimatedTimer } from "./run-animation";
 import { FLIGHT_MS } from "./pace";
 
@@ -104,7 +104,7 @@ export function momentOf(animation: RunAnimation, cursor: Cursor): Moment {
       reach,
       role,
       title: isPlain ? (isUp ? "server" : "down") : titleOf(animation, state),
-      note: removalOf(animation, id, place) || troubleOf(isPaused, reach) || noteOf(animation, id, group, place),
+      note: troubleOf(isPaused, reach) || removalOf(animation, id, place) || noteOf(animation, id, group, place),
       term: isPlain ? undefined : state.term.value,
       countdown: countdownOf(own, role, atUs),
       log: logOf(animation, animation.applied.at(id, place), state, isWrong),
@@ -118,7 +118,7 @@ export function momentOf(animation: RunAnimation, cursor: Cursor): Moment {
 /** If the voters change, the view doesn't know which of them a server goes by, so it calls no side a minority. */
 function reachOf({ cuts, events }: RunAnimation, id: NodeId, group: readonly NodeId[], place: number): Reach {
   const reach = cuts.reachOf(id, group, place);
-  return reach === "in a minority" && changesVoters(events) ? "majority" : reach;
+  return reach === "in a minority" && changesVoters(events) ? "unknown" : reach;
 }
 
 function removalOf({ voters }: RunAnimation, id: NodeId, place: number): string {
@@ -127,7 +127,7 @@ function removalOf({ voters }: RunAnimation, id: NodeId, place: number): string 
 
 function troubleOf(isPaused: boolean, reach: Reach): string {
   if (isPaused) return reach === "cut off" ? "paused, cut off" : "paused";
-  return reach === "majority" ? "" : reach;
+  return isApart(reach) ? reach : "";
 }
 
 function noteOf(animation: RunAnimation, id: NodeId, group: readonly NodeId[], place: number): string {

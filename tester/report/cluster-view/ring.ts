@@ -7,6 +7,7 @@ import { logWordsOf } from "./logs";
 import { CRASHED, type ClerkLook, type Moment, type ServerLook } from "./moment";
 import { box, clipText, disc, toHueClass, path, text, through, widthOf } from "./sprite";
 import type { Emphasis, Point, Shape, Sprite, SpriteTarget } from "./sprite";
+import { isApart } from "./cuts";
 
 /** The distance from a server's edge to its countdown, and to its highlight. */
 export const COUNTDOWN_PX = 4;
@@ -46,7 +47,7 @@ export function serverSprite(animation: RunAnimation, server: ServerLook, seat: 
     text("title", shift, side * (side < 0 && note !== "" ? far : near), heading),
     text("note", shift, side * (side < 0 ? near : far), shortNote),
   ];
-  const className = `server ${isUp ? role : "down"} ${toHueClass(term)}${reach !== "majority" || isPaused ? " apart" : ""}`;
+  const className = `server ${isUp ? role : "down"} ${toHueClass(term)}${isApart(reach) || isPaused ? " apart" : ""}`;
   const label = [animation.name(id), title, inFull, note].filter(Boolean).join(", ");
   const covers = [
     boxAround({ x: 0, y: 0 }, 2 * (r + COUNTDOWN_PX)),

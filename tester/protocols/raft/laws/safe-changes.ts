@@ -1,9 +1,10 @@
 /** The law on when a leader may accept a change of voters. Only a lab part whose voters change has it. */
+import { canonical } from "../../../engine/trace/canonical";
 import { nameIn, type EventOf, type NodeId } from "../../../engine/trace/event";
 import { isMajorityOf } from "../../../engine/trace/majority";
-import { configurationsText, votersIn, type Configuration } from "../../../engine/trace/voters";
+import { configurationsText, votersIn, type Configuration, type Voters } from "../../../engine/trace/voters";
 import type { HappenedBefore } from "../../../laws/happened-before";
-import type { Law } from "../../../laws/law";
+import type { Law, ViolationDetails } from "../../../laws/law";
 import { protocolOf } from "../../protocols";
 
 /** A command that a leader has accepted, and the leader's logical time then (see happened-before.ts). */
@@ -62,6 +63,20 @@ function distance(a: Configuration, b: Configuration): number {
   return [...a, ...b].filter((id) => a.includes(id) !== b.includes(id)).length;
 }
 
+function refusedChangeIn(event: EventOf<"apply">, voters: Voters, run: EventOf<"run">): ViolationDetails | undefined {
+  const { server, index, command } = event;
+  const change = votersIn(command);
+  if (change === undefined || voters.changes.some((each) => each.command === canonical(command))) return undefined;
+  return {
+    title: "A refused change has no effect",
+    source: "",
+    servers: [server],
+    what: `${nameIn(run, server)} applies a change to ${configurationsText(run, [change])} at index ${index}, although start() returned isLeader: false for it.`,
+    expected: "",
+    got: "",
+  };
+}
+
 /**
  * Configurations that are in force at the same time must have overlapping majorities. So a change adds or removes one
  * voter, after the leader has committed both the previous change and an entry of its own term.
@@ -69,9 +84,9 @@ function distance(a: Configuration, b: Configuration): number {
 export const safeChanges: Law = {
   name: "safe-changes",
   title: "A leader refuses an unsafe change of voters",
-  source: "Raft dissertation §4.1",
+  source: "Raft dissertation §4.1, and its errata",
   kind: "other",
-  watches: ["state", "start", "started"],
+  watches: ["state", "start", "started", "apply"],
   fold: (run, before, _majority, voters) => {
     const reigns = new Map<NodeId, Reign>();
     const offered = new Map<NodeId, Configuration | undefined>();
@@ -80,6 +95,7 @@ export const safeChanges: Law = {
       if (event.kind === "state" && (!event.isLeader || reigns.get(event.server)?.state.term !== event.term))
         reigns.set(event.server, new Reign(event, voters!.possible, run, before));
       if (event.kind === "start") offered.set(event.server, votersIn(event.command));
+      if (event.kind === "apply") return refusedChangeIn(event, voters!, run);
       if (event.kind !== "started" || !event.isLeader) return undefined;
       const { server, index } = event;
       const change = offered.get(server);
