@@ -15,6 +15,7 @@ import leaderRemovesItself from "./scenarios/leader-removes-itself";
 import leaderOfTwo from "./scenarios/leader-of-two";
 import unknownServers from "./scenarios/unknown-servers";
 import removedServerRunsOn from "./scenarios/removed-server-runs-on";
+import lateReplies from "./scenarios/late-replies";
 import randomChanges from "./scenarios/random-changes";
 
 export default lab({
@@ -26,14 +27,15 @@ export default lab({
   steps: [
     {
       title: "count only the voters",
-      details: "Find the newest change in the log. Use its voters for every election and every commit.",
+      details:
+        "Find the newest change in the log, also after a restart or a truncation. Use its voters for every election and every commit.",
       tests: ["remove-followers", "followers-switch-at-once"],
     },
     {
-      title: "keep removed servers from causing elections",
+      title: "handle servers that leave and return",
       details:
-        "Ignore requests for votes while there is a leader. Removed servers now keep running, and some are added again.",
-      tests: ["removed-server-runs-on", "only-voters-count", "add-servers", "new-majority-decides"],
+        "Refuse requests for votes while there is a leader. Removed servers now keep running, and some are added again.",
+      tests: ["removed-server-runs-on", "only-voters-count", "add-servers", "late-replies", "new-majority-decides"],
     },
     {
       title: "refuse unsafe changes",
@@ -46,7 +48,7 @@ export default lab({
       tests: ["leader-removes-itself", "leader-of-two", "unknown-servers"],
     },
     {
-      title: "survive overwritten changes and restarts",
+      title: "check overwritten changes and restarts",
       details: "Check every place where the log changes.",
       tests: ["overwritten-change", "restarts"],
     },
@@ -66,6 +68,7 @@ export default lab({
     "leader-of-two": leaderOfTwo,
     "unknown-servers": unknownServers,
     "removed-server-runs-on": removedServerRunsOn,
+    "late-replies": lateReplies,
     "random-changes": randomChanges,
   },
 });

@@ -181,7 +181,7 @@ export function lab(definition: LabDefinition): LabPart {
   checkDefinition(owner, definition, FIELDS);
   const { scenarios = {}, laws = [], protocol = "raft", gaps = [] } = definition;
   const { targetCpuMs = 150, teaches = {}, steps = [] } = definition;
-  if (definition.changesVoters) checkChangingVoters(owner, definition);
+  checkChangingVoters(owner, definition);
   checkFollowUps(owner, definition);
   checkSteps(owner, steps);
   const role = definition.service?.interface.name ?? "raft";
@@ -207,6 +207,7 @@ export function dependenciesOf(part: LabDefinition): readonly string[] {
 
 /** The tester can't see the changes that a service submits, and generated runs assume that all servers vote. */
 function checkChangingVoters(owner: string, definition: LabDefinition): void {
+  if (!definition.changesVoters) return;
   const { service, search, isAudited, searched, walks, protocol = "raft" } = definition;
   const hasWalks = Object.keys({ ...searched, ...walks }).length > 0;
   const used = { service, search, isAudited, walks: hasWalks, protocol: baseProtocolOf(protocol) !== "raft" };

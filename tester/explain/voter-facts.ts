@@ -13,13 +13,16 @@ const LATELY_US = 4_000_000;
 
 export function voterFacts(run: TraceIndex, violation: Violation): Fact[] {
   const voters = new Voters(run.servers);
-  // The violation may be a wrong commit, or a change that was wrongly accepted.
+  // Skip the turn of the violation, which may have wrongly accepted or committed a change.
   const last = run.events.at(violation.n);
-  const end = last?.kind === "started" ? run.turnOf(last)!.trigger.n : violation.n;
+  const end = (last && run.turnOf(last)?.trigger.n) ?? violation.n;
   for (const event of run.events.slice(0, end)) voters.see(event);
   const isStuck = violation.law === "leader" || violation.law === "agreement";
   const progress = isStuck ? [waitingLeader(run, voters, violation) ?? recentRequests(run, voters, violation)] : [];
-  return [{ kind: "voters", text: [committedText(run, voters), ...laterChange(run, voters)].join(" ") }, ...progress];
+  return [
+    { kind: "voters", text: [committedText(run, voters), ...laterChange(run, voters, violation)].join(" ") },
+    ...progress,
+  ];
 }
 
 function committedText({ run }: TraceIndex, { history }: Voters): string {
@@ -28,13 +31,13 @@ function committedText({ run }: TraceIndex, { history }: Voters): string {
   return `The voters are ${configurationsText(run, [voters])}, ${since}.`;
 }
 
-/** Describes the newest change that isn't committed, unless a committed one has followed it. */
-function laterChange(run: TraceIndex, { changes, open, history }: Voters): string[] {
-  const change = open.at(-1) ?? changes.at(-1);
-  if (change === undefined || change.index === Infinity) return [];
+/** Describes a change after the last committed one. It prefers the newest change of a server in the violation. */
+function laterChange(run: TraceIndex, { changes, open, history }: Voters, { servers }: Violation): string[] {
+  const later = changes.filter(({ index }) => index > history.at(-1)!.index && index < Infinity);
+  const change = later.findLast(({ server }) => servers.includes(server)) ?? later.at(-1);
+  if (change === undefined) return [];
   const { server, index, voters } = change;
   const isOpen = open.includes(change);
-  if (!isOpen && index <= history.at(-1)!.index) return [];
   const name = `${run.name(server)}'s change to ${configurationsText(run.run, [voters])} at index ${index}`;
   return [`${name} ${isOpen ? "is open" : "lost to a later leader's entry"}.`];
 }
@@ -53,7 +56,7 @@ function waitingLeader(run: TraceIndex, { possible }: Voters, { atUs }: Violatio
   const heard = new Set([server, ...replies.map(({ from }) => from)]);
   if (waiting === undefined || isRecent(waiting) || !majorityOfEach(possible).isMadeBy(heard)) return undefined;
   return {
-    kind: replies.length === 0 ? "alone" : "leader-waits",
+    kind: replies.length === 0 ? "alone" : "voters-reached",
     text: `${run.name(server)} leads term ${term} and reaches a majority of the voters, but hasn't applied index ${waiting.index}, which it accepted at ${secondsOf(waiting.atUs)}.`,
     nodes: [server],
     at: [(replies.at(-1) ?? waiting).n],

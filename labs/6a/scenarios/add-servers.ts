@@ -8,7 +8,7 @@ export default scenario(
   "servers are added",
   {
     summary: "The test's plan: shrink to one voter, and add servers under one leader and then under another.",
-    points: 8,
+    points: 7,
     goals: ["succession"],
     servers: 5,
     faults: ["crash", "restart", "disconnect"],

@@ -12,7 +12,7 @@ export default scenario(
   "followers go by an uncommitted change",
   {
     summary: "The test's plan: cut off the leader and the removed server as soon as the leader applies the removal.",
-    points: 7,
+    points: 6,
     goals: ["agreement", isUnannounced],
     servers: 5,
     faults: ["crash", "disconnect"],

@@ -8,7 +8,7 @@ export default scenario(
   "only voters count",
   {
     summary: "The test's plan: remove two servers, and then leave each voter in turn alone with them.",
-    points: 7,
+    points: 6,
     goals: ["succession"],
     servers: 5,
     faults: ["crash", "restart", "partition", "disconnect"],

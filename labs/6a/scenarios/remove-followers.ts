@@ -6,7 +6,7 @@ export default scenario(
   "from five voters to one",
   {
     summary: "The test's plan: remove one follower at a time, and switch each off.",
-    points: 8,
+    points: 7,
     goals: ["agreement"],
     servers: 5,
     faults: ["crash"],

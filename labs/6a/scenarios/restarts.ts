@@ -1,4 +1,4 @@
-import { goal, SAVED_MS, scenario } from "raftlab/kit";
+import { AGREE_WITHIN_MS, committed, goal, SAVED_MS, scenario } from "raftlab/kit";
 import { healAndAgree, reboot } from "../../shared/cluster-steps";
 import { addServer, beginChange, otherVoters, shrinkTo } from "../../shared/members/changes";
 import { isDecided, twoVotersGoOn } from "../../shared/members/probes";
@@ -29,11 +29,14 @@ export default scenario(
     await reboot(cluster, ...cluster.voters);
     await twoVotersGoOn(context);
     await healAndAgree(context, "set a");
-    for (const size of [2, 1]) {
-      await shrinkTo(context, size);
-      await reboot(cluster, ...cluster.voters);
-      await demands.agree("set b");
-    }
+    await shrinkTo(context, 2);
+    await reboot(cluster, ...cluster.voters);
+    // The last voter restarts before it learns that it is alone for good.
+    const last = await beginChange(context, (leader) => leader);
+    if (await committed(cluster, last.leader, last, AGREE_WITHIN_MS)) cluster.disconnect(last.leader);
+    await reboot(cluster, ...cluster.voters);
+    await demands.agree("set b");
+    cluster.heal();
     await addServer(context);
   },
 );

@@ -48,7 +48,8 @@ function addToy(name: string, text: string): void {
 beforeAll(() => {
   follow(copy.root, recipe);
   writeFileSync(join(copy.root, "labs", "2b", "scenarios", "severed.ts"), SEVERED);
-  for (const lab of ["counter-1", "zab-1"]) writeFileSync(join(copy.root, "labs", lab, "README.md"), `# Lab ${lab}\n`);
+  for (const lab of ["counter-1", "members", "zab-1"])
+    writeFileSync(join(copy.root, "labs", lab, "README.md"), `# Lab ${lab}\n`);
   addToy("idle", toyRaft(""));
   addToy("eager", toyRaft("").replace("kill()", "campaign(ms: number): void { console.log(ms + 1); }\n  kill()"));
   addToy("bold", toyRaft("").replace("isLeader: false };", "isLeader: true };"));
@@ -71,6 +72,11 @@ const ONE_TEST = "--labs 2a/lone-server --seeds 1 --sandbox none".split(" ");
 
 /** Commands, each with the output that it prints if the example works. */
 const USES: [title: string, args: string[], printed: RegExp][] = [
+  [
+    "the voters change",
+    ["replay", "members/last-voter/1", "--impl", join(kitRoot(), "solutions-private", "members", "reference")],
+    /^Passed/m,
+  ],
   [
     "the reference passes the test and the law",
     ["replay", "2a/leaders-cut-off-in-turn/1", "--impl", REFERENCE],
