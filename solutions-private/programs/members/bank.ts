@@ -1,12 +1,12 @@
 /** The bank of Lab 6. A program changes the lab's reference, or the raft.ts in its `folder`, such as `members/x`. */
-import type { Bank, Fake, Variant } from "../change";
+import type { Bank, Fake } from "../change";
 import { fakes } from "./fakes";
 import { mutants } from "./mutants";
-
-const variants: readonly Variant[] = [{ name: "members-reference", way: "The reference of Lab 6.", changes: [] }];
+import { reported } from "./reported";
+import { variants } from "./variants";
 
 export const membersBank: Bank = {
-  mutants: mutants.map((mutant) => ({ ...mutant, rule: "the-handout", elective: "members" })),
+  mutants: [...mutants, ...reported].map((mutant) => ({ ...mutant, rule: "the-handout", elective: "members" })),
   variants: variants.map((variant) => ({ ...variant, elective: "members" })),
 };
 

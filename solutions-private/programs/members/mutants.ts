@@ -3,6 +3,13 @@ import type { Mutant } from "../change";
 
 export const mutants: readonly Omit<Mutant, "rule">[] = [
   {
+    name: "refused-change-is-appended",
+    lab: "6a",
+    sin: "A leader appends a change, but says that it has refused it.",
+    source: "Lab 6A",
+    changes: [{ find: "term, isLeader: true };", replace: "term, isLeader: !isVoterChange(command) };" }],
+  },
+  {
     name: "election-counts-all-peers",
     lab: "6a",
     sin: "A candidate needs a majority of all servers, whatever its log says.",

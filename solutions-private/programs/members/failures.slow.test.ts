@@ -1,0 +1,77 @@
+/** Tests what the kit says about runs whose voters change. */
+import { lab } from "../../../tester/course/lab-part";
+import { findScenario } from "../../../tester/course/registry";
+import { LoadedProgram } from "../../../tester/engine/realm/realm";
+import { brokenRules, diagnose } from "../../../tester/explain/explainers";
+import { momentOf } from "../../../tester/report/cluster-view/moment";
+import { RunAnimation } from "../../../tester/report/cluster-view/run-animation";
+import { runOnce } from "../../../tester/run/run";
+import { isWorthShrinking } from "../../../tester/search/shrink/worth-shrinking";
+import { buildProgram } from "../build";
+import { membersBank } from "./bank";
+
+async function play(name: string, test: string, seed = 1, edits = "") {
+  const program = [...membersBank.mutants, ...membersBank.variants].find((each) => each.name === name)!;
+  const loaded = new LoadedProgram(await buildProgram(program, "raft"));
+  const { outcome, trace } = await runOnce(loaded, findScenario("6a", test)!, seed, edits);
+  return { ...outcome, events: trace.events };
+}
+
+test.each([
+  ["two-changes-at-once", "competing-changes", "safe-changes", /can't have committed the previous change, at index 2/],
+  ["change-before-own-commit", "change-in-a-new-term", "safe-changes", /any entry of its own term/],
+  ["change-of-any-size", "one-server-at-a-time", "safe-changes", /by more than one server/],
+  ["refused-change-is-appended", "remove-followers", "safe-changes", /returned isLeader: false for it/],
+  [
+    "leader-switches-on-commit",
+    "new-majority-decides",
+    "committed-by-a-majority",
+    /of the voters \{(S\d, ){3}S\d\} kn/,
+  ],
+  [
+    "leaving-candidate-counts-itself",
+    "leader-of-two",
+    "elected-by-a-majority",
+    /change to \{S\d\} at index \d+ is open/,
+  ],
+  ["truncation-keeps-configuration", "change-in-a-new-term", "elected-by-a-majority", /lost to a later leader's entry/],
+  ["leaving-server-never-stands", "leader-of-two", "agreement", /have no leader\. .*S\d called nobody/],
+  ["commit-majority-of-all-servers", "remove-followers", "agreement", /reaches a majority of the voters, but hasn't/],
+  ["removed-leader-stays", "leader-removes-itself", "removed-leader-steps-down", /to step down within 1000 ms/],
+  ["removed-server-is-heeded", "removed-server-runs-on", "removed-server-is-ignored", /still leads term/],
+])("%s fails %s, and the report has the voters but no cause", async (name, test, law, words) => {
+  const { violation, events } = await play(name, test);
+  const { broken, facts = [] } = diagnose(events, violation!);
+  expect(violation!.law).toBe(law);
+  expect([violation!.what, violation!.expected, ...facts.map(({ text }) => text)].join(" ")).toMatch(words);
+  expect(facts[0].text).toMatch(/^The voters are \{S\d/);
+  expect([broken, isWorthShrinking(events, violation!)]).toEqual([[], false]);
+});
+
+test.each(["members-drops-at-once", "members-one-in-flight"])(
+  "%s gets the vote of an outdated server",
+  async (name) => {
+    for (const seed of [2, 6]) expect((await play(name, "unknown-servers", seed)).verdict).toBe("pass");
+  },
+);
+
+test("neither the diagnosis nor the picture counts removed servers", async () => {
+  const { verdict, events } = await play("members-reference", "only-voters-count");
+  expect([verdict, brokenRules(events)]).toEqual(["pass", []]);
+  const place = events.findIndex((event) => event.kind === "fault" && event.verb === "partition");
+  const notes = momentOf(RunAnimation.of(events), { place, ms: 0 }).servers.map(({ note }) => note);
+  expect(notes.filter((note) => /minority|not a voter/.test(note))).toEqual(["not a voter", "not a voter"]);
+});
+
+test("a token that asks for an extra run gets no verdict", async () => {
+  expect((await play("members-reference", "remove-followers", 1, "q96.7.silence")).verdict).toBe("unknown");
+});
+
+test.each([
+  { isAudited: true },
+  { walks: { a: 1 } },
+  { search: { mayStart: true, mayCrash: true } },
+  { protocol: "vr" },
+])("a lab part whose voters change can't have %j", (field) => {
+  expect(() => lab({ title: "t", changesVoters: true, ...field })).toThrow(`remove "${Object.keys(field)[0]}"`);
+});
