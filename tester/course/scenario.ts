@@ -211,8 +211,10 @@ export function faultsOf(test: ScenarioData): readonly FaultKind[] {
 const STEERED: readonly FaultKind[] = ["hold", "echo", "crash within"];
 
 /** Whether the scenario can also run on real processes. */
-export function canBeReal(test: ScenarioData & Pick<Scenario, "service">): boolean {
-  const { measuresSpeed, service } = test;
+export function canBeReal(test: ScenarioData & Pick<Scenario, "service" | "changesVoters">): boolean {
+  const { measuresSpeed, service, changesVoters } = test;
+  // Demands learn the voters from events, but a real run has those only afterward, in its record.
+  if (changesVoters) return false;
   // A real cluster is one group of replicas, with one kind of clerk.
   if (service?.hasGroups || service?.server.isPlain || service?.otherClients) return false;
   return !measuresSpeed && !faultsOf(test).some((fault) => STEERED.includes(fault));

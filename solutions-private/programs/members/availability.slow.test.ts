@@ -1,6 +1,7 @@
 /** Tests who gets Lab 6. */
 import { labsFrom } from "../../../tester/build/course/release";
-import { labNames } from "../../../tester/course/registry";
+import { labNames, scenariosOf } from "../../../tester/course/registry";
+import { canBeReal } from "../../../tester/course/scenario";
 import { gapInLab } from "../../../tester/run/gate/gate";
 import { bankOfLab } from "../bank";
 import { buildProgram } from "../build";
@@ -8,6 +9,10 @@ import { buildProgram } from "../build";
 test("a handout has Lab 6 only if it is named", () => {
   expect(labNames().filter((lab) => !labsFrom(undefined).includes(lab))).toEqual(["6a", "6b"]);
   expect(labsFrom("6")).toEqual(["6a", "6b"]);
+});
+
+test("Lab 6 runs only in the simulator", () => {
+  expect(["6a", "6b"].flatMap(scenariosOf).filter(canBeReal)).toEqual([]);
 });
 
 test("another protocol gets no grade in Lab 6", async () => {

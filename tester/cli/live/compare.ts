@@ -52,7 +52,7 @@ export async function testLive(what: readonly string[], asked: LiveTestAsked): P
   const scenarios = chosen.filter(canBeReal);
   if (scenarios.length === 0)
     throw new UsageError(
-      "These tests need the simulator. They intercept messages, measure your code's speed, or use a service that a live cluster can't run.",
+      "These tests need the simulator. They intercept messages, measure your code's speed, change the voters, or use a service that a live cluster can't run.",
     );
   const protocol = protocolFor(scenarios, asked.protocol);
   const impl = checkImpl(asked.impl, protocol);
