@@ -72,7 +72,7 @@ else
 
     beforeAll(async () => {
       cpSync(folders.add(LATE_ERROR), join(examples, "late-error"), { recursive: true });
-      served = await serveFolder(await buildSite(kitRoot(), examples), 0);
+      served = await serveFolder(await buildSite(kitRoot(), examples, labNames().join()), 0);
       browser = await launchChromium(UNOPTIMIZED);
       page = await (await browser.newContext({ viewport: { width: 400, height: 850 } })).newPage();
       page.context().setDefaultTimeout(120_000);
@@ -198,13 +198,14 @@ else
       expect(unpackTimeline(String(data)).listings!.values.join()).toContain(" = ");
     });
 
-    for (const [lab, name] of [
+    for (const [lab, name, folder = "versioned"] of [
       ["1b", "lost-release"],
       ["4c", "restart"],
       ["5a", "join"],
+      ["6a", "add-servers", "members"],
     ])
       extraTest(`${lab}/${name} has the same trace as on the command line`, async () => {
-        const impl = join(kitRoot(), "solutions-private/versioned/reference");
+        const impl = join(kitRoot(), "solutions-private", folder, "reference");
         const compiled = await compile(impl, labPart(lab).role);
         if (!compiled.ok) throw new Error("it doesn't compile");
         const texts = compiled.program.files.map((file) => [file, readFileSync(join(impl, file), "utf8")] as const);

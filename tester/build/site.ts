@@ -145,7 +145,7 @@ function declarationsOf(root: string): Declarations {
 /**
  * Rebuilds the site, including the examples in `examplesFolder` if it is given.
  *
- * @param labs the lab parts as the user typed them; all lab parts by default
+ * @param labs the lab parts as the user typed them; the usual ones by default
  * @returns the site's folder
  */
 export async function buildSite(root: string, examplesFolder?: string, labs?: string): Promise<string> {

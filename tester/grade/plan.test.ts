@@ -55,6 +55,8 @@ const DEPENDS_ON: Record<string, string> = {
   "5a": "1a 4c",
   "5b": "5a",
   "5c": "5b",
+  "6a": "2c",
+  "6b": "2d 6a",
   "vr-2": "vr-1",
   "px-2": "px-1",
 };

@@ -169,3 +169,9 @@ describe.each(["raft.ts", "server.ts", "client.ts"])("every method of the refere
   test("unchanged", () => expect(missed((text) => text, "code")).toEqual([]));
   test("with all names changed", () => expect(missed(renamed, "renamed code")).toEqual([]));
 });
+
+test("the search covers Lab 6's pages and its reference", () => {
+  expect(handout.map(({ path }) => path)).toContain("labs/6a/README.md");
+  const solution = readFileSync(join(kitRoot(), "solutions-private/members/reference/raft.ts"), "utf8");
+  expect(planted(methodsOf(solution).find(({ name }) => name === "configurationAt")!.text)).not.toEqual([]);
+});

@@ -82,7 +82,7 @@ function settingsFor(parts: readonly LabFiles[], settings: Settings): Settings {
 }
 
 /** Returns the part of the kit in `root` that students get. @throws UsageError if the settings are invalid */
-export function releaseOf(root: string, released: readonly string[] = usuallyReleased()): Release {
+export function releaseOf(root: string, released: readonly string[] = labNames()): Release {
   const parts = findLabs(root).filter(({ lab }) => released.includes(lab));
   const settings = settingsFor(parts, courseSettings());
   const open = parts.map((part) => ({ ...part, hidden: [] }));

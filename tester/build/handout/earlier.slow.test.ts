@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { updateFolder } from "../../base/written-folder";
 import { currentCourse, useCourse } from "../../course/course";
-import { labNames } from "../../course/registry";
+import { usuallyReleased } from "../course/release";
 import { folderWith } from "../course/course.fixture";
 import { withEarlier } from "./earlier";
 
@@ -27,7 +27,7 @@ test("a flag overrides the earlier handout", () => {
 
 test("a new folder gets the defaults", () => {
   const choice = withEarlier(join(packed, "new"), { force: true });
-  expect(choice).toEqual({ before: [], asked: labNames(), packed: true, hints: true });
+  expect(choice).toEqual({ before: [], asked: usuallyReleased(), packed: true, hints: true });
 });
 
 test("a course with the defaults of 0.4 still hands out the tester's sources", () => {
