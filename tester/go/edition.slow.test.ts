@@ -141,6 +141,6 @@ test("grade doesn't ask for a scope if the default already leaves out the tests 
 
 test.each(["6a", "6b"])("Go has no lab part %s", (lab) => {
   expect(gapOfEdition(courseEditionOf(filesOf({ "raft/raft.go": PRINCETON })), lab)).toBe(
-    "This lab part exists only in TypeScript, so Go code gets no grade for it.",
+    "This lab part doesn't exist in Go, so there is no grade.",
   );
 });

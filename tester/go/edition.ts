@@ -78,7 +78,7 @@ export function seriesOf({ title, series = title }: Skeleton): string {
   return series;
 }
 
-const ONLY_TYPESCRIPT = "This lab part exists only in TypeScript, so Go code gets no grade for it.";
+const NOT_IN_GO = "This lab part doesn't exist in Go, so there is no grade.";
 
 /** Returns why these tests can't run on a skeleton, if they can't. */
 function gapInParts(
@@ -86,7 +86,7 @@ function gapInParts(
   role: string,
   tests: readonly TestNeeds[],
 ): string | undefined {
-  if (tests.some(({ changesVoters }) => changesVoters)) return ONLY_TYPESCRIPT;
+  if (tests.some(({ changesVoters }) => changesVoters)) return NOT_IN_GO;
   const needs: [GoFeature, boolean][] = [
     ["services", role !== "raft" && role !== "kv"],
     ["store", role === "kv"],
@@ -120,7 +120,7 @@ function targetIn({ files, clues, skeleton }: Edition, role: RoleInterface, test
   if (table === undefined && name !== "raft" && name !== "kv")
     return { gap: "raftlab doesn't support this lab in Go, so there is no grade." };
   const gap = gapInParts(skeleton, name, tests);
-  if (gap !== undefined) return { gap: gap === ONLY_TYPESCRIPT ? gap : `${gap} ${skeleton.untaken}` };
+  if (gap !== undefined) return { gap: gap === NOT_IN_GO ? gap : `${gap} ${skeleton.untaken}` };
   return name === "raft" ? { target: name } : storeOf(skeleton, clues);
 }
 
