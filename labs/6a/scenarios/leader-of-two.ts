@@ -1,6 +1,7 @@
 import { ELECTION_GRACE_MS, goal, SAVED_MS, scenario } from "raftlab/kit";
 import { healAndAgree, reboot } from "../../shared/cluster-steps";
 import { beginChange, shrinkTo, toggle } from "../../shared/members/changes";
+import { nobodyGoesOnAlone } from "../../shared/members/probes";
 
 const returnsWithRemoval = goal("a leader restarts with its own removal, which is committed later");
 
@@ -20,6 +21,7 @@ export default scenario(
   async (context) => {
     const { cluster, demands } = context;
     await shrinkTo(context, 2);
+    await nobodyGoesOnAlone(context);
     const { leader } = await beginChange(context, (current) => current);
     cluster.disconnect(leader);
     await cluster.sleep(SAVED_MS);

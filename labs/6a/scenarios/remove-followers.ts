@@ -1,5 +1,6 @@
 import { scenario } from "raftlab/kit";
 import { shrinkTo } from "../../shared/members/changes";
+import { nobodyGoesOnAlone } from "../../shared/members/probes";
 
 /** A leader commits with a majority of the voters, however many other servers there are (dissertation §4.1). */
 export default scenario(
@@ -9,10 +10,12 @@ export default scenario(
     points: 7,
     goals: ["agreement"],
     servers: 5,
-    faults: ["crash"],
+    faults: ["crash", "disconnect"],
   },
   async (context) => {
     const { demands } = context;
+    await shrinkTo(context, 2);
+    await nobodyGoesOnAlone(context);
     await shrinkTo(context, 1);
     await demands.agree("set a");
   },

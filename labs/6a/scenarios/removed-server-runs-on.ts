@@ -17,7 +17,7 @@ export default scenario(
     points: 6,
     goals: ["agreement", asksForVotes],
     servers: 5,
-    faults: ["hold", "crash", "disconnect"],
+    faults: ["hold", "lose", "crash", "disconnect"],
   },
   async (context) => {
     const { cluster, demands } = context;

@@ -1,7 +1,7 @@
 import { goal, SAVED_MS, scenario } from "raftlab/kit";
 import { BEYOND_A_TAIL, pieces, SNAPSHOT_EVERY, upToASnapshot } from "../../shared/compaction";
 import { addServer, otherVoters, shrinkTo } from "../../shared/members/changes";
-import { mustLead } from "../../shared/members/probes";
+import { mustLead, nobodyGoesOnAlone } from "../../shared/members/probes";
 
 const installs = goal("a new voter gets a snapshot from before its addition");
 
@@ -14,7 +14,7 @@ export default scenario(
     goals: ["compaction", installs],
     servers: 5,
     snapshotEvery: SNAPSHOT_EVERY,
-    faults: ["crash", "restart", "disconnect", "echo", "snapshot"],
+    faults: ["crash", "restart", "disconnect", "echo", "duplicate", "snapshot"],
   },
   async (context) => {
     const { cluster, demands } = context;
@@ -27,5 +27,6 @@ export default scenario(
     cluster.mark(installs.name, sent.seen.length > 0 && cluster.server(added).restored === trimmed);
     await cluster.deliverAgain(sent.seen, { thenWaitMs: SAVED_MS });
     await mustLead(context, added, otherVoters(cluster, added, await demands.leader())[0]);
+    await nobodyGoesOnAlone(context);
   },
 );

@@ -2,7 +2,7 @@ import { scenario } from "raftlab/kit";
 import { healAndAgree, reboot } from "../../shared/cluster-steps";
 import { SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 import { shrinkTo } from "../../shared/members/changes";
-import { twoVotersGoOn } from "../../shared/members/probes";
+import { nobodyGoesOnAlone, twoVotersGoOn } from "../../shared/members/probes";
 
 /** A snapshot keeps the voters of its last index, and a newer change in the log overrides them (dissertation §5.1). */
 export default scenario(
@@ -24,6 +24,7 @@ export default scenario(
     await reboot(cluster, ...cluster.voters);
     await twoVotersGoOn(context);
     await healAndAgree(context, "set a");
+    await nobodyGoesOnAlone(context);
     for (const size of [2, 1]) {
       await twoSnapshots(context);
       await shrinkTo(context, size);

@@ -15,7 +15,7 @@ export default scenario(
     goals: ["compaction", installs, overwritten],
     servers: 5,
     snapshotEvery: SNAPSHOT_EVERY,
-    faults: ["crash", "restart", "hold", "disconnect", "snapshot"],
+    faults: ["crash", "restart", "hold", "lose", "disconnect", "snapshot"],
   },
   async (context) => {
     const { cluster, demands } = context;

@@ -20,7 +20,9 @@ export interface Accepted extends Started {
 
 /** Returns the voters with each of these servers added if it is missing, and removed otherwise. */
 export function toggled(voters: readonly NodeId[], ...servers: NodeId[]): NodeId[] {
-  return [...voters, ...servers].filter((id) => voters.includes(id) !== servers.includes(id)).sort((a, b) => a - b);
+  const result = new Set(voters);
+  for (const id of servers) if (!result.delete(id)) result.add(id);
+  return [...result].sort((a, b) => a - b);
 }
 
 /** Returns the voters except these, in random order. */

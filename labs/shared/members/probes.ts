@@ -1,5 +1,6 @@
 /** Steps that find out which configuration the servers go by, without reading their messages or their state. */
-import { goal, type Cluster, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { ELECTION_GRACE_MS, goal, type Cluster, type NodeId, type ScenarioContext } from "raftlab/kit";
+import { healAndAgree, submit } from "../cluster-steps";
 import { otherVoters, shrinkTo, toggled, type Accepted } from "./changes";
 import { tryToCommit } from "./regroup";
 
@@ -41,6 +42,16 @@ export async function twoVotersGoOn(context: ScenarioContext): Promise<void> {
   const leader = await demands.leader();
   connectOnly(cluster, cluster.voters.length < 3 ? cluster.voters : otherVoters(cluster, leader).slice(0, 2));
   await demands.agree("set d");
+}
+
+/** Cuts off every server for a while. Among several voters, the laws then forbid any election and any commit. */
+export async function nobodyGoesOnAlone(context: ScenarioContext): Promise<void> {
+  const { cluster, demands } = context;
+  const leader = await demands.leader();
+  cluster.disconnect(...cluster.servers);
+  await submit(context, leader, "set g");
+  await cluster.sleep(ELECTION_GRACE_MS);
+  await healAndAgree(context, "set h");
 }
 
 /** Cuts off a leader with its open change, and lets the other voters overwrite that. Returns whether they did. */

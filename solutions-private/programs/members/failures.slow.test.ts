@@ -1,6 +1,6 @@
 /** Tests what the kit says about runs whose voters change. */
 import { lab } from "../../../tester/course/lab-part";
-import { findScenario } from "../../../tester/course/registry";
+import { findScenario, scenariosOf } from "../../../tester/course/registry";
 import { LoadedProgram } from "../../../tester/engine/realm/realm";
 import { brokenRules, diagnose } from "../../../tester/explain/explainers";
 import { momentOf } from "../../../tester/report/cluster-view/moment";
@@ -8,7 +8,7 @@ import { RunAnimation } from "../../../tester/report/cluster-view/run-animation"
 import { runOnce } from "../../../tester/run/run";
 import { isWorthShrinking } from "../../../tester/search/shrink/worth-shrinking";
 import { buildProgram } from "../build";
-import { membersBank } from "./bank";
+import { membersBank, membersFakes } from "./bank";
 
 async function play(name: string, test: string, seed = 1, edits = "") {
   const program = [...membersBank.mutants, ...membersBank.variants].find((each) => each.name === name)!;
@@ -54,6 +54,12 @@ test.each(["members-drops-at-once", "members-one-in-flight"])(
     for (const seed of [2, 6]) expect((await play(name, "unknown-servers", seed)).verdict).toBe("pass");
   },
 );
+
+test.each(membersFakes)("the fake $name fails every test", async (fake) => {
+  const loaded = new LoadedProgram(await buildProgram(fake, "raft"));
+  for (const test of fake.labs.flatMap(scenariosOf))
+    expect([test.name, (await runOnce(loaded, test, 1, "")).outcome.verdict]).toEqual([test.name, "fail"]);
+});
 
 test("neither the diagnosis nor the picture counts removed servers", async () => {
   const { verdict, events } = await play("members-reference", "only-voters-count");

@@ -40,7 +40,6 @@ export class Voters {
   /** The applied changes in the log's order, after the first configuration at index 0. */
   readonly history: { index: number; voters: Configuration }[];
   private readonly proposals: Proposal[] = [];
-  private readonly starting = new Map<NodeId, Proposal>();
   private readonly terms: number[] = [];
   /** The highest index that any server has applied, and a lower bound on that entry's term. */
   private applied = { index: 0, term: 0 };
@@ -86,16 +85,14 @@ export class Voters {
 
   private propose(server: NodeId, command: JsonText): void {
     const proposal = { server, term: this.terms[server] ?? 0, index: Infinity, command, voters: votersIn(command) };
-    this.starting.set(server, proposal);
     this.proposals.push(proposal);
   }
 
   private answer(server: NodeId, index: number | undefined): void {
-    const proposal = this.starting.get(server);
-    if (proposal === undefined) return;
-    this.starting.delete(server);
-    if (index === undefined) this.proposals.splice(this.proposals.lastIndexOf(proposal), 1);
-    else proposal.index = index;
+    const place = this.proposals.findLastIndex((each) => each.server === server);
+    if (this.proposals[place]?.index !== Infinity) return;
+    if (index === undefined) this.proposals.splice(place, 1);
+    else this.proposals[place].index = index;
   }
 
   private commit(index: number, command: JsonText): void {

@@ -21,24 +21,24 @@ const MAX_BATCH_ENTRIES = 48;
 const RECENT_MS = 600;
 const NEVER = -Infinity;
 
-export interface LogEntry {
+interface LogEntry {
   term: number;
   command: Json;
 }
 
-export interface RequestVoteArgs {
+interface RequestVoteArgs {
   term: number;
   candidateId: number;
   lastLogIndex: number;
   lastLogTerm: number;
 }
 
-export interface RequestVoteReply {
+interface RequestVoteReply {
   term: number;
   voteGranted: boolean;
 }
 
-export interface AppendEntriesArgs {
+interface AppendEntriesArgs {
   term: number;
   leaderId: number;
   prevLogIndex: number;
@@ -49,7 +49,7 @@ export interface AppendEntriesArgs {
   isRemoved: boolean;
 }
 
-export interface InstallSnapshotArgs {
+interface InstallSnapshotArgs {
   term: number;
   leaderId: number;
   lastIncludedIndex: number;
@@ -59,7 +59,7 @@ export interface InstallSnapshotArgs {
 }
 
 /** Also the reply of InstallSnapshot. */
-export interface AppendEntriesReply {
+interface AppendEntriesReply {
   term: number;
   success: boolean;
   /** If the logs don't match: the index that the leader should send next. */
@@ -325,7 +325,7 @@ export class Raft {
   private async askForVote(server: number, votes: Set<number>): Promise<void> {
     const term = this.currentTerm;
     const args = { term, candidateId: this.me, lastLogIndex: this.lastIndex, lastLogTerm: this.termAt(this.lastIndex) };
-    const reply = await this.peers[server].call("Raft.requestVote", args);
+    const reply = await this.peers[server].call<RequestVoteReply>("Raft.requestVote", args);
     if (reply && this.acceptReply(server, term, reply.term) && reply.voteGranted) this.countVote(server, votes);
   }
 

@@ -18,24 +18,24 @@ const MIN_ELECTION_MS = 600;
 const MAX_ELECTION_MS = 1000;
 const STRANDED_MS = 2000;
 
-export interface LogEntry {
+interface LogEntry {
   term: number;
   command: Json;
 }
 
-export interface RequestVoteArgs {
+interface RequestVoteArgs {
   term: number;
   candidateId: number;
   lastLogIndex: number;
   lastLogTerm: number;
 }
 
-export interface RequestVoteReply {
+interface RequestVoteReply {
   term: number;
   voteGranted: boolean;
 }
 
-export interface AppendEntriesArgs {
+interface AppendEntriesArgs {
   term: number;
   leaderId: number;
   prevLogIndex: number;
@@ -44,14 +44,14 @@ export interface AppendEntriesArgs {
   leaderCommit: number;
 }
 
-export interface AppendEntriesReply {
+interface AppendEntriesReply {
   term: number;
   success: boolean;
   /** After a mismatch: the index from which the leader should send. */
   conflictIndex?: number;
 }
 
-export interface InstallSnapshotArgs {
+interface InstallSnapshotArgs {
   term: number;
   leaderId: number;
   lastIncludedIndex: number;
@@ -60,7 +60,7 @@ export interface InstallSnapshotArgs {
   data: string;
 }
 
-export interface InstallSnapshotReply {
+interface InstallSnapshotReply {
   term: number;
   success: boolean;
 }
@@ -358,7 +358,7 @@ export class Raft {
   private async askForVote(server: number, votes: Set<number>): Promise<void> {
     const term = this.currentTerm;
     const args = { term, candidateId: this.me, lastLogIndex: this.log.lastIndex, lastLogTerm: this.log.lastTerm };
-    const reply = await this.peers[server].call("Raft.requestVote", args);
+    const reply = await this.peers[server].call<RequestVoteReply>("Raft.requestVote", args);
     if (reply === undefined || !this.heedsRepliesFrom(server)) return;
     this.observeTerm(reply.term);
     if (this.role !== "candidate" || this.currentTerm !== term || !reply.voteGranted) return;

@@ -18,29 +18,29 @@ const MIN_ELECTION_MS = 350;
 const MAX_ELECTION_MS = 700;
 const APPLY_DELAY_MS = 1;
 
-export interface LogEntry {
+interface LogEntry {
   term: number;
   command: Json;
 }
 
-export interface RequestVoteArgs {
+interface RequestVoteArgs {
   term: number;
   candidateId: number;
   lastLogIndex: number;
   lastLogTerm: number;
 }
 
-export interface RequestVoteReply {
+interface RequestVoteReply {
   term: number;
   voteGranted: boolean;
 }
 
-export interface PreVoteReply {
+interface PreVoteReply {
   term: number;
   wouldVote: boolean;
 }
 
-export interface AppendEntriesArgs {
+interface AppendEntriesArgs {
   term: number;
   leaderId: number;
   prevLogIndex: number;
@@ -50,7 +50,7 @@ export interface AppendEntriesArgs {
 }
 
 /** Also the reply of InstallSnapshot. */
-export interface AppendEntriesReply {
+interface AppendEntriesReply {
   term: number;
   success: boolean;
   commitIndex: number;
@@ -58,7 +58,7 @@ export interface AppendEntriesReply {
   conflictIndex?: number;
 }
 
-export interface InstallSnapshotArgs {
+interface InstallSnapshotArgs {
   term: number;
   leaderId: number;
   lastIncludedIndex: number;
@@ -428,7 +428,7 @@ export class Raft {
 
   private async askForVote(server: number, votes: Set<number>): Promise<void> {
     const args = this.candidacy();
-    const reply = await this.peers[server].call("Raft.requestVote", args);
+    const reply = await this.peers[server].call<RequestVoteReply>("Raft.requestVote", args);
     if (reply === undefined) return;
     this.observeReplyTerm(server, reply.term);
     if (this.role !== "candidate" || this.currentTerm !== args.term || !reply.voteGranted) return;

@@ -59,8 +59,9 @@ class Reign {
   }
 }
 
+/** Counts the servers that are in only one of two configurations. */
 function distance(a: Configuration, b: Configuration): number {
-  return [...a, ...b].filter((id) => a.includes(id) !== b.includes(id)).length;
+  return 2 * new Set([...a, ...b]).size - a.length - b.length;
 }
 
 function refusedChangeIn(event: EventOf<"apply">, voters: Voters, run: EventOf<"run">): ViolationDetails | undefined {
