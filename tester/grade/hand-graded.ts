@@ -16,6 +16,11 @@ export function isHandGraded({ isByHand, because }: LabGrade): boolean {
   return isByHand ?? because === "The instructor graded this submission by hand.";
 }
 
+/** Returns the status that people read. A part that was graded by hand is stored as `rejected`. */
+export function shownStatusOf(lab: LabGrade): LabGrade["status"] | "graded by hand" {
+  return isHandGraded(lab) ? "graded by hand" : lab.status;
+}
+
 export function hasSetTotal({ adjustments = [] }: Grade): boolean {
   return adjustments.some(({ kind }) => kind === "total");
 }
@@ -39,7 +44,7 @@ export function withHandGrades(file: GradesFile): GradesFile {
       return { ...grade, labs: labs.map(byHand) };
     }
     if (hasTotal) return { ...grade, labs: labs.map((lab) => (lab.isUnsupported ? byHand(lab) : lab)) };
-    if (!labs.some(isHandGraded)) return grade;
+    if (grade.isAbsent || !labs.some(isHandGraded)) return grade;
     changes.set(submission, { state: "open", reason: WITHDRAWN });
     return { ...grade, labs: labs.map((lab) => (isHandGraded(lab) ? reopenLab(lab) : lab)) };
   });

@@ -21,6 +21,7 @@ export const adjustmentSchema = z.object({
   reason: z.string(),
   madeFor: z.string().optional(),
   madeForStudents: z.array(z.string()).optional(),
+  madeForParts: z.array(z.string()).optional(),
   /** The lab part whose column in a gradebook gets the points. */
   lab: z.string().optional(),
 }) satisfies z.ZodType<Adjustment>;
@@ -257,6 +258,7 @@ const doubtSchema = z.object({
     "stale total",
     "older attempt",
     "newer time",
+    "same files",
     "moved adjustment",
   ]),
   /** In a doubt about late days, the input that contradicts them. */
@@ -376,7 +378,8 @@ export function isOneOfSeveral({ students = [] }: Pick<Grade, "students">): bool
 }
 
 export function openDoubtsOf({ doubts = [] }: Pick<Grade, "doubts">): Doubt[] {
-  return doubts.filter(({ isSettled }) => !isSettled);
+  // Students often upload the same files again, so that is only a warning.
+  return doubts.filter(({ about, isSettled }) => !isSettled && about !== "same files");
 }
 
 export function isWithheld(grade: Pick<Grade, "doubts">): boolean {

@@ -18,6 +18,8 @@ export interface Adjustment {
   madeFor?: string | undefined;
   /** The keys of the students whom it was made for. A grade has them only if those aren't its students. */
   madeForStudents?: string[] | undefined;
+  /** The lab parts that it was made for. A grade has them only if those aren't its parts. */
+  madeForParts?: string[] | undefined;
 }
 
 export interface Correction {

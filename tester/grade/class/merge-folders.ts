@@ -89,8 +89,8 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     // A table of adjustments may have changed since the shards were graded.
     const before = now.before ?? { ...graded, grades: joined.grades };
     const earlier = { ...now, before, memory: now.memory ?? memory };
-    tellReplacedOptions(now.memory?.choices ?? {}, memory.choices, warning(listener));
     const publication = new Publication(contents, wanted, earlier, listener);
+    tellReplacedOptions(now.memory?.choices ?? {}, memory.choices, warning(listener));
     gatherSubmissions(folders, held.copies.path, grades);
     const journal = new GradeJournal(join(out, JOURNAL_FILE));
     for (const folder of folders) journal.takeOver(join(folder, JOURNAL_FILE));
@@ -132,6 +132,7 @@ function memoryOf(shards: readonly Shard[]): RememberedOptions {
   const cautions = shards.flatMap(({ memory }) => memory!.cautions ?? []);
   return {
     ...first,
+    merged: undefined,
     choices: choicesIn({ ...first.choices, ...matches, shard: undefined, showHiddenRuns: undefined }),
     cautions: [...new Map(cautions.map((lines) => [lines.join("\n"), lines])).values()],
   };

@@ -8,7 +8,9 @@ import { jsonFile } from "../../base/text/json";
 import { changedGrades, compare, pairGrades, reassignments, type ChangedTotal } from "../comparison";
 import { type RememberedOptions, MEMORY_FILE, memoryText } from "../folder/memory-file";
 import type { Copies, EarlierGrading } from "../folder/graded-folder";
+import { checkNothingUndone, factHashesOf } from "../folder/merged-facts";
 import { Backup, CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
+import { tellNewerTimes } from "../folder/stale-files";
 import {
   classFiles,
   type FormatContext,
@@ -105,12 +107,15 @@ export class Publication {
     this.outputs = new Outputs(out, past.written, this.backup, inputs);
     this.cautions = [memory.cautions ?? [], cautions];
     const { graded, gradebook } = published(unpublished, book, options, isMerge ? undefined : past.before);
+    const last = past.memory?.merged;
+    if (isMerge && last && past.before) checkNothingUndone(out, past.before, last, graded);
+    const merged = isMerge ? factHashesOf(graded) : last;
     this.graded = graded;
     this.gradebook = gradebook;
     this.changedCells =
       this.gradebook && past.written.has(GRADEBOOK_FILE) ? changesIn(this.gradebook, past.before) : [];
     this.files = new Map([
-      [MEMORY_FILE, memoryText({ ...memory, exported: this.gradebook?.whole }, out)],
+      [MEMORY_FILE, memoryText({ ...memory, merged, exported: this.gradebook?.whole }, out)],
       [GRADES_FILE, jsonFile(graded)],
       ["grades.csv", gradesCsv(graded.grades, graded.absent)],
       ...(graded.ledger === undefined ? [] : [[LEDGER_FILE, ledgerCsv(graded.ledger)] as const]),
@@ -161,6 +166,7 @@ export class Publication {
     const { out, anonymous, format: formats = [] } = this.options;
     tellDeadline(this.options, this.graded.grades, this.listener);
     tellSummary(MISSING, missingIn(this.graded).map(labelOfRow), warning(this.listener).result);
+    tellNewerTimes(this.graded, warning(this.listener));
     const missed = this.graded.grades.filter((grade) => testsOf(grade).some((each) => each.notExercised));
     if (missed.length > 0)
       this.listener.note(

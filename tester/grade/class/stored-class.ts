@@ -14,7 +14,8 @@ import { withFirstMatch } from "../students/first-match";
 import { lateRuleFrom } from "../rules";
 import { zoneNamed } from "../time/zone";
 import { factsFinder, withOutdated } from "../students/outdated";
-import { withExport } from "../students/stored";
+import { checkAliases } from "../students/aliases";
+import { sourcesOf, withExport } from "../students/stored";
 import { gradebookFrom, timesIn } from "./gradebook-file";
 import type { WantedOutputs } from "./publication";
 import { gradedPartsOf } from "../folder/one-assignment";
@@ -49,6 +50,7 @@ export function withGradebook(
       : withExport(stored, book.entries);
   // The folder's own copy of the export says nothing new.
   if ("text" in source) return { graded, book };
+  checkAliases(sourcesOf(stored, book.entries).roster, book.entries);
   for (const guess of guesses) warning(listener).result(guess);
   return { graded: checkedAgainst(book, graded, choices), book };
 }

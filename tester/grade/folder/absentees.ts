@@ -6,6 +6,8 @@ import { labelOfRow } from "../students/table";
 import { quotedList } from "../roster/table/table";
 import { UsageError } from "../../base/usage-error";
 
+const NOTHING = "Nothing was submitted.";
+
 /** Returns the class with these adjustments instead of its old ones. @throws UsageError */
 export function withAdjustments(file: GradesFile, adjustments: Adjustments): GradesFile {
   checkCopies(file, adjustments);
@@ -44,7 +46,7 @@ function emptyGrade(student: Absent, classmate: Grade): Grade {
   return {
     submission: absenteeName(student),
     submissionHash: "",
-    notes: [],
+    notes: [NOTHING],
     labs: classmate.labs.map(emptyLab),
     students: [student],
     isAbsent: true,
@@ -53,5 +55,5 @@ function emptyGrade(student: Absent, classmate: Grade): Grade {
 }
 
 function emptyLab({ lab, points }: LabGrade): LabGrade {
-  return { lab, status: "rejected", points, earned: 0, because: "Nothing was submitted.", problems: [], tests: [] };
+  return { lab, status: "rejected", points, earned: 0, because: NOTHING, isByHand: true, problems: [], tests: [] };
 }

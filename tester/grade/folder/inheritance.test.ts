@@ -11,7 +11,7 @@ import { inheritedFrom } from "./inheritance";
 import type { MemoryAsked } from "./saved-options";
 
 const adjustments = [{ kind: "add" as const, points: 5, reason: "Bonus" }];
-const CARRIED = new Map([["ada", [{ ...adjustments[0], madeFor: "c0ffee" }]]]);
+const CARRIED = new Map([["ada", [{ ...adjustments[0], madeFor: "c0ffee", madeForParts: [] }]]]);
 const LATE = { due: "07/12/2026", latePenalty: 10, timeZone: "Asia/Tokyo", dateOrder: "day-first" } as const;
 
 /** Returns a folder with grades for Lab 2A. */

@@ -45,6 +45,8 @@ export interface RememberedOptions {
   carried?: ReadonlyMap<string, readonly Adjustment[]> | undefined;
   /** In a merged folder, what the shards' tables of adjustments said at the last command. */
   shards?: readonly ShardRecord[] | undefined;
+  /** In a merged folder, the hashes of the facts that the last merge wrote. */
+  merged?: readonly string[] | undefined;
   /** The last export with its cells filled in, as CSV. A complaint fills it in again. */
   exported?: string | undefined;
   /** The last grading's warnings about the class, for the report. */
@@ -70,6 +72,7 @@ const fileSchema = z.object({
   firstParts: z.array(z.string()).optional(),
   carried: z.array(z.tuple([z.string(), z.array(adjustmentSchema)])).optional(),
   shards: z.array(shardSchema).optional(),
+  merged: z.array(z.string()).optional(),
   exported: z.string().optional(),
   cautions: z.array(z.array(z.string())).optional(),
   placements: z.array(placementSchema).optional(),
@@ -100,6 +103,7 @@ export function memoryText(memory: RememberedOptions, folder: string): string {
     firstParts,
     carried: carried?.size ? [...carried] : undefined,
     shards: memory.shards,
+    merged: memory.merged,
     exported,
     cautions: cautions?.length ? cautions : undefined,
   });
@@ -167,6 +171,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     firstParts,
     carried: carried && new Map(carried),
     shards: read.data.shards,
+    merged: read.data.merged,
     exported,
     cautions,
     placements,

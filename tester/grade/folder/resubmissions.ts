@@ -13,8 +13,8 @@ import { sheetOf } from "../sheet";
 type Graded = Pick<GradesFile, "grades" | "ledger" | "absent">;
 
 /** Identifies a submission's files. The hash of an open one may miss its newest upload, so its entries count too. */
-function filesOf({ submission, submissionHash, labs }: Grade, { ledger = [] }: Graded): string {
-  if (!labs.some((lab) => lab.isOpen || lab.isUnsupported || isHandGraded(lab))) return submissionHash;
+function filesOf({ submission, submissionHash, labs, isAbsent }: Grade, { ledger = [] }: Graded): string {
+  if (isAbsent || !labs.some((lab) => lab.isOpen || lab.isUnsupported || isHandGraded(lab))) return submissionHash;
   return sha256([submissionHash, ...ledger.filter((row) => row.submission === submission).map(({ entry }) => entry)]);
 }
 
@@ -22,7 +22,11 @@ function studentKeysOf({ students }: Grade): string[] | undefined {
   return students?.map(studentKey).sort();
 }
 
-/** Returns the grades with their files and students in every adjustment, so that it can leave its grade. */
+function partsOf({ labs }: Grade): string[] {
+  return labs.map(({ lab }) => lab).sort();
+}
+
+/** Returns the grades with their files, students and parts in every adjustment, so that it can leave its grade. */
 export function withOrigins(file: Graded): Grade[] {
   return file.grades.map((grade) => ({
     ...grade,
@@ -30,6 +34,7 @@ export function withOrigins(file: Graded): Grade[] {
       ...each,
       madeFor: each.madeFor ?? filesOf(grade, file),
       madeForStudents: each.madeForStudents ?? studentKeysOf(grade),
+      madeForParts: each.madeForParts ?? partsOf(grade),
     })),
   }));
 }
@@ -47,8 +52,8 @@ function originFinder(file: Graded): (keys: readonly string[], submission?: stri
 }
 
 /**
- * Marks exactly the adjustments that first met other files or other students. An adjustment is the same one for as long
- * as its points and its reason are.
+ * Marks exactly the adjustments that first met other files, students or parts. An adjustment is the same one for as
+ * long as its points and its reason are.
  *
  * @param earlier the gradings that may have had these adjustments; the first that had one decides
  */
@@ -58,7 +63,7 @@ export function markOutdated(file: GradesFile, earlier: readonly (Graded | undef
     if (grade.adjustments === undefined) return grade;
     const keys = studentKeysOf(grade) ?? [];
     const known = finders.map((find) => find(keys, grade.submission));
-    return { ...grade, adjustments: grade.adjustments.map((each) => marked(each, known, filesOf(grade, file), keys)) };
+    return { ...grade, adjustments: grade.adjustments.map((each) => marked(each, known, filesOf(grade, file), grade)) };
   });
   const absent = file.absent?.map((student) => {
     const adjustments = finders.map((find) => find([studentKey(student)])).find(({ length }) => length > 0);
@@ -67,12 +72,8 @@ export function markOutdated(file: GradesFile, earlier: readonly (Graded | undef
   return { ...file, grades, absent };
 }
 
-function marked(
-  adjustment: Adjustment,
-  known: readonly Adjustment[][],
-  files: string,
-  keys: readonly string[],
-): Adjustment {
+function marked(adjustment: Adjustment, known: readonly Adjustment[][], files: string, grade: Grade): Adjustment {
+  const keys = studentKeysOf(grade) ?? [];
   const isTheirs = ({ madeForStudents }: Adjustment): boolean => (madeForStudents ?? keys).join() === keys.join();
   const isSame = (old: Adjustment): boolean => adjustmentInWords(old) === adjustmentInWords(adjustment);
   const same = known.find((all) => all.some(isSame))?.filter(isSame) ?? [adjustment];
@@ -81,6 +82,7 @@ function marked(
     ...adjustment,
     madeFor: origin.madeFor === files ? undefined : origin.madeFor,
     madeForStudents: isTheirs(origin) ? undefined : origin.madeForStudents,
+    madeForParts: origin.madeForParts?.join() === partsOf(grade).join() ? undefined : origin.madeForParts,
   };
 }
 

@@ -1,6 +1,6 @@
 /** Finds the submissions whose files may not be their students' newest attempt, as when a download is out of date. */
 import { indexBy } from "../../base/group-by";
-import { keysOf, pairGrades } from "../comparison";
+import { keysOf } from "../comparison";
 import { tellSummary, type Listener } from "../listener";
 import { fullLabelsOf } from "../roster/match/match";
 import { isGraded, type Doubt, type Grade, type GradesFile } from "../result";
@@ -15,6 +15,10 @@ const OLDER_ATTEMPT: Doubt = {
 const NEWER_TIME: Doubt = {
   about: "newer time",
   text: "The platform has a newer submission time, which raises the penalty, but the files are the same. If the same code was uploaded again, accept the penalty with a new row in adjustments.csv that adds 0 points. Otherwise, download the submissions again.",
+};
+const SAME_FILES: Doubt = {
+  about: "same files",
+  text: "The platform has a newer submission time, but the files are the same.",
 };
 
 /** Returns each reading of her time on the platform's clock. A time on the instructor's roster may be a correction. */
@@ -51,7 +55,7 @@ function penaltyOf({ lateness }: Grade): number {
   return lateness?.percent ?? 0;
 }
 
-/** Returns a function that compares a grade with the earlier one. A doubt ends with the attempt or its penalty. */
+/** Returns a function that compares a grade with the earlier one. A doubt ends with the attempt. */
 export function staleFilesFinder(
   before?: readonly StudentRow[],
   after?: readonly StudentRow[],
@@ -63,20 +67,23 @@ export function staleFilesFinder(
     if (grade.submissionHash !== was.submissionHash)
       return advance < 0 && isGraded(was) && keysOf(was) === keysOf(grade) ? [OLDER_ATTEMPT] : [];
     if (hasNewerTime(grade, was) && penaltyOf(grade) > penaltyOf(was)) return [NEWER_TIME];
-    return (was.doubts ?? []).filter(
-      ({ about }) => about === "older attempt" || (about === "newer time" && penaltyOf(grade) > 0),
-    );
+    const standing = (was.doubts ?? []).flatMap((doubt) => {
+      if (doubt.about === "newer time") return penaltyOf(grade) > 0 ? doubt : doubt.isSettled ? [] : SAME_FILES;
+      return doubt.about === "older attempt" || (doubt.about === "same files" && !doubt.isSettled) ? doubt : [];
+    });
+    return [...indexBy([...standing, ...(hasNewerTime(grade, was) ? [SAME_FILES] : [])], "about").values()];
   };
 }
 
 /** Reports the newer times that withhold nothing. */
-export function tellNewerTimes(file: GradesFile, before: GradesFile | undefined, listener: Listener): void {
-  const hasNewerTime = newerTimeFinder(before?.students, file.students);
-  const names = pairGrades(before?.grades ?? [], file.grades).flatMap(({ was, is }) =>
-    was && is?.students && hasNewerTime(is, was) && penaltyOf(is) <= penaltyOf(was) ? fullLabelsOf(is.students) : [],
+export function tellNewerTimes({ grades }: GradesFile, listener: Listener): void {
+  const names = grades.flatMap(({ doubts = [], students }) =>
+    students && doubts.some(({ about, isSettled }) => about === "same files" && !isSettled)
+      ? fullLabelsOf(students)
+      : [],
   );
   tellSummary(
-    "These students have a newer time on the platform, but the same files. Check that your download is current:",
+    "These students have a newer time on the platform, but the same files. Download them again, or confirm them with a new adjustment that adds 0 points:",
     names,
     listener.result,
   );

@@ -139,38 +139,42 @@ function restNotes({ name }: Column, parts: readonly string[], graded: readonly 
   return [`${inQuotes(name)} gets only ${labsInWords(parts)}. No column gets ${labsInWords(rest)}.`];
 }
 
-/** Returns the adjustments that belong to the whole total, rather than to one of its lab parts. */
-export function generalAdjustments({ adjustments = [], labs }: Grade): NonNullable<Grade["adjustments"]> {
-  return adjustments.filter((each) => !labs.some(({ lab }) => lab === each.lab));
+type Adjustment = NonNullable<Grade["adjustments"]>[number];
+
+/** Returns the lab parts that share an adjustment: the one that it names, those that it was added to, or else all. */
+export function partsSharing({ kind, lab: named, madeForParts = [] }: Adjustment, { labs }: Grade): string[] {
+  const all = labs.map(({ lab }) => lab);
+  const choices = [
+    all.filter((lab) => lab === named),
+    all.filter((lab) => kind === "add" && madeForParts.includes(lab)),
+  ];
+  return choices.find(({ length }) => length > 0) ?? all;
 }
 
-/** Gives the points that are added to the whole grade to the lab parts from which the student isn't excused. */
+function pointsOf(grade: Grade, parts: readonly string[]): number {
+  return sheetOf({ ...grade, labs: grade.labs.filter(({ lab }) => parts.includes(lab)) }).points;
+}
+
+/** Gives the points that several lab parts share to those from which the student isn't excused. */
 export function withoutExcusedShare(grade: Grade, excused: readonly string[]): Grade {
-  const kept = grade.labs.filter(({ lab }) => !excused.includes(lab));
-  if (kept.length === grade.labs.length || kept.length === 0) return grade;
-  const pointsOf = (labs: Grade["labs"]): number => sheetOf({ ...grade, labs }).points;
-  const added = generalAdjustments(grade).filter(({ kind }) => kind === "add");
-  const adjustments = grade.adjustments?.flatMap((each) =>
-    added.includes(each)
-      ? kept.map((part) => ({
-          ...each,
-          lab: part.lab,
-          points: (each.points * pointsOf([part])) / (pointsOf(kept) || 1),
-        }))
-      : each,
-  );
+  const adjustments = grade.adjustments?.map((each) => {
+    const kept = partsSharing(each, grade).filter((lab) => !excused.includes(lab));
+    return kept.length === 0 ? each : { ...each, madeForParts: kept };
+  });
   return { ...grade, adjustments };
 }
 
-/** Returns the score sheet of some lab parts. They share a general adjustment with the others, by their points. */
+/** Returns the score sheet of some lab parts. They share an adjustment with the others by their points. */
 export function sheetFor(grade: Grade, parts: readonly string[]): { grade: Grade; sheet: GradeSheet } {
   const labs = grade.labs.filter(({ lab }) => parts.includes(lab));
   if (labs.length === grade.labs.length || labs.length === 0) return { grade, sheet: sheetOf(grade) };
-  const share = sheetOf({ ...grade, labs }).points / (sheetOf(grade).points || 1);
-  const general = generalAdjustments(grade);
-  const adjustments = grade.adjustments?.flatMap((each) =>
-    general.includes(each) ? { ...each, points: each.points * share } : parts.includes(each.lab!) ? each : [],
-  );
+  const adjustments = grade.adjustments?.flatMap((each) => {
+    const sharing = partsSharing(each, grade);
+    const mine = sharing.filter((lab) => parts.includes(lab));
+    if (mine.length === sharing.length) return each;
+    if (mine.length === 0) return [];
+    return { ...each, points: each.points * (pointsOf(grade, mine) / (pointsOf(grade, sharing) || 1)) };
+  });
   const own = { ...grade, labs, adjustments };
   return { grade: own, sheet: sheetOf(own) };
 }

@@ -19,7 +19,7 @@ import { labelOfRow, rowsBySubmission } from "../students/table";
 import type { StudentRow } from "../students/row";
 import { Cells, NO_CHANGE, type CellChange } from "./gradebook-cells";
 import { columnsBeside, numberIn } from "./gradebook-column";
-import { generalAdjustments, sheetFor, singleColumn, targetsIn, withoutExcusedShare } from "./gradebook-targets";
+import { partsSharing, sheetFor, singleColumn, targetsIn, withoutExcusedShare } from "./gradebook-targets";
 
 export interface GradebookOptions {
   /** The graded lab parts. */
@@ -244,7 +244,7 @@ function teamNotes({ entry: { person }, label, grade }: Decision): string[] {
 }
 
 function adjustmentNotes({ label, grade }: Decision, all: readonly Cells[]): string[] {
-  if (grade === undefined || generalAdjustments(grade).length === 0) return [];
+  if (!grade?.adjustments?.some((each) => partsSharing(each, grade).length > 1)) return [];
   if (all[0].target.parts.length >= grade.labs.length) return [];
   return [
     `The lab parts share the adjustment of ${label}, in proportion to their maximum points. To add points to one part, name it in a column "lab" of adjustments.csv.`,

@@ -7,6 +7,8 @@ import { groupBy } from "../../base/group-by";
 export type Submitter = Pick<Student, "name" | "id" | "login">;
 
 export interface AuthorInfo {
+  /** Set if its name is a team's, and the other names in the download allow that reading. */
+  mayNameTeam?: true;
   /** The platform that named the submission. */
   platform?: PlatformName["platform"] | undefined;
   /** The login, name or team that Blackboard or Brightspace gives. */

@@ -10,6 +10,7 @@ import { UsageError } from "../../base/usage-error";
 import { archiveEnding, showName, withoutArchiveEnding } from "../../submission/file-name";
 import { byName } from "../../submission/tree";
 import type { Directory, KnownStudent } from "../roster/match/directory";
+import { possibleTeamsAmong } from "../roster/match/owners";
 import { isLooseDocument, type Attempt } from "./attempts";
 import { sharedStart, type AuthorInfo } from "./author-info";
 import { entriesOf, type Download, type DownloadEntry, isHousekeeping, listDownload } from "./download";
@@ -72,6 +73,13 @@ export function handedIn(download: Download, { roster, protocol }: IntakeOptions
       ...choice.rows.map(({ entry, state, reason }) => ({ entry, state, submission: submission.name, reason })),
     );
   }
+  const teams =
+    roster &&
+    possibleTeamsAmong(
+      roster,
+      submissions.map(({ name }) => name),
+    );
+  for (const each of submissions) if (teams?.has(each.name)) each.mayNameTeam = true;
   return { submissions: submissions.sort(byName), rows: rows.sort(byEntry) };
 }
 

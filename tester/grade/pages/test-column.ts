@@ -1,4 +1,5 @@
 /** The class's results on each test, as columns of the class report and as data for its script. */
+import { shownStatusOf } from "../hand-graded";
 import { hasTotal, noGradeWords, testsOf, type Grade, type LabGrade, type TestGrade } from "../result";
 import type { GradeMark, TestColumn, ClassData, SubmissionData } from "./class-data";
 import type { FailureCluster } from "./failure-clusters";
@@ -39,12 +40,12 @@ export function nameOfTest({ lab, scenario }: Pick<TestColumn, "lab" | "scenario
 }
 
 const OF_VERDICT = { pass: "p", fail: "f", unknown: "u", "not-started": "s", "not-run": "n" } as const;
-const OF_STATUS = { graded: "n", "not-run": "n", rejected: "r", fault: "x" } as const;
+const OF_STATUS = { graded: "n", "not-run": "n", "graded by hand": "n", rejected: "r", fault: "x" } as const;
 
 /** Returns a test's mark. If the test has no result, the lab part's status decides. */
 export function markOf(lab: LabGrade | undefined, scenario: string): GradeMark {
   const test = lab?.tests.find((each) => each.scenario === scenario);
-  return test === undefined ? OF_STATUS[lab?.status ?? "not-run"] : OF_VERDICT[test.verdict];
+  return test === undefined ? OF_STATUS[lab ? shownStatusOf(lab) : "not-run"] : OF_VERDICT[test.verdict];
 }
 
 /** Returns the data for the class report's script. It is compact, because it covers each test of each submission. */

@@ -78,7 +78,7 @@ test("the command says what it read, who has two submissions, and whose time is 
     '"Zoë Lee" goes to Zoë Lee, because the name is the same.',
     '  To confirm it, add --match "Zoë Lee=zl1"',
     "Zoë Lee has two submissions, so there is no grade: zl1; Zoë Lee.",
-    "Remove the submissions that don't count, and run the command again.",
+    `Add --match "NAME=" for each submission that doesn't count, and run the command again.`,
     'These submissions have no "submitted" time, so no late days are counted: zl1; Zoë Lee.',
   ]);
 });
@@ -109,7 +109,7 @@ test.each<[Partial<Attributed>, string[]]>([
   [{ unused: ["B2"] }, ["have no effect:", "  B2"]],
   [
     { doubles: [ADA, BOB].map((student) => ({ student, submissions: ["x", "y", "z"], isByTeam: student === BOB })) },
-    ["Ada has 3 submissions", "Bob has 3 submissions", "Remove", "A team shares one submission"],
+    ["Ada has 3 submissions", "Bob has 3 submissions", "Add --match", "A team shares one submission"],
   ],
 ])("finding %# about the roster is reported by itself", (found, lines) => {
   tellRoster({ ...attribute([], [], { late: lateRuleFrom({}) }), ...found }, listener);

@@ -127,7 +127,8 @@ function tellDoubles({ doubles }: Attributed, listener: Listener): void {
       `${who} has ${many} submissions, so there is no grade: ${semicolonList(submissions.map(showName))}.`,
     );
   }
-  if (doubles.length > 0) listener.result("Remove the submissions that don't count, and run the command again.");
+  if (doubles.length > 0)
+    listener.result(`Add --match "NAME=" for each submission that doesn't count, and run the command again.`);
   if (doubles.some(({ isByTeam }) => isByTeam))
     listener.result("A team shares one submission. If its members worked alone, clear their team on the roster.");
 }

@@ -16,6 +16,7 @@ import { labelOf } from "../roster/match/match";
 import { matchOf } from "../roster/match/owners";
 import type { RosterOptions } from "../roster/roster";
 import { studentKey } from "../student";
+import { checkAliases } from "../students/aliases";
 import {
   changesIn,
   classTableOf,
@@ -96,6 +97,7 @@ function joinClass(
 ): { held: ReturnType<typeof handedIn>; table: ClassTable | undefined } {
   const { roster, book, options, protocol, typedMatches = [], students: stored = [] } = asked;
   const sources = { roster: roster?.students, entries: book?.entries, stored };
+  checkAliases(sources.roster, sources.entries);
   const first = joinStudents(sources);
   const unlinked = listing === NO_LISTING ? undefined : classTableOf(withoutSubmissions(first.rows), listing);
   const inventory = handedIn(download, { roster: unlinked?.directory, protocol });
@@ -137,7 +139,7 @@ export function recordOf(
   { absent, doubles }: Attributed,
 ): Pick<GradesFile, "absent" | "ledger"> {
   const reasons = doubles.flatMap(({ student, submissions }) => {
-    const reason = `${labelOf(student)} has several submissions. To settle this, keep only the one that counts, or use --match to leave a shared one to its other authors.`;
+    const reason = `${labelOf(student)} has several submissions. To settle this, use --match to give each one that doesn't count to its other authors, or to nobody.`;
     return submissions.map((name): [string, string] => [name, reason]);
   });
   return {

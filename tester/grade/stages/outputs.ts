@@ -13,7 +13,6 @@ import type { Grading } from "../class/resolve-options";
 import type { Adjustments } from "../folder/adjustments-file";
 import { tellUnusedAdjustments } from "../folder/folder-adjustments";
 import { tellOutdated } from "../folder/resubmissions";
-import { tellNewerTimes } from "../folder/stale-files";
 import { keeping, noListener, warning, type Caution } from "../listener";
 
 /** The warnings so far. The lasting ones are about the class, and stay in the report until it is graded again. */
@@ -53,7 +52,6 @@ export async function writeOutputs(
   const drawn = await drawTimelines(timelines, { out, listener, atOnce: jobs, confinement, signal });
   tellUnusedAdjustments(adjustments, graded.grades, warning(listener));
   tellOutdated(graded.grades, grading.past.before ?? grading.compared, warning(listener));
-  tellNewerTimes(graded, grading.past.before ?? grading.compared, warning(listener));
   publication.finish();
   return [code, publication.exitCode, drawn];
 }

@@ -599,3 +599,119 @@ test("a roster's row that fits two namesakes isn't counted as a third student", 
   await expect(grade()).rejects.toThrow(words);
   await expect(grade({ match: ["ann=Wei Li"] })).rejects.toThrow(words);
 });
+
+describe("the table's rules", () => {
+  test.each(["ann", "ann@example.org", "Ann A"])("the identifier %s outranks a GitHub username", async (identifier) => {
+    const roster = `github_username,roster_identifier\nbob,${identifier}`;
+    const { grade, imported } = courseWith({ "class/raft-bob/raft.ts": RAFT, "roster.csv": roster });
+    for (const options of [{}, { match: ["raft-bob=ann"] }]) {
+      expect((await grade(options)).exitCode).toBe(0);
+      expect(imported()).toContain("ann,1.5");
+      expect(imported()).not.toContain("bob");
+    }
+  });
+
+  test.each([
+    ["coder,ann\nbob,zed", false],
+    ["coder,ann\nbob,", true],
+    ["ann,S1\nbob,S2", true],
+  ])("with the rows %j, a GitHub username counts as a login: %s", async (rows, isFilled) => {
+    const roster = `github_username,roster_identifier\n${rows}`;
+    const { grade, imported } = courseWith({ "class/raft-bob/raft.ts": RAFT, "roster.csv": roster });
+    await grade();
+    expect(imported().includes("bob,1.5")).toBe(isFilled);
+  });
+
+  test("one member of a team can be adjusted with a copy of its submission", async () => {
+    const { grade, write, imported } = courseWith({
+      "class/ann/raft.ts": RAFT,
+      "roster.csv": "login,team\nann,owls\nbob,owls",
+    });
+    await grade();
+    write({
+      "class/copy/raft.ts": RAFT,
+      "roster.csv": "login,team\nann,owls\nbob,",
+      "out/adjustments.csv": "student,total,reason\ncopy,0,Absent",
+    });
+    expect((await grade({ match: ["copy=bob", "ann=ann"] })).exitCode).toBe(0);
+    expect(imported()).toMatch(/ann,1.5[^]*bob,0/);
+  });
+
+  test.each(["", "@example.org"])("namesakes with swapped ids stop the command: ann%s", async (domain) => {
+    const roster = `name,id,login\nAnn A,2,ann${domain}\nAnn A,1,bob${domain}`;
+    const book = BOOK.replace("Bob B", "Ann A").replace(",ID,", ",SIS User ID,");
+    const { grade } = courseWith({ ...ANN, "book.csv": book, "roster.csv": roster });
+    await expect(grade()).rejects.toThrow("the id that the gradebook gives Ann A (bob)");
+  });
+
+  test.each(["", "raft-"])("%s11 is open if it may be a team or an id, until other names tell", async (start) => {
+    const roster = "id,login,team\n11,ann,12\n12,bob,11\n13,cy,";
+    const { grade, write, imported } = courseWith({ [`class/${start}11/raft.ts`]: RAFT, "roster.csv": roster });
+    expect((await grade()).exitCode).toBe(2);
+    expect(imported()).not.toContain("1.5");
+    write({ [`class/${start}13/raft.ts`]: RAFT });
+    await grade();
+    expect(imported()).toContain("ann,1.5");
+  });
+
+  const roster = "login,submitted,extension\nann,2026-12-09 10:00,\nbob,2026-12-06 10:00,";
+  test.each<[string, Record<string, string>]>([
+    ['the grade of "ann"', { "roster.csv": roster.replace("10:00,", "10:00,2") }],
+    ['the grade of "bob"', { "class/bob/raft.ts": `${RAFT};`, "roster.csv": roster.replace("12-06", "12-07") }],
+    ["the gradebook's row of Bob B", { "new.csv": BOOK.replace("bob,", "bob,EX") }],
+  ])("a second merge doesn't undo %s", async (words, changed) => {
+    const files = { "class/ann/raft.ts": RAFT, "class/bob/raft.ts": RAFT, "roster.csv": roster, "new.csv": BOOK };
+    const { at, write, grade } = courseWith(files);
+    const shards = [at("one"), at("two")];
+    const merge = () => mergeFolders(shards, { out: at("out") }, noListener);
+    for (const [i, out] of shards.entries()) await grade({ ...LATE, out, shard: { number: i + 1, of: 2 } });
+    merge();
+    await grade();
+    expect(merge()).toBe(0);
+    write(changed);
+    await grade({ gradebook: at("new.csv") });
+    expect(merge).toThrow(words);
+    for (const out of shards) await grade({ out, gradebook: at("new.csv") });
+    expect(merge()).toBe(0);
+  });
+
+  test("the warning about a newer time stands until it is answered", async () => {
+    const { grade, adjust, write, warnings } = courseWith(worksheetWith("", 5));
+    await grade(LATE);
+    write(worksheetWith("", 7));
+    for (const command of [grade, grade, adjust]) {
+      await command();
+      expect(warnings()).toContain("a newer time");
+    }
+    write({ "out/adjustments.csv": `${ADJUSTMENTS}Ann A,0,Checked` });
+    for (const command of [adjust, grade]) {
+      await command();
+      expect(warnings()).not.toContain("a newer time");
+    }
+  });
+
+  test("an adjustment stays with its lab parts when another is added", async () => {
+    const { grade, adjust, imported } = courseWith({
+      "class/ann/raft.ts": RAFT,
+      "class/bob/raft.ts": RAFT,
+      "book.csv": "Student,ID,SIS Login ID,Lab 2A (1),Lab 2B (2)\nPoints Possible,,,3,20\nAnn A,1,ann,,\nBob B,2,bob,,",
+      "out/adjustments.csv": "student,add,total,reason\nann,1,,Regrade",
+    });
+    await grade();
+    const [before] = /ann,[\d.]+/.exec(imported())!;
+    await grade({ labs: ["2a/lone-server", "2b/basic-agreement"], runAll: true });
+    expect(adjust()).toBe(0);
+    expect(imported()).toContain(`${before},10`);
+  });
+
+  test("a student who is graded without a submission isn't called rejected", async () => {
+    const { at, grade, warnings } = courseWith({
+      "class/ann/raft.ts": RAFT,
+      "out/adjustments.csv": "student,total,reason\nbob,1,Oral exam",
+    });
+    await grade();
+    const { "grades.csv": table, "students/no-submission-bob/index.html": page } = filesIn(at("out"));
+    expect(page).toContain("Nothing was submitted.");
+    expect(table + page + warnings()).not.toMatch(/rejected/i);
+  });
+});

@@ -4,6 +4,7 @@ import type { GradebookEntry } from "../roster/gradebook-rows";
 import { fullLabelOf } from "../roster/match/match";
 import { handleOf } from "../roster/match/spellings";
 import { asPerson, type Person } from "../roster/table/person";
+import { atSchool } from "./aliases";
 import { Pairs, RULES } from "./pair-up";
 import { NEW_ROW, personOf, withKeys } from "./table";
 import type { StudentRow } from "./row";
@@ -75,7 +76,13 @@ function pairTables(
     [roster, itself],
     [entries, ({ compared }: GradebookEntry) => compared],
   ] as const;
-  const pairs = new Pairs<Person, GradebookEntry>().add(RULES.certain, ...sides);
+  const school = [
+    [roster, atSchool],
+    [entries, ({ compared }: GradebookEntry) => atSchool(compared)],
+  ] as const;
+  const pairs = new Pairs<Person, GradebookEntry>().add(RULES.certain, ...school);
+  const sharesIds = pairs.rightOf.size >= roster.length / 2;
+  pairs.add(RULES.github, ...sides);
   const known = stored.filter((row) => row.roster && row.gradebook && !row.isGuess);
   for (const linked of [links, known.map((row): Link => [row.roster!, row.gradebook!])]) {
     const students = new Pairs<Person, Link>().add(RULES.overTime, [roster, itself], [linked, ([first]) => first]);
@@ -89,7 +96,28 @@ function pairTables(
       if (entry && !pairs.rightOf.has(student) && !pairs.leftOf.has(entry)) pairs.set(student, entry);
     }
   }
-  return pairs.add(RULES.guessed, ...sides);
+  pairs.add(RULES.guessed, ...school);
+  // If the school's aliases join most of the class, an unknown identifier means someone outside the other table.
+  const lastResortOf = (person: Person): Person | undefined =>
+    sharesIds && person.github && person.id ? undefined : person;
+  if (![...roster, ...entries.map(({ compared }) => compared)].some((each) => atSchool(each) !== each)) return pairs;
+  const singles = roster.filter((student) => !pairs.rightOf.has(student));
+  pairs.add(
+    [...RULES.certain, ...RULES.guessed],
+    [roster, lastResortOf],
+    [entries, ({ compared }) => lastResortOf(compared)],
+  );
+  // If nothing else joins the tables, the course uses GitHub usernames as its logins.
+  if (singles.length < roster.length) markUsernames(pairs, singles);
+  return pairs;
+}
+
+function markUsernames({ rightOf, reasons }: Pairs<Person, GradebookEntry>, students: readonly Person[]): void {
+  for (const student of students) {
+    const entry = rightOf.get(student);
+    if (entry && (student.github ?? entry.person.github))
+      reasons.set(student, ["a GitHub username in one table is a login in the other"]);
+  }
 }
 
 /** Pairs the rows of two tables of students. The gradebook comes first, because it holds the published points. */

@@ -6,8 +6,9 @@ import { groupBy } from "../../base/group-by";
 import { Directory, participantNumberOf } from "../roster/match/directory";
 import { exact, isExact, NOBODY, type Match } from "../roster/match/match";
 import { sameStudent } from "../roster/match/same-student";
-import { handleOf, isSameName, mailboxOf, mayBeOne, wordsOf } from "../roster/match/spellings";
+import { handleOf, isSameName, mayBeOne, wordsOf } from "../roster/match/spellings";
 import type { Person } from "../roster/table/person";
+import { idsOf, loginsOf } from "./aliases";
 
 /** Returns a function that looks for a person among `others`. */
 type Rule = (others: readonly Person[]) => (person: Person) => Match<Person>;
@@ -37,10 +38,6 @@ function byLikeness(accepts: (match: Match<Person>) => boolean): Rule {
     };
   };
 }
-
-const idsOf = ({ ids }: Person): string[] => ids.map(handleOf);
-
-const loginsOf = ({ logins }: Person): string[] => logins.map((login) => mailboxOf(login) || handleOf(login));
 
 const BY_ACCOUNT: readonly Rule[] = [
   byValue(({ canvasId }) => [handleOf(canvasId)]),
@@ -98,6 +95,14 @@ export const RULES = {
   /** Between a roster and a gradebook, whose ids and logins may be of different kinds. */
   certain: [...BY_ACCOUNT, ...BY_ID_OR_LOGIN],
   guessed: [GUESS],
+  /** A GitHub username is certain if both tables call it one, or if the name is the same too. */
+  github: [
+    byValue(loginsOf, (one, other) =>
+      one.github && other.github
+        ? handleOf(one.github) === handleOf(other.github)
+        : Boolean(one.github ?? other.github) && isSameName(one.name, other.name),
+    ),
+  ],
   /** Between two versions of one table. */
   overTime: [...BY_ACCOUNT, ...[...BY_ID_OR_LOGIN, byValue(idsOf), GUESS, BY_NAME].map(overTime)],
   /** Between the students who have left and those who are new. One shared detail raises a doubt. */

@@ -15,6 +15,7 @@ const personSchema = z.object({
   canvasId: z.string(),
   participant: z.string(),
   submissionNames: texts,
+  github: z.string().optional(),
 });
 
 const attemptSchema = z.object({

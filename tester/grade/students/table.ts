@@ -21,6 +21,7 @@ export function personOf({ roster, gradebook }: StudentRow): Person {
     name: first("name"),
     canvasId: first("canvasId"),
     participant: first("participant"),
+    github: roster?.github ?? gradebook?.github,
     handles: all("handles"),
     ids: all("ids"),
     logins: all("logins"),

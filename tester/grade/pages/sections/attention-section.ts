@@ -1,4 +1,5 @@
 /** The first section of the class report: the students who need the instructor's attention, and why. */
+import { shownStatusOf } from "../../hand-graded";
 import { groupBy } from "../../../base/group-by";
 import { escape, isolate, table } from "../../../report/markup";
 import { isRounding } from "../../../score/scale";
@@ -77,7 +78,7 @@ const CONCERNS: readonly Concern[] = [
   {
     title: "Rejected",
     advice: `The tests of at least one lab part couldn’t run. ${DETAILS}`,
-    applies: ({ labs }) => labs.some(({ status }) => status === "rejected"),
+    applies: ({ labs }) => labs.some((lab) => shownStatusOf(lab) === "rejected"),
   },
   {
     title: "Not repeatable",

@@ -2,6 +2,7 @@
  * The class report's lists of what it has no regular result for: lab parts and tests, with the reason for each;
  * students who submitted nothing; and goals that a passing test didn't reach, so that a bug there went unnoticed.
  */
+import { shownStatusOf } from "../../hand-graded";
 import { counted } from "../../../base/text/counted";
 import { groupBy } from "../../../base/group-by";
 import { escape, isolate, table } from "../../../report/markup";
@@ -42,7 +43,7 @@ export function leftOutSection(grades: readonly Grade[]): string {
 function withStatus(status: LabGrade["status"] | "unsupported" | "open") {
   return ({ labs }: Grade): Reason[] => {
     const own = labs.filter(
-      (each) => (each.isOpen ? "open" : each.isUnsupported ? "unsupported" : each.status) === status,
+      (each) => (each.isOpen ? "open" : each.isUnsupported ? "unsupported" : shownStatusOf(each)) === status,
     );
     return [...groupBy(own, reasonOf)].map(([because, same]) => [same.map(({ lab }) => lab).join(" "), because]);
   };

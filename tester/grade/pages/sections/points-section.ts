@@ -1,4 +1,5 @@
 /** The class report's histograms of points. */
+import { shownStatusOf } from "../../hand-graded";
 import { escape } from "../../../report/markup";
 import { counted } from "../../../base/text/counted";
 import { hasTotal, type Grade, isLabGraded } from "../../result";
@@ -26,8 +27,8 @@ function panelsOf(grades: readonly Grade[]): PointsPanel[] {
   };
   const labs = grades[0].labs.map(({ lab, points }): PointsPanel => {
     const own = grades.flatMap((grade) => grade.labs.filter((each) => each.lab === lab));
-    const idle = (["not-run", "rejected"] as const).flatMap((status) => {
-      const found = own.filter((each) => each.status === status).length;
+    const idle = (["not-run", "rejected", "graded by hand"] as const).flatMap((status) => {
+      const found = own.filter((each) => shownStatusOf(each) === status).length;
       return found === 0 ? [] : [`${found} ${status.replace("-", " ")}`];
     });
     const values = own.filter(isLabGraded).map(({ earned }) => earned);

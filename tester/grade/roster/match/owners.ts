@@ -1,6 +1,7 @@
 /**
  * Matches a submission's name to students. Only an id or a login is certain. Anything else is a guess or a suggestion.
  */
+import { groupBy } from "../../../base/group-by";
 import { TOGETHER } from "../../intake/gradescope-export";
 import type { AuthorInfo } from "../../intake/author-info";
 import { accountIn } from "../../intake/platform-name";
@@ -66,6 +67,25 @@ export function confirmedOwners<T extends KnownStudent>(directory: Directory<T>,
   if (found.length > 0) return found.length === 1 && !directory.isOtherTeam(who, found[0]) ? found : [];
   const each = who.split("+").map((part) => directory.lookUp(part));
   return each.every(({ length }) => length === 1) ? [...new Set(each.flat())] : directory.team(who);
+}
+
+/**
+ * Returns the names in a download that may be teams'. None is if those of its form, numbers or words, name some
+ * students unmistakably, but no team.
+ */
+export function possibleTeamsAmong(directory: Directory<KnownStudent>, names: readonly string[]): Set<string> {
+  const readings = names.map((name) => {
+    const ends = [name, ...cutsOf(name).map(([, after]) => after)];
+    const word = ends.find((end) => directory.byHandle(end).length + directory.team(end).length > 0) ?? "";
+    return { name, word, isTeam: directory.team(word).length > 0, isStudent: directory.byHandle(word).length > 0 };
+  });
+  const forms = [...groupBy(readings, ({ word }) => /\D/.test(word)).values()];
+  const unclear = forms.filter(
+    (all) =>
+      all.every(({ isTeam, isStudent }) => isTeam || !isStudent) ||
+      all.some(({ isTeam, isStudent }) => isTeam && !isStudent),
+  );
+  return new Set(unclear.flat().flatMap(({ name, isTeam }) => (isTeam ? name : [])));
 }
 
 class OwnerFinder<T extends KnownStudent> {
@@ -136,6 +156,8 @@ class OwnerFinder<T extends KnownStudent> {
   /** Matches by id or login. The match is reported as a guess if the same text could also mean someone else. */
   private byHandleOf(owner: T, name: string): Match<T> | undefined {
     const { directory } = this;
+    const disputed = this.byTeamOrHandle([owner], name);
+    if (disputed !== undefined) return disputed;
     const others = {
       name: directory.byName(name),
       "email address": directory.byMailbox(name),
@@ -147,6 +169,24 @@ class OwnerFinder<T extends KnownStudent> {
         return guess([owner], `it matches this student's login or id, but also the ${what} of ${fullLabelOf(other)}`);
     }
     return exact([owner]);
+  }
+
+  /** Returns a doubt if a word is both a student's and another team's, and the download may be named after either. */
+  private byTeamOrHandle(holders: readonly T[], word: string): Match<T> | undefined {
+    const { directory, authorInfo } = this;
+    if (!authorInfo.mayNameTeam || !holders.some((each) => directory.isOtherTeam(word, each))) return undefined;
+    return doubt([...directory.team(word), ...holders], `"${word}" means both a team and ${fullLabelsOf(holders)}`);
+  }
+
+  private byRepository(word: string): Match<T> | undefined {
+    const holders = this.directory.byHandle(word);
+    // If the roster also has the school's logins, the folders may be named after those.
+    const users = holders.filter(({ github, login }) => github === login && handleOf(login) === handleOf(word));
+    return (
+      this.byFormerHandle(word) ??
+      this.byTeamOrHandle(holders, word) ??
+      guess(users.length > 0 ? users : holders, "a login or id follows the assignment's name")
+    );
   }
 
   private matchByName(name: string): Match<T> | undefined {
@@ -239,10 +279,7 @@ class OwnerFinder<T extends KnownStudent> {
       .filter(([before]) => isAssignmentName(before) || isShared(before))
       .map(([, after]) => after);
     const end = ends.find((after) => this.directory.byHandle(after).length > 0);
-    if (end !== undefined)
-      return (
-        this.byFormerHandle(end) ?? guess(this.directory.byHandle(end), "a login or id follows the assignment's name")
-      );
+    if (end !== undefined) return this.byRepository(end);
     const team = ends
       .filter((after) => /\D/.test(after))
       .map((after) => this.directory.team(after))

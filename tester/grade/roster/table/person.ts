@@ -16,6 +16,8 @@ export interface Person {
   /** The ids that may also appear in another table. Excludes Canvas's and Moodle's internal numbers. */
   ids: readonly string[];
   logins: readonly string[];
+  /** The one of `logins` that is a GitHub username. */
+  github?: string | undefined;
   /** The number that Canvas puts in file names. */
   canvasId: string;
   /** Moodle's identifier, such as `Participant 40213`, in any language. */
@@ -41,7 +43,8 @@ export const NO_PERSON: Person = {
 /** Returns only the fields of a person, in a fixed order. */
 export function asPerson(person: Person): Person {
   const { name, id, login, section, team, handles, ids, logins, canvasId, participant, submissionNames } = person;
-  return { name, id, login, section, team, handles, ids, logins, canvasId, participant, submissionNames };
+  const github = person.github && { github: person.github };
+  return { name, id, login, section, team, handles, ids, logins, canvasId, participant, submissionNames, ...github };
 }
 
 export const PERSONAL: readonly Meaning[] = ["name", "first", "last", "id", "login", "section", "team", "submission"];
@@ -127,6 +130,10 @@ export function personIn(table: Table, row: Row): Person | undefined {
   const group = table.value(row, "team");
   const sure = teamColumns(table);
   const team = sure.length === 0 ? group : table.valueIn(row, sure);
+  const github = table.valueIn(
+    row,
+    table.columnsOf("login").filter((column) => keyOf(column.name).includes("github")),
+  );
   return {
     name,
     id: table.value(row, "id").replace(/^(\d+)\.0$/, "$1"),
@@ -139,5 +146,6 @@ export function personIn(table: Table, row: Row): Person | undefined {
     canvasId,
     participant: ids.find(isParticipant) ?? "",
     submissionNames: all("submission"),
+    ...(github !== "" && { github }),
   };
 }
