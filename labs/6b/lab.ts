@@ -7,6 +7,7 @@ import addedAfterASnapshot from "./scenarios/added-after-a-snapshot";
 import snapshotBeforeAChange from "./scenarios/snapshot-before-a-change";
 import snapshotReplacesAChange from "./scenarios/snapshot-replaces-a-change";
 import snapshotSentDuringAChange from "./scenarios/snapshot-sent-during-a-change";
+import snapshotOfAStoredChange from "./scenarios/snapshot-of-a-stored-change";
 import randomChanges from "./scenarios/random-changes";
 
 export default lab({
@@ -24,7 +25,7 @@ export default lab({
     {
       title: "send the voters with the snapshot",
       details: "Extend both sides of InstallSnapshot.",
-      tests: ["voters-from-a-snapshot", "added-after-a-snapshot"],
+      tests: ["voters-from-a-snapshot", "added-after-a-snapshot", "snapshot-of-a-stored-change"],
     },
     {
       title: "handle a snapshot while a change is open",
@@ -39,6 +40,7 @@ export default lab({
     "snapshot-before-a-change": snapshotBeforeAChange,
     "snapshot-replaces-a-change": snapshotReplacesAChange,
     "snapshot-sent-during-a-change": snapshotSentDuringAChange,
+    "snapshot-of-a-stored-change": snapshotOfAStoredChange,
     "random-changes": randomChanges,
   },
 });

@@ -81,6 +81,8 @@ function noteAfter(
     });
   const meant = new Set(files.filter(({ name, text }) => isMeant(name) && !isGivenFile(text)).map(({ name }) => name));
   const branches = sourceBranches(programs).filter(({ file }) => meant.has(file));
-  const isWhole = parts.every((lab) => isWithin(lab, tests));
+  // `parts` has no electives, so its tests never run the code for changes of voters.
+  const isWhole =
+    parts.every((lab) => isWithin(lab, tests)) && !files.some(({ text }) => text.includes("isVoterChange"));
   return branches.length === 0 ? undefined : unrunText(branches, { ...where, textAt, waitsFor, isWhole });
 }

@@ -105,6 +105,8 @@ export interface Explanation {
   broken: Broken[];
   /** The most useful fact comes first. */
   facts?: Fact[] | undefined;
+  /** In a lab part whose voters change: who they were, and which change was open or lost. */
+  voters?: string | undefined;
   /** At most twelve events that led to the violation, in order. */
   story: KeyEvent[];
   /**

@@ -36,7 +36,7 @@ const WITH_CHANGING_VOTERS: Explainer = {
   ...PLAIN,
   diagnose: (events, violation) => ({
     ...PLAIN.diagnose(events, violation),
-    facts: voterFacts(new TraceIndex(events), violation),
+    ...voterFacts(new TraceIndex(events), violation),
   }),
 };
 

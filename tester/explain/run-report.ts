@@ -41,6 +41,8 @@ export interface Failure {
   layer: Shown;
   /** Observations from the trace, one sentence each. There is at most one if the cause is certain. */
   facts: readonly Shown[];
+  /** Who votes, in a lab part where that changes. It is background, so it never leads a report. */
+  voters?: Shown | undefined;
   /** The servers that are out of the cluster at the end, if that may explain a fact or an unmet demand. */
   absent?: Shown | undefined;
   /** The events under "What led to this". If this is empty, the report shows `before` instead. */
@@ -139,7 +141,7 @@ function stormOf({ storm, stats, violation }: RunOutcome): Failure["storm"] {
 
 const FACTS_MAX = 3;
 
-type Explained = Pick<Failure, "rule" | "facts" | "story" | "waiting" | "hidden" | "readAgain">;
+type Explained = Pick<Failure, "rule" | "facts" | "voters" | "story" | "waiting" | "hidden" | "readAgain">;
 
 /** Returns the fields of a failure that come from the diagnosis. */
 function readDiagnosis(
@@ -151,7 +153,7 @@ function readDiagnosis(
   if (diagnosis === undefined)
     return { rule: line``, facts: [], story: [], waiting: [], hidden: [], readAgain: line`` };
   const { story, hidden, readAgain } = displayed(diagnosis);
-  const { facts = [], waiting } = diagnosis;
+  const { facts = [], voters, waiting } = diagnosis;
   const isOwnError = OWN_ERRORS.has(law);
   const isCertain = origin?.isCertain === true;
   const hasKeyEvents = story.length > 1 || diagnosis.isStoryWhole === true;
@@ -159,6 +161,7 @@ function readDiagnosis(
   return {
     rule: layerAndRule(origin, diagnosis),
     facts: facts.slice(0, isCertain ? 1 : FACTS_MAX).map(({ text }) => shown(text)),
+    ...(voters !== undefined && { voters: shown(voters) }),
     story: showsKeyEvents ? story : [],
     waiting: (isCertain ? [] : waiting).map((wait) => {
       return line`${nameOf(wait.server, servers)}  since ${secondsOf(wait.sinceUs)}  ${shown(waitText(wait))}`;

@@ -5,24 +5,21 @@ import { majorityOfEach } from "../engine/trace/majority";
 import { configurationsText, Voters } from "../engine/trace/voters";
 import type { Violation } from "../laws/violation";
 import { absencesAt } from "./absent-servers";
-import type { Fact } from "./diagnosis";
+import type { Explanation, Fact } from "./diagnosis";
 import { leadersAtEnd, type TraceIndex } from "./trace-index";
 
 /** Long enough to include an election of a slow program. */
 const LATELY_US = 4_000_000;
 
-export function voterFacts(run: TraceIndex, violation: Violation): Fact[] {
+export function voterFacts(run: TraceIndex, violation: Violation): Pick<Explanation, "facts" | "voters"> {
   const voters = new Voters(run.servers);
   // Skip the turn of the violation, which may have wrongly accepted or committed a change.
   const last = run.events.at(violation.n);
   const end = (last && run.turnOf(last)?.trigger.n) ?? violation.n;
   for (const event of run.events.slice(0, end)) voters.see(event);
   const isStuck = violation.law === "leader" || violation.law === "agreement";
-  const progress = isStuck ? [waitingLeader(run, voters, violation) ?? recentRequests(run, voters, violation)] : [];
-  return [
-    { kind: "voters", text: [committedText(run, voters), ...laterChange(run, voters, violation)].join(" ") },
-    ...progress,
-  ];
+  const facts = isStuck ? [waitingLeader(run, voters, violation) ?? recentRequests(run, voters, violation)] : [];
+  return { facts, voters: [committedText(run, voters), ...laterChange(run, voters, violation)].join(" ") };
 }
 
 function committedText({ run }: TraceIndex, { history }: Voters): string {

@@ -86,7 +86,6 @@ function gapInParts(
   role: string,
   tests: readonly TestNeeds[],
 ): string | undefined {
-  if (tests.some(({ changesVoters }) => changesVoters)) return NOT_IN_GO;
   const needs: [GoFeature, boolean][] = [
     ["services", role !== "raft" && role !== "kv"],
     ["store", role === "kv"],
@@ -100,6 +99,7 @@ function gapInParts(
 
 /** Returns why a program that builds can't be graded with these tests, if it can't. */
 export function gapInProgram({ go, role, hasOwnMessages }: GoProgram, tests: readonly TestNeeds[]): string | undefined {
+  if (tests.some(({ changesVoters }) => changesVoters)) return NOT_IN_GO;
   return hasOwnMessages ? undefined : gapInParts(go.skeleton, role, tests);
 }
 
@@ -120,7 +120,7 @@ function targetIn({ files, clues, skeleton }: Edition, role: RoleInterface, test
   if (table === undefined && name !== "raft" && name !== "kv")
     return { gap: "raftlab doesn't support this lab in Go, so there is no grade." };
   const gap = gapInParts(skeleton, name, tests);
-  if (gap !== undefined) return { gap: gap === NOT_IN_GO ? gap : `${gap} ${skeleton.untaken}` };
+  if (gap !== undefined) return { gap: `${gap} ${skeleton.untaken}` };
   return name === "raft" ? { target: name } : storeOf(skeleton, clues);
 }
 
@@ -138,6 +138,7 @@ export function courseEditionOf(files: readonly SubmittedFile[]): CourseEdition 
     numbering: skeleton.numbering,
     untaken: skeleton.untaken,
     gapIn(role, tests) {
+      if (tests.some(({ changesVoters }) => changesVoters)) return NOT_IN_GO;
       const found = targetIn(edition, role, tests);
       return "gap" in found ? found.gap : undefined;
     },

@@ -129,12 +129,16 @@ export function originLines({ origin }: Failure): Shown[] {
 }
 
 /** Returns the facts of the trace, after those that say who is stuck where. Either list names the absent servers. */
-export function factsOf({ facts, absent }: Failure, { codeContext }: Pick<FailureOptions, "codeContext">): Shown[] {
+export function factsOf(
+  { facts, voters, absent }: Failure,
+  { codeContext }: Pick<FailureOptions, "codeContext">,
+): Shown[] {
   const { stuck, isLocked } = codeContext ?? {};
   const all = [...new Set([...(stuck ?? []), ...facts])];
+  if (voters !== undefined) all.splice(1, 0, voters);
   const isTold = stuck !== undefined && !isLocked;
   // It qualifies the first fact, and a small screen drops the later ones first.
-  return absent === undefined || isTold ? all : all.toSpliced(1, 0, absent);
+  return absent === undefined || isTold ? all : all.toSpliced(voters === undefined ? 1 : 2, 0, absent);
 }
 
 function listKeyEvents({ story, before }: Failure): [Shown, readonly Shown[]] {

@@ -57,6 +57,7 @@ const diagnosisSchema = z.strictObject({
   isStoryWhole: z.literal(true).optional(),
   waiting: z.array(z.strictObject({ server: count, sinceUs: count, text: z.string() })),
   hidden: z.array(z.string()),
+  voters: z.string().optional(),
   layer: z.string().optional(),
   readAgain: z.string(),
 });

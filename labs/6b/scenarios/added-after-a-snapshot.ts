@@ -10,7 +10,7 @@ export default scenario(
   "a server returns after the log was trimmed",
   {
     summary: "The test's plan: trim the logs, add a server, repeat its snapshot, and make it lead.",
-    points: 14,
+    points: 12,
     goals: ["compaction", installs],
     servers: 5,
     snapshotEvery: SNAPSHOT_EVERY,
@@ -25,6 +25,9 @@ export default scenario(
     await addServer(context, added);
     sent.close();
     cluster.mark(installs.name, sent.seen.length > 0 && cluster.server(added).restored === trimmed);
+    await cluster.deliverAgain(sent.seen, { thenWaitMs: SAVED_MS });
+    // A stale snapshot must do no harm either once the addition has left the log.
+    await upToASnapshot(context, BEYOND_A_TAIL);
     await cluster.deliverAgain(sent.seen, { thenWaitMs: SAVED_MS });
     await mustLead(context, added, otherVoters(cluster, added, await demands.leader())[0]);
     await nobodyGoesOnAlone(context);

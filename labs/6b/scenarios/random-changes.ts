@@ -8,7 +8,7 @@ export default scenario(
   {
     summary:
       "The test's plan: change the voters and take snapshots during random faults and crashes, and commit more after healing.",
-    points: 14,
+    points: 12,
     goals: ["compaction", changeIsLost],
     servers: 5,
     quick: 5,

@@ -10,7 +10,7 @@ export default scenario(
   {
     summary:
       "The test's plan: drop all changes from the logs, elect and restart, and restart again after one more change.",
-    points: 16,
+    points: 14,
     goals: ["compaction"],
     servers: 5,
     snapshotEvery: SNAPSHOT_EVERY,

@@ -15,7 +15,7 @@ export default scenario(
   {
     summary:
       "The test's plan: give a snapshot to a leader with an open change, overwrite the change, and make that server lead.",
-    points: 14,
+    points: 12,
     goals: ["compaction", savesSnapshot, overwritten],
     servers: 5,
     snapshotEvery: SNAPSHOT_EVERY,

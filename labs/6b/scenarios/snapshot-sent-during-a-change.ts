@@ -1,4 +1,4 @@
-import { goal, scenario } from "raftlab/kit";
+import { ARRIVAL_MS, goal, scenario } from "raftlab/kit";
 import { SNAPSHOT_EVERY, snapshots, twoSnapshots, untilInstalled } from "../../shared/compaction";
 import { offer, otherVoters, readyLeader, shrinkTo, toggled } from "../../shared/members/changes";
 import { mustLead, overwrite, overwritten, twoVotersGoOn } from "../../shared/members/probes";
@@ -40,6 +40,8 @@ export default scenario(
       to: laggard,
       where: (message) => message.text.includes(`${accepted.change.id}`) && !isSnapshot(message),
     });
+    // A snapshot from before the change may still be on its way.
+    await cluster.sleep(ARRIVAL_MS);
     await cluster.restart(laggard);
     calls.drop();
     cluster.mark(installs.name, await untilInstalled(cluster, laggard));

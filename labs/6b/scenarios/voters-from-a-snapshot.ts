@@ -1,5 +1,5 @@
-import { goal, scenario } from "raftlab/kit";
-import { healAndAgree, reboot } from "../../shared/cluster-steps";
+import { AGREE_WITHIN_MS, goal, LEADER_WITHIN_MS, scenario } from "raftlab/kit";
+import { reboot } from "../../shared/cluster-steps";
 import { SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
 import { addServer, otherVoters, readyLeader, shrinkTo, toggle } from "../../shared/members/changes";
 import { mustLead } from "../../shared/members/probes";
@@ -14,14 +14,14 @@ export default scenario(
   {
     summary:
       "The test's plan: replace voters while one is away, trim the logs, and make that server lead, once after a restart.",
-    points: 16,
+    points: 14,
     goals: ["compaction", installs],
     servers: 5,
     snapshotEvery: SNAPSHOT_EVERY,
     faults: ["crash", "restart", "disconnect", "snapshot"],
   },
   async (context) => {
-    const { cluster } = context;
+    const { cluster, demands } = context;
     await shrinkTo(context, 3);
     for (const restarts of [false, true]) {
       const [laggard, leaving] = otherVoters(cluster, await readyLeader(context));
@@ -31,9 +31,11 @@ export default scenario(
       cluster.crash(leaving);
       const { restored } = cluster.server(laggard);
       await twoSnapshots(context);
-      await healAndAgree(context, "set a");
-      cluster.mark(installs.name, cluster.server(laggard).restored > restored);
+      cluster.heal();
+      const hasInstalled = (): boolean => cluster.server(laggard).restored > restored;
+      await cluster.reach(installs.name, hasInstalled, LEADER_WITHIN_MS + AGREE_WITHIN_MS);
       if (restarts) await reboot(cluster, laggard);
+      await demands.agree("set a");
       await mustLead(context, laggard, added);
     }
   },

@@ -41,10 +41,10 @@ test.each([
   ["removed-server-is-heeded", "removed-server-runs-on", "removed-server-is-ignored", /still leads term/],
 ])("%s fails %s, and the report has the voters but no cause", async (name, test, law, words) => {
   const { violation, events } = await play(name, test);
-  const { broken, facts = [] } = diagnose(events, violation!);
+  const { broken, voters, facts = [] } = diagnose(events, violation!);
   expect(violation!.law).toBe(law);
-  expect([violation!.what, violation!.expected, ...facts.map(({ text }) => text)].join(" ")).toMatch(words);
-  expect(facts[0].text).toMatch(/^The voters are \{S\d/);
+  expect([violation!.what, violation!.expected, voters, ...facts.map(({ text }) => text)].join(" ")).toMatch(words);
+  expect(voters).toMatch(/^The voters are \{S\d/);
   expect([broken, isWorthShrinking(events, violation!)]).toEqual([[], false]);
 });
 

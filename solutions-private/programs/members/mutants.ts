@@ -1,6 +1,8 @@
 /** Buggy versions of the reference of Lab 6, at least one for each rule of its READMEs. */
 import type { Mutant } from "../change";
 
+const INSTALLS_VOTERS = "this.lastIncludedVoters = args.lastIncludedVoters;";
+
 export const mutants: readonly Omit<Mutant, "rule">[] = [
   {
     name: "refused-change-is-appended",
@@ -212,5 +214,46 @@ export const mutants: readonly Omit<Mutant, "rule">[] = [
     sin: "A server ignores the configuration in InstallSnapshot.",
     source: "Dissertation §5.1",
     changes: [{ find: "this.lastIncludedVoters = args.lastIncludedVoters;", replace: "" }],
+  },
+  {
+    name: "snapshot-is-sent-with-newest-voters",
+    lab: "6b",
+    sin: "A leader sends its newest voters with an older snapshot.",
+    source: "Dissertation §5.1",
+    changes: [
+      {
+        find: "lastIncludedVoters: this.lastIncludedVoters,",
+        replace: "lastIncludedVoters: this.configuration.voters,",
+      },
+    ],
+  },
+  {
+    name: "installed-voters-are-not-saved",
+    lab: "6b",
+    sin: "A follower saves a snapshot before it takes over that snapshot's voters.",
+    source: "Dissertation §5.1",
+    changes: [
+      { find: "this.persist(snapshot);\n    this.commitIndex", replace: "this.commitIndex" },
+      { find: INSTALLS_VOTERS, replace: `this.persist(snapshot);\n    ${INSTALLS_VOTERS}` },
+    ],
+  },
+  {
+    name: "matching-snapshot-brings-no-voters",
+    lab: "6b",
+    sin: "A follower ignores a snapshot's voters if it keeps the end of its log.",
+    source: "Dissertation §5.1",
+    changes: [{ find: INSTALLS_VOTERS, replace: `if (!isPrefix) ${INSTALLS_VOTERS}` }],
+  },
+  {
+    name: "stale-snapshot-brings-its-voters",
+    lab: "6b",
+    sin: "A follower takes the voters of a snapshot that it ignores.",
+    source: "Dissertation §5.1",
+    changes: [
+      {
+        find: "if (snapshotIndex <= this.commitIndex)",
+        replace: `${INSTALLS_VOTERS}\n    if (snapshotIndex <= this.commitIndex)`,
+      },
+    ],
   },
 ];

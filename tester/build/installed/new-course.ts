@@ -32,6 +32,8 @@ const TSCONFIG = {
     strict: true,
     noEmit: true,
     skipLibCheck: true,
+    // A lab part may import the kit's shared steps as if they were in the course's own labs/.
+    rootDirs: [".", "node_modules/raftlab"],
     types: ["node"],
     // If raftlab is a linked checkout, its dependencies are in the checkout's own node_modules.
     typeRoots: ["node_modules/@types", "node_modules/raftlab/node_modules/@types"],

@@ -12,7 +12,7 @@ import { Simulator, type RunClock } from "../sim/simulator";
 import type { DemandName, EventOf, Fault, Group, JsonText, NodeId, Role, TraceEvent } from "../trace/event";
 import { nameOf } from "../trace/event";
 import { Majority, majorityOfAny, majorityOfEach, type Quorum, type Voting } from "../trace/majority";
-import { Voters } from "../trace/voters";
+import { checkChange, Voters } from "../trace/voters";
 import type { Recorder } from "../trace/trace";
 import { OVERTIME_FACTOR, REAL_BOOT_MS, REAL_PATIENCE, SLOW_LINKS_PATIENCE, UNAPPLIED_MAX } from "./bounds";
 import { Clerk } from "./clerk";
@@ -555,6 +555,7 @@ export class ClusterEngine implements Cluster {
 
   /** Like `start`, for a retry. Edits don't count it as a new command. */
   startAgain(id: NodeId, command: unknown): Promise<Started | undefined> {
+    if (this.changingVoters) checkChange(command, this.size);
     if (!this.server(id).isRunning) return Promise.resolve(undefined);
     if (this.server(id).realm?.mayWait) return this.startAndWait(id, command);
     return this.asEvent(async () => {

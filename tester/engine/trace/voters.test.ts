@@ -1,6 +1,6 @@
 import { apply, start, started, state } from "../../laws/made-trace.fixture";
 import type { EventData } from "./event";
-import { Voters, votersIn } from "./voters";
+import { checkChange, Voters, votersIn } from "./voters";
 
 const change = (...voters: number[]) => JSON.stringify({ voters, id: "c" });
 const accepts = (server: number, term: number, index: number, command: string) => [
@@ -38,6 +38,11 @@ test.each<[string, EventData[], number[][]]>([
 ])("the possible voters after a change that %s", (_, events, possible) => {
   expect(after(...events).possible).toEqual(possible);
 });
+
+test.each([{ voters: [0] }, { voters: [], id: 1 }, { voters: [0, 3], id: 1 }, { voters: [1, 1], id: 1 }])(
+  "%j is an error of the scenario",
+  (command) => expect(() => checkChange(command, 3)).toThrow("distinct voters from 0 to 2"),
+);
 
 test("a restarted server that applies an old change again doesn't bring its voters back", () => {
   const voters = after(apply(0, 1, change(0, 1)), apply(0, 2, change(0)), apply(1, 1, change(0, 1)));

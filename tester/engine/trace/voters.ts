@@ -29,6 +29,15 @@ export function votersIn(command: JsonText): Configuration | undefined {
   return isVoterChange(value) ? value.voters : undefined;
 }
 
+/** @throws Error if a scenario's command has voters, but isn't a change that every program must expect */
+export function checkChange(command: unknown, servers: number): void {
+  if (typeof command !== "object" || command === null || !("voters" in command)) return;
+  const voters = isVoterChange(command) ? command.voters : [];
+  if (voters.length > 0 && new Set(voters.filter((id) => id >= 0 && id < servers)).size === voters.length) return;
+  const needs = `an id, and one or more distinct voters from 0 to ${servers - 1}`;
+  throw new Error(`this scenario submits ${JSON.stringify(command)}, but a change needs ${needs}`);
+}
+
 /** Formats alternatives, such as `{S0, S1} or {S0, S1, S2}`. */
 export function configurationsText(run: Naming, configurations: readonly Configuration[]): string {
   const texts = configurations.map((voters) => `{${voters.map((id) => nameIn(run, id)).join(", ")}}`);
@@ -78,7 +87,7 @@ export class Voters {
 
   /** Returns the configurations that may commit an index. A leader uses its newest one for earlier entries too. */
   deciding(index: number): Configuration[] {
-    const base = this.history.findLast((each) => each.index <= index) ?? this.history[0];
+    const base = this.history.filter((each) => each.index <= index).at(-1) ?? this.history[0];
     const later = this.changes.filter((each) => each.index > index);
     return [base, ...later].map(({ voters }) => voters);
   }
@@ -89,7 +98,7 @@ export class Voters {
   }
 
   private answer(server: NodeId, index: number | undefined): void {
-    const place = this.proposals.findLastIndex((each) => each.server === server);
+    const place = this.proposals.map((each) => each.server).lastIndexOf(server);
     if (this.proposals[place]?.index !== Infinity) return;
     if (index === undefined) this.proposals.splice(place, 1);
     else this.proposals[place].index = index;

@@ -59,7 +59,7 @@ function factsOf(failure: Failure): Shown[] {
   if (got.length > 0) facts.push(line`got       ${got}`);
   facts.push(...evidence);
   if (storm !== undefined) facts.push(storm.what, ...storm.frames);
-  facts.push(rule, ...failure.facts, failure.absent ?? line``);
+  facts.push(rule, ...failure.facts, failure.voters ?? line``, failure.absent ?? line``);
   return [...facts, ...waiting, ...hidden, often, readAgain].filter((text) => text.length > 0);
 }
 

@@ -29,7 +29,7 @@ function allServers(majority: Majority, { servers }: Naming): Electorate {
 /** @param possible the configurations that may have been in force when the candidate entered its term */
 function votersAmong(possible: readonly Configuration[], run: Naming): Electorate {
   const text = `a majority of the voters ${configurationsText(run, possible)}`;
-  return { ...majorityOfAny(possible), text, note: " (a voter counts itself)" };
+  return { ...majorityOfAny(possible), text, note: " (its own vote counts only in a set that includes it)" };
 }
 
 interface TermArrival {
