@@ -10,6 +10,7 @@ import oneServerAtATime from "./scenarios/one-server-at-a-time";
 import competingChanges from "./scenarios/competing-changes";
 import changeInANewTerm from "./scenarios/change-in-a-new-term";
 import overwrittenChange from "./scenarios/overwritten-change";
+import truncationAfterAChange from "./scenarios/truncation-after-a-change";
 import restarts from "./scenarios/restarts";
 import leaderRemovesItself from "./scenarios/leader-removes-itself";
 import leaderOfTwo from "./scenarios/leader-of-two";
@@ -50,7 +51,7 @@ export default lab({
     {
       title: "check overwritten changes and restarts",
       details: "Check every place where the log changes.",
-      tests: ["overwritten-change", "restarts"],
+      tests: ["overwritten-change", "truncation-after-a-change", "restarts"],
     },
   ],
   scenarios: {
@@ -63,6 +64,7 @@ export default lab({
     "competing-changes": competingChanges,
     "change-in-a-new-term": changeInANewTerm,
     "overwritten-change": overwrittenChange,
+    "truncation-after-a-change": truncationAfterAChange,
     restarts,
     "leader-removes-itself": leaderRemovesItself,
     "leader-of-two": leaderOfTwo,

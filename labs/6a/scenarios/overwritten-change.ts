@@ -8,7 +8,7 @@ export default scenario(
   {
     summary:
       "The test's plan: overwrite a removal and an addition, and each time make the server that had it lead again.",
-    points: 8,
+    points: 6,
     goals: ["agreement", overwritten],
     servers: 5,
     faults: ["crash", "restart", "disconnect"],

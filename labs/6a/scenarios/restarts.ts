@@ -13,7 +13,7 @@ export default scenario(
   "the voters survive a restart",
   {
     summary: "The test's plan: restart the voters with an open change and with committed ones, down to a lone voter.",
-    points: 7,
+    points: 6,
     goals: ["recovery", crashesWhileOpen],
     servers: 5,
     faults: ["crash", "restart", "cut", "disconnect"],

@@ -35,8 +35,8 @@ export default scenario(
 
     await demands.agree("set a");
     cluster.disconnect(laggard);
-    // It may have become leader, and would then refuse every vote.
-    await reboot(cluster, laggard);
+    // A leader that never learns of its successor would refuse every vote.
+    if (cluster.server(laggard).isLeader) await reboot(cluster, laggard);
     const old = otherVoters(cluster, laggard);
     for (const spare of spares) await addServer(context, spare);
     await toggle(context, ...old);

@@ -54,8 +54,11 @@ export function secrets(): Secrets {
     .flatMap((folder) => textsUnder(`solutions-private/programs/${folder}`))
     .filter(({ path }) => path.endsWith("/raft.ts"));
   const unfinished = stepPrograms().flatMap(({ before, after, mistakes }) => [before, after, ...mistakes]);
-  const banked = [...allMutants, ...allVariants, ...membersBank.mutants, ...unfinished];
-  const sentences = allMutants.flatMap(({ sin, indistinguishable }) => [sin, indistinguishable ?? ""]);
+  const banked = [...allMutants, ...allVariants, ...membersBank.mutants, ...membersBank.variants, ...unfinished];
+  const sentences = [...allMutants, ...membersBank.mutants].flatMap(({ sin, indistinguishable }) => [
+    sin,
+    indistinguishable ?? "",
+  ]);
   const changes = [
     ...new Set(banked.flatMap(({ changes }) => changes.flatMap(({ find, replace }) => [find, replace]))),
   ];

@@ -238,7 +238,10 @@ function addSiteCommand(raftlab: Command): void {
   raftlab
     .command("site")
     .description("write the playground and the students' pages to .raftlab/site")
-    .option("--labs <labs>", "only these lab parts, separated by commas: 2a,2b (default: all but Lab 6)")
+    .option(
+      "--labs <labs>",
+      "only these lab parts, separated by commas: 2a,2b (default: all but electives whose voters change)",
+    )
     .option(
       "--examples <dir>",
       "add the example programs in this folder's subfolders, and write .raftlab/lecture-site instead",
@@ -280,7 +283,7 @@ function addHandoutCommand(raftlab: Command): void {
     .argument("<out>", "an empty or new folder, or one with an earlier handout")
     .option(
       "--labs <labs>",
-      "only these lab parts, such as 2a,2b, plus those already in the folder (default: all but Lab 6)",
+      "only these lab parts, such as 2a,2b, plus those already in the folder (default: all but electives whose voters change)",
     )
     .option("--packed", "ship only the tester's npm package (the default for a new handout, since 0.5)")
     .option("--no-packed", "also ship the tester's sources, to read")
