@@ -14,6 +14,9 @@ export default scenario(
     points: 3,
     goals: ["succession", survives],
     servers: 5,
+    // Depending on who leads next, the server may learn of the commit before it truncates its log.
+    quick: 2,
+    grade: 6,
     faults: ["crash", "cut", "disconnect"],
   },
   async (context) => {
