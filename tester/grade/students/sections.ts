@@ -1,9 +1,10 @@
 /** Turns the folders of sections, whose rosters share no student, into shards of one class. */
-import { indexBy } from "../../base/group-by";
+import { groupBy, indexBy } from "../../base/group-by";
 import { shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import type { Share } from "../merge";
 import { whyOpen, type Grade } from "../result";
+import { isNoTeam, teamKey } from "../roster/table/person";
 import { inQuotes } from "../roster/table/sheet";
 import { studentKey } from "../student";
 import { pairRows } from "./join";
@@ -29,9 +30,10 @@ export function areSections(shares: readonly Share[]): boolean {
 /**
  * Each shard lists the whole class, and keeps only the grades that its section decides.
  *
- * @throws UsageError if the sections disagree about a submission or the gradebook
+ * @throws UsageError if the sections disagree about a submission or the gradebook, or share a team
  */
 export function asShards(sections: readonly Share[]): Share[] {
+  checkTeams(sections);
   const students = studentsIn(sections);
   for (const section of sections) checkExport(section, students);
   const graders = gradersIn(sections);
@@ -51,6 +53,22 @@ export function asShards(sections: readonly Share[]): Share[] {
     if (moved !== undefined) throw conflict(moved.submission, "its students");
     return { ...section, provenance: { ...section.provenance!, submissions }, grades, students, absent, ledger };
   });
+}
+
+/** Each section has graded without the other members, whose submissions, times and extensions count for all. */
+function checkTeams(sections: readonly Share[]): void {
+  const all = sections.flatMap((section) => rosterOf(section).map((row) => ({ section, row, team: row.roster!.team })));
+  const members = all.filter(({ team }) => !isNoTeam(team));
+  for (const [first, ...others] of groupBy(members, ({ team }) => teamKey(team)).values()) {
+    const other = others.find(({ section }) => section !== first.section);
+    if (other === undefined) continue;
+    const who = [first, other].map(({ row, section }) => `${labelOfRow(row)} in ${section.folder}`).join(" and ");
+    throw new UsageError(
+      shownLine(
+        `The team ${inQuotes(first.team)} is on two rosters, with ${who}. Put all its members on one roster, or give separate teams different names. Then grade those sections again.`,
+      ),
+    );
+  }
 }
 
 /** A student's row comes from the section whose roster has her, or else from one that has her submission. */
@@ -82,8 +100,8 @@ function gradersIn(sections: readonly Share[]): Map<string, Share> {
   const graders = new Map<string, Share>();
   for (const section of sections) {
     const owned = rowsBySubmission(rosterOf(section));
-    const isWaiting = rosterOf(section).some((row) => row.isWaiting);
-    const claimed = section.grades.filter((grade) => owned.has(grade.submission) || (isWaiting && whyOpen(grade)));
+    const awaited = new Set(section.absent?.flatMap(({ open }) => open ?? []));
+    const claimed = section.grades.filter((grade) => owned.has(grade.submission) || awaited.has(whyOpen(grade) ?? ""));
     for (const { submission } of claimed) {
       if (graders.has(submission)) throw conflict(submission, "which section it belongs to");
       graders.set(submission, section);
