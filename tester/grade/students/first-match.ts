@@ -40,7 +40,7 @@ function submissionsIn({ grades, provenance, ledger = [] }: GradesFile, matches:
 /** @param file has no table, or only the one that its grades imply. A submission keeps its students there. */
 export function withFirstMatch(file: GradesFile, entries: readonly GradebookEntry[], matches: Confirmed): WithExport {
   const submissions = submissionsIn(file, matches);
-  const sources = sourcesOf(file, entries);
+  const sources = { ...sourcesOf(file, entries), trustsUsernames: true };
   // Older versions filled in the row that a match named, whatever name it had.
   const links = linksBy(submissions, classTableOf(joinStudents(sources).rows, NO_LISTING), () => true);
   const { rows, guesses } = joinStudents(sources, links);

@@ -14,6 +14,8 @@ export interface Sources {
   roster: readonly Person[] | undefined;
   entries: readonly GradebookEntry[] | undefined;
   stored: readonly StudentRow[];
+  /** Set for the grades of version 0.8 or earlier, which took every GitHub username for a login. */
+  trustsUsernames?: boolean;
 }
 
 /** A row of the roster and one of the gradebook that the instructor has said are one student's. */
@@ -68,10 +70,8 @@ function doubtsIn({ doubts, rightOf }: Pairs<Person, GradebookEntry>): string[] 
 }
 
 /** An id or a login comes first, then what the instructor says or the folder knew for certain, and a guess last. */
-function pairTables(
-  { roster = [], entries = [], stored }: Sources,
-  links: readonly Link[],
-): Pairs<Person, GradebookEntry> {
+function pairTables(sources: Sources, links: readonly Link[]): Pairs<Person, GradebookEntry> {
+  const { roster = [], entries = [], stored } = sources;
   const sides = [
     [roster, itself],
     [entries, ({ compared }: GradebookEntry) => compared],
@@ -81,7 +81,6 @@ function pairTables(
     [entries, ({ compared }: GradebookEntry) => atSchool(compared)],
   ] as const;
   const pairs = new Pairs<Person, GradebookEntry>().add(RULES.certain, ...school);
-  const sharesIds = pairs.rightOf.size >= roster.length / 2;
   pairs.add(RULES.github, ...sides);
   const known = stored.filter((row) => row.roster && row.gradebook && !row.isGuess);
   for (const linked of [links, known.map((row): Link => [row.roster!, row.gradebook!])]) {
@@ -97,10 +96,9 @@ function pairTables(
     }
   }
   pairs.add(RULES.guessed, ...school);
-  // If the school's aliases join most of the class, an unknown identifier means someone outside the other table.
-  const lastResortOf = (person: Person): Person | undefined =>
-    sharesIds && person.github && person.id ? undefined : person;
   if (![...roster, ...entries.map(({ compared }) => compared)].some((each) => atSchool(each) !== each)) return pairs;
+  const isTrusted = usernameChecker(sources);
+  const lastResortOf = (person: Person): Person | undefined => (isTrusted(person) ? person : undefined);
   const singles = roster.filter((student) => !pairs.rightOf.has(student));
   pairs.add(
     [...RULES.certain, ...RULES.guessed],
@@ -110,6 +108,23 @@ function pairTables(
   // If nothing else joins the tables, the course uses GitHub usernames as its logins.
   if (singles.length < roster.length) markUsernames(pairs, singles);
   return pairs;
+}
+
+/**
+ * Returns a function that says whether a GitHub username may stand for a login. If the school's identifiers join most
+ * of the class, an unknown one may mean someone outside the other table, so only a published pairing stays.
+ */
+function usernameChecker({ roster = [], entries = [], stored, trustsUsernames }: Sources): (person: Person) => boolean {
+  const identify = (person: Person): Person | undefined => atSchool(person.github ? { ...person, name: "" } : person);
+  const { rightOf } = new Pairs<Person, GradebookEntry>().add(
+    [...RULES.certain, ...RULES.guessed],
+    [roster, identify],
+    [entries, ({ compared }) => identify(compared)],
+  );
+  if (trustsUsernames || rightOf.size < Math.min(roster.length, entries.length) / 2) return () => true;
+  const paired = stored.filter((row) => row.roster && row.gradebook && row.published && !row.published.isWithdrawn);
+  const published = new Set(paired.map((row) => personOf(row).github));
+  return (person) => !person.github || identify(person) === undefined || published.has(person.github);
 }
 
 function markUsernames({ rightOf, reasons }: Pairs<Person, GradebookEntry>, students: readonly Person[]): void {

@@ -31,10 +31,13 @@ export function linksBy(
     const meant = new Set([...owners, ...(earlier.get(each.name) ?? [])]);
     const enrolled = [...meant].filter(isOnlyIn("roster")).filter((student) => !named.includes(student));
     const fits = rows.length === 1 && enrolled.length === 1 ? namesFit : mayBeOne;
-    return rows.flatMap(({ name, row }): Link[] => {
+    return rows.flatMap((member): Link[] => {
+      const { name, row } = member;
       const found = new Set([
         ...enrolled.filter((student) => fits(name, student.name)),
-        ...candidates.filter(isOnlyIn("roster")).filter((student) => isSameName(name, student.name)),
+        ...candidates
+          .filter(isOnlyIn("roster"))
+          .filter((student) => isSameName(name, student.name) || directory.twinsOf(student).includes(member)),
       ]);
       return found.size === 1 ? [[[...found][0].row.roster!, row.gradebook!]] : [];
     });

@@ -139,6 +139,12 @@ export class Directory<T extends KnownStudent> {
     return [person.login, ...handlesOf(person), person.name].find(isHers);
   }
 
+  /** If only one table lists a person, returns those whom only the other lists, with her GitHub username as a login. */
+  twinsOf({ github = "", listedBy: own = [] }: T): readonly T[] {
+    const holders = own.length === 1 ? new Set([...this.byHandle(github), ...this.byMailbox(github)]) : [];
+    return [...holders].filter(({ listedBy = [] }) => listedBy.length === 1 && listedBy[0] !== own[0]);
+  }
+
   /** Whether the text names a team that this person isn't on. */
   isOtherTeam(text: string, person: T): boolean {
     const team = this.team(text);

@@ -39,10 +39,19 @@ export function matchOf<T extends KnownStudent>(
 ): Match<T> {
   if (authorInfo.confirmed !== undefined) return exact(confirmedOwners(directory, authorInfo.confirmed)) ?? NOBODY;
   const match = matchByNames(directory, submission, authorInfo);
-  if (match.owners.length > 0) return match;
+  if (match.owners.length > 0) return doubtAboutRows(directory, match) ?? match;
   const search = new OwnerFinder(directory, submission, authorInfo);
   const earlier = authorInfo.earlierNames?.map((name) => search.one(name));
   return earlier?.find(({ owners }) => owners.length > 0) ?? match;
+}
+
+/** Returns a doubt if an owner may have another row. Her published grade stands if that row has another name. */
+function doubtAboutRows<T extends KnownStudent>(directory: Directory<T>, { owners }: Match<T>): Match<T> | undefined {
+  const candidates = owners.flatMap((owner) => {
+    const twins = directory.twinsOf(owner).filter(({ name }) => !owner.lastSubmission || mayBeOne(name, owner.name));
+    return twins.length === 0 ? [] : [...twins, owner];
+  });
+  return doubt(candidates, "a GitHub username in one table is a login in the other, but nothing else joins those rows");
 }
 
 function matchByNames<T extends KnownStudent>(
@@ -171,9 +180,10 @@ class OwnerFinder<T extends KnownStudent> {
     return exact([owner]);
   }
 
-  /** Returns a doubt if a word is both a student's and another team's, and the download may be named after either. */
+  /** Returns a doubt if a word is both a student's and another team's, unless the download or her last grade tells. */
   private byTeamOrHandle(holders: readonly T[], word: string): Match<T> | undefined {
-    const { directory, authorInfo } = this;
+    const { directory, authorInfo, submission } = this;
+    if (holders.some(({ lastSubmission }) => lastSubmission === submission)) return undefined;
     if (!authorInfo.mayNameTeam || !holders.some((each) => directory.isOtherTeam(word, each))) return undefined;
     return doubt([...directory.team(word), ...holders], `"${word}" means both a team and ${fullLabelsOf(holders)}`);
   }
