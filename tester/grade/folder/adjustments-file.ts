@@ -127,7 +127,7 @@ export class AdjustmentsTable {
   private checkDetails(row: Row, submission: string): void {
     const { table, list } = this;
     const students = list.studentsOf(submission) ?? [];
-    const name = `${table.value(row, "first")} ${table.value(row, "last")}`.trim();
+    const name = { first: table.value(row, "first"), last: table.value(row, "last") };
     for (const column of this.details) {
       const text = table.text(row, column);
       if (

@@ -3,7 +3,7 @@ import { groupBy } from "../../base/group-by";
 import type { GradesFile, LedgerRow } from "../result";
 import { Directory, type KnownStudent } from "../roster/match/directory";
 import { fullLabelsOf, headcountOf } from "../roster/match/match";
-import { handleOf, mayBeOne, wordsOf } from "../roster/match/spellings";
+import { handleOf, keepAlphanumerics, mayBeOne, plainSpellingsOf, wordsOf } from "../roster/match/spellings";
 import { isNoTeam } from "../roster/table/person";
 import { absenteeName, studentKey } from "../student";
 import { withTable } from "../students/convert";
@@ -85,16 +85,18 @@ export class ClassList {
     return [...this.byStudent.keys()].find((student) => studentKey(student) === key);
   }
 
-  /** Whether a name, or a part of one, is someone else's. A nickname that the table lacks contradicts nothing. */
-  isOtherName(name: string, students: readonly KnownStudent[]): boolean {
+  /** Whether a name, or a part of one, is someone else's. Only a first name may be a nickname that the table lacks. */
+  isOtherName({ first, last }: { first: string; last: string }, students: readonly KnownStudent[]): boolean {
     if (students.every((student) => student.name === "")) return false;
+    const name = `${first} ${last}`.trim();
     const words = wordsOf(name);
-    const [first = [], ...others] = words.map(this.directory.byWord);
+    const [holders = [], ...others] = words.map(this.directory.byWord);
     const called = [
       ...this.directory.byName(name),
-      ...first.filter((each) => others.every((all) => all.includes(each))),
+      ...holders.filter((each) => others.every((all) => all.includes(each))),
     ];
     if (called.length > 0) return !called.some((student) => students.includes(student));
+    if (first === "") return !students.some((student) => mayBeLastName(last, student.name));
     return words.length > 1 && !students.some((student) => mayBeOne(name, student.name));
   }
 
@@ -182,6 +184,15 @@ export class ClassList {
 }
 
 const CHOICES_SHOWN = 3;
+
+/** A full name may start or end with the last name, or have only one of its words. */
+function mayBeLastName(last: string, name: string): boolean {
+  const [parts, wholes] = [last, name].map((text) => [text, ...plainSpellingsOf(text)].map(keepAlphanumerics));
+  return (
+    wholes.some((whole) => parts.some((part) => whole.startsWith(part) || whole.endsWith(part))) ||
+    wordsOf(last).some((word) => wordsOf(name).includes(word))
+  );
+}
 
 /** @param ungraded further submissions, such as those of other shards */
 export function classListOf(file: GradesFile, ungraded: readonly string[] = []): ClassList {
