@@ -107,9 +107,8 @@ export class Publication {
     this.outputs = new Outputs(out, past.written, this.backup, inputs);
     this.cautions = [memory.cautions ?? [], cautions];
     const { graded, gradebook } = published(unpublished, book, options, isMerge ? undefined : past.before);
-    const last = past.memory?.merged;
-    if (isMerge && last && past.before) checkNothingUndone(out, past.before, last, graded);
-    const merged = isMerge ? factHashesOf(graded) : last;
+    if (isMerge) checkNothingUndone(out, past, graded);
+    const merged = isMerge ? factHashesOf(graded) : past.memory?.merged;
     this.graded = graded;
     this.gradebook = gradebook;
     this.changedCells =

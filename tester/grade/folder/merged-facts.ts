@@ -6,6 +6,7 @@ import { UsageError } from "../../base/usage-error";
 import type { GradesFile } from "../result";
 import { inQuotes } from "../roster/table/sheet";
 import { labelOfRow } from "../students/table";
+import { backedUpGradesIn, type EarlierGrading } from "./graded-folder";
 
 interface Fact {
   /** What it is about, in words. */
@@ -21,37 +22,55 @@ function factOf(subject: string, value: unknown): Fact {
 }
 
 function gradeFactsIn({ grades }: GradesFile): Fact[] {
-  return grades.flatMap(({ submission, submissionHash, labs, lateness, worth, isAbsent }) => {
+  return grades.flatMap(({ submission, submissionHash, labs, lateness, worth, isAbsent, isForNobody }) => {
     const points = labs.map(({ lab, earned }) => [lab, earned, worth?.[lab]]);
-    const value = [submission, submissionHash, points, lateness?.percent ?? 0];
+    const value = [submission, submissionHash, points, lateness?.percent ?? 0, isForNobody];
     return isAbsent ? [] : factOf(`the grade of ${inQuotes(submission)}`, value);
   });
 }
 
+/** An empty list is a fact too, because a submission or an excuse may have been withdrawn. */
 function studentFactsIn({ students = [] }: GradesFile, hasGradebook = true): Fact[] {
   return students.flatMap((row) => {
     const { key, submissions, closedColumns = [], outdated } = row;
     const who = labelOfRow(row);
-    const cells = hasGradebook ? [...closedColumns, ...(outdated === undefined ? [] : [outdated])] : [];
     return [
-      ...submissions.map(({ name }) => factOf(`the submission of ${who}`, [key, name])),
-      ...cells.map((cell) => factOf(`the gradebook's row of ${who}`, [key, cell])),
+      factOf(`the submission of ${who}`, [key, submissions.map(({ name }) => name).sort()]),
+      ...(hasGradebook ? [factOf(`the gradebook's row of ${who}`, [key, closedColumns, outdated])] : []),
     ];
   });
 }
 
-/** Returns a hash of each fact that decides a grade or a cell, apart from the adjustments, which a merge keeps. */
-export function factHashesOf(file: GradesFile): string[] {
-  return [...gradeFactsIn(file), ...studentFactsIn(file)].map(({ hash }) => hash);
+function factsIn(file: GradesFile): Fact[] {
+  return [...gradeFactsIn(file), ...studentFactsIn(file)];
 }
 
-/** @param last the hashes at the last merge @throws UsageError if the folder has a fact that neither merge has */
-export function checkNothingUndone(out: string, own: GradesFile, last: readonly string[], merged: GradesFile): void {
-  const known = new Set([...last, ...factHashesOf(merged)]);
+/** Returns a hash of each fact that decides a grade or a cell, apart from the adjustments, which a merge keeps. */
+export function factHashesOf(file: GradesFile): string[] {
+  return factsIn(file).map(({ hash }) => hash);
+}
+
+/** An older version kept no record of its merge, so this returns the facts that would go back to a backed-up value. */
+function revertedAmong(facts: readonly Fact[], merged: GradesFile, backups: Iterable<GradesFile>): Fact[] {
+  const earlier = new Set(Array.from(backups, factHashesOf).flat());
+  const subjects = new Set(factsIn(merged).flatMap(({ subject, hash }) => (earlier.has(hash) ? subject : [])));
+  return facts.filter(({ subject }) => subjects.has(subject));
+}
+
+/** @throws UsageError if the folder has a fact that neither merge has */
+export function checkNothingUndone(out: string, { before: own, memory }: EarlierGrading, merged: GradesFile): void {
+  if (own === undefined || memory === undefined) return;
+  const known = new Set([...(memory.merged ?? []), ...factHashesOf(merged)]);
+  const students = own.students?.filter((row) => row.published || row.submissions.length || row.closedColumns?.length);
   const tables = new Set(merged.students?.flatMap(({ listedBy }) => listedBy));
   // Shards without a table say nothing about its students.
-  const facts = [...gradeFactsIn(own), ...(tables.size > 0 ? studentFactsIn(own, tables.has("gradebook")) : [])];
-  const lost = new Set(facts.filter(({ hash }) => !known.has(hash)).map(({ subject }) => subject));
+  const facts = [
+    ...gradeFactsIn(own),
+    ...(tables.size > 0 ? studentFactsIn({ ...own, students }, tables.has("gradebook")) : []),
+  ];
+  const replaced = facts.filter(({ hash }) => !known.has(hash));
+  const undone = memory.merged ? replaced : revertedAmong(replaced, merged, backedUpGradesIn(out, memory));
+  const lost = new Set(undone.map(({ subject }) => subject));
   if (lost.size === 0) return;
   const lines = [
     `This merge would undo what has changed in ${out} since the last one: ${few([...lost], FACTS_SHOWN).join("; ")}.`,
