@@ -1,5 +1,5 @@
 /** Chooses the columns of a gradebook to fill in. Each gets the graded lab parts that its header names. */
-import { labNames } from "../../course/registry";
+import { electiveLabs, labNames } from "../../course/registry";
 import { assignmentIn, keyOf } from "../roster/table/columns";
 import { LabNames } from "../roster/table/lab-columns";
 import { inQuotes, TableError } from "../roster/table/sheet";
@@ -17,9 +17,13 @@ export interface Target {
   notes: string[];
 }
 
-/** Returns the lab parts that a header names. `Lab 2` names all parts of that lab. */
+/**
+ * Returns the lab parts that a header names. `Lab 2` names all parts of that lab. A course may use the number of an
+ * elective for something else, unless it grades a part of that lab.
+ */
 function partsNamedBy(column: Column, graded: readonly string[]): string[] {
-  const all = [...new Set([...graded, ...labNames()])];
+  const unused = electiveLabs().filter((lab) => !graded.some((part) => parseInt(part) === parseInt(lab)));
+  const all = [...new Set([...graded, ...labNames().filter((lab) => !unused.includes(lab))])];
   return new LabNames({ graded, all }).partsNamedBy({ ...column, name: titleOf(column, graded) });
 }
 
