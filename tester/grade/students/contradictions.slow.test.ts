@@ -54,6 +54,16 @@ function courseWith(files: Record<string, string>) {
     write: (changed: Record<string, string>) => put(root, changed),
     grade: (options: Partial<GradeOptions> = {}) => gradeClass(at("class"), { ...usual, ...options }, noListener),
     adjust: (options: Partial<GradeOptions> = {}) => adjustClass({ out: at("out"), env: {}, ...options }, noListener),
+    /** Removes what version 0.8 didn't store. */
+    makeOlder(): void {
+      for (const [name, field] of [
+        ["grades.json", "students"],
+        ["grading.json", "merged"],
+      ]) {
+        const stored = JSON.parse(filesIn(at("out"))[name]) as object;
+        put(at("out"), { [name]: JSON.stringify({ ...stored, [field]: undefined }) });
+      }
+    },
     imported: () => filesIn(at("out"))["gradebook.csv"],
     warnings: () => /<section id="attention">.*?<\/section>/s.exec(filesIn(at("out"))["report.html"])![0],
   };
@@ -369,6 +379,29 @@ describe("a merge of sections", () => {
     },
   );
 
+  async function merged(own: Record<string, string>, match: string[] = []): Promise<[number, string]> {
+    const { at, grade, imported } = courseWith(own);
+    await grade({ out: at("mon"), roster: at("mon.csv"), match });
+    await grade({ out: at("tue"), roster: at("tue.csv") });
+    return [mergeFolders([at("mon"), at("tue")], { out: at("out") }, noListener), imported()];
+  }
+
+  test("refuses a team that is on two rosters", async () => {
+    const withTeam = (team: string) =>
+      merged({ ...ANN, "mon.csv": `login,team\nann,${team}`, "tue.csv": `login,team\nbob,${team.toUpperCase()}` });
+    await expect(withTeam("owls")).rejects.toThrow(/"owls".*Ann A.*Bob B/);
+    expect(await withTeam("none")).toEqual([0, expect.stringContaining("ann,1.5")]);
+  });
+
+  test("leaves an open submission to the section whose student waits for it", async () => {
+    const book = BOOK.replace("Ann A", "Ann Ames").replace("Bob B", "Bob Best");
+    const rosters = { "mon.csv": "login\nann", "tue.csv": "login\nbob" };
+    const own = { ...rosters, "book.csv": book, "class/Ames/raft.ts": RAFT, "class/Best/raft.ts": RAFT };
+    expect(await merged(own)).toEqual([2, expect.not.stringContaining("1.5")]);
+    expect(await merged(own, ["Ames=ann"])).toEqual([2, expect.stringContaining("ann,1.5")]);
+    await expect(merged(own, ["Best=ann", "Ames="])).rejects.toThrow("which section it belongs to");
+  });
+
   test.each<[string, Record<string, string>, Partial<GradeOptions>]>([
     ["its files", { "class/ann/raft.ts": `${RAFT};;` }, {}],
     ["which section it belongs to", { "tue/adjustments.csv": "" }, { match: SWAP }],
@@ -416,6 +449,8 @@ test("a total for no submission doesn't pass to work that first had to wait for 
 });
 
 test.each([
+  ["out/adjustments.csv", "login,Last name,add,reason\nann,B,1,x", "doesn't fit Ann A", ",B", ",A"],
+  ["out/adjustments.csv", "login,Last name,add,reason\nann,Young,1,x", "doesn't fit Ann A", "Young", "A"],
   ["out/adjustments.csv", "login,First name,add,reason\nann,Bob,1,x", "doesn't fit Ann A", "Bob", "Nancy"],
   ["out/adjustments.csv", "login,First name,Last name,add,reason\nann,Cy,Young,1,x", "doesn't fit Ann A", "Cy", "Ann"],
   ["out/adjustments.csv", "login,task,add,reason\nann,Lab 2B,1,x", "not a graded lab part", "2B", "2A"],
@@ -620,6 +655,94 @@ describe("the table's rules", () => {
     const { grade, imported } = courseWith({ "class/raft-bob/raft.ts": RAFT, "roster.csv": roster });
     await grade();
     expect(imported().includes("bob,1.5")).toBe(isFilled);
+  });
+
+  describe.each([
+    ["identifier", "ann"],
+    ["identifier", "ann@example.org"],
+    ["email", "ann@example.org"],
+  ])("if the %s %s joins the tables, a GitHub username that is a login", (header, ann) => {
+    const roster = `github_username,${header},submitted\ncoder,${ann},\nbob,zed@example.org,2026-12-09 10:00`;
+    const files = { "class/raft-bob/raft.ts": RAFT, "roster.csv": roster };
+
+    test.each([
+      ["2", ["bob,1.2"]],
+      ["zed@example.org", []],
+    ])("waits for a match: %s", async (who, cells) => {
+      const { grade, imported, warnings } = courseWith(files);
+      expect((await grade(LATE)).exitCode).toBe(2);
+      expect(imported()).not.toContain("bob");
+      expect(warnings()).toContain(`raft-bob=${who}`);
+      for (const options of [{ match: [`raft-bob=${who}`] }, {}]) {
+        expect((await grade(options)).exitCode).toBe(0);
+        expect(imported().match(/bob,[\d.]+/g) ?? []).toEqual(cells);
+      }
+    });
+
+    test("keeps the row that an older version published", async () => {
+      const { at, grade, write, imported, makeOlder } = courseWith({ ...files, "class/raft-coder/raft.ts": RAFT });
+      await grade({ match: ["raft-bob=2"] });
+      makeOlder();
+      // That version needed no match, and took no names from the gradebook.
+      for (const name of ["grades.json", "grading.json"]) {
+        const stored: unknown = JSON.parse(filesIn(at("out"))[name].replace(/Ann A|Bob B/g, ""));
+        write({
+          [`out/${name}`]: JSON.stringify(stored, (key, value: unknown) => (key === "match" ? undefined : value)),
+        });
+      }
+      expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([0, 0]);
+      expect(imported()).toContain("bob,1.5");
+    });
+  });
+
+  test.each(["11", "raft-11"])("%s stays with its published owner, although a team has that name", async (name) => {
+    const { grade, write, imported } = courseWith({
+      [`class/${name}/raft.ts`]: RAFT,
+      "roster.csv": "id,login\n11,ann\n12,bob",
+    });
+    await grade();
+    write({ "roster.csv": "id,login,team\n11,ann,12\n12,bob,11" });
+    expect((await grade()).exitCode).toBe(0);
+    expect(imported()).toContain("ann,1.5");
+  });
+
+  test.each(["Lab 6A", "Lab 6", "Lab 6 Part A"])(
+    "an elective that isn't graded leaves the column %s",
+    async (title) => {
+      const { grade, imported, warnings } = courseWith({ ...ANN, "book.csv": BOOK.replace("Raft", title) });
+      expect((await grade()).exitCode).toBe(0);
+      expect(imported()).toContain("ann,1.5");
+      expect(warnings()).toContain("is the right column");
+    },
+  );
+
+  describe.each(["this", "an older"])("after a merge by %s version, another", (version) => {
+    async function mergedCourse() {
+      const course = courseWith({ ...BOTH, "roster.csv": "login\nann\nbob" });
+      const shards = ["one", "two"].map(course.at);
+      const merge = () => mergeFolders(shards, { out: course.at("out") }, noListener);
+      for (const [i, out] of shards.entries()) await course.grade({ out, shard: { number: i + 1, of: 2 } });
+      merge();
+      if (version !== "this") course.makeOlder();
+      return { ...course, shards, merge };
+    }
+    const resubmitted = { "class/bob/raft.ts": `${RAFT};;;` };
+
+    test.each(["withdrawn", "removed", "resubmitted"])("doesn't bring back what was %s", async (how) => {
+      const { at, grade, write, merge } = await mergedCourse();
+      if (how === "removed") rmSync(at("class/bob"), { recursive: true });
+      if (how === "resubmitted") write(resubmitted);
+      await grade(how === "resubmitted" ? {} : { match: ["bob="] });
+      expect(merge).toThrow(/would undo.*bob/);
+    });
+
+    test("takes the shards' regrade", async () => {
+      const { grade, write, merge, shards } = await mergedCourse();
+      await grade();
+      write(resubmitted);
+      for (const out of shards) await grade({ out });
+      expect(merge()).toBe(0);
+    });
   });
 
   test("one member of a team can be adjusted with a copy of its submission", async () => {
