@@ -12,7 +12,12 @@ const FIRST_SIGHT_FILE = "solutions-private/evidence/first-sight.json";
 /** The kinds of error that a campaign counts, named and ordered as on the trust page. */
 export const ERRORS = {
   missed: "A buggy program passes the graded tests",
-  falseAlarm: "A run of a correct program doesn't pass",
+  uncharged: "A bug costs nothing in its own lab part",
+  onlyWarned: "A bug costs nothing there, but gets a warning",
+  fault: "A bug causes an internal error",
+  falseAlarm: "A correct program doesn't pass a lab part",
+  falseCharge: "A walk or an audit charges a correct program",
+  falseWarning: "A walk or an audit warns a correct program",
   overpaid: "A fake earns over 5 undeserved points in a lab part",
   invented: "The diagnosis reports a mistake in a correct Raft's run",
   disputed: "The laws and the oracle disagree about a run",
@@ -20,6 +25,9 @@ export const ERRORS = {
 
 export type ErrorName = keyof typeof ERRORS;
 export const ERROR_NAMES = Object.keys(ERRORS) as ErrorName[];
+
+/** The kit's design accepts these errors if they are rare. Any other is a defect. */
+export const TOLERATED: readonly ErrorName[] = ["uncharged", "onlyWarned", "falseWarning"];
 
 const count = z.number().int().nonnegative();
 
@@ -51,13 +59,15 @@ const originSchema = z.strictObject({
 export type Origin = z.infer<typeof originSchema>;
 
 const evidenceSchema = originSchema.extend({
-  format: z.literal("raftlab/trust/1"),
+  format: z.literal("raftlab/trust/2"),
   /** The campaign's total running time, including earlier invocations. */
   minutes: z.number(),
   /** The size of the bank. `wrong` includes the `indistinguishable` programs. */
   bank: z.strictObject({ wrong: count, indistinguishable: count, correct: count, fakes: count }),
   /** The number of correct programs that ran. */
   correctPrograms: count,
+  /** For each lab part: how often a correct program was graded, and how many walks and audits that took in all. */
+  labs: z.record(z.string(), z.strictObject({ grades: count, extraRuns: count })),
   findings: z.record(z.enum(ERROR_NAMES), tallySchema),
 });
 

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
+import { classText } from "./class";
 import { readEvidence, readFirstSight, readPoints, sumOf } from "./evidence";
 import { defectsIn, PAGE_FILE, rowsOf, trustPage } from "./page";
 
@@ -16,7 +17,7 @@ test("findings are summed, and a check that didn't run has no bound", () => {
   const findings = sumOf([{ missed: { trials: 1, cases: ["sly"] } }, { missed: { trials: 9, cases: [] } }]);
   expect(rowsOf({ findings }).slice(0, 2)).toEqual([
     ["A buggy program passes the graded tests", "1 of 10", "40 %"],
-    ["A run of a correct program doesn't pass", "not run", "unknown"],
+    ["A bug costs nothing in its own lab part", "not run", "unknown"],
   ]);
   expect(defectsIn({ findings })).toEqual(["A buggy program passes the graded tests: sly"]);
 });
@@ -24,8 +25,28 @@ test("findings are summed, and a check that didn't run has no bound", () => {
 test("the page names defects, and stays short when there are many", () => {
   const findings = sumOf([{ falseAlarm: { trials: 99, cases: Array.from({ length: 40 }, (_, i) => `run ${i}`) } }]);
   const page = trustPage({ ...readEvidence(), findings }, readFirstSight(), readPoints());
-  expect(page).toContain("doesn't pass: run 4\n- 35 more\n");
+  expect(page).toContain("doesn't pass a lab part: run 4\n- 35 more\n");
   expect(page.split("\n").length).toBeLessThanOrEqual(75);
+});
+
+test("the first paragraph names the lab parts that a campaign didn't reach", () => {
+  const evidence = readEvidence();
+  const labs = { ...evidence.labs, "6b": { grades: 0, extraRuns: 0 } };
+  const page = trustPage({ ...evidence, labs }, readFirstSight(), readPoints());
+  expect(page.split("\n\n")[1]).toMatch(/every lab part except .*6B/);
+});
+
+test("a class's figures follow from the rates and the runs of one grade", () => {
+  const labs = Object.fromEntries(Object.keys(readEvidence().labs).map((lab) => [lab, { grades: 2, extraRuns: 200 }]));
+  const findings = sumOf([
+    { falseAlarm: { trials: 100, cases: [] }, falseCharge: { trials: 10_000, cases: [] } },
+    { falseWarning: { trials: 10_000, cases: ["one"] } },
+  ]);
+  const text = classText({ labs, findings });
+  expect(text).toContain("averaged 600 ");
+  expect(text).toContain("**0 false charges (at most 54)** and **18 false warnings (at most 86)**");
+  expect(text).toContain("**0 wrongly graded lab parts (at most 54)**");
+  expect(defectsIn({ findings })).toEqual([]);
 });
 
 test.each([

@@ -1,10 +1,12 @@
 /** Generates the text of docs/instructors/trust.md from the evidence. */
 import { table, thousands } from "../bank/markdown";
 import { boundText, upperBound } from "./bound";
+import { classText } from "./class";
 import {
   ERROR_NAMES,
   ERRORS,
   EVIDENCE_FILE,
+  TOLERATED,
   type Evidence,
   type FirstSight,
   type Origin,
@@ -20,7 +22,9 @@ const DEFECTS_SHOWN = 5;
 const COMMIT_DIGITS = 9;
 
 export function defectsIn({ findings }: Pick<Evidence, "findings">): string[] {
-  return ERROR_NAMES.flatMap((name) => findings[name].cases.map((text) => `${ERRORS[name]}: ${text}`));
+  return ERROR_NAMES.filter((name) => !TOLERATED.includes(name)).flatMap((name) =>
+    findings[name].cases.map((text) => `${ERRORS[name]}: ${text}`),
+  );
 }
 
 /** Returns a table row for each kind of error: its name, how often it happened, and the upper bound on its rate. */
@@ -40,7 +44,7 @@ function defectsText(evidence: Evidence): string {
   const all = defectsIn(evidence);
   const more = all.length > DEFECTS_SHOWN ? [`${all.length - DEFECTS_SHOWN} more`] : [];
   const lines = [...all.slice(0, DEFECTS_SHOWN), ...more].map((line) => `- ${line}\n`);
-  return `\`${EVIDENCE_FILE}\` has these counts, and names any run or program behind an error${all.length === 0 ? ".\n" : `. These are defects of the kit:\n\n${lines.join("")}`}`;
+  return `\`${EVIDENCE_FILE}\` names the run or program behind each error${all.length === 0 ? ".\n" : `. These are defects of the kit:\n\n${lines.join("")}`}`;
 }
 
 function firstSightText({ method, sets }: FirstSight): string {
@@ -76,44 +80,41 @@ function describeOrigin({ kit, checkout }: Origin): string {
   return checkout.hasChanges ? `${commit} with uncommitted changes` : commit;
 }
 
+function describeCoverage({ labs }: Evidence): string {
+  const omitted = Object.keys(labs).filter((lab) => labs[lab].grades === 0);
+  return omitted.length === 0 ? "every lab part" : `every lab part except ${omitted.join(", ").toUpperCase()}`;
+}
+
 export function trustPage(evidence: Evidence, firstSight: FirstSight, points: PointsEvidence): string {
   const { day, minutes, bank, correctPrograms } = evidence;
   return `# How far you can trust the tests
 
-A tester can make two kinds of mistakes: it can pass a buggy program, and it can fail a correct one. \`make trust\` measures both, and
-generates this page.
+A tester can pass a buggy program, or fail a correct one. \`make trust\` measures both in ${describeCoverage(evidence)}, and generates this page.
+It omits Go, the sandbox, and settings other than the defaults.
 
-It uses [a bank of programs](../internals/bank.md) for Raft, its dialects, Viewstamped Replication and Multi-Paxos. The bank has
-${thousands(bank.wrong)} buggy programs, ${bank.correct} correct ones, and ${bank.fakes} fakes, which only imitate a protocol. Of the buggy programs, ${bank.indistinguishable} are skipped, because
-no test can tell them from correct ones. All programs are model-written (by a language model), and none comes from a student.
+It samples [a bank](../internals/bank.md) of ${thousands(bank.wrong)} buggy programs, ${bank.correct} correct ones, and ${bank.fakes} fakes, which only imitate a protocol. It skips ${bank.indistinguishable} bugs
+that no test can detect. All programs are written by a language model, and none by a student.
 
 ## Results
 
 The measurement took ${minutes} ${minutes === 1 ? "minute" : "minutes"} and finished on ${day}. It used ${describeOrigin(evidence)}.
-The figures stay valid for later commits, until runs or verdicts change.
 
 ${table(["Error", "Observed", "Upper bound (95 %)"], rowsOf(evidence))}
 
 ${defectsText(evidence)}
-- **Samples.** The programs run in a fixed pseudo-random order until the time runs out, on seeds that weren't used to tune the tests. A longer
-  measurement gives larger samples and tighter bounds.
-- **Bounds.** These are one-sided Clopper-Pearson bounds. They apply to programs like those in the bank, and your class may differ.
-- **Correct programs.** The runs come from ${correctPrograms} correct programs. The rate is per run, and a grade takes hundreds of runs. If a correct
-  program fails in your class, that is a bug in the kit: please report the failure's token.
-- **Fakes** pass a few tests legitimately. For example, a single-server cluster works without any messages. Points from those tests are
-  deserved, so the table doesn't count them.
-- **The diagnosis** explains a failure, and never changes a grade. For this table, it examines passing runs, where it should find no mistakes.
-  [Mechanical mutants](../internals/bank.md#mutate) measure how well it explains failures.
-- **The oracle** is a small specification of Raft's safety that shares no code with the laws. The oracle and the laws check the same traces.
+- **Samples.** Programs are graded in a fixed pseudo-random order until the time runs out, with salts that weren't used to tune the tests. ${correctPrograms} correct programs ran.
+- **Bounds** are one-sided Clopper-Pearson bounds. They assume independent trials, and programs like the bank's.
+- **The diagnosis** never changes a grade. **The oracle** is [an independent check](../internals/bank.md#oracle) of Raft's safety. It skips Labs 1, 5 and 6.
+
+${classText(evidence)}
 
 ## Points
 
-These figures say how well [the points](how-grades-work.md) follow the program. They were measured on ${points.day}, using ${describeOrigin(points)}.
+[The points](how-grades-work.md) were measured on ${points.day}, using ${describeOrigin(points)}.
 
 ${table(["Figure", "Observed", "Share"], pointsRowsOf(points))}
 
-Each program is graded in the lab part whose tests should catch its bug. A program with two bugs combines two of the bank's, which break different
-rules. The tests were tuned on the bank, so other programs may score less steadily.
+Each program is graded in its bug's lab part. The tests were tuned on the bank, so other programs may score less steadily.
 
 ## Bugs that are new to the tests
 

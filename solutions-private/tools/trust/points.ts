@@ -5,7 +5,8 @@
 import { createHash } from "node:crypto";
 import { groupBy } from "../../../tester/base/group-by";
 import { courseRules, labPart, scenariosOf } from "../../../tester/course/registry";
-import { planLabs, scheduleOf, type PlannedTest } from "../../../tester/grade/plan";
+import type { Scenario } from "../../../tester/course/scenario";
+import { planLabs, suiteOptionsOf } from "../../../tester/grade/plan";
 import { Pool } from "../../../tester/run/child/pool";
 import type { ScenarioResult } from "../../../tester/run/result";
 import { UNCONFINED } from "../../../tester/run/sandbox/sandbox";
@@ -33,25 +34,21 @@ export interface PointsSample {
   gains?: number[];
 }
 
-/** Runs a lab part as the grader does. Returns undefined after an interrupt. */
+/** Runs tests of one lab part as the grader does. Returns undefined after an interrupt. */
 export async function gradedTests(
   changed: Changed,
-  lab: string,
+  tests: readonly Scenario[],
   salt: number,
   { kit, signal }: CampaignContext,
 ): Promise<ScenarioResult[] | undefined> {
   const key = createHash("sha256").update(`trust ${salt}`).digest();
-  const [plan] = planLabs(scenariosOf(lab), { key }, courseRules());
+  const [plan] = planLabs(tests, { key }, courseRules());
   const { scenarios, fault } = await runSuiteWith(
     {
       impl: "",
-      gated: await buildProgram(changed, labPart(lab).role),
+      gated: await buildProgram(changed, labPart(plan.lab).role),
       newRunner: (program) => new Pool(program, 1, UNCONFINED, kit),
-      scenarios: plan.tests,
-      seeds: { kind: "tier", tier: "grade" },
-      base: 1,
-      scheduleOf: (test) => scheduleOf(test as PlannedTest),
-      keepGoing: plan.credit === "fraction",
+      ...suiteOptionsOf(plan),
       jobs: 1,
       signal,
     },
@@ -70,7 +67,7 @@ async function scoresOf(
 ): Promise<number[] | undefined> {
   const scores: number[] = [];
   for (const [changed, salt] of gradings) {
-    const tests = await gradedTests(changed, lab, salt, context);
+    const tests = await gradedTests(changed, scenariosOf(lab), salt, context);
     if (tests === undefined) return undefined;
     scores.push(scorePart(tests, courseRules()).earned);
   }

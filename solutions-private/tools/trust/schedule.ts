@@ -6,6 +6,7 @@ import type { Journal } from "../../../tester/base/journal";
 
 export interface Sample extends PointsSample {
   program: string;
+  lab?: string | undefined;
   findings: ErrorTallies;
 }
 

@@ -3,13 +3,16 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Journal } from "../../../tester/base/journal";
 import { kitRoot } from "../../../tester/base/kit-root";
+import { sumBy } from "../../../tester/base/sum";
 import { jsonFile } from "../../../tester/base/text/json";
 import { interruptSignal } from "../../../tester/cli/interrupt";
+import { labNames } from "../../../tester/course/registry";
 import { builtFile, kitIdentity } from "../../../tester/run/kit-identity";
 import { EXIT } from "../../../tester/run/outcome";
 import { sourcesOf } from "../../programs/bank";
 import { frozenKit } from "../bank/frozen-kit";
 import { aligned } from "../bank/matrix/table";
+import type { WarmChild } from "../bank/warm-child";
 import { format, RESULTS, say } from "../commands";
 import { readCheckout } from "./checkout";
 import {
@@ -59,16 +62,22 @@ function readVersion(): Version {
   return { kit: kitIdentity().hash.slice(0, 12), checkout: readCheckout(kitRoot()) };
 }
 
+function countGrades(correct: readonly Sample[], lab: string): Evidence["labs"][string] {
+  const own = correct.filter((sample) => sample.lab === lab);
+  return { grades: own.length, extraRuns: sumBy(own, ({ findings }) => findings.falseCharge!.trials) };
+}
+
 function evidenceIn(plan: readonly Series[], journal: SampleJournal, version: Version): Evidence {
   const samples = plan.flatMap((series) => samplesOf(series, journal));
   const correct = samples.filter(({ findings }) => findings.falseAlarm !== undefined);
   return {
-    format: "raftlab/trust/1",
+    format: "raftlab/trust/2",
     ...version,
     day: new Date().toISOString().slice(0, 10),
     minutes: Math.round(costOf(samples) / MINUTE_MS),
     bank: BANK_SIZE,
     correctPrograms: new Set(correct.map(({ program }) => program)).size,
+    labs: Object.fromEntries(labNames().map((lab) => [lab, countGrades(correct, lab)])),
     findings: sumOf(samples.map(({ findings }) => findings)),
   };
 }
@@ -90,7 +99,7 @@ export function writePage(): number {
 }
 
 export function showStatus(minutes: number): number {
-  const plan = planFor(frozenKit());
+  const plan = planFor(frozenKit(), []);
   const journal = openSamples(false);
   const evidence = evidenceIn(plan, journal, readVersion());
   say(`The campaign of kit ${evidence.kit} has used ${evidence.minutes} of ${minutes} minutes.`);
@@ -100,7 +109,8 @@ export function showStatus(minutes: number): number {
 
 /** @returns the exit code: 1 if the campaign found a defect in the kit, 2 if it was interrupted */
 export async function trust({ minutes, jobs, only, fresh = false }: TrustOptions): Promise<number> {
-  const plan = planFor(frozenKit());
+  const idle: WarmChild[] = [];
+  const plan = planFor(frozenKit(), idle);
   // Read the version now, because the checkout may change while the campaign runs on its frozen copy.
   const version = readVersion();
   const journal = openSamples(fresh);
@@ -110,7 +120,11 @@ export async function trust({ minutes, jobs, only, fresh = false }: TrustOptions
     say(`${time}  ${series.name.padEnd(8)} ${sample.program}`, ...defectsIn({ findings: sumOf([sample.findings]) }));
   };
   const chosen = plan.filter(({ name }) => only === undefined || name === only);
-  await spend(chosen, journal, { budgetMs: minutes * MINUTE_MS, jobs, signal, now: () => performance.now(), tell });
+  try {
+    await spend(chosen, journal, { budgetMs: minutes * MINUTE_MS, jobs, signal, now: () => performance.now(), tell });
+  } finally {
+    for (const child of idle) child.stop();
+  }
   if (signal.aborted) {
     say("Stopped. Run the same command to resume.");
     return EXIT.unknown;

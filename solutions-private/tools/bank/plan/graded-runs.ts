@@ -89,7 +89,7 @@ export async function programOf({ source }: Entry, lab: string): Promise<Program
   throw new UsageError(`${source} doesn't compile: ${compiled.problems.map(showProblem).join("; ")}`);
 }
 
-function testRunner(entry: Entry, child: WarmChild): RunTest {
+export function testRunner(entry: Entry, child: WarmChild): RunTest {
   const programs = new Map<string, Program>();
   return async (test, salt, followsUp, taken) => {
     const { lab, name: scenario } = test;
