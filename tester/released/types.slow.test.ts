@@ -6,6 +6,7 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { kitRoot } from "../base/kit-root";
+import { COMMITS } from "./commits";
 import course3 from "./files/0.3/course.json";
 import course4 from "./files/0.4/course.json";
 import course5 from "./files/0.5/course.json";
@@ -14,15 +15,6 @@ import course7 from "./files/0.7/course.json";
 import course8 from "./files/0.8/course.json";
 import exported8 from "./files/0.8/my-tests.json";
 
-const COMMITS = {
-  "0.1": "dee4477",
-  "0.2": "c199cce4",
-  "0.3": "fb025b1c",
-  "0.4": "7326c468",
-  "0.5": "22279ba5",
-  "0.6": "80e2fd33",
-  "0.7": "30fb20d04",
-};
 const COURSES = {
   "0.3": course3,
   "0.4": course4,

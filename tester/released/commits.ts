@@ -1,0 +1,11 @@
+/** The commit of each release, oldest first. */
+export const COMMITS = {
+  "0.1": "dee4477",
+  "0.2": "c199cce4",
+  "0.3": "fb025b1c",
+  "0.4": "7326c468",
+  "0.5": "22279ba5",
+  "0.6": "80e2fd33",
+  "0.7": "30fb20d04",
+  "0.8": "f20889a99",
+};
