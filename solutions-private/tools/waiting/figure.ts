@@ -25,15 +25,8 @@ export interface Figure {
   what: string;
   unit: "s" | "CPU s" | "turns";
   values: Pair<number>;
-  /** The maximum acceptable ratio of the new time to the old time. */
-  target?: number;
   /** This kit's wall time in seconds, if `values` are CPU times. */
   wallS?: number;
-  /**
-   * A lower bound on the wall time, in seconds: the CPU time of this kit's runs, divided by the number of cores they
-   * can use.
-   */
-  floorS?: number;
   note?: string;
 }
 

@@ -1,7 +1,6 @@
 /** Measures grading time in an older kit and in the current one. */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync } from "node:fs";
-import { availableParallelism } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { sumBy } from "../../../tester/base/sum";
@@ -35,14 +34,6 @@ async function graded(
   return { s, cpuS, out, points: grades.map((grade) => sheetOf(grade).earned).join(", ") };
 }
 
-/**
- * Returns a lower bound on the wall time of all grading in the output folder: its CPU time divided by the number of
- * cores.
- */
-function floorIn(out: string): number {
-  return runsCpuS(out) / availableParallelism();
-}
-
 /** Returns the CPU time of all runs that an output folder records. */
 export function runsCpuS(out: string): number {
   return sumBy(new GradeJournal(join(out, "journal.jsonl")).all(), ({ cost }) => cost.cpuMs) / 1_000;
@@ -61,20 +52,19 @@ async function gradeInBoth(
   bench: Bench,
   name: string,
   folder: string,
-  target: number,
-): Promise<Figure & { out: string; floorS: number; runs: Figure }> {
+): Promise<Figure & { out: string; runs: Figure }> {
   const [before, now] = await inBoth(bench.kits, (kit) => graded(bench, kit, folder));
   const note = `points: ${before.points} and ${now.points}`;
-  const times = { values: [before.cpuS, now.cpuS] as const, wallS: now.s, floorS: floorIn(now.out) };
+  const times = { values: [before.cpuS, now.cpuS] as const, wallS: now.s };
   const values = [runsCpuS(before.out), runsCpuS(now.out)] as const;
-  const runs = { what: "its runs alone", unit: "CPU s", target: 0.55, values } as const;
-  return { what: `a grade of ${name}`, unit: "CPU s", target, ...times, note, out: now.out, runs };
+  const runs = { what: "its runs alone", unit: "CPU s", values } as const;
+  return { what: `a grade of ${name}`, unit: "CPU s", ...times, note, out: now.out, runs };
 }
 
 /** Also regrades the submission in this kit after a change to server.ts. */
 async function* gradesOf(bench: Bench, name: string, program: Changed | string): AsyncGenerator<Figure> {
   const impl = written(bench.scratch, program);
-  const now = await gradeInBoth(bench, name, dirname(impl), 0.6);
+  const now = await gradeInBoth(bench, name, dirname(impl));
   yield now;
   yield now.runs;
   edit(impl, "server.ts");
@@ -82,10 +72,8 @@ async function* gradesOf(bench: Bench, name: string, program: Changed | string):
   yield {
     what: `${name} again, with another server.ts`,
     unit: "CPU s",
-    target: 0.5,
     values: [now.values[1], again.cpuS],
     wallS: again.s,
-    floorS: floorIn(now.out) - now.floorS,
     note: `against this kit's first grade; points: ${again.points}`,
   };
 }
@@ -100,7 +88,7 @@ export async function* oneGrade(bench: Bench): AsyncGenerator<Figure | Skipped> 
 export async function* wholeClass(bench: Bench): AsyncGenerator<Figure | Skipped> {
   if (bench.class === undefined) return yield { what: "a grade of a class", because: 'set ARGS="--class DIR"' };
   await warmUp(bench, dirname(written(bench.scratch, REFERENCE)));
-  yield await gradeInBoth(bench, "a class", resolve(bench.class), 0.4);
+  yield await gradeInBoth(bench, "a class", resolve(bench.class));
 }
 
 /** A warm-up command first compiles Go's standard library for each kit. */
@@ -109,5 +97,5 @@ export async function* gradeInGo(bench: Bench): AsyncGenerator<Figure | Skipped>
   const impl = written(bench.scratch, join(kitRoot(), "solutions-private", "go", "reference"));
   await warmUp(bench, dirname(impl));
   edit(impl, join("raft", "raft.go"));
-  yield await gradeInBoth(bench, "the reference in Go", dirname(impl), 0.8);
+  yield await gradeInBoth(bench, "the reference in Go", dirname(impl));
 }

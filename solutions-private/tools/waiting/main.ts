@@ -4,6 +4,7 @@ import { availableParallelism, cpus, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { kitRoot } from "../../../tester/base/kit-root";
 import { UsageError } from "../../../tester/base/usage-error";
+import { COMMITS } from "../../../tester/released/commits";
 import { EXIT } from "../../../tester/run/outcome";
 import { say, sayReplaced } from "../commands";
 import { finished } from "../timer";
@@ -13,8 +14,8 @@ import { firstFailure, kitTests, labInGo, labParts } from "./rows";
 import { comparedLine, HEAD_LINE, pageTable } from "./tables";
 import { turnsASecond } from "./turns";
 
-/** The baseline commit for the speed targets. */
-const BEFORE = "80e2fd33";
+/** The last release. */
+const BEFORE = Object.values(COMMITS).at(-1)!;
 
 const ROWS = {
   lab: labParts,
@@ -45,7 +46,7 @@ async function olderKit(scratch: string): Promise<string> {
   await finished(["git", "clone", "--quiet", "--no-checkout", kitRoot(), kit], scratch, /^$/);
   await finished(["git", "checkout", "--quiet", "--detach", BEFORE], kit, /^$/);
   await finished(["make", "build"], kit);
-  await finished(["make", "test-2a"], kit, /Lab 2A: (about )?\d+ of 100 points/);
+  await finished(["make", "test-2a"], kit, /^Lab 2A/m);
   return kit;
 }
 
@@ -57,7 +58,7 @@ function rowNamed(name: string): RowName {
   return OLD_ROWS[name];
 }
 
-/** Prints each row when it is done. The exit code is 0 even if a target is missed. */
+/** Prints each row when it is done. */
 export async function measureWaiting(asked: readonly string[], options: WaitingOptions): Promise<number> {
   const names = new Set((asked.length === 0 ? Object.keys(ROWS) : asked).map(rowNamed));
   const missing = [options.old, options.impl, options.go, options.class, options.baseline].find(
@@ -70,7 +71,7 @@ export async function measureWaiting(asked: readonly string[], options: WaitingO
   say(
     `Node ${process.versions.node}, ${availableParallelism()} x ${cpus()[0]?.model ?? "?"}`,
     `Times are medians: of ${options.rounds} rounds for a lab part, and of ${options.wrong} buggy programs for a failure.`,
-    "CPU time covers the whole machine. The floor is the runs' CPU time divided by the number of cores.",
+    "CPU time covers the whole machine.",
     `The older kit is ${options.old ?? BEFORE}.`,
     "",
     HEAD_LINE,

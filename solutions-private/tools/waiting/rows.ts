@@ -1,11 +1,10 @@
 /** Measures how long a student waits for results, alternating between an older kit and the current one. */
-import { readdirSync, readFileSync } from "node:fs";
-import { availableParallelism } from "node:os";
-import { basename, join } from "node:path";
+import { readdirSync } from "node:fs";
+import { basename } from "node:path";
 import { sampleOf } from "../../../tester/grade/execute/grader";
 import { REFERENCE } from "../../programs/bank";
 import type { Mutant } from "../../programs/change";
-import { finished, raftlab, spreadOf, timeCommand, type TimedCommand } from "../timer";
+import { finished, spreadOf, timeCommand, type TimedCommand } from "../timer";
 import { inBoth, type Bench, type Figure, type Pair, type Skipped } from "./figure";
 import { edit, written, WRONG } from "./programs";
 
@@ -20,15 +19,6 @@ const ALL_POINTS = /: (\d+) of \1 points/;
 /** Returns the median of each kit's measurements. */
 function mediansOf(rounds: readonly Pair<TimedCommand>[], measure = ({ s }: TimedCommand) => s): Pair<number> {
   return [spreadOf(rounds, ([before]) => measure(before)).median, spreadOf(rounds, ([, now]) => measure(now)).median];
-}
-
-/** Reruns the tests and returns their CPU time divided by the usable cores. A single run can use only one core. */
-async function floorOf(kit: string, scratch: string, args: readonly string[]): Promise<number> {
-  const file = join(scratch, "results.json");
-  await finished(raftlab("test", ...args, "--no-shrink", "--json", file), kit, RESULT);
-  const { scenarios } = JSON.parse(readFileSync(file, "utf8")) as { scenarios: { runs: { cpuMs: number }[] }[] };
-  const runs = scenarios.flatMap((each) => each.runs);
-  return runs.reduce((sum, { cpuMs }) => sum + cpuMs, 0) / 1_000 / Math.min(availableParallelism(), runs.length);
 }
 
 /** Times `make test-…` on the reference and counts its runs. A warm-up command first fills the kits' caches. */
@@ -52,14 +42,10 @@ async function ofReference(bench: Bench, lab: string) {
 export async function* labParts(bench: Bench): AsyncGenerator<Figure> {
   for (const lab of ["2a", "3a"]) {
     const { impl, ...measured } = await ofReference(bench, lab);
-    const floorS = await floorOf(bench.kits[1], bench.scratch, [lab, "--impl", impl]);
-    yield { what: `make test-${lab}`, unit: "s", target: lab === "2a" ? 0.85 : 0.7, floorS, ...measured };
+    yield { what: `make test-${lab}`, unit: "s", ...measured };
     if (lab === "2a") yield await throughNpm(bench, impl, measured.values[1]);
   }
 }
-
-/** How much longer npm may take than make, in seconds. */
-const NPM_EXTRA_S = 1;
 
 /** Compares this kit's npm script with its make target, which took `makeS`. */
 async function throughNpm({ kits, rounds }: Bench, impl: string, makeS: number): Promise<Figure> {
@@ -69,8 +55,7 @@ async function throughNpm({ kits, rounds }: Bench, impl: string, makeS: number):
     times.push(await finished(["npm", "run", "test-2a", "--", "--impl", impl], kits[1], ALL_POINTS));
   }
   const values = [makeS, spreadOf(times, ({ s }) => s).median] as const;
-  const target = (makeS + NPM_EXTRA_S) / makeS;
-  return { what: "npm run test-2a", unit: "s", target, values, note: "against this kit's make test-2a" };
+  return { what: "npm run test-2a", unit: "s", values, note: "against this kit's make test-2a" };
 }
 
 /** Times the second of two runs of `make test`. The first one fills the caches of jest and the type checker. */
@@ -80,7 +65,7 @@ export async function* kitTests({ kits }: Bench): AsyncGenerator<Figure> {
     return timeCommand(["make", "test"], kit);
   });
   const note = `exit codes: ${before.exitCode} and ${now.exitCode}`;
-  yield { what: "make test", unit: "s", target: 1, values: [before.s, now.s], note };
+  yield { what: "make test", unit: "s", values: [before.s, now.s], note };
 }
 
 /** Tests a mutant twice, with an edit in between that doesn't fix it, and times the second command. */
@@ -100,8 +85,8 @@ export async function* firstFailure(bench: Bench): AsyncGenerator<Figure> {
   const caught = [0, 1].map((side) => all.filter((each) => each[side].matchedS !== undefined).length);
   const note = `caught: ${caught.join(" and ")} of ${all.length}`;
   const shown = mediansOf(all, ({ matchedS, s }) => matchedS ?? s);
-  yield { what: "until the failure, after an edit", unit: "s", target: 0.7, values: shown };
-  yield { what: "until that command ends", unit: "s", target: 0.5, values: mediansOf(all), note };
+  yield { what: "until the failure, after an edit", unit: "s", values: shown };
+  yield { what: "until that command ends", unit: "s", values: mediansOf(all), note };
 }
 
 /** Times Lab 2 in Go, including the build. A warm-up command first compiles Go's standard library for each kit. */
@@ -118,14 +103,13 @@ export async function* labInGo({ kits, scratch, go }: Bench): AsyncGenerator<Fig
   });
   const runs = [before, now].map(({ text }) => sumOf(text, SUMMARY)).join(" and ");
   const points = [before, now].map(({ text }) => sumOf(text, POINTS)).join(" and ");
-  const floorS = await floorOf(kits[1], scratch, ["2", "--impl", impl]);
   yield {
     what,
     unit: "CPU s",
-    target: 1,
+
     values: [before.cpuS, now.cpuS],
     wallS: now.s,
-    floorS,
+
     note: `runs: ${runs}; points: ${points}`,
   };
 }

@@ -14,22 +14,21 @@ function row(what: string, cells: readonly string[], end = ""): string {
   return `${what.padEnd(WHAT_CHARS)}${cells.map((cell) => cell.padStart(13)).join("")}  ${end}`.trimEnd();
 }
 
-export const HEAD_LINE = row("", ["before", "now", "ratio", "target"]);
+export const HEAD_LINE = row("", ["before", "now", "ratio"]);
 
 export function comparedLine(figure: Figure | Skipped): string {
   if ("because" in figure) return row(figure.what, [], `skipped: ${figure.because}`);
-  const { what, unit, values, target, note } = figure;
+  const { what, unit, values, note } = figure;
   const ratio = values[1] / values[0];
-  const cells = [...values.map((value) => amount(value, unit)), amount(ratio, "").trimEnd(), target?.toFixed(2) ?? ""];
-  const verdict = target === undefined ? "" : ratio <= target ? "met" : "MISSED";
-  return row(what, cells, verdict) + (note === undefined ? "" : `\n  ${note}`);
+  const cells = [...values.map((value) => amount(value, unit)), amount(ratio, "").trimEnd()];
+  return row(what, cells) + (note === undefined ? "" : `\n  ${note}`);
 }
 
 /** Returns the Markdown table for docs/internals/speed.md. */
 export function pageTable(figures: readonly Figure[]): string[] {
-  const rows = figures.map(({ what, unit, values: [, now], wallS, floorS }) => {
+  const rows = figures.map(({ what, unit, values: [, now], wallS }) => {
     const [time, cpu] = unit === "CPU s" ? [amount(wallS, "s"), amount(now, "s")] : [amount(now, unit), ""];
-    return [what.replace(/(make|npm run) [\w-]+|server\.ts/, "`$&`"), time, amount(floorS, "s"), cpu];
+    return [what.replace(/(make|npm run) [\w-]+|server\.ts/, "`$&`"), time, cpu];
   });
-  return table(["what", "time", "floor", "CPU time"], rows).split("\n");
+  return table(["what", "time", "CPU time"], rows).split("\n");
 }
