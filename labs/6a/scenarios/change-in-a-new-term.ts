@@ -1,3 +1,7 @@
+/**
+ * A new leader may lack the open change of an earlier one. With four voters, the two changes can have disjoint
+ * majorities. This is the bug that was found in the dissertation in 2015.
+ */
 import { goal, SAVED_MS, scenario } from "raftlab/kit";
 import { healAndAgree, submit } from "../../shared/cluster-steps";
 import { beginChange, offer, otherVoters, shrinkTo, toggled } from "../../shared/members/changes";
@@ -5,10 +9,6 @@ import { twoVotersGoOn } from "../../shared/members/probes";
 
 const isOfferedEarly = goal("a new leader is offered a change while an earlier leader has another");
 
-/**
- * A new leader may lack the open change of an earlier one. With four voters, the two changes can have disjoint
- * majorities. This is the bug that was found in the dissertation in 2015.
- */
 export default scenario(
   "a change before the first commit of a term",
   {

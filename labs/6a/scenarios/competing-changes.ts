@@ -1,3 +1,7 @@
+/**
+ * With two removals, a leader and one follower would be a majority, while the other three servers elect their own
+ * leader (dissertation §4.1).
+ */
 import { ARRIVAL_MS, committed, ELECTION_GRACE_MS, goal, scenario, SETTLE_MS } from "raftlab/kit";
 import { splitOff, submit } from "../../shared/cluster-steps";
 import { beginChange, offer, otherVoters, toggled } from "../../shared/members/changes";
@@ -5,10 +9,6 @@ import { isDecided, twoVotersGoOn } from "../../shared/members/probes";
 
 const isOfferedAnother = goal("a leader with an open change is offered another");
 
-/**
- * With two removals, a leader and one follower would be a majority, while the other three servers elect their own
- * leader (dissertation §4.1).
- */
 export default scenario(
   "a second change while one is open",
   {

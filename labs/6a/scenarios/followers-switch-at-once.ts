@@ -1,13 +1,13 @@
+/**
+ * The followers never learn that a removal is committed. They are a majority only of the new voters (dissertation
+ * §4.1).
+ */
 import { AGREE_WITHIN_MS, committed, goal, scenario } from "raftlab/kit";
 import { beginChange, otherVoters, shrinkTo } from "../../shared/members/changes";
 import { connectOnly, twoVotersGoOn } from "../../shared/members/probes";
 
 const isUnannounced = goal("only the leader has applied the removal");
 
-/**
- * The followers never learn that a removal is committed. They are a majority only of the new voters (dissertation
- * §4.1).
- */
 export default scenario(
   "followers go by an uncommitted change",
   {

@@ -1,3 +1,4 @@
+/** A leader may have forgotten a server by the time that its acknowledgments or its rejections arrive. */
 import { goal, scenario, SETTLE_MS } from "raftlab/kit";
 import { reboot, untilHeld } from "../../shared/cluster-steps";
 import { addServer, otherVoters, readyLeader, toggle } from "../../shared/members/changes";
@@ -5,7 +6,6 @@ import { twoVotersGoOn } from "../../shared/members/probes";
 
 const repliesLate = goal("a leader gets replies from a server that it has removed");
 
-/** A leader may have forgotten a server by the time that its acknowledgments or its rejections arrive. */
 export default scenario(
   "replies from a removed server",
   {

@@ -1,3 +1,7 @@
+/**
+ * Only the leader has its removal when it restarts. The other voter can't win with its shorter log, so the leader must
+ * run again, without its own vote (dissertation §4.2.2, Figure 4.6).
+ */
 import { ELECTION_GRACE_MS, goal, SAVED_MS, scenario } from "raftlab/kit";
 import { healAndAgree, reboot } from "../../shared/cluster-steps";
 import { beginChange, shrinkTo, toggle } from "../../shared/members/changes";
@@ -5,10 +9,6 @@ import { nobodyGoesOnAlone } from "../../shared/members/probes";
 
 const returnsWithRemoval = goal("a leader restarts with its own removal, which is committed later");
 
-/**
- * Only the leader has its removal when it restarts. The other voter can't win with its shorter log, so the leader must
- * run again, without its own vote (dissertation §4.2.2, Figure 4.6).
- */
 export default scenario(
   "the leader of two removes itself",
   {

@@ -1,3 +1,7 @@
+/**
+ * The leader goes on until its removal is committed, without counting itself, and then steps down (dissertation
+ * §4.2.2).
+ */
 import { AGREE_WITHIN_MS, committed, goal, scenario, SETTLE_MS } from "raftlab/kit";
 import { healAndAgree, splitOff } from "../../shared/cluster-steps";
 import { beginChange, finishChange, otherVoters, toggle } from "../../shared/members/changes";
@@ -5,10 +9,6 @@ import { removedLeaderStepsDown } from "../../shared/members/laws";
 
 const appliesOwnRemoval = goal("a leader applies its own removal");
 
-/**
- * The leader goes on until its removal is committed, without counting itself, and then steps down (dissertation
- * §4.2.2).
- */
 export default scenario(
   "a leader removes itself",
   {

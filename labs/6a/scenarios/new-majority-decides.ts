@@ -1,3 +1,6 @@
+/**
+ * A change is in force as soon as a server has it, so the old majority is not enough to commit it (dissertation §4.1).
+ */
 import { goal, scenario, SETTLE_MS } from "raftlab/kit";
 import { healAndAgree, splitOff } from "../../shared/cluster-steps";
 import { beginChange, otherVoters, shrinkTo } from "../../shared/members/changes";
@@ -5,9 +8,6 @@ import { isDecided, twoVotersGoOn } from "../../shared/members/probes";
 
 const staysOpen = goal("a change stays open although its leader reaches a majority of the old voters");
 
-/**
- * A change is in force as soon as a server has it, so the old majority is not enough to commit it (dissertation §4.1).
- */
 export default scenario(
   "the new voters decide a change",
   {

@@ -1,10 +1,10 @@
+/** If two configurations differ by two servers, their majorities may not overlap (dissertation §4.1). */
 import { goal, scenario } from "raftlab/kit";
 import { offer, otherVoters, readyLeader, shrinkTo, toggled } from "../../shared/members/changes";
 import { twoVotersGoOn } from "../../shared/members/probes";
 
 const isOffered = goal("a leader is offered changes of two servers");
 
-/** If two configurations differ by two servers, their majorities may not overlap (dissertation §4.1). */
 export default scenario(
   "a change of two servers is refused",
   {

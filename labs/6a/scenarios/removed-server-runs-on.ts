@@ -1,3 +1,7 @@
+/**
+ * A removed server that gets no more requests asks for votes, with ever higher terms. The second one has its removal,
+ * so its log is as good as anyone's (dissertation §4.2.3).
+ */
 import { AGREE_WITHIN_MS, committed, ELECTION_GRACE_MS, goal, scenario, SETTLE_MS } from "raftlab/kit";
 import { healAndAgree } from "../../shared/cluster-steps";
 import { beginChange, otherVoters } from "../../shared/members/changes";
@@ -6,10 +10,6 @@ import { twoVotersGoOn } from "../../shared/members/probes";
 
 const asksForVotes = goal("a removed server sends requests to the voters");
 
-/**
- * A removed server that gets no more requests asks for votes, with ever higher terms. The second one has its removal,
- * so its log is as good as anyone's (dissertation §4.2.3).
- */
 export default scenario(
   "a removed server keeps running",
   {

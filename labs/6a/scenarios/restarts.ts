@@ -1,3 +1,7 @@
+/**
+ * After a restart, a server goes by the newest change in its log, although it no longer knows what is committed
+ * (dissertation §4.1).
+ */
 import { AGREE_WITHIN_MS, committed, goal, SAVED_MS, scenario } from "raftlab/kit";
 import { healAndAgree, reboot } from "../../shared/cluster-steps";
 import { addServer, beginChange, otherVoters, shrinkTo } from "../../shared/members/changes";
@@ -5,10 +9,6 @@ import { isDecided, twoVotersGoOn } from "../../shared/members/probes";
 
 const crashesWhileOpen = goal("all voters crash while a change is open");
 
-/**
- * After a restart, a server goes by the newest change in its log, although it no longer knows what is committed
- * (dissertation §4.1).
- */
 export default scenario(
   "the voters survive a restart",
   {

@@ -1,3 +1,4 @@
+/** A conflict undoes only the changes that it cuts from the log (dissertation §4.1). */
 import { goal, SAVED_MS, scenario } from "raftlab/kit";
 import { healAndAgree, submit } from "../../shared/cluster-steps";
 import { beginChange, otherVoters, shrinkTo } from "../../shared/members/changes";
@@ -5,7 +6,6 @@ import { mustLead, nobodyGoesOnAlone, twoVotersGoOn } from "../../shared/members
 
 const survives = goal("a later leader commits a change, but overwrites the entry after it");
 
-/** A conflict undoes only the changes that it cuts from the log (dissertation §4.1). */
 export default scenario(
   "the entry after a change is overwritten",
   {

@@ -1,3 +1,7 @@
+/**
+ * A server votes and takes entries even if its own configuration lacks the caller, or the server itself (dissertation
+ * §4.1).
+ */
 import { goal, scenario } from "raftlab/kit";
 import { reboot } from "../../shared/cluster-steps";
 import { addServer, beginChange, finishChange, otherVoters, shrinkTo, toggle } from "../../shared/members/changes";
@@ -7,10 +11,6 @@ import { regroup } from "../../shared/members/regroup";
 const missesAddition = goal("a server misses its own addition");
 const electsStranger = goal("an election needs a server that knows no other voter");
 
-/**
- * A server votes and takes entries even if its own configuration lacks the caller, or the server itself (dissertation
- * §4.1).
- */
 export default scenario(
   "a server helps servers that it does not know",
   {

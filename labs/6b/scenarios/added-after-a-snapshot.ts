@@ -1,3 +1,4 @@
+/** A new voter first gets a snapshot that doesn't list it. Copies of that snapshot arrive again later. */
 import { goal, SAVED_MS, scenario } from "raftlab/kit";
 import { BEYOND_A_TAIL, pieces, SNAPSHOT_EVERY, upToASnapshot } from "../../shared/compaction";
 import { addServer, otherVoters, shrinkTo } from "../../shared/members/changes";
@@ -5,7 +6,6 @@ import { mustLead, nobodyGoesOnAlone } from "../../shared/members/probes";
 
 const installs = goal("a new voter gets a snapshot from before its addition");
 
-/** A new voter first gets a snapshot that doesn't list it. Copies of that snapshot arrive again later. */
 export default scenario(
   "a server returns after the log was trimmed",
   {

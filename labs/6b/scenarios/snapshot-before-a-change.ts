@@ -1,3 +1,7 @@
+/**
+ * The snapshot ends before the change, so it must keep the earlier voters. They hold again when the change is
+ * overwritten.
+ */
 import { goal, SAVED_MS, scenario } from "raftlab/kit";
 import { reboot } from "../../shared/cluster-steps";
 import { SNAPSHOT_EVERY, upToASnapshot } from "../../shared/compaction";
@@ -6,10 +10,6 @@ import { mustLead, overwrite, overwritten, twoVotersGoOn } from "../../shared/me
 
 const savesSnapshot = goal("a leader with an open change saves a snapshot");
 
-/**
- * The snapshot ends before the change, so it must keep the earlier voters. They hold again when the change is
- * overwritten.
- */
 export default scenario(
   "a snapshot while a change is open",
   {

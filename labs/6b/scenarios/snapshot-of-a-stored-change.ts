@@ -1,3 +1,4 @@
+/** A snapshot that matches a server's log replaces only a prefix, but that prefix may hold the newest change. */
 import { AGREE_WITHIN_MS, ARRIVAL_MS, committed, goal, scenario } from "raftlab/kit";
 import { healAndAgree } from "../../shared/cluster-steps";
 import { SNAPSHOT_EVERY, untilInstalled, upToASnapshot } from "../../shared/compaction";
@@ -6,7 +7,6 @@ import { mustLead, nobodyGoesOnAlone, twoVotersGoOn } from "../../shared/members
 
 const installs = goal("a server gets a snapshot that ends with a change that it was sent");
 
-/** A snapshot that matches a server's log replaces only a prefix, but that prefix may hold the newest change. */
 export default scenario(
   "a snapshot of a change that a server has",
   {

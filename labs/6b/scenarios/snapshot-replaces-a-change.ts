@@ -1,3 +1,4 @@
+/** A snapshot discards a conflicting log, and with it any change in that log. */
 import { goal, scenario } from "raftlab/kit";
 import { healAndAgree, submitMany } from "../../shared/cluster-steps";
 import { SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
@@ -6,7 +7,6 @@ import { mustLead } from "../../shared/members/probes";
 
 const installs = goal("a server with an open change gets a snapshot");
 
-/** A snapshot discards a conflicting log, and with it any change in that log. */
 export default scenario(
   "a snapshot replaces an open change",
   {

@@ -1,3 +1,4 @@
+/** A leader sends the voters of its snapshot, not its newest ones, which may never be committed. */
 import { ARRIVAL_MS, goal, scenario } from "raftlab/kit";
 import { SNAPSHOT_EVERY, snapshots, twoSnapshots, untilInstalled } from "../../shared/compaction";
 import { offer, otherVoters, readyLeader, shrinkTo, toggled } from "../../shared/members/changes";
@@ -5,7 +6,6 @@ import { mustLead, overwrite, overwritten, twoVotersGoOn } from "../../shared/me
 
 const installs = goal("a leader with an open change sends a snapshot");
 
-/** A leader sends the voters of its snapshot, not its newest ones, which may never be committed. */
 export default scenario(
   "a snapshot is sent while a change is open",
   {

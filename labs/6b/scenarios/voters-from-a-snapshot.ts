@@ -1,3 +1,6 @@
+/**
+ * A server learns of changes only from its leader's snapshot, and must keep them after a restart (dissertation §5.1).
+ */
 import { AGREE_WITHIN_MS, goal, LEADER_WITHIN_MS, scenario } from "raftlab/kit";
 import { reboot } from "../../shared/cluster-steps";
 import { SNAPSHOT_EVERY, twoSnapshots } from "../../shared/compaction";
@@ -6,9 +9,6 @@ import { mustLead } from "../../shared/members/probes";
 
 const installs = goal("a server gets a snapshot in place of the changes that it has missed");
 
-/**
- * A server learns of changes only from its leader's snapshot, and must keep them after a restart (dissertation §5.1).
- */
 export default scenario(
   "a snapshot brings the voters",
   {
