@@ -9,6 +9,8 @@ import type { Column } from "../roster/table/table";
 import { RosterTimes, type Times } from "../roster/table/times";
 import type { Listing } from "../students/enrollment";
 import { signatureOf } from "../students/join";
+import { UsageError } from "../../base/usage-error";
+import { statusExtensions } from "../roster/table/status-column";
 
 const TIMES = ["submitted", "extension"] as const;
 
@@ -50,7 +52,9 @@ export function listingOf(file: string, book: Gradebook, options: RosterOptions,
 
 /**
  * Returns a gradebook's times by the signature of their rows. Beside a roster, they only check its submission times and
- * add to its extensions, so a bad one doesn't stop a grade.
+ * add to its extensions, so a bad one stops a grade only if an extension would be lost.
+ *
+ * @throws UsageError
  */
 export function timesIn(book: Gradebook, options: RosterOptions, listener: Listener): Map<string, Times> {
   if (options.dueMs === undefined || !TIMES.some((meaning) => book.table.columnsOf(meaning).length > 0))
@@ -63,7 +67,13 @@ export function timesIn(book: Gradebook, options: RosterOptions, listener: Liste
     return new Map(students.map((student) => [signatureOf(student), student]));
   } catch (error) {
     if (!(error instanceof TableError)) throw error;
+    if (hasExtensions(book)) throw new UsageError(`The gradebook's extensions can't be read: ${error.message}.`);
     warning(listener).note(`The gradebook's times can't be compared with the roster's: ${error.message}.`);
     return new Map();
   }
+}
+
+function hasExtensions({ table }: Gradebook): boolean {
+  const isFilled = table.columnsOf("extension").some((column) => table.hasCell(column, /[1-9]/));
+  return isFilled || statusExtensions(table, table.rows).some(Boolean);
 }

@@ -13,7 +13,7 @@ import { isNoTeam } from "./table/person";
 import { inQuotes } from "./table/sheet";
 import type { Ownership, Teams } from "./teams";
 import { daysInWords, daysLate, longestExtension, type Dispute, type Timing } from "./timing";
-import type { LateRule } from "../time/deadline";
+import { isSameDeadline, type LateRule } from "../time/deadline";
 
 type Owned = HandedIn & Ownership & { timing: Timing };
 
@@ -27,7 +27,10 @@ export function timeChecker(
   late: LateRule,
 ): (submission: Owned) => Doubt[] {
   if (late.dueMs === undefined) return () => [];
-  const checks = roster === undefined ? [] : [movedTimes(all, teams, roster, late), outsideTeammates(teams, roster)];
+  const checks =
+    roster === undefined
+      ? []
+      : [movedTimes(all, teams, roster, late), outsideTeammates(teams, roster), platformExtensions(roster, late)];
   const hasTimes = roster?.students.some(hasTime) ?? false;
   return (each) => {
     const reasons = [
@@ -81,16 +84,38 @@ function disputedExtension({ owners, timing }: Owned, late: LateRule): Dispute[]
   return [{ source: "extension", otherDays: days, text: `it is ${daysInWords(days)} by the gradebook's extensions` }];
 }
 
+/** If the platform counts from the class's deadline, a student whom it finds less late has an extension there. */
+function platformExtensions({ students }: Enrollment, late: LateRule): Check {
+  const sharesDeadline = students.some(
+    ({ submittedAtMs = 0, platformLateMs }) =>
+      platformLateMs && isSameDeadline(late.dueMs!, submittedAtMs - platformLateMs),
+  );
+  return ({ authors, timing }) => {
+    const spans = authors.flatMap(({ platformLateMs }) => platformLateMs ?? []);
+    if (!sharesDeadline || spans.length === 0) return [];
+    const days = daysLate({ extension: "", submittedAtMs: late.dueMs! + Math.min(...spans) }, late);
+    if ((days ?? 0) >= (timing.lateness?.days ?? 0)) return [];
+    return [
+      { source: "extension", otherDays: days, text: `the platform's own lateness makes it ${daysInWords(days)}` },
+    ];
+  };
+}
+
 function hasTime({ submittedAtMs }: Enrolled): boolean {
   return submittedAtMs !== undefined;
 }
 
 /** A match moves a submission, but a time stays in its row, and may belong to either the student or the files. */
 function movedTimes(all: readonly Owned[], teams: Teams, { directory }: Enrollment, late: LateRule): Check {
+  const uploadersOf = (each: Owned): readonly Enrolled[] =>
+    matchOf(directory, each.name, { ...each, confirmed: undefined }).owners;
   const namedAfter = (each: Owned): readonly Enrolled[] =>
-    each.confirmed === undefined
-      ? each.owners
-      : teams.withTeammates(matchOf(directory, each.name, { ...each, confirmed: undefined }).owners);
+    each.confirmed === undefined ? each.owners : teams.withTeammates(uploadersOf(each));
+  const matched = new Set(all.filter(({ confirmed }) => confirmed !== undefined).flatMap(uploadersOf));
+  const isVouchedFor = ({ authors, timing }: Owned): boolean =>
+    authors
+      .filter((author) => hasTime(author) && !matched.has(author))
+      .some(({ submittedAtMs }) => daysLate({ ...timing, submittedAtMs }, late) === timing.lateness?.days);
   const leftBehind = (each: Owned): Enrolled[] => namedAfter(each).filter((student) => !each.owners.includes(student));
   const lost = new Map(all.flatMap((each) => leftBehind(each).map((student) => [student, each.name])));
   const hasOtherOwners = (each: Owned): boolean =>
@@ -100,6 +125,7 @@ function movedTimes(all: readonly Owned[], teams: Teams, { directory }: Enrollme
   return (each) => {
     // A time in the download moves with the files, so the new owner's row may not be a correction of it.
     if (each.submittedAtMs !== undefined) return isOverridden(each) && isMoved(each) ? disputedTime(each) : [];
+    if (each.confirmed === undefined && isVouchedFor(each)) return [];
     const named = namedAfter(each).filter(hasTime);
     if (each.confirmed === undefined || named.length === 0)
       return each.owners

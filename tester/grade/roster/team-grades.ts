@@ -6,6 +6,7 @@ import { fullLabelsOf, shellWord } from "./match/match";
 import type { Enrolled, Enrollment } from "./roster";
 import { inQuotes } from "./table/sheet";
 import { isRemark, type Ownership, type Teams } from "./teams";
+import { isNoTeam, teamKey } from "./table/person";
 
 /** `students` are the owners for whom the submission counts. */
 type Counted = HandedIn & Ownership & { students: readonly Enrolled[] };
@@ -15,21 +16,23 @@ export interface TeamGrades {
   shared: string[];
   /** The same sentence with an objection and advice, if the table itself makes the team doubtful. */
   doubtfulTeams: string[];
-  /** The same by submission, if the cell says that there is no team. */
+  /** The same by submission, if a table says that there is no such team. */
   withheldTeams: Map<string, string>;
 }
 
 export function teamGradesIn(all: readonly Counted[], teams: Teams, roster: Enrollment | undefined): TeamGrades {
   const found: TeamGrades = { shared: [], doubtfulTeams: [], withheldTeams: new Map() };
   if (roster === undefined) return found;
+  const contradictionOf = contradictionFinder(roster);
   for (const each of all) {
     const [team, other] = teams.teamsOf(each.authors);
     const named = namedAuthorsOf(each, team);
     const others = each.students.filter((student) => !named.includes(student));
     if (team === undefined || other !== undefined || others.length === 0) continue;
     const source = named.length === 0 ? `the submission ${showName(each.name)}` : fullLabelsOf(named);
-    const isWithheld = isRemark(team[0].team);
-    const doubt = isWithheld ? "that cell is a remark, not a team's name" : teams.doubtAbout(team);
+    const contradiction = contradictionOf(team);
+    const isWithheld = contradiction !== undefined;
+    const doubt = contradiction ?? teams.doubtAbout(team);
     const sentence = `The team ${inQuotes(team[0].team)} ${isWithheld ? "would give" : "gives"} the grade of ${source} to ${fullLabelsOf(others)}.`;
     if (!isWithheld) found.shared.push(sentence);
     if (doubt === undefined) continue;
@@ -39,6 +42,23 @@ export function teamGradesIn(all: readonly Counted[], teams: Teams, roster: Enro
     else found.doubtfulTeams.push(objection);
   }
   return found;
+}
+
+/**
+ * Returns a function that says why a team can't be one, as a clause. The gradebook's groups may be tutorials, so they
+ * count only if most have the roster's names.
+ */
+function contradictionFinder({ students }: Enrollment): (team: readonly Enrolled[]) => string | undefined {
+  const inBoth = students.filter(({ team, exportedTeam = "" }) => !isNoTeam(team) && !isNoTeam(exportedTeam));
+  const moved = new Set(inBoth.filter(({ team, exportedTeam }) => teamKey(team) !== teamKey(exportedTeam!)));
+  return (team) => {
+    if (isRemark(team[0].team)) return "that cell is a remark, not a team's name";
+    const other = 2 * moved.size <= inBoth.length ? team.find((each) => moved.has(each)) : undefined;
+    const isSplit = new Set(team.map(({ exportedTeam }) => exportedTeam)).size > 1;
+    return other && isSplit
+      ? `the gradebook has ${fullLabelsOf([other])} in ${inQuotes(other.exportedTeam!)}`
+      : undefined;
+  };
 }
 
 /** A submission that is named after a team has all its members as authors, but names none of them. */

@@ -172,8 +172,8 @@ test("overridden cells, cells without a student and other sheets are reported", 
     expect.arrayContaining([
       'Sheets ignored, because they have no column "name", "id" or "login": "Late".',
       'Cells ignored, because their rows have no student: "owls".',
-      '"due" has no effect where an extension overrides it: row 2.',
-      `"due" has no effect where it is earlier than the class's deadline: row 3.`,
+      '"due" has no effect where an extension overrides it: row 2 (a).',
+      `"due" has no effect where it is earlier than the class's deadline: row 3 (b).`,
     ]),
   );
 });

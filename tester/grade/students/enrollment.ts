@@ -31,7 +31,7 @@ export interface Listing extends RosterFacts {
 
 export const NO_LISTING: Listing = { table: "roster", students: [], grouping: "none", unreadTimes: [] };
 
-const NO_FACTS = { extension: "", submittedAtMs: undefined, dialect: "", status: undefined, team: "" };
+const NO_FACTS: Times & Pick<Enrolled, "dialect" | "team"> = { extension: "", dialect: "", team: "" };
 
 export function classTableOf(rows: readonly StudentRow[], listing: Listing): ClassTable {
   const places = new Map(listing.students.map((student, i) => [signatureOf(student), i]));
@@ -43,7 +43,7 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
   const students = rows.map((row): Member => {
     const place = placeOf(row);
     const listed = place === undefined ? undefined : listing.students[place];
-    const { extension, submittedAtMs, dialect, status, team } = listed ?? NO_FACTS;
+    const { extension, submittedAtMs, platformLateMs, dialect, status, team } = listed ?? NO_FACTS;
     const exportedTeam = row.listedBy.includes("gradebook") ? row.gradebook!.team : "";
     const exported = hasTeams ? "" : exportedTeam;
     const exportedExtension =
@@ -52,6 +52,7 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
     const facts = {
       extension: granted,
       submittedAtMs,
+      platformLateMs,
       status: exportedTimesOf(row, listing)?.status ?? status,
       dialect,
       team: team || exported,

@@ -3,6 +3,7 @@ import { assignmentIn, keyOf, knownAs, remarkIn, type Meaning } from "./columns"
 import { teamKey } from "./person";
 import { inQuotes, RowError, TableError } from "./sheet";
 import type { Column, Table } from "./table";
+import { withSeriesInFull } from "./lab-series";
 
 export interface Labs {
   graded: readonly string[];
@@ -35,7 +36,7 @@ export class LabNames {
   }
 
   withoutLabs(name: string): string {
-    return name.replace(this.pattern, " ");
+    return withSeriesInFull(name).replace(this.pattern, " ");
   }
 
   isForGraded(column: Column): boolean {
@@ -121,7 +122,7 @@ export class LabNames {
   }
 
   private namedBy({ name }: Pick<Column, "name">): string[] {
-    return (name.match(this.pattern) ?? []).map((text) => keyOf(text).replace(/^lab/, ""));
+    return (withSeriesInFull(name).match(this.pattern) ?? []).map((text) => keyOf(text).replace(/^lab/, ""));
   }
 
   /** A column for `Lab 2` applies to all parts of that lab. */

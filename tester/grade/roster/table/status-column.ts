@@ -53,7 +53,7 @@ export function statusExtensions(table: Table, rows: readonly Row[]): string[] {
   return rows.map((row) => extensionsIn(table.peek(row, column), isMoodle).map(labelled).join(" - "));
 }
 
-/** What an English status says about a student's submission. */
+/** What a status says about a student's submission. */
 export interface SubmissionStatus {
   hasSubmitted: boolean;
   /** It is 0 unless the status has a part such as `7 hours 1 min late`. */
@@ -66,9 +66,14 @@ export function statusIn(table: Table, row: Row): SubmissionStatus | undefined {
   const column = statusColumnOf(table);
   if (column === undefined) return undefined;
   const text = table.text(row, column);
+  // A translated status can't be read, but a worksheet has a time only for a student who has uploaded something.
+  const hasUpload =
+    !/^(no|draft|reopened)\b/i.test(text) &&
+    PARTICIPANT.test(table.value(row, "id")) &&
+    /\d/.test(table.value(row, "submitted"));
   const span = /(\d{1,3} [a-z]+ ){1,3}late\b/.exec(text)?.[0] ?? "";
   const parts = Object.entries(UNITS_MS).map(([unit, ms]) => ms * Number(span.match(`(\\d+) ${unit}`)?.[1] ?? 0));
-  return { hasSubmitted: /^(submitted|ungraded)\b/i.test(text), lateMs: parts.reduce((a, b) => a + b) };
+  return { hasSubmitted: /^(submitted|(un)?graded)\b/i.test(text) || hasUpload, lateMs: parts.reduce((a, b) => a + b) };
 }
 
 export class StatusColumn {

@@ -9,6 +9,7 @@ import { OddDates, TimeColumn, type TimeOptions } from "./time-column";
 import { inQuotes, RowError, TableError, type Row } from "./sheet";
 import { StatusColumn, statusExtensions, statusIn, type SubmissionStatus } from "./status-column";
 import type { Column, Table } from "./table";
+import { personIn } from "./person";
 
 /** Matches the ways in which users and platforms write "no value". */
 const NOTHING = /^([-–—]*|n\/?a|none|null|nan|no|false|keine|nein|not submitted|no submission|missing)$/i;
@@ -50,10 +51,23 @@ function spanFrom(text: string, { name }: Column): string | undefined {
   return Number.isInteger(count * 2) ? `${count} ${found[0]}` : undefined;
 }
 
+const LATENESS = "Lateness (H:M:S)";
+
+/** Gradescope's table of grades has no deadline, but says how late each submission was. */
+function latenessIn(table: Table, row: Row): number | undefined {
+  const column = table.columns.find(({ name }) => name === LATENESS);
+  const duration = column && /^(\d{1,5}):(\d\d):(\d\d)$/.exec(table.peek(row, column));
+  if (!duration) return undefined;
+  const [, hours, minutes, seconds] = duration.map(Number);
+  return ((hours * 60 + minutes) * 60 + seconds) * 1_000;
+}
+
 export interface Times {
   /** `3 days`, `48 hours`, a time with its UTC offset, or "" for no extension. */
   extension: string;
   submittedAtMs?: number | undefined;
+  /** How late the submission is by the platform's deadline for this student. */
+  platformLateMs?: number | undefined;
   status?: SubmissionStatus | undefined;
 }
 
@@ -161,8 +175,10 @@ export class RosterTimes {
     const submittedAtMs = this.readCommonValue(row, this.submissions, (column) =>
       this.submittedIn(row, column, extension),
     );
-    if (submittedAtMs !== undefined) this.compareLateness(row, submittedAtMs, extension);
-    return { extension, submittedAtMs, status: statusIn(this.table, row) };
+    const platformLateMs = latenessIn(this.table, row);
+    if (submittedAtMs !== undefined && platformLateMs !== undefined)
+      this.compareLateness(row, submittedAtMs, submittedAtMs - platformLateMs, extension);
+    return { extension, submittedAtMs, platformLateMs, status: statusIn(this.table, row) };
   }
 
   private noteUnused(row: Row, { column }: TimeColumn, reason: string): void {
@@ -171,22 +187,17 @@ export class RosterTimes {
   }
 
   private noteRow(row: Row, heading: string): void {
-    this.noted.set(heading, (this.noted.get(heading) ?? new Set<string>()).add(`row ${row.number}`));
+    const person = personIn(this.table, row);
+    const place = `row ${row.number}${person ? ` (${person.name || person.login || person.id})` : ""}`;
+    this.noted.set(heading, (this.noted.get(heading) ?? new Set<string>()).add(place));
   }
 
-  /** Gradescope's table of grades has no deadline, but says how late each submission was. */
-  private compareLateness(row: Row, submittedAtMs: number, extension: string): void {
-    const column = this.table.columns.find(({ name }) => name === "Lateness (H:M:S)");
-    const duration = column && /^(\d{1,5}):(\d\d):(\d\d)$/.exec(this.table.peek(row, column));
-    if (!duration) return;
-    const [, hours, minutes, seconds] = duration.map(Number);
-    const theirsMs = submittedAtMs - ((hours * 60 + minutes) * 60 + seconds) * 1_000;
+  private compareLateness(row: Row, submittedAtMs: number, theirsMs: number, extension: string): void {
     const { dueMs, zone } = this.options;
     const ownMs = deadlineWith(extension, dueMs!, zone);
     const agrees =
       theirsMs === submittedAtMs ? submittedAtMs <= ownMs : [dueMs!, ownMs].some((ms) => isSameDeadline(ms, theirsMs));
-    if (!agrees)
-      this.noteRow(row, `${inQuotes(column.name)} shows that Gradescope has another deadline or an extension`);
+    if (!agrees) this.noteRow(row, `${inQuotes(LATENESS)} shows that Gradescope has another deadline or an extension`);
   }
 
   private columnsOf(meaning: Meaning): ForLab[] {
@@ -315,17 +326,20 @@ export class RosterTimes {
   private checkSuspects(meaning: keyof typeof SUSPECT, known: readonly ForLab[]): void {
     const isMissing = known.some(({ columns }) => columns.length === 0);
     const value = meaning === "extension" ? /[1-9]/ : /\d{4}|\d:\d\d|\d\/\d+\/\d/;
-    const suspect = this.table.columns.find(
+    const suspects = this.table.columns.filter(
       (column) =>
         this.labNames.meaningOf(column) === undefined &&
-        (isMissing || this.labNames.isForGraded(column)) &&
         assignmentIn(column.name) === undefined &&
         !/(score|points|grade|birth)\b/i.test(column.name) &&
         SUSPECT[meaning].test(keyOf(column.name)) &&
         this.table.hasCell(column, value),
     );
-    if (suspect === undefined) return;
     const what = meaning === "extension" ? "extensions" : "submission times";
+    for (const column of suspects.filter((each) => meaning === "extension" && !this.labNames.isSpecial(each)))
+      for (const row of this.table.rows.filter((each) => spanFrom(this.table.peek(each, column), column)?.match(value)))
+        this.noteRow(row, `${inQuotes(column.name)} may contain ${what}, but has no effect`);
+    const suspect = suspects.find((column) => isMissing || this.labNames.isForGraded(column));
+    if (suspect === undefined) return;
     throw new TableError(
       `its column ${inQuotes(suspect.name)} may contain ${what}: name it "${meaning}" if it does, or else remove it`,
     );

@@ -1,0 +1,21 @@
+/** Spells out a series of lab parts in a header: `2A-2C` becomes `Lab 2a Lab 2b Lab 2c`. */
+
+/** Matches several parts of one lab, as in `2A-2C`, `2A/B` or `2AB`. The first letter of a word is no part. */
+const SERIES =
+  /(?<![\p{L}\d])(?:lab[ _-]?)?(\d)([a-f]+(?:\s*(?:-|–|\.\.|to|[/+&,]|and)\s*(?:\1)?[a-f](?![\p{L}\d]))*)(?![\p{L}\d])/giu;
+
+function lettersIn(series: string): string[] {
+  const plain = series.toLowerCase().replace(/and|[\s\d]/g, "");
+  const letters = plain.replace(/([a-f])(?:-|–|\.\.|to)([a-f])/g, (_range, from: string, to: string) =>
+    [..."abcdef"].filter((letter) => letter === from || (letter > from && letter <= to)).join(""),
+  );
+  return letters.match(/[a-f]/g) ?? [];
+}
+
+export function withSeriesInFull(header: string): string {
+  return header.replace(SERIES, (whole, number: string, series: string) => {
+    const letters = lettersIn(series);
+    const ascends = letters.every((letter, i) => i === 0 || letter > letters[i - 1]);
+    return ascends && letters.length > 1 ? letters.map((letter) => `Lab ${number}${letter}`).join(" ") : whole;
+  });
+}
