@@ -22,9 +22,10 @@ function factOf(subject: string, value: unknown): Fact {
 }
 
 function gradeFactsIn({ grades }: GradesFile): Fact[] {
-  return grades.flatMap(({ submission, submissionHash, labs, lateness, worth, isAbsent, isForNobody }) => {
+  return grades.flatMap(({ submission, submissionHash, labs, lateness, worth, isAbsent, isForNobody, doubts = [] }) => {
     const points = labs.map(({ lab, earned }) => [lab, earned, worth?.[lab]]);
-    const value = [submission, submissionHash, points, lateness?.percent ?? 0, isForNobody];
+    const disputes = doubts.flatMap(({ source }) => source ?? []);
+    const value = [submission, submissionHash, points, lateness?.percent ?? 0, isForNobody, ...disputes];
     return isAbsent ? [] : factOf(`the grade of ${inQuotes(submission)}`, value);
   });
 }

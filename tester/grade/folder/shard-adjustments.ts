@@ -11,11 +11,17 @@ import { ADJUSTMENTS_FILES, type Adjustments } from "./adjustments-file";
 import type { ClassList } from "./class-list";
 import { hasGrades } from "./grades-file";
 import type { ShardRecord } from "./memory-file";
+import { groupBy } from "../../base/group-by";
 
 type Row = ShardRecord["rows"][number];
 
+/** Numbers a row's repeats, because each of them counts. */
 function rowsOf(adjustments: Adjustments): Row[] {
-  return [...adjustments].flatMap(([name, all]) => all.map((each): Row => [name, adjustmentInWords(each)]));
+  return [...adjustments].flatMap(([name, all]) =>
+    [...groupBy(all, adjustmentInWords)].flatMap(([words, same]) =>
+      same.map((_, i): Row => [name, i === 0 ? words : `${words} (${i + 1})`]),
+    ),
+  );
 }
 
 function isIn(rows: readonly Row[], [name, words]: Row): boolean {
@@ -66,8 +72,11 @@ export function checkShards(
 ): void {
   const taken = rowsOf(carried);
   const counting = [...taken, ...rowsOf(own)];
-  const lines = now.flatMap(({ folder, rows }) => {
-    const seen = before.find((each) => each.folder === folder)?.rows ?? rows.filter(([name]) => own.has(name));
+  const lines = now.flatMap(({ folder, rows, hash }) => {
+    const was = before.find((each) => each.folder === folder);
+    if (hash === "" && was?.hash && was.rows.some((row) => isIn(taken, row)))
+      return `The table of adjustments in ${join(out, folder)} is gone. Put it back, or leave an empty one and merge the shards again.`;
+    const seen = was?.rows ?? rows.filter(([name]) => own.has(name));
     const added = rows.filter((row) => !isIn(seen, row) && !isIn(counting, row));
     const dropped = seen.filter((row) => isIn(taken, row) && !now.some((each) => isIn(each.rows, row)));
     return [...new Set([...added, ...dropped].map(([name]) => name))].map((name) => {

@@ -12,32 +12,36 @@ import { combined } from "./merge-tables";
 import type { StudentRow } from "./row";
 import { exportedFactsOf, isConverted } from "./shard-tables";
 import { labelOfRow, rowsBySubmission } from "./table";
+import { quotedList } from "../roster/table/table";
 
 function rosterOf({ students = [] }: Share): StudentRow[] {
   return students.filter(({ listedBy }) => listedBy.includes("roster"));
 }
 
+/** Whether each folder's roster has students of its own. */
 export function areSections(shares: readonly Share[]): boolean {
   if (shares.length < 2 || shares.some((each) => !each.ledger || each.provenance?.shard || isConverted(each)))
     return false;
   const rosters = shares.map(rosterOf);
-  return (
-    indexBy(rosters.flat(), "key").size === rosters.flat().length &&
-    rosters.every((rows, i) => rows.length > 0 && pairRows(rows, rosters.slice(0, i).flat()).rightOf.size === 0)
-  );
+  return rosters.every((rows, i) => {
+    const others = rosters.filter((_, j) => j !== i).map((other) => pairRows(rows, other).rightOf);
+    return rows.some((row) => others.every((twins) => !twins.has(row)));
+  });
 }
 
 /**
  * Each shard lists the whole class, and keeps only the grades that its section decides.
  *
- * @throws UsageError if the sections disagree about a submission or the gradebook, or share a team
+ * @throws UsageError if the sections disagree about a submission or the gradebook, or share a student or a team
  */
 export function asShards(sections: readonly Share[]): Share[] {
+  checkRosters(sections);
   checkTeams(sections);
   const students = studentsIn(sections);
   for (const section of sections) checkExport(section, students);
-  const graders = gradersIn(sections);
   const owners = rowsBySubmission(students);
+  const graders = gradersIn(sections, owners);
+  for (const section of sections) checkMatches(section, owners);
   const all = sections.flatMap(({ provenance }) => provenance!.submissions);
   const byName = indexBy(all, "name");
   for (const { name, hash } of all) if (byName.get(name)!.hash !== hash) throw conflict(name, "its files");
@@ -55,10 +59,36 @@ export function asShards(sections: readonly Share[]): Share[] {
   });
 }
 
+function checkRosters(sections: readonly Share[]): void {
+  for (const [i, section] of sections.entries())
+    for (const other of sections.slice(0, i)) {
+      const [rows, others] = [section, other].map(rosterOf);
+      const { rightOf } = pairRows(rows, others);
+      const keys = indexBy(others, "key");
+      const shared = rows.filter((row) => rightOf.has(row) || keys.has(row.key));
+      if (shared.length === 0) continue;
+      throw new UsageError(
+        shownLine(
+          `The rosters of ${other.folder} and ${section.folder} both list ${quotedList(shared.map(labelOfRow))}. Keep each student on one roster, and grade those sections again.`,
+        ),
+      );
+    }
+}
+
+/** Returns the groups whose members were graded on different files, and so are no teams. */
+function tutorialsIn(section: Share): string[] {
+  const filesOf = ({ submissions }: StudentRow): string => submissions.map(({ hash }) => hash).join();
+  const groups = groupBy(rosterOf(section), ({ roster }) => teamKey(roster!.team));
+  return [...groups].filter(([, rows]) => new Set(rows.map(filesOf)).size > 1).map(([name]) => name);
+}
+
 /** Each section has graded without the other members, whose submissions, times and extensions count for all. */
 function checkTeams(sections: readonly Share[]): void {
   const all = sections.flatMap((section) => rosterOf(section).map((row) => ({ section, row, team: row.roster!.team })));
-  const members = all.filter(({ team }) => !isNoTeam(team));
+  const tutorials = new Set(sections.flatMap(tutorialsIn));
+  for (const { row, team } of all)
+    if (row.submissions.some(({ matchedBy }) => matchedBy === "teammate")) tutorials.delete(teamKey(team));
+  const members = all.filter(({ team }) => !isNoTeam(team) && !tutorials.has(teamKey(team)));
   for (const [first, ...others] of groupBy(members, ({ team }) => teamKey(team)).values()) {
     const other = others.find(({ section }) => section !== first.section);
     if (other === undefined) continue;
@@ -95,8 +125,8 @@ function checkExport({ folder, students: own = [] }: Share, students: readonly S
   }
 }
 
-/** Returns the section that decides each grade: the one whose student it is or may be, or else the first. */
-function gradersIn(sections: readonly Share[]): Map<string, Share> {
+/** Returns the section that decides each grade: the one whose student it is or may be, or else one that agrees. */
+function gradersIn(sections: readonly Share[], owners: ReadonlyMap<string, StudentRow[]>): Map<string, Share> {
   const graders = new Map<string, Share>();
   for (const section of sections) {
     const owned = rowsBySubmission(rosterOf(section));
@@ -107,9 +137,18 @@ function gradersIn(sections: readonly Share[]): Map<string, Share> {
       graders.set(submission, section);
     }
   }
-  for (const section of sections)
-    for (const { submission } of section.grades) if (!graders.has(submission)) graders.set(submission, section);
+  const all = sections.flatMap((section) => section.grades.map((grade) => ({ section, grade })));
+  const agreeing = all.filter(({ grade }) => hasOwners(grade, owners.get(grade.submission)));
+  for (const { section, grade } of [...agreeing, ...all])
+    if (!graders.has(grade.submission)) graders.set(grade.submission, section);
   return graders;
+}
+
+/** A match to a student of another section counts only if that section agrees. */
+function checkMatches({ students = [] }: Share, owners: ReadonlyMap<string, StudentRow[]>): void {
+  const attempts = students.flatMap(({ submissions }) => submissions);
+  const lost = attempts.find(({ name, matchedBy }) => matchedBy === "match" && !owners.has(name));
+  if (lost !== undefined) throw conflict(lost.name, "its students");
 }
 
 function hasOwners({ students = [] }: Grade, rows: readonly StudentRow[] = []): boolean {
