@@ -2,12 +2,13 @@
  * Decides which contradictions among the inputs withhold a grade. A doubt about the owners lasts until a match or the
  * roster ends it. An adjustment can also settle a doubt about the late days or the attempt.
  */
-import { adjustmentInWords, type Adjustment } from "../score/corrections";
+import { decisionOf, type Adjustment } from "../score/corrections";
 import { keysOf, pairGrades } from "./comparison";
 import type { Doubt, Grade, GradesFile } from "./result";
 import { fullLabelsOf } from "./roster/match/match";
 import { staleFilesFinder } from "./folder/stale-files";
 import { sheetOf } from "./sheet";
+import { missingNamesIn } from "./folder/absentees";
 
 export const LATE_DAYS_ADVICE =
   "If the late days are wrong, correct the roster or the deadline, and grade the class again. If they are right, confirm them with a new row in adjustments.csv that adds 0 points.";
@@ -16,6 +17,11 @@ const STALE_TIME: Doubt = { about: "stale time", text: 'It has new files, but it
 const STALE_TOTAL: Doubt = {
   about: "stale total",
   text: "Its total was made for earlier files, or for no submission. Remove it from adjustments.csv, or confirm it with a new reason.",
+};
+
+const MISSING_WORK: Doubt = {
+  about: "missing work",
+  text: "Its total was made for no submission, but the platform has one now. Download the submissions again, or confirm the total with a new reason.",
 };
 
 export function isAboutLateDays({ about }: Doubt): boolean {
@@ -34,11 +40,13 @@ export function withDoubtsWeighed(
   const pairs = earlier.map((each) => pairGrades(each?.grades ?? [], file.grades));
   const finders = earlier.map((each) => staleFilesFinder(each?.students, file.students));
   const hasPenalty = (file.provenance?.late?.percentADay ?? 0) > 0;
+  const missing = missingNamesIn(file);
   const grades = file.grades.map(({ doubts: known = [], ...grade }, i): Grade => {
     const first = pairs.findIndex((each) => each[i].was);
     const was = pairs.at(first)?.[i].was;
     const all = known.filter((each) => !isAboutAdjustment(each));
     const stale = [...(hasStaleTime(grade, was) ? [STALE_TIME] : []), ...(was ? finders[first](grade, was) : [])];
+    if (missing.has(grade.submission)) stale.push(MISSING_WORK);
     const history = pairs.flatMap((each) => each[i].was ?? []);
     all.push(
       ...stale.filter((each) => !all.some(({ about }) => about === each.about)),
@@ -63,13 +71,13 @@ function adjustmentDoubts(grade: Grade, history: readonly Grade[]): Doubt[] {
   const isStale = ({ kind, points, madeFor }: Adjustment): boolean =>
     kind === "total" ? madeFor !== undefined : madeFor === "" && points > 0;
   const counted = history.filter((was) => was.submissionHash === grade.submissionHash).flatMap(undoubtedRowsOf);
-  return adjustments.some((each) => isStale(each) && !counted.includes(adjustmentInWords(each))) ? [STALE_TOTAL] : [];
+  return adjustments.some((each) => isStale(each) && !counted.includes(decisionOf(each))) ? [STALE_TOTAL] : [];
 }
 
 /** Returns the adjustments for other files that have counted anyway, as in the folders of older releases. */
 function undoubtedRowsOf({ adjustments = [], doubts = [], isForNobody }: Grade): string[] {
   if (isForNobody || doubts.some(isAboutAdjustment)) return [];
-  return adjustments.filter(({ madeFor }) => madeFor !== undefined).map(adjustmentInWords);
+  return adjustments.filter(({ madeFor }) => madeFor !== undefined).map(decisionOf);
 }
 
 function isAboutAdjustment({ about }: Doubt): boolean {
@@ -88,12 +96,12 @@ function factsOf({ about, source, days, otherDays, students = [] }: Doubt): stri
   return JSON.stringify([about, source, days, otherDays, [...students].sort()]);
 }
 
-/** A total makes the doubt irrelevant. A row with 0 points settles it, unless the row is older. */
+/** A total makes a doubt about a submission irrelevant. Otherwise, only a row that is newer than the doubt counts. */
 function weighed({ isSettled, ...doubt }: Doubt, { adjustments = [] }: Grade, was: Grade | undefined): Doubt {
   const same = was?.doubts?.find((each) => factsOf(each) === factsOf(doubt));
-  const olderRows = same?.olderRows ?? was?.adjustments?.map(adjustmentInWords) ?? [];
+  const olderRows = same?.olderRows ?? was?.adjustments?.map(decisionOf) ?? [];
   const settles = (each: Adjustment): boolean =>
-    each.kind === "total" ||
-    (each.points === 0 && each.madeFor === undefined && !olderRows.includes(adjustmentInWords(each)));
+    (each.kind === "total" && (doubt.about !== "missing work" || !olderRows.includes(decisionOf(each)))) ||
+    (each.points === 0 && each.madeFor === undefined && !olderRows.includes(decisionOf(each)));
   return { ...doubt, olderRows, ...(adjustments.some(settles) && { isSettled: true }) };
 }

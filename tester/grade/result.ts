@@ -259,6 +259,7 @@ const doubtSchema = z.object({
     "older attempt",
     "newer time",
     "same files",
+    "missing work",
     "moved adjustment",
   ]),
   /** In a doubt about late days, the input that contradicts them. */

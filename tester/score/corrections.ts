@@ -14,6 +14,8 @@ export interface Adjustment {
   points: number;
   /** The student sees this text. It is empty in an anonymous report. */
   reason: string;
+  /** The lab part that gets the added points, if its row names one. */
+  lab?: string | undefined;
   /** A hash of the files that it was made for. A grade has it only if those aren't the graded files. */
   madeFor?: string | undefined;
   /** The keys of the students whom it was made for. A grade has them only if those aren't its students. */
@@ -62,8 +64,15 @@ export function latenessInWords({ days, percent }: Lateness): string {
   return `The submission was ${days === 1 ? "1 day" : `${days} days`} late${cost}.`;
 }
 
-export function adjustmentInWords({ kind, points, reason }: Adjustment): string {
+export function adjustmentInWords({ kind, points, reason, lab }: Adjustment): string {
   const amount = `${Math.abs(points)} ${Math.abs(points) === 1 ? "point" : "points"}`;
-  const what = kind === "total" ? `set the total to ${amount}` : points < 0 ? `took off ${amount}` : `added ${amount}`;
+  const place = lab === undefined ? "" : ` in Lab ${lab.toUpperCase()}`;
+  const what =
+    kind === "total" ? `set the total to ${amount}` : `${points < 0 ? "took off" : "added"} ${amount}${place}`;
   return reason === "" ? `The instructor ${what}.` : `The instructor ${what}: ${reason.replace(/[^.!?]$/, "$&.")}`;
+}
+
+/** An adjustment is the same decision for as long as its points and its reason are, whichever lab part it names. */
+export function decisionOf(adjustment: Adjustment): string {
+  return adjustmentInWords({ ...adjustment, lab: undefined });
 }

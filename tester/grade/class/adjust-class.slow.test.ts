@@ -11,6 +11,10 @@ import { gradeClass } from "./grade-class";
 import { mergeFolders } from "./merge-folders";
 import { inheritedFrom } from "../folder/inheritance";
 import { pastOf } from "../folder/graded-folder";
+import { LocalExecutor } from "../execute/local";
+
+// Other suites test the control run, which would take most of this one's time.
+LocalExecutor.prototype.check = () => Promise.resolve();
 
 const SAMPLES = join(kitRoot(), "tester/released/files");
 const FOLDERS = readdirSync(SAMPLES)

@@ -11,6 +11,10 @@ import { adjustClass } from "./adjust-class";
 import { gradeClass } from "./grade-class";
 import type { GradeOptions } from "./resolve-options";
 import { mergeFolders } from "./merge-folders";
+import { LocalExecutor } from "../execute/local";
+
+// Other suites test the control run, which would take most of this one's time.
+LocalExecutor.prototype.check = () => Promise.resolve();
 
 const BOOK = "Student,SIS Login ID,Raft (41)\nPoints Possible,,3\nAnn A,ann,\nBob B,bob,\nCyd C,cyd,\n";
 const ROSTER = "name,login,team\nAnn A,ann,\nBob B,bob,\nCyd C,cyd,\n";

@@ -16,6 +16,8 @@ import { resultsOf } from "../stages/results";
 import { tellComparison } from "./publication";
 import { resolveOptions, type GradeOptions } from "./resolve-options";
 import { withCurrentMatches } from "../folder/saved-options";
+import { checkAssignment } from "./other-assignment";
+import { labsIn } from "../../course/choose-tests";
 
 interface GradedClass {
   /** The contents of grades.json, or undefined if the grading was stopped before all submissions were tested. */
@@ -46,6 +48,7 @@ export async function gradeClass(
   const { options, past, compared, tests, students } = grading;
   const { out, confined, verify: sample } = options;
   const ledger = ledgerOf(download, grading, aboutClass);
+  checkAssignment(ledger.submissions, { ...options, book: grading.book, parts: labsIn(tests.labs) }, aboutClass);
   const plan = planOf(ledger, grading, aboutCommand);
   const current = withCurrentMatches(grading.memory, grading.typedMatches, ledger.submissions);
   const own = { out, memory: current, students, before: past.before };

@@ -19,6 +19,7 @@ import { sourcesOf, withExport } from "../students/stored";
 import { gradebookFrom, timesIn } from "./gradebook-file";
 import type { WantedOutputs } from "./publication";
 import { gradedPartsOf } from "../folder/one-assignment";
+import { withAwaitedWork } from "./awaited-work";
 
 /** Returns the outputs that the folder remembers, unless the command asks for others. */
 export function wantedBy(
@@ -60,7 +61,8 @@ function checkedAgainst(book: Gradebook, file: GradesFile, choices: Choices): Gr
   const late = lateRuleFrom(choices, zoneNamed(choices.timeZone));
   const times = timesIn(book, { ...late, labs: { graded, all: labNames() } }, noListener);
   const exported = { factsOf: factsFinder(book, graded), times, late };
-  return { ...file, students: file.students && withOutdated(file.students, file.grades, exported) };
+  const rows = file.students && withOutdated(file.students, file.grades, exported);
+  return { ...file, students: rows && withAwaitedWork(rows, rows, book, { ...choices, parts: graded }) };
 }
 
 function bookIn(

@@ -15,7 +15,7 @@ export function withAdjustments(file: GradesFile, adjustments: Adjustments): Gra
   const earlier = file.grades.flatMap(({ isAbsent, students = [] }) => (isAbsent ? students : []));
   const absent: Absent[] = [...earlier, ...(file.absent ?? [])];
   // Added points say nothing about work that the download lacks.
-  const missing = new Set(file.students?.filter(({ isMissing }) => isMissing).map(({ key }) => NO_SUBMISSION + key));
+  const missing = missingNamesIn(file);
   const isDecided = (name: string): boolean =>
     adjustments.get(name)?.some(({ kind }) => kind === "total" || !missing.has(name)) === true;
   const named = absent.filter(
@@ -27,6 +27,11 @@ export function withAdjustments(file: GradesFile, adjustments: Adjustments): Gra
     grades: applyAdjustments(grades, adjustments),
     absent: file.absent && absent.filter((student) => !named.includes(student)),
   };
+}
+
+/** Returns the names that the students whose work the download lacks would have as absentees. */
+export function missingNamesIn({ students = [] }: GradesFile): Set<string> {
+  return new Set(students.filter(({ isMissing }) => isMissing).map(({ key }) => NO_SUBMISSION + key));
 }
 
 /** A student without a copy of her own could get any of her teammates', so they need the same adjustments. */

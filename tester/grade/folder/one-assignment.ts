@@ -8,7 +8,7 @@ import type { EarlierGrading } from "./graded-folder";
 const HUNT = "hunt:";
 
 /** Returns the parts of an assignment. A bug hunt is a different part from the lab part that it uses. */
-export function partsOf(labs: readonly { lab: string }[], hunt: string | undefined): string[] {
+export function partsOf(labs: readonly { lab: string }[], hunt?: string): string[] {
   return [...new Set(labs.map(({ lab }) => (hunt === undefined ? lab : `${HUNT}${lab}`)))].sort();
 }
 

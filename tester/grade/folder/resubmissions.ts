@@ -1,6 +1,6 @@
 /** Finds the adjustments and the submission times that have outlived the files that they were entered for. */
 import { sha256 } from "../../base/platform/sha256";
-import { adjustmentInWords, type Adjustment } from "../../score/corrections";
+import { decisionOf, type Adjustment } from "../../score/corrections";
 import { groupBy } from "../../base/group-by";
 import { studentKey } from "../student";
 import { pairGrades } from "../comparison";
@@ -9,6 +9,7 @@ import { type Listener, tellList } from "../listener";
 import { hasTotal, isGraded, whyOpen, type Grade, type GradesFile } from "../result";
 import { quotedList } from "../roster/table/table";
 import { sheetOf } from "../sheet";
+import { partsOf } from "./one-assignment";
 
 type Graded = Pick<GradesFile, "grades" | "ledger" | "absent">;
 
@@ -22,10 +23,6 @@ function studentKeysOf({ students }: Grade): string[] | undefined {
   return students?.map(studentKey).sort();
 }
 
-function partsOf({ labs }: Grade): string[] {
-  return labs.map(({ lab }) => lab).sort();
-}
-
 /** Returns the grades with their files, students and parts in every adjustment, so that it can leave its grade. */
 export function withOrigins(file: Graded): Grade[] {
   return file.grades.map((grade) => ({
@@ -34,7 +31,7 @@ export function withOrigins(file: Graded): Grade[] {
       ...each,
       madeFor: each.madeFor ?? filesOf(grade, file),
       madeForStudents: each.madeForStudents ?? studentKeysOf(grade),
-      madeForParts: each.madeForParts ?? partsOf(grade),
+      madeForParts: each.madeForParts ?? partsOf(grade.labs),
     })),
   }));
 }
@@ -52,8 +49,7 @@ function originFinder(file: Graded): (keys: readonly string[], submission?: stri
 }
 
 /**
- * Marks exactly the adjustments that first met other files, students or parts. An adjustment is the same one for as
- * long as its points and its reason are.
+ * Marks exactly the adjustments that first met other files, students or parts.
  *
  * @param earlier the gradings that may have had these adjustments; the first that had one decides
  */
@@ -75,14 +71,14 @@ export function markOutdated(file: GradesFile, earlier: readonly (Graded | undef
 function marked(adjustment: Adjustment, known: readonly Adjustment[][], files: string, grade: Grade): Adjustment {
   const keys = studentKeysOf(grade) ?? [];
   const isTheirs = ({ madeForStudents }: Adjustment): boolean => (madeForStudents ?? keys).join() === keys.join();
-  const isSame = (old: Adjustment): boolean => adjustmentInWords(old) === adjustmentInWords(adjustment);
+  const isSame = (old: Adjustment): boolean => decisionOf(old) === decisionOf(adjustment);
   const same = known.find((all) => all.some(isSame))?.filter(isSame) ?? [adjustment];
   const origin = same.find(isTheirs) ?? same[0];
   return {
     ...adjustment,
     madeFor: origin.madeFor === files ? undefined : origin.madeFor,
     madeForStudents: isTheirs(origin) ? undefined : origin.madeForStudents,
-    madeForParts: origin.madeForParts?.join() === partsOf(grade).join() ? undefined : origin.madeForParts,
+    madeForParts: origin.madeForParts?.join() === partsOf(grade.labs).join() ? undefined : origin.madeForParts,
   };
 }
 

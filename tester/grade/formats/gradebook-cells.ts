@@ -60,8 +60,12 @@ export class Cells {
     return { texts, notes: [note] };
   }
 
-  /** Another TA grades a student who isn't on the roster, and may have given her the same points. */
+  /** Another TA grades a student who isn't on the roster, so no import from this folder may erase her cell. */
   contested(label: string, row: Row): CellChange {
+    if (this.isEmpty(row)) {
+      const note = `${label} isn't on the roster, and is left out of the file to import. If you have imported the grade that you withdrew, remove it on the platform.`;
+      return { ...NO_CHANGE, notes: [note] };
+    }
     const note = `${label} isn't on the roster, and the cell has ${this.textAt(row)}, which may be the grade that you withdrew or a colleague's. If it is yours, empty it on the platform and export again. Otherwise, delete that row from the export.`;
     return { ...NO_CHANGE, notes: [note], isOpen: true };
   }
@@ -84,7 +88,12 @@ export class Cells {
   }
 
   isEmpty(row: Row): boolean {
-    return this.textAt(row) === "";
+    return ["", "-"].includes(this.awaitedAt(row) ?? this.textAt(row));
+  }
+
+  /** Blackboard marks an ungraded attempt in the cell. Returns any earlier points, or undefined without that mark. */
+  awaitedAt(row: Row): string | undefined {
+    return /^needs (?:grading|marking)[ (]*([^)]*)/i.exec(this.textAt(row))?.[1];
   }
 
   /** Returns why a student needn't do this work, as a clause that follows the name. */
@@ -132,7 +141,7 @@ export class Cells {
   private changeNotes(label: string, row: Row, value: number, place: string): string[] {
     const earlier = this.points.earlierAt(row);
     const text = this.textAt(row);
-    const isEmpty = ["", "-"].includes(text);
+    const isEmpty = this.isEmpty(row);
     if (earlier === value) return [];
     // Newer versions of mod/assign/feedback/offline take a 0 for an empty cell.
     if (this.worksheet !== undefined && value === 0)

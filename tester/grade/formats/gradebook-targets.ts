@@ -17,14 +17,24 @@ export interface Target {
   notes: string[];
 }
 
-/**
- * Returns the lab parts that a header names. `Lab 2` names all parts of that lab. A course may use the number of an
- * elective for something else, unless it grades a part of that lab.
- */
-function partsNamedBy(column: Column, graded: readonly string[]): string[] {
-  const unused = electiveLabs().filter((lab) => !graded.some((part) => parseInt(part) === parseInt(lab)));
-  const all = [...new Set([...graded, ...labNames().filter((lab) => !unused.includes(lab))])];
-  return new LabNames({ graded, all }).partsNamedBy({ ...column, name: titleOf(column, graded) });
+function labNamesFor(graded: readonly string[]): LabNames {
+  return new LabNames({ graded, all: [...new Set([...graded, ...labNames()])] });
+}
+
+/** Returns the lab parts that a header names. `Lab 2` names all parts of that lab. */
+export function partsNamedBy(column: Pick<Column, "name">, graded: readonly string[]): string[] {
+  return labNamesFor(graded).partsNamedBy({ name: titleOf(column, graded) });
+}
+
+/** Whether a column's header names some of these lab parts, but not all. */
+export function splits({ column, parts: own }: Target, parts: readonly string[]): boolean {
+  const named = partsNamedBy(column, own);
+  return parts.some((part) => named.includes(part)) && parts.some((part) => !named.includes(part));
+}
+
+/** A course may use the number of an elective for something else, unless it grades a part of that lab. */
+function isInUse(lab: string, graded: readonly string[]): boolean {
+  return !electiveLabs().includes(lab) || graded.some((part) => parseInt(part) === parseInt(lab));
 }
 
 function labsInWords(parts: readonly string[]): string {
@@ -58,7 +68,7 @@ export function singleColumn(table: Table, wanted: string | undefined): Column |
  * lab's name counts, because `Quiz 2A` is another assignment.
  */
 function columnsByPart(columns: readonly Column[], graded: readonly string[]): Column[] {
-  const names = new LabNames({ graded, all: labNames() });
+  const names = labNamesFor(graded);
   const own = columns.flatMap((column) => {
     const parts = partsNamedBy(column, graded);
     const isLab = names.meaningOf(column) === undefined && /^(.*(\blab|raft)|\W*\d)/i.test(titleOf(column, graded));
@@ -100,7 +110,7 @@ const PLAIN_WORDS = /\b(raft|labs?|parts?|and)\b|\bPoints Grade\s*$/gi;
 
 /** Whether a title says more than the names of lab parts. `Lab 2A design doc` may be another assignment. */
 function saysMore(column: Column, graded: readonly string[]): boolean {
-  const rest = new LabNames({ graded, all: labNames() }).withoutLabs(titleOf(column, graded));
+  const rest = labNamesFor(graded).withoutLabs(titleOf(column, graded));
   return /[\p{L}\d]/u.test(rest.replace(PLAIN_WORDS, ""));
 }
 
@@ -129,11 +139,11 @@ function targetOf(column: Column, graded: readonly string[], isChosen: boolean):
     const isGuess = named.length > parts.length || (!isChosen && saysMore(column, graded));
     return { column, parts, notes: [...restNotes(column, parts, graded), ...(isGuess ? [check] : [])] };
   }
-  if (named.length > 0 && namesLetter && !isChosen)
+  if (named.some((lab) => isInUse(lab, graded)) && namesLetter && !isChosen)
     throw new TableError(
       `its column ${name} is for ${labsInWords(named)}, but these grades are for ${labsInWords(graded)}: correct --labs, or confirm the column with --gradebook-column`,
     );
-  const isOther = new LabNames({ graded, all: labNames() }).isSpecial({ ...column, name: title });
+  const isOther = labNamesFor(graded).isSpecial({ ...column, name: title });
   return { column, parts: graded, notes: isOther && graded.length > 0 ? [check] : [] };
 }
 
@@ -143,15 +153,13 @@ function restNotes({ name }: Column, parts: readonly string[], graded: readonly 
   return [`${inQuotes(name)} gets only ${labsInWords(parts)}. No column gets ${labsInWords(rest)}.`];
 }
 
-type Adjustment = NonNullable<Grade["adjustments"]>[number];
+/** `excused` has the lab parts that take no share of it. */
+type Adjustment = NonNullable<Grade["adjustments"]>[number] & { excused?: readonly string[] };
 
-/** Returns the lab parts that share an adjustment: the one that it names, those that it was added to, or else all. */
-export function partsSharing({ kind, lab: named, madeForParts = [] }: Adjustment, { labs }: Grade): string[] {
+/** Returns the lab parts that share an adjustment: the one that it names, or else all that aren't excused. */
+export function partsSharing({ kind, lab: named, excused = [] }: Adjustment, { labs }: Grade): string[] {
   const all = labs.map(({ lab }) => lab);
-  const choices = [
-    all.filter((lab) => lab === named),
-    all.filter((lab) => kind === "add" && madeForParts.includes(lab)),
-  ];
+  const choices = [all.filter((lab) => lab === named), all.filter((lab) => kind === "add" && !excused.includes(lab))];
   return choices.find(({ length }) => length > 0) ?? all;
 }
 
@@ -161,11 +169,7 @@ function pointsOf(grade: Grade, parts: readonly string[]): number {
 
 /** Gives the points that several lab parts share to those from which the student isn't excused. */
 export function withoutExcusedShare(grade: Grade, excused: readonly string[]): Grade {
-  const adjustments = grade.adjustments?.map((each) => {
-    const kept = partsSharing(each, grade).filter((lab) => !excused.includes(lab));
-    return kept.length === 0 ? each : { ...each, madeForParts: kept };
-  });
-  return { ...grade, adjustments };
+  return { ...grade, adjustments: grade.adjustments?.map((each): Adjustment => ({ ...each, excused })) };
 }
 
 /** Returns the score sheet of some lab parts. They share an adjustment with the others by their points. */

@@ -19,7 +19,7 @@ import { labelOfRow, rowsBySubmission } from "../students/table";
 import type { StudentRow } from "../students/row";
 import { Cells, NO_CHANGE, type CellChange } from "./gradebook-cells";
 import { columnsBeside, numberIn } from "./gradebook-column";
-import { partsSharing, sheetFor, singleColumn, targetsIn, withoutExcusedShare } from "./gradebook-targets";
+import { partsSharing, sheetFor, singleColumn, splits, targetsIn, withoutExcusedShare } from "./gradebook-targets";
 
 export interface GradebookOptions {
   /** The graded lab parts. */
@@ -77,7 +77,7 @@ const GRADE_AGAIN =
   "To apply a new time, extension or team, download any new submissions, and add the class folder to the command.";
 
 /** @throws TableError */
-function cellsIn(book: Gradebook, options: GradebookOptions): Cells[] {
+export function cellsIn(book: Gradebook, options: GradebookOptions): Cells[] {
   const { parts, gradebookColumn, isScaled = currentCourse().routesAgree } = options;
   return targetsIn(book, parts, gradebookColumn).map((target) => new Cells(book, target, isScaled));
 }
@@ -97,7 +97,10 @@ export function summaryOf(book: Gradebook, options: GradebookOptions, times: rea
 export function fillGradebook(book: Gradebook, graded: GradedClass, options: GradebookOptions): FilledGradebook {
   const all = cellsIn(book, options);
   const decisions = decisionsFor(book, all, graded, options);
-  for (const decision of decisions) checkSum(decision, all);
+  for (const decision of decisions) {
+    checkParts(decision, all);
+    checkSum(decision, all);
+  }
   const written = decisions.filter(({ changes }) => changes.some(({ texts }) => texts.size > 0));
   const published = new Map(written.map((each) => [each.student, withCells(each)]));
   const closed = new Map(decisions.map(({ student, entry }) => [student, closedColumnsOf(entry, all)]));
@@ -147,7 +150,7 @@ function decisionsFor(
       if (grade !== undefined) return cells.filled(label, row, grade);
       if (!cells.isWithdrawn(row, student)) return cells.left(label, row, why!);
       const name = fullLabelOf(entry.person);
-      if (hasRoster && !student.listedBy.includes("roster") && !cells.isEmpty(row)) return cells.contested(name, row);
+      if (hasRoster && !student.listedBy.includes("roster")) return cells.contested(name, row);
       return wasEmptied(student) && cells.isEmpty(row) ? cells.emptiedBefore(name) : cells.emptied(name, row);
     };
     const changes = entry.rows.flatMap((row) =>
@@ -197,6 +200,18 @@ function whyOffRoster(
 function wasEmptied({ published = UNPUBLISHED }: StudentRow): boolean {
   const texts = Object.values(published.cells);
   return texts.length > 0 && texts.every((text) => text === "");
+}
+
+/** @throws UsageError if an adjustment's share of a column has changed with the graded lab parts */
+function checkParts({ entry, grade }: Decision, all: readonly Cells[]): void {
+  for (const { points, lab, madeForParts } of grade?.adjustments ?? []) {
+    if (points === 0 || lab !== undefined || madeForParts === undefined) continue;
+    const parts = [...madeForParts, ...grade!.labs.map((each) => each.lab)];
+    if (all.some(({ target }) => splits(target, parts)))
+      throw new UsageError(
+        `An adjustment of ${fullLabelOf(entry.person)} was made when this folder had other lab parts. In adjustments.csv, name its part in a column "lab", or give it a new reason to share it among the graded parts.`,
+      );
+  }
 }
 
 /** @throws UsageError if the columns would add up to another total than the student's page has */

@@ -18,9 +18,10 @@ import type { StudentRow } from "../students/row";
 import { checkSuccessors } from "../students/successors";
 import { withoutPassedLogins } from "../students/table";
 import type { Ledger } from "./ledger";
+import { withAwaitedWork } from "../class/awaited-work";
 
 type StudentsOptions = Pick<Grading, "late" | "typedMatches" | "students"> &
-  Partial<Pick<Grading, "book" | "reading">> & {
+  Partial<Pick<Grading, "book" | "reading" | "options">> & {
     earlier: Pick<Grading["earlier"], "before">;
   };
 
@@ -28,7 +29,7 @@ type StudentsOptions = Pick<Grading, "late" | "typedMatches" | "students"> &
 export function studentsOf(
   ledger: Ledger,
   files: Provenance["submissions"],
-  { late, typedMatches, students: stored, earlier, book, reading }: StudentsOptions,
+  { late, typedMatches, students: stored, earlier, book, reading, options }: StudentsOptions,
 ): StudentRow[] | undefined {
   const { table, submissions, waiting } = ledger;
   if (table === undefined) return stored.some(({ published }) => published) ? leftOver(stored) : undefined;
@@ -44,8 +45,9 @@ export function studentsOf(
   const saved = submissions.filter(({ name, confirmed }) => confirmed !== undefined && typed.of(name) === undefined);
   checkMatchedTeams(saved, table, stored);
   const { attempts } = attribute([], submissions, { late, roster: table, hashes });
-  const factsOf = book && factsFinder(book, reading?.labs?.graded ?? []);
-  const rows = table.students.map(({ key, row, extension, status, isOffRoster }): StudentRow => {
+  const parts = reading?.labs?.graded ?? [];
+  const factsOf = book && factsFinder(book, parts);
+  const matched = table.students.map(({ key, row, extension, status, isOffRoster }): StudentRow => {
     const own = attempts.get(key) ?? [];
     const isWaiting = own.length === 0 && waiting.has(key);
     return {
@@ -57,6 +59,7 @@ export function studentsOf(
       ...(isWaiting && { isWaiting }),
     };
   });
+  const rows = book ? withAwaitedWork(matched, stored, book, { ...options, parts }) : matched;
   const members = indexBy(table.students, "key");
   checkSuccessors(rows, stored, ({ key }) => table.directory.uniqueNameOf(members.get(key)!) ?? "");
   const byName = indexBy(submissions, "name");

@@ -339,6 +339,183 @@ test("a merged folder ignores no change to a shard's adjustments", async () => {
   expect(adjust).toThrow(words);
 });
 
+test("a student who has moved to another section gets no cell that would erase her new grade", async () => {
+  const { grade, write, warnings, imported } = courseWith({ ...BOTH, "roster.csv": "login\nann\nbob\n" });
+  await grade();
+  write({ "roster.csv": "login\nann\n" });
+  await grade({ match: ["bob="] });
+  expect(imported()).not.toContain("bob");
+  expect(warnings()).toMatch(/Bob B \(bob\) .* remove it on the platform/);
+});
+
+test.each([
+  ["2026-12-06", 0],
+  ["2026-12-09", 2],
+])("a teammate's discarded upload of %s gives the exit code %i", async (day, exitCode) => {
+  const roster = `login,team,submitted\nann,owls,2026-12-07 10:00\nbob,owls,${day} 10:00\n`;
+  const { grade } = courseWith({ ...BOTH, "roster.csv": roster });
+  expect(await grade({ ...LATE, match: ["bob="] })).toMatchObject({ exitCode });
+});
+
+describe("with a column for each assignment,", () => {
+  const header = "Username,Lab 2A [Total Pts: 3 Score] |1,Lab 2B [Total Pts: 3 Score] |2";
+  const uploadTo = (title: string) => `class/${title}_ann_attempt_2026-12-06-21-12-05_raft.ts`;
+
+  test.each([
+    ["Needs Grading,", 2],
+    [",Needs Grading", 0],
+  ])("an absent student's cells %s give the exit code %i", async (cells, exitCode) => {
+    const book = `${header}\nann,Needs Grading,\nbob,${cells}\n`;
+    const { grade, warnings } = courseWith({ [uploadTo("Lab 2A")]: RAFT, "book.csv": book });
+    expect(await grade()).toMatchObject({ exitCode });
+    expect(warnings()).not.toContain("had Needs Grading");
+  });
+
+  test("a new export shows the attempts that the download lacks", async () => {
+    const { at, grade, adjust, write, imported, warnings } = courseWith({
+      [uploadTo("Lab 2A")]: RAFT,
+      "book.csv": `${header}\nann,Needs Grading,\nbob,,\n`,
+    });
+    await grade();
+    write({ "book.csv": `${header}\nann,Needs Grading(1.50),\nbob,Needs Grading,\n` });
+    expect(adjust({ gradebook: at("book.csv") })).toBe(2);
+    expect(warnings()).toMatch(/the download lacks[^]*bob/);
+    await grade();
+    expect(imported()).not.toContain("ann");
+    for (const login of ["ann", "bob"]) write({ [`class/Lab 2A_${login}_attempt_2026-12-07-10-00-00_raft.ts`]: RAFT });
+    expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([0, 0]);
+    expect(imported()).toContain("ann,1.5");
+  });
+
+  test("a withdrawn grade is emptied, although the export still waits for it", async () => {
+    const { grade, imported } = courseWith({ ...ANN, "book.csv": `${header}\nann,Needs Grading,\n` });
+    await grade();
+    await grade({ match: ["ann="] });
+    expect(imported()).toMatch(/^ann,$/m);
+  });
+
+  test.each([[[uploadTo("Lab 2B")]], [["class/lab-2b-ann/raft.ts", "class/lab-2b-bob/raft.ts"]]])(
+    "another assignment's download needs a confirmation: %s",
+    async (paths) => {
+      const uploads = Object.fromEntries(paths.map((path) => [path, RAFT]));
+      const { grade, warnings } = courseWith({ ...uploads, "book.csv": `${header}\nann,,\nbob,,\n` });
+      await expect(grade()).rejects.toThrow("You are grading Lab 2A, but");
+      expect(await grade({ gradebookColumn: header.split(",")[1] })).toMatchObject({ exitCode: 0 });
+      expect(warnings()).toContain("You are grading Lab 2A, but");
+    },
+  );
+});
+
+test.each([
+  ["repeated", "ann,1,Bonus\nann,1,Bonus", "ann,3.5"],
+  ["deleted with its table", undefined, "ann,1.5"],
+])("a merge follows a shard's adjustment that is %s", async (_, rows, cell) => {
+  const { at, grade, adjust, write, imported } = courseWith({
+    ...ANN,
+    "one/adjustments.csv": `${ADJUSTMENTS}ann,1,Bonus`,
+  });
+  const merge = () => mergeFolders([at("one")], { out: at("out") }, noListener);
+  await grade({ out: at("one") });
+  merge();
+  if (rows === undefined) rmSync(at("one/adjustments.csv"));
+  else write({ "one/adjustments.csv": ADJUSTMENTS + rows });
+  expect(adjust).toThrow("merge the shards again");
+  if (rows === undefined) {
+    expect(merge).toThrow("is gone");
+    write({ "one/adjustments.csv": "" });
+  }
+  merge();
+  expect(imported()).toContain(cell);
+});
+
+test("a second merge releases no grade that a newer export has withheld", async () => {
+  const exported = (day: string) => ({ "book.csv": `Username,Grade,submitted\nann,,2026-12-${day} 10:00\n` });
+  const { at, grade, write } = courseWith({
+    ...ANN,
+    ...exported("06"),
+    "roster.csv": "login,submitted\nann,2026-12-06 10:00",
+  });
+  const merge = () => mergeFolders([at("one")], { out: at("out") }, noListener);
+  await grade({ ...LATE, out: at("one") });
+  merge();
+  write({ "new.csv": exported("09")["book.csv"] });
+  expect((await grade({ gradebook: at("new.csv") })).exitCode).toBe(2);
+  expect(merge).toThrow("would undo");
+});
+
+test("a column that also names an elective is reported as a guess", async () => {
+  const { grade, warnings } = courseWith({ ...ANN, "book.csv": BOOK.replace("Raft", "Lab 2A + 4A") });
+  await grade();
+  expect(warnings()).toContain("is the right column");
+});
+
+test("a worksheet's status counts beside a roster, even without a deadline", async () => {
+  const book = `${WORKSHEET}\nParticipant 7,Ann A,,,,\nParticipant 8,Bob B,Submitted for grading,,,\n`;
+  const { grade } = courseWith({ "class/Ann A/raft.ts": RAFT, "book.csv": book, "roster.csv": "name\nAnn A\nBob B" });
+  expect((await grade()).exitCode).toBe(2);
+});
+
+test("naming a lab part doesn't confirm the points that were given for no submission", async () => {
+  const { grade, write } = courseWith({ ...ANN, "out/adjustments.csv": `${ADJUSTMENTS}bob,2,Emailed` });
+  await grade();
+  write({ ...BOTH, "out/adjustments.csv": "student,add,reason,lab\nbob,2,Emailed,2A" });
+  expect((await grade()).exitCode).toBe(2);
+});
+
+test.each([
+  ["Submitted for grading", ""],
+  ["Zur Bewertung abgegeben", "2026-12-09 10:00"],
+])("an older zero doesn't hide work that is now %s", async (status, time) => {
+  const book = `${WORKSHEET}\nParticipant 7,Ann A,,,,\nParticipant 8,Bob B,`;
+  const zero = (reason: string) => ({ "out/adjustments.csv": `student,total,reason\nBob B,0,${reason}` });
+  const { grade, adjust, write } = courseWith({
+    "class/Ann A/raft.ts": RAFT,
+    "book.csv": `${book},,,`,
+    ...zero("Absent"),
+  });
+  expect((await grade()).exitCode).toBe(0);
+  write({ "book.csv": `${book}${status},,,${time}` });
+  expect([(await grade()).exitCode, adjust()]).toEqual([2, 2]);
+  write(zero("Too late"));
+  expect([adjust(), (await grade()).exitCode]).toEqual([0, 0]);
+});
+
+test.each([
+  ["owls", "foxes", 2],
+  ["Monday", "Tuesday", 0],
+])("teammates whom the export has in %s and %s give the exit code %i", async (ann, bob, exitCode) => {
+  const { grade } = courseWith({ ...ANN, ...TEAM, "book.csv": `Username,Group,Grade\nann,${ann},\nbob,${bob},\n` });
+  expect(await grade()).toMatchObject({ exitCode });
+});
+
+test.each([
+  ["34:01:00", 2],
+  ["00:00:00", 0],
+])("a late student whom Gradescope finds on time, beside one who is %s late, gives %i", async (span, exitCode) => {
+  const roster = `login,submitted,Lateness (H:M:S)\nann,2026-12-09 10:00,00:00:00\nbob,2026-12-09 10:00,${span}`;
+  const { grade, warnings, imported } = courseWith({ ...BOTH, "roster.csv": roster });
+  expect(await grade(LATE)).toMatchObject({ exitCode });
+  expect(warnings()).toContain("row 2 (ann)");
+  expect(imported()).toContain("bob,1.2");
+});
+
+test("a column of slip days that doesn't count is reported", async () => {
+  const { grade, warnings } = courseWith({ ...ANN, "roster.csv": "login,extension,Slip days\nann,,2\nbob,,0" });
+  await grade(LATE);
+  expect(warnings()).toContain("but has no effect: row 2 (ann).");
+});
+
+test("a bad cell doesn't cost a classmate her extension", async () => {
+  const book = "Username,Grade,extension\nann,,3\nbob,,soon\n";
+  await expect(courseWith({ ...BOTH, "roster.csv": TIMES, "book.csv": book }).grade(LATE)).rejects.toThrow("soon");
+});
+
+test("a range in a roster's header includes its middle", async () => {
+  const { grade, imported } = courseWith({ ...ANN, "roster.csv": "login,Team,Team (2A-2C)\nann,x,owls\nbob,y,owls" });
+  await grade({ labs: ["2b/basic-agreement"] });
+  expect(imported()).toContain("bob,1.5");
+});
+
 describe("a merge of sections", () => {
   const files = {
     ...BOTH,
@@ -386,6 +563,34 @@ describe("a merge of sections", () => {
     return [mergeFolders([at("mon"), at("tue")], { out: at("out") }, noListener), imported()];
   }
 
+  test("names a student who is on two rosters", async () => {
+    const rosters = { "mon.csv": "login\nann\neve", "tue.csv": "login\nbob\neve" };
+    await expect(merged({ ...BOTH, ...rosters })).rejects.toThrow('both list "eve"');
+  });
+
+  test("takes a match for nobody from the student's own section, in either order", async () => {
+    const { at, grade, imported } = courseWith({ ...files, "class/Bob B/raft.ts": `${RAFT};;` });
+    await grade({ out: at("mon"), roster: at("mon.csv") });
+    await grade({ out: at("tue"), roster: at("tue.csv"), match: ["Bob B="] });
+    for (const order of [
+      ["mon", "tue"],
+      ["tue", "mon"],
+    ]) {
+      expect(mergeFolders(order.map(at), { out: at("out") }, noListener)).toBe(0);
+      expect(imported()).toContain("bob,2.5");
+    }
+  });
+
+  test("refuses a match that the student's own section lacks", async () => {
+    const own = { ...ANN, "class/xyz/raft.ts": `${RAFT};`, "mon.csv": "login\nann", "tue.csv": "login\nbob" };
+    await expect(merged(own, ["xyz=bob"])).rejects.toThrow("its students");
+  });
+
+  test("accepts a tutorial that is on two rosters", async () => {
+    const rosters = { "mon.csv": "login,group\nann,A\nbob,A", "tue.csv": "login,group\neve,A" };
+    expect(await merged({ ...BOTH, ...rosters })).toEqual([0, expect.stringContaining("bob,1.5")]);
+  });
+
   test("refuses a team that is on two rosters", async () => {
     const withTeam = (team: string) =>
       merged({ ...ANN, "mon.csv": `login,team\nann,${team}`, "tue.csv": `login,team\nbob,${team.toUpperCase()}` });
@@ -407,7 +612,6 @@ describe("a merge of sections", () => {
     ["which section it belongs to", { "tue/adjustments.csv": "" }, { match: SWAP }],
     ["another row in the gradebook for Bob B", { "book.csv": BOOK.replace("bob,", "bob,EX") }, {}],
     ["no row in the gradebook for Ann A", { "book.csv": BOOK.replace("Ann A,1,ann,\n", "") }, {}],
-    ["its students", { "tue/adjustments.csv": "" }, { match: ["bob="] }],
     ["a different rule for late submissions", {}, LATE],
   ])("refuses folders that disagree: %s", async (words, changed, options) => {
     const { at, grade, write } = courseWith(files);
@@ -695,15 +899,16 @@ describe("the table's rules", () => {
     });
   });
 
-  test.each(["11", "raft-11"])("%s stays with its published owner, although a team has that name", async (name) => {
+  test.each(["11", "raft-11"])("%s stays with its published owner, until the teams change", async (name) => {
     const { grade, write, imported } = courseWith({
       [`class/${name}/raft.ts`]: RAFT,
-      "roster.csv": "id,login\n11,ann\n12,bob",
+      "roster.csv": "id,login,team\n11,ann,12\n12,bob,11",
     });
-    await grade();
-    write({ "roster.csv": "id,login,team\n11,ann,12\n12,bob,11" });
-    expect((await grade()).exitCode).toBe(0);
+    await grade({ match: [`${name}=ann`] });
+    expect((await grade({ forget: ["match"] })).exitCode).toBe(0);
     expect(imported()).toContain("ann,1.5");
+    write({ "roster.csv": "id,login,team\n11,ann,13\n12,bob,11" });
+    await expect(grade()).rejects.toThrow("would lose that submission");
   });
 
   test.each(["Lab 6A", "Lab 6", "Lab 6 Part A"])(
@@ -813,8 +1018,8 @@ describe("the table's rules", () => {
     }
   });
 
-  test("an adjustment stays with its lab parts when another is added", async () => {
-    const { grade, adjust, imported } = courseWith({
+  test("an adjustment must name its lab part once another is added", async () => {
+    const { grade, adjust, write, imported } = courseWith({
       "class/ann/raft.ts": RAFT,
       "class/bob/raft.ts": RAFT,
       "book.csv": "Student,ID,SIS Login ID,Lab 2A (1),Lab 2B (2)\nPoints Possible,,,3,20\nAnn A,1,ann,,\nBob B,2,bob,,",
@@ -822,7 +1027,11 @@ describe("the table's rules", () => {
     });
     await grade();
     const [before] = /ann,[\d.]+/.exec(imported())!;
-    await grade({ labs: ["2a/lone-server", "2b/basic-agreement"], runAll: true });
+    const both = { labs: ["2a/lone-server", "2b/basic-agreement"], runAll: true };
+    await expect(grade(both)).rejects.toThrow("An adjustment of Ann A (ann) was made when");
+    write({ "out/adjustments.csv": "student,add,lab,reason\nann,1,2A,Regrade" });
+    const { graded } = await grade(both);
+    expect(graded!.grades[0].notes).toContain("The instructor added 1 point in Lab 2A: Regrade.");
     expect(adjust()).toBe(0);
     expect(imported()).toContain(`${before},10`);
   });

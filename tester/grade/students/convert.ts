@@ -95,6 +95,7 @@ function publishedIn(
   const standing = own.find(({ isWithdrawn, submission }) => !isWithdrawn && !submission.startsWith(NO_SUBMISSION));
   return {
     submission: row.published?.submission ?? standing?.submission,
+    team: row.published?.team,
     cells: cell ? { [cell.column]: cell.text } : {},
     points: pointsOfBoth(last, pointsIn(own)),
   };

@@ -178,7 +178,7 @@ function withHistory(current: readonly StudentRow[], { roster, stored }: Sources
     const formerLogins = formerLoginsOf(was, row, roster === undefined ? was.roster?.logins : []);
     const submissions = [...indexBy([...was.submissions, ...(half?.submissions ?? [])], "name").values()];
     const isWaiting = was.isWaiting ?? half?.isWaiting;
-    const { extension, gradedWith, outdated, isMissing } = was;
+    const { extension, gradedWith, awaited, outdated, isMissing } = was;
     return {
       ...row,
       ...kept,
@@ -189,6 +189,7 @@ function withHistory(current: readonly StudentRow[], { roster, stored }: Sources
       isMissing,
       extension,
       gradedWith,
+      awaited,
       outdated,
       published,
     };

@@ -8,7 +8,7 @@ import { hasTotal, ungradedIn, type Grade, type GradesFile } from "../result";
 import { shellWord } from "../roster/match/match";
 import { inQuotes } from "../roster/table/sheet";
 import { NO_SUBMISSION } from "../student";
-import { labelOfRow, rowsBySubmission } from "./table";
+import { labelOfRow, personOf, rowsBySubmission } from "./table";
 import type { Published, StudentRow } from "./row";
 
 export const UNPUBLISHED: Published = { cells: {}, points: [] };
@@ -136,7 +136,8 @@ export function withGradesPublished(file: GradesFile, before: readonly Grade[] =
     const { cells, points } = row.published ?? UNPUBLISHED;
     if (grade !== undefined && hasTotal(grade)) {
       const { submission, submissionHash: hash } = grade;
-      return grade.isAbsent ? row : { ...row, published: { submission, hash, cells, points } };
+      const team = personOf(row).team || undefined;
+      return grade.isAbsent ? row : { ...row, published: { submission, hash, team, cells, points } };
     }
     if (isInOtherShard(row, grade)) return followingAttempt(row);
     // Another shard may have her adjustment.

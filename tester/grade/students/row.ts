@@ -35,6 +35,8 @@ const publishedSchema = z.object({
   submission: z.string().optional(),
   /** That submission's hash. */
   hash: z.string().optional(),
+  /** Her team at that time, if she had one. */
+  team: z.string().optional(),
   /** Set once the instructor has taken that submission from her. */
   isWithdrawn: z.literal(true).optional(),
   /** The last text written into each of her cells, by column. */
@@ -63,7 +65,7 @@ export const studentRowSchema = z.object({
   submissions: z.array(attemptSchema),
   /** Set if a further submission may be hers. */
   isWaiting: z.literal(true).optional(),
-  /** Set if her status says that she has submitted, but the download has nothing of hers. */
+  /** Set if the platform says that she has submitted, but the download has nothing of hers. */
   isMissing: z.literal(true).optional(),
   /** Her own extension when the class was last graded. */
   extension: z.string().optional(),
@@ -71,6 +73,8 @@ export const studentRowSchema = z.object({
   closedColumns: texts.optional(),
   /** What the export said when the class was last graded. */
   gradedWith: exportedFactsSchema.optional(),
+  /** The earlier points beside "Needs Grading" in her cells, when her attempt was graded. */
+  awaited: z.string().optional(),
   /** How a later export contradicts her grade, as a clause that follows her name. */
   outdated: z.string().optional(),
   published: publishedSchema.optional(),

@@ -31,7 +31,7 @@ export function personOf({ roster, gradebook }: StudentRow): Person {
 
 export function pastOfRow({ formerLogins, listedBy, published }: StudentRow): Past {
   const lastSubmission = published?.isWithdrawn ? undefined : published?.submission;
-  return { formerLogins, listedBy, lastSubmission };
+  return { formerLogins, listedBy, lastSubmission, lastTeam: published?.team };
 }
 
 /** Drops a former login once a match has given the submission of that name to the login's present holder. */

@@ -10,6 +10,8 @@ export interface Past {
   listedBy: readonly ("roster" | "gradebook")[];
   /** The submission of her published grade. */
   lastSubmission: string | undefined;
+  /** Her team when that grade was published. */
+  lastTeam: string | undefined;
 }
 
 /** A student from a roster has all of these fields. One from a grade has only name, id, login and aliases. */

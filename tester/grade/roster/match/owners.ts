@@ -183,7 +183,9 @@ class OwnerFinder<T extends KnownStudent> {
   /** Returns a doubt if a word is both a student's and another team's, unless the download or her last grade tells. */
   private byTeamOrHandle(holders: readonly T[], word: string): Match<T> | undefined {
     const { directory, authorInfo, submission } = this;
-    if (holders.some(({ lastSubmission }) => lastSubmission === submission)) return undefined;
+    const isUnchanged = ({ lastSubmission, lastTeam = "", team = "" }: T): boolean =>
+      lastSubmission === submission && lastTeam === team;
+    if (holders.some(isUnchanged)) return undefined;
     if (!authorInfo.mayNameTeam || !holders.some((each) => directory.isOtherTeam(word, each))) return undefined;
     return doubt([...directory.team(word), ...holders], `"${word}" means both a team and ${fullLabelsOf(holders)}`);
   }
