@@ -3,22 +3,24 @@ import { sumBy } from "../../../tester/base/sum";
 import { labsAbout } from "../../../tester/course/registry";
 import { thousands } from "../bank/markdown";
 import { upperBound } from "./bound";
-import type { ErrorTally, Evidence } from "./evidence";
+import type { Evidence, FirstSight } from "./evidence";
 
 const STUDENTS = 300;
 
-function extrapolate({ cases, trials }: ErrorTally, trialsPerGrade: number, noun: string): string {
+function extrapolate(errors: number, trials: number, trialsPerGrade: number, noun: string): string {
   const classTrials = STUDENTS * trialsPerGrade;
-  const expected = Number(((classTrials * cases.length) / trials).toPrecision(2));
-  const bound = Math.ceil(classTrials * upperBound(cases.length, trials));
+  const expected = Number(((classTrials * errors) / trials).toPrecision(2));
+  const bound = Math.ceil(classTrials * upperBound(errors, trials));
   return `**${expected} ${noun} (at most ${thousands(bound)})**`;
 }
 
-export function classText({ labs, findings }: Pick<Evidence, "labs" | "findings">): string {
+export function classText({ labs }: Pick<Evidence, "labs">, walks: FirstSight["walks"]): string {
+  const { runs, programs, charged, warned, method } = walks;
   const parts = labsAbout("raft").map((lab) => labs[lab]);
   if (parts.some(({ grades }) => grades === 0)) return "Too few correct programs ran to extrapolate to a class.";
-  const runs = Math.round(sumBy(parts, ({ extraRuns, grades }) => extraRuns / grades));
-  return `A grade of Labs 2 and 3 averaged ${thousands(runs)} [walks and audits](how-grades-work.md#audits-and-walks). At the rates above, **a class of ${STUDENTS}** correct programs
-can expect ${extrapolate(findings.falseCharge, runs, "false charges")} and ${extrapolate(findings.falseWarning, runs, "false warnings")} from them. Counting the tests' own runs too, it can
-expect ${extrapolate(findings.falseAlarm, parts.length, "wrongly graded lab parts")}. A longer measurement tightens these bounds.`;
+  const each = Math.round(sumBy(parts, ({ extraRuns, grades }) => extraRuns / grades));
+  return `Rare errors need a larger sample. In a campaign of ${thousands(runs)} walks on ${programs} correct programs, ${charged} cost points and ${warned} gave a warning. ${method}
+
+A grade of Labs 2 and 3 averages ${thousands(each)} [walks and audits](how-grades-work.md#audits-and-walks). If audits err as often as those walks, **a class of ${STUDENTS}**
+correct programs can expect ${extrapolate(charged, runs, each, "false charges")} and ${extrapolate(warned, runs, each, "false warnings")} from them.`;
 }

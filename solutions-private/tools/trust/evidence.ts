@@ -101,11 +101,13 @@ const firstSightSchema = z.strictObject({
   /** How the bugs were chosen and judged. */
   method: z.array(z.string()),
   sets: z.array(z.strictObject({ language: z.string(), about: z.string(), bugs: count, caught: count })),
+  /** The largest campaign of fresh walks on correct programs, before anything was mended because of it. */
+  walks: z.strictObject({ runs: count, programs: count, charged: count, warned: count, method: z.string() }),
 });
 
 /**
- * How the tests did on bugs that they had never seen. That can be measured only once, so no campaign regenerates this
- * file.
+ * How the tests did on bugs and walks that they had never seen. That can be measured only once, so no campaign
+ * regenerates this file.
  */
 export type FirstSight = z.infer<typeof firstSightSchema>;
 

@@ -38,15 +38,13 @@ test("the first paragraph names the lab parts that a campaign didn't reach", () 
 
 test("a class's figures follow from the rates and the runs of one grade", () => {
   const labs = Object.fromEntries(Object.keys(readEvidence().labs).map((lab) => [lab, { grades: 2, extraRuns: 200 }]));
-  const findings = sumOf([
-    { falseAlarm: { trials: 100, cases: [] }, falseCharge: { trials: 10_000, cases: [] } },
-    { falseWarning: { trials: 10_000, cases: ["one"] } },
-  ]);
-  const text = classText({ labs, findings });
-  expect(text).toContain("averaged 600 ");
+  const text = classText({ labs }, { runs: 10_000, programs: 5, charged: 0, warned: 1, method: "" });
+  expect(text).toContain("averages 600 ");
   expect(text).toContain("**0 false charges (at most 54)** and **18 false warnings (at most 86)**");
-  expect(text).toContain("**0 wrongly graded lab parts (at most 54)**");
-  expect(defectsIn({ findings })).toEqual([]);
+});
+
+test("a false warning is no defect", () => {
+  expect(defectsIn({ findings: sumOf([{ falseWarning: { trials: 10, cases: ["one"] } }]) })).toEqual([]);
 });
 
 test.each([

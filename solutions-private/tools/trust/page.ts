@@ -87,6 +87,7 @@ function describeCoverage({ labs }: Evidence): string {
 
 export function trustPage(evidence: Evidence, firstSight: FirstSight, points: PointsEvidence): string {
   const { day, minutes, bank, correctPrograms } = evidence;
+  const grades = Object.values(evidence.labs).map((each) => each.grades);
   return `# How far you can trust the tests
 
 A tester can pass a buggy program, or fail a correct one. \`make trust\` measures both in ${describeCoverage(evidence)}, and generates this page.
@@ -102,11 +103,14 @@ The measurement took ${minutes} ${minutes === 1 ? "minute" : "minutes"} and fini
 ${table(["Error", "Observed", "Upper bound (95 %)"], rowsOf(evidence))}
 
 ${defectsText(evidence)}
-- **Samples.** Programs are graded in a fixed pseudo-random order until the time runs out, with salts that weren't used to tune the tests. ${correctPrograms} correct programs ran.
+- **Samples.** Programs are graded in a fixed pseudo-random order until the time runs out, with salts that weren't used to tune the tests. ${correctPrograms} correct programs ran, and each lab part got ${Math.min(...grades)} to ${Math.max(...grades)} of their grades. Programs that are slow by design skip the tests of speed.
+- **Undeserved points** are those for tests that a fake doesn't really satisfy.
 - **Bounds** are one-sided Clopper-Pearson bounds. They assume independent trials, and programs like the bank's.
 - **The diagnosis** never changes a grade. **The oracle** is [an independent check](../internals/bank.md#oracle) of Raft's safety. It skips Labs 1, 5 and 6.
 
-${classText(evidence)}
+## False verdicts in a class
+
+${classText(evidence, firstSight.walks)}
 
 ## Points
 
@@ -114,7 +118,7 @@ ${classText(evidence)}
 
 ${table(["Figure", "Observed", "Share"], pointsRowsOf(points))}
 
-Each program is graded in its bug's lab part. The tests were tuned on the bank, so other programs may score less steadily.
+Each program is graded in its bug's lab part. A sample of a few programs says little, and the tests were tuned on the bank, so other programs may score less steadily.
 
 ## Bugs that are new to the tests
 
