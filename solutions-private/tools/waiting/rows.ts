@@ -106,10 +106,8 @@ export async function* labInGo({ kits, scratch, go }: Bench): AsyncGenerator<Fig
   yield {
     what,
     unit: "CPU s",
-
     values: [before.cpuS, now.cpuS],
     wallS: now.s,
-
     note: `runs: ${runs}; points: ${points}`,
   };
 }
