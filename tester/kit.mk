@@ -61,7 +61,7 @@ golden: build ## rewrite the trace hashes that check-judge compares
 	@GOLDEN=write $(JEST) tools/judge/golden
 
 budgets: build ## rewrite the budgets of turns and boots
-	@GOLDEN=write LONG_TESTS=1 $(JEST) tools/budgets/
+	@GOLDEN=write $(JEST) tools/budgets/
 
 mutate-judge: packages ## list faults that the judge's tests miss: ONLY=network
 	@$(TOOLS) mutate-judge $(ONLY) $(ARGS)

@@ -17,10 +17,8 @@ import { LOOSE, WRAPS_SNAPSHOTS, writeCmu, writePrinceton } from "./skeletons.fi
 import { group, groupClerk } from "./versioned/form-files";
 import { writeRepository } from "./versioned/forms.fixture";
 import { WRONG_FORMS, type GoChange } from "./wrong-forms";
-import { extraTest } from "../../tester/dev/sample.fixture";
 
 const withGo = HAS_GO ? test : test.skip;
-const extraWithGo = HAS_GO ? extraTest : test.skip;
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
 const scratch = mkdtempSync(join(tmpdir(), "raftlab-skeletons-"));
@@ -57,7 +55,7 @@ withGo("Princeton's Raft may do what its tester accepts, and its store may be in
   expect(await failures(writePrinceton(newFolder()), ["3a/lost-answers", "3a/persist-one-client"])).toEqual([]);
 });
 
-extraWithGo("CMU's Raft passes under both sets of names, and a bug in it fails", async () => {
+withGo("CMU's Raft passes under both sets of names, and a bug in it fails", async () => {
   expect(await failures(writeCmu(newFolder(), [...LOOSE, INT_FIELD]), [...LOG_TESTS, "2b/kill"])).toEqual([]);
   expect(await failures(writeCmu(newFolder(), [], {}), ["2b/basic-agreement"])).toEqual([]);
   expect(await failures(writeCmu(newFolder(), changesOf("longer-log-wins")), ["2b/longer-but-older-log"])).toHaveLength(
@@ -205,7 +203,7 @@ withGo.each<[string, GoChange, RegExp]>([
   expect(end).toMatch(isAccepted ? "ran" : message);
 });
 
-extraWithGo(
+withGo(
   "an unknown skeleton, newer syntax and ids from a global leave the total blank until it is adjusted",
   async () => {
     const folder = newFolder();

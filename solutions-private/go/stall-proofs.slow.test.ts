@@ -4,7 +4,6 @@ import { STORIES } from "../../tester/stories/library";
 import { loaded } from "./built.fixture";
 import { changedReference, HAS_GO } from "./forms.fixture";
 import { STALL_PROOFS } from "./stall-proofs";
-import { sampleOf } from "../../tester/dev/sample.fixture";
 
 const withGo = HAS_GO ? test : test.skip;
 
@@ -19,17 +18,14 @@ test("each story with stalls has a wrong program", () => {
   expect(WITH_STALLS.filter(({ name }) => !(name in STALL_PROOFS))).toEqual([]);
 });
 
-withGo.each(sampleOf(Object.entries(STALL_PROOFS), 3))(
-  "%s alone fails its program, and only with stalls",
-  async (key, proof) => {
-    for (const story of WITH_STALLS) if (story.name !== key.split(" ")[0]) jest.replaceProperty(story, "stalls", {});
-    const [lab, name] = proof.test.split("/");
-    const program = await loaded(changedReference(proof.changes), lab);
-    let ending: string | undefined;
-    for (let draw = 1; draw <= DRAWS && ending === undefined; draw++) {
-      const { outcome } = await runOnce(program, findScenario(lab, name)!, 1, `q20.${draw}.stall-sweep.silence`);
-      ending = outcome.stalls?.at(-1);
-    }
-    expect(ending).toMatch(/the run passes\.$/);
-  },
-);
+withGo.each(Object.entries(STALL_PROOFS))("%s alone fails its program, and only with stalls", async (key, proof) => {
+  for (const story of WITH_STALLS) if (story.name !== key.split(" ")[0]) jest.replaceProperty(story, "stalls", {});
+  const [lab, name] = proof.test.split("/");
+  const program = await loaded(changedReference(proof.changes), lab);
+  let ending: string | undefined;
+  for (let draw = 1; draw <= DRAWS && ending === undefined; draw++) {
+    const { outcome } = await runOnce(program, findScenario(lab, name)!, 1, `q20.${draw}.stall-sweep.silence`);
+    ending = outcome.stalls?.at(-1);
+  }
+  expect(ending).toMatch(/the run passes\.$/);
+});

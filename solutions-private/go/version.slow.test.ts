@@ -6,7 +6,6 @@ import { delimiter, join } from "node:path";
 import { raftlab } from "../../tester/cli/command.fixture";
 import { recordedVersion } from "../../tester/go/recorded-version";
 import { HAS_GO, writeForm } from "./forms.fixture";
-import { sampleOf } from "../../tester/dev/sample.fixture";
 
 const scratch = mkdtempSync(join(tmpdir(), "raftlab-version-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
@@ -29,16 +28,11 @@ withGo("doctor says that a Go is too old", async () => {
   expect((await raftlab(["doctor"], { env: claiming("1.19.8") })).stdout).toContain("version of Go is too old");
 });
 
-withGo.each(
-  sampleOf(
-    [
-      ["replay", "2a/initial-election/1", "--impl", impl],
-      ["doctor"],
-      ["grade", join(scratch, "class"), "--out", join(scratch, "out"), ...ONE_RUN],
-    ],
-    2,
-  ),
-)("%s works with another Go, and says that it isn't the course's", async (...words) => {
+withGo.each([
+  ["replay", "2a/initial-election/1", "--impl", impl],
+  ["doctor"],
+  ["grade", join(scratch, "class"), "--out", join(scratch, "out"), ...ONE_RUN],
+])("%s works with another Go, and says that it isn't the course's", async (...words) => {
   const other = `${recordedVersion()}9`;
   const { stdout, stderr, code } = await raftlab(words, { env: claiming(other) });
   const printed = (stdout + stderr).replace(/\s+/g, " ");

@@ -4,7 +4,7 @@
  */
 import { kitRoot } from "../../tester/base/kit-root";
 import { sampleOf, IS_LONG } from "../../tester/dev/sample.fixture";
-import { labNames, labPart, protocolOfLab, scenariosOf, defaultLabs } from "../../tester/course/registry";
+import { labNames, labPart, protocolOfLab, scenariosOf } from "../../tester/course/registry";
 import { roleInterface } from "../../tester/course/roles";
 import { typecheck } from "../../tester/submission/type-check/typecheck";
 import { Pool } from "../../tester/run/child/pool";
@@ -16,12 +16,6 @@ import { referenceOf } from "./references";
 
 /** A sample is enough, since any nondeterminism would be in the shared engine. `make test-long` repeats all runs. */
 const ONE_IN = 12;
-
-/**
- * CI runs the audits and walks of one in this many tests, except in Labs 2 and 3, where the test of the budgets runs
- * them all.
- */
-const AUDITED_ONE_IN = 6;
 
 // A short run spends most of its time warming up its child process, so all lab parts share these two sets of children.
 const children = [new SpareChildren(UNCONFINED), new SpareChildren(UNCONFINED)];
@@ -51,10 +45,9 @@ test.each(labNames())("lab %s", async (lab) => {
     trace: "never" as const,
   }));
   try {
-    const audited = !IS_LONG && defaultLabs().includes(lab) ? [] : sampleOf(runs, AUDITED_ONE_IN);
-    const replies = await Promise.all(
-      runs.map((run) => first.run({ ...run, followUpPlan: audited.includes(run) ? QUICK_FOLLOW_UPS : undefined })),
-    );
+    // In CI, the test of the budgets runs the audits and walks.
+    const followUpPlan = IS_LONG ? QUICK_FOLLOW_UPS : undefined;
+    const replies = await Promise.all(runs.map((run) => first.run({ ...run, followUpPlan })));
     const outcomes = replies.map(({ outcome }) => outcome);
     expect(outcomes.filter(({ verdict }) => verdict !== "pass")).toEqual([]);
     expect(new Set(outcomes.map(({ traceHash }) => traceHash)).size).toBe(runs.length);

@@ -6,7 +6,6 @@ import { REFERENCE } from "../programs/bank";
 import { RESULTS } from "./commands";
 import { compareEngines } from "./engines";
 import { report } from "./oracle/main";
-import { extraTest } from "../../tester/dev/sample.fixture";
 
 async function writtenBy(name: string, tool: () => unknown): Promise<unknown> {
   const file = join(kitRoot(), RESULTS, name);
@@ -35,7 +34,7 @@ test("oracle.json sums the tallies of all programs", async () => {
   });
 });
 
-extraTest("engines.json has a row for each host", async () => {
+test("engines.json has a row for each host", async () => {
   expect(await writtenBy("engines.json", () => compareEngines(1, [REFERENCE], new Map()))).toEqual({
     kit,
     against: `Node ${parseInt(process.versions.node)}`,

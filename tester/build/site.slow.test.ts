@@ -322,61 +322,58 @@ else
       return { code, hash: /^trace +(\w+)$/m.exec(stdout + stderr)?.[1] };
     }
 
-    extraTest(
-      "a hand-driven Figure 8 breaks a law, and its token and saved test both fail on the command line",
-      async () => {
-        const name = "older-term-committed-by-counting";
-        const wrong = join(folders.add(), name);
-        await raftlab(["mutants", name, "--write", join(wrong, "..")]);
-        await upload(readFileSync(join(wrong, "raft.ts"), "utf8"));
-        await page.selectOption("#lab", "2c");
-        await page.click("role=tab[name=Cluster]");
-        const driver = new KeyboardDriver(page);
-        await driver.press("Drive your own code");
-        await driver.press("+100 ms");
-        expect(await page.innerText(".cv-clock")).toBe("0.100 s");
-        await driver.make(...FIGURE_8.slice(0, -1));
-        const before = await page.innerText("#token");
-        await driver.make(FIGURE_8.at(-1)!, "Go to the violation");
-        expect(await page.innerText("#verdict")).toMatch(
-          /your servers break the law "All servers apply the same command/,
-        );
-        expect(await page.innerText(".cv-caption")).toMatch(/At index 1, S\d applies a different command/);
-        await page.setViewportSize({ width: 1400, height: 850 });
-        await page.evaluate(`document.getElementById("cluster").scrollTop = 0`);
-        await driver.waitForDrawing();
-        const picture = await page.locator(".cv-picture").boundingBox();
-        const player = await page.locator(".cv-bar").boundingBox();
-        expect(picture!.y + picture!.height).toBeLessThanOrEqual(player!.y);
-        const token = await page.innerText("#token");
-        const hash = await page.innerText("#hash");
-        expect(await replayToken(token, wrong)).toEqual({ code: 1, hash });
-        expect(linkedIn((await page.getAttribute("#hand-link", "href"))!)?.token).toBe(token);
+    test("a hand-driven Figure 8 breaks a law, and its token and saved test both fail on the command line", async () => {
+      const name = "older-term-committed-by-counting";
+      const wrong = join(folders.add(), name);
+      await raftlab(["mutants", name, "--write", join(wrong, "..")]);
+      await upload(readFileSync(join(wrong, "raft.ts"), "utf8"));
+      await page.selectOption("#lab", "2c");
+      await page.click("role=tab[name=Cluster]");
+      const driver = new KeyboardDriver(page);
+      await driver.press("Drive your own code");
+      await driver.press("+100 ms");
+      expect(await page.innerText(".cv-clock")).toBe("0.100 s");
+      await driver.make(...FIGURE_8.slice(0, -1));
+      const before = await page.innerText("#token");
+      await driver.make(FIGURE_8.at(-1)!, "Go to the violation");
+      expect(await page.innerText("#verdict")).toMatch(
+        /your servers break the law "All servers apply the same command/,
+      );
+      expect(await page.innerText(".cv-caption")).toMatch(/At index 1, S\d applies a different command/);
+      await page.setViewportSize({ width: 1400, height: 850 });
+      await page.evaluate(`document.getElementById("cluster").scrollTop = 0`);
+      await driver.waitForDrawing();
+      const picture = await page.locator(".cv-picture").boundingBox();
+      const player = await page.locator(".cv-bar").boundingBox();
+      expect(picture!.y + picture!.height).toBeLessThanOrEqual(player!.y);
+      const token = await page.innerText("#token");
+      const hash = await page.innerText("#hash");
+      expect(await replayToken(token, wrong)).toEqual({ code: 1, hash });
+      expect(linkedIn((await page.getAttribute("#hand-link", "href"))!)?.token).toBe(token);
 
-        await page.fill("#title", `Figure 8, ${process.pid}`);
-        const [download] = await Promise.all([page.waitForEvent("download"), driver.press("Save as test")]);
-        expect(await graveFaults(page)).toEqual([]);
-        const [path, , savedToken, savedHash] = await page.locator("#saved code").allInnerTexts();
-        // The format check and other suites read the kit's own my-tests/ while this test runs.
-        const copy = new KitCopy();
-        try {
-          copy.takeBuild();
-          await download.saveAs(join(copy.root, path));
-          expect(await replayToken(savedToken, wrong, copy.root)).toEqual({ code: 1, hash: savedHash });
-          expect((await replayToken(savedToken, REFERENCE, copy.root)).code).toBe(0);
-        } finally {
-          copy.remove();
-        }
-        await driver.press("Undo");
-        expect(await page.innerText("#token")).toBe(before);
-        await page.locator(".cm-content").press("x");
-        expect([await page.isVisible("#picture"), await page.innerText("#verdict")]).toEqual([
-          false,
-          "Your code has changed since this run.",
-        ]);
-        await page.selectOption("#lab", "2a");
-      },
-    );
+      await page.fill("#title", `Figure 8, ${process.pid}`);
+      const [download] = await Promise.all([page.waitForEvent("download"), driver.press("Save as test")]);
+      expect(await graveFaults(page)).toEqual([]);
+      const [path, , savedToken, savedHash] = await page.locator("#saved code").allInnerTexts();
+      // The format check and other suites read the kit's own my-tests/ while this test runs.
+      const copy = new KitCopy();
+      try {
+        copy.takeBuild();
+        await download.saveAs(join(copy.root, path));
+        expect(await replayToken(savedToken, wrong, copy.root)).toEqual({ code: 1, hash: savedHash });
+        expect((await replayToken(savedToken, REFERENCE, copy.root)).code).toBe(0);
+      } finally {
+        copy.remove();
+      }
+      await driver.press("Undo");
+      expect(await page.innerText("#token")).toBe(before);
+      await page.locator(".cm-content").press("x");
+      expect([await page.isVisible("#picture"), await page.innerText("#verdict")]).toEqual([
+        false,
+        "Your code has changed since this run.",
+      ]);
+      await page.selectOption("#lab", "2a");
+    });
 
     extraTest(
       "in VR, a message can be held and released, a past move replaces later ones, and a link resumes",

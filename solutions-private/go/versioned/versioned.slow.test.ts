@@ -1,26 +1,19 @@
-/** Runs a sample of the Go services once. versioned.long.test.ts has the remaining tests. */
+/** Runs each Go service once. versioned.long.test.ts has the remaining tests. */
 import { HAS_GO } from "../forms.fixture";
 import { controller, importing, replica, rsm, shardClerk } from "./form-files";
 import { outcomeOf } from "./runs.fixture";
 import { WRONG_FORMS } from "./wrong-forms";
-import { extraTest, sampleOf } from "../../../tester/dev/sample.fixture";
 
 const withGo = HAS_GO ? test : test.skip;
-const extraWithGo = HAS_GO ? extraTest : test.skip;
 if (!HAS_GO) process.stdout.write("skipped: no Go\n");
 
-withGo.each(
-  sampleOf(
-    [
-      [2026, "1a/lost-reply/1"],
-      [2025, "1b/lost-reply-of-acquire/1"],
-      [2025, "4a/leader-partition/1"],
-      [2026, "4c/restart/1"],
-      [2025, "5b/lost-replies-of-the-store/1"],
-    ] as const,
-    2,
-  ),
-)("the %i edition passes %s", async (year, token) => {
+withGo.each([
+  [2026, "1a/lost-reply/1"],
+  [2025, "1b/lost-reply-of-acquire/1"],
+  [2025, "4a/leader-partition/1"],
+  [2026, "4c/restart/1"],
+  [2025, "5b/lost-replies-of-the-store/1"],
+] as const)("the %i edition passes %s", async (year, token) => {
   const { verdict, violation } = await outcomeOf(year, token);
   expect([verdict, violation]).toEqual(["pass", undefined]);
 });
@@ -35,7 +28,7 @@ withGo.each([
   expect(violation?.evidence?.join("\n")).toMatch(cause);
 });
 
-extraWithGo("a layer that the tester's counter doesn't compile with still runs the store and the lock", async () => {
+withGo("a layer that the tester's counter doesn't compile with still runs the store and the lock", async () => {
   const renamed = [rsm("func MakeRSM(", "func New("), replica("rsm.MakeRSM(", "rsm.New(")];
   expect((await outcomeOf(2025, "4b/lock/1", renamed)).verdict).toBe("pass");
 });

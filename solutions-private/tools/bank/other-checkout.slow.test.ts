@@ -3,7 +3,6 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { comparisonText } from "./comparison";
 import { OtherCheckout, shareOf, testsIn } from "./other-checkout";
 import { parseSelection } from "./selection";
-import { extraTest } from "../../../tester/dev/sample.fixture";
 
 const LIST = `
 test                  points servers seeds  title
@@ -26,7 +25,7 @@ test("programs and tests that only one checkout has are skipped", () => {
   expect({ names, tests }).toEqual({ names: ["candidate-says-leader"], tests: ["2a/re-election"] });
 });
 
-extraTest("an identical program has the same result in both checkouts", async () => {
+test("an identical program has the same result in both checkouts", async () => {
   const other = new OtherCheckout(kitRoot());
   const shared = await other.share(asked);
   expect(shared.names).toEqual(NAMES);

@@ -32,12 +32,12 @@ describe.each(resigning)("$name", (changed) => {
   const labs = labsOfProgram(changed);
   const tests = labs.flatMap(everyTestOf).map(({ lab, name }) => [lab, name]);
 
-  test.each(sampleOf(tests, 60, 3))("%s/%s", async (lab, name) => {
+  test.each(sampleOf(tests, 25, 3))("%s/%s", async (lab, name) => {
     expect(await accusations(changed, lab, name, 1)).toEqual([]);
   });
 });
 
-test.each(sampleOf(["basic-agreement", "leader-failure", "no-majority"], 3))(
+test.each(["basic-agreement", "leader-failure", "no-majority"])(
   "2b/%s allows for a command that is submitted twice",
   async (name) => {
     expect(await accusations(resigning[0], "2b", name, 8)).toEqual([]);

@@ -30,7 +30,7 @@ import { PROOFS } from "../../programs/story-proofs";
 import { tryStory } from "./plan/story-trial";
 import { chainsOf } from "../../../tester/run/audit/plan";
 import { Execution } from "../../../tester/run/execution";
-import { extraTest, sampleOf, shareOf } from "../../../tester/dev/sample.fixture";
+import { shareOf } from "../../../tester/dev/sample.fixture";
 
 // Under later defaults, walks replace some of the stories.
 const COURSE = { ...currentCourse(), defaults: "0.7" as const };
@@ -84,7 +84,7 @@ async function firstFailure(play: () => Promise<Run>): Promise<Run> {
 /** The stories that need threads have their proofs in solutions-private/go/. */
 const PLAIN = STORIES.filter(({ name, audits, stalls }) => !isWithStalls(name) && (audits ?? !stalls));
 
-test.each(sampleOf(PLAIN, 2).map(({ name }) => name))("%s exposes a bug that its test misses", async (name) => {
+test.each(PLAIN.map(({ name }) => name))("%s exposes a bug that its test misses", async (name) => {
   const { lab, program: source } = PROOFS[name];
   const program = new LoadedProgram(await buildProgram(source, labPart(lab).role));
   expect((await tryStory(program, lab, storyNamed(name), 24)).failure).toBeDefined();
@@ -323,7 +323,7 @@ test("a backlog stops growing for a program that sends its whole log", async () 
   expect(played.cluster.accepted).toBeLessThan(1_000);
 });
 
-extraTest("a program that resends a backlog forever fails, although the load is heavy", async () => {
+test("a program that resends a backlog forever fails, although the load is heavy", async () => {
   const endless = changed(REFERENCE, {
     find: "      entries: this.entriesFrom(prevLogIndex + 1),",
     replace: `      entries: this.lastLogIndex() - prevLogIndex > 512 ? [] : this.entriesFrom(prevLogIndex + 1),

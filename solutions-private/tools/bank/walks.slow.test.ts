@@ -40,13 +40,10 @@ test.each([
   expect(await walk(source, lab)).toMatchObject({ failed: undefined, warnings: [] });
 });
 
-test.each(sampleOf(Object.keys(WALK_PROOFS), 2))(
-  "the grader's walks catch a bug that needs faults like %s",
-  async (name) => {
-    const { lab, program } = WALK_PROOFS[name];
-    expect((await walk(program, lab, "grade")).failed?.outcome.verdict).toBe("fail");
-  },
-);
+test.each(Object.keys(WALK_PROOFS))("the grader's walks catch a bug that needs faults like %s", async (name) => {
+  const { lab, program } = WALK_PROOFS[name];
+  expect((await walk(program, lab, "grade")).failed?.outcome.verdict).toBe("fail");
+});
 
 test("the grader plays several times as many walks as a student", async () => {
   const student = await walk(REFERENCE, "2a");

@@ -6,8 +6,7 @@ import { kitRoot } from "../../../tester/base/kit-root";
 import { builtPath } from "../../../tester/base/outputs";
 import { buildOutputs } from "../../../tester/build/bundling";
 import { runNode } from "../../../tester/cli/command.fixture";
-import { defaultLabs, labNames } from "../../../tester/course/registry";
-import { sampleOf } from "../../../tester/dev/sample.fixture";
+import { labNames } from "../../../tester/course/registry";
 import stored from "./budgets.json";
 import type { Work } from "./work";
 
@@ -15,8 +14,7 @@ const SLACK = 1.05;
 
 const isWriting = process.env.GOLDEN === "write";
 const budgets: Record<string, Work> = { ...stored };
-const others = labNames().filter((lab) => !defaultLabs().includes(lab));
-const labs = [...defaultLabs(), ...sampleOf(others, 4)];
+const labs = labNames();
 const counts: Record<string, Work> = {};
 
 async function count(some: string[]) {

@@ -21,7 +21,6 @@ import { kitRoot } from "../../base/kit-root";
 import { SITE } from "../../base/outputs";
 import { runNode } from "../../cli/command.fixture";
 import { shellBlocksOf } from "../../dev/docs/shell-block";
-import { IS_LONG, extraTest } from "../../dev/sample.fixture";
 import type { Provenance } from "../../grade/provenance";
 import type { Grade } from "../../grade/result";
 import { folderWith } from "../course/course.fixture";
@@ -128,8 +127,7 @@ beforeAll(() => siteParts(kitRoot()));
 
 const kitHashes = new Set<string>();
 
-/** Only `make test-long` installs from git, because npm then clones and builds the kit. */
-const SOURCES = [["tarball", tarball] as const, ["git", repository] as const].slice(0, IS_LONG ? 2 : 1);
+const SOURCES = [["tarball", tarball] as const, ["git", repository] as const];
 const [LAST_SOURCE] = SOURCES.at(-1)!;
 
 describe.each(SOURCES)("with the package from %s", (source, specOf) => {
@@ -224,7 +222,7 @@ describe("in a course", () => {
     expect(printed).toEqual({ code: 0, stdout: '{"term":0,"isLeader":false}\n', stderr: "" });
   });
 
-  extraTest("the grader for Classroom 50 has no hidden test, and gives the points of the handout", async () => {
+  test("the grader for Classroom 50 has no hidden test, and gives the points of the handout", async () => {
     // Unpack the Docker image's files inside the course, so that the grader finds the course's packages.
     const zip = join(top, "public.zip");
     const image = join(course, "image");
@@ -265,7 +263,7 @@ describe("in a course", () => {
     expect((await runInstalled(course, "mutants")).stderr).toContain("a clone of raftlab's repository");
   });
 
-  extraTest("the manual's commands upgrade a course, and its handout keeps its lab parts", async () => {
+  test("the manual's commands upgrade a course, and its handout keeps its lab parts", async () => {
     const out = join(top, "raft-labs");
     const { version } = manifestIn(kitRoot());
     renameSync(join(top, `${LAST_SOURCE}-handout`), out);
@@ -293,37 +291,28 @@ describe("in a course", () => {
   });
 });
 
-extraTest(
-  "all of the README's commands for a course run as written",
-  () => {
-    // The clone links to this checkout, and has a class where `make demo` leaves its own.
-    const home = folderWith({ "course/package-lock.json": lock() });
-    const clone = join(home, "raftlab");
-    cpSync(submissions, join(clone, ".raftlab/demo/class"), { recursive: true });
-    for (const folder of [".", ".raftlab"])
-      for (const name of readdirSync(join(kitRoot(), folder)))
-        if (!existsSync(join(clone, folder, name)))
-          symlinkSync(join(kitRoot(), folder, name), join(clone, folder, name));
-    shell(clone, readmeCommands.join(" && "));
-    expect(existsSync(join(home, "labs", "labs/2a/README.md"))).toBe(true);
-    expectFullPointsWithSalt(join(home, "course"));
-  },
-  600_000,
-);
+test("all of the README's commands for a course run as written", () => {
+  // The clone links to this checkout, and has a class where `make demo` leaves its own.
+  const home = folderWith({ "course/package-lock.json": lock() });
+  const clone = join(home, "raftlab");
+  cpSync(submissions, join(clone, ".raftlab/demo/class"), { recursive: true });
+  for (const folder of [".", ".raftlab"])
+    for (const name of readdirSync(join(kitRoot(), folder)))
+      if (!existsSync(join(clone, folder, name))) symlinkSync(join(kitRoot(), folder, name), join(clone, folder, name));
+  shell(clone, readmeCommands.join(" && "));
+  expect(existsSync(join(home, "labs", "labs/2a/README.md"))).toBe(true);
+  expectFullPointsWithSalt(join(home, "course"));
+}, 600_000);
 
-extraTest(
-  "a course whose raftlab is a link to a checkout writes a handout, which doesn't name that checkout",
-  async () => {
-    const manifest = JSON.stringify({ dependencies: { raftlab: "*" } });
-    const course = folderWith({ "package.json": manifest, "raftlab.config.ts": "export {};" });
-    cpSync(join(kitRoot(), "starter"), join(course, "starter"), { recursive: true });
-    mkdirSync(join(course, "node_modules"));
-    symlinkSync(kitRoot(), join(course, "node_modules", "raftlab"), "junction");
-    const out = join(top, "linked-handout");
-    expect(await runInstalled(course, `handout ${out}`)).toMatchObject(PASSED);
-    const tester = gunzipSync(readFileSync(join(out, `raftlab-${manifestIn(kitRoot()).version}.tgz`))).toString();
-    expect(tester).toContain("\n// node_modules/zod/");
-    expect(tester.match(/\.\.\/[^"\n]*node_modules\/[^"\n]*/g)).toBeNull();
-  },
-  300_000,
-);
+test("a course whose raftlab is a link to a checkout writes a handout, which doesn't name that checkout", async () => {
+  const manifest = JSON.stringify({ dependencies: { raftlab: "*" } });
+  const course = folderWith({ "package.json": manifest, "raftlab.config.ts": "export {};" });
+  cpSync(join(kitRoot(), "starter"), join(course, "starter"), { recursive: true });
+  mkdirSync(join(course, "node_modules"));
+  symlinkSync(kitRoot(), join(course, "node_modules", "raftlab"), "junction");
+  const out = join(top, "linked-handout");
+  expect(await runInstalled(course, `handout ${out}`)).toMatchObject(PASSED);
+  const tester = gunzipSync(readFileSync(join(out, `raftlab-${manifestIn(kitRoot()).version}.tgz`))).toString();
+  expect(tester).toContain("\n// node_modules/zod/");
+  expect(tester.match(/\.\.\/[^"\n]*node_modules\/[^"\n]*/g)).toBeNull();
+}, 300_000);

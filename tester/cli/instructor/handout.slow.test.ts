@@ -79,7 +79,7 @@ longTest("--force keeps a starter that somebody filled in, and says so", async (
   expect(forced.code).toBe(0);
 });
 
-longTest("--force warns about an edited package.json, and about sources that the tester doesn't read", async () => {
+test("--force warns about an edited package.json, and about sources that the tester doesn't read", async () => {
   const folder = join(scratch, "edited");
   expect((await raftlab(["handout", folder, "--no-packed", "--labs", "2a"])).code).toBe(0);
   for (const path of ["package.json", "labs/2a/scenarios/initial-election.ts", "labs/2a/scenarios/extra.ts"])

@@ -108,7 +108,7 @@ test("a later handout merges into a student's clone, and neither step has the hi
   expect(leaksIn(clone)).toEqual([]);
 });
 
-longTest("a packed handout has only the released parts, with the same points as in grading", async () => {
+test("a packed handout has only the released parts, with the same points as in grading", async () => {
   const out = folderWith({});
   await raftlab("handout", out, "--labs", "2a");
   const paths = readFileSync(join(out, "SHA256SUMS"), "utf8").match(/(?<= {2}).+/g)!;

@@ -6,7 +6,6 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { kitRoot } from "../../base/kit-root";
 import { toyRaft } from "../../run/toy.fixture";
-import { longTests } from "../sample.fixture";
 import { KitCopy } from "./kit-copy";
 import { examplesIn, follow, recipeIn } from "./recipe";
 
@@ -99,7 +98,7 @@ const USES: [title: string, args: string[], printed: RegExp][] = [
   ["a replica lacks the method", ["replay", "2b/severed/1", "--impl", "idle"], /class Raft has no method campaign/],
 ];
 
-longTests(() => {
+describe("in the rebuilt kit", () => {
   beforeAll(() => {
     execFileSync("npm", ["run", "--silent", "build"], { cwd: copy.root });
   });

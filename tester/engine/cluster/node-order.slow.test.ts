@@ -12,7 +12,6 @@ import { Edits } from "../trace/edits";
 import { anyProgram, INTERPRETER, type ProgramStep } from "./async-programs.fixture";
 import { ClusterEngine } from "./cluster";
 import { forbiddenIn, type HistoryLine } from "./node-order.fixture";
-import { shareOf } from "../../dev/sample.fixture";
 
 const IN_REALM = `handlers = [];
   requestVote(number) { this.handlers[number - 1](); }
@@ -97,8 +96,8 @@ test("generated programs show no order that Node forbids, even with pauses and e
     entries += history.length;
     expect(forbiddenIn(history)).toBeUndefined();
   });
-  await fc.assert(followsNode, { numRuns: shareOf(2_000, 10), seed: 1 });
-  expect(entries).toBeGreaterThan(shareOf(50_000, 10));
+  await fc.assert(followsNode, { numRuns: 2_000, seed: 1 });
+  expect(entries).toBeGreaterThan(50_000);
 });
 
 test("the rules allow what Node itself does", () => {
