@@ -9,6 +9,7 @@ import { fullLabelsOf } from "./roster/match/match";
 import { staleFilesFinder } from "./folder/stale-files";
 import { sheetOf } from "./sheet";
 import { missingNamesIn } from "./folder/absentees";
+import { isConverted } from "./students/shard-tables";
 
 export const LATE_DAYS_ADVICE =
   "If the late days are wrong, correct the roster or the deadline, and grade the class again. If they are right, confirm them with a new row in adjustments.csv that adds 0 points.";
@@ -41,12 +42,14 @@ export function withDoubtsWeighed(
   const finders = earlier.map((each) => staleFilesFinder(each?.students, file.students));
   const hasPenalty = (file.provenance?.late?.percentADay ?? 0) > 0;
   const missing = missingNamesIn(file);
+  // An older version didn't record whose work was missing, so its totals may have been made for that.
+  const missingWork = earlier[0] && isConverted(earlier[0]) ? { ...MISSING_WORK, olderRows: [] } : MISSING_WORK;
   const grades = file.grades.map(({ doubts: known = [], ...grade }, i): Grade => {
     const first = pairs.findIndex((each) => each[i].was);
     const was = pairs.at(first)?.[i].was;
     const all = known.filter((each) => !isAboutAdjustment(each));
     const stale = [...(hasStaleTime(grade, was) ? [STALE_TIME] : []), ...(was ? finders[first](grade, was) : [])];
-    if (missing.has(grade.submission)) stale.push(MISSING_WORK);
+    if (missing.has(grade.submission)) stale.push(missingWork);
     const history = pairs.flatMap((each) => each[i].was ?? []);
     all.push(
       ...stale.filter((each) => !all.some(({ about }) => about === each.about)),
@@ -99,7 +102,7 @@ function factsOf({ about, source, days, otherDays, students = [] }: Doubt): stri
 /** A total makes a doubt about a submission irrelevant. Otherwise, only a row that is newer than the doubt counts. */
 function weighed({ isSettled, ...doubt }: Doubt, { adjustments = [] }: Grade, was: Grade | undefined): Doubt {
   const same = was?.doubts?.find((each) => factsOf(each) === factsOf(doubt));
-  const olderRows = same?.olderRows ?? was?.adjustments?.map(decisionOf) ?? [];
+  const olderRows = same?.olderRows ?? doubt.olderRows ?? was?.adjustments?.map(decisionOf) ?? [];
   const settles = (each: Adjustment): boolean =>
     (each.kind === "total" && (doubt.about !== "missing work" || !olderRows.includes(decisionOf(each)))) ||
     (each.points === 0 && each.madeFor === undefined && !olderRows.includes(decisionOf(each)));

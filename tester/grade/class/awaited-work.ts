@@ -7,6 +7,7 @@ import { signatureOf } from "../students/join";
 import type { StudentRow } from "../students/row";
 
 const NEWER_ATTEMPT = "has an ungraded attempt on the platform (if it is graded here, empty that cell in the export)";
+const BY_TEAMMATE = "has a teammate with an ungraded attempt on the platform";
 
 /** @param before the table of the last grading */
 export function withAwaitedWork(
@@ -19,15 +20,20 @@ export function withAwaitedWork(
   const exported = new Map(book.entries.map(({ person, rows: [row] }) => [signatureOf(person), row]));
   const listing = rows.some(({ listedBy }) => listedBy.includes("roster")) ? "roster" : "gradebook";
   const earlier = indexBy(before, "key");
-  return rows.map((row) => {
+  const checked = rows.map((row): StudentRow => {
     const own = row.gradebook && exported.get(signatureOf(row.gradebook));
     if (own === undefined || row.isWaiting || !row.listedBy.includes(listing)) return row;
-    const awaited = columns.map((cells) => cells.awaitedAt(own));
+    const awaited = columns.map(({ points }) => points.awaitedAt(own));
     if (row.submissions.length > 0)
       return withResubmission(row, earlier.get(row.key), awaited.some(Boolean) ? awaited.join(";") : "");
     const hasSubmitted = statusIn(book.table, own)?.hasSubmitted;
-    return hasSubmitted || awaited.some((each) => each !== undefined) ? { ...row, isMissing: true } : row;
+    // A roster's status may have set the flag.
+    const isMissing =
+      hasSubmitted || awaited.some((each) => each !== undefined) || (listing === "roster" && row.isMissing);
+    return { ...row, isMissing: isMissing || undefined };
   });
+  const replaced = new Set(checked.filter(({ outdated }) => outdated === NEWER_ATTEMPT).map(attemptOf));
+  return checked.map((row) => (replaced.has(attemptOf(row)) ? { ...row, outdated: row.outdated ?? BY_TEAMMATE } : row));
 }
 
 function attemptOf({ submissions }: StudentRow): string {

@@ -11,6 +11,7 @@ import type { Listing } from "../students/enrollment";
 import { signatureOf } from "../students/join";
 import { UsageError } from "../../base/usage-error";
 import { statusExtensions } from "../roster/table/status-column";
+import { type LateRule } from "../time/deadline";
 
 const TIMES = ["submitted", "extension"] as const;
 
@@ -56,7 +57,11 @@ export function listingOf(file: string, book: Gradebook, options: RosterOptions,
  *
  * @throws UsageError
  */
-export function timesIn(book: Gradebook, options: RosterOptions, listener: Listener): Map<string, Times> {
+export function timesIn(
+  book: Gradebook,
+  options: RosterOptions & Partial<LateRule>,
+  listener: Listener,
+): Map<string, Times> {
   if (options.dueMs === undefined || !TIMES.some((meaning) => book.table.columnsOf(meaning).length > 0))
     return new Map();
   try {
@@ -67,7 +72,8 @@ export function timesIn(book: Gradebook, options: RosterOptions, listener: Liste
     return new Map(students.map((student) => [signatureOf(student), student]));
   } catch (error) {
     if (!(error instanceof TableError)) throw error;
-    if (hasExtensions(book)) throw new UsageError(`The gradebook's extensions can't be read: ${error.message}.`);
+    if (options.percentADay && hasExtensions(book))
+      throw new UsageError(`The gradebook has extensions, so correct its times in that file: ${error.message}.`);
     warning(listener).note(`The gradebook's times can't be compared with the roster's: ${error.message}.`);
     return new Map();
   }

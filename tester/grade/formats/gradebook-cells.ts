@@ -88,12 +88,7 @@ export class Cells {
   }
 
   isEmpty(row: Row): boolean {
-    return ["", "-"].includes(this.awaitedAt(row) ?? this.textAt(row));
-  }
-
-  /** Blackboard marks an ungraded attempt in the cell. Returns any earlier points, or undefined without that mark. */
-  awaitedAt(row: Row): string | undefined {
-    return /^needs (?:grading|marking)[ (]*([^)]*)/i.exec(this.textAt(row))?.[1];
+    return ["", "-"].includes(this.points.awaitedAt(row) ?? this.textAt(row));
   }
 
   /** Returns why a student needn't do this work, as a clause that follows the name. */

@@ -146,9 +146,14 @@ export class ColumnPoints {
     return share <= 1 ? Math.min(value, maximum) : value;
   }
 
+  /** Blackboard marks an ungraded attempt in the cell. Returns any earlier points, or undefined without that mark. */
+  awaitedAt(row: Row): string | undefined {
+    return /^needs (?:grading|marking)[ (]*([^)]*)/i.exec(this.table.peek(row, this.column))?.[1];
+  }
+
   /** Returns the points that a row's cell has now. It is NaN for an empty cell or a letter grade. */
   earlierAt(row: Row): number {
-    const text = this.table.peek(row, this.column);
+    const text = this.awaitedAt(row) ?? this.table.peek(row, this.column);
     return text.endsWith("%")
       ? roundPoints((numberIn(text.slice(0, -1)) * (this.maximumAt(row) ?? NaN)) / 100)
       : numberIn(text);

@@ -20,8 +20,8 @@ export interface Enrolled extends Person, Times {
   key?: string;
   /** Set if only the gradebook or an earlier grading knows her, although there is a roster. */
   isOffRoster?: boolean;
-  /** Her team in the gradebook, even if the roster's teams count. */
-  exportedTeam?: string;
+  /** Her team in the gradebook, even if the roster's teams count. Undefined if it doesn't list her. */
+  exportedTeam?: string | undefined;
   /** Her extension in the gradebook beside a roster. Undefined if the gradebook has no place for one. */
   exportedExtension?: string | undefined;
 }

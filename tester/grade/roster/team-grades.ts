@@ -50,14 +50,13 @@ export function teamGradesIn(all: readonly Counted[], teams: Teams, roster: Enro
  */
 function contradictionFinder({ students }: Enrollment): (team: readonly Enrolled[]) => string | undefined {
   const inBoth = students.filter(({ team, exportedTeam = "" }) => !isNoTeam(team) && !isNoTeam(exportedTeam));
-  const moved = new Set(inBoth.filter(({ team, exportedTeam }) => teamKey(team) !== teamKey(exportedTeam!)));
+  const hasMoved = ({ team, exportedTeam = team }: Enrolled): boolean => teamKey(team) !== teamKey(exportedTeam);
+  const areTeams = 2 * inBoth.filter(hasMoved).length <= inBoth.length;
+  const exported = new Set(areTeams ? inBoth.map(({ exportedTeam }) => teamKey(exportedTeam!)) : []);
   return (team) => {
     if (isRemark(team[0].team)) return "that cell is a remark, not a team's name";
-    const other = 2 * moved.size <= inBoth.length ? team.find((each) => moved.has(each)) : undefined;
-    const isSplit = new Set(team.map(({ exportedTeam }) => exportedTeam)).size > 1;
-    return other && isSplit
-      ? `the gradebook has ${fullLabelsOf([other])} in ${inQuotes(other.exportedTeam!)}`
-      : undefined;
+    const moved = exported.has(teamKey(team[0].team)) ? team.filter(hasMoved) : [];
+    return moved.length === 0 ? undefined : `the gradebook has that team without ${fullLabelsOf(moved)}`;
   };
 }
 

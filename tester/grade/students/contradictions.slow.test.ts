@@ -387,8 +387,8 @@ describe("with a column for each assignment,", () => {
     expect(imported()).toContain("ann,1.5");
   });
 
-  test("a withdrawn grade is emptied, although the export still waits for it", async () => {
-    const { grade, imported } = courseWith({ ...ANN, "book.csv": `${header}\nann,Needs Grading,\n` });
+  test.each(["Needs Grading", "Needs Grading(1.50)"])("a withdrawn grade is emptied from %s", async (cell) => {
+    const { grade, imported } = courseWith({ ...ANN, "book.csv": `${header}\nann,${cell},\n` });
     await grade();
     await grade({ match: ["ann="] });
     expect(imported()).toMatch(/^ann,$/m);
@@ -482,6 +482,7 @@ test.each([
 
 test.each([
   ["owls", "foxes", 2],
+  ["owls", "Default group", 2],
   ["Monday", "Tuesday", 0],
 ])("teammates whom the export has in %s and %s give the exit code %i", async (ann, bob, exitCode) => {
   const { grade } = courseWith({ ...ANN, ...TEAM, "book.csv": `Username,Group,Grade\nann,${ann},\nbob,${bob},\n` });
@@ -514,6 +515,19 @@ test("a range in a roster's header includes its middle", async () => {
   const { grade, imported } = courseWith({ ...ANN, "roster.csv": "login,Team,Team (2A-2C)\nann,x,owls\nbob,y,owls" });
   await grade({ labs: ["2b/basic-agreement"] });
   expect(imported()).toContain("bob,1.5");
+});
+
+test("an older version's total for work that the download lacks still counts", async () => {
+  const book = `${WORKSHEET}\nParticipant 7,Ann A,,,,\nParticipant 8,Bob B,`;
+  const { grade, write, makeOlder } = courseWith({
+    "class/Ann A/raft.ts": RAFT,
+    "book.csv": `${book},,,`,
+    "out/adjustments.csv": "student,total,reason\nBob B,2,By hand",
+  });
+  await grade();
+  makeOlder();
+  write({ "book.csv": `${book}Submitted for grading,,,` });
+  expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([0, 0]);
 });
 
 describe("a merge of sections", () => {

@@ -44,10 +44,9 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
     const place = placeOf(row);
     const listed = place === undefined ? undefined : listing.students[place];
     const { extension, submittedAtMs, platformLateMs, dialect, status, team } = listed ?? NO_FACTS;
-    const exportedTeam = row.listedBy.includes("gradebook") ? row.gradebook!.team : "";
-    const exported = hasTeams ? "" : exportedTeam;
-    const exportedExtension =
-      listing.factsOf?.(row)?.extension === "" ? "" : exportedTimesOf(row, listing)?.extension || undefined;
+    const exportedTeam = row.listedBy.includes("gradebook") ? row.gradebook!.team : undefined;
+    const exported = hasTeams ? "" : (exportedTeam ?? "");
+    const exportedExtension = exportedExtensionOf(row, listing);
     const granted = extension || (exportedExtension ?? "");
     const facts = {
       extension: granted,
@@ -66,6 +65,10 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
     cells: rows.map(placeOf).map((place) => (place === undefined ? "" : cells[place])),
   }));
   return { students, directory: new Directory(students), grouping: hasTeams ? listing.grouping : "none", unreadTimes };
+}
+
+function exportedExtensionOf(row: StudentRow, listing: Listing): string | undefined {
+  return listing.factsOf?.(row)?.extension === "" ? "" : exportedTimesOf(row, listing)?.extension || undefined;
 }
 
 export function exportedTimesOf({ listedBy, gradebook }: StudentRow, { exportedTimes }: Listing): Times | undefined {

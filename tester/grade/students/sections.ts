@@ -117,6 +117,10 @@ function checkExport({ folder, students: own = [] }: Share, students: readonly S
   for (const row of students.filter(({ listedBy }) => listedBy.includes("roster") && listedBy.includes("gradebook"))) {
     const twin = rightOf.get(row);
     if (twin !== undefined && exportedFactsOf(twin) === exportedFactsOf(row)) continue;
+    if (row.outdated !== undefined)
+      throw new UsageError(
+        shownLine(`${labelOfRow(row)} ${row.outdated}. Grade that section with a new download first.`),
+      );
     throw new UsageError(
       shownLine(
         `${folder} has ${twin ? "another" : "no"} row in the gradebook for ${labelOfRow(row)}. Grade each section again with the same --gradebook.`,
