@@ -255,6 +255,7 @@ const doubtSchema = z.object({
     "owners",
     "late days",
     "stale time",
+    "lost teammate",
     "stale total",
     "older attempt",
     "newer time",

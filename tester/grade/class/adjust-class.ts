@@ -9,7 +9,7 @@ import { RELEASES } from "../../course/defaults";
 import { changedGrades } from "../comparison";
 import { withAdjustments } from "../folder/absentees";
 import { classListOf } from "../folder/class-list";
-import { adjustmentsIn, tellUnusedAdjustments } from "../folder/folder-adjustments";
+import { adjustmentsIn, tellOddAdjustments } from "../folder/folder-adjustments";
 import { HeldFolder, pastOf, type EarlierGrading } from "../folder/graded-folder";
 import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
 import type { RememberedOptions } from "../folder/memory-file";
@@ -93,7 +93,7 @@ function adjust(typed: AdjustOptions, plain: Listener): number {
   publication.write();
   const code = tellGrades(grades, out, listener);
   if (!grades.every(hasTotal)) listener.result("To grade a submission again, add the class folder to the command.");
-  tellUnusedAdjustments(adjustments, grades, warning(listener));
+  tellOddAdjustments(adjustments, grades, warning(listener));
   tellOutdated(grades, stored, warning(listener));
   if (typed.gradebook === undefined && (book ?? choices.gradebook) !== undefined)
     warning(listener).result(`gradebook: ${book === undefined ? NO_GRADEBOOK : MAY_UNDO}`);

@@ -16,7 +16,7 @@ import { possibleTimelines, TIMELINES, removeOtherTimelines, type WantedTimeline
 import { wantedBy, withGradebook } from "./stored-class";
 import {
   adjustmentsIn,
-  tellUnusedAdjustments,
+  tellOddAdjustments,
   adjustmentsOfShards,
   recordsOfShards,
   type Shard,
@@ -96,7 +96,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
     for (const folder of folders) journal.takeOver(join(folder, JOURNAL_FILE));
     publication.write(held.copies);
     const code = tellGrades(grades, out, listener);
-    tellUnusedAdjustments(adjustments, grades, warning(listener));
+    tellOddAdjustments(adjustments, grades, warning(listener));
     tellOutdated(grades, past.before, warning(listener));
     gatherTimelines(folders, found, timelines, out);
     publication.finish();

@@ -4,7 +4,7 @@ import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { applyAdjustments } from "../folder/adjustments-file";
 import { ClassList } from "../folder/class-list";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
-import { adjustmentsIn, tellUnusedAdjustments, adjustmentsOfShards } from "../folder/folder-adjustments";
+import { adjustmentsIn, tellOddAdjustments, adjustmentsOfShards } from "../folder/folder-adjustments";
 import { pastOf } from "../folder/graded-folder";
 import { memoryText } from "../folder/memory-file";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";
@@ -29,7 +29,7 @@ function grade(out: string, labs: string, options: Partial<GradeOptions> = {}, s
   const { adjustments, memory } = adjustmentsIn({ out, memory: grading.memory }, LIST, grading.check, listener);
   const parts = grading.tests.labs.map(({ lab }) => labWith([testWith()], { lab }));
   const grades = applyAdjustments([gradeOf(submission, parts)], adjustments);
-  tellUnusedAdjustments(adjustments, grades, listener);
+  tellOddAdjustments(adjustments, grades, listener);
   put(out, {
     "grading.json": memoryText(memory, out),
     "grades.json": JSON.stringify({ format: "raftlab/grades/1", grades }),

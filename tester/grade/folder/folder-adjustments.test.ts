@@ -5,7 +5,7 @@ import { noListener } from "../listener";
 import { applyAdjustments, type Adjustments } from "./adjustments-file";
 import { ClassList } from "./class-list";
 import { folderWith } from "./files.fixture";
-import { adjustmentsIn, tellUnusedAdjustments, adjustmentsOfShards, type Shard } from "./folder-adjustments";
+import { adjustmentsIn, tellOddAdjustments, adjustmentsOfShards, type Shard } from "./folder-adjustments";
 import { AssignmentCheck } from "./one-assignment";
 import type { Adjustment } from "../../score/corrections";
 
@@ -124,7 +124,7 @@ test("an adjustment is reported if it reaches no student's total", () => {
     { ...gradeOf("cy"), students: [unsettled] },
     { ...gradeOf("team"), students: [settled, unsettled] },
   ];
-  tellUnusedAdjustments(adding({ ada: 1, bob: 1, cy: 1, team: 1, gone: 1 }), grades, listener);
+  tellOddAdjustments(adding({ ada: 1, bob: 1, cy: 1, team: 1, gone: 1 }), grades, listener);
   expect(said).toEqual([
     expect.stringMatching(/no grade yet: "bob", "cy", "team"\.$/),
     expect.stringContaining('no longer in the class: "gone".'),

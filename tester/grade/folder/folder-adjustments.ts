@@ -28,7 +28,8 @@ import { type Choices, namesWith } from "../options";
 import { CANVAS_FILE, GRADEBOOK_FILE, listedOutputs } from "./outputs";
 import { labelOfRow, rowsBySubmission } from "../students/table";
 import type { StudentRow } from "../students/row";
-import type { Adjustment } from "../../score/corrections";
+import { adjustmentInWords, type Adjustment } from "../../score/corrections";
+import { sheetOf } from "../sheet";
 
 const TABLE = /\.(csv|tsv|xls[xmb]?|f?ods|numbers|gsheet)(\.txt)?$|^adjustments?(\.txt)?$/i;
 /** Matches hidden files, and the lock file of an open workbook. */
@@ -174,13 +175,23 @@ function followingStudents(
   });
 }
 
-/** Reports the adjustments that reach no total. */
-export function tellUnusedAdjustments(adjustments: Adjustments, grades: readonly Grade[], listener: Listener): void {
+/** Reports the adjustments that reach no total, and those that may be slips. */
+export function tellOddAdjustments(adjustments: Adjustments, grades: readonly Grade[], listener: Listener): void {
   const byName = indexBy(grades, "submission");
   for (const [reason, names] of groupBy([...adjustments.keys()], (name) => whyUnused(name, byName.get(name))))
     if (reason !== undefined)
       listener.result(`These adjustments have no effect, because ${reason}: ${quotedList(names)}.`);
+  const adjusted = grades.filter((grade) => grade.adjustments !== undefined && hasTotal(grade));
+  for (const [heading, isOdd] of Object.entries(SLIPS))
+    tellList(listener.result, heading, quotedList(adjusted.filter(isOdd).map(({ submission }) => submission)));
 }
+
+const SLIPS: Record<string, (grade: Grade) => boolean> = {
+  "These totals are above the maximum. Adjustments are in the lab's points, not the gradebook's": (grade) =>
+    sheetOf(grade).share > 1,
+  "These submissions have the same adjustment twice, and both count": ({ adjustments = [] }) =>
+    new Set(adjustments.map(adjustmentInWords)).size < adjustments.length,
+};
 
 function whyUnused(name: string, grade: Grade | undefined): string | undefined {
   if (grade === undefined && name.startsWith(NO_SUBMISSION)) return "a submission may be this student's";

@@ -31,11 +31,11 @@ export function timeChecker(
     roster === undefined
       ? []
       : [movedTimes(all, teams, roster, late), outsideTeammates(teams, roster), platformExtensions(roster, late)];
-  const hasTimes = roster?.students.some(hasTime) ?? false;
+  const hasTimes = roster?.students.some((each) => hasTime(each) || each.status?.hasNothing) ?? false;
   return (each) => {
     const reasons = [
       ...(isOverridden(each) ? [] : disputedTime(each)),
-      ...(hasTimes ? missingTime(each) : []),
+      ...(hasTimes ? missingTime(each, late) : []),
       ...disputedExtension(each, late),
       ...checks.flatMap((check) => check(each)),
     ];
@@ -58,9 +58,17 @@ function disputedTime({ timing: { dispute } }: Owned): Dispute[] {
   return dispute === undefined ? [] : [{ ...dispute, text: `its times differ: ${dispute.text}` }];
 }
 
-function missingTime({ isLate, timing }: Owned): Dispute[] {
-  if (!isLate || timing.submittedAtMs !== undefined) return [];
-  return [{ source: "flag", text: 'it has a LATE flag, and no "submitted" time' }];
+/** Work without a time counts as on time, unless something suggests that it wasn't. */
+function missingTime({ isLate, platform, owners, timing }: Owned, late: LateRule): Dispute[] {
+  if (timing.submittedAtMs !== undefined) return [];
+  if (isLate) return [{ source: "flag", text: 'it has a LATE flag, and no "submitted" time' }];
+  if (platform !== undefined && owners.some(({ status }) => status?.hasNothing))
+    return [{ source: "gradebook", text: "its status shows no submission, so the export is older than the upload" }];
+  const timed = owners.filter(hasTime);
+  // Canvas would have flagged a late upload.
+  if (platform === "Canvas" || timed.length === 0) return [];
+  if (timed.some(({ submittedAtMs }) => !daysLate({ ...timing, submittedAtMs }, late))) return [];
+  return [{ source: "teammate", text: `it has no "submitted" time, and that of ${fullLabelsOf(timed)} is late` }];
 }
 
 /** Moodle counts from the start of the deadline's minute. */

@@ -11,7 +11,7 @@ import { studentKey } from "../student";
 import type { ClassGrades } from "./grades";
 import type { Grading } from "../class/resolve-options";
 import type { Adjustments } from "../folder/adjustments-file";
-import { tellUnusedAdjustments } from "../folder/folder-adjustments";
+import { tellOddAdjustments } from "../folder/folder-adjustments";
 import { tellOutdated } from "../folder/resubmissions";
 import { keeping, noListener, warning, type Caution } from "../listener";
 
@@ -50,7 +50,7 @@ export async function writeOutputs(
   tellDoubtfulTeams(attributed, plain);
   tellRoster({ ...attributed, absent }, plain);
   const drawn = await drawTimelines(timelines, { out, listener, atOnce: jobs, confinement, signal });
-  tellUnusedAdjustments(adjustments, graded.grades, warning(listener));
+  tellOddAdjustments(adjustments, graded.grades, warning(listener));
   tellOutdated(graded.grades, grading.past.before ?? grading.compared, warning(listener));
   publication.finish();
   return [code, publication.exitCode, drawn];

@@ -530,6 +530,56 @@ test("an older version's total for work that the download lacks still counts", a
   expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([0, 0]);
 });
 
+test.each([
+  ["time", "ann,owls,,\n", "bob,owls,2026-12-09 10:00,\n"],
+  ["extension", "ann,owls,2026-12-09 10:00,\n", "bob,owls,,2\n"],
+])("a team that loses a member's %s waits until the roster has it again", async (what, ann, bob) => {
+  const rosterOf = (rows: string) => ({ "roster.csv": `login,team,submitted,extension\n${rows}` });
+  const { grade, adjust, write, warnings } = courseWith({ ...ANN, ...rosterOf(ann + bob) });
+  await grade(LATE);
+  write({ ...rosterOf(ann), "book.csv": BOOK.replace("Bob B,2,bob,\n", "") });
+  expect([(await grade()).exitCode, (await grade()).exitCode, adjust()]).toEqual([2, 2, 2]);
+  expect(warnings()).toContain("with Bob B (bob) on the team");
+  write(rosterOf(`ann,owls,2026-12-09 10:00,${what === "time" ? "" : 2}`));
+  expect((await grade()).exitCode).toBe(0);
+});
+
+test.each<[string, Record<string, string>]>([
+  [
+    "older than the upload",
+    {
+      "class/Ann A_7_assignsubmission_file/raft.ts": RAFT,
+      "book.csv": `${WORKSHEET}\nParticipant 7,Ann A,No submission,,,`,
+    },
+  ],
+  [
+    "that of Bob B (bob) is late",
+    { ...ANN, "class/bob/raft.ts": RAFT, "roster.csv": "login,team,submitted\nann,owls,\nbob,owls,2026-12-09 10:00" },
+  ],
+])("work without a time isn't taken to be on time: %s", async (words, files) => {
+  const { grade, warnings } = courseWith(files);
+  expect((await grade(LATE)).exitCode).toBe(2);
+  expect(warnings()).toContain(words);
+});
+
+test.each([
+  ["Ann Kay", "ann@example.org", 2],
+  ["Ann Ames", "ann@example.org", 0],
+])("the author %s, %s, with an unknown id gives the exit code %i", async (name, email, exitCode) => {
+  const { grade } = courseWith({
+    "class/submission_901/raft.ts": RAFT,
+    "class/submission_metadata.yml": `submission_901:\n  :submitters:\n  - :name: ${name}\n    :sid: '9'\n    :email: ${email}\n`,
+    "book.csv": BOOK.replace("Ann A", "Ann Ames"),
+  });
+  expect(await grade()).toMatchObject({ exitCode });
+});
+
+test("a repeated adjustment, and a total above the maximum, get a warning", async () => {
+  const { grade, warnings } = courseWith({ ...ANN, "out/adjustments.csv": `${ADJUSTMENTS}ann,1,Bonus\nAnn A,1,Bonus` });
+  await grade();
+  expect(warnings()).toMatch(/above the maximum[^]*same adjustment twice/);
+});
+
 describe("a merge of sections", () => {
   const files = {
     ...BOTH,

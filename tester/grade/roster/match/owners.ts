@@ -262,7 +262,8 @@ class OwnerFinder<T extends KnownStudent> {
     const { platform } = this.authorInfo;
     if (participantNumberOf(person) !== "")
       return platform === "Moodle" || (platform === undefined && !looksLikeCanvas);
-    return platform === undefined && (person.ids ?? []).some((id) => handleOf(id).length === handleOf(number).length);
+    const numbers = [person.canvasId ?? "", ...(person.ids ?? [])];
+    return platform === undefined && numbers.some((id) => handleOf(id).length === handleOf(number).length);
   }
 
   /**

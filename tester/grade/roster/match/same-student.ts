@@ -4,7 +4,7 @@
 import { isParticipant } from "../table/person";
 import type { Directory, KnownStudent } from "./directory";
 import { doubt, exact, guess, guessByName, labelOf, NOBODY, type Match } from "./match";
-import { handleOf, isSameName, mailboxOf, mayBeOne } from "./spellings";
+import { handleOf, isSameName, mailboxOf, mayBeOne, wordsOf } from "./spellings";
 
 /** Returns the fields in which two records conflict: `id`, `login`, both or neither. */
 function differences({ id, login }: KnownStudent, { ids = [], logins = [] }: KnownStudent): string[] {
@@ -71,11 +71,15 @@ function byLikeness<T extends KnownStudent>(directory: Directory<T>, student: Kn
   const namesakes = directory.byName(name);
   const mailed = [...directory.byMailbox(login), ...directory.byHandle(mailboxOf(login))];
   const fitting = (people: readonly T[]): T[] => people.filter((person) => differences(student, person).length === 0);
+  // A name such as Alan is no further evidence for the login `alan`.
+  const rest = wordsOf(name)
+    .filter((word) => word !== handleOf(mailboxOf(login) || login))
+    .join(" ");
   const refused = (person: T): string =>
     `${labelOf(person)} has the same name but a different ${differences(student, person).join(" and ")}`;
   return (
     guess(
-      fitting(mailed).filter((person) => mayBeOne(name, person.name)),
+      fitting(mailed).filter((person) => mayBeOne(rest, person.name)),
       "the login is the start of the email address",
     ) ??
     guessByName(fitting(namesakes)) ??

@@ -56,6 +56,8 @@ export function statusExtensions(table: Table, rows: readonly Row[]): string[] {
 /** What a status says about a student's submission. */
 export interface SubmissionStatus {
   hasSubmitted: boolean;
+  /** Both are false for a draft, or for a status that can't be read. */
+  hasNothing: boolean;
   /** It is 0 unless the status has a part such as `7 hours 1 min late`. */
   lateMs: number;
 }
@@ -73,7 +75,11 @@ export function statusIn(table: Table, row: Row): SubmissionStatus | undefined {
     /\d/.test(table.value(row, "submitted"));
   const span = /(\d{1,3} [a-z]+ ){1,3}late\b/.exec(text)?.[0] ?? "";
   const parts = Object.entries(UNITS_MS).map(([unit, ms]) => ms * Number(span.match(`(\\d+) ${unit}`)?.[1] ?? 0));
-  return { hasSubmitted: /^(submitted|(un)?graded)\b/i.test(text) || hasUpload, lateMs: parts.reduce((a, b) => a + b) };
+  return {
+    hasSubmitted: /^(submitted|(un)?graded)\b/i.test(text) || hasUpload,
+    hasNothing: /^(no submission|missing)\b/i.test(text),
+    lateMs: parts.reduce((a, b) => a + b),
+  };
 }
 
 export class StatusColumn {

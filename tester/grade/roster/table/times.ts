@@ -335,8 +335,10 @@ export class RosterTimes {
         this.table.hasCell(column, value),
     );
     const what = meaning === "extension" ? "extensions" : "submission times";
-    for (const column of suspects.filter((each) => meaning === "extension" && !this.labNames.isSpecial(each)))
-      for (const row of this.table.rows.filter((each) => spanFrom(this.table.peek(each, column), column)?.match(value)))
+    const isFilled = (text: string, column: Column): boolean =>
+      meaning === "extension" ? value.test(spanFrom(text, column) ?? "") : /\d:\d\d/.test(text);
+    for (const column of suspects.filter((each) => !this.labNames.isSpecial(each)))
+      for (const row of this.table.rows.filter((each) => isFilled(this.table.peek(each, column), column)))
         this.noteRow(row, `${inQuotes(column.name)} may contain ${what}, but has no effect`);
     const suspect = suspects.find((column) => isMissing || this.labNames.isForGraded(column));
     if (suspect === undefined) return;
