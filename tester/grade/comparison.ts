@@ -126,7 +126,7 @@ function totalOf(grade: Grade | undefined): number | undefined {
 }
 
 function reasonsOf(before: Grade | undefined, after: Grade | undefined, testsMax: number): string[] {
-  if (after?.isAbsent && !before?.isAbsent) return ["Nothing was submitted.", ...after.notes];
+  if (after?.isAbsent && !before?.isAbsent) return [...after.notes];
   if (before === undefined) return ["The submission is new."];
   if (after === undefined) return [`The ${before.isAbsent ? "adjustment" : "submission"} was removed.`];
   return changesBetween(before, after, testsMax);

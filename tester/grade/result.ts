@@ -380,7 +380,7 @@ export function isOneOfSeveral({ students = [] }: Pick<Grade, "students">): bool
 }
 
 export function openDoubtsOf({ doubts = [] }: Pick<Grade, "doubts">): Doubt[] {
-  // Students often upload the same files again, so that is only a warning.
+  // Students often upload the same files again, so that is only a warning if it can't cost them points.
   return doubts.filter(({ about, isSettled }) => !isSettled && about !== "same files");
 }
 

@@ -191,8 +191,12 @@ function expectFormatsAgree(out: string): void {
       gradeIn(out),
     );
   expect(readFileSync(at(out, "junit", "junit.xml"), "utf8")).toContain('<testsuite name="ada: ');
-  const cell = rowsIn(at(out, "gradebook.csv"))[1]["Raft (41)"];
-  expectSame(`${out} canvas`, cell === "" ? undefined : percentOf(Number(cell), drawn.columnMaximum), gradeIn(out));
+  const cell = rowsIn(at(out, "gradebook.csv")).at(1)?.["Raft (41)"];
+  expectSame(
+    `${out} canvas`,
+    cell === undefined ? undefined : percentOf(Number(cell), drawn.columnMaximum),
+    gradeIn(out),
+  );
 }
 
 async function checkFolders(rules: string[], salt: string[]): Promise<void> {

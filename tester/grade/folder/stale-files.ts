@@ -14,7 +14,7 @@ const OLDER_ATTEMPT: Doubt = {
 };
 const NEWER_TIME: Doubt = {
   about: "newer time",
-  text: "The platform has a newer submission time, which raises the penalty, but the files are the same. If the same code was uploaded again, accept the penalty with a new row in adjustments.csv that adds 0 points. Otherwise, download the submissions again.",
+  text: "The platform has a newer submission time, but the files are the same. If they are the newest, confirm them and any late penalty with a new row in adjustments.csv that adds 0 points. Otherwise, download the submissions again.",
 };
 const SAME_FILES: Doubt = {
   about: "same files",
@@ -55,6 +55,10 @@ function penaltyOf({ lateness }: Grade): number {
   return lateness?.percent ?? 0;
 }
 
+function canImprove({ labs }: Grade): boolean {
+  return labs.some(({ earned, points }) => earned < points);
+}
+
 /** Returns a function that compares a grade with the earlier one. A doubt ends with the attempt. */
 export function staleFilesFinder(
   before?: readonly StudentRow[],
@@ -66,9 +70,10 @@ export function staleFilesFinder(
     if (advance > 0 || grade.isAbsent) return [];
     if (grade.submissionHash !== was.submissionHash)
       return advance < 0 && isGraded(was) && keysOf(was) === keysOf(grade) ? [OLDER_ATTEMPT] : [];
-    if (hasNewerTime(grade, was) && penaltyOf(grade) > penaltyOf(was)) return [NEWER_TIME];
+    if (hasNewerTime(grade, was) && (penaltyOf(grade) > penaltyOf(was) || canImprove(grade))) return [NEWER_TIME];
     const standing = (was.doubts ?? []).flatMap((doubt) => {
-      if (doubt.about === "newer time") return penaltyOf(grade) > 0 ? doubt : doubt.isSettled ? [] : SAME_FILES;
+      if (doubt.about === "newer time")
+        return penaltyOf(grade) > 0 || canImprove(grade) ? doubt : doubt.isSettled ? [] : SAME_FILES;
       return doubt.about === "older attempt" || (doubt.about === "same files" && !doubt.isSettled) ? doubt : [];
     });
     return [...indexBy([...standing, ...(hasNewerTime(grade, was) ? [SAME_FILES] : [])], "about").values()];

@@ -1,4 +1,4 @@
-/** Finds the submissions whose late days depend on which input is believed. */
+/** Finds the submissions whose late days or attempt depend on which input is believed. */
 import { groupBy } from "../../base/group-by";
 import type { HandedIn } from "../intake/handed-in";
 import type { Doubt } from "../result";
@@ -39,6 +39,7 @@ export function timeChecker(
       ...disputedExtension(each, late),
       ...checks.flatMap((check) => check(each)),
     ];
+    if (reasons.length === 0) return newerAttempt(each);
     const days = each.timing.lateness?.days;
     return reasons.map(({ text, ...facts }) => ({
       about: "late days",
@@ -47,6 +48,18 @@ export function timeChecker(
       text: `It counts as ${daysInWords(days)}, but ${text}.`,
     }));
   };
+}
+
+/** No difference between time zones explains more. */
+const DAY_MS = 86_400_000;
+
+/** A time long after the date in the files' names is that of another attempt, even if both are on time. */
+function newerAttempt({ authors, datesMs = [] }: Owned): Doubt[] {
+  const isNewer = ({ submittedAtMs = 0 }: Enrolled): boolean => datesMs.every((ms) => submittedAtMs > ms + DAY_MS);
+  if (datesMs.length === 0 || !authors.some(isNewer)) return [];
+  const text =
+    'Its "submitted" time is over a day after the date in its name. Download the submissions again, or correct that time.';
+  return [{ about: "missing work", text }];
 }
 
 /** If the download has the exact time, another one on the roster is the instructor's correction, and only reported. */

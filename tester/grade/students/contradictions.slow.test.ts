@@ -26,17 +26,20 @@ const USUAL = {
   timeoutMs: 600_000,
 };
 
-/** Nothing runs: each submission earns half the points. */
+let share: number;
+beforeEach(() => void (share = 0.5));
+
+/** Nothing runs: each submission earns that share of the points. */
 LocalExecutor.prototype.execute = async (_, { lab, tests: [{ name: scenario, title, points }] }) => {
   const test = {
     ...LOST_TEST,
     scenario,
     title,
     points,
-    earned: points / 2,
+    earned: points * share,
     seedsPlanned: 2,
     seedsRun: 2,
-    seedsPassed: 1,
+    seedsPassed: 2 * share,
   };
   return { result: labWith([test], { lab }), cost: { cpuMs: 0, wallMs: 0, attempts: 1 } };
 };
@@ -738,7 +741,7 @@ const worksheetWith = (status: string, day: number): Record<string, string> => (
 });
 
 test.each([
-  ["the same code was uploaded again", worksheetWith("", 5), worksheetWith("", 9)],
+  ["but the files are the same", worksheetWith("", 5), worksheetWith("", 9)],
   ["an older attempt", { "class/aann_1_90020_raft.ts": RAFT }, { "class/aann_1_90001_raft.ts": `${RAFT};` }],
 ])("a grade waits for a row with 0 points: %s", async (words, first, second) => {
   const { at, grade, adjust, write, warnings } = courseWith(first);
@@ -806,17 +809,37 @@ test("a roster's time overrides Gradescope's, unless a match has moved the submi
   expect(warnings()).toContain("its times differ");
 });
 
-test.each([
-  ["the same code", RAFT, LATE],
-  ["new files", `${RAFT};`, {}],
-])("a newer time that costs nothing only warns after %s", async (_, text, options) => {
+test("a newer time withholds a grade that another attempt could raise, even if both are on time", async () => {
   const { grade, write, warnings } = courseWith(worksheetWith("", 5));
-  await grade(options);
-  write({ "class/Ann A/raft.ts": text });
   await grade();
-  write({ "book.csv": worksheetWith("", 7)["book.csv"] });
+  write(worksheetWith("", 7));
+  expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([2, 2]);
+  expect(warnings()).toContain("a newer submission time");
+  write({ "class/Ann A/raft.ts": `${RAFT};` });
   expect((await grade()).exitCode).toBe(0);
-  expect(warnings()).toMatch(/a newer time on the platform[^]*Ann A/);
+});
+
+test.each([
+  ["01 20:00", 0],
+  ["07 20:00", 2],
+])("an upload of 1 December with the time %s gives the exit code %i", async (time, exitCode) => {
+  const upload = { "class/Raft_ann_attempt_2026-12-01-10-00-00_raft.ts": RAFT };
+  const { grade } = courseWith({ ...upload, "roster.csv": `login,submitted\nann,2026-12-${time}` });
+  expect(await grade(LATE)).toMatchObject({ exitCode });
+});
+
+test.each([
+  ["Owls", 0],
+  ["Foxes", 2],
+])("an owl's folder with the group %s gives the exit code %i", async (group, exitCode) => {
+  const book = `${WORKSHEET}\nParticipant 7,Ann A,,Owls,,\nParticipant 8,Bob B,,Foxes,,`;
+  const { grade } = courseWith({ [`class/${group}-Ann A_7_assignsubmission_file/raft.ts`]: RAFT, "book.csv": book });
+  expect(await grade()).toMatchObject({ exitCode });
+});
+
+test("an unknown column of deadlines stops the command", async () => {
+  const { grade } = courseWith({ ...ANN, "roster.csv": "login,New deadline\nann,2026-12-10" });
+  await expect(grade(LATE)).rejects.toThrow("may contain extensions");
 });
 
 test.each([
@@ -1067,7 +1090,8 @@ describe("the table's rules", () => {
     expect(merge()).toBe(0);
   });
 
-  test("the warning about a newer time stands until it is answered", async () => {
+  test("the warning about a newer time for full points stands until it is answered", async () => {
+    share = 1;
     const { grade, adjust, write, warnings } = courseWith(worksheetWith("", 5));
     await grade(LATE);
     write(worksheetWith("", 7));

@@ -229,6 +229,16 @@ class OwnerFinder<T extends KnownStudent> {
     return guessByName(fitting) ?? this.byNumberAlone(name, numbered);
   }
 
+  /** Moodle may write a student's group before her name: `Team 4-Ada Lovelace_40213`. */
+  private byGroupAndName(name: string, numbered: readonly T[]): Match<T> | undefined {
+    if (this.authorInfo.platform !== "Moodle" || numbered.length !== 1) return undefined;
+    const [user] = numbered;
+    const cut = cutsOf(name).find(([, after]) => isSameName(after, user.name));
+    const team = cut === undefined ? [] : this.directory.team(cut[0]);
+    if (team.length === 0) return undefined;
+    return team.includes(user) ? exact([user]) : doubt([user], `${labelOf(user)} isn't in the group that it names`);
+  }
+
   /** Moodle's number outlasts a name. But it proves nothing, because a team's folder has the team's number. */
   private byParticipant(name: string): Match<T> | undefined {
     const number = this.authorInfo.platform === "Moodle" ? accountIn(name, "Moodle") : undefined;
@@ -274,7 +284,7 @@ class OwnerFinder<T extends KnownStudent> {
     const isTeam = /^(team|group|gruppe)$/i.test(name) || this.authorInfo.platform === "Moodle";
     const fits = (person: T): boolean =>
       person.name === "" ? !isTeam && participantNumberOf(person) === "" : mayBeOne(name, person.name);
-    return guess(numbered.filter(fits), "it ends with this student's id");
+    return this.byGroupAndName(name, numbered) ?? guess(numbered.filter(fits), "it ends with this student's id");
   }
 
   /**

@@ -26,7 +26,8 @@ const OTHER_UNIT =
 
 /** Patterns for unrecognized columns that may hold extensions or submission times. */
 const SUSPECT = {
-  extension: /extens|extend|^ext$|extra(time|day|hour)|grace|slipday|latedays?|verlanger|prolong|prorog|prorrog/,
+  extension:
+    /extens|extend|^ext$|extra(time|day|hour)|deadline|duedate|grace|slipday|latedays?|verlanger|prolong|prorog|prorrog/,
   submitted: /submit|submiss|handedin|turnedin|timestamp|upload|abgabe|entrega|remis|^(date|time|datum|zeit)/,
 };
 
@@ -336,7 +337,7 @@ export class RosterTimes {
     );
     const what = meaning === "extension" ? "extensions" : "submission times";
     const isFilled = (text: string, column: Column): boolean =>
-      meaning === "extension" ? value.test(spanFrom(text, column) ?? "") : /\d:\d\d/.test(text);
+      /\d:\d\d|^\d+[-./]\d+[-./]\d/.test(text) || value.test(spanFrom(text, column) ?? "");
     for (const column of suspects.filter((each) => !this.labNames.isSpecial(each)))
       for (const row of this.table.rows.filter((each) => isFilled(this.table.peek(each, column), column)))
         this.noteRow(row, `${inQuotes(column.name)} may contain ${what}, but has no effect`);
