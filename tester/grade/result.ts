@@ -65,6 +65,8 @@ const failureSchema = z.strictObject({
   cause: z.string(),
   /** Whether the message gives only the law, or also a clue or the cause. Absent in older grades. */
   clarity: z.enum(CLARITIES).optional(),
+  /** Set if this extra run did no harm, and counts only because others broke the same law. */
+  isRepeated: z.literal(true).optional(),
   /** A short run that fails in the same way, and that the student may replay. A lab part has at most one. */
   counterexample: counterexampleSchema.optional(),
 });

@@ -12,6 +12,10 @@ import { playKept } from "../../../tester/run/suite/kept-runs";
 import { bankOf, REFERENCE } from "../../programs/bank";
 import { buildProgram } from "../../programs/build";
 import type { Change } from "../../programs/change";
+import { failureOf } from "../../../tester/grade/execute/failure";
+import { gradeOf, labWith, LOST_TEST } from "../../../tester/grade/grade.fixture";
+import { recordsOf } from "../../../tester/cli/instructor/graded-run/verdicts";
+import type { ScenarioResult } from "../../../tester/run/result";
 
 const load = async (changes: Change[], role = "raft") =>
   new LoadedProgram(await buildProgram({ ...REFERENCE, changes }, role));
@@ -113,6 +117,10 @@ describe("a law that the first walks break", () => {
     const outcome = await follow("other", 3);
     expect(outcome).toMatchObject({ verdict: "fail", harm: "repeated", failedFamilies: ["random faults"] });
     expect(outcome.warnings).toBeUndefined();
+    // Alone, that run replays as a warning, so the grade must say why it counted.
+    const failure = failureOf({ verdict: "fail", shown: outcome } as ScenarioResult, "starter");
+    const grade = gradeOf("ada", [labWith([{ ...LOST_TEST, failure }], { lab: "2a" })]);
+    expect(recordsOf(grade, [{ lab: "2a", scenario: LOST_TEST.scenario }])[0]).toContain("because 3 extra runs");
   });
 
   test("costs points at once if it has no kind, like a course's own law", async () => {

@@ -44,7 +44,8 @@ export function failureOf(result: ScenarioResult, sources: string): TestGrade["f
   const message = fitToWidth(paragraph(lines.map((each) => cutShown(shown(each), LINE_MAX))), WIDTH);
   const { failure } = runReport;
   const outline = redactedText(runReport);
-  return { token: run.token, violation, message, outline, cause: failure!.cause, clarity: clarityOf(failure) };
+  const found = { token: run.token, violation, message, outline, cause: failure!.cause, clarity: clarityOf(failure) };
+  return run.harm === "repeated" ? { ...found, isRepeated: true } : found;
 }
 
 /** The trace comes from an untrusted child process. A malformed trace must not prevent a grade. */

@@ -4,6 +4,7 @@ import { failedOnHiddenSeed } from "../../../grade/hidden";
 import { testsOf, type Grade, type TestGrade } from "../../../grade/result";
 import { isHarmless, type RunOutcome } from "../../../run/outcome";
 import { isFailure } from "../../../score/run";
+import { harmNote } from "../../../report/harm-note";
 
 export interface TestName {
   lab: string;
@@ -57,7 +58,8 @@ function resultOf(test: TestGrade): string {
   if (failure === undefined) return `failed. ${note}`.trim();
   const token = failure.token.length > TOKEN_MAX ? "the failure's token in grades.json" : failure.token;
   const caution = test.hidden || failedOnHiddenSeed(test) ? " The next token is secret, so keep it from students." : "";
-  return `failed (${failure.violation.title}).${caution} The grade shows the run ${token}. ${note}`.trim();
+  const why = failure.isRepeated ? ` ${harmNote({ harm: "repeated" })}` : "";
+  return `failed (${failure.violation.title}).${why}${caution} The grade shows the run ${token}. ${note}`.trim();
 }
 
 /** Returns a message if these runs of one test give another result than the grade has. */
