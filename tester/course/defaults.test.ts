@@ -27,6 +27,7 @@ test.each([
   ["0.6", "scale", 1],
   ["0.7", "scale", 1],
   ["0.8", "scale", 1],
+  ["0.9", "scale", 1],
 ] as const)("the defaults of %s have the cap %s and %d continuations", (defaults, cap, continuationRounds) => {
   useCourse(() => ({ ...checkout, defaults, grading: {}, continuations: undefined }));
   expect([courseRules().safetyCap, scenariosOf("2a")[0].abilities?.continuationRounds]).toEqual([

@@ -7,7 +7,7 @@ import type { DefaultsRelease, Scope } from "../settings";
 import type { ChosenRules } from "../score/rules";
 
 /** The releases that a course can name, oldest first. Course folders exist since 0.3. */
-export const RELEASES = ["0.3", "0.4", "0.5", "0.6", "0.7", "0.8"] as const satisfies readonly DefaultsRelease[];
+export const RELEASES = ["0.3", "0.4", "0.5", "0.6", "0.7", "0.8", "0.9"] as const satisfies readonly DefaultsRelease[];
 
 /**
  * The last release without the setting `defaults`. Settings that name no release keep the meaning that they had in it.

@@ -37,7 +37,7 @@ const bound = z.strictObject({ is: whole, because: z.string().min(1) });
 
 const settingsSchema = z.object({
   defaults: z
-    .enum(RELEASES, { error: `must be a release with new defaults, in quotes: "${RELEASES.join('", "')}"` })
+    .enum(RELEASES, { error: `must be a release that this raftlab knows, in quotes: "${RELEASES.join('", "')}"` })
     .optional(),
   bounds: z.strictObject({
     leaderWithinMs: bound,
