@@ -26,7 +26,7 @@ function usesOf(command: Command, words: string): string[] {
 
 const without = (names: readonly string[], known: readonly string[]) => names.filter((name) => !known.includes(name));
 
-describe.each(["0.1", "0.2", "0.3", "0.4", "0.5-early", "0.5", "0.6", "0.7", "0.8"])("version %s", (version) => {
+describe.each(["0.1", "0.2", "0.3", "0.4", "0.5-early", "0.5", "0.6", "0.7", "0.8", "0.9"])("version %s", (version) => {
   const names = JSON.parse(readFileSync(join(__dirname, "files", version, "names.json"), "utf8")) as Names;
 
   test("its commands and options still exist", () => {

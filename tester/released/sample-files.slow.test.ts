@@ -38,6 +38,7 @@ const VERSIONS = [
   { version: "0.6", totals: [1.8, 2], shardTotals: [2, 0] },
   { version: "0.7", totals: [1.8, 2], shardTotals: [2, 0] },
   { version: "0.8", totals: [1.8, 2], shardTotals: [2, 0] },
+  { version: "0.9", totals: [1.8, 2], shardTotals: [2, 0] },
 ];
 
 function totalsOf({ grades }: GradesFile): number[] {

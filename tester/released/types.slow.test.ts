@@ -14,6 +14,8 @@ import course6 from "./files/0.6/course.json";
 import course7 from "./files/0.7/course.json";
 import course8 from "./files/0.8/course.json";
 import exported8 from "./files/0.8/my-tests.json";
+import course9 from "./files/0.9/course.json";
+import exported9 from "./files/0.9/my-tests.json";
 
 const COURSES = {
   "0.3": course3,
@@ -22,6 +24,7 @@ const COURSES = {
   "0.6": course6,
   "0.7": course7,
   "0.8": { ...course8, ...exported8 },
+  "0.9": { ...course9, ...exported9 },
 };
 const ENTRIES = {
   raftlab: "tester/api.ts",
