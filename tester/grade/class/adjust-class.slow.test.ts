@@ -48,7 +48,8 @@ test.each(FOLDERS)("in %s, a row changes one grade, and removing it restores the
   expect(filesIn(out)[`students/${submission}/index.html`]).toContain("Complaint");
   put(out, { "adjustments.csv": table });
   expect(adjust(out)).toContain("The adjustment was removed.");
-  expect({ ...gradesFileIn(out), students: undefined }).toEqual(stored);
+  const restored = gradesFileIn(out);
+  expect({ ...restored, students: stored.students && restored.students }).toEqual(stored);
   expect(pointsIn(out).slice(0, published.length)).toEqual(published);
 });
 

@@ -166,7 +166,7 @@ test("overridden cells, cells without a student and other sheets are reported", 
     layout,
     rows: rows.map((row, i) => ({ number: i + 1, cells: cellsOf(row) })),
   });
-  const students = sheet("Class", "login,extension,due,team", `a,1,${on(9)},`, `b,,${on(6)},`, ",,,owls");
+  const students = sheet("Class", "login,extension,due,team", `a,3,${on(9)},`, `b,,${on(6)},`, ",,,owls");
   const { summary, cautions } = new Roster([students, sheet("Late", "a,3 days"), sheet("Empty")], RULE);
   expect([...summary, ...cautions]).toEqual(
     expect.arrayContaining([

@@ -837,6 +837,19 @@ test.each([
   expect(await grade()).toMatchObject({ exitCode });
 });
 
+test.each([
+  ["Extension (2A)", "3,none", 1.2],
+  ["Extension (2A)", "3,-", 1.5],
+  ["Due date", "1,2026-12-10", 1.5],
+  ["Due date", "3,2026-12-08", 1.5],
+])("an extension beside %s, as in %s, gives %d points", async (header, cells, points) => {
+  const roster = `login,submitted,Extension,${header},Approved\nann,2026-12-09 10:00,${cells},yes`;
+  const { grade, imported, warnings } = courseWith({ ...ANN, "roster.csv": roster });
+  await grade(LATE);
+  expect(imported()).toContain(`ann,${points}`);
+  expect(warnings()).toContain("as its own cell says");
+});
+
 test("an unknown column of deadlines stops the command", async () => {
   const { grade } = courseWith({ ...ANN, "roster.csv": "login,New deadline\nann,2026-12-10" });
   await expect(grade(LATE)).rejects.toThrow("may contain extensions");

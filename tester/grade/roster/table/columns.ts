@@ -32,7 +32,7 @@ const NAMES = {
     extension hours, extension in hours, extra hours, extension date, extension due date, extension until, extended to,
     extended until, extended deadline, extended due date, deadline extension, verlängerung, fristverlängerung,
     verlängertes abgabeende, erweitertes abgabedatum, prolongation, date de prolongation, prórroga, proroga, uitstel`,
-  /** A student's individual deadline, which applies if there is no extension. */
+  /** A student's individual deadline, which applies unless an extension is later. */
   deadline: `due date, due, deadline, fälligkeitsdatum, abgabetermin`,
   submitted: `submitted, submission time, submission timestamp, submitted at, submitted on, submission date, date submitted,
     time submitted, submit time, handed in, handed in at, turned in, last modified (submission), zuletzt geändert (abgabe),

@@ -14,6 +14,9 @@ import { personIn } from "./person";
 /** Matches the ways in which users and platforms write "no value". */
 const NOTHING = /^([-–—]*|n\/?a|none|null|nan|no|false|keine|nein|not submitted|no submission|missing)$/i;
 
+/** Matches those that answer a question, and so aren't like an empty cell. */
+const DENIAL = /^(none|no|false|keine|nein)$/i;
+
 const UNITS: readonly [unit: "days" | "hours", times: number, words: RegExp][] = [
   ["days", 1, /^(d|days?|tage?n?|jours?|dias?|giorn[oi]|dag|dagen)$/],
   ["hours", 1, /^(h|hrs?|hours?|std|stunden?|heures?|horas?|ore|uur)$/],
@@ -30,6 +33,9 @@ const SUSPECT = {
     /extens|extend|^ext$|extra(time|day|hour)|deadline|duedate|grace|slipday|latedays?|verlanger|prolong|prorog|prorrog/,
   submitted: /submit|submiss|handedin|turnedin|timestamp|upload|abgabe|entrega|remis|^(date|time|datum|zeit)/,
 };
+
+/** Matches the columns that may change the meaning of an extension or a time. */
+const QUALIFIER = /^(extension)?(unit|approved|approval|granted|(time)?zone|tz)$/;
 
 const OVERRIDDEN = "an extension overrides it";
 const ROWS_SHOWN = 5;
@@ -152,7 +158,11 @@ export class RosterTimes {
   end(): string[] {
     this.odd.refuseWrong();
     const noted = [...this.noted].map(([heading, rows]) => `${heading}: ${few([...rows], ROWS_SHOWN).join(", ")}.`);
-    return [...this.odd.notes, ...noted];
+    const qualifiers = this.table.columns.filter(({ name }) => this.columns.length > 0 && QUALIFIER.test(keyOf(name)));
+    const unread = qualifiers.map(
+      ({ name }) => `${inQuotes(name)} isn't read: each time and extension counts as its own cell says.`,
+    );
+    return [...this.odd.notes, ...noted, ...unread];
   }
 
   /** Returns a sentence that names the time zone, if any time that was read has none. */
@@ -167,12 +177,7 @@ export class RosterTimes {
     );
     const granted = written ?? this.extensionInStatus(row);
     if (written !== undefined && this.status?.hasExtension(row)) this.noteUnused(row, this.status.times, OVERRIDDEN);
-    if (granted !== undefined)
-      for (const times of this.deadlines.flatMap(({ columns }) => columns)) this.noteUnused(row, times, OVERRIDDEN);
-    const extension =
-      granted ??
-      this.readCommonValue(row, this.deadlines, (column) => this.extensionIn(row, column, { isGranted: false })) ??
-      "";
+    const extension = this.withOwnDeadline(row, granted);
     const submittedAtMs = this.readCommonValue(row, this.submissions, (column) =>
       this.submittedIn(row, column, extension),
     );
@@ -180,6 +185,19 @@ export class RosterTimes {
     if (submittedAtMs !== undefined && platformLateMs !== undefined)
       this.compareLateness(row, submittedAtMs, submittedAtMs - platformLateMs, extension);
     return { extension, submittedAtMs, platformLateMs, status: statusIn(this.table, row) };
+  }
+
+  /** Returns the later of an extension and the student's own deadline, because neither may take time away. */
+  private withOwnDeadline(row: Row, granted: string | undefined): string {
+    const own = this.readCommonValue(row, this.deadlines, (column) =>
+      this.extensionIn(row, column, { isGranted: false }),
+    );
+    if (granted === undefined || own === undefined) return granted ?? own ?? "";
+    const [grantedMs, ownMs] = [granted, own].map((each) => extendedTo(each, this.options.dueMs!, this.options.zone));
+    const unused = (ownMs > grantedMs ? this.extensions : this.deadlines).flatMap(({ columns }) => columns);
+    for (const times of unused)
+      this.noteUnused(row, times, ownMs > grantedMs ? "the student's due date is later" : OVERRIDDEN);
+    return ownMs > grantedMs ? own : granted;
   }
 
   private noteUnused(row: Row, { column }: TimeColumn, reason: string): void {
@@ -234,7 +252,10 @@ export class RosterTimes {
   private valueIn<T>(row: Row, columns: readonly TimeColumn[], read: (column: TimeColumn) => T): T | undefined {
     const filled = columns.filter(({ column }) => !NOTHING.test(this.table.text(row, column)));
     const own = filled.filter(({ column }) => this.labNames.isSpecial(column));
-    const counting = own.length > 0 ? own : filled;
+    const isDenied = columns.some(
+      ({ column }) => this.labNames.isSpecial(column) && DENIAL.test(this.table.text(row, column)),
+    );
+    const counting = own.length > 0 || isDenied ? own : filled;
     const values = counting.map(read);
     const other = values.findIndex((value) => value !== values[0]);
     if (other > 0) throw this.table.conflictAt(row, counting[other].column, counting[0].column);
@@ -316,7 +337,7 @@ export class RosterTimes {
     const other = names.find((name) => keyOf(remarkIn(name)) !== keyOf(remarkIn(names[0])));
     if (other !== undefined)
       throw new TableError(
-        `its columns ${inQuotes(names[0])} and ${inQuotes(other)} may be for two assignments: name the lab part in each, as in "Extension (2A)"`,
+        `its columns ${inQuotes(names[0])} and ${inQuotes(other)} may be for two assignments: remove one, or name the lab part in each, as in "Extension (2A)"`,
       );
   }
 
