@@ -98,8 +98,8 @@ function hasStaleTime(grade: Grade, was: Grade | undefined): boolean {
   return was.submissionHash !== grade.submissionHash && was.labs.some(({ status }) => status === "graded");
 }
 
-function factsOf({ about, source, days, otherDays, students = [] }: Doubt): string {
-  return JSON.stringify([about, source, days, otherDays, [...students].sort()]);
+function factsOf({ about, source, days, otherDays, timeMs, students = [] }: Doubt): string {
+  return JSON.stringify([about, source, days, otherDays, timeMs, [...students].sort()]);
 }
 
 /** A total makes a doubt about a submission irrelevant. Otherwise, only a row that is newer than the doubt counts. */

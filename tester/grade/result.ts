@@ -262,6 +262,7 @@ const doubtSchema = z.object({
     "older attempt",
     "newer time",
     "same files",
+    "newer files",
     "missing work",
     "moved adjustment",
   ]),
@@ -271,6 +272,8 @@ const doubtSchema = z.object({
   days: z.number().optional(),
   /** The late days by `source`. Absent if it gives none. */
   otherDays: z.number().optional(),
+  /** In a doubt about a newer time, that time. */
+  timeMs: z.number().optional(),
   /** The keys of the students whose time or extension is in question. */
   students: z.array(z.string()).optional(),
   /** Sentences for the instructor. They may name other students. */
@@ -383,7 +386,8 @@ export function isOneOfSeveral({ students = [] }: Pick<Grade, "students">): bool
 
 export function openDoubtsOf({ doubts = [] }: Pick<Grade, "doubts">): Doubt[] {
   // Students often upload the same files again, so that is only a warning if it can't cost them points.
-  return doubts.filter(({ about, isSettled }) => !isSettled && about !== "same files");
+  // Files that are newer than the export are only remembered.
+  return doubts.filter(({ about, isSettled }) => !isSettled && about !== "same files" && about !== "newer files");
 }
 
 export function isWithheld(grade: Pick<Grade, "doubts">): boolean {

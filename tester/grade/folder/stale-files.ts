@@ -20,6 +20,7 @@ const SAME_FILES: Doubt = {
   about: "same files",
   text: "The platform has a newer submission time, but the files are the same.",
 };
+const NEWER_FILES: Doubt = { about: "newer files", text: "The files have changed, but the platform's time hasn't." };
 
 /** Returns each reading of her time on the platform's clock. A time on the instructor's roster may be a correction. */
 function platformTimesOf(row: StudentRow | undefined): number[] {
@@ -27,23 +28,19 @@ function platformTimesOf(row: StudentRow | undefined): number[] {
   return text ? readingsOf(text, undefined).map(({ moment }) => moment.toMillis()) : [];
 }
 
-/** Returns a function that says whether the platform's time has advanced without new files. */
-function newerTimeFinder(
+/** Returns a function that finds a grade's time on the platform, and whether it is later than in the earlier table. */
+function platformTimeFinder(
   before: readonly StudentRow[] = [],
   after: readonly StudentRow[] = [],
-): (grade: Grade, was: Grade) => boolean {
+): (grade: Grade) => { timeMs: number; isNewer: boolean } {
   const tables = [before, after].map((rows) => indexBy(rows, "key"));
-  const hasNewerTime = (key: string): boolean => {
-    const [old, now] = tables.map((rows) => platformTimesOf(rows.get(key)));
-    return !now.some((ms) => old.includes(ms)) && Math.max(...now) > Math.min(...old);
+  return ({ students = [] }) => {
+    const all = students.map((student) => tables.map((rows) => platformTimesOf(rows.get(studentKey(student)))));
+    return {
+      timeMs: Math.max(0, ...all.flatMap(([, now]) => now)),
+      isNewer: all.some(([old, now]) => !now.some((ms) => old.includes(ms)) && Math.max(...now) > Math.min(...old)),
+    };
   };
-  return (grade, was) =>
-    !grade.isAbsent &&
-    grade.submissionHash === was.submissionHash &&
-    !(advanceOf(grade, was) > 0) &&
-    // If the files came first, the time has only caught up with them.
-    !was.doubts?.some(({ about }) => about === "stale time") &&
-    (grade.students ?? []).map(studentKey).some(hasNewerTime);
 }
 
 /** Returns NaN if the download doesn't order the attempts. */
@@ -64,20 +61,31 @@ export function staleFilesFinder(
   before?: readonly StudentRow[],
   after?: readonly StudentRow[],
 ): (grade: Grade, was: Grade) => Doubt[] {
-  const hasNewerTime = newerTimeFinder(before, after);
+  const platformTimeOf = platformTimeFinder(before, after);
   return (grade, was) => {
+    if (grade.isAbsent) return [];
     const advance = advanceOf(grade, was);
-    if (advance > 0 || grade.isAbsent) return [];
-    if (grade.submissionHash !== was.submissionHash)
-      return advance < 0 && isGraded(was) && keysOf(was) === keysOf(grade) ? [OLDER_ATTEMPT] : [];
-    if (hasNewerTime(grade, was) && (penaltyOf(grade) > penaltyOf(was) || canImprove(grade))) return [NEWER_TIME];
-    const standing = (was.doubts ?? []).flatMap((doubt) => {
-      if (doubt.about === "newer time")
-        return penaltyOf(grade) > 0 || canImprove(grade) ? doubt : doubt.isSettled ? [] : SAME_FILES;
-      return doubt.about === "older attempt" || (doubt.about === "same files" && !doubt.isSettled) ? doubt : [];
-    });
-    return [...indexBy([...standing, ...(hasNewerTime(grade, was) ? [SAME_FILES] : [])], "about").values()];
+    const { timeMs, isNewer } = platformTimeOf(grade);
+    if (advance > 0 || grade.submissionHash !== was.submissionHash) {
+      if (advance < 0 && isGraded(was) && keysOf(was) === keysOf(grade)) return [OLDER_ATTEMPT];
+      return timeMs > 0 && !isNewer ? [NEWER_FILES] : [];
+    }
+    const standing = (was.doubts ?? []).flatMap((doubt) => remainderOf(doubt, grade));
+    if (!isNewer) return standing;
+    const others = standing.filter(({ about }) => about !== "newer files");
+    // If the files came first, the time has only caught up with them.
+    if (others.length < standing.length) return others;
+    if (penaltyOf(grade) > penaltyOf(was) || canImprove(grade)) return [{ ...NEWER_TIME, timeMs }];
+    return [...indexBy([...others, { ...SAME_FILES, timeMs }], "about").values()];
   };
+}
+
+/** Returns what is left of an earlier doubt about the same files. */
+function remainderOf(doubt: Doubt, grade: Grade): Doubt[] {
+  const { about, isSettled } = doubt;
+  if (about === "older attempt" || about === "newer files") return [doubt];
+  if (about === "newer time" && (penaltyOf(grade) > 0 || canImprove(grade))) return [doubt];
+  return !isSettled && (about === "newer time" || about === "same files") ? [{ ...doubt, ...SAME_FILES }] : [];
 }
 
 /** Reports the newer times that withhold nothing. */

@@ -39,14 +39,14 @@ export function timeChecker(
       ...disputedExtension(each, late),
       ...checks.flatMap((check) => check(each)),
     ];
-    if (reasons.length === 0) return newerAttempt(each);
     const days = each.timing.lateness?.days;
-    return reasons.map(({ text, ...facts }) => ({
+    const doubts = reasons.map(({ text, ...facts }): Doubt => ({
       about: "late days",
       days,
       ...facts,
       text: `It counts as ${daysInWords(days)}, but ${text}.`,
     }));
+    return [...doubts, ...newerAttempt(each)];
   };
 }
 

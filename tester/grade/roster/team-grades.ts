@@ -55,8 +55,9 @@ function contradictionFinder({ students }: Enrollment): (team: readonly Enrolled
   const exported = new Set(areTeams ? inBoth.map(({ exportedTeam }) => teamKey(exportedTeam!)) : []);
   return (team) => {
     if (isRemark(team[0].team)) return "that cell is a remark, not a team's name";
-    const moved = exported.has(teamKey(team[0].team)) ? team.filter(hasMoved) : [];
-    return moved.length === 0 ? undefined : `the gradebook has that team without ${fullLabelsOf(moved)}`;
+    const isSplit = areTeams && new Set(team.flatMap(({ exportedTeam }) => exportedTeam || []).map(teamKey)).size > 1;
+    const moved = isSplit || exported.has(teamKey(team[0].team)) ? team.filter(hasMoved) : [];
+    return moved.length === 0 ? undefined : `the gradebook doesn't have ${fullLabelsOf(moved)} on that team`;
   };
 }
 

@@ -822,10 +822,11 @@ test("a newer time withholds a grade that another attempt could raise, even if b
 test.each([
   ["01 20:00", 0],
   ["07 20:00", 2],
+  ["09 20:00", 2],
 ])("an upload of 1 December with the time %s gives the exit code %i", async (time, exitCode) => {
   const upload = { "class/Raft_ann_attempt_2026-12-01-10-00-00_raft.ts": RAFT };
   const { grade } = courseWith({ ...upload, "roster.csv": `login,submitted\nann,2026-12-${time}` });
-  expect(await grade(LATE)).toMatchObject({ exitCode });
+  expect(await grade({ ...LATE, latePenalty: 0 })).toMatchObject({ exitCode });
 });
 
 test.each([
@@ -850,8 +851,39 @@ test.each([
   expect(warnings()).toContain("as its own cell says");
 });
 
+test("a time that catches up with new files is no doubt, but each later one is", async () => {
+  const { grade, write } = courseWith(worksheetWith("", 4));
+  const exitCodeOn = async (day: number) => {
+    write({ "book.csv": worksheetWith("", day)["book.csv"] });
+    return (await grade()).exitCode;
+  };
+  await grade();
+  write({ "class/Ann A/raft.ts": `${RAFT};` });
+  expect([await exitCodeOn(4), await exitCodeOn(4), await exitCodeOn(5), await exitCodeOn(6)]).toEqual([0, 0, 0, 2]);
+  write({ "out/adjustments.csv": `${ADJUSTMENTS}Ann A,0,Checked` });
+  expect([await exitCodeOn(6), await exitCodeOn(7)]).toEqual([0, 2]);
+});
+
+test("a tutorial in a folder's name isn't taken for the team with its number", async () => {
+  const { grade } = courseWith({
+    "class/Group 1-Ann A_7_assignsubmission_file/raft.ts": RAFT,
+    "book.csv": `${WORKSHEET}\nParticipant 7,Ann A,,Group 1,,\nParticipant 8,Bob B,,Group 2,,`,
+    "roster.csv": "name,team\nAnn A,Team 5\nBob B,Team 1",
+  });
+  expect((await grade()).exitCode).toBe(0);
+});
+
+test("a team that the export has dissolved shares no grade", async () => {
+  const { grade } = courseWith({
+    ...ANN,
+    "roster.csv": "login,team\nann,hawks\nbob,hawks\ncy,owls\ndee,foxes",
+    "book.csv": "Username,Group,Grade\nann,owls,\nbob,foxes,\ncy,owls,\ndee,foxes,",
+  });
+  expect((await grade()).exitCode).toBe(2);
+});
+
 test("an unknown column of deadlines stops the command", async () => {
-  const { grade } = courseWith({ ...ANN, "roster.csv": "login,New deadline\nann,2026-12-10" });
+  const { grade } = courseWith({ ...ANN, "roster.csv": "login,New deadline\nann,2026-12-10\nbob," });
   await expect(grade(LATE)).rejects.toThrow("may contain extensions");
 });
 

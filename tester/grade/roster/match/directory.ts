@@ -16,7 +16,7 @@ export interface Past {
 
 /** A student from a roster has all of these fields. One from a grade has only name, id, login and aliases. */
 export type KnownStudent = Pick<Student, "name" | "id" | "login" | "aliases" | "key" | "hasNamesake"> &
-  Partial<Person & Past>;
+  Partial<Person & Past & { exportedTeam: string | undefined }>;
 
 /** The limit on people with the same name. Each submission is compared with all of them, so this bounds the work. */
 const NAMESAKES_MAX = 50;

@@ -19,7 +19,7 @@ import {
   type Match,
 } from "./match";
 import { sameStudent, splitIdentity } from "./same-student";
-import { handleOf, isSameName, mayBeOne, wordsOf } from "./spellings";
+import { handleOf, isSameName, mayBeOne, teamOf, wordsOf } from "./spellings";
 
 /** Matches the end of an assignment's name, such as `raft-labs`, `lab2` or `lab-2b`. */
 const ASSIGNMENT = /(^|[-_ ])(raft|paxos|(labs?|assignment|homework|hw|project|pset)([-_ ]?\d+[a-z]?)?|\d[a-z])$/i;
@@ -234,7 +234,9 @@ class OwnerFinder<T extends KnownStudent> {
     if (this.authorInfo.platform !== "Moodle" || numbered.length !== 1) return undefined;
     const [user] = numbered;
     const cut = cutsOf(name).find(([, after]) => isSameName(after, user.name));
-    const team = cut === undefined ? [] : this.directory.team(cut[0]);
+    if (cut === undefined) return undefined;
+    if (teamOf(cut[0]) === teamOf(user.exportedTeam ?? "")) return exact([user]);
+    const team = this.directory.team(cut[0]);
     if (team.length === 0) return undefined;
     return team.includes(user) ? exact([user]) : doubt([user], `${labelOf(user)} isn't in the group that it names`);
   }

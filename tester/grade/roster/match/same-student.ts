@@ -79,7 +79,7 @@ function byLikeness<T extends KnownStudent>(directory: Directory<T>, student: Kn
     `${labelOf(person)} has the same name but a different ${differences(student, person).join(" and ")}`;
   return (
     guess(
-      fitting(mailed).filter((person) => mayBeOne(rest, person.name)),
+      fitting(mailed).filter((person) => mayBeOne(rest || name, person.name)),
       "the login is the start of the email address",
     ) ??
     guessByName(fitting(namesakes)) ??

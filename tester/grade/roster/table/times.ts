@@ -248,14 +248,21 @@ export class RosterTimes {
     );
   }
 
+  /** Whether a lab part's own cell says that there is no extension. That is the same as 0 days. */
+  private isDenied(row: Row, column: Column): boolean {
+    const { labNames, table } = this;
+    return (
+      labNames.isSpecial(column) && labNames.meaningOf(column) === "extension" && DENIAL.test(table.text(row, column))
+    );
+  }
+
   /** Returns the row's value in these columns, of which a lab's own come first. @throws RowError if they differ */
   private valueIn<T>(row: Row, columns: readonly TimeColumn[], read: (column: TimeColumn) => T): T | undefined {
-    const filled = columns.filter(({ column }) => !NOTHING.test(this.table.text(row, column)));
-    const own = filled.filter(({ column }) => this.labNames.isSpecial(column));
-    const isDenied = columns.some(
-      ({ column }) => this.labNames.isSpecial(column) && DENIAL.test(this.table.text(row, column)),
+    const filled = columns.filter(
+      ({ column }) => !NOTHING.test(this.table.text(row, column)) || this.isDenied(row, column),
     );
-    const counting = own.length > 0 || isDenied ? own : filled;
+    const own = filled.filter(({ column }) => this.labNames.isSpecial(column));
+    const counting = own.length > 0 ? own : filled;
     const values = counting.map(read);
     const other = values.findIndex((value) => value !== values[0]);
     if (other > 0) throw this.table.conflictAt(row, counting[other].column, counting[0].column);
@@ -269,7 +276,7 @@ export class RosterTimes {
   private extensionIn(row: Row, times: TimeColumn, { isGranted }: { isGranted: boolean }): string {
     const { column } = times;
     const { dueMs, zone } = this.options;
-    const span = spanFrom(this.table.text(row, column), column);
+    const span = this.isDenied(row, column) ? "0 days" : spanFrom(this.table.text(row, column), column);
     if (span !== undefined) {
       if (dueMs !== undefined)
         this.odd.checkDistance(row, column, extendedTo(span, dueMs, zone) - dueMs, { isDate: false });
@@ -347,6 +354,10 @@ export class RosterTimes {
    */
   private checkSuspects(meaning: keyof typeof SUSPECT, known: readonly ForLab[]): void {
     const isMissing = known.some(({ columns }) => columns.length === 0);
+    // The same date in every row is the class's, such as a last day for late work.
+    const isCommonDate = (column: Column): boolean =>
+      /deadline|duedate/.test(keyOf(column.name)) &&
+      new Set(this.table.rows.map((row) => this.table.peek(row, column))).size === 1;
     const value = meaning === "extension" ? /[1-9]/ : /\d{4}|\d:\d\d|\d\/\d+\/\d/;
     const suspects = this.table.columns.filter(
       (column) =>
@@ -362,7 +373,9 @@ export class RosterTimes {
     for (const column of suspects.filter((each) => !this.labNames.isSpecial(each)))
       for (const row of this.table.rows.filter((each) => isFilled(this.table.peek(each, column), column)))
         this.noteRow(row, `${inQuotes(column.name)} may contain ${what}, but has no effect`);
-    const suspect = suspects.find((column) => isMissing || this.labNames.isForGraded(column));
+    const suspect = suspects.find(
+      (column) => (isMissing || this.labNames.isForGraded(column)) && !isCommonDate(column),
+    );
     if (suspect === undefined) return;
     throw new TableError(
       `its column ${inQuotes(suspect.name)} may contain ${what}: name it "${meaning}" if it does, or else remove it`,
