@@ -18,7 +18,7 @@ export const LATE_DAYS_ADVICE =
 const STALE_TIME: Doubt = { about: "stale time", text: 'It has new files, but its old "submitted" time.' };
 const STALE_TOTAL: Doubt = {
   about: "stale total",
-  text: "Its total was made for earlier files, or for no submission. Remove it from adjustments.csv, or confirm it with a new reason.",
+  text: "Its adjustment was made for earlier files, or for no submission. Remove it from adjustments.csv, or confirm it with a new reason.",
 };
 
 const MISSING_WORK: Doubt = {

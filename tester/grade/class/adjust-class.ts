@@ -108,7 +108,7 @@ function memoryAfter(typed: AdjustOptions, memory: RememberedOptions): Remembere
   return {
     ...memory,
     choices: { ...reused, ...choicesIn(typed) },
-    carried: forget.includes("adjustments") ? undefined : memory.carried,
+    ...(forget.includes("adjustments") && { carried: undefined, carriedFrom: undefined }),
     shards: forget.includes("adjustments") ? undefined : memory.shards,
   };
 }

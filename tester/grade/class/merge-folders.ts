@@ -133,6 +133,7 @@ function memoryOf(shards: readonly Shard[]): RememberedOptions {
   return {
     ...first,
     merged: undefined,
+    carriedFrom: undefined,
     choices: choicesIn({ ...first.choices, ...matches, shard: undefined, showHiddenRuns: undefined }),
     cautions: [...new Map(cautions.map((lines) => [lines.join("\n"), lines])).values()],
   };

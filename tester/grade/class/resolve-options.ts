@@ -5,7 +5,7 @@ import type { Confined } from "../../run/sandbox/choose-confinement";
 import type { SubstituteReplica } from "../../submission/substitute-file";
 import { pastOf, type EarlierGrading } from "../folder/graded-folder";
 import { gradesFileIn } from "../folder/grades-file";
-import { inheritedFrom } from "../folder/inheritance";
+import { inheritedAgain, inheritedFrom } from "../folder/inheritance";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";
 import { SavedOptions, type MemoryAsked } from "../folder/saved-options";
 import { warning, type Listener } from "../listener";
@@ -124,5 +124,5 @@ function savedOptionsFor(
   const compared = past.memory === undefined && compare !== undefined ? pastOf(compare, listener, dropped) : undefined;
   const saved = compared && inheritedFrom(compare!, compared, typed, listener);
   const earlier = saved === undefined ? past : compared!;
-  return { past, earlier, savedOptions: new SavedOptions(typed, past, listener, saved) };
+  return { past, earlier, savedOptions: new SavedOptions(typed, past, listener, saved ?? inheritedAgain(past, typed)) };
 }

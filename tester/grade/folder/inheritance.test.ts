@@ -32,7 +32,13 @@ test("the rules, the roster and the adjustments are inherited, but the outputs a
   const rules = { ...LATE, labs: ["2a"], seeds: 3, credit: "fraction", safetyCap: 50, runAll: true } as const;
   const choices = { ...rules, roster: "class.csv", match: ["x=ada"] };
   const memory = inherit(pastWith({ ...choices, anonymous: true, gradebook: "canvas.csv" }));
-  expect(memory).toEqual({ choices, fromSettings: ["due"], unnamed: [], carried: CARRIED });
+  expect(memory).toEqual({
+    choices,
+    fromSettings: ["due"],
+    unnamed: [],
+    carried: CARRIED,
+    carriedFrom: expect.stringMatching(/old$/),
+  });
 });
 
 test("an old folder's unrecorded roster is needed only with a deadline", () => {

@@ -1,9 +1,10 @@
 /** What a new folder takes over from the one that `--compare` names, so that only the tests can change a total. */
+import { relative } from "node:path";
 import { chooseScenarios } from "../../course/choose-tests";
-import { warning, type Listener } from "../listener";
+import { noListener, warning, type Listener } from "../listener";
 import { ungradedIn } from "../result";
 import { adjustmentsOf } from "./adjustments-file";
-import type { EarlierGrading } from "./graded-folder";
+import { pastOf, type EarlierGrading } from "./graded-folder";
 import { partsIn, partsInWords, partsOf } from "./one-assignment";
 import { markOutdated, withOrigins } from "./resubmissions";
 import type { MemoryAsked, FolderOptions } from "./saved-options";
@@ -49,9 +50,18 @@ export function inheritedFrom(
       salt: memory.salt,
       unnamed,
       carried: new Map([...current, ...adjustmentsOf(withOrigins(adjusted))]),
+      carriedFrom: relative(typed.out, folder),
       shards: undefined,
     },
   };
+}
+
+/** A repeated comparison takes the other folder's adjustments anew. Returns undefined for any other command. */
+export function inheritedAgain({ memory }: EarlierGrading, typed: MemoryAsked): FolderOptions | undefined {
+  const { out, compare } = typed;
+  if (compare === undefined || memory?.carriedFrom !== relative(out, compare)) return undefined;
+  const current = inheritedFrom(compare, pastOf(compare, noListener), typed, noListener);
+  return current && { folder: out, memory: { ...memory, carried: current.memory!.carried } };
 }
 
 function asksFor(

@@ -43,6 +43,8 @@ export interface RememberedOptions {
   firstParts?: readonly string[] | undefined;
   /** The adjustments that `--compare` or `merge` took from other folders, by submission. */
   carried?: ReadonlyMap<string, readonly Adjustment[]> | undefined;
+  /** The path from this folder to the one whose adjustments `--compare` took. */
+  carriedFrom?: string | undefined;
   /** In a merged folder, what the shards' tables of adjustments said at the last command. */
   shards?: readonly ShardRecord[] | undefined;
   /** In a merged folder, the hashes of the facts that the last merge wrote. */
@@ -71,6 +73,7 @@ const fileSchema = z.object({
   unnamed: z.array(z.string()).optional(),
   firstParts: z.array(z.string()).optional(),
   carried: z.array(z.tuple([z.string(), z.array(adjustmentSchema)])).optional(),
+  carriedFrom: z.string().optional(),
   shards: z.array(shardSchema).optional(),
   merged: z.array(z.string()).optional(),
   exported: z.string().optional(),
@@ -102,6 +105,7 @@ export function memoryText(memory: RememberedOptions, folder: string): string {
     unnamed,
     firstParts,
     carried: carried?.size ? [...carried] : undefined,
+    carriedFrom: memory.carriedFrom,
     shards: memory.shards,
     merged: memory.merged,
     exported,
@@ -170,6 +174,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     unnamed: CHOICES.filter((name) => unnamed.includes(name)),
     firstParts,
     carried: carried && new Map(carried),
+    carriedFrom: read.data.carriedFrom,
     shards: read.data.shards,
     merged: read.data.merged,
     exported,

@@ -137,7 +137,15 @@ export class SavedOptions<T extends MemoryAsked> {
     );
     const kept = this.forgotten.includes("adjustments") ? undefined : this.saved.memory;
     const writtenDue = this.remembered.due === undefined ? this.options.due : this.saved.memory!.writtenDue;
-    return { choices, fromSettings, writtenDue, salt, carried: kept?.carried, shards: kept?.shards };
+    return {
+      choices,
+      fromSettings,
+      writtenDue,
+      salt,
+      carried: kept?.carried,
+      carriedFrom: kept?.carriedFrom,
+      shards: kept?.shards,
+    };
   }
 
   /** The saved options that apply although the command doesn't mention them. */

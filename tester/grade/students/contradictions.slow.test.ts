@@ -882,6 +882,21 @@ test("a team that the export has dissolved shares no grade", async () => {
   expect((await grade()).exitCode).toBe(2);
 });
 
+test("a repeated comparison takes the other folder's corrected adjustments", async () => {
+  const { at, grade, write, imported } = courseWith({ ...BOTH, "old/adjustments.csv": `${ADJUSTMENTS}ann,-1,Copied` });
+  await grade({ out: at("old") });
+  await grade({ compare: at("old") });
+  write({ "old/adjustments.csv": `${ADJUSTMENTS}bob,-1,Copied` });
+  await grade({ compare: at("old") });
+  expect(imported()).toMatch(/ann,1.5[^]*bob,0.5/);
+});
+
+test("an extension that may be another assignment's is reported", async () => {
+  const { grade, warnings } = courseWith({ ...ANN, "roster.csv": "login,Extension (midterm)\nann,2" });
+  await grade(LATE);
+  expect(warnings()).toContain("counts for this assignment: row 2 (ann)");
+});
+
 test("an unknown column of deadlines stops the command", async () => {
   const { grade } = courseWith({ ...ANN, "roster.csv": "login,New deadline\nann,2026-12-10\nbob," });
   await expect(grade(LATE)).rejects.toThrow("may contain extensions");

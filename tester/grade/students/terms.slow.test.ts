@@ -100,7 +100,7 @@ class Course {
 
   private remedyFor(section: string, complaint: string): string[] {
     const { model } = this;
-    const doubts = complaint.split("\n").filter((line) => /Its (adjustment now|total was)/.test(line));
+    const doubts = complaint.split("\n").filter((line) => /Its adjustment (now|was)/.test(line));
     model.restore();
     for (const pupil of model.pupils.filter((each) => each.section === section)) {
       for (const extra of model.uploadsOf(pupil).slice(1)) model.remove(extra);

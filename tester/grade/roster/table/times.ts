@@ -30,7 +30,7 @@ const OTHER_UNIT =
 /** Patterns for unrecognized columns that may hold extensions or submission times. */
 const SUSPECT = {
   extension:
-    /extens|extend|^ext$|extra(time|day|hour)|deadline|duedate|grace|slipday|latedays?|verlanger|prolong|prorog|prorrog/,
+    /extens|extend|^ext(days?|hours?)?$|extra(time|day|hour)|deadline|duedate|grace|slipday|latedays?|verlanger|prolong|prorog|prorrog/,
   submitted: /submit|submiss|handedin|turnedin|timestamp|upload|abgabe|entrega|remis|^(date|time|datum|zeit)/,
 };
 
@@ -341,6 +341,9 @@ export class RosterTimes {
       !/^(date|until|time|local time|)$/i.test(remarkIn(column.name)) &&
       unitIn(remarkIn(column.name).split(/\P{L}+/u)) === undefined;
     const names = this.extensions[0].columns.filter(isLabelled).map(({ column }) => column.name);
+    for (const { column } of this.extensions[0].columns.filter(isLabelled))
+      for (const row of this.table.rows.filter((each) => /[1-9]/.test(this.table.peek(each, column))))
+        this.noteRow(row, `${inQuotes(column.name)} names no lab part, so it counts for this assignment`);
     const other = names.find((name) => keyOf(remarkIn(name)) !== keyOf(remarkIn(names[0])));
     if (other !== undefined)
       throw new TableError(
