@@ -108,8 +108,7 @@ function memoryAfter(typed: AdjustOptions, memory: RememberedOptions): Remembere
   return {
     ...memory,
     choices: { ...reused, ...choicesIn(typed) },
-    ...(forget.includes("adjustments") && { carried: undefined, carriedFrom: undefined }),
-    shards: forget.includes("adjustments") ? undefined : memory.shards,
+    ...(forget.includes("adjustments") && { carried: undefined, carriedFrom: undefined, shards: undefined }),
   };
 }
 

@@ -73,7 +73,12 @@ function wholeAttempt(entry: DownloadEntry, protocol: string | undefined): Attem
 /** Returns the newest upload of each file, under the name that its student gave it. */
 function newestFiles(uploads: readonly DownloadEntry[]): readonly DownloadEntry[] {
   if (uploads[0].platform !== "Canvas") return uploads;
-  const names = ownNames(uploads);
+  // Of two files with one number, neither is newer, so each keeps its name.
+  const byOrder = groupBy(uploads, ({ order }) => order);
+  const names = ownNames(uploads).map((name, i, all) => {
+    const twins = byOrder.get(uploads[i].order)!.filter((each) => all[uploads.indexOf(each)] === name);
+    return twins.length > 1 ? uploads[i].file : name;
+  });
   const newest = new Map(uploads.map((entry, i) => [foldName(names[i]), { ...entry, file: names[i] }]));
   return [...newest.values()].sort((a, b) => a.order - b.order);
 }

@@ -897,6 +897,15 @@ test("an extension that may be another assignment's is reported", async () => {
   expect(warnings()).toContain("counts for this assignment: row 2 (ann)");
 });
 
+test.each([
+  ["raft (1).ts", `${RAFT};`, 2],
+  ["raft-1.ts", `${RAFT};`, 2],
+  ["raft (1).ts", RAFT, 0],
+])("%s with the number of raft.ts and the text %s gives the exit code %i", async (file, text, exitCode) => {
+  const { grade } = courseWith({ "class/aann_1_90001_raft.ts": RAFT, [`class/aann_1_90001_${file}`]: text });
+  expect(await grade()).toMatchObject({ exitCode });
+});
+
 test("an unknown column of deadlines stops the command", async () => {
   const { grade } = courseWith({ ...ANN, "roster.csv": "login,New deadline\nann,2026-12-10\nbob," });
   await expect(grade(LATE)).rejects.toThrow("may contain extensions");
