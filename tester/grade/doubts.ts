@@ -6,7 +6,7 @@ import { decisionOf, type Adjustment } from "../score/corrections";
 import { keysOf, pairGrades } from "./comparison";
 import type { Doubt, Grade, GradesFile } from "./result";
 import { fullLabelsOf } from "./roster/match/match";
-import { staleFilesFinder } from "./folder/stale-files";
+import { awaitsFiles, staleFilesFinder } from "./folder/stale-files";
 import { sheetOf } from "./sheet";
 import { missingNamesIn } from "./folder/absentees";
 import { isConverted } from "./students/shard-tables";
@@ -93,7 +93,7 @@ function isAboutAdjustment({ about }: Doubt): boolean {
 function hasStaleTime(grade: Grade, was: Grade | undefined): boolean {
   if (was?.times === undefined || was.times.submitted !== grade.times?.submitted) return false;
   if (was.doubts?.some(({ about }) => about === "stale time")) return true;
-  if (keysOf(was) !== keysOf(grade)) return false;
+  if (keysOf(was) !== keysOf(grade) || awaitsFiles(was)) return false;
   // If no test ran, the instructor was asked to repair the files.
   return was.submissionHash !== grade.submissionHash && was.labs.some(({ status }) => status === "graded");
 }

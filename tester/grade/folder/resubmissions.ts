@@ -10,6 +10,7 @@ import { hasTotal, isGraded, whyOpen, type Grade, type GradesFile } from "../res
 import { quotedList } from "../roster/table/table";
 import { sheetOf } from "../sheet";
 import { partsOf } from "./one-assignment";
+import { awaitsFiles } from "./stale-files";
 
 type Graded = Pick<GradesFile, "grades" | "ledger" | "absent">;
 
@@ -102,6 +103,7 @@ export function tellOutdated(grades: readonly Grade[], before: Graded | undefine
     ({ was, is }) =>
       was?.times &&
       isGraded(was) &&
+      !awaitsFiles(was) &&
       was.times.submitted === is?.times?.submitted &&
       was.submissionHash !== is.submissionHash,
   );

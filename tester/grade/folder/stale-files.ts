@@ -28,17 +28,30 @@ function platformTimesOf(row: StudentRow | undefined): number[] {
   return text ? readingsOf(text, undefined).map(({ moment }) => moment.toMillis()) : [];
 }
 
-/** Returns a function that finds a grade's time on the platform, and whether it is later than in the earlier table. */
-function platformTimeFinder(
+interface History {
+  /** A grade's time on the platform, or 0 if it is unknown. */
+  timeMs: number;
+  /** How that time compares with the earlier table's. */
+  isNewer: boolean;
+  isOlder: boolean;
+  /** Whether the same files had a grade, which other files have replaced since. */
+  wasReplaced: boolean;
+}
+
+function historyFinder(
   before: readonly StudentRow[] = [],
   after: readonly StudentRow[] = [],
-): (grade: Grade) => { timeMs: number; isNewer: boolean } {
+): (grade: Grade) => History {
   const tables = [before, after].map((rows) => indexBy(rows, "key"));
-  return ({ students = [] }) => {
+  return ({ students = [], submissionHash }) => {
     const all = students.map((student) => tables.map((rows) => platformTimesOf(rows.get(studentKey(student)))));
     return {
       timeMs: Math.max(0, ...all.flatMap(([, now]) => now)),
       isNewer: all.some(([old, now]) => !now.some((ms) => old.includes(ms)) && Math.max(...now) > Math.min(...old)),
+      wasReplaced: students.some((each) =>
+        tables[0].get(studentKey(each))?.published?.replaced?.includes(submissionHash),
+      ),
+      isOlder: all.some(([old, now]) => old.length > 0 && now.length > 0 && Math.max(...now) < Math.min(...old)),
     };
   };
 }
@@ -61,23 +74,38 @@ export function staleFilesFinder(
   before?: readonly StudentRow[],
   after?: readonly StudentRow[],
 ): (grade: Grade, was: Grade) => Doubt[] {
-  const platformTimeOf = platformTimeFinder(before, after);
+  const historyOf = historyFinder(before, after);
   return (grade, was) => {
     if (grade.isAbsent) return [];
-    const advance = advanceOf(grade, was);
-    const { timeMs, isNewer } = platformTimeOf(grade);
-    if (advance > 0 || grade.submissionHash !== was.submissionHash) {
-      if (advance < 0 && isGraded(was) && keysOf(was) === keysOf(grade)) return [OLDER_ATTEMPT];
-      return timeMs > 0 && !isNewer ? [NEWER_FILES] : [];
-    }
-    const standing = (was.doubts ?? []).flatMap((doubt) => remainderOf(doubt, grade));
-    if (!isNewer) return standing;
-    const others = standing.filter(({ about }) => about !== "newer files");
-    // If the files came first, the time has only caught up with them.
-    if (others.length < standing.length) return others;
-    if (penaltyOf(grade) > penaltyOf(was) || canImprove(grade)) return [{ ...NEWER_TIME, timeMs }];
-    return [...indexBy([...others, { ...SAME_FILES, timeMs }], "about").values()];
+    const isOther = advanceOf(grade, was) > 0 || grade.submissionHash !== was.submissionHash;
+    return (isOther ? doubtsAboutOtherFiles : doubtsAboutSameFiles)(grade, was, historyOf(grade));
   };
+}
+
+function doubtsAboutOtherFiles(grade: Grade, was: Grade, { timeMs, isNewer, isOlder, wasReplaced }: History): Doubt[] {
+  const advance = advanceOf(grade, was);
+  const isUnannounced = timeMs > 0 && !isNewer && !awaitsFiles(was);
+  const wentBack = isNaN(advance) ? isOlder || (wasReplaced && isUnannounced) : advance < 0;
+  if (wentBack && isGraded(was) && keysOf(was) === keysOf(grade)) return [OLDER_ATTEMPT];
+  return isUnannounced ? [NEWER_FILES] : [];
+}
+
+function doubtsAboutSameFiles(grade: Grade, was: Grade, { timeMs, isNewer }: History): Doubt[] {
+  const standing = (was.doubts ?? []).flatMap((doubt) => remainderOf(doubt, grade));
+  if (!isNewer) return standing;
+  const others = standing.filter(({ about }) => about !== "newer files");
+  // If the files came first, the time has only caught up with them.
+  if (others.length < standing.length) return others;
+  if (penaltyOf(grade) > penaltyOf(was) || canImprove(grade)) return [{ ...NEWER_TIME, timeMs }];
+  return [...indexBy([...others, { ...SAME_FILES, timeMs }], "about").values()];
+}
+
+/** Whether the platform's time has run ahead of a grade's files, so that new ones only catch up with it. */
+export function awaitsFiles({ doubts = [] }: Grade): boolean {
+  return doubts.some(
+    ({ about, isSettled }) =>
+      !isSettled && ["newer time", "same files", "missing work", "older attempt"].includes(about),
+  );
 }
 
 /** Returns what is left of an earlier doubt about the same files. */

@@ -118,7 +118,7 @@ export function fillGradebook(book: Gradebook, graded: GradedClass, options: Gra
       ...strayNotes(graded),
       ...all.flatMap(({ target }) => target.notes),
     ],
-    changes: [...published].flatMap(([was, is]) => changesOf(was, is)),
+    changes: [...published].flatMap(([was, is]) => changesOf(was, is, all.length)),
     columns: all.map(({ target }) => target.column.name),
     filled: filled.length,
     listed: decisions.length,
@@ -238,14 +238,14 @@ function withCells({ student, grade, changes }: Decision): StudentRow {
   return { ...student, published: { ...was, cells, points: pointsOfBoth(added, was.points) } };
 }
 
-function changesOf(was: StudentRow, is: StudentRow): string[] {
+function changesOf(was: StudentRow, is: StudentRow, columns: number): string[] {
   const before = new Map(Object.entries(was.published?.cells ?? {}));
   const cells = Object.entries(is.published!.cells);
   return cells.flatMap(([column, text]) => {
-    const old = before.get(column) ?? (cells.length === 1 && before.size === 1 ? [...before.values()][0] : "");
+    const old = before.get(column) ?? (columns === 1 && before.size === 1 ? [...before.values()][0] : "");
     // A platform exports 30 as 30.00.
     if (old === text || numberIn(old) === numberIn(text)) return [];
-    const place = cells.length > 1 ? ` in ${inQuotes(column)}` : "";
+    const place = columns > 1 ? ` in ${inQuotes(column)}` : "";
     return `The cell of ${labelOfRow(is)}${place} was ${old || "empty"}, and is now ${text || "empty"}.`;
   });
 }

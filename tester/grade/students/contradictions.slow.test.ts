@@ -906,6 +906,36 @@ test.each([
   expect(await grade()).toMatchObject({ exitCode });
 });
 
+test("an older download with its own worksheet replaces no newer attempt", async () => {
+  const { grade, write, warnings } = courseWith(worksheetWith("", 7));
+  await grade();
+  write({ ...worksheetWith("", 5), "class/Ann A/raft.ts": `${RAFT};` });
+  expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([2, 2]);
+  expect(warnings()).toContain("an older attempt");
+  write(worksheetWith("", 7));
+  expect((await grade()).exitCode).toBe(0);
+});
+
+test("a download that catches up with a late time settles the doubt", async () => {
+  const { grade, write, imported } = courseWith(worksheetWith("", 5));
+  await grade(LATE);
+  write(worksheetWith("", 9));
+  expect((await grade()).exitCode).toBe(2);
+  write({ "class/Ann A/raft.ts": `${RAFT};` });
+  expect((await grade()).exitCode).toBe(0);
+  expect(imported()).toContain("1.2");
+});
+
+test("files that a graded attempt has replaced don't come back unnoticed", async () => {
+  const { grade, write } = courseWith(worksheetWith("", 5));
+  const exitCodeWith = async (text: string) => {
+    write({ ...worksheetWith("", 7), "class/Ann A/raft.ts": text });
+    return (await grade()).exitCode;
+  };
+  await grade();
+  expect([await exitCodeWith(`${RAFT};`), await exitCodeWith(RAFT), await exitCodeWith(`${RAFT};`)]).toEqual([0, 2, 0]);
+});
+
 test("an unknown column of deadlines stops the command", async () => {
   const { grade } = courseWith({ ...ANN, "roster.csv": "login,New deadline\nann,2026-12-10\nbob," });
   await expect(grade(LATE)).rejects.toThrow("may contain extensions");
