@@ -92,8 +92,9 @@ function isAboutAdjustment({ about }: Doubt): boolean {
 
 function hasStaleTime(grade: Grade, was: Grade | undefined): boolean {
   if (was?.times === undefined || was.times.submitted !== grade.times?.submitted) return false;
+  if (awaitsFiles(was)) return false;
   if (was.doubts?.some(({ about }) => about === "stale time")) return true;
-  if (keysOf(was) !== keysOf(grade) || awaitsFiles(was)) return false;
+  if (keysOf(was) !== keysOf(grade)) return false;
   // If no test ran, the instructor was asked to repair the files.
   return was.submissionHash !== grade.submissionHash && was.labs.some(({ status }) => status === "graded");
 }

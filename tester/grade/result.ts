@@ -260,6 +260,7 @@ const doubtSchema = z.object({
     "lost teammate",
     "stale total",
     "older attempt",
+    "older time",
     "newer time",
     "same files",
     "newer files",
@@ -272,8 +273,10 @@ const doubtSchema = z.object({
   days: z.number().optional(),
   /** The late days by `source`. Absent if it gives none. */
   otherDays: z.number().optional(),
-  /** In a doubt about a newer time, that time. */
+  /** The latest submission time that is known. */
   timeMs: z.number().optional(),
+  /** The order of the newest attempt that was graded. */
+  uploadOrder: z.number().optional(),
   /** The keys of the students whose time or extension is in question. */
   students: z.array(z.string()).optional(),
   /** Sentences for the instructor. They may name other students. */

@@ -121,7 +121,7 @@ interface Folder {
 }
 
 /**
- * A submission's rows in the table replace its carried adjustments for good.
+ * A submission's rows in the table replace its carried adjustments, until they are taken anew.
  *
  * @returns the adjustments that apply, and the folder's memory with those that are still carried
  * @throws UsageError
@@ -154,7 +154,7 @@ export function adjustmentsIn(
  *
  * @throws UsageError if a submission has passed to another student, because its adjustment could be meant for either
  */
-function followingStudents(
+export function followingStudents(
   carried: Adjustments,
   own: Adjustments,
   students: readonly StudentRow[],

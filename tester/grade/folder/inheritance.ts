@@ -8,7 +8,7 @@ import { pastOf, type EarlierGrading } from "./graded-folder";
 import { partsIn, partsInWords, partsOf } from "./one-assignment";
 import { markOutdated, withOrigins } from "./resubmissions";
 import type { MemoryAsked, FolderOptions } from "./saved-options";
-import { currentIn } from "./folder-adjustments";
+import { currentIn, followingStudents } from "./folder-adjustments";
 import { choicesIn, namesWith } from "../options";
 import { classListOf } from "./class-list";
 import { huntFrom } from "../hunt/hunt-grade";
@@ -57,11 +57,20 @@ export function inheritedFrom(
 }
 
 /** A repeated comparison takes the other folder's adjustments anew. Returns undefined for any other command. */
-export function inheritedAgain({ memory }: EarlierGrading, typed: MemoryAsked): FolderOptions | undefined {
+export function inheritedAgain({ before, memory }: EarlierGrading, typed: MemoryAsked): FolderOptions | undefined {
   const { out, compare } = typed;
+  if (typed.forget?.includes("adjustments")) return undefined;
   if (compare === undefined || memory?.carriedFrom !== relative(out, compare)) return undefined;
-  const current = inheritedFrom(compare, pastOf(compare, noListener), typed, noListener);
-  return current && { folder: out, memory: { ...memory, carried: current.memory!.carried } };
+  const other = pastOf(compare, noListener);
+  const current = inheritedFrom(compare, other, typed, noListener)?.memory?.carried;
+  if (current === undefined || before === undefined) return undefined;
+  const carried = followingStudents(
+    current,
+    adjustmentsOf(before.grades),
+    other.before!.students ?? [],
+    classListOf(before, ungradedIn(before)),
+  );
+  return { folder: out, memory: { ...memory, carried: new Map(carried) } };
 }
 
 function asksFor(

@@ -3,7 +3,7 @@ import { indexBy } from "../../base/group-by";
 import { keysOf } from "../comparison";
 import { tellSummary, type Listener } from "../listener";
 import { fullLabelsOf } from "../roster/match/match";
-import { isGraded, type Doubt, type Grade, type GradesFile } from "../result";
+import { hasTotal, isGraded, openDoubtsOf, type Doubt, type Grade, type GradesFile } from "../result";
 import { studentKey } from "../student";
 import type { StudentRow } from "../students/row";
 import { readingsOf } from "../time/readings";
@@ -11,6 +11,10 @@ import { readingsOf } from "../time/readings";
 const OLDER_ATTEMPT: Doubt = {
   about: "older attempt",
   text: "It is an older attempt than the one that was graded before. Download the submissions again, or confirm these files with a new row in adjustments.csv that adds 0 points.",
+};
+const OLDER_TIME: Doubt = {
+  about: "older time",
+  text: "The export has an earlier submission time than the one that was graded. Export it again, or confirm this time with a new row in adjustments.csv that adds 0 points.",
 };
 const NEWER_TIME: Doubt = {
   about: "newer time",
@@ -31,6 +35,8 @@ function platformTimesOf(row: StudentRow | undefined): number[] {
 interface History {
   /** A grade's time on the platform, or 0 if it is unknown. */
   timeMs: number;
+  /** The same in the earlier table. */
+  lastMs: number;
   /** How that time compares with the earlier table's. */
   isNewer: boolean;
   isOlder: boolean;
@@ -47,6 +53,7 @@ function historyFinder(
     const all = students.map((student) => tables.map((rows) => platformTimesOf(rows.get(studentKey(student)))));
     return {
       timeMs: Math.max(0, ...all.flatMap(([, now]) => now)),
+      lastMs: Math.max(0, ...all.flatMap(([old]) => old)),
       isNewer: all.some(([old, now]) => !now.some((ms) => old.includes(ms)) && Math.max(...now) > Math.min(...old)),
       wasReplaced: students.some((each) =>
         tables[0].get(studentKey(each))?.published?.replaced?.includes(submissionHash),
@@ -57,7 +64,7 @@ function historyFinder(
 }
 
 /** Returns NaN if the download doesn't order the attempts. */
-function advanceOf(grade: Grade, was: Grade): number {
+function advanceOf(grade: Grade, was: Pick<Grade, "uploadOrder">): number {
   return (grade.uploadOrder ?? NaN) - (was.uploadOrder ?? NaN);
 }
 
@@ -82,15 +89,31 @@ export function staleFilesFinder(
   };
 }
 
-function doubtsAboutOtherFiles(grade: Grade, was: Grade, { timeMs, isNewer, isOlder, wasReplaced }: History): Doubt[] {
-  const advance = advanceOf(grade, was);
-  const isUnannounced = timeMs > 0 && !isNewer && !awaitsFiles(was);
-  const wentBack = isNaN(advance) ? isOlder || (wasReplaced && isUnannounced) : advance < 0;
-  if (wentBack && isGraded(was) && keysOf(was) === keysOf(grade)) return [OLDER_ATTEMPT];
-  return isUnannounced ? [NEWER_FILES] : [];
+function doubtsAboutOtherFiles(grade: Grade, was: Grade, history: History): Doubt[] {
+  const { timeMs, lastMs, isNewer, isOlder, wasReplaced } = history;
+  // A withheld attempt is no baseline, so its doubt keeps the time and the order of the graded one.
+  const graded = openDoubtsOf(was).find(({ about }) => about === "older attempt" || about === "older time");
+  const newest = graded ?? { timeMs: lastMs, uploadOrder: was.uploadOrder };
+  const advance = advanceOf(grade, newest);
+  const wentBack = isNaN(advance) ? isOlder || (wasReplaced && timeMs > 0) : advance < 0;
+  if (wentBack && isGraded(was) && keysOf(was) === keysOf(grade)) return [{ ...newest, ...OLDER_ATTEMPT }];
+  if (graded !== undefined) return isBehind(graded, timeMs) ? [{ ...graded, ...OLDER_TIME }] : [];
+  return isNewer ? [] : newerFiles(was, timeMs);
 }
 
-function doubtsAboutSameFiles(grade: Grade, was: Grade, { timeMs, isNewer }: History): Doubt[] {
+/** If no test ran, the instructor was asked to repair the files, and no time will follow them. */
+function newerFiles(was: Grade, timeMs: number): Doubt[] {
+  return timeMs > 0 && !awaitsFiles(was) && was.labs.some(({ status }) => status === "graded") ? [NEWER_FILES] : [];
+}
+
+function isBehind({ timeMs: gradedMs = 0 }: Doubt, timeMs: number): boolean {
+  return timeMs > 0 && timeMs < gradedMs;
+}
+
+function doubtsAboutSameFiles(grade: Grade, was: Grade, { timeMs, lastMs, isNewer, isOlder }: History): Doubt[] {
+  const behind = was.doubts?.find(({ about }) => about === "older time");
+  if (behind !== undefined && timeMs <= behind.timeMs!) return isBehind(behind, timeMs) ? [behind] : [];
+  if (isOlder && penaltyOf(grade) < penaltyOf(was) && hasTotal(was)) return [{ ...OLDER_TIME, timeMs: lastMs }];
   const standing = (was.doubts ?? []).flatMap((doubt) => remainderOf(doubt, grade));
   if (!isNewer) return standing;
   const others = standing.filter(({ about }) => about !== "newer files");
@@ -111,7 +134,7 @@ export function awaitsFiles({ doubts = [] }: Grade): boolean {
 /** Returns what is left of an earlier doubt about the same files. */
 function remainderOf(doubt: Doubt, grade: Grade): Doubt[] {
   const { about, isSettled } = doubt;
-  if (about === "older attempt" || about === "newer files") return [doubt];
+  if (about === "older attempt" || (about === "newer files" && !isSettled)) return [doubt];
   if (about === "newer time" && (penaltyOf(grade) > 0 || canImprove(grade))) return [doubt];
   return !isSettled && (about === "newer time" || about === "same files") ? [{ ...doubt, ...SAME_FILES }] : [];
 }

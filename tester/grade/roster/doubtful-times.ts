@@ -59,7 +59,7 @@ function newerAttempt({ authors, datesMs = [] }: Owned): Doubt[] {
   if (datesMs.length === 0 || !authors.some(isNewer)) return [];
   const text =
     'Its "submitted" time is over a day after the date in its name. Download the submissions again, or correct that time.';
-  return [{ about: "missing work", text }];
+  return [{ about: "missing work", timeMs: Math.max(...authors.map(({ submittedAtMs = 0 }) => submittedAtMs)), text }];
 }
 
 /** If the download has the exact time, another one on the roster is the instructor's correction, and only reported. */

@@ -926,14 +926,41 @@ test("a download that catches up with a late time settles the doubt", async () =
   expect(imported()).toContain("1.2");
 });
 
-test("files that a graded attempt has replaced don't come back unnoticed", async () => {
-  const { grade, write } = courseWith(worksheetWith("", 5));
-  const exitCodeWith = async (text: string) => {
-    write({ ...worksheetWith("", 7), "class/Ann A/raft.ts": text });
-    return (await grade()).exitCode;
-  };
-  await grade();
-  expect([await exitCodeWith(`${RAFT};`), await exitCodeWith(RAFT), await exitCodeWith(`${RAFT};`)]).toEqual([0, 2, 0]);
+test.each([
+  ["A5 B7 A7 B7", [0, 0, 2, 0]],
+  ["A5 B6 A7 C7", [0, 0, 2, 0]],
+  ["B9 B5 B5 B9", [0, 2, 2, 0]],
+  ["B9 A5 B5 B9", [0, 2, 2, 0]],
+  ["A5 B5 B9 B9", [0, 2, 0, 0]],
+])("the files and days %s give the exit codes %j", async (steps, expected) => {
+  const { grade, write } = courseWith({});
+  const exitCodes = [];
+  for (const [files, day] of steps.split(" ")) {
+    write({ ...worksheetWith("", Number(day)), "class/Ann A/raft.ts": `${RAFT} // ${files}` });
+    exitCodes.push((await grade(LATE)).exitCode);
+  }
+  expect(exitCodes).toEqual(expected);
+});
+
+test("every attempt before the graded one is older", async () => {
+  const { at, grade, write } = courseWith({});
+  const exitCodes = [];
+  for (const order of [90003, 90001, 90002, 90003]) {
+    rmSync(at("class"), { recursive: true, force: true });
+    write({ [`class/aann_1_${order}_raft.ts`]: `${RAFT} // ${order}` });
+    exitCodes.push((await grade()).exitCode);
+  }
+  expect(exitCodes).toEqual([0, 2, 2, 0]);
+});
+
+test("a repeated comparison follows an adjustment to its student's new attempt", async () => {
+  const { at, grade, write, imported } = courseWith({ ...ANN, "old/adjustments.csv": `${ADJUSTMENTS}ann,-1,Copied` });
+  await grade({ out: at("old") });
+  rmSync(at("class/ann"), { recursive: true });
+  write({ "class/Ann A/raft.ts": RAFT });
+  await grade({ compare: at("old") });
+  await grade({ compare: at("old") });
+  expect(imported()).toContain("ann,0.5");
 });
 
 test("an unknown column of deadlines stops the command", async () => {

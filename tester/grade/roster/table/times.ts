@@ -377,7 +377,7 @@ export class RosterTimes {
       for (const row of this.table.rows.filter((each) => isFilled(this.table.peek(each, column), column)))
         this.noteRow(row, `${inQuotes(column.name)} may contain ${what}, but has no effect`);
     const suspect = suspects.find(
-      (column) => (isMissing || this.labNames.isForGraded(column)) && !isCommonDate(column),
+      (column) => this.labNames.isForGraded(column) || (isMissing && !isCommonDate(column)),
     );
     if (suspect === undefined) return;
     throw new TableError(
