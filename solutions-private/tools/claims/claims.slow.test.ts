@@ -10,8 +10,6 @@ import { claimsIn } from "./claims";
 import { inspectedFailure, raftMutants } from "./failures";
 import { TrueFields } from "./true-fields";
 
-jest.setTimeout(120_000);
-
 function fieldsOf({ shown, trace, states = [] }: ExplainedResult): TrueFields {
   return new TrueFields(traceOf(shown!, trace!).events, states);
 }

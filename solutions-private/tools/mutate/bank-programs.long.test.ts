@@ -6,8 +6,6 @@ import { allVariants } from "../../programs/bank";
 import { allStyles } from "../../programs/styles/styles";
 import { findingsIn } from "./bank-programs.fixture";
 
-jest.setTimeout(300_000);
-
 const folder = mkdtempSync(join(tmpdir(), "diagnose-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
