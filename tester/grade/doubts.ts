@@ -10,7 +10,7 @@ import { awaitsFiles, staleFilesFinder } from "./folder/stale-files";
 import { sheetOf } from "./sheet";
 import { missingNamesIn } from "./folder/absentees";
 import { isConverted } from "./students/shard-tables";
-import { lostTeammateFinder } from "./folder/lost-teammates";
+import { changedTeamFinder } from "./folder/changed-teams";
 
 export const LATE_DAYS_ADVICE =
   "If the late days are wrong, correct the roster or the deadline, and grade the class again. If they are right, confirm them with a new row in adjustments.csv that adds 0 points.";
@@ -27,7 +27,7 @@ const MISSING_WORK: Doubt = {
 };
 
 export function isAboutLateDays({ about }: Doubt): boolean {
-  return about === "late days" || about === "stale time" || about === "lost teammate";
+  return about === "late days" || about === "stale time" || about === "changed team";
 }
 
 /**
@@ -41,7 +41,7 @@ export function withDoubtsWeighed(
 ): GradesFile {
   const pairs = earlier.map((each) => pairGrades(each?.grades ?? [], file.grades));
   const finders = earlier.map((each) => staleFilesFinder(each?.students, file.students));
-  const lostTeammatesOf = lostTeammateFinder(earlier.find(Boolean)?.grades);
+  const teamChangesOf = changedTeamFinder(earlier.find(Boolean)?.grades);
   const hasPenalty = (file.provenance?.late?.percentADay ?? 0) > 0;
   const missing = missingNamesIn(file);
   // An older version didn't record whose work was missing, so its totals may have been made for that.
@@ -51,7 +51,7 @@ export function withDoubtsWeighed(
     const was = pairs.at(first)?.[i].was;
     const all = known.filter((each) => !isAboutAdjustment(each));
     const stale = [...(hasStaleTime(grade, was) ? [STALE_TIME] : []), ...(was ? finders[first](grade, was) : [])];
-    stale.push(...lostTeammatesOf(grade));
+    stale.push(...teamChangesOf(grade));
     if (missing.has(grade.submission)) stale.push(missingWork);
     const history = pairs.flatMap((each) => each[i].was ?? []);
     all.push(

@@ -257,7 +257,7 @@ const doubtSchema = z.object({
     "owners",
     "late days",
     "stale time",
-    "lost teammate",
+    "changed team",
     "stale total",
     "older attempt",
     "older time",

@@ -963,6 +963,15 @@ test("a repeated comparison follows an adjustment to its student's new attempt",
   expect(imported()).toContain("ann,0.5");
 });
 
+test("a late teammate's missing copy doesn't make a punctual one late", async () => {
+  const roster = "login,team,submitted\nann,owls,2026-12-06 10:00\nbob,owls,2026-12-09 10:00";
+  const { at, grade, imported } = courseWith({ ...ANN, "class/bob/raft.ts": RAFT, "roster.csv": roster });
+  await grade(LATE);
+  rmSync(at("class/bob"), { recursive: true });
+  expect((await grade()).exitCode).toBe(2);
+  expect(imported()).not.toContain("ann");
+});
+
 test("an unknown column of deadlines stops the command", async () => {
   const { grade } = courseWith({ ...ANN, "roster.csv": "login,New deadline\nann,2026-12-10\nbob," });
   await expect(grade(LATE)).rejects.toThrow("may contain extensions");
