@@ -103,7 +103,10 @@ class Course {
     const doubts = complaint.split("\n").filter((line) => /Its adjustment (now|was)/.test(line));
     model.restore();
     for (const pupil of model.pupils.filter((each) => each.section === section)) {
-      for (const extra of model.uploadsOf(pupil).slice(1)) model.remove(extra);
+      for (const extra of model.uploadsOf(pupil).slice(1)) {
+        model.remove(extra);
+        for (const { login } of model.teamOf(pupil)) this.concerned.add(login);
+      }
       if (doubts.some((line) => line.includes(pupil.login))) pupil.remark = `, checked ${counts.stops}`;
       if (doubts.length === 0 && complaint.includes("adjustments.csv,") && pupil.adjustedAs !== undefined)
         pupil.adjustedAs = model.teamOf(pupil).length > 1 ? undefined : pupil.id;
