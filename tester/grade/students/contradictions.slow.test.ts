@@ -1,109 +1,28 @@
 /** If two sources contradict each other about a student, the command stops or withholds her grade, and names her. */
 import { rmSync } from "node:fs";
-import { join } from "node:path";
-import { UNCONFINED } from "../../run/sandbox/sandbox";
-import { adjustClass } from "../class/adjust-class";
-import { gradeClass } from "../class/grade-class";
 import { objectionToUpload } from "../class/lone-submission";
 import { mergeFolders } from "../class/merge-folders";
-import type { GradeOptions } from "../class/resolve-options";
-import { filesIn, folderWith, put } from "../folder/files.fixture";
-import { LocalExecutor } from "../execute/local";
-import { labWith, LOST_TEST } from "../grade.fixture";
+import { filesIn } from "../folder/files.fixture";
 import { noListener } from "../listener";
 import { isWithheld } from "../result";
-
-const BOOK = "Student,ID,SIS Login ID,Raft (41)\nPoints Possible,,,3\nAnn A,1,ann,\nBob B,2,bob,\n";
-const LATE = { due: "2026-12-07 23:59", timeZone: "UTC", latePenalty: 10 };
-const USUAL = {
-  labs: ["2a/lone-server"],
-  seeds: 2,
-  safetyCap: "none" as const,
-  credit: "fraction" as const,
-  timelines: "none" as const,
-  env: {},
-  jobs: 1,
-  timeoutMs: 600_000,
-};
-
-let share: number;
-beforeEach(() => void (share = 0.5));
-
-/** Nothing runs: each submission earns that share of the points. */
-LocalExecutor.prototype.execute = async (_, { lab, tests: [{ name: scenario, title, points }] }) => {
-  const test = {
-    ...LOST_TEST,
-    scenario,
-    title,
-    points,
-    earned: points * share,
-    seedsPlanned: 2,
-    seedsRun: 2,
-    seedsPassed: 2 * share,
-  };
-  return { result: labWith([test], { lab }), cost: { cpuMs: 0, wallMs: 0, attempts: 1 } };
-};
-
-const RAFT = "export class Raft {}";
-const ADJUSTMENTS = "student,add,reason\n";
-
-function courseWith(files: Record<string, string>) {
-  const root = folderWith({ "book.csv": BOOK, ...files });
-  const at = (name: string): string => join(root, name);
-  const tables = { gradebook: at("book.csv"), ...("roster.csv" in files && { roster: at("roster.csv") }) };
-  const usual = { ...USUAL, ...tables, out: at("out"), confined: { confinement: UNCONFINED } };
-  return {
-    at,
-    write: (changed: Record<string, string>) => put(root, changed),
-    grade: (options: Partial<GradeOptions> = {}) => gradeClass(at("class"), { ...usual, ...options }, noListener),
-    adjust: (options: Partial<GradeOptions> = {}) => adjustClass({ out: at("out"), env: {}, ...options }, noListener),
-    /** Removes what version 0.8 didn't store. */
-    makeOlder(): void {
-      for (const [name, field] of [
-        ["grades.json", "students"],
-        ["grading.json", "merged"],
-      ]) {
-        const stored = JSON.parse(filesIn(at("out"))[name]) as object;
-        put(at("out"), { [name]: JSON.stringify({ ...stored, [field]: undefined }) });
-      }
-    },
-    imported: () => filesIn(at("out"))["gradebook.csv"],
-    warnings: () => /<section id="attention">.*?<\/section>/s.exec(filesIn(at("out"))["report.html"])![0],
-  };
-}
-
-describe("a merge", () => {
-  const roster = "login,team,submitted,extension\nann,,2026-12-09 10:00,\nbob,,2026-12-09 10:00,\n";
-  const files = { "class/ann/raft.py": "", "class/bob/raft.py": "other", "roster.csv": roster };
-  const excused = { "book.csv": BOOK.replace("bob,", "bob,EX") };
-
-  test.each<[string, Record<string, string>, string[] | undefined]>([
-    ["Ann A (ann) has another extension", { "roster.csv": roster.replace("10:00,", "10:00,2") }, undefined],
-    ["Ann A (ann) has another submission time", { "roster.csv": roster.replace("12-09", "12-06") }, undefined],
-    ["Ann A (ann) has another row in the roster", { "roster.csv": roster.replace("ann,", "ann,owls") }, undefined],
-    ["Bob B (bob) has another row in the gradebook", excused, undefined],
-    ["two lists eve", { "roster.csv": `${roster}eve,,,\n` }, undefined],
-    ["Ann A (ann) has another submission;", {}, ["ann=bob", "bob=ann"]],
-  ])("refuses shards in either order, and says: %s", async (words, changed, match) => {
-    const { at, write, grade } = courseWith(files);
-    await grade({ ...LATE, out: at("one"), shard: { number: 1, of: 2 } });
-    write(changed);
-    await grade({ ...LATE, out: at("two"), shard: { number: 2, of: 2 }, ...(match && { match }) });
-    const merge = (...shards: string[]) => mergeFolders(shards.map(at), { out: at("out") }, noListener);
-    expect(() => merge("one", "two")).toThrow(words);
-    expect(() => merge("two", "one")).toThrow(words);
-    await grade({ out: at("one"), ...(match && { match }) });
-    expect(() => merge("one", "two")).not.toThrow();
-  });
-
-  test("refuses a shard that alone was adjusted with a new export", async () => {
-    const { at, write, grade, adjust } = courseWith(files);
-    for (const [i, out] of ["one", "two"].entries()) await grade({ out: at(out), shard: { number: i + 1, of: 2 } });
-    write(excused);
-    adjust({ out: at("two"), gradebook: at("book.csv") });
-    expect(() => mergeFolders([at("one"), at("two")], { out: at("out") }, noListener)).toThrow("Bob B (bob) has");
-  });
-});
+import {
+  BOOK,
+  LATE,
+  earning,
+  RAFT,
+  ADJUSTMENTS,
+  courseWith,
+  WORKSHEET,
+  GRANTED,
+  gradescopeExport,
+  ANN,
+  BOTH,
+  TIMES,
+  PAIR,
+  SWAP,
+  TEAM,
+  worksheetWith,
+} from "./course.fixture";
 
 test("a name without accents means both students whose names differ only in their accents", async () => {
   const { grade } = courseWith({
@@ -143,31 +62,6 @@ test.each([
   expect(graded!.grades[0].students!.map(({ login }) => login)).toEqual(logins);
 });
 
-const WORKSHEET = "Identifier,Full name,Status,Group,Grade,Last modified (submission)";
-const GRANTED = "Submitted for grading - Extension granted until: 2026-12-10 23:59";
-
-test("an extension that a newer export lacks is named each time that it counts", async () => {
-  const sheetWith = (status: string): string => `${WORKSHEET}\nParticipant 7,Ann A,${status},,,2026-12-09 10:00\n`;
-  const sheet = sheetWith(GRANTED);
-  const { write, grade, warnings } = courseWith({ "class/Ann A/raft.py": "", "roster.csv": sheet, "book.csv": sheet });
-  await grade(LATE);
-  expect(warnings()).not.toContain("the gradebook has none");
-  write({ "book.csv": sheetWith("Submitted for grading") });
-  await grade();
-  await grade();
-  expect(warnings()).toContain("although the gradebook has none: Ann A");
-});
-
-function gradescopeExport(...submitters: [name: string, id: string, email: string][]): Record<string, string> {
-  const authors = submitters.map(
-    ([name, id, email]) => `  - :name: ${name}\n    :sid: "${id}"\n    :email: ${email}\n`,
-  );
-  return {
-    "class/submission_901/raft.py": "",
-    "class/submission_metadata.yml": `---\nsubmission_901:\n  :submitters:\n${authors.join("")}  :created_at: 2026-12-09 10:00:00.000000000 Z\n`,
-  };
-}
-
 test.each(["kim1", "kim1@example.edu"])(
   "a submission with the id of a namesake of %s goes to neither",
   async (login) => {
@@ -180,12 +74,6 @@ test.each(["kim1", "kim1@example.edu"])(
     expect(graded!.ledger!.find(({ state }) => state === "open")!.reason).toMatch(/may belong to .*kim1.* or .*kim2/);
   },
 );
-
-const ANN = { "class/ann/raft.ts": RAFT };
-const BOTH = { ...ANN, "class/bob/raft.ts": `${RAFT};` };
-const TIMES = "login,submitted\nann,2026-12-09 10:00\nbob,2026-12-06 10:00\n";
-const PAIR = { ...gradescopeExport(["Ann A", "", "ann"], ["Bob B", "", "bob"]), "class/submission_901/raft.ts": RAFT };
-const SWAP = ["ann=bob", "bob=ann"];
 
 describe.each<[string, Record<string, string>, string[]]>([
   ["on time by the time of Bob B", { ...BOTH, "roster.csv": TIMES }, SWAP],
@@ -323,25 +211,6 @@ test("withdrawn points stay if they may be a colleague's", async () => {
   expect((await grade()).exitCode).toBe(0);
 });
 
-test("a merged folder ignores no change to a shard's adjustments", async () => {
-  const { at, grade, adjust, write, imported } = courseWith(BOTH);
-  for (const [i, out] of ["one", "two"].entries()) await grade({ out: at(out), shard: { number: i + 1, of: 2 } });
-  const merge = () => mergeFolders([at("one"), at("two")], { out: at("out") }, noListener);
-  const words = "The adjustments of Ann A (ann) in";
-  merge();
-  write({ "one/adjustments.csv": `${ADJUSTMENTS}ann,1,Bonus` });
-  expect(adjust).toThrow(words);
-  await expect(grade()).rejects.toThrow(words);
-  expect([merge(), adjust()]).toEqual([0, 0]);
-  expect(imported()).toContain("ann,2.5");
-  write({ "two/adjustments.csv": `${ADJUSTMENTS}ann,0.5,Style` });
-  expect(merge).toThrow(words);
-  write({ "two/adjustments.csv": `${ADJUSTMENTS}ann,half,Style` });
-  expect(merge).toThrow('"half"');
-  write({ "one/adjustments.csv": "", "two/adjustments.csv": "" });
-  expect(adjust).toThrow(words);
-});
-
 test("a student who has moved to another section gets no cell that would erase her new grade", async () => {
   const { grade, write, warnings, imported } = courseWith({ ...BOTH, "roster.csv": "login\nann\nbob\n" });
   await grade();
@@ -360,102 +229,10 @@ test.each([
   expect(await grade({ ...LATE, match: ["bob="] })).toMatchObject({ exitCode });
 });
 
-describe("with a column for each assignment,", () => {
-  const header = "Username,Lab 2A [Total Pts: 3 Score] |1,Lab 2B [Total Pts: 3 Score] |2";
-  const uploadTo = (title: string) => `class/${title}_ann_attempt_2026-12-06-21-12-05_raft.ts`;
-
-  test.each([
-    ["Needs Grading,", 2],
-    [",Needs Grading", 0],
-  ])("an absent student's cells %s give the exit code %i", async (cells, exitCode) => {
-    const book = `${header}\nann,Needs Grading,\nbob,${cells}\n`;
-    const { grade, warnings } = courseWith({ [uploadTo("Lab 2A")]: RAFT, "book.csv": book });
-    expect(await grade()).toMatchObject({ exitCode });
-    expect(warnings()).not.toContain("had Needs Grading");
-  });
-
-  test("a new export shows the attempts that the download lacks", async () => {
-    const { at, grade, adjust, write, imported, warnings } = courseWith({
-      [uploadTo("Lab 2A")]: RAFT,
-      "book.csv": `${header}\nann,Needs Grading,\nbob,,\n`,
-    });
-    await grade();
-    write({ "book.csv": `${header}\nann,Needs Grading(1.50),\nbob,Needs Grading,\n` });
-    expect(adjust({ gradebook: at("book.csv") })).toBe(2);
-    expect(warnings()).toMatch(/the download lacks[^]*bob/);
-    await grade();
-    expect(imported()).not.toContain("ann");
-    for (const login of ["ann", "bob"]) write({ [`class/Lab 2A_${login}_attempt_2026-12-07-10-00-00_raft.ts`]: RAFT });
-    expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([0, 0]);
-    expect(imported()).toContain("ann,1.5");
-  });
-
-  test.each(["Needs Grading", "Needs Grading(1.50)"])("a withdrawn grade is emptied from %s", async (cell) => {
-    const { grade, imported } = courseWith({ ...ANN, "book.csv": `${header}\nann,${cell},\n` });
-    await grade();
-    await grade({ match: ["ann="] });
-    expect(imported()).toMatch(/^ann,$/m);
-  });
-
-  test.each([[[uploadTo("Lab 2B")]], [["class/lab-2b-ann/raft.ts", "class/lab-2b-bob/raft.ts"]]])(
-    "another assignment's download needs a confirmation: %s",
-    async (paths) => {
-      const uploads = Object.fromEntries(paths.map((path) => [path, RAFT]));
-      const { grade, warnings } = courseWith({ ...uploads, "book.csv": `${header}\nann,,\nbob,,\n` });
-      await expect(grade()).rejects.toThrow("You are grading Lab 2A, but");
-      expect(await grade({ gradebookColumn: header.split(",")[1] })).toMatchObject({ exitCode: 0 });
-      expect(warnings()).toContain("You are grading Lab 2A, but");
-    },
-  );
-});
-
-test.each([
-  ["repeated", "ann,1,Bonus\nann,1,Bonus", "ann,3.5"],
-  ["deleted with its table", undefined, "ann,1.5"],
-])("a merge follows a shard's adjustment that is %s", async (_, rows, cell) => {
-  const { at, grade, adjust, write, imported } = courseWith({
-    ...ANN,
-    "one/adjustments.csv": `${ADJUSTMENTS}ann,1,Bonus`,
-  });
-  const merge = () => mergeFolders([at("one")], { out: at("out") }, noListener);
-  await grade({ out: at("one") });
-  merge();
-  if (rows === undefined) rmSync(at("one/adjustments.csv"));
-  else write({ "one/adjustments.csv": ADJUSTMENTS + rows });
-  expect(adjust).toThrow("merge the shards again");
-  if (rows === undefined) {
-    expect(merge).toThrow("is gone");
-    write({ "one/adjustments.csv": "" });
-  }
-  merge();
-  expect(imported()).toContain(cell);
-});
-
-test("a second merge releases no grade that a newer export has withheld", async () => {
-  const exported = (day: string) => ({ "book.csv": `Username,Grade,submitted\nann,,2026-12-${day} 10:00\n` });
-  const { at, grade, write } = courseWith({
-    ...ANN,
-    ...exported("06"),
-    "roster.csv": "login,submitted\nann,2026-12-06 10:00",
-  });
-  const merge = () => mergeFolders([at("one")], { out: at("out") }, noListener);
-  await grade({ ...LATE, out: at("one") });
-  merge();
-  write({ "new.csv": exported("09")["book.csv"] });
-  expect((await grade({ gradebook: at("new.csv") })).exitCode).toBe(2);
-  expect(merge).toThrow("would undo");
-});
-
 test("a column that also names an elective is reported as a guess", async () => {
   const { grade, warnings } = courseWith({ ...ANN, "book.csv": BOOK.replace("Raft", "Lab 2A + 4A") });
   await grade();
   expect(warnings()).toContain("is the right column");
-});
-
-test("a worksheet's status counts beside a roster, even without a deadline", async () => {
-  const book = `${WORKSHEET}\nParticipant 7,Ann A,,,,\nParticipant 8,Bob B,Submitted for grading,,,\n`;
-  const { grade } = courseWith({ "class/Ann A/raft.ts": RAFT, "book.csv": book, "roster.csv": "name\nAnn A\nBob B" });
-  expect((await grade()).exitCode).toBe(2);
 });
 
 test("naming a lab part doesn't confirm the points that were given for no submission", async () => {
@@ -463,24 +240,6 @@ test("naming a lab part doesn't confirm the points that were given for no submis
   await grade();
   write({ ...BOTH, "out/adjustments.csv": "student,add,reason,lab\nbob,2,Emailed,2A" });
   expect((await grade()).exitCode).toBe(2);
-});
-
-test.each([
-  ["Submitted for grading", ""],
-  ["Zur Bewertung abgegeben", "2026-12-09 10:00"],
-])("an older zero doesn't hide work that is now %s", async (status, time) => {
-  const book = `${WORKSHEET}\nParticipant 7,Ann A,,,,\nParticipant 8,Bob B,`;
-  const zero = (reason: string) => ({ "out/adjustments.csv": `student,total,reason\nBob B,0,${reason}` });
-  const { grade, adjust, write } = courseWith({
-    "class/Ann A/raft.ts": RAFT,
-    "book.csv": `${book},,,`,
-    ...zero("Absent"),
-  });
-  expect((await grade()).exitCode).toBe(0);
-  write({ "book.csv": `${book}${status},,,${time}` });
-  expect([(await grade()).exitCode, adjust()]).toEqual([2, 2]);
-  write(zero("Too late"));
-  expect([adjust(), (await grade()).exitCode]).toEqual([0, 0]);
 });
 
 test.each([
@@ -518,19 +277,6 @@ test("a range in a roster's header includes its middle", async () => {
   const { grade, imported } = courseWith({ ...ANN, "roster.csv": "login,Team,Team (2A-2C)\nann,x,owls\nbob,y,owls" });
   await grade({ labs: ["2b/basic-agreement"] });
   expect(imported()).toContain("bob,1.5");
-});
-
-test("an older version's total for work that the download lacks still counts", async () => {
-  const book = `${WORKSHEET}\nParticipant 7,Ann A,,,,\nParticipant 8,Bob B,`;
-  const { grade, write, makeOlder } = courseWith({
-    "class/Ann A/raft.ts": RAFT,
-    "book.csv": `${book},,,`,
-    "out/adjustments.csv": "student,total,reason\nBob B,2,By hand",
-  });
-  await grade();
-  makeOlder();
-  write({ "book.csv": `${book}Submitted for grading,,,` });
-  expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([0, 0]);
 });
 
 test.each([
@@ -583,114 +329,6 @@ test("a repeated adjustment, and a total above the maximum, get a warning", asyn
   expect(warnings()).toMatch(/above the maximum[^]*same adjustment twice/);
 });
 
-describe("a merge of sections", () => {
-  const files = {
-    ...BOTH,
-    "mon.csv": "login,submitted\nann,2026-12-09 10:00",
-    "tue.csv": "login,submitted,extension\nbob,2026-12-09 10:00,1",
-    "all.csv": "login,submitted,extension\nann,2026-12-09 10:00,\nbob,2026-12-09 10:00,1",
-    "tue/adjustments.csv": `${ADJUSTMENTS}bob,1,Bonus`,
-  };
-
-  test.each(["one download", "a download each", "a match for nobody"])(
-    "keeps each TA's points, with %s",
-    async (how) => {
-      const { at, grade, adjust, write, imported } = courseWith(files);
-      for (const [out, other] of [
-        ["mon", "bob"],
-        ["tue", "ann"],
-      ]) {
-        if (how === "a download each") rmSync(at(`class/${other}`), { recursive: true });
-        await grade({
-          ...LATE,
-          out: at(out),
-          roster: at(`${out}.csv`),
-          match: how === "a match for nobody" ? [`${other}=`] : [],
-        });
-        write(BOTH);
-      }
-      const points = /ann,1\.2\s+Bob B,2,bob,2\.35\s/;
-      for (const order of [
-        ["mon", "tue"],
-        ["tue", "mon"],
-      ]) {
-        expect([mergeFolders(order.map(at), { out: at("out") }, noListener), adjust()]).toEqual([0, 0]);
-        expect(imported()).toMatch(points);
-      }
-      await expect(grade()).rejects.toThrow("--roster");
-      expect((await grade({ roster: at("all.csv") })).exitCode).toBe(0);
-      expect(imported()).toMatch(points);
-    },
-  );
-
-  async function merged(own: Record<string, string>, match: string[] = []): Promise<[number, string]> {
-    const { at, grade, imported } = courseWith(own);
-    await grade({ out: at("mon"), roster: at("mon.csv"), match });
-    await grade({ out: at("tue"), roster: at("tue.csv") });
-    return [mergeFolders([at("mon"), at("tue")], { out: at("out") }, noListener), imported()];
-  }
-
-  test("names a student who is on two rosters", async () => {
-    const rosters = { "mon.csv": "login\nann\neve", "tue.csv": "login\nbob\neve" };
-    await expect(merged({ ...BOTH, ...rosters })).rejects.toThrow('both list "eve"');
-  });
-
-  test("takes a match for nobody from the student's own section, in either order", async () => {
-    const { at, grade, imported } = courseWith({ ...files, "class/Bob B/raft.ts": `${RAFT};;` });
-    await grade({ out: at("mon"), roster: at("mon.csv") });
-    await grade({ out: at("tue"), roster: at("tue.csv"), match: ["Bob B="] });
-    for (const order of [
-      ["mon", "tue"],
-      ["tue", "mon"],
-    ]) {
-      expect(mergeFolders(order.map(at), { out: at("out") }, noListener)).toBe(0);
-      expect(imported()).toContain("bob,2.5");
-    }
-  });
-
-  test("refuses a match that the student's own section lacks", async () => {
-    const own = { ...ANN, "class/xyz/raft.ts": `${RAFT};`, "mon.csv": "login\nann", "tue.csv": "login\nbob" };
-    await expect(merged(own, ["xyz=bob"])).rejects.toThrow("its students");
-  });
-
-  test("accepts a tutorial that is on two rosters", async () => {
-    const rosters = { "mon.csv": "login,group\nann,A\nbob,A", "tue.csv": "login,group\neve,A" };
-    expect(await merged({ ...BOTH, ...rosters })).toEqual([0, expect.stringContaining("bob,1.5")]);
-  });
-
-  test("refuses a team that is on two rosters", async () => {
-    const withTeam = (team: string) =>
-      merged({ ...ANN, "mon.csv": `login,team\nann,${team}`, "tue.csv": `login,team\nbob,${team.toUpperCase()}` });
-    await expect(withTeam("owls")).rejects.toThrow(/"owls".*Ann A.*Bob B/);
-    expect(await withTeam("none")).toEqual([0, expect.stringContaining("ann,1.5")]);
-  });
-
-  test("leaves an open submission to the section whose student waits for it", async () => {
-    const book = BOOK.replace("Ann A", "Ann Ames").replace("Bob B", "Bob Best");
-    const rosters = { "mon.csv": "login\nann", "tue.csv": "login\nbob" };
-    const own = { ...rosters, "book.csv": book, "class/Ames/raft.ts": RAFT, "class/Best/raft.ts": RAFT };
-    expect(await merged(own)).toEqual([2, expect.not.stringContaining("1.5")]);
-    expect(await merged(own, ["Ames=ann"])).toEqual([2, expect.stringContaining("ann,1.5")]);
-    await expect(merged(own, ["Best=ann", "Ames="])).rejects.toThrow("which section it belongs to");
-  });
-
-  test.each<[string, Record<string, string>, Partial<GradeOptions>]>([
-    ["its files", { "class/ann/raft.ts": `${RAFT};;` }, {}],
-    ["which section it belongs to", { "tue/adjustments.csv": "" }, { match: SWAP }],
-    ["another row in the gradebook for Bob B", { "book.csv": BOOK.replace("bob,", "bob,EX") }, {}],
-    ["no row in the gradebook for Ann A", { "book.csv": BOOK.replace("Ann A,1,ann,\n", "") }, {}],
-    ["a different rule for late submissions", {}, LATE],
-  ])("refuses folders that disagree: %s", async (words, changed, options) => {
-    const { at, grade, write } = courseWith(files);
-    await grade({ out: at("mon"), roster: at("mon.csv") });
-    write(changed);
-    await grade({ out: at("tue"), roster: at("tue.csv"), ...options });
-    expect(() => mergeFolders([at("mon"), at("tue")], { out: at("out") }, noListener)).toThrow(words);
-  });
-});
-
-const TEAM = { "roster.csv": "login,team\nann,owls\nbob,owls\n" };
-
 test.each<[string, string, Record<string, string>, string[]]>([
   ["for no submission", "student,total,reason\nbob,0,Old", BOTH, []],
   ["for no submission", "student,add,reason\nbob,2,Old", BOTH, []],
@@ -735,38 +373,6 @@ test.each([
   expect((await grade(LATE)).exitCode).toBe(0);
 });
 
-const worksheetWith = (status: string, day: number): Record<string, string> => ({
-  "class/Ann A/raft.ts": RAFT,
-  "book.csv": `${WORKSHEET}\nParticipant 7,Ann A,Submitted for grading${status},,,2026-12-0${day} 10:00\n`,
-});
-
-test.each([
-  ["but the files are the same", worksheetWith("", 5), worksheetWith("", 9)],
-  ["an older attempt", { "class/aann_1_90020_raft.ts": RAFT }, { "class/aann_1_90001_raft.ts": `${RAFT};` }],
-])("a grade waits for a row with 0 points: %s", async (words, first, second) => {
-  const { at, grade, adjust, write, warnings } = courseWith(first);
-  expect((await grade(LATE)).exitCode).toBe(0);
-  rmSync(at("class"), { recursive: true });
-  write(second);
-  expect([(await grade()).exitCode, adjust(), (await grade()).exitCode]).toEqual([2, 2, 2]);
-  expect(warnings()).toContain(words);
-  write({ "out/adjustments.csv": `${ADJUSTMENTS}Ann A,0,Checked` });
-  expect([adjust(), (await grade()).exitCode]).toEqual([0, 0]);
-});
-
-test("a student whom the download lacks, although she has submitted, needs a decision", async () => {
-  const files = worksheetWith("", 5);
-  files["book.csv"] += "Participant 8,Bob B,Submitted for grading,,,\n";
-  const { grade, adjust, write, warnings, imported } = courseWith(files);
-  expect([(await grade()).exitCode, adjust()]).toEqual([2, 2]);
-  expect(warnings()).toMatch(/the download lacks[^]*Bob B/);
-  write({ "out/adjustments.csv": "student,add,reason\nBob B,1,Bonus" });
-  expect([adjust(), (await grade()).exitCode]).toEqual([2, 2]);
-  expect(imported()).not.toContain("Bob B");
-  write({ "out/adjustments.csv": "student,total,reason\nBob B,0,No code" });
-  expect(adjust()).toBe(0);
-});
-
 test("files in a folder with a classmate's name need a match", async () => {
   const { grade } = courseWith({ "class/ann/bob/raft.ts": RAFT, "class/bob/bob/raft.ts": RAFT });
   expect([(await grade()).exitCode, (await grade({ match: ["ann=ann"] })).exitCode]).toEqual([2, 0]);
@@ -781,20 +387,6 @@ test.each([
   expect((await grade()).exitCode).toBe(code);
 });
 
-test.each<[string, Record<string, string>]>([
-  ["aann_1", { "class/aann_LATE_1_90001_raft.ts": RAFT }],
-  ["different sections", { ...ANN, "roster.csv": "login,team,section\nann,owls,A\nbob,owls,B" }],
-  ["may be a remark", { ...ANN, "roster.csv": "login,team\nann,owls\nbob,owls\ncy,T1\ndi,T2" }],
-  ["No Quorum", { ...ANN, "roster.csv": "login,team\nann,No Quorum\nbob,No Quorum" }],
-  ["Ann A.* counts as on time, but is 1 day late by its status", worksheetWith(" - 3 hours late", 7)],
-  ["2 days late by its status", worksheetWith(" - 1 day 2 hours late", 8)],
-])("consistent inputs only warn: %s", async (words, files) => {
-  const { grade, warnings, imported } = courseWith(files);
-  expect((await grade(LATE)).exitCode).toBe(0);
-  expect(warnings()).toMatch(new RegExp(words));
-  expect(imported()).toContain("Ann A");
-});
-
 test("a roster's time overrides Gradescope's, unless a match has moved the submission", async () => {
   const { grade, warnings, imported } = courseWith({
     ...gradescopeExport(["Ann A", "", "ann"]),
@@ -807,26 +399,6 @@ test("a roster's time overrides Gradescope's, unless a match has moved the submi
   expect(imported()).toContain("ann,1.5");
   expect((await grade({ match: [`${submission}=bob`] })).exitCode).toBe(2);
   expect(warnings()).toContain("its times differ");
-});
-
-test("a newer time withholds a grade that another attempt could raise, even if both are on time", async () => {
-  const { grade, write, warnings } = courseWith(worksheetWith("", 5));
-  await grade();
-  write(worksheetWith("", 7));
-  expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([2, 2]);
-  expect(warnings()).toContain("a newer submission time");
-  write({ "class/Ann A/raft.ts": `${RAFT};` });
-  expect((await grade()).exitCode).toBe(0);
-});
-
-test.each([
-  ["01 20:00", 0],
-  ["07 20:00", 2],
-  ["09 20:00", 2],
-])("an upload of 1 December with the time %s gives the exit code %i", async (time, exitCode) => {
-  const upload = { "class/Raft_ann_attempt_2026-12-01-10-00-00_raft.ts": RAFT };
-  const { grade } = courseWith({ ...upload, "roster.csv": `login,submitted\nann,2026-12-${time}` });
-  expect(await grade({ ...LATE, latePenalty: 0 })).toMatchObject({ exitCode });
 });
 
 test.each([
@@ -851,19 +423,6 @@ test.each([
   expect(warnings()).toContain("as its own cell says");
 });
 
-test("a time that catches up with new files is no doubt, but each later one is", async () => {
-  const { grade, write } = courseWith(worksheetWith("", 4));
-  const exitCodeOn = async (day: number) => {
-    write({ "book.csv": worksheetWith("", day)["book.csv"] });
-    return (await grade()).exitCode;
-  };
-  await grade();
-  write({ "class/Ann A/raft.ts": `${RAFT};` });
-  expect([await exitCodeOn(4), await exitCodeOn(4), await exitCodeOn(5), await exitCodeOn(6)]).toEqual([0, 0, 0, 2]);
-  write({ "out/adjustments.csv": `${ADJUSTMENTS}Ann A,0,Checked` });
-  expect([await exitCodeOn(6), await exitCodeOn(7)]).toEqual([0, 2]);
-});
-
 test("a tutorial in a folder's name isn't taken for the team with its number", async () => {
   const { grade } = courseWith({
     "class/Group 1-Ann A_7_assignsubmission_file/raft.ts": RAFT,
@@ -882,85 +441,10 @@ test("a team that the export has dissolved shares no grade", async () => {
   expect((await grade()).exitCode).toBe(2);
 });
 
-test("a repeated comparison takes the other folder's corrected adjustments", async () => {
-  const { at, grade, write, imported } = courseWith({ ...BOTH, "old/adjustments.csv": `${ADJUSTMENTS}ann,-1,Copied` });
-  await grade({ out: at("old") });
-  await grade({ compare: at("old") });
-  write({ "old/adjustments.csv": `${ADJUSTMENTS}bob,-1,Copied` });
-  await grade({ compare: at("old") });
-  expect(imported()).toMatch(/ann,1.5[^]*bob,0.5/);
-});
-
 test("an extension that may be another assignment's is reported", async () => {
   const { grade, warnings } = courseWith({ ...ANN, "roster.csv": "login,Extension (midterm)\nann,2" });
   await grade(LATE);
   expect(warnings()).toContain("counts for this assignment: row 2 (ann)");
-});
-
-test.each([
-  ["raft (1).ts", `${RAFT};`, 2],
-  ["raft-1.ts", `${RAFT};`, 2],
-  ["raft (1).ts", RAFT, 0],
-])("%s with the number of raft.ts and the text %s gives the exit code %i", async (file, text, exitCode) => {
-  const { grade } = courseWith({ "class/aann_1_90001_raft.ts": RAFT, [`class/aann_1_90001_${file}`]: text });
-  expect(await grade()).toMatchObject({ exitCode });
-});
-
-test("an older download with its own worksheet replaces no newer attempt", async () => {
-  const { grade, write, warnings } = courseWith(worksheetWith("", 7));
-  await grade();
-  write({ ...worksheetWith("", 5), "class/Ann A/raft.ts": `${RAFT};` });
-  expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([2, 2]);
-  expect(warnings()).toContain("an older attempt");
-  write(worksheetWith("", 7));
-  expect((await grade()).exitCode).toBe(0);
-});
-
-test("a download that catches up with a late time settles the doubt", async () => {
-  const { grade, write, imported } = courseWith(worksheetWith("", 5));
-  await grade(LATE);
-  write(worksheetWith("", 9));
-  expect((await grade()).exitCode).toBe(2);
-  write({ "class/Ann A/raft.ts": `${RAFT};` });
-  expect((await grade()).exitCode).toBe(0);
-  expect(imported()).toContain("1.2");
-});
-
-test.each([
-  ["A5 B7 A7 B7", [0, 0, 2, 0]],
-  ["A5 B6 A7 C7", [0, 0, 2, 0]],
-  ["B9 B5 B5 B9", [0, 2, 2, 0]],
-  ["B9 A5 B5 B9", [0, 2, 2, 0]],
-  ["A5 B5 B9 B9", [0, 2, 0, 0]],
-])("the files and days %s give the exit codes %j", async (steps, expected) => {
-  const { grade, write } = courseWith({});
-  const exitCodes = [];
-  for (const [files, day] of steps.split(" ")) {
-    write({ ...worksheetWith("", Number(day)), "class/Ann A/raft.ts": `${RAFT} // ${files}` });
-    exitCodes.push((await grade(LATE)).exitCode);
-  }
-  expect(exitCodes).toEqual(expected);
-});
-
-test("every attempt before the graded one is older", async () => {
-  const { at, grade, write } = courseWith({});
-  const exitCodes = [];
-  for (const order of [90003, 90001, 90002, 90003]) {
-    rmSync(at("class"), { recursive: true, force: true });
-    write({ [`class/aann_1_${order}_raft.ts`]: `${RAFT} // ${order}` });
-    exitCodes.push((await grade()).exitCode);
-  }
-  expect(exitCodes).toEqual([0, 2, 2, 0]);
-});
-
-test("a repeated comparison follows an adjustment to its student's new attempt", async () => {
-  const { at, grade, write, imported } = courseWith({ ...ANN, "old/adjustments.csv": `${ADJUSTMENTS}ann,-1,Copied` });
-  await grade({ out: at("old") });
-  rmSync(at("class/ann"), { recursive: true });
-  write({ "class/Ann A/raft.ts": RAFT });
-  await grade({ compare: at("old") });
-  await grade({ compare: at("old") });
-  expect(imported()).toContain("ann,0.5");
 });
 
 test("a late teammate's missing copy doesn't make a punctual one late", async () => {
@@ -1226,7 +710,7 @@ describe("the table's rules", () => {
   });
 
   test("the warning about a newer time for full points stands until it is answered", async () => {
-    share = 1;
+    earning.share = 1;
     const { grade, adjust, write, warnings } = courseWith(worksheetWith("", 5));
     await grade(LATE);
     write(worksheetWith("", 7));
