@@ -3,10 +3,11 @@
  * roster ends it. An adjustment can also settle a doubt about the late days or the attempt.
  */
 import { decisionOf, type Adjustment } from "../score/corrections";
-import { keysOf, pairGrades } from "./comparison";
+import { pairGrades } from "./comparison";
 import type { Doubt, Grade, GradesFile } from "./result";
 import { fullLabelsOf } from "./roster/match/match";
-import { awaitsFiles, staleFilesFinder } from "./folder/stale-files";
+import { sightingFinder, sightingsBefore } from "./folder/sightings";
+import { conflictOf } from "./folder/stale-files";
 import { sheetOf } from "./sheet";
 import { missingNamesIn } from "./folder/absentees";
 import { isConverted } from "./students/shard-tables";
@@ -15,7 +16,6 @@ import { changedTeamFinder } from "./folder/changed-teams";
 export const LATE_DAYS_ADVICE =
   "If the late days are wrong, correct the roster or the deadline, and grade the class again. If they are right, confirm them with a new row in adjustments.csv that adds 0 points.";
 
-const STALE_TIME: Doubt = { about: "stale time", text: 'It has new files, but its old "submitted" time.' };
 const STALE_TOTAL: Doubt = {
   about: "stale total",
   text: "Its adjustment was made for earlier files, or for no submission. Remove it from adjustments.csv, or confirm it with a new reason.",
@@ -40,7 +40,7 @@ export function withDoubtsWeighed(
   earlier: readonly (Pick<GradesFile, "grades" | "students"> | undefined)[],
 ): GradesFile {
   const pairs = earlier.map((each) => pairGrades(each?.grades ?? [], file.grades));
-  const finders = earlier.map((each) => staleFilesFinder(each?.students, file.students));
+  const [sightingOf, ...finders] = [file, ...earlier].map((each) => sightingFinder(each?.students));
   const teamChangesOf = changedTeamFinder(earlier.find(Boolean)?.grades);
   const hasPenalty = (file.provenance?.late?.percentADay ?? 0) > 0;
   const missing = missingNamesIn(file);
@@ -50,8 +50,10 @@ export function withDoubtsWeighed(
     const first = pairs.findIndex((each) => each[i].was);
     const was = pairs.at(first)?.[i].was;
     const all = known.filter((each) => !isAboutAdjustment(each));
-    const stale = [...(hasStaleTime(grade, was) ? [STALE_TIME] : []), ...(was ? finders[first](grade, was) : [])];
-    stale.push(...teamChangesOf(grade));
+    const now = { grade, sighting: sightingOf(grade) };
+    const sightings = was ? sightingsBefore(now, { grade: was, sighting: finders[first](was) }) : [];
+    if (sightings.length > 0) grade.sightings = sightings;
+    const stale = [...(conflictOf(now.sighting, sightings) ?? []), ...teamChangesOf(grade)];
     if (missing.has(grade.submission)) stale.push(missingWork);
     const history = pairs.flatMap((each) => each[i].was ?? []);
     all.push(
@@ -88,15 +90,6 @@ function undoubtedRowsOf({ adjustments = [], doubts = [], isForNobody }: Grade):
 
 function isAboutAdjustment({ about }: Doubt): boolean {
   return about === "stale total" || about === "moved adjustment";
-}
-
-function hasStaleTime(grade: Grade, was: Grade | undefined): boolean {
-  if (was?.times === undefined || was.times.submitted !== grade.times?.submitted) return false;
-  if (awaitsFiles(was)) return false;
-  if (was.doubts?.some(({ about }) => about === "stale time")) return true;
-  if (keysOf(was) !== keysOf(grade)) return false;
-  // If no test ran, the instructor was asked to repair the files.
-  return was.submissionHash !== grade.submissionHash && was.labs.some(({ status }) => status === "graded");
 }
 
 function factsOf({ about, source, days, otherDays, timeMs, students = [] }: Doubt): string {

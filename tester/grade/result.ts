@@ -263,7 +263,6 @@ const doubtSchema = z.object({
     "older time",
     "newer time",
     "same files",
-    "newer files",
     "missing work",
     "moved adjustment",
   ]),
@@ -275,8 +274,6 @@ const doubtSchema = z.object({
   otherDays: z.number().optional(),
   /** The latest submission time that is known. */
   timeMs: z.number().optional(),
-  /** The order of the newest attempt that was graded. */
-  uploadOrder: z.number().optional(),
   /** The keys of the students whose time or extension is in question. */
   students: z.array(z.string()).optional(),
   /** Sentences for the instructor. They may name other students. */
@@ -288,6 +285,25 @@ const doubtSchema = z.object({
 });
 
 export type Doubt = z.infer<typeof doubtSchema>;
+
+/** What one command's inputs showed of a submission. */
+const sightingSchema = z.object({
+  hash: z.string(),
+  uploadOrder: z.number().optional(),
+  /** Each reading of the time in the platform's export, as if it were in UTC. */
+  platformMs: z.array(z.number()),
+  /** The time that counted, if there was a deadline. */
+  submitted: z.string().optional(),
+  /** The late penalty, in percent. */
+  penalty: z.number(),
+  /** The share of the points that the tests gave. Absent if none ran. */
+  share: z.number().optional(),
+  hadTotal: z.boolean().optional(),
+  /** Whether the files and the time were taken to be of one attempt. */
+  isAgreed: z.boolean().optional(),
+});
+
+export type Sighting = z.infer<typeof sightingSchema>;
 
 const gradeSchema = z.strictObject({
   submission: z.string(),
@@ -317,6 +333,8 @@ const gradeSchema = z.strictObject({
   doubts: z.array(doubtSchema).optional(),
   /** The attempt's place in the platform's order. It is greater for a newer attempt. */
   uploadOrder: z.number().optional(),
+  /** Its earlier files and times in this folder, oldest first. */
+  sightings: z.array(sightingSchema).optional(),
   adjustments: z.array(adjustmentSchema).optional(),
   /** The weight of each lab part in the total, where it differs from 100. */
   worth: z.record(z.string(), z.number().positive()).optional(),
@@ -389,8 +407,7 @@ export function isOneOfSeveral({ students = [] }: Pick<Grade, "students">): bool
 
 export function openDoubtsOf({ doubts = [] }: Pick<Grade, "doubts">): Doubt[] {
   // Students often upload the same files again, so that is only a warning if it can't cost them points.
-  // Files that are newer than the export are only remembered.
-  return doubts.filter(({ about, isSettled }) => !isSettled && about !== "same files" && about !== "newer files");
+  return doubts.filter(({ about, isSettled }) => !isSettled && about !== "same files");
 }
 
 export function isWithheld(grade: Pick<Grade, "doubts">): boolean {

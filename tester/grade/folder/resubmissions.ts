@@ -6,11 +6,11 @@ import { studentKey } from "../student";
 import { pairGrades } from "../comparison";
 import { isHandGraded } from "../hand-graded";
 import { type Listener, tellList } from "../listener";
-import { hasTotal, isGraded, whyOpen, type Grade, type GradesFile } from "../result";
+import { hasTotal, whyOpen, type Grade, type GradesFile } from "../result";
 import { quotedList } from "../roster/table/table";
 import { sheetOf } from "../sheet";
 import { partsOf } from "./one-assignment";
-import { awaitsFiles } from "./stale-files";
+import { hasOldTime } from "./stale-files";
 
 type Graded = Pick<GradesFile, "grades" | "ledger" | "absent">;
 
@@ -100,12 +100,7 @@ export const OUTDATED_ADVICE = "Remove each one, or confirm it with a new reason
  */
 export function tellOutdated(grades: readonly Grade[], before: Graded | undefined, listener: Listener): void {
   const untimely = pairGrades(before?.grades ?? [], grades).filter(
-    ({ was, is }) =>
-      was?.times &&
-      isGraded(was) &&
-      !awaitsFiles(was) &&
-      was.times.submitted === is?.times?.submitted &&
-      was.submissionHash !== is.submissionHash,
+    ({ was, is }) => was && is && was.submissionHash !== is.submissionHash && hasOldTime(is),
   );
   const names = quotedList(untimely.map(({ submission }) => submission));
   tellList(

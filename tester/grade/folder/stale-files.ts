@@ -1,20 +1,15 @@
 /** Finds the submissions whose files may not be their students' newest attempt, as when a download is out of date. */
-import { indexBy } from "../../base/group-by";
-import { keysOf } from "../comparison";
 import { tellSummary, type Listener } from "../listener";
 import { fullLabelsOf } from "../roster/match/match";
-import { hasTotal, isGraded, openDoubtsOf, type Doubt, type Grade, type GradesFile } from "../result";
-import { studentKey } from "../student";
-import type { StudentRow } from "../students/row";
-import { readingsOf } from "../time/readings";
+import type { Doubt, Grade, GradesFile, Sighting } from "../result";
 
 const OLDER_ATTEMPT: Doubt = {
   about: "older attempt",
-  text: "It is an older attempt than the one that was graded before. Download the submissions again, or confirm these files with a new row in adjustments.csv that adds 0 points.",
+  text: "It is an older attempt than one that this folder has had. Download the submissions again, or confirm these files with a new row in adjustments.csv that adds 0 points.",
 };
 const OLDER_TIME: Doubt = {
   about: "older time",
-  text: "The export has an earlier submission time than the one that was graded. Export it again, or confirm this time with a new row in adjustments.csv that adds 0 points.",
+  text: "The export has an earlier submission time than one that this folder has had. Export it again, or confirm this time with a new row in adjustments.csv that adds 0 points.",
 };
 const NEWER_TIME: Doubt = {
   about: "newer time",
@@ -24,119 +19,101 @@ const SAME_FILES: Doubt = {
   about: "same files",
   text: "The platform has a newer submission time, but the files are the same.",
 };
-const NEWER_FILES: Doubt = { about: "newer files", text: "The files have changed, but the platform's time hasn't." };
+const WORSE_FILES: Doubt = {
+  about: "older attempt",
+  text: "It has other files that earn less, but the platform's time is the same. Get a new download and a new export, or confirm these files with a new row in adjustments.csv that adds 0 points.",
+};
+const STALE_TIME: Doubt = { about: "stale time", text: 'It has new files, but its old "submitted" time.' };
 
-/** Returns each reading of her time on the platform's clock. A time on the instructor's roster may be a correction. */
-function platformTimesOf(row: StudentRow | undefined): number[] {
-  const text = row?.gradedWith?.submitted ?? (row?.roster?.participant && row.submissions.at(0)?.time?.slice(0, 16));
-  return text ? readingsOf(text, undefined).map(({ moment }) => moment.toMillis()) : [];
+const KINDS = new Set([OLDER_ATTEMPT, OLDER_TIME, NEWER_TIME, SAME_FILES, STALE_TIME].map(({ about }) => about));
+
+export function isOlderUpload(one: Sighting, other: Sighting): boolean {
+  return (one.uploadOrder ?? Infinity) < (other.uploadOrder ?? 0);
 }
 
-interface History {
-  /** A grade's time on the platform, or 0 if it is unknown. */
-  timeMs: number;
-  /** The same in the earlier table. */
-  lastMs: number;
-  /** How that time compares with the earlier table's. */
-  isNewer: boolean;
-  isOlder: boolean;
-  /** Whether the same files had a grade, which other files have replaced since. */
-  wasReplaced: boolean;
+function timeOf({ platformMs }: Sighting): number {
+  return Math.max(0, ...platformMs);
 }
 
-function historyFinder(
-  before: readonly StudentRow[] = [],
-  after: readonly StudentRow[] = [],
-): (grade: Grade) => History {
-  const tables = [before, after].map((rows) => indexBy(rows, "key"));
-  return ({ students = [], submissionHash }) => {
-    const all = students.map((student) => tables.map((rows) => platformTimesOf(rows.get(studentKey(student)))));
-    return {
-      timeMs: Math.max(0, ...all.flatMap(([, now]) => now)),
-      lastMs: Math.max(0, ...all.flatMap(([old]) => old)),
-      isNewer: all.some(([old, now]) => !now.some((ms) => old.includes(ms)) && Math.max(...now) > Math.min(...old)),
-      wasReplaced: students.some((each) =>
-        tables[0].get(studentKey(each))?.published?.replaced?.includes(submissionHash),
-      ),
-      isOlder: all.some(([old, now]) => old.length > 0 && now.length > 0 && Math.max(...now) < Math.min(...old)),
-    };
-  };
+function hasSameTime(one: Sighting, other: Sighting): boolean {
+  return one.platformMs.some((ms) => other.platformMs.includes(ms));
 }
 
-/** Returns NaN if the download doesn't order the attempts. */
-function advanceOf(grade: Grade, was: Pick<Grade, "uploadOrder">): number {
-  return (grade.uploadOrder ?? NaN) - (was.uploadOrder ?? NaN);
+function hasOtherTime(one: Sighting, other: Sighting): boolean {
+  return timeOf(one) > 0 && timeOf(other) > 0 && !hasSameTime(one, other);
 }
 
-function penaltyOf({ lateness }: Grade): number {
-  return lateness?.percent ?? 0;
+export function hasEarlierTime(one: Sighting, other: Sighting): boolean {
+  return hasOtherTime(one, other) && timeOf(one) < Math.min(...other.platformMs);
 }
 
-function canImprove({ labs }: Grade): boolean {
-  return labs.some(({ earned, points }) => earned < points);
+/** Whether only the platform's time shows which of two downloads is newer. */
+function isUnordered(now: Sighting): boolean {
+  return now.uploadOrder === undefined && timeOf(now) > 0;
 }
 
-/** Returns a function that compares a grade with the earlier one. A doubt ends with the attempt. */
-export function staleFilesFinder(
-  before?: readonly StudentRow[],
-  after?: readonly StudentRow[],
-): (grade: Grade, was: Grade) => Doubt[] {
-  const historyOf = historyFinder(before, after);
-  return (grade, was) => {
-    if (grade.isAbsent) return [];
-    const isOther = advanceOf(grade, was) > 0 || grade.submissionHash !== was.submissionHash;
-    return (isOther ? doubtsAboutOtherFiles : doubtsAboutSameFiles)(grade, was, historyOf(grade));
-  };
-}
+/** Returns undefined if the inputs fit the earlier ones, and no doubts if their conflict can't cost anything. */
+type Check = (now: Sighting, earlier: readonly Sighting[]) => Doubt[] | undefined;
 
-function doubtsAboutOtherFiles(grade: Grade, was: Grade, history: History): Doubt[] {
-  const { timeMs, lastMs, isNewer, isOlder, wasReplaced } = history;
-  // A withheld attempt is no baseline, so its doubt keeps the time and the order of the graded one.
-  const graded = openDoubtsOf(was).find(({ about }) => about === "older attempt" || about === "older time");
-  const newest = graded ?? { timeMs: lastMs, uploadOrder: was.uploadOrder };
-  const advance = advanceOf(grade, newest);
-  const wentBack = isNaN(advance) ? isOlder || (wasReplaced && timeMs > 0) : advance < 0;
-  if (wentBack && isGraded(was) && keysOf(was) === keysOf(grade)) return [{ ...newest, ...OLDER_ATTEMPT }];
-  if (graded !== undefined) return isBehind(graded, timeMs) ? [{ ...graded, ...OLDER_TIME }] : [];
-  return isNewer ? [] : newerFiles(was, timeMs);
-}
+/** The files have gone back. */
+const olderFiles: Check = (now, earlier) => {
+  const counted = earlier.filter(({ hadTotal }) => hadTotal).map(({ hash }) => hash);
+  const wasReplaced = isUnordered(now) && counted.includes(now.hash) && counted.at(-1) !== now.hash;
+  const isOlder = earlier.some((each) => isOlderUpload(now, each) && each.hash !== now.hash);
+  return isOlder || wasReplaced ? [OLDER_ATTEMPT] : undefined;
+};
 
-/** If no test ran, the instructor was asked to repair the files, and no time will follow them. */
-function newerFiles(was: Grade, timeMs: number): Doubt[] {
-  return timeMs > 0 && !awaitsFiles(was) && was.labs.some(({ status }) => status === "graded") ? [NEWER_FILES] : [];
-}
+/** The platform's time has gone back. That is harmless if these files have counted at the latest time, as late. */
+const olderTime: Check = (now, earlier) => {
+  const later = earlier.filter((each) => hasEarlierTime(now, each));
+  if (later.length === 0) return undefined;
+  const timeMs = Math.max(...later.map(timeOf));
+  const counted = later.findLast((each) => timeOf(each) === timeMs && each.hadTotal);
+  if (counted?.hash === now.hash && counted.penalty <= now.penalty) return [];
+  const isOtherAttempt = counted !== undefined && counted.hash !== now.hash && isUnordered(now);
+  return [{ ...(isOtherAttempt ? OLDER_ATTEMPT : OLDER_TIME), timeMs }];
+};
 
-function isBehind({ timeMs: gradedMs = 0 }: Doubt, timeMs: number): boolean {
-  return timeMs > 0 && timeMs < gradedMs;
-}
+/** The time has moved on without the files. */
+const newerTime: Check = (now, earlier) => {
+  const own = earlier.findLast((each) => each.isAgreed && each.hash === now.hash && timeOf(each) > 0);
+  if (own === undefined || isOlderUpload(own, now) || !hasOtherTime(own, now)) return undefined;
+  const canCost = now.penalty > own.penalty || (now.share ?? 0) < 1;
+  return [{ ...(canCost ? NEWER_TIME : SAME_FILES), timeMs: timeOf(now) }];
+};
 
-function doubtsAboutSameFiles(grade: Grade, was: Grade, { timeMs, lastMs, isNewer, isOlder }: History): Doubt[] {
-  const behind = was.doubts?.find(({ about }) => about === "older time");
-  if (behind !== undefined && timeMs <= behind.timeMs!) return isBehind(behind, timeMs) ? [behind] : [];
-  if (isOlder && penaltyOf(grade) < penaltyOf(was) && hasTotal(was)) return [{ ...OLDER_TIME, timeMs: lastMs }];
-  const standing = (was.doubts ?? []).flatMap((doubt) => remainderOf(doubt, grade));
-  if (!isNewer) return standing;
-  const others = standing.filter(({ about }) => about !== "newer files");
-  // If the files came first, the time has only caught up with them.
-  if (others.length < standing.length) return others;
-  if (penaltyOf(grade) > penaltyOf(was) || canImprove(grade)) return [{ ...NEWER_TIME, timeMs }];
-  return [...indexBy([...others, { ...SAME_FILES, timeMs }], "about").values()];
-}
+/** The files have changed without the time. If no test ran before, the instructor was asked to repair them. */
+const otherFiles: Check = (now, earlier) => {
+  const sharesTime = (each: Sighting): boolean =>
+    each.submitted && now.submitted ? each.submitted === now.submitted : hasSameTime(each, now);
+  const own = earlier.findLast((each) => each.isAgreed && sharesTime(each));
+  if (own?.share === undefined || own.hash === now.hash) return undefined;
+  const isWorse = isUnordered(now) && hasSameTime(own, now) && (now.share ?? 0) < own.share;
+  return [...(now.submitted ? [STALE_TIME] : []), ...(isWorse ? [WORSE_FILES] : [])];
+};
 
-/** Whether the platform's time has run ahead of a grade's files, so that new ones only catch up with it. */
-export function awaitsFiles({ doubts = [] }: Grade): boolean {
-  return doubts.some(
-    ({ about, isSettled }) =>
-      !isSettled && ["newer time", "same files", "missing work", "older attempt"].includes(about),
+/** Compares a grade's present inputs with its earlier ones. The first conflict counts. */
+export const conflictOf: Check = (now, earlier) =>
+  olderFiles(now, earlier) ?? olderTime(now, earlier) ?? newerTime(now, earlier) ?? otherFiles(now, earlier);
+
+/** Whether nothing says that a grade's files and its time are from different attempts. */
+export function isAgreed({ doubts = [], sightings = [] }: Grade, own: Sighting): boolean {
+  const isDisputed = doubts.some(
+    ({ about, source, isSettled }) =>
+      !isSettled && (about === "missing work" || source === "download" || source === "flag"),
   );
+  return !isDisputed && conflictOf(own, sightings) === undefined;
 }
 
-/** Returns what is left of an earlier doubt about the same files. */
-function remainderOf(doubt: Doubt, grade: Grade): Doubt[] {
-  const { about, isSettled } = doubt;
-  if (about === "older attempt" || (about === "newer files" && !isSettled)) return [doubt];
-  if (about === "newer time" && (penaltyOf(grade) > 0 || canImprove(grade))) return [doubt];
-  return !isSettled && (about === "newer time" || about === "same files") ? [{ ...doubt, ...SAME_FILES }] : [];
+/** Whether an adjustment has settled a conflict. */
+export function isConfirmed({ doubts = [] }: Grade): boolean {
+  return doubts.some(({ about, isSettled }) => isSettled && KINDS.has(about));
+}
+
+/** Whether a grade's time belonged to other files. */
+export function hasOldTime({ sightings = [], times, submissionHash }: Grade): boolean {
+  const own = times && sightings.findLast((each) => each.isAgreed && each.submitted === times.submitted);
+  return own !== undefined && own.hash !== submissionHash;
 }
 
 /** Reports the newer times that withhold nothing. */

@@ -25,18 +25,12 @@ const USUAL = {
 export const earning = { share: 0.5 };
 afterEach(() => void (earning.share = 0.5));
 
-/** Nothing runs: each submission earns that share of the points. */
-LocalExecutor.prototype.execute = async (_, { lab, tests: [{ name: scenario, title, points }] }) => {
-  const test = {
-    ...LOST_TEST,
-    scenario,
-    title,
-    points,
-    earned: points * earning.share,
-    seedsPlanned: 2,
-    seedsRun: 2,
-    seedsPassed: 2 * earning.share,
-  };
+/** Nothing runs: each submission earns that share of the points, unless it has a comment such as `// earns 0.2`. */
+LocalExecutor.prototype.execute = async ({ impl }, { lab, tests: [{ name: scenario, title, points }] }) => {
+  const own = /\/\/ earns ([\d.]+)/.exec(Object.values(filesIn(impl)).join());
+  const [share, seeds] = own ? [Number(own[1]), 5] : [earning.share, 2];
+  const runs = { seedsPlanned: seeds, seedsRun: seeds, seedsPassed: Math.round(seeds * share) };
+  const test = { ...LOST_TEST, scenario, title, points, earned: Math.round(100 * points * share) / 100, ...runs };
   return { result: labWith([test], { lab }), cost: { cpuMs: 0, wallMs: 0, attempts: 1 } };
 };
 

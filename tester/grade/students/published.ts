@@ -137,19 +137,13 @@ export function withGradesPublished(file: GradesFile, before: readonly Grade[] =
     if (grade !== undefined && hasTotal(grade)) {
       const { submission, submissionHash: hash } = grade;
       const team = personOf(row).team || undefined;
-      const replaced = replacedBy(hash, row.published);
-      return grade.isAbsent ? row : { ...row, published: { submission, hash, replaced, team, cells, points } };
+      return grade.isAbsent ? row : { ...row, published: { submission, hash, team, cells, points } };
     }
     if (isInOtherShard(row, grade)) return followingAttempt(row);
     // Another shard may have her adjustment.
     const isKnown = grade !== undefined || isWholeClass || earlierOf(row) !== undefined;
     return isKnown && row.submissions.length < 2 && !(grade && hasSetTotal(grade)) ? withoutHandGrade(row) : row;
   });
-}
-
-function replacedBy(newest: string, { hash, replaced = [] }: Published = UNPUBLISHED): string[] | undefined {
-  const older = [...replaced, ...(hash ? [hash] : [])].filter((each) => each !== newest);
-  return older.length === 0 ? undefined : older;
 }
 
 /** @param grade what {@link gradeFinder} finds for her */

@@ -35,8 +35,6 @@ const publishedSchema = z.object({
   submission: z.string().optional(),
   /** That submission's hash. */
   hash: z.string().optional(),
-  /** The hashes of her earlier graded attempts. */
-  replaced: texts.optional(),
   /** Her team at that time, if she had one. */
   team: z.string().optional(),
   /** Set once the instructor has taken that submission from her. */
