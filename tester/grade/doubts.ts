@@ -37,34 +37,39 @@ export function isAboutLateDays({ about }: Doubt): boolean {
  */
 export function withDoubtsWeighed(
   file: GradesFile,
-  earlier: readonly (Pick<GradesFile, "grades" | "students"> | undefined)[],
+  earlier: readonly (Pick<GradesFile, "grades" | "students" | "provenance"> | undefined)[],
 ): GradesFile {
   const pairs = earlier.map((each) => pairGrades(each?.grades ?? [], file.grades));
-  const [sightingOf, ...finders] = [file, ...earlier].map((each) => sightingFinder(each?.students));
+  const [sightingOf, ...finders] = [file, ...earlier].map(sightingFinder);
   const teamChangesOf = changedTeamFinder(earlier.find(Boolean)?.grades);
   const hasPenalty = (file.provenance?.late?.percentADay ?? 0) > 0;
   const missing = missingNamesIn(file);
   // An older version didn't record whose work was missing, so its totals may have been made for that.
   const missingWork = earlier[0] && isConverted(earlier[0]) ? { ...MISSING_WORK, olderRows: [] } : MISSING_WORK;
-  const grades = file.grades.map(({ doubts: known = [], ...grade }, i): Grade => {
-    const first = pairs.findIndex((each) => each[i].was);
-    const was = pairs.at(first)?.[i].was;
+  const grades = file.grades.map(({ doubts: known = [], sightings: _, ...grade }, i): Grade => {
+    const history = pairs.flatMap((each, j) => (each[i].was ? finders[j](each[i].was, grade) : []));
+    const was = history.at(0)?.grade;
     const all = known.filter((each) => !isAboutAdjustment(each));
-    const now = { grade, sighting: sightingOf(grade) };
-    const sightings = was ? sightingsBefore(now, { grade: was, sighting: finders[first](was) }) : [];
-    if (sightings.length > 0) grade.sightings = sightings;
+    const now = sightingOf(grade);
+    const sightings = sightingsBefore(now, history);
     const stale = [...(conflictOf(now.sighting, sightings) ?? []), ...teamChangesOf(grade)];
     if (missing.has(grade.submission)) stale.push(missingWork);
-    const history = pairs.flatMap((each) => each[i].was ?? []);
     all.push(
       ...stale.filter((each) => !all.some(({ about }) => about === each.about)),
-      ...adjustmentDoubts(grade, history),
+      ...adjustmentDoubts(
+        grade,
+        history.map((each) => each.grade),
+      ),
     );
     const canCost = hasPenalty && sheetOf({ labs: grade.labs }).earned > 0;
     const doubts = all
       .filter((each) => canCost || !isAboutLateDays(each))
       .map((each) => (each.about === "owners" || isAboutAdjustment(each) ? each : weighed(each, grade, was)));
-    return doubts.length === 0 || grade.isForNobody ? grade : { ...grade, doubts };
+    return {
+      ...grade,
+      ...(sightings.length > 0 && { sightings }),
+      ...(doubts.length > 0 && !grade.isForNobody && { doubts }),
+    };
   });
   return { ...file, grades };
 }

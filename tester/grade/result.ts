@@ -294,8 +294,8 @@ const sightingSchema = z.object({
   platformMs: z.array(z.number()),
   /** The time that counted, if there was a deadline. */
   submitted: z.string().optional(),
-  /** The late penalty, in percent. */
-  penalty: z.number(),
+  /** Her deadline, if there was a penalty. */
+  due: z.string().optional(),
   /** The share of the points that the tests gave. Absent if none ran. */
   share: z.number().optional(),
   hadTotal: z.boolean().optional(),

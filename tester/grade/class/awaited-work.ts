@@ -26,10 +26,9 @@ export function withAwaitedWork(
     const awaited = columns.map(({ points }) => points.awaitedAt(own));
     if (row.submissions.length > 0)
       return withResubmission(row, earlier.get(row.key), awaited.some(Boolean) ? awaited.join(";") : "");
-    const hasSubmitted = statusIn(book.table, own)?.hasSubmitted;
     // A roster's status may have set the flag.
-    const isMissing =
-      hasSubmitted || awaited.some((each) => each !== undefined) || (listing === "roster" && row.isMissing);
+    const hasSubmitted = statusIn(book.table, own)?.hasSubmitted || (listing === "roster" && row.isMissing);
+    const isMissing = columns.some((cells, i) => !cells.isClosed(own) && (hasSubmitted || awaited[i] !== undefined));
     return { ...row, isMissing: isMissing || undefined };
   });
   const replaced = new Set(checked.filter(({ outdated }) => outdated === NEWER_ATTEMPT).map(attemptOf));

@@ -1,8 +1,7 @@
 /** Keeps the pairs of files and time that a grade has had. A download and an export may be from different days. */
 import { FixedOffsetZone } from "luxon";
 import { indexBy } from "../../base/group-by";
-import { keysOf } from "../comparison";
-import { hasTotal, isGraded, type Grade, type Sighting } from "../result";
+import { hasTotal, whyOpen, type Grade, type GradesFile, type Sighting } from "../result";
 import { sheetOf } from "../sheet";
 import { studentKey } from "../student";
 import type { StudentRow } from "../students/row";
@@ -15,19 +14,33 @@ function platformTimesOf(row: StudentRow | undefined): number[] {
   return text ? readingsOf(text, FixedOffsetZone.utcInstance).map(({ moment }) => moment.toMillis()) : [];
 }
 
-/** Returns a function that says what one grading's inputs show of a submission. A team has its latest time. */
-export function sightingFinder(table: readonly StudentRow[] = []): (grade: Grade) => Sighting {
+type Table = Pick<GradesFile, "students" | "provenance">;
+
+/**
+ * Returns a function that says what one grading's inputs show of a submission. It has the latest time of its present
+ * team, so a new member isn't mistaken for a new attempt.
+ */
+export function sightingFinder({ students: table = [], provenance }: Table = {}): (
+  grade: Grade,
+  now?: Grade,
+) => Sighted {
   const rows = indexBy(table, "key");
-  return ({ students = [], submissionHash, uploadOrder, times, lateness, labs }) => {
+  const latestOf = ({ students = [] }: Grade): number[] => {
     const all = students.map((student) => platformTimesOf(rows.get(studentKey(student))));
-    return {
+    return all.sort((a, b) => Math.max(0, ...b) - Math.max(0, ...a)).at(0) ?? [];
+  };
+  return (grade, now = grade) => {
+    const { submissionHash, uploadOrder, times, labs } = grade;
+    const sighting = {
       hash: submissionHash,
       uploadOrder,
-      platformMs: all.sort((a, b) => Math.max(0, ...b) - Math.max(0, ...a)).at(0) ?? [],
+      platformMs: latestOf(now),
       submitted: times?.submitted,
-      penalty: lateness?.percent ?? 0,
+      due: provenance?.late?.percentADay ? times?.due : undefined,
       share: labs.some(({ status }) => status === "graded") ? sheetOf({ labs }).share : undefined,
     };
+    const hasSameTimes = latestOf(grade).join() === sighting.platformMs.join();
+    return { grade: hasSameTimes ? grade : { ...grade, sightings: [] }, sighting };
   };
 }
 
@@ -40,14 +53,24 @@ interface Sighted {
   sighting: Sighting;
 }
 
-/** Returns what came before a grade's present inputs, oldest first. */
-export function sightingsBefore(now: Sighted, { grade: was, sighting: last }: Sighted): Sighting[] {
+/** Returns what came before a grade's present inputs, oldest first. @param earlier its other gradings, newest first */
+export function sightingsBefore(now: Sighted, earlier: readonly Sighted[]): Sighting[] {
+  const all = earlier.toReversed().flatMap((each) => sightingsSince(now, each));
+  return all.filter((each, i) => all.findLastIndex((other) => JSON.stringify(other) === JSON.stringify(each)) === i);
+}
+
+function haveOtherOwners({ students: one }: Grade, { students: other }: Grade): boolean {
+  return !!one && !!other && !one.map(studentKey).some((key) => other.map(studentKey).includes(key));
+}
+
+function sightingsSince(now: Sighted, { grade: was, sighting: last }: Sighted): Sighting[] {
   const earlier = was.sightings ?? [];
   if (inputsOf(last) === inputsOf(now.sighting)) return earlier;
-  if (was.isAbsent || now.grade.isAbsent || keysOf(was) !== keysOf(now.grade)) return [];
+  if (was.isAbsent || now.grade.isAbsent || haveOtherOwners(was, now.grade)) return [];
   // The instructor may settle an open attempt by removing it.
-  if (!isGraded(was)) return earlier;
-  if (!isConfirmed(was)) return [...earlier, { ...last, hadTotal: hasTotal(was), isAgreed: isAgreed(was, last) }];
+  if (whyOpen(was) !== undefined) return earlier;
+  if (!isConfirmed(was) || !hasTotal(was))
+    return [...earlier, { ...last, hadTotal: hasTotal(was), isAgreed: isAgreed(was, last) }];
   const older = earlier.filter((each) => !hasEarlierTime(last, each) && !isOlderUpload(last, each));
   return [...older, { ...last, hadTotal: true, isAgreed: true }];
 }

@@ -47,6 +47,11 @@ export function hasEarlierTime(one: Sighting, other: Sighting): boolean {
   return hasOtherTime(one, other) && timeOf(one) < Math.min(...other.platformMs);
 }
 
+/** Whether the work has a late penalty, or would have one if it had come that much later. */
+function isPenalized({ submitted, due }: Sighting, laterMs = 0): boolean {
+  return submitted !== undefined && due !== undefined && Date.parse(submitted) + laterMs > Date.parse(due);
+}
+
 /** Whether only the platform's time shows which of two downloads is newer. */
 function isUnordered(now: Sighting): boolean {
   return now.uploadOrder === undefined && timeOf(now) > 0;
@@ -63,13 +68,14 @@ const olderFiles: Check = (now, earlier) => {
   return isOlder || wasReplaced ? [OLDER_ATTEMPT] : undefined;
 };
 
-/** The platform's time has gone back. That is harmless if these files have counted at the latest time, as late. */
+/** The platform's time has gone back. If these files have counted at the latest time, only a penalty is at stake. */
 const olderTime: Check = (now, earlier) => {
   const later = earlier.filter((each) => hasEarlierTime(now, each));
   if (later.length === 0) return undefined;
   const timeMs = Math.max(...later.map(timeOf));
   const counted = later.findLast((each) => timeOf(each) === timeMs && each.hadTotal);
-  if (counted?.hash === now.hash && counted.penalty <= now.penalty) return [];
+  const canHidePenalty = counted?.submitted !== now.submitted && isPenalized(now, timeMs - timeOf(now));
+  if (counted?.hash === now.hash && !canHidePenalty) return [];
   const isOtherAttempt = counted !== undefined && counted.hash !== now.hash && isUnordered(now);
   return [{ ...(isOtherAttempt ? OLDER_ATTEMPT : OLDER_TIME), timeMs }];
 };
@@ -78,7 +84,7 @@ const olderTime: Check = (now, earlier) => {
 const newerTime: Check = (now, earlier) => {
   const own = earlier.findLast((each) => each.isAgreed && each.hash === now.hash && timeOf(each) > 0);
   if (own === undefined || isOlderUpload(own, now) || !hasOtherTime(own, now)) return undefined;
-  const canCost = now.penalty > own.penalty || (now.share ?? 0) < 1;
+  const canCost = (own.submitted !== now.submitted && isPenalized(now)) || (now.share ?? 0) < 1;
   return [{ ...(canCost ? NEWER_TIME : SAME_FILES), timeMs: timeOf(now) }];
 };
 
@@ -87,8 +93,10 @@ const otherFiles: Check = (now, earlier) => {
   const sharesTime = (each: Sighting): boolean =>
     each.submitted && now.submitted ? each.submitted === now.submitted : hasSameTime(each, now);
   const own = earlier.findLast((each) => each.isAgreed && sharesTime(each));
-  if (own?.share === undefined || own.hash === now.hash) return undefined;
-  const isWorse = isUnordered(now) && hasSameTime(own, now) && (now.share ?? 0) < own.share;
+  if (own?.share === undefined) return undefined;
+  if (own.hash === now.hash) return isOlderUpload(own, now) ? [] : undefined;
+  const last = earlier.findLast((each) => each.hadTotal && each.hash !== now.hash && hasSameTime(each, now));
+  const isWorse = isUnordered(now) && (now.share ?? 0) < (last?.share ?? 0);
   return [...(now.submitted ? [STALE_TIME] : []), ...(isWorse ? [WORSE_FILES] : [])];
 };
 

@@ -454,6 +454,7 @@ test("a late teammate's missing copy doesn't make a punctual one late", async ()
   rmSync(at("class/bob"), { recursive: true });
   expect((await grade()).exitCode).toBe(2);
   expect(imported()).not.toContain("ann");
+  expect((await grade({ due: "2026-12-08 23:59" })).exitCode).toBe(2);
 });
 
 test("an unknown column of deadlines stops the command", async () => {

@@ -23,9 +23,7 @@ export function gradeFinder(grades: readonly Grade[]): (row: StudentRow) => Grad
 /** Returns the students whose work the download lacks, and about whom the instructor has decided nothing. */
 export function missingIn({ grades, students = [] }: GradesFile): StudentRow[] {
   const gradeOf = gradeFinder(grades);
-  return students.filter(
-    (row) => row.isMissing && !gradeOf(row) && !row.published?.isWithdrawn && !row.closedColumns?.length,
-  );
+  return students.filter((row) => row.isMissing && !gradeOf(row) && !row.published?.isWithdrawn);
 }
 
 export interface Decisions {

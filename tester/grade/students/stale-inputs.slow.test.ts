@@ -28,6 +28,14 @@ describe("with a column for each assignment,", () => {
     expect(warnings()).not.toContain("had Needs Grading");
   });
 
+  test.each([
+    ["Exempt,Needs Grading", 2],
+    ["Exempt,Exempt", 0],
+  ])("with both parts graded, an absent student's cells %s give the exit code %i", async (cells, exitCode) => {
+    const { grade } = courseWith({ ...ANN, "book.csv": `${header}\nann,,\nbob,${cells}\n` });
+    expect(await grade({ labs: ["2a/lone-server", "2b/lone-server"], runAll: true })).toMatchObject({ exitCode });
+  });
+
   test("a new export shows the attempts that the download lacks", async () => {
     const { at, grade, adjust, write, imported, warnings } = courseWith({
       [uploadTo("Lab 2A")]: RAFT,
@@ -228,4 +236,37 @@ test("every attempt before the graded one is older", async () => {
     exitCodes.push((await grade()).exitCode);
   }
   expect(exitCodes).toEqual([0, 2, 2, 0]);
+});
+
+test("an older time can't hide a penalty that is new", async () => {
+  const { grade, write } = courseWith(worksheetWith("", 9));
+  await grade();
+  write(worksheetWith("", 5));
+  expect([(await grade()).exitCode, (await grade(LATE)).exitCode]).toEqual([0, 2]);
+});
+
+test("files of unknown age can't lower a grade", async () => {
+  const { grade, write } = courseWith(worksheetWith("", 5));
+  const exitCodes = [];
+  for (const share of [0.2, 0.8, 0.4, 0.8]) {
+    write({ "class/Ann A/raft.ts": `${RAFT} // earns ${share}` });
+    exitCodes.push((await grade({ seeds: 5 })).exitCode);
+  }
+  expect(exitCodes).toEqual([0, 0, 2, 0]);
+});
+
+test("a new teammate doesn't hide a newer time", async () => {
+  const { grade, write } = courseWith({ ...worksheetWith("", 5), "roster.csv": "name,team\nAnn A,owls\nBob B," });
+  await grade();
+  write({ ...worksheetWith("", 7), "roster.csv": "name,team\nAnn A,owls\nBob B,owls" });
+  expect((await grade()).exitCode).toBe(2);
+});
+
+test("the time may catch up with a new upload of the same files", async () => {
+  const { grade, write } = courseWith({});
+  for (const [order, day] of ["15", "25", "26"]) {
+    const book = `Student,ID,SIS Login ID,Submitted,Raft (41)\nAnn A,1,ann,2026-12-0${day} 10:00,`;
+    write({ [`class/aann_1_9000${order}_raft.ts`]: RAFT, "book.csv": book });
+    expect((await grade(LATE)).exitCode).toBe(0);
+  }
 });
