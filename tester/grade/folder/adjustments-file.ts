@@ -22,6 +22,8 @@ const SUBMISSION = "submission";
 /** Allows at most two decimals, so that `1,000` is rejected instead of being read as 1. */
 const POINTS = /^'?([+\-−–]?) ?(\d{1,6}(?:[.,]\d\d?)?)$/;
 
+const DEDUCTION = /^(deduct|subtract|minus)(points|pts)?$/;
+
 export class AdjustmentsTable {
   readonly adjustments = new Map<string, Adjustment[]>();
   /** Messages that report which parts of the file were used and which were ignored. */
@@ -107,6 +109,7 @@ export class AdjustmentsTable {
       );
     const kind = keyOf(column.name).startsWith("add") ? "add" : "total";
     const points = this.pointsIn(row, column, kind);
+    if (kind === "add" && points >= 0) this.checkNoDeduction(row);
     this.findFilled(row, [this.reason], "enter the reason for the adjustment");
     const earlier = this.adjustments.get(submission) ?? [];
     if (earlier.length > 0 && (kind === "total" || earlier[0].kind === "total"))
@@ -121,6 +124,16 @@ export class AdjustmentsTable {
     if (otherLab !== undefined) throw this.table.conflictAt(row, filled.at(-1)!, filled[0]);
     earlier.push({ kind, points, reason, ...(lab !== "" && { lab }) });
     this.adjustments.set(submission, earlier);
+  }
+
+  /** @throws RowError if the row means to subtract points in a column that isn't read */
+  private checkNoDeduction(row: Row): void {
+    const { table } = this;
+    const column = table.columns.find(
+      (each) => DEDUCTION.test(keyOf(each.name)) && /[1-9]/.test(table.peek(row, each)),
+    );
+    if (column !== undefined)
+      throw table.errorAt(row, column, 'would have no effect: to subtract points, put a negative number in "add"');
   }
 
   /** @throws RowError if the row's name or team isn't that of the submission's students */

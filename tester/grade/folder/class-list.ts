@@ -8,6 +8,7 @@ import { isNoTeam } from "../roster/table/person";
 import { absenteeName, studentKey } from "../student";
 import { withTable } from "../students/convert";
 import { pastOfRow, personOf } from "../students/table";
+import { quotedList } from "../roster/table/table";
 
 interface ClassEntry {
   submission: string;
@@ -147,6 +148,9 @@ export class ClassList {
     const submission = this.ledger.find(({ entry }) => entry === text)?.submission;
     const entries = this.entries.filter((each) => each.submission === submission);
     if (entries.length > 0) return { entries, isByStudent: false };
+    const shared = new Set(this.directory.team(text).flatMap((member) => this.entriesOf(member)));
+    if (shared.size > 0 && !isNoTeam(text))
+      return { objection: `is a team: name its submission, ${quotedList([...shared].map((each) => each.submission))}` };
     return { objection: "matches no submission and no student on the roster", isUnknown: true };
   }
 

@@ -190,7 +190,7 @@ const SLIPS: Record<string, (grade: Grade) => boolean> = {
   "These totals are above the maximum. Adjustments are in the lab's points, not the gradebook's": (grade) =>
     sheetOf(grade).share > 1,
   "These submissions have the same adjustment twice, and both count": ({ adjustments = [] }) =>
-    new Set(adjustments.map(adjustmentInWords)).size < adjustments.length,
+    new Set(adjustments.map((each) => adjustmentInWords(each).toLowerCase())).size < adjustments.length,
 };
 
 function whyUnused(name: string, grade: Grade | undefined): string | undefined {

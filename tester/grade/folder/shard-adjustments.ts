@@ -78,12 +78,13 @@ export function checkShards(
       return `The table of adjustments in ${join(out, folder)} is gone. Put it back, or leave an empty one and merge the shards again.`;
     const seen = was?.rows ?? rows.filter(([name]) => own.has(name));
     const added = rows.filter((row) => !isIn(seen, row) && !isIn(counting, row));
-    const dropped = seen.filter((row) => isIn(taken, row) && !now.some((each) => isIn(each.rows, row)));
+    const dropped = seen.filter((row) => isIn(counting, row) && !now.some((each) => isIn(each.rows, row)));
     return [...new Set([...added, ...dropped].map(([name]) => name))].map((name) => {
       const who = fullLabelsOf(list.studentsOf(name) ?? []) || name;
-      const advice = own.has(name)
+      const change = added.some(([each]) => each === name)
         ? `Copy the new rows into the table in ${out}`
-        : "Keep this student's rows in one shard, and merge the shards again";
+        : `Remove the same rows from the table in ${out}, or confirm them there with a new reason`;
+      const advice = own.has(name) ? change : "Keep this student's rows in one shard, and merge the shards again";
       return `The adjustments of ${who} in ${join(out, folder)} aren't the ones that would count. ${advice}.`;
     });
   });

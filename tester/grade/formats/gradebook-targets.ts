@@ -143,8 +143,13 @@ function targetOf(column: Column, graded: readonly string[], isChosen: boolean):
     throw new TableError(
       `its column ${name} is for ${labsInWords(named)}, but these grades are for ${labsInWords(graded)}: correct --labs, or confirm the column with --gradebook-column`,
     );
-  const isOther = labNamesFor(graded).isSpecial({ ...column, name: title });
-  return { column, parts: graded, notes: isOther && graded.length > 0 ? [check] : [] };
+  return { column, parts: graded, notes: graded.length > 0 && mayBeOther(column, graded, isChosen) ? [check] : [] };
+}
+
+/** Whether a column that names no graded part may be another assignment's, such as `Lab 7` or `Midterm`. */
+function mayBeOther(column: Column, graded: readonly string[], isChosen: boolean): boolean {
+  const isGuess = !isChosen && column.meaning !== "grade" && saysMore(column, graded);
+  return isGuess || labNamesFor(graded).isSpecial({ ...column, name: titleOf(column, graded) });
 }
 
 function restNotes({ name }: Column, parts: readonly string[], graded: readonly string[]): string[] {
@@ -167,9 +172,12 @@ function pointsOf(grade: Grade, parts: readonly string[]): number {
   return sheetOf({ ...grade, labs: grade.labs.filter(({ lab }) => parts.includes(lab)) }).points;
 }
 
-/** Gives the points that several lab parts share to those from which the student isn't excused. */
+/** Gives a shared bonus to the lab parts that aren't excused. A deduction stays, so an excusal lowers no cell. */
 export function withoutExcusedShare(grade: Grade, excused: readonly string[]): Grade {
-  return { ...grade, adjustments: grade.adjustments?.map((each): Adjustment => ({ ...each, excused })) };
+  return {
+    ...grade,
+    adjustments: grade.adjustments?.map((each): Adjustment => (each.points > 0 ? { ...each, excused } : each)),
+  };
 }
 
 /** Returns the score sheet of some lab parts. They share an adjustment with the others by their points. */

@@ -112,7 +112,7 @@ export function fillGradebook(book: Gradebook, graded: GradedClass, options: Gra
     notes: [
       ...all.flatMap(({ points, target }) => (first ? points.notesFor(sheetFor(first, target.parts).sheet) : [])),
       ...new Set(decisions.flatMap(({ changes }) => changes.flatMap(({ notes }) => notes))),
-      ...written.flatMap((each) => [...teamNotes(each), ...adjustmentNotes(each, all)]),
+      ...written.flatMap((each) => [...teamNotes(each), ...adjustmentNotes(each, all), ...reopenedNotes(each)]),
       ...outdatedNotes(written.filter(({ entry }) => entry.rows.some((row) => all[0].worksheet?.seemsOutdated(row)))),
       ...(decisions.some(({ student }) => student.outdated) ? [GRADE_AGAIN] : []),
       ...strayNotes(graded),
@@ -264,6 +264,16 @@ function adjustmentNotes({ label, grade }: Decision, all: readonly Cells[]): str
   return [
     `The lab parts share the adjustment of ${label}, in proportion to their maximum points. To add points to one part, name it in a column "lab" of adjustments.csv.`,
   ];
+}
+
+/** Nothing says which of two exports is newer. */
+function reopenedNotes({ label, student: { closedColumns = [] }, changes }: Decision): string[] {
+  return changes
+    .filter(({ column, value }) => value !== undefined && closedColumns.includes(column.name))
+    .map(
+      ({ column }) =>
+        `The cell of ${label} in ${inQuotes(column.name)} was excused or closed in the last export, and now gets a grade. Check that this export is the newer one.`,
+    );
 }
 
 function outdatedNotes(decisions: readonly Decision[]): string[] {

@@ -51,11 +51,12 @@ export function timeChecker(
 }
 
 /** No difference between time zones explains more. */
-const DAY_MS = 86_400_000;
+const ZONES_APART_MS = 86_400_000;
 
 /** A time long after the date in the files' names is that of another attempt, even if both are on time. */
 function newerAttempt({ authors, datesMs = [] }: Owned): Doubt[] {
-  const isNewer = ({ submittedAtMs = 0 }: Enrolled): boolean => datesMs.every((ms) => submittedAtMs > ms + DAY_MS);
+  const isNewer = ({ submittedAtMs = 0 }: Enrolled): boolean =>
+    datesMs.every((ms) => submittedAtMs > ms + ZONES_APART_MS);
   if (datesMs.length === 0 || !authors.some(isNewer)) return [];
   const text =
     'Its "submitted" time is over a day after the date in its name. Download the submissions again, or correct that time.';

@@ -14,7 +14,7 @@ const TEAM_SIZE_MAX = 6;
 const MATE = "(a )?(lab )?(partner|team|teammate|group)s?";
 const ALONE = "(work(s|ed|ing)? )?(alone|solo|individual(ly)?|(by )?(my)?self|on my own)";
 const REMARK = new RegExp(
-  `\\b(no|without|not in|needs?|looking for|(don.?t|not) have) ${MATE}\\b|^(i )?(still )?(${ALONE}|none|nobody|no one|not( assigned| sure)?|looking|pending|unknown)( yet)?$`,
+  `\\b(no|without|not in|needs?|looking for|(don.?t|not) have) ${MATE}\\b|^(i )?(still )?(${ALONE}|none|nobody|no one|not( assigned| sure)?|looking|pending|unknown|dropped|withdrawn|audit(ing|or)?)( yet)?$`,
   "i",
 );
 

@@ -178,7 +178,7 @@ function withHistory(current: readonly StudentRow[], { roster, stored }: Sources
     const formerLogins = formerLoginsOf(was, row, roster === undefined ? was.roster?.logins : []);
     const submissions = [...indexBy([...was.submissions, ...(half?.submissions ?? [])], "name").values()];
     const isWaiting = was.isWaiting ?? half?.isWaiting;
-    const { extension, gradedWith, awaited, outdated, isMissing } = was;
+    const { extension, gradedWith, awaited, outdated, isMissing, closedColumns } = was;
     return {
       ...row,
       ...kept,
@@ -191,6 +191,7 @@ function withHistory(current: readonly StudentRow[], { roster, stored }: Sources
       gradedWith,
       awaited,
       outdated,
+      closedColumns,
       published,
     };
   });

@@ -3,7 +3,7 @@ import { rmSync } from "node:fs";
 import { mergeFolders } from "../class/merge-folders";
 import type { GradeOptions } from "../class/resolve-options";
 import { noListener } from "../listener";
-import { BOOK, LATE, RAFT, ADJUSTMENTS, courseWith, ANN, BOTH, SWAP } from "./course.fixture";
+import { BOOK, LATE, RAFT, ADJUSTMENTS, courseWith, ANN, BOTH, SWAP, worksheetWith } from "./course.fixture";
 
 describe("a merge", () => {
   const roster = "login,team,submitted,extension\nann,,2026-12-09 10:00,\nbob,,2026-12-09 10:00,\n";
@@ -217,4 +217,27 @@ test("a repeated comparison follows an adjustment to its student's new attempt",
   await grade({ compare: at("old") });
   await grade({ compare: at("old") });
   expect(imported()).toContain("ann,0.5");
+});
+
+test("a row that a shard has dropped doesn't live on as a copy", async () => {
+  const row = `${ADJUSTMENTS}ann,-1,Copied`;
+  const { at, grade, write } = courseWith({ ...ANN, "one/adjustments.csv": row });
+  const merge = () => mergeFolders([at("one")], { out: at("out") }, noListener);
+  await grade({ out: at("one") });
+  merge();
+  write({ "out/adjustments.csv": row, "one/adjustments.csv": ADJUSTMENTS });
+  expect(merge).toThrow("Remove the same rows");
+  write({ "out/adjustments.csv": `${row} after all` });
+  expect(merge()).toBe(0);
+});
+
+test("a merged folder compares new shards with the attempts that it has had", async () => {
+  const { at, grade, write } = courseWith({});
+  const exitCodes = [];
+  for (const [i, day] of [7, 7, 5, 7].entries()) {
+    write({ ...worksheetWith("", day), "class/Ann A/raft.ts": `${RAFT} // ${day}` });
+    await grade({ ...LATE, out: at(`shard-${i}`) });
+    exitCodes.push(mergeFolders([at(`shard-${i}`)], { out: at("out") }, noListener));
+  }
+  expect(exitCodes).toEqual([0, 0, 2, 0]);
 });

@@ -39,7 +39,7 @@ export function matchOf<T extends KnownStudent>(
 ): Match<T> {
   if (authorInfo.confirmed !== undefined) return exact(confirmedOwners(directory, authorInfo.confirmed)) ?? NOBODY;
   const match = matchByNames(directory, submission, authorInfo);
-  if (match.owners.length > 0) return doubtAboutRows(directory, match) ?? match;
+  if (match.owners.length > 0) return doubtAboutRows(directory, match) ?? doubtAboutCopy(submission, match) ?? match;
   const search = new OwnerFinder(directory, submission, authorInfo);
   const earlier = authorInfo.earlierNames?.map((name) => search.one(name));
   return earlier?.find(({ owners }) => owners.length > 0) ?? match;
@@ -52,6 +52,14 @@ function doubtAboutRows<T extends KnownStudent>(directory: Directory<T>, { owner
     return twins.length === 0 ? [] : [...twins, owner];
   });
   return doubt(candidates, "a GitHub username in one table is a login in the other, but nothing else joins those rows");
+}
+
+/** Returns a doubt if the platform lists a later copy of this submission as an owner's. */
+function doubtAboutCopy<T extends KnownStudent>(submission: string, { owners }: Match<T>): Match<T> | undefined {
+  const listed = owners.flatMap(({ submissionNames = [] }) => submissionNames.map(handleOf));
+  const later = listed.find((name) => name.replace(COPY, "") === handleOf(submission));
+  if (later === undefined || listed.includes(handleOf(submission))) return undefined;
+  return doubt(owners, `the export lists "${later}" instead`);
 }
 
 function matchByNames<T extends KnownStudent>(
@@ -252,10 +260,19 @@ class OwnerFinder<T extends KnownStudent> {
   /** Canvas's number outranks the name before it, which is the user's or her team's. */
   private byCanvasUser(user: T, name: string): Match<T> | undefined {
     const team = isSameName(name, user.name) ? [] : this.directory.team(name);
-    if (team.length === 0) return exact([user]);
+    if (team.length === 0) return this.doubtAboutTypedNumber(user, name) ?? exact([user]);
     return team.includes(user)
       ? exact(team)
       : doubt([user, ...team], `${labelOf(user)} uploaded it, but isn't on that team`);
+  }
+
+  /** A number that no platform wrote may be mistyped, so it doesn't outrank a classmate's name or login. */
+  private doubtAboutTypedNumber(user: T, name: string): Match<T> | undefined {
+    const { directory } = this;
+    const found = directory.lookUp(name);
+    const called = found.length > 0 ? found : wordsOf(name).flatMap(directory.byWord);
+    if (this.authorInfo.platform !== undefined || called.length === 0 || called.includes(user)) return undefined;
+    return doubt([...new Set([user, ...called])], "its number and its name belong to different students");
   }
 
   /**

@@ -6,12 +6,20 @@ import type { Directory, KnownStudent } from "./directory";
 import { doubt, exact, guess, guessByName, labelOf, NOBODY, type Match } from "./match";
 import { handleOf, isSameName, mailboxOf, mayBeOne, wordsOf } from "./spellings";
 
+/** Schools number the accounts of namesakes: `wli1` and `wli2@example.edu`. */
+function differInDigits(...logins: [string, string]): boolean {
+  const [one, other] = logins.map((login) => mailboxOf(login) || handleOf(login));
+  return one !== other && one.replace(/\d/g, "") === other.replace(/\d/g, "");
+}
+
 /** Returns the fields in which two records conflict: `id`, `login`, both or neither. */
-function differences({ id, login }: KnownStudent, { ids = [], logins = [] }: KnownStudent): string[] {
+function differences({ id, login }: KnownStudent, { ids = [], logins = [], github }: KnownStudent): string[] {
   const differs = (own: string, others: readonly string[]): boolean =>
     own !== "" && others.length > 0 && !others.some((other) => handleOf(other) === handleOf(own));
   // Compare like with like: not an email address with a plain login, and not a platform's user number with an id.
-  const alike = logins.filter((other) => other.includes("@") === login.includes("@"));
+  const isAlike = (other: string): boolean =>
+    other.includes("@") === login.includes("@") || (other !== github && differInDigits(login, other));
+  const alike = logins.filter(isAlike);
   return [...(!isParticipant(id) && differs(id, ids) ? ["id"] : []), ...(differs(login, alike) ? ["login"] : [])];
 }
 
@@ -71,9 +79,9 @@ function byLikeness<T extends KnownStudent>(directory: Directory<T>, student: Kn
   const namesakes = directory.byName(name);
   const mailed = [...directory.byMailbox(login), ...directory.byHandle(mailboxOf(login))];
   const fitting = (people: readonly T[]): T[] => people.filter((person) => differences(student, person).length === 0);
-  // A name such as Alan is no further evidence for the login `alan`.
+  // A name such as Smith is no further evidence for the login `jsmith`.
   const rest = wordsOf(name)
-    .filter((word) => word !== handleOf(mailboxOf(login) || login))
+    .filter((word) => !handleOf(mailboxOf(login) || login).includes(word))
     .join(" ");
   const refused = (person: T): string =>
     `${labelOf(person)} has the same name but a different ${differences(student, person).join(" and ")}`;

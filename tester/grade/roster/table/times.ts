@@ -189,8 +189,11 @@ export class RosterTimes {
 
   /** Returns the later of an extension and the student's own deadline, because neither may take time away. */
   private withOwnDeadline(row: Row, granted: string | undefined): string {
+    // Beside an extension, the cell may be a remark such as "extended".
+    const isRemark = ({ column }: TimeColumn): boolean =>
+      granted !== undefined && !/\d/.test(this.table.peek(row, column));
     const own = this.readCommonValue(row, this.deadlines, (column) =>
-      this.extensionIn(row, column, { isGranted: false }),
+      isRemark(column) ? undefined : this.extensionIn(row, column, { isGranted: false }),
     );
     if (granted === undefined || own === undefined) return granted ?? own ?? "";
     const [grantedMs, ownMs] = [granted, own].map((each) => extendedTo(each, this.options.dueMs!, this.options.zone));

@@ -1,0 +1,65 @@
+/** A slip in a name or a table gives no wrong grade. */
+import { ADJUSTMENTS, ANN, BOOK, courseWith, gradescopeExport, LATE, RAFT, TEAM } from "./course.fixture";
+
+const CLASSROOM = "github_username,student_repository_name,points_awarded,points_available\n";
+
+function submittedBy(name: string, email: string): Record<string, string> {
+  return { ...gradescopeExport([name, "", email]), "book.csv": "name,login,Grade\nJohn Smith,jsmith,\nWei Li,wli1," };
+}
+
+test.each<[string, Record<string, string>]>([
+  ["a classmate's number", { "class/ann_2/raft.ts": RAFT }],
+  ["a later repository", { "class/raft-ann/raft.ts": RAFT, "book.csv": `${CLASSROOM}ann,raft-ann-1,0,3` }],
+  ["another first name", submittedBy("Jane Smith", "jsmith@example.org")],
+  ["a namesake's address", submittedBy("Wei Li", "wli2@example.edu")],
+])("a submission with %s needs a match", async (_, files) => {
+  const { grade, warnings } = courseWith(files);
+  expect((await grade()).exitCode).toBe(2);
+  expect(warnings()).toContain("--match");
+});
+
+test("an excusal moves no deduction into another column", async () => {
+  const book = "Student,ID,SIS Login ID,Lab 2A (41),Lab 2B (42)\nAnn A,1,ann,";
+  const files = { ...ANN, "book.csv": `${book},`, "out/adjustments.csv": `${ADJUSTMENTS}ann,-0.5,Style` };
+  const { grade, write, imported } = courseWith(files);
+  const parts = { labs: ["2a/lone-server", "2b/even-cluster"], runAll: true };
+  await grade(parts);
+  expect(imported()).toContain("ann,1.25,1.25");
+  write({ "book.csv": `${book}EX,` });
+  await grade(parts);
+  expect(imported()).toContain("ann,EX,1.25");
+});
+
+test("an export that ends an excusal gets a warning", async () => {
+  const { grade, write, warnings } = courseWith({ ...ANN, "book.csv": BOOK.replace("ann,", "ann,EX") });
+  await grade();
+  write({ "book.csv": BOOK });
+  await grade();
+  expect(warnings()).toMatch(/Ann A .* was excused/);
+});
+
+test("an export's only assignment gets a warning if it may be another", async () => {
+  const { grade, warnings } = courseWith({ ...ANN, "book.csv": BOOK.replace("Raft", "Midterm") });
+  await grade();
+  expect(warnings()).toContain("is the right column");
+});
+
+test.each([
+  ["student,add,deduct,reason\nann,0,1,Style", "put a negative number"],
+  [`${ADJUSTMENTS}owls,1,Style`, 'is a team: name its submission, "ann"'],
+])("the adjustments %j stop the command", async (table, words) => {
+  const { grade } = courseWith({ ...ANN, ...TEAM, "out/adjustments.csv": table });
+  await expect(grade()).rejects.toThrow(words);
+});
+
+test("students who have dropped are no team", async () => {
+  const { grade } = courseWith({ ...ANN, "roster.csv": "login,team\nann,dropped\nbob,dropped" });
+  expect((await grade()).exitCode).toBe(2);
+});
+
+test("a due date may be a remark beside an extension", async () => {
+  const roster = "login,submitted,extension,Due date\nann,2026-12-09 10:00,2,extended";
+  const { grade, imported } = courseWith({ ...ANN, "roster.csv": roster });
+  await grade(LATE);
+  expect(imported()).toContain("ann,1.5");
+});
