@@ -117,7 +117,7 @@ export function pairGrades(before: readonly Grade[], after: readonly Grade[]): P
   return [...pairs, ...[...gone].map((was) => ({ submission: was.submission, was }))];
 }
 
-export function keysOf({ students = [] }: Grade): string {
+function keysOf({ students = [] }: Grade): string {
   return students.map(studentKey).sort().join("\n");
 }
 

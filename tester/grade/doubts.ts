@@ -33,7 +33,7 @@ export function isAboutLateDays({ about }: Doubt): boolean {
 /**
  * Adds the doubts that only an earlier grading shows, and marks those that withhold nothing.
  *
- * @param earlier the first grading that has a submission counts
+ * @param earlier the gradings that these grades follow, newest first
  */
 export function withDoubtsWeighed(
   file: GradesFile,
@@ -48,7 +48,7 @@ export function withDoubtsWeighed(
   const missingWork = earlier[0] && isConverted(earlier[0]) ? { ...MISSING_WORK, olderRows: [] } : MISSING_WORK;
   const grades = file.grades.map(({ doubts: known = [], sightings: _, ...grade }, i): Grade => {
     const history = pairs.flatMap((each, j) => (each[i].was ? finders[j](each[i].was, grade) : []));
-    const was = history.at(0)?.grade;
+    const before = history.map((each) => each.grade);
     const all = known.filter((each) => !isAboutAdjustment(each));
     const now = sightingOf(grade);
     const sightings = sightingsBefore(now, history);
@@ -56,15 +56,12 @@ export function withDoubtsWeighed(
     if (missing.has(grade.submission)) stale.push(missingWork);
     all.push(
       ...stale.filter((each) => !all.some(({ about }) => about === each.about)),
-      ...adjustmentDoubts(
-        grade,
-        history.map((each) => each.grade),
-      ),
+      ...adjustmentDoubts(grade, before),
     );
     const canCost = hasPenalty && sheetOf({ labs: grade.labs }).earned > 0;
     const doubts = all
       .filter((each) => canCost || !isAboutLateDays(each))
-      .map((each) => (each.about === "owners" || isAboutAdjustment(each) ? each : weighed(each, grade, was)));
+      .map((each) => (each.about === "owners" || isAboutAdjustment(each) ? each : weighed(each, grade, before)));
     return {
       ...grade,
       ...(sightings.length > 0 && { sightings }),
@@ -101,10 +98,17 @@ function factsOf({ about, source, days, otherDays, timeMs, students = [] }: Doub
   return JSON.stringify([about, source, days, otherDays, timeMs, [...students].sort()]);
 }
 
+/** Returns the adjustments from before the oldest grading that had this doubt. */
+function rowsBefore(doubt: Doubt, history: readonly Grade[]): string[] {
+  const same = history.map(({ doubts }) => doubts?.find((each) => factsOf(each) === factsOf(doubt)));
+  const oldest = same.findLastIndex(Boolean);
+  const rows = history.slice(oldest + 1).flatMap(({ adjustments = [] }) => adjustments.map(decisionOf));
+  return oldest < 0 ? (doubt.olderRows ?? rows) : [...new Set([...(same[oldest]!.olderRows ?? []), ...rows])];
+}
+
 /** A total makes a doubt about a submission irrelevant. Otherwise, only a row that is newer than the doubt counts. */
-function weighed({ isSettled, ...doubt }: Doubt, { adjustments = [] }: Grade, was: Grade | undefined): Doubt {
-  const same = was?.doubts?.find((each) => factsOf(each) === factsOf(doubt));
-  const olderRows = same?.olderRows ?? doubt.olderRows ?? was?.adjustments?.map(decisionOf) ?? [];
+function weighed({ isSettled, ...doubt }: Doubt, { adjustments = [] }: Grade, history: readonly Grade[]): Doubt {
+  const olderRows = rowsBefore(doubt, history);
   const settles = (each: Adjustment): boolean =>
     (each.kind === "total" && (doubt.about !== "missing work" || !olderRows.includes(decisionOf(each)))) ||
     (each.points === 0 && each.madeFor === undefined && !olderRows.includes(decisionOf(each)));

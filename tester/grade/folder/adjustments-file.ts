@@ -22,7 +22,7 @@ const SUBMISSION = "submission";
 /** Allows at most two decimals, so that `1,000` is rejected instead of being read as 1. */
 const POINTS = /^'?([+\-−–]?) ?(\d{1,6}(?:[.,]\d\d?)?)$/;
 
-const DEDUCTION = /^(deduct|subtract|minus)(points|pts)?$/;
+const DEDUCTION = /^(points)?(deduct(ed|ions?)?|subtract(ed)?|minus|penalty)(points|pts)?$/;
 
 export class AdjustmentsTable {
   readonly adjustments = new Map<string, Adjustment[]>();
@@ -109,7 +109,7 @@ export class AdjustmentsTable {
       );
     const kind = keyOf(column.name).startsWith("add") ? "add" : "total";
     const points = this.pointsIn(row, column, kind);
-    if (kind === "add" && points >= 0) this.checkNoDeduction(row);
+    if (kind === "add") this.checkNoDeduction(row, points);
     this.findFilled(row, [this.reason], "enter the reason for the adjustment");
     const earlier = this.adjustments.get(submission) ?? [];
     if (earlier.length > 0 && (kind === "total" || earlier[0].kind === "total"))
@@ -127,13 +127,18 @@ export class AdjustmentsTable {
   }
 
   /** @throws RowError if the row means to subtract points in a column that isn't read */
-  private checkNoDeduction(row: Row): void {
+  private checkNoDeduction(row: Row, added: number): void {
     const { table } = this;
-    const column = table.columns.find(
-      (each) => DEDUCTION.test(keyOf(each.name)) && /[1-9]/.test(table.peek(row, each)),
-    );
+    // The cell may only repeat the points that the row takes or gives back.
+    const isOther = (text: string): boolean =>
+      ![0, Math.abs(added)].includes(Number(POINTS.exec(text)?.[2].replace(",", ".") ?? 0));
+    const column = table.columns.find((each) => DEDUCTION.test(keyOf(each.name)) && isOther(table.peek(row, each)));
     if (column !== undefined)
-      throw table.errorAt(row, column, 'would have no effect: to subtract points, put a negative number in "add"');
+      throw table.errorAt(
+        row,
+        column,
+        'would have no effect: to subtract points, put a negative number in "add", and empty this cell',
+      );
   }
 
   /** @throws RowError if the row's name or team isn't that of the submission's students */

@@ -83,7 +83,7 @@ export function checkShards(
       const who = fullLabelsOf(list.studentsOf(name) ?? []) || name;
       const change = added.some(([each]) => each === name)
         ? `Copy the new rows into the table in ${out}`
-        : `Remove the same rows from the table in ${out}, or confirm them there with a new reason`;
+        : `That shard has dropped a row that the table in ${out} has. If it still counts, give it a new reason there, and otherwise remove it`;
       const advice = own.has(name) ? change : "Keep this student's rows in one shard, and merge the shards again";
       return `The adjustments of ${who} in ${join(out, folder)} aren't the ones that would count. ${advice}.`;
     });

@@ -22,25 +22,26 @@ type Table = Pick<GradesFile, "students" | "provenance">;
  */
 export function sightingFinder({ students: table = [], provenance }: Table = {}): (
   grade: Grade,
-  now?: Grade,
+  present?: Grade,
 ) => Sighted {
   const rows = indexBy(table, "key");
   const latestOf = ({ students = [] }: Grade): number[] => {
     const all = students.map((student) => platformTimesOf(rows.get(studentKey(student))));
     return all.sort((a, b) => Math.max(0, ...b) - Math.max(0, ...a)).at(0) ?? [];
   };
-  return (grade, now = grade) => {
+  return (grade, present = grade) => {
     const { submissionHash, uploadOrder, times, labs } = grade;
     const sighting = {
       hash: submissionHash,
       uploadOrder,
-      platformMs: latestOf(now),
+      platformMs: latestOf(present),
       submitted: times?.submitted,
       due: provenance?.late?.percentADay ? times?.due : undefined,
       share: labs.some(({ status }) => status === "graded") ? sheetOf({ labs }).share : undefined,
     };
-    const hasSameTimes = latestOf(grade).join() === sighting.platformMs.join();
-    return { grade: hasSameTimes ? grade : { ...grade, sightings: [] }, sighting };
+    if (latestOf(grade).join() === sighting.platformMs.join()) return { grade, sighting };
+    // The times of another team can't be compared.
+    return { grade: { ...grade, sightings: grade.sightings?.map((each) => ({ ...each, platformMs: [] })) }, sighting };
   };
 }
 

@@ -174,10 +174,9 @@ function pointsOf(grade: Grade, parts: readonly string[]): number {
 
 /** Gives a shared bonus to the lab parts that aren't excused. A deduction stays, so an excusal lowers no cell. */
 export function withoutExcusedShare(grade: Grade, excused: readonly string[]): Grade {
-  return {
-    ...grade,
-    adjustments: grade.adjustments?.map((each): Adjustment => (each.points > 0 ? { ...each, excused } : each)),
-  };
+  const shared = (grade.adjustments ?? []).filter(({ lab }) => lab === undefined);
+  if (shared.reduce((sum, { points }) => sum + points, 0) <= 0) return grade;
+  return { ...grade, adjustments: grade.adjustments?.map((each): Adjustment => ({ ...each, excused })) };
 }
 
 /** Returns the score sheet of some lab parts. They share an adjustment with the others by their points. */

@@ -226,7 +226,7 @@ test("a row that a shard has dropped doesn't live on as a copy", async () => {
   await grade({ out: at("one") });
   merge();
   write({ "out/adjustments.csv": row, "one/adjustments.csv": ADJUSTMENTS });
-  expect(merge).toThrow("Remove the same rows");
+  expect(merge).toThrow("has dropped a row");
   write({ "out/adjustments.csv": `${row} after all` });
   expect(merge()).toBe(0);
 });
@@ -240,4 +240,15 @@ test("a merged folder compares new shards with the attempts that it has had", as
     exitCodes.push(mergeFolders([at(`shard-${i}`)], { out: at("out") }, noListener));
   }
   expect(exitCodes).toEqual([0, 0, 2, 0]);
+});
+
+test("a merged folder's old confirmation settles no new doubt", async () => {
+  const { at, grade, write } = courseWith({ "out/adjustments.csv": `${ADJUSTMENTS}Ann A,0,Checked` });
+  const exitCodes = [];
+  for (const day of [5, 7]) {
+    write(worksheetWith("", day));
+    await grade({ out: at("one") });
+    exitCodes.push(mergeFolders([at("one")], { out: at("out") }, noListener));
+  }
+  expect(exitCodes).toEqual([0, 2]);
 });

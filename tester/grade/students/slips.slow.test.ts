@@ -10,12 +10,15 @@ function submittedBy(name: string, email: string): Record<string, string> {
 test.each<[string, Record<string, string>]>([
   ["a classmate's number", { "class/ann_2/raft.ts": RAFT }],
   ["a later repository", { "class/raft-ann/raft.ts": RAFT, "book.csv": `${CLASSROOM}ann,raft-ann-1,0,3` }],
-  ["another first name", submittedBy("Jane Smith", "jsmith@example.org")],
   ["a namesake's address", submittedBy("Wei Li", "wli2@example.edu")],
 ])("a submission with %s needs a match", async (_, files) => {
   const { grade, warnings } = courseWith(files);
   expect((await grade()).exitCode).toBe(2);
   expect(warnings()).toContain("--match");
+});
+
+test("a nickname doesn't contradict an address that starts with the login", async () => {
+  expect((await courseWith(submittedBy("Jack Smith", "jsmith@example.edu")).grade()).exitCode).toBe(0);
 });
 
 test("an excusal moves no deduction into another column", async () => {
@@ -28,6 +31,9 @@ test("an excusal moves no deduction into another column", async () => {
   write({ "book.csv": `${book}EX,` });
   await grade(parts);
   expect(imported()).toContain("ann,EX,1.25");
+  write({ "out/adjustments.csv": `${ADJUSTMENTS}ann,-0.5,Style\nann,0.5,Appeal` });
+  await grade(parts);
+  expect(imported()).toContain("ann,EX,1.5");
 });
 
 test("an export that ends an excusal gets a warning", async () => {

@@ -79,9 +79,9 @@ function byLikeness<T extends KnownStudent>(directory: Directory<T>, student: Kn
   const namesakes = directory.byName(name);
   const mailed = [...directory.byMailbox(login), ...directory.byHandle(mailboxOf(login))];
   const fitting = (people: readonly T[]): T[] => people.filter((person) => differences(student, person).length === 0);
-  // A name such as Smith is no further evidence for the login `jsmith`.
+  // A name such as Alan is no further evidence for the login `alan`.
   const rest = wordsOf(name)
-    .filter((word) => !handleOf(mailboxOf(login) || login).includes(word))
+    .filter((word) => word !== handleOf(mailboxOf(login) || login))
     .join(" ");
   const refused = (person: T): string =>
     `${labelOf(person)} has the same name but a different ${differences(student, person).join(" and ")}`;

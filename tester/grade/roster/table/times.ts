@@ -195,12 +195,14 @@ export class RosterTimes {
     const own = this.readCommonValue(row, this.deadlines, (column) =>
       isRemark(column) ? undefined : this.extensionIn(row, column, { isGranted: false }),
     );
-    if (granted === undefined || own === undefined) return granted ?? own ?? "";
-    const [grantedMs, ownMs] = [granted, own].map((each) => extendedTo(each, this.options.dueMs!, this.options.zone));
+    if (granted === undefined || this.deadlines.length === 0) return granted ?? own ?? "";
+    const [grantedMs, ownMs] = [granted, own ?? granted].map((each) =>
+      extendedTo(each, this.options.dueMs!, this.options.zone),
+    );
     const unused = (ownMs > grantedMs ? this.extensions : this.deadlines).flatMap(({ columns }) => columns);
     for (const times of unused)
       this.noteUnused(row, times, ownMs > grantedMs ? "the student's due date is later" : OVERRIDDEN);
-    return ownMs > grantedMs ? own : granted;
+    return ownMs > grantedMs ? own! : granted;
   }
 
   private noteUnused(row: Row, { column }: TimeColumn, reason: string): void {
