@@ -241,6 +241,12 @@ export class Model {
     this.uploads = this.uploads.filter((each) => each !== upload);
   }
 
+  /** Nobody misses a copy whose loss changes no grade. */
+  forgetLost(): void {
+    this.uploads = this.uploads.filter((each) => each !== this.lost);
+    this.lost = undefined;
+  }
+
   restore(): void {
     if (this.lost !== undefined) this.move(this.lost, "lost", "class");
     this.lost = undefined;

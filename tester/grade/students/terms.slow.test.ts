@@ -96,6 +96,7 @@ class Course {
       graded.map((each) => `${each.id}: ${this.model.rightPoints(each)}`),
     );
     this.checkPages(section);
+    this.model.forgetLost();
   }
 
   private remedyFor(section: string, complaint: string): string[] {
