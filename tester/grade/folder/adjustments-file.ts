@@ -12,6 +12,7 @@ import { quotedList, Table, type Column, type TableSource } from "../roster/tabl
 import { classListOf, type ClassList, type NameKind, type NameLookup } from "./class-list";
 import { adjustmentInWords, type Adjustment } from "../../score/corrections";
 import type { KnownStudent } from "../roster/match/directory";
+import { aboveHeader } from "../roster/table/layout";
 
 export const ADJUSTMENTS_FILES = ["adjustments.csv", "adjustments.xlsx"];
 
@@ -57,6 +58,7 @@ export class AdjustmentsTable {
     const used = [...this.who, ...this.details, this.reason];
     const labs = new LabNames({ graded: [], all: labNames() }).labColumnsIn(this.table);
     this.labs = [...this.findColumns("lab"), ...labs].filter((column) => !used.includes(column));
+    this.checkSkipped();
     if (before !== undefined) this.checkAgainst(before);
     for (const row of this.table.rows) this.enter(row);
     const names = new Set(this.table.rows.flatMap((row) => this.who.map((column) => this.table.text(row, column))));
@@ -64,6 +66,16 @@ export class AdjustmentsTable {
     const read = new Set(this.table.rows.flatMap((row) => this.amountsIn(row)));
     const amounts = this.amounts.filter((column) => isPlainAmount(column) || read.has(column));
     this.summary = this.table.summary([...this.who, ...this.details, ...amounts, this.reason, ...this.labs]);
+  }
+
+  /** @throws RowError if a row above the header is a whole adjustment */
+  private checkSkipped(): void {
+    const { table } = this;
+    const isWhole = (row: Row): boolean =>
+      this.who.some((column) => !("isUnknown" in this.list.meantBy(table.peek(row, column)))) &&
+      this.amounts.some((column) => POINTS.test(table.peek(row, column)));
+    const stray = table.skipped.find((row) => row.number < table.header.number && isWhole(row));
+    if (stray !== undefined) throw aboveHeader(stray);
   }
 
   private findColumns(key: string): Column[] {

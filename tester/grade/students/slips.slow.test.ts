@@ -52,14 +52,33 @@ test("an export's only assignment gets a warning if it may be another", async ()
 
 test.each([
   ["student,add,deduct,reason\nann,0,1,Style", "put a negative number"],
+  [`ann,1,Style\n${ADJUSTMENTS}`, "above the header"],
+  [`${ADJUSTMENTS}ann,1,"\nbob,2,"`, "lone quotation mark"],
   [`${ADJUSTMENTS}owls,1,Style`, 'is a team: name its submission, "ann"'],
 ])("the adjustments %j stop the command", async (table, words) => {
   const { grade } = courseWith({ ...ANN, ...TEAM, "out/adjustments.csv": table });
   await expect(grade()).rejects.toThrow(words);
 });
 
-test("students who have dropped are no team", async () => {
-  const { grade } = courseWith({ ...ANN, "roster.csv": "login,team\nann,dropped\nbob,dropped" });
+test.each([
+  ["bob,owls\nlogin,team\nann,owls", "above the header"],
+  ['login,notes,team\nann,",owls\nbob,",owls', "lone quotation mark"],
+  ["login,team,extension\nann,2 days\nbob,,", "is short"],
+])("the roster %j stops the command", async (roster, words) => {
+  await expect(courseWith({ ...ANN, "roster.csv": roster }).grade()).rejects.toThrow(words);
+});
+
+test("a weekday that contradicts its date gets a warning", async () => {
+  const { grade, warnings } = courseWith({
+    ...ANN,
+    "roster.csv": "login,extension\nann,Fri 10 Dec 2026\nbob,Thu 10 Dec 2026",
+  });
+  await grade(LATE);
+  expect(warnings().match(/\w+ 10 Dec 2026\S* has another weekday/g)).toEqual([expect.stringMatching(/^Fri/)]);
+});
+
+test.each(["dropped", '""""', "same as above"])("%s is no team", async (cell) => {
+  const { grade } = courseWith({ ...ANN, "roster.csv": `login,team\nann,${cell}\nbob,${cell}` });
   expect((await grade()).exitCode).toBe(2);
 });
 

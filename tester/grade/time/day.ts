@@ -112,3 +112,11 @@ export function daysFrom(text: string): Day[] {
   const [one, other] = numbers as [string, string];
   return one.length === 4 ? dayOf(one, month, other) : dayOf(other, month, one);
 }
+
+/** Whether a text starts with the English name of another weekday than the date's. Monday is 1. */
+export function namesOtherWeekday(text: string, weekday: number): boolean {
+  const word = /^[a-z]{3,}/i.exec(text)?.[0].toLowerCase();
+  const named =
+    word && Info.weekdays("long", { locale: "en" }).findIndex((name) => name.toLowerCase().startsWith(word)) + 1;
+  return Boolean(named) && named !== weekday;
+}

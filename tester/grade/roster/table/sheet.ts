@@ -67,3 +67,7 @@ const QUOTED_MAX = 60;
 export function inQuotes(text: string): string {
   return `"${text.length > QUOTED_MAX ? `${text.slice(0, QUOTED_MAX)}…` : text}"`;
 }
+
+export function textsOf({ cells }: Row): string[] {
+  return cells.map(({ text }) => cleanCell(text));
+}

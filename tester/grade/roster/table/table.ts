@@ -1,5 +1,4 @@
 /** A table of students. It finds the header below any title rows, and rejects rows whose cells may have shifted. */
-import { counted } from "../../../base/text/counted";
 import { few } from "../../../base/text/few";
 import { IDENTITY, keyOf, knownAs, type Meaning } from "./columns";
 import { csvSheet } from "./csv";
@@ -12,10 +11,12 @@ import {
   RowError,
   ROWS_MAX,
   TableError,
+  textsOf,
   type Row,
   type TableSheet,
 } from "./sheet";
 import { listUnder } from "../../listener";
+import { checkLayout } from "./layout";
 
 /** The text of a CSV file, or the sheets of a workbook. */
 export type TableSource = string | readonly TableSheet[];
@@ -38,10 +39,6 @@ const FAILED_FORMULA = /^#(N\/A|NV|#+|[A-Z/0]+[!?])$/;
 
 /** A line below the students, such as `Total: 31` or `31 students`. */
 const FOOTER = /^(#|(total|sum|summe|gesamt|count|generated|exported|printed|end of)\b|\d+ (students|rows|records)\b)/i;
-
-function textsOf({ cells }: Row): string[] {
-  return cells.map(({ text }) => cleanCell(text));
-}
 
 function isEmpty(row: Row): boolean {
   return textsOf(row).every((text) => text === "");
@@ -110,7 +107,7 @@ export class Table {
     this.skipped = [...skipped];
     this.rows = filled.filter((row) => !skipped.has(row));
     this.hasPointsRow = this.rows.some(({ cells }) => /^\s*points possible\s*$/i.test(cells.at(0)?.text ?? ""));
-    if (this.sheet.name === undefined) this.checkShifts();
+    checkLayout(this);
   }
 
   /** Returns the columns with this meaning, in order of priority. */
@@ -222,29 +219,5 @@ export class Table {
     if (/^[-=_*`~ ]+$/.test(texts.join("")) || /^(totals?|summe|average):?$/i.test(texts[0])) return true;
     const isAlone = this.columns.length > 1 && texts.filter(Boolean).length === 1;
     return isAlone && FOOTER.test(texts[0]) && !FAILED_FORMULA.test(texts[0]);
-  }
-
-  /** Detects an unquoted separator in a cell, which shifts all later cells of the row to the right. @throws RowError */
-  private checkShifts(): void {
-    const { separator } = this.sheet.layout;
-    const width = this.columns.map(({ name }) => name !== "").lastIndexOf(true) + 1;
-    // If every row has an extra cell, assume a trailing separator. But a leading space suggests an unquoted name:
-    // `Quill, Ada`.
-    const isEven = this.rows.every(({ cells }) => cells.length === this.rows[0].cells.length);
-    for (const row of this.rows) {
-      const texts = textsOf(row);
-      const isLong = texts.length > this.columns.length;
-      const isSuspect = isLong && (!isEven || row.cells.some(({ text }) => /^ \S/.test(text)));
-      if (isSuspect || texts.slice(width).some(Boolean)) {
-        const counts = `${counted(texts.length, "cell")} instead of ${width}`;
-        const advice = `put quotes around any cell that contains ${JSON.stringify(separator)}, or give the column a name`;
-        throw new RowError(`row ${row.number} has more cells than the header (${counts}): ${advice}`);
-      }
-      const other = [",", ";", "\t"].find((each) => texts[0].split(each).length >= width);
-      if (width > 1 && texts.length === 1 && !row.cells[0].quoted && other !== undefined) {
-        const separators = `${JSON.stringify(other)}, but the header uses ${JSON.stringify(separator)}`;
-        throw new RowError(`row ${row.number} separates its cells with ${separators}: use one separator`);
-      }
-    }
   }
 }

@@ -10,6 +10,7 @@ import { inQuotes, RowError, TableError, type Row } from "./sheet";
 import { StatusColumn, statusExtensions, statusIn, type SubmissionStatus } from "./status-column";
 import type { Column, Table } from "./table";
 import { personIn } from "./person";
+import { namesOtherWeekday } from "../../time/day";
 
 /** Matches the ways in which users and platforms write "no value". */
 const NOTHING = /^([-–—]*|n\/?a|none|null|nan|no|false|keine|nein|not submitted|no submission|missing)$/i;
@@ -309,6 +310,8 @@ export class RosterTimes {
   private timeIn(row: Row, times: TimeColumn, otherwise: string): TimeReading {
     const reading = times.read(row);
     if (reading === undefined) throw this.table.errorAt(row, times.column, otherwise);
+    if (namesOtherWeekday(this.table.peek(row, times.column), reading.moment.weekday))
+      this.odd.note(row, times.column, "has another weekday than its date, which counts");
     this.hasReadLocalTime ||= !reading.hasZone && times.zone === undefined;
     return reading;
   }

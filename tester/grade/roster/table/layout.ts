@@ -1,0 +1,97 @@
+/** Rejects a table in which a row or a cell isn't where the header says, because its values would be lost. */
+import { counted } from "../../../base/text/counted";
+import { IDENTITY, type Meaning } from "./columns";
+import { inQuotes, RowError, textsOf, type Row, type TableSheet } from "./sheet";
+
+interface Layout {
+  sheet: TableSheet;
+  header: Row;
+  columns: readonly { index: number; name: string; meaning: Meaning | undefined }[];
+  rows: readonly Row[];
+  skipped: readonly Row[];
+}
+
+/** @throws RowError */
+export function checkLayout(table: Layout): void {
+  checkTitles(table);
+  // Only CSV has separators and quotation marks to get wrong.
+  if (table.sheet.name !== undefined) return;
+  checkShifts(table);
+  for (const row of table.rows) {
+    checkQuotes(table, row);
+    checkShortRow(table, row);
+  }
+}
+
+export function aboveHeader({ number }: Row): RowError {
+  return new RowError(`row ${number} looks like a student's, but is above the header: move it down, or remove it`);
+}
+
+/** `ada2` and `grace7` have the same shape, and so do `Ada Lovelace` and `Grace Hopper`. */
+function shapeOf(text = ""): string {
+  return text
+    .replace(/\p{Lu}+/gu, "A")
+    .replace(/\p{Ll}+/gu, "a")
+    .replace(/\d/g, "9");
+}
+
+/** Sorting a table can move students above its header. Their names, ids and logins look like the others'. */
+function checkTitles({ header, columns, rows, skipped }: Layout): void {
+  const identity = columns.filter(({ meaning }) => meaning !== undefined && IDENTITY.includes(meaning));
+  const shapesIn = (row: Row): string => identity.map(({ index }) => shapeOf(textsOf(row).at(index))).join();
+  const titles = skipped.filter((row) => row.number < header.number && textsOf(row).filter(Boolean).length > 1);
+  const usual = new Set(titles.length === 0 ? [] : rows.map(shapesIn));
+  // A title may have a year, or any capitalized word.
+  const stray = titles.find((row) => /\ba|9{5}/.test(shapesIn(row)) && usual.has(shapesIn(row)));
+  if (stray !== undefined) throw aboveHeader(stray);
+}
+
+/** Detects an unquoted separator in a cell, which shifts all later cells of the row to the right. @throws RowError */
+function checkShifts({ sheet, columns, rows }: Layout): void {
+  const { separator } = sheet.layout;
+  const width = columns.map(({ name }) => name !== "").lastIndexOf(true) + 1;
+  // If every row has an extra cell, assume a trailing separator. But a leading space suggests an unquoted name:
+  // `Quill, Ada`.
+  const isEven = rows.every(({ cells }) => cells.length === rows[0].cells.length);
+  for (const row of rows) {
+    const texts = textsOf(row);
+    const isLong = texts.length > columns.length;
+    const isSuspect = isLong && (!isEven || row.cells.some(({ text }) => /^ \S/.test(text)));
+    if (isSuspect || texts.slice(width).some(Boolean)) {
+      const counts = `${counted(texts.length, "cell")} instead of ${width}`;
+      const advice = `put quotes around any cell that contains ${JSON.stringify(separator)}, or give the column a name`;
+      throw new RowError(`row ${row.number} has more cells than the header (${counts}): ${advice}`);
+    }
+    const other = [",", ";", "\t"].find((each) => texts[0].split(each).length >= width);
+    if (width > 1 && texts.length === 1 && !row.cells[0].quoted && other !== undefined) {
+      const separators = `${JSON.stringify(other)}, but the header uses ${JSON.stringify(separator)}`;
+      throw new RowError(`row ${row.number} separates its cells with ${separators}: use one separator`);
+    }
+  }
+}
+
+/** Two lone quotation marks, such as ditto marks, turn everything between them into one cell. */
+function checkQuotes({ sheet, columns }: Layout, row: Row): void {
+  const { separator } = sheet.layout;
+  const isBorder = (char = " "): boolean => `\r\n${separator}`.includes(char);
+  const holdsRow = (text: string): boolean =>
+    /[\r\n]/.test(text) && text.split(separator).length >= Math.max(2, columns.length);
+  if (row.cells.some(({ text }) => isBorder(text.at(0)) && isBorder(text.at(-1)) && holdsRow(text)))
+    throw new RowError(
+      `row ${row.number} has a lone quotation mark, which hides the next row: write the value instead`,
+    );
+}
+
+const TIME = /^\d+ (days?|hours?|weeks?)$|^\d+[-./]\d+[-./]\d+\b/i;
+
+/** A row may omit its last cells. But if it ends with a time just before a column of times, it lacks a separator. */
+function checkShortRow({ sheet, columns }: Layout, row: Row): void {
+  const [own, next] = columns.slice(row.cells.length - 1, row.cells.length + 1);
+  const isForTimes = (meaning?: Meaning): boolean =>
+    meaning === "extension" || meaning === "submitted" || meaning === "deadline";
+  if (!isForTimes(next?.meaning) || own.meaning === undefined || isForTimes(own.meaning)) return;
+  if (TIME.test(textsOf(row)[own.index]))
+    throw new RowError(
+      `row ${row.number} is short, and has a time in ${inQuotes(own.name)}: add the missing ${JSON.stringify(sheet.layout.separator)}`,
+    );
+}
