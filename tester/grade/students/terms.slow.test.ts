@@ -109,8 +109,9 @@ class Course {
         for (const { login } of model.teamOf(pupil)) this.concerned.add(login);
       }
       if (doubts.some((line) => line.includes(pupil.login))) pupil.remark = `, checked ${counts.stops}`;
+      const word = complaint.includes(`"${pupil.login}" for`) ? pupil.login : pupil.id;
       if (doubts.length === 0 && complaint.includes("adjustments.csv,") && pupil.adjustedAs !== undefined)
-        pupil.adjustedAs = model.teamOf(pupil).length > 1 ? undefined : pupil.id;
+        pupil.adjustedAs = model.teamOf(pupil).length > 1 ? undefined : word;
     }
     for (const { name, earned } of model.uploadsIn(section))
       if (complaint.includes(`submission ${name}: It`)) model.confirmed.set(earned, `Checked ${counts.stops}`);
