@@ -94,8 +94,8 @@ function isAboutAdjustment({ about }: Doubt): boolean {
   return about === "stale total" || about === "moved adjustment";
 }
 
-function factsOf({ about, source, days, otherDays, timeMs, students = [] }: Doubt): string {
-  return JSON.stringify([about, source, days, otherDays, timeMs, [...students].sort()]);
+function factsOf({ about, source, days, otherDays, timeMs, numbers, students = [] }: Doubt): string {
+  return JSON.stringify([about, source, days, otherDays, timeMs, numbers, [...students].sort()]);
 }
 
 /** Returns the adjustments from before the oldest grading that had this doubt. */

@@ -260,6 +260,7 @@ const doubtSchema = z.object({
     "changed team",
     "stale total",
     "older attempt",
+    "other attempt",
     "older time",
     "newer time",
     "same files",
@@ -274,6 +275,8 @@ const doubtSchema = z.object({
   otherDays: z.number().optional(),
   /** The latest submission time that is known. */
   timeMs: z.number().optional(),
+  /** The numbers of the submissions that the export has instead. */
+  numbers: z.array(z.number()).optional(),
   /** The keys of the students whose time or extension is in question. */
   students: z.array(z.string()).optional(),
   /** Sentences for the instructor. They may name other students. */
@@ -292,6 +295,8 @@ const sightingSchema = z.object({
   uploadOrder: z.number().optional(),
   /** Each reading of the time in the platform's export, as if it were in UTC. */
   platformMs: z.array(z.number()),
+  /** Set if the export has a column of times, but none for her. */
+  isUnlisted: z.literal(true).optional(),
   /** The time that counted, if there was a deadline. */
   submitted: z.string().optional(),
   /** Her deadline, if there was a penalty. */

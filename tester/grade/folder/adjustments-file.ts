@@ -23,7 +23,7 @@ const SUBMISSION = "submission";
 /** Allows at most two decimals, so that `1,000` is rejected instead of being read as 1. */
 const POINTS = /^'?([+\-−–]?) ?(\d{1,6}(?:[.,]\d\d?)?)$/;
 
-const DEDUCTION = /^(points)?(deduct(ed|ions?)?|subtract(ed)?|minus|penalty)(points|pts)?$/;
+const DEDUCTION = /^(points)?(deduct(ed|ions?)?|subtract(ed)?|minus)(points|pts)?$/;
 
 export class AdjustmentsTable {
   readonly adjustments = new Map<string, Adjustment[]>();
@@ -141,9 +141,9 @@ export class AdjustmentsTable {
   /** @throws RowError if the row means to subtract points in a column that isn't read */
   private checkNoDeduction(row: Row, added: number): void {
     const { table } = this;
-    // The cell may only repeat the points that the row takes or gives back.
+    // The cell may repeat the points that the row subtracts.
     const isOther = (text: string): boolean =>
-      ![0, Math.abs(added)].includes(Number(POINTS.exec(text)?.[2].replace(",", ".") ?? 0));
+      /[1-9]/.test(text) && Math.abs(Number(text.replace(",", "."))) !== -added;
     const column = table.columns.find((each) => DEDUCTION.test(keyOf(each.name)) && isOther(table.peek(row, each)));
     if (column !== undefined)
       throw table.errorAt(

@@ -14,6 +14,10 @@ function platformTimesOf(row: StudentRow | undefined): number[] {
   return text ? readingsOf(text, FixedOffsetZone.utcInstance).map(({ moment }) => moment.toMillis()) : [];
 }
 
+function hasEmptyTime(row: StudentRow | undefined): boolean {
+  return row?.gradedWith?.submitted !== undefined && !/\p{Nd}/u.test(row.gradedWith.submitted);
+}
+
 type Table = Pick<GradesFile, "students" | "provenance">;
 
 /**
@@ -35,6 +39,7 @@ export function sightingFinder({ students: table = [], provenance }: Table = {})
       hash: submissionHash,
       uploadOrder,
       platformMs: latestOf(present),
+      isUnlisted: present.students?.every((each) => hasEmptyTime(rows.get(studentKey(each)))) || undefined,
       submitted: times?.submitted,
       due: provenance?.late?.percentADay ? times?.due : undefined,
       share: labs.some(({ status }) => status === "graded") ? sheetOf({ labs }).share : undefined,

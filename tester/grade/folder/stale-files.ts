@@ -11,6 +11,10 @@ const OLDER_TIME: Doubt = {
   about: "older time",
   text: "The export has an earlier submission time than one that this folder has had. Export it again, or confirm this time with a new row in adjustments.csv that adds 0 points.",
 };
+const LOST_TIME: Doubt = {
+  about: "older time",
+  text: "The export no longer has a submission time for it. Get a new download and a new export, or confirm these files with a new row in adjustments.csv that adds 0 points.",
+};
 const NEWER_TIME: Doubt = {
   about: "newer time",
   text: "The platform has a newer submission time, but the files are the same. If they are the newest, confirm them and any late penalty with a new row in adjustments.csv that adds 0 points. Otherwise, download the submissions again.",
@@ -80,6 +84,10 @@ const olderTime: Check = (now, earlier) => {
   return [{ ...(isOtherAttempt ? OLDER_ATTEMPT : OLDER_TIME), timeMs }];
 };
 
+/** The platform's time is gone, as when a student removes her submission. */
+const lostTime: Check = (now, earlier) =>
+  now.isUnlisted && earlier.some((each) => timeOf(each) > 0) ? [LOST_TIME] : undefined;
+
 /** The time has moved on without the files. */
 const newerTime: Check = (now, earlier) => {
   const own = earlier.findLast((each) => each.isAgreed && each.hash === now.hash && timeOf(each) > 0);
@@ -102,13 +110,18 @@ const otherFiles: Check = (now, earlier) => {
 
 /** Compares a grade's present inputs with its earlier ones. The first conflict counts. */
 export const conflictOf: Check = (now, earlier) =>
-  olderFiles(now, earlier) ?? olderTime(now, earlier) ?? newerTime(now, earlier) ?? otherFiles(now, earlier);
+  olderFiles(now, earlier) ??
+  olderTime(now, earlier) ??
+  lostTime(now, earlier) ??
+  newerTime(now, earlier) ??
+  otherFiles(now, earlier);
 
 /** Whether nothing says that a grade's files and its time are from different attempts. */
 export function isAgreed({ doubts = [], sightings = [] }: Grade, own: Sighting): boolean {
   const isDisputed = doubts.some(
     ({ about, source, isSettled }) =>
-      !isSettled && (about === "missing work" || source === "download" || source === "flag"),
+      !isSettled &&
+      (about === "missing work" || about === "other attempt" || source === "download" || source === "flag"),
   );
   return !isDisputed && conflictOf(own, sightings) === undefined;
 }

@@ -21,6 +21,7 @@ import type { OpenKind } from "../candidate/candidate";
 import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
 import { accountIn } from "./platform-name";
 import { type Listener, tellList, tellSummary, warning } from "../listener";
+import { numberIn } from "./gradescope-export";
 
 export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs"> {
   /** The submission's name, without an archive's extension. */
@@ -30,6 +31,8 @@ export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs"> {
   spareNote?: string | undefined;
   /** See `Grade.uploadOrder`. */
   uploadOrder?: number | undefined;
+  /** Gradescope's number for it. */
+  number?: number | undefined;
   /** Set if the submission gets no grade until the instructor acts. It says why, and what to do. */
   open?: string | undefined;
   openKind?: OpenKind | undefined;
@@ -126,6 +129,7 @@ function submissionOf(
     innerNames,
     spareNote,
     uploadOrder,
+    number: submitters && numberIn(entry),
     open,
     openKind,
     isLate,

@@ -20,6 +20,7 @@ import { studentOf as listed } from "../students/table";
 import type { Attempt } from "../students/row";
 import { inQuotes } from "./table/sheet";
 import { pageFolder } from "../pages/markup";
+import { attemptChecker, unlistedUploads } from "./other-attempts";
 
 interface Double {
   student: Student;
@@ -52,8 +53,8 @@ export interface Attributed extends TeamGrades {
   remote: string[];
   /** A sentence for each submission whose time on the roster contradicts the download or the gradebook. */
   disputes: string[];
-  /** A sentence for each submission whose status on Moodle gives more late days. */
-  lateStatuses: string[];
+  /** A sentence for each submission whose status or flag on the platform contradicts its grade. */
+  statuses: string[];
   /** Sentences about the roster's cells that reach no grade. */
   unused: string[];
 }
@@ -109,11 +110,12 @@ export function attribute(
     all.filter(isWanted).map(({ name }) => name);
   const teamGrades = teamGradesIn(all, teams, roster);
   const checkTime = timeChecker(all, teams, roster, late);
+  const checkAttempt = attemptChecker(all);
   return {
     grades: grades.map((grade) => {
       const each = byName.get(grade.submission)!;
       const owners = teamGrades.withheldTeams.get(each.name) ?? (roster && otherAuthorIn(each, roster));
-      const doubted = withDoubts(grade, owners, checkTime(each));
+      const doubted = withDoubts(grade, owners, [...checkTime(each), ...checkAttempt(each)]);
       return withStudents(withRecords(doubted, each, late, worth), each.students.map(studentOf));
     }),
     absent: roster?.students.filter((student) => !byStudent.has(student) && !student.isOffRoster).map(studentOf),
@@ -133,13 +135,13 @@ export function attribute(
 function timeWarningsIn(
   all: readonly (Owned & { timing: Timing })[],
   late: LateRule,
-): Pick<Attributed, "untimed" | "remote" | "disputes" | "lateStatuses"> {
+): Pick<Attributed, "untimed" | "remote" | "disputes" | "statuses"> {
   const untimed = all.filter(({ timing }) => timing.submittedAtMs === undefined && !timing.dispute);
   return {
     untimed: late.dueMs === undefined ? [] : untimed.map(({ name }) => name),
     remote: all.filter((each) => isRemote(each, late)).map(({ name }) => name),
     disputes: all.flatMap(({ name, timing }) => (timing.dispute ? `${showName(name)}: ${timing.dispute.text}.` : [])),
-    lateStatuses: all.flatMap((each) => disputedStatus(each, late)),
+    statuses: [...all.flatMap((each) => disputedStatus(each, late)), ...unlistedUploads(all)],
   };
 }
 

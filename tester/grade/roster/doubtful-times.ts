@@ -1,4 +1,4 @@
-/** Finds the submissions whose late days or attempt depend on which input is believed. */
+/** Finds the submissions whose late days depend on which input is believed. */
 import { groupBy } from "../../base/group-by";
 import type { HandedIn } from "../intake/handed-in";
 import type { Doubt } from "../result";
@@ -40,27 +40,13 @@ export function timeChecker(
       ...checks.flatMap((check) => check(each)),
     ];
     const days = each.timing.lateness?.days;
-    const doubts = reasons.map(({ text, ...facts }): Doubt => ({
+    return reasons.map(({ text, ...facts }): Doubt => ({
       about: "late days",
       days,
       ...facts,
       text: `It counts as ${daysInWords(days)}, but ${text}.`,
     }));
-    return [...doubts, ...newerAttempt(each)];
   };
-}
-
-/** No difference between time zones explains more. */
-const ZONES_APART_MS = 86_400_000;
-
-/** A time long after the date in the files' names is that of another attempt, even if both are on time. */
-function newerAttempt({ authors, datesMs = [] }: Owned): Doubt[] {
-  const isNewer = ({ submittedAtMs = 0 }: Enrolled): boolean =>
-    datesMs.every((ms) => submittedAtMs > ms + ZONES_APART_MS);
-  if (datesMs.length === 0 || !authors.some(isNewer)) return [];
-  const text =
-    'Its "submitted" time is over a day after the date in its name. Download the submissions again, or correct that time.';
-  return [{ about: "missing work", timeMs: Math.max(...authors.map(({ submittedAtMs = 0 }) => submittedAtMs)), text }];
 }
 
 /** If the download has the exact time, another one on the roster is the instructor's correction, and only reported. */
@@ -76,8 +62,12 @@ function disputedTime({ timing: { dispute } }: Owned): Dispute[] {
 function missingTime({ isLate, platform, owners, timing }: Owned, late: LateRule): Dispute[] {
   if (timing.submittedAtMs !== undefined) return [];
   if (isLate) return [{ source: "flag", text: 'it has a LATE flag, and no "submitted" time' }];
+  if (owners.some(({ status }) => status?.lateMs))
+    return [{ source: "gradebook", text: 'it has a late status, and no "submitted" time' }];
   if (platform !== undefined && owners.some(({ status }) => status?.hasNothing))
-    return [{ source: "gradebook", text: "its status shows no submission, so the export is older than the upload" }];
+    return [
+      { source: "gradebook", text: "its status shows no submission, so the export or the download is out of date" },
+    ];
   const timed = owners.filter(hasTime);
   // Canvas would have flagged a late upload.
   if (platform === "Canvas" || timed.length === 0) return [];
@@ -89,13 +79,15 @@ function missingTime({ isLate, platform, owners, timing }: Owned, late: LateRule
 const MINUTE_MS = 60_000;
 
 /** Returns a warning, not a doubt, because the course's deadline may be later than Moodle's. */
-export function disputedStatus({ authors, timing }: Owned, late: LateRule): string[] {
+export function disputedStatus({ name, isLate, authors, timing }: Owned, late: LateRule): string[] {
   if (late.dueMs === undefined) return [];
+  if (isLate && timing.submittedAtMs === undefined)
+    return [`${inQuotes(name)} has a LATE flag, but no "submitted" time to count its late days from.`];
   const lateMs = Math.max(0, ...authors.map(({ status }) => status?.lateMs ?? 0));
   const days = daysLate({ ...timing, submittedAtMs: late.dueMs + lateMs - MINUTE_MS }, late) ?? 0;
   if (days <= (timing.lateness?.days ?? 0)) return [];
   return [
-    `The work of ${fullLabelsOf(authors)} counts as ${daysInWords(timing.lateness?.days)}, but is ${daysInWords(days)} by its status.`,
+    `The work of ${fullLabelsOf(authors)} counts as ${daysInWords(timing.lateness?.days)}, but is ${daysInWords(days)} by its status. Unless Moodle's deadline is earlier than yours, check --due and --time-zone.`,
   ];
 }
 
@@ -106,15 +98,17 @@ function disputedExtension({ owners, timing }: Owned, late: LateRule): Dispute[]
   return [{ source: "extension", otherDays: days, text: `it is ${daysInWords(days)} by the gradebook's extensions` }];
 }
 
-/** If the platform counts from the class's deadline, a student whom it finds less late has an extension there. */
+/** A student whom the platform finds less late has an extension there, unless it has a later deadline for everyone. */
 function platformExtensions({ students }: Enrollment, late: LateRule): Check {
-  const sharesDeadline = students.some(
-    ({ submittedAtMs = 0, platformLateMs }) =>
-      platformLateMs && isSameDeadline(late.dueMs!, submittedAtMs - platformLateMs),
+  const deadlines = students.flatMap(({ submittedAtMs = 0, platformLateMs }) =>
+    platformLateMs ? submittedAtMs - platformLateMs : [],
   );
+  const isLate = ({ submittedAtMs = 0 }: Enrolled): boolean => submittedAtMs > late.dueMs!;
+  const mayShareDeadline =
+    students.filter(isLate).length === 1 || deadlines.some((ms) => isSameDeadline(late.dueMs!, ms));
   return ({ authors, timing }) => {
     const spans = authors.flatMap(({ platformLateMs }) => platformLateMs ?? []);
-    if (!sharesDeadline || spans.length === 0) return [];
+    if (!mayShareDeadline || spans.length === 0) return [];
     const days = daysLate({ extension: "", submittedAtMs: late.dueMs! + Math.min(...spans) }, late);
     if ((days ?? 0) >= (timing.lateness?.days ?? 0)) return [];
     return [

@@ -133,12 +133,8 @@ function tellDoubles({ doubles }: Attributed, listener: Listener): void {
     listener.result("A team shares one submission. If its members worked alone, clear their team on the roster.");
 }
 
-function tellTimes({ disputes, lateStatuses, remote, untimed }: Attributed, listener: Listener): void {
-  tellSummary(
-    "Moodle counts more late days. Unless its deadline is earlier than yours, check --due and --time-zone:",
-    lateStatuses,
-    listener.result,
-  );
+function tellTimes({ disputes, statuses, remote, untimed }: Attributed, listener: Listener): void {
+  tellSummary("The platform's records differ from these grades:", statuses, listener.result);
   tellSummary(
     "These times differ, and the first one named counts. It may be missing or belong to another attempt, or the platform may have another deadline:",
     disputes,

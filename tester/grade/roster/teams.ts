@@ -14,13 +14,14 @@ const TEAM_SIZE_MAX = 6;
 const MATE = "(a )?(lab )?(partner|team|teammate|group)s?";
 const ALONE = "(work(s|ed|ing)? )?(alone|solo|individual(ly)?|(by )?(my)?self|on my own)";
 const REMARK = new RegExp(
-  `\\b(no|without|not in|needs?|looking for|(don.?t|not) have) ${MATE}\\b|^(i )?(still )?(${ALONE}|none|nobody|no one|not( assigned| sure)?|looking|pending|unknown|dropped|withdrawn|audit(ing|or)?|waitlist(ed)?)( yet)?$|^(ditto|same( as .*)?|)$`,
+  `\\b(no|without|not in|needs?|looking for|(don.?t|not) have) ${MATE}\\b|^(i )?(still )?(${ALONE}|none|nobody|no one|not( assigned| sure)?|looking|pending|unknown|dropped|withdrawn|audit(ing|or)?|waitlist(ed)?)( yet)?$|^(yes|true|ditto|same( as .*)?)$`,
   "i",
 );
 
 /** Whether a whole cell answers the question about a team, instead of naming one. So does a ditto mark. */
 export function isRemark(cell: string): boolean {
-  return REMARK.test(cell.replace(/[\s\p{P}]+/gu, " ").trim());
+  const words = cell.replace(/[\s\p{P}]+/gu, " ").trim();
+  return words === "" || REMARK.test(words);
 }
 
 export interface Ownership {

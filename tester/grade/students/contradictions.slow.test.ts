@@ -295,7 +295,7 @@ test.each([
 
 test.each<[string, Record<string, string>]>([
   [
-    "older than the upload",
+    "the download is out of date",
     {
       "class/Ann A_7_assignsubmission_file/raft.ts": RAFT,
       "book.csv": `${WORKSHEET}\nParticipant 7,Ann A,No submission,,,`,

@@ -1,6 +1,6 @@
 /** A download or an export that is out of date gives no grade to the students whom that concerns. */
 import { rmSync } from "node:fs";
-import { LATE, RAFT, ADJUSTMENTS, courseWith, WORKSHEET, GRANTED, ANN, worksheetWith } from "./course.fixture";
+import { LATE, RAFT, ADJUSTMENTS, courseWith, WORKSHEET, GRANTED, ANN, PAIR, worksheetWith } from "./course.fixture";
 
 test("an extension that a newer export lacks is named each time that it counts", async () => {
   const sheetWith = (status: string): string => `${WORKSHEET}\nParticipant 7,Ann A,${status},,,2026-12-09 10:00\n`;
@@ -136,7 +136,7 @@ test("a student whom the download lacks, although she has submitted, needs a dec
 });
 
 test.each<[string, Record<string, string>]>([
-  ["aann_1", { "class/aann_LATE_1_90001_raft.ts": RAFT }],
+  ["aann_1.* has a LATE flag", { "class/aann_LATE_1_90001_raft.ts": RAFT }],
   ["different sections", { ...ANN, "roster.csv": "login,team,section\nann,owls,A\nbob,owls,B" }],
   ["may be a remark", { ...ANN, "roster.csv": "login,team\nann,owls\nbob,owls\ncy,T1\ndi,T2" }],
   ["No Quorum", { ...ANN, "roster.csv": "login,team\nann,No Quorum\nbob,No Quorum" }],
@@ -269,4 +269,33 @@ test("the time may catch up with a new upload of the same files", async () => {
     write({ [`class/aann_1_9000${order}_raft.ts`]: RAFT, "book.csv": book });
     expect((await grade(LATE)).exitCode).toBe(0);
   }
+});
+
+test.each([
+  ["Graded,901", 0],
+  ["Graded,905", 2],
+  ["Graded,880", 2],
+  ["Missing,", 2],
+])("a partner in submission 901 whose row says %s gives the exit code %i", async (cells, exitCode) => {
+  const roster = `login,Status,Submission ID\nann,Graded,901\nbob,${cells}`;
+  const { grade, write } = courseWith({ ...PAIR, "roster.csv": roster });
+  expect(await grade()).toMatchObject({ exitCode });
+  write({ "out/adjustments.csv": `${ADJUSTMENTS}submission_901,0,Checked` });
+  expect((await grade()).exitCode).toBe(0);
+});
+
+test("the only late student may have an extension on Gradescope", async () => {
+  const roster = "login,submitted,Lateness (H:M:S)\nann,2026-12-09 10:00,00:00:00";
+  expect((await courseWith({ ...ANN, "roster.csv": roster }).grade(LATE)).exitCode).toBe(2);
+});
+
+test("an export without her submission warns at first, and withholds once it has had one", async () => {
+  const none = { "book.csv": `${WORKSHEET}\nParticipant 7,Ann A,No submission,,,-` };
+  const { grade, write, warnings } = courseWith({ ...worksheetWith("", 5), ...none });
+  expect((await grade()).exitCode).toBe(0);
+  expect(warnings()).toContain("shows no submission");
+  write(worksheetWith("", 5));
+  expect((await grade()).exitCode).toBe(0);
+  write(none);
+  expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([2, 2]);
 });

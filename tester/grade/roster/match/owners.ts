@@ -13,6 +13,7 @@ import {
   fullLabelsOf,
   guess,
   guessByName,
+  isExact,
   labelOf,
   NOBODY,
   together,
@@ -124,6 +125,7 @@ class OwnerFinder<T extends KnownStudent> {
   submitter(student: KnownStudent, part: string): Match<T> {
     const match = splitIdentity(this.directory, student) ?? sameStudent(this.directory, student);
     const listed = student.id === "" ? this.directory.bySubmission(part.slice(part.lastIndexOf("_") + 1)) : [];
+    if (isExact(match)) return exact([...new Set([...listed, ...match.owners])])!;
     return exact(listed) ?? (match === NOBODY ? (this.partial(student.name) ?? NOBODY) : match);
   }
 

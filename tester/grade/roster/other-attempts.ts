@@ -1,0 +1,67 @@
+/** Finds the submissions whose authors have another attempt in the roster or the export. */
+import type { HandedIn } from "../intake/handed-in";
+import type { Doubt } from "../result";
+import { fullLabelsOf } from "./match/match";
+import type { Enrolled } from "./roster";
+import type { Ownership } from "./teams";
+
+type Owned = HandedIn & Ownership;
+
+/** @param all the whole class */
+export function attemptChecker(all: readonly Owned[]): (submission: Owned) => Doubt[] {
+  const isComparable = !isOtherTable(all);
+  return (each) => [...newerAttempt(each), ...(isComparable ? otherNumber(each, all) : [])];
+}
+
+/** Another assignment's table may serve as the roster. None of its numbers then fits. */
+function isOtherTable(all: readonly Owned[]): boolean {
+  const listed = new Set(all.flatMap(({ authors }) => authors.flatMap(numbersOf)));
+  const numbers = all.flatMap(({ number }) => number ?? []);
+  return numbers.length > 1 && listed.size > 0 && !numbers.some((number) => listed.has(number));
+}
+
+/** With --gradebook-student, a student's id is also the name of her submission. */
+function numbersOf({ submissionNames, handles }: Enrolled): number[] {
+  return submissionNames.filter((name) => /^\d+$/.test(name) && !handles.includes(name)).map(Number);
+}
+
+/** Gradescope's table has the number of the submission that counts for each student. */
+function otherNumber({ number, authors, confirmed }: Owned, all: readonly Owned[]): Doubt[] {
+  if (number === undefined) return [];
+  const listsIt = (author: Enrolled): boolean => numbersOf(author).includes(number);
+  const hasLeft = ({ status }: Enrolled): boolean => status?.hasNothing === true && authors.some(listsIt);
+  const others = authors.filter((author) => !listsIt(author) && (numbersOf(author).length > 0 || hasLeft(author)));
+  const numbers = [...new Set(others.flatMap(numbersOf))];
+  // A match may choose among the submissions that the instructor has.
+  const isChosen = confirmed !== undefined && numbers.every((other) => all.some((each) => each.number === other));
+  if (others.length === 0 || isChosen) return [];
+  const text = `It is Gradescope's submission ${number}, but the table has ${numbers.join(" and ") || "none"} for ${fullLabelsOf(others)}. Export both again, or confirm these files with a new row in adjustments.csv that adds 0 points.`;
+  return [{ about: "other attempt", numbers, text }];
+}
+
+/** No difference between time zones explains more. */
+const ZONES_APART_MS = 86_400_000;
+
+/** A time long after the date in the files' names is that of another attempt, even if both are on time. */
+function newerAttempt({ authors, datesMs = [] }: Owned): Doubt[] {
+  const isNewer = ({ submittedAtMs = 0 }: Enrolled): boolean =>
+    datesMs.every((ms) => submittedAtMs > ms + ZONES_APART_MS);
+  if (datesMs.length === 0 || !authors.some(isNewer)) return [];
+  const text =
+    'Its "submitted" time is over a day after the date in its name. Download the submissions again, or correct that time.';
+  return [{ about: "missing work", timeMs: Math.max(...authors.map(({ submittedAtMs = 0 }) => submittedAtMs)), text }];
+}
+
+const OTHER_TABLE =
+  "The table has none of the download's submission numbers. Check that the download is of this assignment.";
+
+/** Returns warnings, not doubts, because an older export is harmless without a late penalty. */
+export function unlistedUploads(all: readonly Owned[]): string[] {
+  if (isOtherTable(all)) return [OTHER_TABLE];
+  return all
+    .filter(({ authors }) => authors.length > 0 && authors.every(({ status }) => status?.hasNothing))
+    .map(
+      ({ authors }) =>
+        `The class folder has work of ${fullLabelsOf(authors)}, but the status shows no submission. If it was withdrawn, remove it.`,
+    );
+}
