@@ -109,16 +109,18 @@ class Course {
         for (const { login } of model.teamOf(pupil)) this.concerned.add(login);
       }
       if (doubts.some((line) => line.includes(pupil.login))) pupil.remark = `, checked ${counts.stops}`;
-      const word = complaint.includes(`"${pupil.login}" for`) ? pupil.login : pupil.id;
+      const word = complaint.match(`"([^"]+)" for ${pupil.name} \\(${pupil.login}\\)`)?.[1] ?? pupil.id;
       if (doubts.length === 0 && complaint.includes("adjustments.csv,") && pupil.adjustedAs !== undefined)
         pupil.adjustedAs = model.teamOf(pupil).length > 1 ? undefined : word;
     }
     for (const { name, earned } of model.uploadsIn(section))
       if (complaint.includes(`submission ${name}: It`)) model.confirmed.set(earned, `Checked ${counts.stops}`);
     const named = [...complaint.matchAll(/--match ([a-z]\w*)=/g)].map(([, name]) => name);
+    const rivals = /submissions(?:: name one of|, so there is no grade:) (.*)/.exec(complaint)?.[1].match(/\w+/g) ?? [];
     const enrolled = model.uploadsIn(section).filter(({ author }) => model.pupils.includes(author));
     const authors = new Map(enrolled.map(({ name, author }) => [name, author.id]));
-    this.typed = new Set([...this.typed, ...named]);
+    this.typed = new Set([...this.typed, ...named, ...rivals.filter((name) => authors.has(name))]);
+    this.typed.delete(/there is no submission "(\w+)"/.exec(complaint)?.[1] ?? "");
     return [...this.typed].map((name) => `${name}=${authors.get(name) ?? ""}`);
   }
 
