@@ -293,7 +293,7 @@ export type Doubt = z.infer<typeof doubtSchema>;
 const sightingSchema = z.object({
   hash: z.string(),
   uploadOrder: z.number().optional(),
-  /** Each reading of the time in the platform's export, as if it were in UTC. */
+  /** Each reading of the time in the platform's export, to the minute. The default zone is UTC. */
   platformMs: z.array(z.number()),
   /** Set if the export has a column of times, but none for her. */
   isUnlisted: z.literal(true).optional(),

@@ -11,7 +11,9 @@ import { hasEarlierTime, isAgreed, isConfirmed, isOlderUpload } from "./stale-fi
 /** Returns each reading of her time on the platform's clock. A time on the instructor's roster may be a correction. */
 function platformTimesOf(row: StudentRow | undefined): number[] {
   const text = row?.gradedWith?.submitted ?? (row?.roster?.participant && row.submissions.at(0)?.time?.slice(0, 16));
-  return text ? readingsOf(text, FixedOffsetZone.utcInstance).map(({ moment }) => moment.toMillis()) : [];
+  return text
+    ? readingsOf(text, FixedOffsetZone.utcInstance).map(({ moment }) => moment.startOf("minute").toMillis())
+    : [];
 }
 
 function hasEmptyTime(row: StudentRow | undefined): boolean {

@@ -51,6 +51,12 @@ export function hasEarlierTime(one: Sighting, other: Sighting): boolean {
   return hasOtherTime(one, other) && timeOf(one) < Math.min(...other.platformMs);
 }
 
+/** Whether two times may come from one cell. A spreadsheet drops seconds, and the class's zone may have changed. */
+function mayBeOneTime(one: string, other: string): boolean {
+  const minuteOf = (time: string): number => Math.floor(Date.parse(time) / 60_000);
+  return one.slice(0, 16) === other.slice(0, 16) || minuteOf(one) === minuteOf(other);
+}
+
 /** Whether the work has a late penalty, or would have one if it had come that much later. */
 function isPenalized({ submitted, due }: Sighting, laterMs = 0): boolean {
   return submitted !== undefined && due !== undefined && Date.parse(submitted) + laterMs > Date.parse(due);
@@ -99,7 +105,7 @@ const newerTime: Check = (now, earlier) => {
 /** The files have changed without the time. If no test ran before, the instructor was asked to repair them. */
 const otherFiles: Check = (now, earlier) => {
   const sharesTime = (each: Sighting): boolean =>
-    each.submitted && now.submitted ? each.submitted === now.submitted : hasSameTime(each, now);
+    each.submitted && now.submitted ? mayBeOneTime(each.submitted, now.submitted) : hasSameTime(each, now);
   const own = earlier.findLast((each) => each.isAgreed && sharesTime(each));
   if (own?.share === undefined) return undefined;
   if (own.hash === now.hash) return isOlderUpload(own, now) ? [] : undefined;
@@ -133,7 +139,8 @@ export function isConfirmed({ doubts = [] }: Grade): boolean {
 
 /** Whether a grade's time belonged to other files. */
 export function hasOldTime({ sightings = [], times, submissionHash }: Grade): boolean {
-  const own = times && sightings.findLast((each) => each.isAgreed && each.submitted === times.submitted);
+  const own =
+    times && sightings.findLast((each) => each.isAgreed && mayBeOneTime(each.submitted ?? "", times.submitted));
   return own !== undefined && own.hash !== submissionHash;
 }
 

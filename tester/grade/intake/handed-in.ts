@@ -22,6 +22,7 @@ import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
 import { accountIn } from "./platform-name";
 import { type Listener, tellList, tellSummary, warning } from "../listener";
 import { numberIn } from "./gradescope-export";
+import { missingAttempt } from "./receipts";
 
 export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs"> {
   /** The submission's name, without an archive's extension. */
@@ -66,10 +67,14 @@ export function handedIn(download: Download, { roster, protocol }: IntakeOptions
     entries.filter(({ dismissal }) => dismissal === undefined),
     accountOf,
   );
+  const texts = groupBy(
+    entries.filter(({ isText }) => isText),
+    accountOf,
+  );
   const start = sharedStart([...owners.values()].map(([{ owner }]) => owner));
   const submissions: HandedIn[] = [];
   for (const own of owners.values()) {
-    const choice = chooseAttempt(own, protocol);
+    const choice = chooseAttempt(own, protocol, missingAttempt(own, texts.get(accountOf(own[0]))));
     const submission = submissionOf(choice, start);
     submissions.push({ ...submission, ...earlierNamesIn(own, submission) });
     rows.push(

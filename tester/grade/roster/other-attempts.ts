@@ -9,15 +9,18 @@ type Owned = HandedIn & Ownership;
 
 /** @param all the whole class */
 export function attemptChecker(all: readonly Owned[]): (submission: Owned) => Doubt[] {
-  const isComparable = !isOtherTable(all);
+  const isComparable = !isEarlierTable(all);
   return (each) => [...newerAttempt(each), ...(isComparable ? otherNumber(each, all) : [])];
 }
 
-/** Another assignment's table may serve as the roster. None of its numbers then fits. */
-function isOtherTable(all: readonly Owned[]): boolean {
+/** An earlier assignment's table may serve as the roster. None of its numbers then fits. */
+function isEarlierTable(all: readonly Owned[]): boolean {
   const listed = new Set(all.flatMap(({ authors }) => authors.flatMap(numbersOf)));
   const numbers = all.flatMap(({ number }) => number ?? []);
-  return numbers.length > 1 && listed.size > 0 && !numbers.some((number) => listed.has(number));
+  const first = Math.min(...listed);
+  return (
+    numbers.length > 1 && numbers.every((number) => first < number) && !numbers.some((number) => listed.has(number))
+  );
 }
 
 /** With --gradebook-student, a student's id is also the name of her submission. */
@@ -57,7 +60,7 @@ const OTHER_TABLE =
 
 /** Returns warnings, not doubts, because an older export is harmless without a late penalty. */
 export function unlistedUploads(all: readonly Owned[]): string[] {
-  if (isOtherTable(all)) return [OTHER_TABLE];
+  if (isEarlierTable(all)) return [OTHER_TABLE];
   return all
     .filter(({ authors }) => authors.length > 0 && authors.every(({ status }) => status?.hasNothing))
     .map(

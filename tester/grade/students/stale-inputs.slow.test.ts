@@ -299,3 +299,39 @@ test("an export without her submission warns at first, and withholds once it has
   write(none);
   expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([2, 2]);
 });
+
+test.each([
+  ["raft.ts", 2],
+  ["report.pdf", 0],
+])("a newer receipt for a missing %s gives the exit code %i", async (file, exitCode) => {
+  const attempt = "Raft_ann_attempt_2026-12-07-10-00-00";
+  const { grade } = courseWith({
+    "class/Raft_ann_attempt_2026-12-06-10-00-00_raft.ts": RAFT,
+    [`class/${attempt}.txt`]: `Files:\r\n\tOriginal filename: ${file}\r\n\tFilename: ${attempt}_${file}\r\n`,
+  });
+  expect(await grade()).toMatchObject({ exitCode });
+});
+
+test.each([
+  [801, 0],
+  [951, 2],
+])("submissions 901 and 902, with a table that starts at %i, give the exit code %i", async (first, exitCode) => {
+  const entries = ["ann", "bob"].map((login, i) => `submission_${901 + i}:\n  :submitters:\n  - :email: ${login}\n`);
+  const { grade } = courseWith({
+    "class/submission_901/raft.ts": RAFT,
+    "class/submission_902/raft.ts": RAFT,
+    "class/submission_metadata.yml": entries.join(""),
+    "roster.csv": `login,Submission ID\nann,${first}\nbob,${first + 1}`,
+  });
+  expect(await grade()).toMatchObject({ exitCode });
+});
+
+test.each([
+  ["10:00", "UTC"],
+  ["10:00:33", "Europe/Berlin"],
+])("new files still have their old time as %s in %s", async (time, timeZone) => {
+  const { grade, write } = courseWith({ ...ANN, "roster.csv": "login,submitted\nann,2026-12-06 10:00:33" });
+  await grade(LATE);
+  write({ "class/ann/raft.ts": `${RAFT};`, "roster.csv": `login,submitted\nann,2026-12-06 ${time}` });
+  expect((await grade({ timeZone })).exitCode).toBe(2);
+});
