@@ -13,7 +13,7 @@ import { UsageError } from "../../base/usage-error";
 import { statusExtensions } from "../roster/table/status-column";
 import { type LateRule } from "../time/deadline";
 
-const TIMES = ["submitted", "extension"] as const;
+const TIMES = ["submitted", "extension", "deadline"] as const;
 
 export type BookOptions = GradebookOptions & GradebookRowOptions;
 
@@ -65,7 +65,7 @@ export function timesIn(
   if (options.dueMs === undefined || !TIMES.some((meaning) => book.table.columnsOf(meaning).length > 0))
     return new Map();
   try {
-    const { students } = asRoster(book, { ...options, skipsDeadlines: true });
+    const { students } = asRoster(book, { ...options, isBesideRoster: true });
     listener.note(
       "The gradebook's submission times only check the roster's. Its extensions count where the roster has none.",
     );
@@ -81,5 +81,6 @@ export function timesIn(
 
 function hasExtensions({ table }: Gradebook): boolean {
   const isFilled = table.columnsOf("extension").some((column) => table.hasCell(column, /[1-9]/));
-  return isFilled || statusExtensions(table, table.rows).some(Boolean);
+  const differs = (column: Column): boolean => new Set(table.rows.map((row) => table.peek(row, column))).size > 1;
+  return isFilled || table.columnsOf("deadline").some(differs) || statusExtensions(table, table.rows).some(Boolean);
 }

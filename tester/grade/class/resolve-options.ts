@@ -82,7 +82,7 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
       ? undefined
       : gradebookFrom(options.gradebook, { ...options, parts: labs.graded }, listener, {
           ...reading,
-          skipsDeadlines: roster !== undefined,
+          isBesideRoster: roster !== undefined,
         });
   const check = new AssignmentCheck(typed.out, past, partsOf(tests.labs, hunt?.id));
   check.checkOptions(savedOptions.reused, roster);

@@ -92,7 +92,9 @@ const olderTime: Check = (now, earlier) => {
 
 /** The platform's time is gone, as when a student removes her submission. */
 const lostTime: Check = (now, earlier) =>
-  now.isUnlisted && earlier.some((each) => timeOf(each) > 0) ? [LOST_TIME] : undefined;
+  now.isUnlisted && earlier.some((each) => timeOf(each) > 0)
+    ? [LOST_TIME, ...(otherFiles(now, earlier) ?? [])]
+    : undefined;
 
 /** The time has moved on without the files. */
 const newerTime: Check = (now, earlier) => {

@@ -91,6 +91,15 @@ export function disputedStatus({ name, isLate, authors, timing }: Owned, late: L
   ];
 }
 
+/** Returns a warning, not a doubt, because the roster may know of a later attempt than the export. */
+export function earlierExport({ authors, timing, gradebookMs }: Owned, late: LateRule): string[] {
+  const days = daysLate({ ...timing, submittedAtMs: gradebookMs }, late);
+  if (gradebookMs === undefined || (days ?? 0) >= (timing.lateness?.days ?? 0)) return [];
+  return [
+    `The work of ${fullLabelsOf(authors)} counts as ${daysInWords(timing.lateness?.days)}, but is ${daysInWords(days)} by the gradebook.`,
+  ];
+}
+
 function disputedExtension({ owners, timing }: Owned, late: LateRule): Dispute[] {
   const exported = owners.map((each) => ({ ...each, extension: each.exportedExtension ?? each.extension }));
   const days = daysLate({ ...timing, extension: longestExtension(exported, late) }, late);

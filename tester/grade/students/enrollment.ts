@@ -68,7 +68,7 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
 }
 
 function exportedExtensionOf(row: StudentRow, listing: Listing): string | undefined {
-  return listing.factsOf?.(row)?.extension === "" ? "" : exportedTimesOf(row, listing)?.extension || undefined;
+  return exportedTimesOf(row, listing)?.extension || (listing.factsOf?.(row)?.extension === "" ? "" : undefined);
 }
 
 export function exportedTimesOf({ listedBy, gradebook }: StudentRow, { exportedTimes }: Listing): Times | undefined {

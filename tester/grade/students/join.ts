@@ -199,9 +199,9 @@ function withHistory(current: readonly StudentRow[], { roster, stored }: Sources
   return withKeys([...rows, ...unlisted.map((row) => ({ ...row, listedBy: [] }))]);
 }
 
-/** Prepares the rows for a new download. A student who has left stays only if anything was published for her. */
+/** Prepares the rows for a new download. A student who has left stays if she had a grade, or may have submitted. */
 export function withoutSubmissions(rows: readonly StudentRow[]): StudentRow[] {
-  const kept = rows.filter(({ listedBy, published }) => listedBy.length > 0 || published);
+  const kept = rows.filter(({ listedBy, published, isWaiting }) => listedBy.length > 0 || published || isWaiting);
   return kept.map((row) => ({
     ...row,
     submissions: [],

@@ -1,5 +1,5 @@
 /** A slip in a name or a table gives no wrong grade. */
-import { ADJUSTMENTS, ANN, BOOK, courseWith, gradescopeExport, LATE, RAFT, TEAM } from "./course.fixture";
+import { ADJUSTMENTS, ANN, BOOK, courseWith, gradescopeExport, LATE, RAFT, TEAM, TIMES } from "./course.fixture";
 
 const CLASSROOM = "github_username,student_repository_name,points_awarded,points_available\n";
 
@@ -87,4 +87,30 @@ test("a due date may be a remark beside an extension", async () => {
   const { grade, imported } = courseWith({ ...ANN, "roster.csv": roster });
   await grade(LATE);
   expect(imported()).toContain("ann,1.5");
+});
+
+test.each([
+  ["07", "1.5"],
+  ["10", "1.2"],
+])("beside a roster, a due date of the 10th and a classmate's of the %sth give %s points", async (day, points) => {
+  const book = `login,Grade,submitted,Due date\nann,,,2026-12-10 23:59\nbob,,,2026-12-${day} 23:59`;
+  const { grade, imported } = courseWith({ ...ANN, "book.csv": book, "roster.csv": TIMES });
+  expect((await grade(LATE)).exitCode).toBe(0);
+  expect(imported()).toContain(`ann,${points}`);
+});
+
+test("a penalty that the gradebook's time doesn't give gets a warning", async () => {
+  const book = "login,Grade,submitted\nann,,2026-12-06 10:00";
+  const { grade, warnings } = courseWith({ ...ANN, "book.csv": book, "roster.csv": TIMES });
+  await grade(LATE);
+  expect(warnings()).toContain("but is on time by the gradebook");
+});
+
+test("a submission of one of two namesakes stays open if one leaves", async () => {
+  const book = "name,login,Grade\nWei Li,wl1,";
+  const { grade, write } = courseWith({ "class/Wei Li/raft.ts": RAFT, "book.csv": `${book}\nWei Li,wl2,` });
+  await grade();
+  write({ "book.csv": book });
+  expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([2, 2]);
+  expect((await grade({ match: ["Wei Li=wl1"] })).exitCode).toBe(0);
 });

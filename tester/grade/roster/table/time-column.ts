@@ -1,7 +1,7 @@
 /** Reads the times in one column. All cells use the same order of day and month, and the header may give their zone. */
 import type { Zone } from "luxon";
 import type { DateOrder } from "../../time/day";
-import { readingsOf, TimeError, type TimeReading } from "../../time/readings";
+import { deadlineOf, readingsOf, TimeError, type TimeReading } from "../../time/readings";
 import { isAmbiguousZone, zoneFrom } from "../../time/zone";
 import { remarkIn } from "./columns";
 import type { Labs } from "./lab-columns";
@@ -9,6 +9,7 @@ import { inQuotes, TableError, type Row, RowError } from "./sheet";
 import type { Column, Table } from "./table";
 import type { LateRule } from "../../time/deadline";
 import { few } from "../../../base/text/few";
+import { isSameDeadline } from "../../time/deadline";
 
 /**
  * The furthest that a plausible date is from the deadline. A date further away has the wrong year, or year and day
@@ -18,7 +19,7 @@ export const NEAR_MS = 300 * 86_400_000;
 
 export interface TimeOptions extends Partial<LateRule> {
   /** Set for a gradebook beside a roster. Its due dates may only say how long the platform accepts late work. */
-  skipsDeadlines?: boolean;
+  isBesideRoster?: boolean;
   labs?: Labs;
   /** The current time. A submission time in the future gets a warning. */
   nowMs?: number;
@@ -95,6 +96,14 @@ export class TimeColumn {
     if (reading?.isShort && dueMs !== undefined && Math.abs(reading.moment.toMillis() - dueMs) > NEAR_MS)
       throw this.table.errorAt(row, this.column, "is far from the deadline: write the year with four digits");
     return reading;
+  }
+
+  /** Whether at least half of the cells have the class's deadline, or no time. */
+  hasClassDeadline(): boolean {
+    const isDue = (reading: TimeReading): boolean =>
+      isSameDeadline(deadlineOf(reading).toMillis(), this.options.dueMs!);
+    const cells = this.table.rows.map((row) => this.readings(row));
+    return 2 * cells.filter((all) => all.length === 0 || all.some(isDue)).length >= cells.length;
   }
 
   private readings(row: Row): TimeReading[] {

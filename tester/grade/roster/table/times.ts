@@ -110,7 +110,7 @@ export class RosterTimes {
     this.odd = new OddDates(table);
     const general = table.columnsOf("extension").filter((column) => !this.labNames.isSpecial(column));
     this.extensions = isDue ? this.columnsOf("extension") : this.openColumns([{ lab: "", columns: general }]);
-    this.deadlines = isDue && !options.skipsDeadlines ? this.columnsOf("deadline") : [];
+    this.deadlines = isDue ? this.deadlineColumns() : [];
     this.submissions = isDue ? this.columnsOf("submitted") : [];
     if (!isDue) return;
     this.status = StatusColumn.of(table, options);
@@ -196,6 +196,7 @@ export class RosterTimes {
     const own = this.readCommonValue(row, this.deadlines, (column) =>
       isRemark(column) ? undefined : this.extensionIn(row, column, { isGranted: false }),
     );
+    if (this.options.isBesideRoster && !this.isLater(own)) return granted ?? "";
     if (granted === undefined || this.deadlines.length === 0) return granted ?? own ?? "";
     const [grantedMs, ownMs] = [granted, own ?? granted].map((each) =>
       extendedTo(each, this.options.dueMs!, this.options.zone),
@@ -204,6 +205,11 @@ export class RosterTimes {
     for (const times of unused)
       this.noteUnused(row, times, ownMs > grantedMs ? "the student's due date is later" : OVERRIDDEN);
     return ownMs > grantedMs ? own! : granted;
+  }
+
+  private isLater(deadline = ""): boolean {
+    const { dueMs, zone } = this.options;
+    return !isSameDeadline(deadlineWith(deadline, dueMs!, zone), dueMs!);
   }
 
   private noteUnused(row: Row, { column }: TimeColumn, reason: string): void {
@@ -223,6 +229,13 @@ export class RosterTimes {
     const agrees =
       theirsMs === submittedAtMs ? submittedAtMs <= ownMs : [dueMs!, ownMs].some((ms) => isSameDeadline(ms, theirsMs));
     if (!agrees) this.noteRow(row, `${inQuotes(LATENESS)} shows that Gradescope has another deadline or an extension`);
+  }
+
+  /** Beside a roster, due dates count only if a later one is the exception, and so an extension. */
+  private deadlineColumns(): ForLab[] {
+    const all = this.columnsOf("deadline");
+    const isUsable = ({ columns }: ForLab): boolean => columns.some((column) => column.hasClassDeadline());
+    return !this.options.isBesideRoster || all.every(isUsable) ? all : [];
   }
 
   private columnsOf(meaning: Meaning): ForLab[] {
