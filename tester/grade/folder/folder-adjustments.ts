@@ -8,7 +8,7 @@ import { isFile, namesIn } from "../../base/disk";
 import { realPath } from "../../base/real-path";
 import { UsageError } from "../../base/usage-error";
 import { type Listener, noListener, tellList, tellSummary, warning } from "../listener";
-import { hasTotal, type Grade, type GradesFile } from "../result";
+import { hasTotal, isWithheld, type Grade, type GradesFile } from "../result";
 import { NO_SUBMISSION, studentKey } from "../student";
 import { quotedList, Table } from "../roster/table/table";
 import { areSame, type Adjustments, adjustmentsOf, ADJUSTMENTS_FILES, AdjustmentsTable } from "./adjustments-file";
@@ -30,6 +30,7 @@ import { labelOfRow, rowsBySubmission } from "../students/table";
 import type { StudentRow } from "../students/row";
 import { adjustmentInWords, type Adjustment } from "../../score/corrections";
 import { sheetOf } from "../sheet";
+import { shownLine } from "../../base/text/shown";
 
 const TABLE = /\.(csv|tsv|xls[xmb]?|f?ods|numbers|gsheet)(\.txt)?$|^adjustments?(\.txt)?$/i;
 /** Matches hidden files, and the lock file of an open workbook. */
@@ -142,11 +143,24 @@ export function adjustmentsIn(
   const shards = records ?? (memory.shards && refreshed(out, memory.shards, read));
   checkShards(shards ?? [], memory.shards ?? [], { out, list, own, carried });
   const replaced = old.filter(([name, each]) => own.has(name) && !areSame(own.get(name), each)).map(([name]) => name);
+  checkConfirmations(before?.grades.filter(({ submission }) => replaced.includes(submission)) ?? [], own);
   if (carried.size > 0)
     listener.note(`Adjustments are carried over from another folder for ${quotedList([...carried.keys()])}.`);
   if (replaced.length > 0)
     warning(listener).note(`The table replaces another folder's adjustments for ${quotedList(replaced)}.`);
   return { adjustments: new Map([...carried, ...own]), memory: { ...memory, carried, shards } };
+}
+
+/** @throws UsageError if a row that only answers a doubt would also replace carried points */
+function checkConfirmations(replaced: readonly Grade[], own: Adjustments): void {
+  const addsNothing = ({ kind, points }: Adjustment): boolean => kind === "add" && points === 0;
+  for (const { submission, adjustments = [] } of replaced.filter(isWithheld))
+    if (own.get(submission)!.every(addsNothing) && !adjustments.every(addsNothing))
+      throw new UsageError(
+        shownLine(
+          `The row with 0 points for "${submission}" would replace its adjustments from another folder, so copy those into the table too. ${adjustments.map(adjustmentInWords).join(" ")}`,
+        ),
+      );
 }
 
 /**

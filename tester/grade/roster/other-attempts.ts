@@ -4,13 +4,15 @@ import type { Doubt } from "../result";
 import { fullLabelsOf } from "./match/match";
 import type { Enrolled } from "./roster";
 import type { Ownership } from "./teams";
+import { groupBy } from "../../base/group-by";
 
 type Owned = HandedIn & Ownership;
 
 /** @param all the whole class */
 export function attemptChecker(all: readonly Owned[]): (submission: Owned) => Doubt[] {
   const isComparable = !isEarlierTable(all);
-  return (each) => [...newerAttempt(each), ...(isComparable ? otherNumber(each, all) : [])];
+  const slackMs = slackIn(all);
+  return (each) => [...newerAttempt(each, slackMs), ...(isComparable ? otherNumber(each, all) : [])];
 }
 
 /** An earlier assignment's table may serve as the roster. None of its numbers then fits. */
@@ -45,13 +47,25 @@ function otherNumber({ number, authors, confirmed }: Owned, all: readonly Owned[
 /** No difference between time zones explains more. */
 const ZONES_APART_MS = 86_400_000;
 
+const HOUR_MS = 3_600_000;
+
+/** Returns how far a time may be after its file's date. If most of the class has one offset, the zone is known. */
+function slackIn(all: readonly Owned[]): number {
+  const offsets = all.flatMap(({ authors, datesMs = [] }) => {
+    const timeMs = authors.at(0)?.submittedAtMs;
+    return timeMs === undefined || datesMs.length !== 1 ? [] : Math.round((timeMs - datesMs[0]) / 60_000) * 60_000;
+  });
+  const usual = [...groupBy(offsets, Number)].find(([, same]) => same.length > Math.max(1, offsets.length / 2));
+  // Daylight saving time may add an hour.
+  return Math.min(ZONES_APART_MS, (usual?.[0] ?? Infinity) + 2 * HOUR_MS);
+}
+
 /** A time long after the date in the files' names is that of another attempt, even if both are on time. */
-function newerAttempt({ authors, datesMs = [] }: Owned): Doubt[] {
-  const isNewer = ({ submittedAtMs = 0 }: Enrolled): boolean =>
-    datesMs.every((ms) => submittedAtMs > ms + ZONES_APART_MS);
+function newerAttempt({ authors, datesMs = [] }: Owned, slackMs: number): Doubt[] {
+  const isNewer = ({ submittedAtMs = 0 }: Enrolled): boolean => datesMs.every((ms) => submittedAtMs > ms + slackMs);
   if (datesMs.length === 0 || !authors.some(isNewer)) return [];
   const text =
-    'Its "submitted" time is over a day after the date in its name. Download the submissions again, or correct that time.';
+    'Its "submitted" time is long after the date in its name. Download the submissions again, or correct that time.';
   return [{ about: "missing work", timeMs: Math.max(...authors.map(({ submittedAtMs = 0 }) => submittedAtMs)), text }];
 }
 

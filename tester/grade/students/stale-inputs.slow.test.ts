@@ -335,3 +335,28 @@ test.each([
   write({ "class/ann/raft.ts": `${RAFT};`, "roster.csv": `login,submitted\nann,2026-12-06 ${time}` });
   expect((await grade({ timeZone })).exitCode).toBe(2);
 });
+
+test.each([
+  ["02:12", 0],
+  ["23:41", 2],
+])("if classmates' times fit their files, %s for an upload at 01:12 gives the exit code %i", async (time, exitCode) => {
+  const uploads = ["ann", "bob", "cy"].map((login) => [
+    `class/Raft_${login}_attempt_2026-12-07-01-12-00_raft.ts`,
+    RAFT,
+  ]);
+  const roster = `login,submitted\nann,2026-12-07 ${time}\nbob,2026-12-07 01:12\ncy,2026-12-07 01:12`;
+  const { grade } = courseWith({ ...Object.fromEntries(uploads), "roster.csv": roster });
+  expect(await grade(LATE)).toMatchObject({ exitCode });
+});
+
+test("a confirmation erases no deduction from another folder", async () => {
+  const deduction = `${ADJUSTMENTS}Ann A,-1,Copied\n`;
+  const { at, grade, adjust, write } = courseWith({ ...worksheetWith("", 5), "old/adjustments.csv": deduction });
+  await grade({ out: at("old") });
+  write(worksheetWith("", 7));
+  expect((await grade({ compare: at("old") })).exitCode).toBe(2);
+  write({ "out/adjustments.csv": `${ADJUSTMENTS}Ann A,0,Checked` });
+  expect(adjust).toThrow("copy those into the table");
+  write({ "out/adjustments.csv": `${deduction}Ann A,0,Checked` });
+  expect(adjust()).toBe(0);
+});
