@@ -7,13 +7,14 @@ import { studentKey } from "../student";
 import type { StudentRow } from "../students/row";
 import { readingsOf } from "../time/readings";
 import { hasEarlierTime, isAgreed, isConfirmed, isOlderUpload } from "./stale-files";
+import { isAmbiguousZone } from "../time/zone";
 
 /** Returns each reading of her time on the platform's clock. A time on the instructor's roster may be a correction. */
 function platformTimesOf(row: StudentRow | undefined): number[] {
   const text = row?.gradedWith?.submitted ?? (row?.roster?.participant && row.submissions.at(0)?.time?.slice(0, 16));
-  return text
-    ? readingsOf(text, FixedOffsetZone.utcInstance).map(({ moment }) => moment.startOf("minute").toMillis())
-    : [];
+  // These times are only compared with each other, so it doesn't matter which zone CST means.
+  const plain = (text ?? "").replace(/\(?([a-z]+)\)?/gi, (all, word: string) => (isAmbiguousZone(word) ? "" : all));
+  return readingsOf(plain, FixedOffsetZone.utcInstance).map(({ moment }) => moment.startOf("minute").toMillis());
 }
 
 function hasEmptyTime(row: StudentRow | undefined): boolean {

@@ -360,3 +360,13 @@ test("a confirmation erases no deduction from another folder", async () => {
   write({ "out/adjustments.csv": `${deduction}Ann A,0,Checked` });
   expect(adjust()).toBe(0);
 });
+
+test("an export's times are compared even if the name of their zone is ambiguous", async () => {
+  const { grade, write } = courseWith(ANN);
+  const exitCodes = [];
+  for (const day of [5, 6]) {
+    write({ "book.csv": `login,Grade,submitted\nann,,2026-12-0${day} 10:00 CST` });
+    exitCodes.push((await grade({ ...LATE, timeZone: "America/Chicago" })).exitCode);
+  }
+  expect(exitCodes).toEqual([0, 2]);
+});
