@@ -114,3 +114,9 @@ test("a submission of one of two namesakes stays open if one leaves", async () =
   expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([2, 2]);
   expect((await grade({ match: ["Wei Li=wl1"] })).exitCode).toBe(0);
 });
+
+test("a due date that everyone has needn't be readable for the gradebook's times to count", async () => {
+  const book = "login,Grade,submitted,Due date\nann,,2026-12-12 10:00,12/7/2026 23:59";
+  const { grade } = courseWith({ ...ANN, "book.csv": book, "roster.csv": TIMES });
+  expect((await grade(LATE)).exitCode).toBe(2);
+});

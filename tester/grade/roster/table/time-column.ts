@@ -98,12 +98,13 @@ export class TimeColumn {
     return reading;
   }
 
-  /** Whether at least half of the cells have the class's deadline, or no time. */
-  hasClassDeadline(): boolean {
+  /** Whether some cells have another time than the class's deadline, but at most half of them. */
+  hasExceptions(): boolean {
     const isDue = (reading: TimeReading): boolean =>
       isSameDeadline(deadlineOf(reading).toMillis(), this.options.dueMs!);
     const cells = this.table.rows.map((row) => this.readings(row));
-    return 2 * cells.filter((all) => all.length === 0 || all.some(isDue)).length >= cells.length;
+    const others = cells.filter((all) => all.length > 0 && !all.some(isDue));
+    return others.length > 0 && 2 * others.length <= cells.length;
   }
 
   private readings(row: Row): TimeReading[] {

@@ -234,7 +234,7 @@ export class RosterTimes {
   /** Beside a roster, due dates count only if a later one is the exception, and so an extension. */
   private deadlineColumns(): ForLab[] {
     const all = this.columnsOf("deadline");
-    const isUsable = ({ columns }: ForLab): boolean => columns.some((column) => column.hasClassDeadline());
+    const isUsable = ({ columns }: ForLab): boolean => columns.some((column) => column.hasExceptions());
     return !this.options.isBesideRoster || all.every(isUsable) ? all : [];
   }
 
