@@ -20,18 +20,23 @@ export function withAwaitedWork(
   const exported = new Map(book.entries.map(({ person, rows: [row] }) => [signatureOf(person), row]));
   const listing = rows.some(({ listedBy }) => listedBy.includes("roster")) ? "roster" : "gradebook";
   const earlier = indexBy(before, "key");
+  const replaced = new Set<string>();
   const checked = rows.map((row): StudentRow => {
     const own = row.gradebook && exported.get(signatureOf(row.gradebook));
     if (own === undefined || row.isWaiting || !row.listedBy.includes(listing)) return row;
     const awaited = columns.map(({ points }) => points.awaitedAt(own));
-    if (row.submissions.length > 0)
-      return withResubmission(row, earlier.get(row.key), awaited.some(Boolean) ? awaited.join(";") : "");
+    if (row.submissions.length > 0) {
+      const was = earlier.get(row.key);
+      const is = { ...row, awaited: awaited.some(Boolean) ? awaited.join(";") : undefined };
+      if (was === undefined || !hasResubmitted(was, is)) return is;
+      replaced.add(attemptOf(row));
+      return { ...row, awaited: was.awaited, outdated: NEWER_ATTEMPT };
+    }
     // A roster's status may have set the flag.
     const hasSubmitted = statusIn(book.table, own)?.hasSubmitted || (listing === "roster" && row.isMissing);
     const isMissing = columns.some((cells, i) => !cells.isClosed(own) && (hasSubmitted || awaited[i] !== undefined));
     return { ...row, isMissing: isMissing || undefined };
   });
-  const replaced = new Set(checked.filter(({ outdated }) => outdated === NEWER_ATTEMPT).map(attemptOf));
   return checked.map((row) => (replaced.has(attemptOf(row)) ? { ...row, outdated: row.outdated ?? BY_TEAMMATE } : row));
 }
 
@@ -40,8 +45,7 @@ function attemptOf({ submissions }: StudentRow): string {
 }
 
 /** If points that wait for a new grade have appeared since the last grading, her attempt must be new too. */
-function withResubmission(row: StudentRow, was: StudentRow | undefined, awaited: string): StudentRow {
-  const isSameAttempt = was?.gradedWith && attemptOf(was) === attemptOf(row);
-  if (!isSameAttempt || awaited === "" || awaited === was.awaited) return { ...row, awaited: awaited || undefined };
-  return { ...row, awaited: was.awaited, outdated: NEWER_ATTEMPT };
+function hasResubmitted(was: StudentRow, is: StudentRow): boolean {
+  const isSameAttempt = was.gradedWith !== undefined && attemptOf(was) === attemptOf(is);
+  return isSameAttempt && Boolean(is.awaited) && is.awaited !== was.awaited;
 }
