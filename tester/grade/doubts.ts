@@ -9,7 +9,7 @@ import { fullLabelsOf } from "./roster/match/match";
 import { sightingFinder, sightingsBefore } from "./folder/sightings";
 import { conflictOf } from "./folder/stale-files";
 import { sheetOf } from "./sheet";
-import { missingNamesIn } from "./folder/absentees";
+import { lostWorkFinder, missingNamesIn } from "./folder/absentees";
 import { isConverted } from "./students/shard-tables";
 import { changedTeamFinder } from "./folder/changed-teams";
 
@@ -34,14 +34,17 @@ export function isAboutLateDays({ about }: Doubt): boolean {
  * Adds the doubts that only an earlier grading shows, and marks those that withhold nothing.
  *
  * @param earlier the gradings that these grades follow, newest first
+ * @param last the one whose teams they are compared with
  */
 export function withDoubtsWeighed(
   file: GradesFile,
   earlier: readonly (Pick<GradesFile, "grades" | "students" | "provenance"> | undefined)[],
+  last = earlier.find(Boolean),
 ): GradesFile {
   const pairs = earlier.map((each) => pairGrades(each?.grades ?? [], file.grades));
   const [sightingOf, ...finders] = [file, ...earlier].map(sightingFinder);
-  const teamChangesOf = changedTeamFinder(earlier.find(Boolean)?.grades);
+  const teamChangesOf = changedTeamFinder(last?.grades, last?.provenance?.late?.dueMs !== file.provenance?.late?.dueMs);
+  const lostWorkOf = lostWorkFinder(file);
   const hasPenalty = (file.provenance?.late?.percentADay ?? 0) > 0;
   const missing = missingNamesIn(file);
   // An older version didn't record whose work was missing, so its totals may have been made for that.
@@ -52,7 +55,7 @@ export function withDoubtsWeighed(
     const all = known.filter((each) => !isAboutAdjustment(each));
     const now = sightingOf(grade);
     const sightings = sightingsBefore(now, history);
-    const stale = [...(conflictOf(now.sighting, sightings) ?? []), ...teamChangesOf(grade)];
+    const stale = [...(conflictOf(now.sighting, sightings) ?? []), ...teamChangesOf(grade), ...lostWorkOf(grade)];
     if (missing.has(grade.submission)) stale.push(missingWork);
     all.push(
       ...stale.filter((each) => !all.some(({ about }) => about === each.about)),

@@ -268,7 +268,7 @@ const doubtSchema = z.object({
     "moved adjustment",
   ]),
   /** In a doubt about late days, the input that contradicts them. */
-  source: z.enum(["download", "flag", "gradebook", "extension", "match", "teammate"]).optional(),
+  source: z.enum(["download", "flag", "gradebook", "extension", "match", "teammate", "cell"]).optional(),
   /** The late days that count. Absent if there are none. */
   days: z.number().optional(),
   /** The late days by `source`. Absent if it gives none. */
@@ -295,6 +295,8 @@ const sightingSchema = z.object({
   uploadOrder: z.number().optional(),
   /** Each reading of the time in the platform's export, to the minute. The default zone is UTC. */
   platformMs: z.array(z.number()),
+  /** The same for the time in the table that listed the class. */
+  listedMs: z.array(z.number()).optional(),
   /** Set if the export has a column of times, but none for her. */
   isUnlisted: z.literal(true).optional(),
   /** The time that counted, if there was a deadline. */

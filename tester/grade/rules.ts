@@ -8,6 +8,7 @@ import { courseSettings } from "./settings";
 import { chooseScenarios } from "../course/choose-tests";
 import { courseRules } from "../course/registry";
 import { currentCourse } from "../course/course";
+import { byWeekday } from "./time/readings";
 
 /** The choices that come from the settings unless an option overrides them. */
 export type Defaults = Required<Pick<Choices, "labs" | "credit" | "safetyCap" | "timelines" | "showHiddenRuns">>;
@@ -44,6 +45,14 @@ export function lateRuleFrom({ due, latePenalty = 0, graceMinutes, dateOrder }: 
       (nameOf) => `${nameOf("latePenalty")} needs ${nameOf("due")}, the deadline from which late days are counted.`,
     );
   return { dueMs, percentADay: latePenalty, graceMinutes, dateOrder, zone };
+}
+
+/** @throws UsageError if a deadline's weekday contradicts its date, because either may be the slip */
+export function checkWeekday(due = ""): void {
+  if (byWeekday(due) !== undefined)
+    throw new OptionError(
+      (nameOf) => `${nameOf("due")} "${due}" has another weekday than its date. Correct one of them.`,
+    );
 }
 
 /** Returns the rules in a form that means the same on every machine. Without a deadline, they have no penalty. */

@@ -12,8 +12,7 @@ import { signatureOf } from "../students/join";
 import { UsageError } from "../../base/usage-error";
 import { statusExtensions } from "../roster/table/status-column";
 import { type LateRule } from "../time/deadline";
-
-const TIMES = ["submitted", "extension", "deadline"] as const;
+import { TIMES } from "../roster/table/columns";
 
 export type BookOptions = GradebookOptions & GradebookRowOptions;
 

@@ -77,7 +77,7 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const { adjustments, memory } = adjustmentsIn(own, list, check, listener);
   const file = withAdjustments(joined, adjustments);
   const gradings = [{ ...file, grades: found.grades }, past.before];
-  const graded = withDoubtsWeighed(withHandGrades(markOutdated(file, [past.before, found])), gradings);
+  const graded = withDoubtsWeighed(withHandGrades(markOutdated(file, [past.before, found])), gradings, past.before);
   const { grades } = graded;
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
   const timelines = possibleTimelines(grades, found.provenance?.kit ?? graderKit(), showHidden);

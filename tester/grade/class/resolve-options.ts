@@ -12,7 +12,7 @@ import { warning, type Listener } from "../listener";
 import type { GradingPlan } from "../plan";
 import type { LateRule } from "../time/deadline";
 import type { Roster, RosterOptions } from "../roster/roster";
-import { lateRuleFrom, type Defaults } from "../rules";
+import { checkWeekday, lateRuleFrom, type Defaults } from "../rules";
 import { rosterFrom } from "../roster/roster-options";
 import { courseSettings } from "../settings";
 import { contextFrom } from "../formats/formats";
@@ -72,6 +72,7 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
   savedOptions.check(tests);
   const { options } = savedOptions;
   tellOfUnusedCredit(typed.credit, options, warning(listener));
+  checkWeekday(typed.due);
   const late = lateRuleFrom(options, savedOptions.zone);
   const labs = { graded: labsIn(tests.labs), all: labNames() };
 

@@ -1,5 +1,5 @@
 /** A student who submitted nothing has a grade for as long as an adjustment names her. */
-import type { Absent, Grade, GradesFile, LabGrade } from "../result";
+import type { Absent, Doubt, Grade, GradesFile, LabGrade } from "../result";
 import { absenteeName, NO_SUBMISSION } from "../student";
 import { applyAdjustments, areSame, type Adjustments } from "./adjustments-file";
 import { labelOfRow } from "../students/table";
@@ -32,6 +32,21 @@ export function withAdjustments(file: GradesFile, adjustments: Adjustments): Gra
 /** Returns the names that the students whose work the download lacks would have as absentees. */
 export function missingNamesIn({ students = [] }: GradesFile): Set<string> {
   return new Set(students.filter(({ isMissing }) => isMissing).map(({ key }) => NO_SUBMISSION + key));
+}
+
+/** Returns a function that doubts the points that were added to no submission, if her work may exist. */
+export function lostWorkFinder({ grades, students = [] }: GradesFile): (grade: Grade) => Doubt[] {
+  const stray = grades.find((each) => each.students === undefined && !each.isForNobody);
+  const timed = new Set(students.filter(({ submittedText }) => submittedText).map(({ key }) => NO_SUBMISSION + key));
+  return ({ isAbsent, submission, adjustments = [] }) => {
+    if (!isAbsent || adjustments.some(({ kind }) => kind === "total")) return [];
+    const clue = timed.has(submission)
+      ? 'the student has a "submitted" time'
+      : stray && `${quotedList([stray.submission])} matches nobody`;
+    if (clue === undefined) return [];
+    const text = `Its points were added to no submission, but ${clue}. Add or match the student's work, or give a total in adjustments.csv instead.`;
+    return [{ about: "owners", text }];
+  };
 }
 
 /** A student without a copy of her own could get any of her teammates', so they need the same adjustments. */

@@ -141,9 +141,9 @@ export class AdjustmentsTable {
   /** @throws RowError if the row means to subtract points in a column that isn't read */
   private checkNoDeduction(row: Row, added: number): void {
     const { table } = this;
-    // The cell may repeat the points that the row takes or gives back.
+    // The cell may repeat the points that the row takes.
     const isOther = (text: string): boolean =>
-      ![0, Math.abs(added)].includes(Number(/\d+([.,]\d+)?/.exec(text)?.[0].replace(",", ".") ?? 0));
+      ![0, -added].includes(Number(/\d+([.,]\d+)?/.exec(text)?.[0].replace(",", ".") ?? 0));
     const column = table.columns.find((each) => DEDUCTION.test(keyOf(each.name)) && isOther(table.peek(row, each)));
     if (column !== undefined)
       throw table.errorAt(

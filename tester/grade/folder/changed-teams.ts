@@ -5,24 +5,33 @@ import { daysInWords } from "../roster/timing";
 import { studentKey } from "../student";
 
 /** Returns a function that compares a grade with its students' earlier ones for the same files. */
-export function changedTeamFinder(before: readonly Grade[] = []): (grade: Grade) => Doubt[] {
-  const byStudent = new Map(before.flatMap((was) => (was.students ?? []).map((each) => [studentKey(each), was])));
+export function changedTeamFinder(
+  before: readonly Grade[] | undefined,
+  hasNewDeadline: boolean,
+): (grade: Grade) => Doubt[] {
+  const byStudent = new Map(before?.flatMap((was) => (was.students ?? []).map((each) => [studentKey(each), was])));
   return (grade) => {
     const earlier = (grade.students ?? []).flatMap((each) => byStudent.get(studentKey(each)) ?? []);
     const same = earlier.filter((was) => was.submissionHash === grade.submissionHash);
-    return same.flatMap((was) => doubtsSince(was, grade, same)).slice(0, 1);
+    return same.flatMap((was) => doubtsSince(was, grade, same, hasNewDeadline)).slice(0, 1);
   };
 }
 
 const isAboutTeam = ({ about }: Doubt): boolean => about === "changed team";
 
 /** @param copies all earlier grades that its students had for these files */
-function doubtsSince(was: Grade, { students = [], lateness, times }: Grade, copies: readonly Grade[]): Doubt[] {
+function doubtsSince(
+  was: Grade,
+  { students = [], lateness, times }: Grade,
+  copies: readonly Grade[],
+  hasNewDeadline: boolean,
+): Doubt[] {
   const days = lateness?.days;
   const otherDays = was.lateness?.days;
   if (days === otherDays) return was.doubts?.filter(isAboutTeam) ?? [];
   const open = openDoubtsOf(was).find(isAboutTeam);
-  if (open !== undefined) return times?.submitted === was.times?.submitted ? withNewDeadline(open, days) : [];
+  if (open !== undefined)
+    return times?.submitted === was.times?.submitted ? withNewDays(open, days, hasNewDeadline) : [];
   const keys = students.map(studentKey);
   const gone = was.students!.filter((each) => !keys.includes(studentKey(each)));
   if (gone.length === 0 && copies.every((each) => each === was)) return [];
@@ -31,8 +40,18 @@ function doubtsSince(was: Grade, { students = [], lateness, times }: Grade, copi
   return [{ about: "changed team", days, otherDays, text }];
 }
 
-/** A corrected time answers a doubt. A new deadline does so only if it ends the difference, or the lateness. */
-function withNewDeadline({ about, otherDays }: Doubt, days: number | undefined): Doubt[] {
-  const text = `It counts as ${daysInWords(days)}, but was ${daysInWords(otherDays)} before its team changed.`;
-  return days === otherDays || days === undefined ? [] : [{ about, days, otherDays, text }];
+/**
+ * A corrected time answers a doubt, and so does an extension that restores the old days. A new deadline for the class
+ * moves those too.
+ */
+function withNewDays(
+  { about, otherDays, days: was = 0 }: Doubt,
+  days: number | undefined,
+  hasNewDeadline: boolean,
+): Doubt[] {
+  const text = `It counts as ${daysInWords(days)}, but a change of its team has changed its late days.`;
+  const isAnswered = hasNewDeadline
+    ? days === undefined && (otherDays ?? 0) < was
+    : days === undefined || days === otherDays;
+  return isAnswered ? [] : [{ about, days, otherDays, text }];
 }

@@ -5,20 +5,25 @@ import { hasTotal, whyOpen, type Grade, type GradesFile, type Sighting } from ".
 import { sheetOf } from "../sheet";
 import { studentKey } from "../student";
 import type { StudentRow } from "../students/row";
-import { readingsOf } from "../time/readings";
+import { clockReadingsOf } from "../time/readings";
 import { hasEarlierTime, isAgreed, isConfirmed, isOlderUpload } from "./stale-files";
-import { isAmbiguousZone } from "../time/zone";
 
-/** Returns each reading of her time on the platform's clock. A time on the instructor's roster may be a correction. */
-function platformTimesOf(row: StudentRow | undefined): number[] {
-  const text = row?.gradedWith?.submitted ?? (row?.roster?.participant && row.submissions.at(0)?.time?.slice(0, 16));
-  // These times are only compared with each other, so it doesn't matter which zone CST means.
-  const plain = (text ?? "").replace(/\(?([a-z]+)\)?/gi, (all, word: string) => (isAmbiguousZone(word) ? "" : all));
-  return readingsOf(plain, FixedOffsetZone.utcInstance).map(({ moment }) => moment.startOf("minute").toMillis());
+/** Returns her time on the platform's clock. A time on the instructor's roster may be a correction. */
+function platformTextOf({ gradedWith, roster, submittedText, submissions }: StudentRow): string | undefined {
+  const listed = submittedText ?? submissions.at(0)?.time?.slice(0, 16);
+  return gradedWith?.submitted ?? (roster?.participant ? listed : undefined);
 }
 
-function hasEmptyTime(row: StudentRow | undefined): boolean {
-  return row?.gradedWith?.submitted !== undefined && !/\p{Nd}/u.test(row.gradedWith.submitted);
+/** Returns each reading of the latest of these times. */
+function latestOf(texts: readonly (string | undefined)[]): number[] {
+  const all = texts.map((text = "") =>
+    clockReadingsOf(text, FixedOffsetZone.utcInstance).map(({ moment }) => moment.startOf("minute").toMillis()),
+  );
+  return all.sort((a, b) => Math.max(0, ...b) - Math.max(0, ...a)).at(0) ?? [];
+}
+
+function isEmptyTime(text: string | undefined): boolean {
+  return text !== undefined && !/\p{Nd}/u.test(text);
 }
 
 type Table = Pick<GradesFile, "students" | "provenance">;
@@ -32,29 +37,30 @@ export function sightingFinder({ students: table = [], provenance }: Table = {})
   present?: Grade,
 ) => Sighted {
   const rows = indexBy(table, "key");
-  const latestOf = ({ students = [] }: Grade): number[] => {
-    const all = students.map((student) => platformTimesOf(rows.get(studentKey(student))));
-    return all.sort((a, b) => Math.max(0, ...b) - Math.max(0, ...a)).at(0) ?? [];
-  };
+  const rowsOf = ({ students = [] }: Grade): StudentRow[] =>
+    students.flatMap((each) => rows.get(studentKey(each)) ?? []);
   return (grade, present = grade) => {
     const { submissionHash, uploadOrder, times, labs } = grade;
+    const [texts, ownTexts] = [present, grade].map((each) => rowsOf(each).map(platformTextOf));
     const sighting = {
       hash: submissionHash,
       uploadOrder,
-      platformMs: latestOf(present),
-      isUnlisted: present.students?.every((each) => hasEmptyTime(rows.get(studentKey(each)))) || undefined,
+      platformMs: latestOf(texts),
+      listedMs: latestOf(rowsOf(grade).map(({ submittedText }) => submittedText)),
+      isUnlisted: (texts.length > 0 && texts.every(isEmptyTime)) || undefined,
       submitted: times?.submitted,
       due: provenance?.late?.percentADay ? times?.due : undefined,
       share: labs.some(({ status }) => status === "graded") ? sheetOf({ labs }).share : undefined,
     };
-    if (latestOf(grade).join() === sighting.platformMs.join()) return { grade, sighting };
+    if (ownTexts.join() === texts.join() || latestOf(ownTexts).join() === sighting.platformMs.join())
+      return { grade, sighting };
     // The times of another team can't be compared.
     return { grade: { ...grade, sightings: grade.sightings?.map((each) => ({ ...each, platformMs: [] })) }, sighting };
   };
 }
 
-function inputsOf({ hash, uploadOrder, platformMs, submitted }: Sighting): string {
-  return JSON.stringify([hash, uploadOrder, platformMs, submitted]);
+function inputsOf({ hash, uploadOrder, platformMs, submitted, listedMs }: Sighting): string {
+  return JSON.stringify([hash, uploadOrder, platformMs, submitted ?? listedMs]);
 }
 
 interface Sighted {

@@ -39,7 +39,9 @@ function timeOf({ platformMs }: Sighting): number {
   return Math.max(0, ...platformMs);
 }
 
-function hasSameTime(one: Sighting, other: Sighting): boolean {
+type Timed = Pick<Sighting, "platformMs" | "listedMs" | "submitted">;
+
+function hasSameTime(one: Timed, other: Timed): boolean {
   return one.platformMs.some((ms) => other.platformMs.includes(ms));
 }
 
@@ -72,8 +74,13 @@ type Check = (now: Sighting, earlier: readonly Sighting[]) => Doubt[] | undefine
 
 /** The files have gone back. */
 const olderFiles: Check = (now, earlier) => {
-  const counted = earlier.filter(({ hadTotal }) => hadTotal).map(({ hash }) => hash);
-  const wasReplaced = isUnordered(now) && counted.includes(now.hash) && counted.at(-1) !== now.hash;
+  const counted = earlier.filter(({ hadTotal }) => hadTotal);
+  const last = counted.at(-1);
+  // Without a platform, the instructor may have put them back, for example to reject a late upload.
+  const isSuspect =
+    isUnordered(now) ||
+    (now.uploadOrder === undefined && now.submitted === last?.submitted && (now.share ?? 0) < (last?.share ?? 0));
+  const wasReplaced = isSuspect && counted.some(({ hash }) => hash === now.hash) && last!.hash !== now.hash;
   const isOlder = earlier.some((each) => isOlderUpload(now, each) && each.hash !== now.hash);
   return isOlder || wasReplaced ? [OLDER_ATTEMPT] : undefined;
 };
@@ -104,11 +111,18 @@ const newerTime: Check = (now, earlier) => {
   return [{ ...(canCost ? NEWER_TIME : SAME_FILES), timeMs: timeOf(now) }];
 };
 
+/** Returns the earlier attempt that the present time belonged to. Without a deadline, only the cells are known. */
+function attemptAt(now: Timed, earlier: readonly Sighting[]): Sighting | undefined {
+  const sharesTime = (each: Sighting): boolean =>
+    each.submitted && now.submitted
+      ? mayBeOneTime(each.submitted, now.submitted)
+      : hasSameTime(each, now) || (each.listedMs ?? []).some((ms) => now.listedMs?.includes(ms));
+  return earlier.findLast((each) => each.isAgreed && sharesTime(each));
+}
+
 /** The files have changed without the time. If no test ran before, the instructor was asked to repair them. */
 const otherFiles: Check = (now, earlier) => {
-  const sharesTime = (each: Sighting): boolean =>
-    each.submitted && now.submitted ? mayBeOneTime(each.submitted, now.submitted) : hasSameTime(each, now);
-  const own = earlier.findLast((each) => each.isAgreed && sharesTime(each));
+  const own = attemptAt(now, earlier);
   if (own?.share === undefined) return undefined;
   if (own.hash === now.hash) return isOlderUpload(own, now) ? [] : undefined;
   const last = earlier.findLast((each) => each.hadTotal && each.hash !== now.hash && hasSameTime(each, now));
@@ -141,8 +155,7 @@ export function isConfirmed({ doubts = [] }: Grade): boolean {
 
 /** Whether a grade's time belonged to other files. */
 export function hasOldTime({ sightings = [], times, submissionHash }: Grade): boolean {
-  const own =
-    times && sightings.findLast((each) => each.isAgreed && mayBeOneTime(each.submitted ?? "", times.submitted));
+  const own = attemptAt({ submitted: times?.submitted, platformMs: [] }, sightings);
   return own !== undefined && own.hash !== submissionHash;
 }
 

@@ -14,14 +14,13 @@ import { possibleTeamsAmong } from "../roster/match/owners";
 import { isLooseDocument, type Attempt } from "./attempts";
 import { sharedStart, type AuthorInfo } from "./author-info";
 import { entriesOf, type Download, type DownloadEntry, isHousekeeping, listDownload } from "./download";
-import { isExportedName, METADATA_FILE } from "./gradescope-export";
+import { isExportedName, METADATA_FILE, numberIn } from "./gradescope-export";
 import { byEntry } from "./ledger";
 import type { LedgerRow } from "../result";
 import type { OpenKind } from "../candidate/candidate";
 import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
 import { accountIn } from "./platform-name";
 import { type Listener, tellList, tellSummary, warning } from "../listener";
-import { numberIn } from "./gradescope-export";
 import { missingAttempt } from "./receipts";
 
 export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs"> {
@@ -32,6 +31,8 @@ export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs"> {
   spareNote?: string | undefined;
   /** See `Grade.uploadOrder`. */
   uploadOrder?: number | undefined;
+  /** Set if the download also has an earlier upload. */
+  isResubmitted?: true;
   /** Gradescope's number for it. */
   number?: number | undefined;
   /** Set if the submission gets no grade until the instructor acts. It says why, and what to do. */
@@ -76,7 +77,8 @@ export function handedIn(download: Download, { roster, protocol }: IntakeOptions
   for (const own of owners.values()) {
     const choice = chooseAttempt(own, protocol, missingAttempt(own, texts.get(accountOf(own[0]))));
     const submission = submissionOf(choice, start);
-    submissions.push({ ...submission, ...earlierNamesIn(own, submission) });
+    const isResubmitted = choice.rows.some(({ state }) => state === "replaced");
+    submissions.push({ ...submission, ...earlierNamesIn(own, submission), ...(isResubmitted && { isResubmitted }) });
     rows.push(
       ...choice.rows.map(({ entry, state, reason }) => ({ entry, state, submission: submission.name, reason })),
     );
@@ -134,7 +136,7 @@ function submissionOf(
     innerNames,
     spareNote,
     uploadOrder,
-    number: submitters && numberIn(entry),
+    number: submitters && numberIn(withoutArchiveEnding(entry)),
     open,
     openKind,
     isLate,

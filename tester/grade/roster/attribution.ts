@@ -3,7 +3,7 @@ import { showName } from "../../submission/file-name";
 import type { HandedIn } from "../intake/handed-in";
 import type { LateRule } from "../time/deadline";
 import type { Doubt, Grade } from "../result";
-import { disputedStatus, earlierExport, timeChecker } from "./doubtful-times";
+import { disputedStatus, timeChecker } from "./doubtful-times";
 import type { Directory } from "./match/directory";
 import { fullLabelsOf, isExact, matchInWords, shellWord } from "./match/match";
 import { matchOf } from "./match/owners";
@@ -141,10 +141,7 @@ function timeWarningsIn(
     untimed: late.dueMs === undefined ? [] : untimed.map(({ name }) => name),
     remote: all.filter((each) => isRemote(each, late)).map(({ name }) => name),
     disputes: all.flatMap(({ name, timing }) => (timing.dispute ? `${showName(name)}: ${timing.dispute.text}.` : [])),
-    statuses: [
-      ...all.flatMap((each) => [...disputedStatus(each, late), ...earlierExport(each, late)]),
-      ...unlistedUploads(all),
-    ],
+    statuses: [...all.flatMap((each) => disputedStatus(each, late)), ...unlistedUploads(all)],
   };
 }
 

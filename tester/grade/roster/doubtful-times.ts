@@ -30,13 +30,19 @@ export function timeChecker(
   const checks =
     roster === undefined
       ? []
-      : [movedTimes(all, teams, roster, late), outsideTeammates(teams, roster), platformExtensions(roster, late)];
-  const hasTimes = roster?.students.some((each) => hasTime(each) || each.status?.hasNothing) ?? false;
+      : [
+          movedTimes(all, teams, roster, late),
+          outsideTeammates(teams, roster),
+          platformExtensions(roster, late),
+          overtakenTimes(all, late),
+        ];
+  const hasTimes = roster?.students.some((each) => each.submittedText !== undefined || each.status?.hasNothing);
   return (each) => {
     const reasons = [
       ...(isOverridden(each) ? [] : disputedTime(each)),
       ...(hasTimes ? missingTime(each, late) : []),
       ...disputedExtension(each, late),
+      ...disputedCells(each, late),
       ...checks.flatMap((check) => check(each)),
     ];
     const days = each.timing.lateness?.days;
@@ -91,13 +97,32 @@ export function disputedStatus({ name, isLate, authors, timing }: Owned, late: L
   ];
 }
 
-/** Returns a warning, not a doubt, because the roster may know of a later attempt than the export. */
-export function earlierExport({ authors, timing, gradebookMs }: Owned, late: LateRule): string[] {
-  const days = daysLate({ ...timing, submittedAtMs: gradebookMs }, late);
-  if (gradebookMs === undefined || (days ?? 0) >= (timing.lateness?.days ?? 0)) return [];
-  return [
-    `The work of ${fullLabelsOf(authors)} counts as ${daysInWords(timing.lateness?.days)}, but is ${daysInWords(days)} by the gradebook.`,
-  ];
+/** Tries each other reading of an owner's row. */
+function disputedCells(submission: Owned, late: LateRule): Dispute[] {
+  const { owners, authors, timing } = submission;
+  return owners.flatMap((owner) =>
+    (owner.otherReadings ?? []).flatMap(({ cell, extension = owner.extension, submittedAtMs }): Dispute[] => {
+      const rows = owners.map((each) => (each === owner ? { extension } : each));
+      const times = { extension: longestExtension(rows, late), submittedAtMs: submittedAtMs ?? timing.submittedAtMs };
+      const otherDays = daysLate(times, late);
+      if (otherDays === timing.lateness?.days || (submittedAtMs && !authors.includes(owner))) return [];
+      return [{ source: "cell", otherDays, text: `it is ${daysInWords(otherDays)} by ${cell}` }];
+    }),
+  );
+}
+
+/** Canvas numbers its uploads in order, so a classmate's time may show that a row still has a first attempt's. */
+function overtakenTimes(all: readonly Owned[], late: LateRule): Check {
+  const flagged = all.filter(({ isLate, uploadOrder, timing }) => isLate && uploadOrder && timing.submittedAtMs);
+  return (each) => {
+    if (!each.isResubmitted || !flagged.includes(each)) return [];
+    const earlier = flagged.filter(({ uploadOrder }) => uploadOrder! <= each.uploadOrder!);
+    const [last] = earlier.sort((a, b) => b.timing.submittedAtMs! - a.timing.submittedAtMs!);
+    const otherDays = daysLate({ ...each.timing, submittedAtMs: last.timing.submittedAtMs }, late);
+    if (otherDays === each.timing.lateness?.days) return [];
+    const text = `it was uploaded after ${inQuotes(last.name)}, whose time would make it ${daysInWords(otherDays)}`;
+    return [{ source: "download", otherDays, text }];
+  };
 }
 
 function disputedExtension({ owners, timing }: Owned, late: LateRule): Dispute[] {

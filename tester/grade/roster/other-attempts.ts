@@ -5,14 +5,19 @@ import { fullLabelsOf } from "./match/match";
 import type { Enrolled } from "./roster";
 import type { Ownership } from "./teams";
 import { groupBy } from "../../base/group-by";
+import { clockReadingsOf } from "../time/readings";
+import { type Timing } from "./timing";
 
-type Owned = HandedIn & Ownership;
+type Owned = HandedIn & Ownership & { timing: Timing };
 
 /** @param all the whole class */
 export function attemptChecker(all: readonly Owned[]): (submission: Owned) => Doubt[] {
   const isComparable = !isEarlierTable(all);
   const slackMs = slackIn(all);
-  return (each) => [...newerAttempt(each, slackMs), ...(isComparable ? otherNumber(each, all) : [])];
+  return (each) => {
+    const doubts = isComparable ? otherNumber(each, all) : [];
+    return doubts.length > 0 ? doubts : newerAttempt(each, slackMs);
+  };
 }
 
 /** An earlier assignment's table may serve as the roster. None of its numbers then fits. */
@@ -60,12 +65,19 @@ function slackIn(all: readonly Owned[]): number {
   return Math.min(ZONES_APART_MS, (usual?.[0] ?? Infinity) + 2 * HOUR_MS);
 }
 
-/** A time long after the date in the files' names is that of another attempt, even if both are on time. */
-function newerAttempt({ authors, datesMs = [] }: Owned, slackMs: number): Doubt[] {
-  const isNewer = ({ submittedAtMs = 0 }: Enrolled): boolean => datesMs.every((ms) => submittedAtMs > ms + slackMs);
-  if (datesMs.length === 0 || !authors.some(isNewer)) return [];
+/** A date without a time of day was read as noon. */
+function earliestTimeOf({ submittedAtMs = 0, submittedText = "" }: Enrolled): number {
+  return submittedAtMs - (clockReadingsOf(submittedText).some(({ hasTime }) => !hasTime) ? 12 * HOUR_MS : 0);
+}
+
+/** A time long after the download's is that of another attempt, even if both are on time. */
+function newerAttempt({ authors, datesMs = [], submittedAtMs: exactMs, timing }: Owned, slackMs: number): Doubt[] {
+  // If the roster's time gives other late days than an exact one, it is a correction.
+  const known = exactMs !== undefined && exactMs === timing.submittedAtMs ? [exactMs] : datesMs;
+  const isNewer = (author: Enrolled): boolean => known.every((ms) => earliestTimeOf(author) > ms + slackMs);
+  if (known.length === 0 || !authors.some(isNewer)) return [];
   const text =
-    'Its "submitted" time is long after the date in its name. Download the submissions again, or correct that time.';
+    'Its "submitted" time is long after the date in the download. Download the submissions again, or correct that time.';
   return [{ about: "missing work", timeMs: Math.max(...authors.map(({ submittedAtMs = 0 }) => submittedAtMs)), text }];
 }
 

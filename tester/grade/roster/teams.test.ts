@@ -73,7 +73,7 @@ test.each([
 test.each([
   ["login,section,team\na,Mon,1\nb,Tue,1", "a", "its members are in different sections"],
   ["login,section,team\na,Mon,owls\nb,Tue,owls", "owls", "the submission owls to a and b. But its members"],
-  ["login,team\na,0\nb,0\nc,0\nd,0\ne,x\nf,x", "a", "it has 4 members, while a typical team has 2"],
+  ["login,team\na,1\nb,1\nc,1\nd,1\ne,x\nf,x", "a", "it has 4 members, while a typical team has 2"],
   [`login,team\n${"abcdefg".replace(/./g, "$&,x\n")}`, "a", "it has 7 members"],
   ["login,section,team\na,Mon,1\nb,Tue,1", "a + b", undefined],
   ["login,team\na,x\nb,x\nc,x\ne,y\nf,y", "a", undefined],

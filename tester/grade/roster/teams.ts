@@ -5,6 +5,7 @@ import { NOBODY } from "./match/match";
 import { matchOf } from "./match/owners";
 import type { Enrolled, Enrollment } from "./roster";
 import { isNoTeam, teamKey } from "./table/person";
+import { knownAs } from "./table/columns";
 
 type NamedAuthor = AuthorInfo & { name: string };
 
@@ -12,16 +13,20 @@ type NamedAuthor = AuthorInfo & { name: string };
 const TEAM_SIZE_MAX = 6;
 
 const MATE = "(a )?(lab )?(partner|team|teammate|group)s?";
-const ALONE = "(work(s|ed|ing)? )?(alone|solo|individual(ly)?|(by )?(my)?self|on my own)";
+const ALONE = "(work(s|ed|ing)? )?(alone|solo|indiv\\S*|einzel\\S*|allein|seule?|sola|(by )?(my)?self|on my own)";
 const REMARK = new RegExp(
-  `\\b(no|without|not in|needs?|looking for|(don.?t|not) have) ${MATE}\\b|^(i )?(still )?(${ALONE}|none|nobody|no one|not( assigned| sure)?|looking|pending|unknown|dropped|withdrawn|audit(ing|or)?|waitlist(ed)?)( yet)?$|^(yes|true|ditto|same( as .*)?)$`,
+  `\\b(no|without|not in|needs?|looking for|(don.?t|not) have) ${MATE}\\b|^(i )?(still )?(${ALONE}|none|nobody|no one|not( assigned| sure)?|looking|pending|unknown|dropped|withdrawn|audit(ing|or)?|waitlist(ed)?)( yet)?$|^(0|yes|true|ditto|same( as .*)?)$`,
   "i",
 );
+
+/** Matches "without …" in the languages of the headers. */
+const DENIAL = /^(ohne|keine?|sans|aucune?|pas de?|sin|ning[uú]n|senza|nessun|sem|geen|ingen) (.+)$/i;
 
 /** Whether a whole cell answers the question about a team, instead of naming one. So does a ditto mark. */
 export function isRemark(cell: string): boolean {
   const words = cell.replace(/[\s\p{P}]+/gu, " ").trim();
-  return words === "" || REMARK.test(words);
+  const denied = DENIAL.exec(words)?.[2] ?? "";
+  return words === "" || REMARK.test(words) || knownAs(denied)?.meaning === "team";
 }
 
 export interface Ownership {

@@ -62,14 +62,14 @@ function timesIn({ platform, isLate, submittedAtMs, datesMs = [] }: Dated, { due
 
 /**
  * Compares the time that counts with the download's own time, with the date in its names, with its `LATE` flag, and
- * with a newer time in the gradebook. A submission without a time counts as on time.
+ * with the gradebook's time. A submission without a time counts as on time.
  */
 function disputeOf(download: Dated, { submittedAtMs, extension }: Times, rule: LateRule): Dispute | undefined {
   if (rule.dueMs === undefined) return undefined;
   const daysAt = (ms: number | undefined): number | undefined => daysLate({ submittedAtMs: ms, extension }, rule);
-  const { isLate, submittedAtMs: platformMs, gradebookMs = 0 } = download;
+  const { isLate, submittedAtMs: platformMs, gradebookMs = submittedAtMs } = download;
   const dated = timesIn(download, rule).map(daysAt);
-  const [own, newest] = [submittedAtMs, Math.max(submittedAtMs ?? 0, gradebookMs)].map(daysAt);
+  const [own, exported] = [submittedAtMs, gradebookMs].map(daysAt);
   const [source, other] =
     submittedAtMs === platformMs && platformMs !== undefined
       ? ["download", "its LATE flag"]
@@ -80,6 +80,6 @@ function disputeOf(download: Dated, { submittedAtMs, extension }: Times, rule: L
     return { source: "flag", text: `${start}, late by ${other}` };
   if (dated.length > 0 && !dated.includes(own))
     return { source: "download", otherDays: dated[0], text: `${start}, ${daysInWords(dated[0])} by ${other}` };
-  if (newest === own) return undefined;
-  return { source: "gradebook", otherDays: newest, text: `${start}, ${daysInWords(newest)} by the gradebook` };
+  if (exported === own) return undefined;
+  return { source: "gradebook", otherDays: exported, text: `${start}, ${daysInWords(exported)} by the gradebook` };
 }

@@ -47,13 +47,14 @@ export function studentsOf(
   const { attempts } = attribute([], submissions, { late, roster: table, hashes });
   const parts = reading?.labs?.graded ?? [];
   const factsOf = book && factsFinder(book, parts);
-  const matched = table.students.map(({ key, row, extension, status, isOffRoster }): StudentRow => {
+  const matched = table.students.map(({ key, row, extension, submittedText, status, isOffRoster }): StudentRow => {
     const own = attempts.get(key) ?? [];
     const isWaiting = own.length === 0 && waiting.has(key);
     return {
       ...row,
       submissions: own,
       extension: extension || undefined,
+      submittedText,
       isMissing: (status?.hasSubmitted && own.length === 0 && !isWaiting && !isOffRoster) || undefined,
       gradedWith: factsOf?.(row),
       ...(isWaiting && { isWaiting }),

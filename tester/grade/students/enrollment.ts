@@ -43,7 +43,8 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
   const students = rows.map((row): Member => {
     const place = placeOf(row);
     const listed = place === undefined ? undefined : listing.students[place];
-    const { extension, submittedAtMs, platformLateMs, dialect, status, team } = listed ?? NO_FACTS;
+    const { extension, submittedAtMs, submittedText, otherReadings, platformLateMs, dialect, status, team } =
+      listed ?? NO_FACTS;
     const exportedTeam = row.listedBy.includes("gradebook") ? row.gradebook!.team : undefined;
     const exported = hasTeams ? "" : (exportedTeam ?? "");
     const exportedExtension = exportedExtensionOf(row, listing);
@@ -51,6 +52,8 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
     const facts = {
       extension: granted,
       submittedAtMs,
+      submittedText,
+      otherReadings,
       platformLateMs,
       status: exportedTimesOf(row, listing)?.status ?? status,
       dialect,

@@ -178,7 +178,7 @@ function withHistory(current: readonly StudentRow[], { roster, stored }: Sources
     const formerLogins = formerLoginsOf(was, row, roster === undefined ? was.roster?.logins : []);
     const submissions = [...indexBy([...was.submissions, ...(half?.submissions ?? [])], "name").values()];
     const isWaiting = was.isWaiting ?? half?.isWaiting;
-    const { extension, gradedWith, awaited, outdated, isMissing, closedColumns } = was;
+    const { extension, submittedText, gradedWith, awaited, outdated, isMissing, closedColumns } = was;
     return {
       ...row,
       ...kept,
@@ -188,6 +188,7 @@ function withHistory(current: readonly StudentRow[], { roster, stored }: Sources
       isWaiting,
       isMissing,
       extension,
+      submittedText,
       gradedWith,
       awaited,
       outdated,
@@ -208,6 +209,7 @@ export function withoutSubmissions(rows: readonly StudentRow[]): StudentRow[] {
     isWaiting: undefined,
     isMissing: undefined,
     extension: undefined,
+    submittedText: undefined,
     gradedWith: undefined,
     outdated: undefined,
   }));

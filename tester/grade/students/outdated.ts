@@ -26,8 +26,7 @@ export function factsFinder(
   graded: readonly string[],
 ): (row: StudentRow) => ExportedFacts | undefined {
   const names = new LabNames({ graded, all: labNames() });
-  const own = table.columns.filter((column) => !names.isSpecial(column) || names.isForGraded(column));
-  const [submitted, extension, deadline] = FACTS.map((fact) => own.filter((each) => names.meaningOf(each) === fact));
+  const [submitted, extension, deadline] = FACTS.map((fact) => names.gradedColumnsOf(table, fact));
   const statuses = statusExtensions(
     table,
     entries.map(({ rows }) => rows[0]),

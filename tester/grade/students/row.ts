@@ -69,6 +69,8 @@ export const studentRowSchema = z.object({
   isMissing: z.literal(true).optional(),
   /** Her own extension when the class was last graded. */
   extension: z.string().optional(),
+  /** Her cell "submitted" at that time, in the table that listed the class. */
+  submittedText: z.string().optional(),
   /** The columns in which the last export takes no grade for her, because she is excused or the grade is locked. */
   closedColumns: texts.optional(),
   /** What the export said when the class was last graded. */

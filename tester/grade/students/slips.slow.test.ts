@@ -52,6 +52,7 @@ test("an export's only assignment gets a warning if it may be another", async ()
 
 test.each([
   ["student,add,deduct,reason\nann,0,10%,Style", "put a negative number"],
+  ["student,add,deduction,reason\nann,1,1,Style", "put a negative number"],
   [`ann,1,Style\n${ADJUSTMENTS}`, "above the header"],
   [`${ADJUSTMENTS}ann,1,"\nbob,2,"`, "lone quotation mark"],
   [`${ADJUSTMENTS}owls,1,Style`, 'is a team: name its submission, "ann"'],
@@ -61,6 +62,7 @@ test.each([
 });
 
 test.each([
+  ["Bob van B,202\nname,id\nAnn A,201", "above the header"],
   ["bob,owls\nlogin,team\nann,owls", "above the header"],
   ['login,notes,team\nann,",owls\nbob,",owls', "lone quotation mark"],
   ["login,team,extension\nann,2 days\nbob,,", "is short"],
@@ -77,7 +79,7 @@ test("a weekday that contradicts its date gets a warning", async () => {
   expect(warnings().match(/\w+ 10 Dec 2026\S* has another weekday/g)).toEqual([expect.stringMatching(/^Fri/)]);
 });
 
-test.each(["dropped", '""""', "same as above"])("%s is no team", async (cell) => {
+test.each(["dropped", "0", "Sin grupo", "indiv.", '""""', "same as above"])("%s is no team", async (cell) => {
   const { grade } = courseWith({ ...ANN, "roster.csv": `login,team\nann,${cell}\nbob,${cell}` });
   expect((await grade()).exitCode).toBe(2);
 });
@@ -99,11 +101,11 @@ test.each([
   expect(imported()).toContain(`ann,${points}`);
 });
 
-test("a penalty that the gradebook's time doesn't give gets a warning", async () => {
+test("a penalty that the gradebook's time doesn't give is withheld", async () => {
   const book = "login,Grade,submitted\nann,,2026-12-06 10:00";
   const { grade, warnings } = courseWith({ ...ANN, "book.csv": book, "roster.csv": TIMES });
-  await grade(LATE);
-  expect(warnings()).toContain("but is on time by the gradebook");
+  expect((await grade(LATE)).exitCode).toBe(2);
+  expect(warnings()).toContain("on time by the gradebook");
 });
 
 test("a submission of one of two namesakes stays open if one leaves", async () => {

@@ -113,10 +113,11 @@ export function daysFrom(text: string): Day[] {
   return one.length === 4 ? dayOf(one, month, other) : dayOf(other, month, one);
 }
 
-/** Whether a text starts with the English name of another weekday than the date's. Monday is 1. */
-export function namesOtherWeekday(text: string, weekday: number): boolean {
+/** Returns the weekday whose English name a text starts with. Monday is 1. */
+export function weekdayIn(text: string): number | undefined {
   const word = /^[a-z]{3,}/i.exec(text)?.[0].toLowerCase();
-  const named =
-    word && Info.weekdays("long", { locale: "en" }).findIndex((name) => name.toLowerCase().startsWith(word)) + 1;
-  return Boolean(named) && named !== weekday;
+  if (word === undefined) return undefined;
+  return (
+    Info.weekdays("long", { locale: "en" }).findIndex((name) => name.toLowerCase().startsWith(word)) + 1 || undefined
+  );
 }

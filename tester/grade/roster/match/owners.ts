@@ -271,9 +271,10 @@ class OwnerFinder<T extends KnownStudent> {
   /** A number that no platform wrote may be mistyped, so it doesn't outrank a classmate's name or login. */
   private doubtAboutTypedNumber(user: T, name: string): Match<T> | undefined {
     const { directory } = this;
+    if (this.authorInfo.platform !== undefined) return undefined;
     const found = directory.lookUp(name);
     const called = found.length > 0 ? found : wordsOf(name).flatMap(directory.byWord);
-    if (this.authorInfo.platform !== undefined || called.length === 0 || called.includes(user)) return undefined;
+    if (called.length === 0 || called.includes(user)) return undefined;
     return doubt([...new Set([user, ...called])], "its number and its name belong to different students");
   }
 

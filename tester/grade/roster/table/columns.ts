@@ -48,6 +48,12 @@ export type Meaning = keyof typeof NAMES;
 
 export const IDENTITY: readonly Meaning[] = ["name", "first", "last", "id", "login"];
 
+export const TIMES: readonly Meaning[] = ["submitted", "extension", "deadline"];
+
+export function isForTimes(meaning: Meaning | undefined): boolean {
+  return meaning !== undefined && TIMES.includes(meaning);
+}
+
 /** Returns the letters and digits of a text, in lower case and without accents. */
 export function keyOf(text: string): string {
   return text

@@ -1,5 +1,5 @@
 /** Chooses among columns such as `Team (2A)` and `Team (2B)`: only those of the graded lab parts count. */
-import { assignmentIn, keyOf, knownAs, remarkIn, type Meaning } from "./columns";
+import { assignmentIn, keyOf, knownAs, remarkIn, TIMES, type Meaning } from "./columns";
 import { teamKey } from "./person";
 import { inQuotes, RowError, TableError } from "./sheet";
 import type { Column, Table } from "./table";
@@ -19,7 +19,7 @@ export interface LabColumns {
 const NUMBERED =
   /(?<!\p{L})(?:hw|homework|assignment|project|pset)[ _-]?\d+|(?<!\p{L})lab[ _-]?\d+[a-z]?|(?<![\d+])\d[a-z]/u;
 
-const PER_LAB: readonly (Meaning | undefined)[] = ["extension", "deadline", "submitted", "team", "dialect"];
+const PER_LAB: readonly (Meaning | undefined)[] = [...TIMES, "team", "dialect"];
 const LAB_HEADER = /^(lab|labpart|part|assignment|homework|project|exercise|task)(name|title)?$/;
 
 export class LabNames {
@@ -61,6 +61,13 @@ export class LabNames {
       if (columns.length > 0 || filled === undefined) return { lab, columns };
       throw missingColumn(filled, meaning, lab);
     });
+  }
+
+  /** Returns the columns with this meaning that name a graded lab part, or none. */
+  gradedColumnsOf({ columns }: Table, meaning: Meaning): Column[] {
+    return columns.filter(
+      (each) => this.meaningOf(each) === meaning && (!this.isSpecial(each) || this.isForGraded(each)),
+    );
   }
 
   /** Returns the columns whose cells say which lab a row is for. */

@@ -1,6 +1,6 @@
 /** Rejects a table in which a row or a cell isn't where the header says, because its values would be lost. */
 import { counted } from "../../../base/text/counted";
-import { IDENTITY, type Meaning } from "./columns";
+import { IDENTITY, isForTimes, type Meaning } from "./columns";
 import { inQuotes, RowError, textsOf, type Row, type TableSheet } from "./sheet";
 
 interface Layout {
@@ -27,13 +27,17 @@ export function aboveHeader({ number }: Row): RowError {
   return new RowError(`row ${number} looks like a student's, but is above the header: move it down, or remove it`);
 }
 
-/** `ada2` and `grace7` have the same shape, and so do `Ada Lovelace` and `Grace Hopper`. */
+/** `ada2` and `grace7` have the same shape, and so do `Ada Lovelace` and `Grace B. Hopper`. */
 function shapeOf(text = ""): string {
   return text
+    .replace(/^\p{Lu}\D* \p{Lu}[^\d:]*$/u, "Aa Aa")
     .replace(/\p{Lu}+/gu, "A")
     .replace(/\p{Ll}+/gu, "a")
     .replace(/\d/g, "9");
 }
+
+/** Matches an id or a login. A title may have a year, or any capitalized word. */
+const HANDLE = /^\p{Ll}|^(?!20\d\d$)\d{3}|\d{5}|@/u;
 
 /** Sorting a table can move students above its header. Their names, ids and logins look like the others'. */
 function checkTitles({ header, columns, rows, skipped }: Layout): void {
@@ -41,8 +45,8 @@ function checkTitles({ header, columns, rows, skipped }: Layout): void {
   const shapesIn = (row: Row): string => identity.map(({ index }) => shapeOf(textsOf(row).at(index))).join();
   const titles = skipped.filter((row) => row.number < header.number && textsOf(row).filter(Boolean).length > 1);
   const usual = new Set(titles.length === 0 ? [] : rows.map(shapesIn));
-  // A title may have a year, or any capitalized word.
-  const stray = titles.find((row) => /\ba|9{5}/.test(shapesIn(row)) && usual.has(shapesIn(row)));
+  const hasHandle = (row: Row): boolean => identity.some(({ index }) => HANDLE.test(textsOf(row).at(index) ?? ""));
+  const stray = titles.find((row) => hasHandle(row) && usual.has(shapesIn(row)));
   if (stray !== undefined) throw aboveHeader(stray);
 }
 
@@ -74,9 +78,11 @@ function checkShifts({ sheet, columns, rows }: Layout): void {
 function checkQuotes({ sheet, columns }: Layout, row: Row): void {
   const { separator } = sheet.layout;
   const isBorder = (char = " "): boolean => `\r\n${separator}`.includes(char);
+  const isBetweenCells = (text: string): boolean =>
+    [text.at(0), text.at(-1)].every(isBorder) && (text.startsWith(separator) || text.endsWith(separator));
   const holdsRow = (text: string): boolean =>
     /[\r\n]/.test(text) && text.split(separator).length >= Math.max(2, columns.length);
-  if (row.cells.some(({ text }) => isBorder(text.at(0)) && isBorder(text.at(-1)) && holdsRow(text)))
+  if (row.cells.some(({ text }) => isBetweenCells(text) && holdsRow(text)))
     throw new RowError(
       `row ${row.number} has a lone quotation mark, which hides the next row: write the value instead`,
     );
@@ -87,8 +93,6 @@ const TIME = /^\d+ (days?|hours?|weeks?)$|^\d+[-./]\d+[-./]\d+\b/i;
 /** A row may omit its last cells. But if it ends with a time just before a column of times, it lacks a separator. */
 function checkShortRow({ sheet, columns }: Layout, row: Row): void {
   const [own, next] = columns.slice(row.cells.length - 1, row.cells.length + 1);
-  const isForTimes = (meaning?: Meaning): boolean =>
-    meaning === "extension" || meaning === "submitted" || meaning === "deadline";
   if (!isForTimes(next?.meaning) || own.meaning === undefined || isForTimes(own.meaning)) return;
   if (TIME.test(textsOf(row)[own.index]))
     throw new RowError(

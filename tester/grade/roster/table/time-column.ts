@@ -57,6 +57,7 @@ function zoneIn({ name }: Column, own: Zone | undefined): Zone | undefined {
 export class TimeColumn {
   readonly zone: Zone | undefined;
   private readonly order: Order | undefined;
+  private extended: ReadonlySet<Row> | undefined;
 
   /**
    * @param timeIn returns the part of a row's cell that is the time
@@ -98,13 +99,21 @@ export class TimeColumn {
     return reading;
   }
 
-  /** Whether some cells have another time than the class's deadline, but at most half of them. */
-  hasExceptions(): boolean {
-    const isDue = (reading: TimeReading): boolean =>
-      isSameDeadline(deadlineOf(reading).toMillis(), this.options.dueMs!);
-    const cells = this.table.rows.map((row) => this.readings(row));
-    const others = cells.filter((all) => all.length > 0 && !all.some(isDue));
-    return others.length > 0 && 2 * others.length <= cells.length;
+  /** In a column of due dates, the rows whose date is later than both the class's deadline and a classmate's date. */
+  get extendedRows(): ReadonlySet<Row> {
+    if (this.extended !== undefined) return this.extended;
+    const ends = this.table.rows.map((row) => ({ row, ms: this.endIn(row) }));
+    const usualMs = ends.reduce((least, { ms }) => Math.min(least, ms), Infinity);
+    this.extended = new Set(ends.filter(({ ms }) => !isSameDeadline(ms, usualMs)).map(({ row }) => row));
+    return this.extended;
+  }
+
+  /** Returns the earliest deadline that a cell can give, which is never before the class's. */
+  private endIn(row: Row): number {
+    const dueMs = this.options.dueMs!;
+    const all = this.readings(row).map((reading) => deadlineOf(reading).toMillis());
+    const later = all.filter((ms) => ms > dueMs);
+    return later.length === 0 || all.some((ms) => isSameDeadline(ms, dueMs)) ? dueMs : Math.min(...later);
   }
 
   private readings(row: Row): TimeReading[] {

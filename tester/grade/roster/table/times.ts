@@ -2,15 +2,25 @@
 import { SystemZone, type DateTime } from "luxon";
 import { few } from "../../../base/text/few";
 import { deadlineWith, extendedTo, isSameDeadline, latenessOf, timeInWords } from "../../time/deadline";
-import { deadlineOf, type TimeReading } from "../../time/readings";
-import { assignmentIn, keyOf, remarkIn, type Meaning } from "./columns";
+import { byWeekday, deadlineOf, type TimeReading } from "../../time/readings";
+import { isForTimes, keyOf, remarkIn, type Meaning } from "./columns";
 import { LabNames, type LabColumns } from "./lab-columns";
 import { OddDates, TimeColumn, type TimeOptions } from "./time-column";
 import { inQuotes, RowError, TableError, type Row } from "./sheet";
 import { StatusColumn, statusExtensions, statusIn, type SubmissionStatus } from "./status-column";
 import type { Column, Table } from "./table";
 import { personIn } from "./person";
-import { namesOtherWeekday } from "../../time/day";
+import { weekdayIn } from "../../time/day";
+import { OTHER_UNIT, spanFrom, unitIn } from "./span";
+import {
+  isCommonDate,
+  otherReadingFinder,
+  qualifiersIn,
+  rowsWithValue,
+  suspectsIn,
+  type OtherReading,
+  type Suspicion,
+} from "./unread-columns";
 
 /** Matches the ways in which users and platforms write "no value". */
 const NOTHING = /^([-–—]*|n\/?a|none|null|nan|no|false|keine|nein|not submitted|no submission|missing)$/i;
@@ -18,46 +28,8 @@ const NOTHING = /^([-–—]*|n\/?a|none|null|nan|no|false|keine|nein|not submit
 /** Matches those that answer a question, and so aren't like an empty cell. */
 const DENIAL = /^(none|no|false|keine|nein)$/i;
 
-const UNITS: readonly [unit: "days" | "hours", times: number, words: RegExp][] = [
-  ["days", 1, /^(d|days?|tage?n?|jours?|dias?|giorn[oi]|dag|dagen)$/],
-  ["hours", 1, /^(h|hrs?|hours?|std|stunden?|heures?|horas?|ore|uur)$/],
-  ["days", 7, /^(w|weeks?|wochen?|semaines?|semanas?)$/],
-];
-
-/** Matches unsupported units, such as minutes or business days, in a column's name. */
-const OTHER_UNIT =
-  /%|\b(percent|points|min|mins|minutes?|minuten|seconds?|months?|business|working|school|werktage)\b/i;
-
-/** Patterns for unrecognized columns that may hold extensions or submission times. */
-const SUSPECT = {
-  extension:
-    /extens|extend|^ext(days?|hours?)?$|extra(time|day|hour)|deadline|duedate|grace|slipday|latedays?|verlanger|prolong|prorog|prorrog/,
-  submitted: /submit|submiss|handedin|turnedin|timestamp|upload|abgabe|entrega|remis|^(date|time|datum|zeit)/,
-};
-
-/** Matches the columns that may change the meaning of an extension or a time. */
-const QUALIFIER = /^(extension)?(unit|approved|approval|granted|(time)?zone|tz)$/;
-
 const OVERRIDDEN = "an extension overrides it";
 const ROWS_SHOWN = 5;
-
-function unitIn(words: readonly string[]): (typeof UNITS)[number] | undefined {
-  return UNITS.find(([, , pattern]) => words.some((word) => pattern.test(keyOf(word))));
-}
-
-/** Parses `3`, `+3 days` or `48 h`. A bare number uses the unit in the column's name, or else days. */
-function spanFrom(text: string, { name }: Column): string | undefined {
-  const [, number, word] = /^\+? ?(\d{1,3}(?:[.,]\d\d?)?) ?(\p{L}*)\.?$/u.exec(text) ?? [];
-  if (number === undefined || (word === "" && OTHER_UNIT.test(name))) return undefined;
-  const named = name
-    .split(/\P{L}+|(?<=\p{Ll})(?=\p{Lu})/u)
-    .filter((each) => each.length > 1 || /[([]h[)\]]/.test(name));
-  const found = word === "" ? (unitIn(named) ?? UNITS[0]) : unitIn([word]);
-  if (found === undefined) return undefined;
-  const count = Number(number.replace(",", ".")) * found[1];
-  // Allow only multiples of 0.5, because a value such as 9.12 is probably a date without its year.
-  return Number.isInteger(count * 2) ? `${count} ${found[0]}` : undefined;
-}
 
 const LATENESS = "Lateness (H:M:S)";
 
@@ -74,6 +46,9 @@ export interface Times {
   /** `3 days`, `48 hours`, a time with its UTC offset, or "" for no extension. */
   extension: string;
   submittedAtMs?: number | undefined;
+  /** The cell with that time, even if there is no deadline. Undefined if the table has no such column. */
+  submittedText?: string | undefined;
+  otherReadings?: readonly OtherReading[] | undefined;
   /** How late the submission is by the platform's deadline for this student. */
   platformLateMs?: number | undefined;
   status?: SubmissionStatus | undefined;
@@ -96,6 +71,8 @@ export class RosterTimes {
   private readonly submissions: readonly ForLab[];
   private readonly status: StatusColumn | undefined;
   private readonly odd: OddDates;
+  private readonly submittedColumns: readonly Column[];
+  private readonly unreadIn: ReturnType<typeof otherReadingFinder>;
   /** The rows to report, such as those whose cell has no effect, by heading. */
   private readonly noted = new Map<string, Set<string>>();
   private hasReadLocalTime = false;
@@ -108,6 +85,8 @@ export class RosterTimes {
     const isDue = options.dueMs !== undefined;
     this.labNames = new LabNames(options.labs ?? { graded: [""], all: [] });
     this.odd = new OddDates(table);
+    this.submittedColumns = this.labNames.gradedColumnsOf(table, "submitted");
+    this.unreadIn = otherReadingFinder(table, this.labNames);
     const general = table.columnsOf("extension").filter((column) => !this.labNames.isSpecial(column));
     this.extensions = isDue ? this.columnsOf("extension") : this.openColumns([{ lab: "", columns: general }]);
     this.deadlines = isDue ? this.deadlineColumns() : [];
@@ -135,8 +114,7 @@ export class RosterTimes {
   }
 
   private timeColumns(): Column[] {
-    const meanings: (Meaning | undefined)[] = ["extension", "deadline", "submitted"];
-    return this.table.columns.filter((column) => meanings.includes(this.labNames.meaningOf(column)));
+    return this.table.columns.filter((column) => isForTimes(this.labNames.meaningOf(column)));
   }
 
   /**
@@ -159,9 +137,9 @@ export class RosterTimes {
   end(): string[] {
     this.odd.refuseWrong();
     const noted = [...this.noted].map(([heading, rows]) => `${heading}: ${few([...rows], ROWS_SHOWN).join(", ")}.`);
-    const qualifiers = this.table.columns.filter(({ name }) => this.columns.length > 0 && QUALIFIER.test(keyOf(name)));
+    const qualifiers = this.columns.length > 0 ? qualifiersIn(this.table) : [];
     const unread = qualifiers.map(
-      ({ name }) => `${inQuotes(name)} isn't read: each time and extension counts as its own cell says.`,
+      ([{ name }]) => `${inQuotes(name)} isn't read: each time and extension counts as its own cell says.`,
     );
     return [...this.odd.notes, ...noted, ...unread];
   }
@@ -185,7 +163,31 @@ export class RosterTimes {
     const platformLateMs = latenessIn(this.table, row);
     if (submittedAtMs !== undefined && platformLateMs !== undefined)
       this.compareLateness(row, submittedAtMs, submittedAtMs - platformLateMs, extension);
-    return { extension, submittedAtMs, platformLateMs, status: statusIn(this.table, row) };
+    const submittedText = this.textIn(row, this.submittedColumns);
+    const times = { extension, submittedAtMs, submittedText, platformLateMs, status: statusIn(this.table, row) };
+    const otherReadings = this.otherReadingsOf(row, times);
+    return otherReadings.length === 0 ? times : { ...times, otherReadings };
+  }
+
+  /** Returns the cell that counts among these columns, unparsed, or undefined if there is no column. */
+  private textIn(row: Row, columns: readonly Column[]): string | undefined {
+    const ranked = [...columns.filter((column) => this.labNames.isSpecial(column)), ...columns];
+    const texts = ranked.map((column) => this.table.peek(row, column).replace(NOTHING, ""));
+    return texts.find(Boolean) ?? texts.at(0);
+  }
+
+  private otherReadingsOf(row: Row, { extension, submittedAtMs, submittedText = "" }: Times): OtherReading[] {
+    const { dueMs, zone } = this.options;
+    if (dueMs === undefined) return [];
+    const extensionText =
+      this.textIn(
+        row,
+        this.extensions[0].columns.map(({ column }) => column),
+      ) ?? "";
+    const unread = this.unreadIn(row, { dueMs, zone, extension, extensionText, submittedAtMs, submittedText });
+    const meant = byWeekday(extensionText, zone);
+    if (meant === undefined) return unread;
+    return [...unread, { cell: `the weekday in ${inQuotes(extensionText)}`, extension: deadlineOf(meant).toISO()! }];
   }
 
   /** Returns the later of an extension and the student's own deadline, because neither may take time away. */
@@ -193,10 +195,10 @@ export class RosterTimes {
     // Beside an extension, the cell may be a remark such as "extended".
     const isRemark = ({ column }: TimeColumn): boolean =>
       granted !== undefined && !/\d/.test(this.table.peek(row, column));
+    const isCommon = (column: TimeColumn): boolean => !!this.options.isBesideRoster && !column.extendedRows.has(row);
     const own = this.readCommonValue(row, this.deadlines, (column) =>
-      isRemark(column) ? undefined : this.extensionIn(row, column, { isGranted: false }),
+      isRemark(column) || isCommon(column) ? undefined : this.extensionIn(row, column, { isGranted: false }),
     );
-    if (this.options.isBesideRoster && !this.isLater(own)) return granted ?? "";
     if (granted === undefined || this.deadlines.length === 0) return granted ?? own ?? "";
     const [grantedMs, ownMs] = [granted, own ?? granted].map((each) =>
       extendedTo(each, this.options.dueMs!, this.options.zone),
@@ -205,11 +207,6 @@ export class RosterTimes {
     for (const times of unused)
       this.noteUnused(row, times, ownMs > grantedMs ? "the student's due date is later" : OVERRIDDEN);
     return ownMs > grantedMs ? own! : granted;
-  }
-
-  private isLater(deadline = ""): boolean {
-    const { dueMs, zone } = this.options;
-    return !isSameDeadline(deadlineWith(deadline, dueMs!, zone), dueMs!);
   }
 
   private noteUnused(row: Row, { column }: TimeColumn, reason: string): void {
@@ -231,11 +228,11 @@ export class RosterTimes {
     if (!agrees) this.noteRow(row, `${inQuotes(LATENESS)} shows that Gradescope has another deadline or an extension`);
   }
 
-  /** Beside a roster, due dates count only if a later one is the exception, and so an extension. */
+  /** Beside a roster, a due date counts only if it is a student's own, and so an extension. */
   private deadlineColumns(): ForLab[] {
     const all = this.columnsOf("deadline");
-    const isUsable = ({ columns }: ForLab): boolean => columns.some((column) => column.hasExceptions());
-    return !this.options.isBesideRoster || all.every(isUsable) ? all : [];
+    const isUsable = ({ columns }: ForLab): boolean => columns.some((column) => column.extendedRows.size > 0);
+    return !this.options.isBesideRoster || all.some(isUsable) ? all : [];
   }
 
   private columnsOf(meaning: Meaning): ForLab[] {
@@ -323,7 +320,7 @@ export class RosterTimes {
   private timeIn(row: Row, times: TimeColumn, otherwise: string): TimeReading {
     const reading = times.read(row);
     if (reading === undefined) throw this.table.errorAt(row, times.column, otherwise);
-    if (namesOtherWeekday(this.table.peek(row, times.column), reading.moment.weekday))
+    if ((weekdayIn(this.table.peek(row, times.column)) ?? reading.moment.weekday) !== reading.moment.weekday)
       this.odd.note(row, times.column, "has another weekday than its date, which counts");
     this.hasReadLocalTime ||= !reading.hasZone && times.zone === undefined;
     return reading;
@@ -376,29 +373,15 @@ export class RosterTimes {
    * Rejects an unrecognized column that looks relevant, because ignoring it would silently change grades. @throws
    * TableError
    */
-  private checkSuspects(meaning: keyof typeof SUSPECT, known: readonly ForLab[]): void {
+  private checkSuspects(meaning: Suspicion, known: readonly ForLab[]): void {
     const isMissing = known.some(({ columns }) => columns.length === 0);
-    // The same date in every row is the class's, such as a last day for late work.
-    const isCommonDate = (column: Column): boolean =>
-      /deadline|duedate/.test(keyOf(column.name)) &&
-      new Set(this.table.rows.map((row) => this.table.peek(row, column))).size === 1;
-    const value = meaning === "extension" ? /[1-9]/ : /\d{4}|\d:\d\d|\d\/\d+\/\d/;
-    const suspects = this.table.columns.filter(
-      (column) =>
-        this.labNames.meaningOf(column) === undefined &&
-        assignmentIn(column.name) === undefined &&
-        !/(score|points|grade|birth)\b/i.test(column.name) &&
-        SUSPECT[meaning].test(keyOf(column.name)) &&
-        this.table.hasCell(column, value),
-    );
+    const suspects = suspectsIn(this.table, this.labNames, meaning);
     const what = meaning === "extension" ? "extensions" : "submission times";
-    const isFilled = (text: string, column: Column): boolean =>
-      /\d:\d\d|^\d+[-./]\d+[-./]\d/.test(text) || value.test(spanFrom(text, column) ?? "");
     for (const column of suspects.filter((each) => !this.labNames.isSpecial(each)))
-      for (const row of this.table.rows.filter((each) => isFilled(this.table.peek(each, column), column)))
+      for (const row of rowsWithValue(this.table, column, meaning))
         this.noteRow(row, `${inQuotes(column.name)} may contain ${what}, but has no effect`);
     const suspect = suspects.find(
-      (column) => this.labNames.isForGraded(column) || (isMissing && !isCommonDate(column)),
+      (column) => this.labNames.isForGraded(column) || (isMissing && !isCommonDate(this.table, column)),
     );
     if (suspect === undefined) return;
     throw new TableError(
