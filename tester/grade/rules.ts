@@ -3,12 +3,11 @@ import type { Zone } from "luxon";
 import { type Choices, OptionError, choicesIn, type Rules } from "./options";
 import { lateInWords, type LateRule } from "./time/deadline";
 import { zoneNamed } from "./time/zone";
-import { deadlineFrom, instantOf, momentFrom } from "./time/parse-date";
+import { deadlineFrom, hasWrongWeekday, instantOf, momentFrom } from "./time/parse-date";
 import { courseSettings } from "./settings";
 import { chooseScenarios } from "../course/choose-tests";
 import { courseRules } from "../course/registry";
 import { currentCourse } from "../course/course";
-import { byWeekday } from "./time/readings";
 
 /** The choices that come from the settings unless an option overrides them. */
 export type Defaults = Required<Pick<Choices, "labs" | "credit" | "safetyCap" | "timelines" | "showHiddenRuns">>;
@@ -48,8 +47,8 @@ export function lateRuleFrom({ due, latePenalty = 0, graceMinutes, dateOrder }: 
 }
 
 /** @throws UsageError if a deadline's weekday contradicts its date, because either may be the slip */
-export function checkWeekday(due = ""): void {
-  if (byWeekday(due) !== undefined)
+export function checkWeekday({ due = "" }: Choices, late: LateRule): void {
+  if (hasWrongWeekday(due, late))
     throw new OptionError(
       (nameOf) => `${nameOf("due")} "${due}" has another weekday than its date. Correct one of them.`,
     );

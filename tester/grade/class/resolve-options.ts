@@ -72,8 +72,8 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
   savedOptions.check(tests);
   const { options } = savedOptions;
   tellOfUnusedCredit(typed.credit, options, warning(listener));
-  checkWeekday(typed.due);
   const late = lateRuleFrom(options, savedOptions.zone);
+  checkWeekday(typed, late);
   const labs = { graded: labsIn(tests.labs), all: labNames() };
 
   const reading = { ...late, labs, isIndividual: hunt !== undefined };

@@ -5,6 +5,7 @@ import { applyAdjustments, areSame, type Adjustments } from "./adjustments-file"
 import { labelOfRow } from "../students/table";
 import { quotedList } from "../roster/table/table";
 import { UsageError } from "../../base/usage-error";
+import { clockReadingsOf } from "../time/readings";
 
 const NOTHING = "Nothing was submitted.";
 
@@ -37,7 +38,11 @@ export function missingNamesIn({ students = [] }: GradesFile): Set<string> {
 /** Returns a function that doubts the points that were added to no submission, if her work may exist. */
 export function lostWorkFinder({ grades, students = [] }: GradesFile): (grade: Grade) => Doubt[] {
   const stray = grades.find((each) => each.students === undefined && !each.isForNobody);
-  const timed = new Set(students.filter(({ submittedText }) => submittedText).map(({ key }) => NO_SUBMISSION + key));
+  const timed = new Set(
+    students
+      .filter(({ submittedText = "" }) => clockReadingsOf(submittedText).length > 0)
+      .map(({ key }) => NO_SUBMISSION + key),
+  );
   return ({ isAbsent, submission, adjustments = [] }) => {
     if (!isAbsent || adjustments.some(({ kind }) => kind === "total")) return [];
     const clue = timed.has(submission)

@@ -50,8 +50,7 @@ function withNewDays(
   hasNewDeadline: boolean,
 ): Doubt[] {
   const text = `It counts as ${daysInWords(days)}, but a change of its team has changed its late days.`;
-  const isAnswered = hasNewDeadline
-    ? days === undefined && (otherDays ?? 0) < was
-    : days === undefined || days === otherDays;
-  return isAnswered ? [] : [{ about, days, otherDays, text }];
+  if (!hasNewDeadline) return days === undefined || days === otherDays ? [] : [{ about, days, otherDays, text }];
+  const moved = Math.max(0, (otherDays ?? 0) + (days ?? 0) - was) || undefined;
+  return days === moved ? [] : [{ about, days, otherDays: moved, text }];
 }

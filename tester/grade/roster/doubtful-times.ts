@@ -14,6 +14,7 @@ import { inQuotes } from "./table/sheet";
 import type { Ownership, Teams } from "./teams";
 import { daysInWords, daysLate, longestExtension, type Dispute, type Timing } from "./timing";
 import { isSameDeadline, type LateRule } from "../time/deadline";
+import { type OtherReading } from "./table/other-readings";
 
 type Owned = HandedIn & Ownership & { timing: Timing };
 
@@ -97,27 +98,29 @@ export function disputedStatus({ name, isLate, authors, timing }: Owned, late: L
   ];
 }
 
-/** Tries each other reading of an owner's row. */
-function disputedCells(submission: Owned, late: LateRule): Dispute[] {
-  const { owners, authors, timing } = submission;
-  return owners.flatMap((owner) =>
-    (owner.otherReadings ?? []).flatMap(({ cell, extension = owner.extension, submittedAtMs }): Dispute[] => {
-      const rows = owners.map((each) => (each === owner ? { extension } : each));
-      const times = { extension: longestExtension(rows, late), submittedAtMs: submittedAtMs ?? timing.submittedAtMs };
-      const otherDays = daysLate(times, late);
-      if (otherDays === timing.lateness?.days || (submittedAtMs && !authors.includes(owner))) return [];
-      return [{ source: "cell", otherDays, text: `it is ${daysInWords(otherDays)} by ${cell}` }];
-    }),
-  );
+/** Tries each other reading in the rows of the whole team. */
+function disputedCells({ owners, authors, timing }: Owned, late: LateRule): Dispute[] {
+  const sources = new Set(owners.flatMap(({ otherReadings = [] }) => otherReadings.map(({ source }) => source)));
+  return [...sources].flatMap((source): Dispute[] => {
+    const readingOf = ({ otherReadings }: Enrolled): OtherReading | undefined =>
+      otherReadings?.find((each) => each.source === source);
+    const rows = owners.map((each) => ({ extension: readingOf(each)?.extension ?? each.extension }));
+    const times = authors.flatMap((each) => readingOf(each)?.submittedAtMs ?? []);
+    const submittedAtMs = times.length === 0 ? timing.submittedAtMs : Math.max(...times);
+    const otherDays = daysLate({ extension: longestExtension(rows, late), submittedAtMs }, late);
+    if (otherDays === timing.lateness?.days) return [];
+    return [{ source: "cell", otherDays, text: `it is ${daysInWords(otherDays)} by ${source}` }];
+  });
 }
 
 /** Canvas numbers its uploads in order, so a classmate's time may show that a row still has a first attempt's. */
 function overtakenTimes(all: readonly Owned[], late: LateRule): Check {
   const flagged = all.filter(({ isLate, uploadOrder, timing }) => isLate && uploadOrder && timing.submittedAtMs);
+  flagged.sort((a, b) => a.uploadOrder! - b.uploadOrder!);
+  const previous = new Map(flagged.slice(1).map((each, i) => [each, flagged[i]]));
   return (each) => {
-    if (!each.isResubmitted || !flagged.includes(each)) return [];
-    const earlier = flagged.filter(({ uploadOrder }) => uploadOrder! <= each.uploadOrder!);
-    const [last] = earlier.sort((a, b) => b.timing.submittedAtMs! - a.timing.submittedAtMs!);
+    const last = each.isResubmitted && previous.get(each);
+    if (!last || last.timing.submittedAtMs! <= each.timing.submittedAtMs!) return [];
     const otherDays = daysLate({ ...each.timing, submittedAtMs: last.timing.submittedAtMs }, late);
     if (otherDays === each.timing.lateness?.days) return [];
     const text = `it was uploaded after ${inQuotes(last.name)}, whose time would make it ${daysInWords(otherDays)}`;

@@ -5,7 +5,7 @@ import type { HandedIn } from "../intake/handed-in";
 import { fullLabelsOf, shellWord } from "./match/match";
 import type { Enrolled, Enrollment } from "./roster";
 import { inQuotes } from "./table/sheet";
-import { isRemark, type Ownership, type Teams } from "./teams";
+import { type Ownership, type Teams } from "./teams";
 import { isNoTeam, teamKey } from "./table/person";
 
 /** `students` are the owners for whom the submission counts. */
@@ -30,7 +30,7 @@ export function teamGradesIn(all: readonly Counted[], teams: Teams, roster: Enro
     const others = each.students.filter((student) => !named.includes(student));
     if (team === undefined || other !== undefined || others.length === 0) continue;
     const source = named.length === 0 ? `the submission ${showName(each.name)}` : fullLabelsOf(named);
-    const contradiction = contradictionOf(team);
+    const contradiction = teams.hasRemark(team) ? "that cell is a remark, not a team's name" : contradictionOf(team);
     const isWithheld = contradiction !== undefined;
     const doubt = contradiction ?? teams.doubtAbout(team);
     const sentence = `The team ${inQuotes(team[0].team)} ${isWithheld ? "would give" : "gives"} the grade of ${source} to ${fullLabelsOf(others)}.`;
@@ -54,7 +54,6 @@ function contradictionFinder({ students }: Enrollment): (team: readonly Enrolled
   const areTeams = 2 * inBoth.filter(hasMoved).length <= inBoth.length;
   const exported = new Set(areTeams ? inBoth.map(({ exportedTeam }) => teamKey(exportedTeam!)) : []);
   return (team) => {
-    if (isRemark(team[0].team)) return "that cell is a remark, not a team's name";
     const isSplit = areTeams && new Set(team.flatMap(({ exportedTeam }) => exportedTeam || []).map(teamKey)).size > 1;
     const moved = isSplit || exported.has(teamKey(team[0].team)) ? team.filter(hasMoved) : [];
     return moved.length === 0 ? undefined : `the gradebook doesn't have ${fullLabelsOf(moved)} on that team`;

@@ -13,9 +13,10 @@ type NamedAuthor = AuthorInfo & { name: string };
 const TEAM_SIZE_MAX = 6;
 
 const MATE = "(a )?(lab )?(partner|team|teammate|group)s?";
-const ALONE = "(work(s|ed|ing)? )?(alone|solo|indiv\\S*|einzel\\S*|allein|seule?|sola|(by )?(my)?self|on my own)";
+const ALONE =
+  "(work(s|ed|ing)? )?(alone|solo|indiv|individu(al(ly)?|el+e?)|einzel(n|abgabe|arbeit)|allein|seule?|sola|(by )?(my)?self|on my own)";
 const REMARK = new RegExp(
-  `\\b(no|without|not in|needs?|looking for|(don.?t|not) have) ${MATE}\\b|^(i )?(still )?(${ALONE}|none|nobody|no one|not( assigned| sure)?|looking|pending|unknown|dropped|withdrawn|audit(ing|or)?|waitlist(ed)?)( yet)?$|^(0|yes|true|ditto|same( as .*)?)$`,
+  `\\b(no|without|not in|needs?|looking for|(don.?t|not) have) ${MATE}\\b|^(i )?(still )?(${ALONE}|none|nobody|no one|not( assigned| sure)?|looking|pending|unknown|dropped|withdrawn|audit(ing|or)?|waitlist(ed)?)( yet)?$|^(yes|true|ditto|same( as .*)?)$`,
   "i",
 );
 
@@ -23,7 +24,7 @@ const REMARK = new RegExp(
 const DENIAL = /^(ohne|keine?|sans|aucune?|pas de?|sin|ning[uú]n|senza|nessun|sem|geen|ingen) (.+)$/i;
 
 /** Whether a whole cell answers the question about a team, instead of naming one. So does a ditto mark. */
-export function isRemark(cell: string): boolean {
+function isRemark(cell: string): boolean {
   const words = cell.replace(/[\s\p{P}]+/gu, " ").trim();
   const denied = DENIAL.exec(words)?.[2] ?? "";
   return words === "" || REMARK.test(words) || knownAs(denied)?.meaning === "team";
@@ -78,6 +79,12 @@ export class Teams {
   teamsOf(students: readonly Enrolled[]): (readonly Enrolled[])[] {
     const teams = new Set(students.map(({ team }) => this.members.get(teamKey(team))));
     return [...teams].filter((team) => team !== undefined);
+  }
+
+  /** A spreadsheet's lookup turns an empty cell into 0, so that is a team only if another has its size. */
+  hasRemark(team: readonly Enrolled[]): boolean {
+    if (team[0].team !== "0") return isRemark(team[0].team);
+    return ![...this.members.values()].some((other) => other !== team && other.length === team.length);
   }
 
   /** Returns why the students with the same cell may not be one team, as a clause, or undefined. */

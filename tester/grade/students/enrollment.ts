@@ -53,7 +53,10 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
       extension: granted,
       submittedAtMs,
       submittedText,
-      otherReadings,
+      otherReadings: [
+        ...(otherReadings ?? []),
+        ...((extension === "" && exportedTimesOf(row, listing)?.otherReadings) || []),
+      ],
       platformLateMs,
       status: exportedTimesOf(row, listing)?.status ?? status,
       dialect,

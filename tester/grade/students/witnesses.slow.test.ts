@@ -10,6 +10,9 @@ const GRADESCOPE = { ...gradescopeExport(["Ann A", "1", "ann"]), "class/submissi
 
 test.each([
   ["Approved", "2,no", "2,yes"],
+  ["Approved (2A)", "2,no", ",no"],
+  ["Extension time zone", "2026-12-09 18:00,America/Denver", "2,America/Denver"],
+  ["Uploaded (-08:00)", "2,2026-12-09 20:00", "2,2026-12-09 12:00"],
   ["Unit", "2,hours", "2,days"],
   ["Time zone", "2,America/Los_Angeles", "2,Europe/Berlin"],
   ["Resubmitted at", "2,2026-12-10 10:00", "2,2026-12-01 10:00"],
@@ -24,9 +27,27 @@ test.each([
   expect(adjust()).toBe(0);
 });
 
+test.each([
+  ["login,submitted,extension,Late days,Slip days left\nann,2026-12-09 20:00,,2,2", 0],
+  ["login,submitted,extension,Due date,Approved\nann,2026-12-09 20:00,,2026-12-10,FALSE", 0],
+  ["login,submitted (UTC),Time zone\nann,2026-12-07 20:00,America/Denver", 0],
+  ["login,team\nann,0\nbob,0\ncy,1\ndi,1", 0],
+  ["login,team\nann,Indivisible\nbob,Indivisible", 0],
+  ["login,team,submitted,extension,Approved\nann,owls,2026-12-09 20:00,2,no\nbob,owls,,2,no", 2],
+])("the roster %j exits with %d", async (roster, code) => {
+  expect(await exitOf({ ...ANN, "roster.csv": roster })).toBe(code);
+});
+
+test.each([
+  "login,Grade,extension,Approved\nann,,2,no",
+  "login,Grade,Due date\nann,,2026-12-14\nbob,,2026-12-14\ncy,,",
+])("beside a roster, the gradebook %j withholds", async (book) => {
+  expect(await exitOf({ ...ANN, "roster.csv": TIMES, "book.csv": book })).toBe(2);
+});
+
 test("a deadline's weekday must fit its date", async () => {
   const { grade } = courseWith(ANN);
-  await expect(grade({ due: "Friday, 7 December 2026" })).rejects.toThrow("another weekday");
+  await expect(grade({ due: "Fri 12/7/2026", dateOrder: "month-first" })).rejects.toThrow("another weekday");
   expect((await grade({ due: "Monday, 7 December 2026" })).exitCode).toBe(0);
 });
 

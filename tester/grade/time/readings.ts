@@ -104,13 +104,10 @@ export function clockReadingsOf(text: string, zone?: Zone): TimeReading[] {
 }
 
 /** If a text's weekday contradicts its date, returns the nearest day that has that weekday. */
-export function byWeekday(text: string, zone?: Zone): TimeReading | undefined {
-  const weekday = weekdayIn(text);
-  if (weekday === undefined) return undefined;
-  const all = clockReadingsOf(text, zone);
-  if (all.length !== 1 || all[0].moment.weekday === weekday) return undefined;
-  const ahead = (weekday - all[0].moment.weekday + 7) % 7;
-  return { ...all[0], moment: all[0].moment.plus({ days: ahead > 3 ? ahead - 7 : ahead }) };
+export function byWeekday(text: string, reading: TimeReading): TimeReading | undefined {
+  const { moment } = reading;
+  const ahead = ((weekdayIn(text) ?? moment.weekday) - moment.weekday + 7) % 7;
+  return ahead === 0 ? undefined : { ...reading, moment: moment.plus({ days: ahead > 3 ? ahead - 7 : ahead }) };
 }
 
 /** Returns the last second of a deadline: `23:59` includes that whole minute, and a date includes the whole day. */

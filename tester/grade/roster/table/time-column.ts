@@ -10,6 +10,7 @@ import type { Column, Table } from "./table";
 import type { LateRule } from "../../time/deadline";
 import { few } from "../../../base/text/few";
 import { isSameDeadline } from "../../time/deadline";
+import { groupBy } from "../../../base/group-by";
 
 /**
  * The furthest that a plausible date is from the deadline. A date further away has the wrong year, or year and day
@@ -57,6 +58,7 @@ function zoneIn({ name }: Column, own: Zone | undefined): Zone | undefined {
 export class TimeColumn {
   readonly zone: Zone | undefined;
   private readonly order: Order | undefined;
+  private rowsByText: ReadonlyMap<string, readonly Row[]> | undefined;
   private extended: ReadonlySet<Row> | undefined;
 
   /**
@@ -96,7 +98,13 @@ export class TimeColumn {
     const { dueMs } = this.options;
     if (reading?.isShort && dueMs !== undefined && Math.abs(reading.moment.toMillis() - dueMs) > NEAR_MS)
       throw this.table.errorAt(row, this.column, "is far from the deadline: write the year with four digits");
-    return reading;
+    return reading && this.zone ? { ...reading, hasZone: true } : reading;
+  }
+
+  /** Whether most rows have the same text as this one. */
+  isUsual(row: Row): boolean {
+    this.rowsByText ??= groupBy(this.table.rows, this.timeIn);
+    return 2 * this.rowsByText.get(this.timeIn(row))!.length > this.table.rows.length;
   }
 
   /** In a column of due dates, the rows whose date is later than both the class's deadline and a classmate's date. */

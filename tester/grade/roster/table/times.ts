@@ -10,17 +10,9 @@ import { inQuotes, RowError, TableError, type Row } from "./sheet";
 import { StatusColumn, statusExtensions, statusIn, type SubmissionStatus } from "./status-column";
 import type { Column, Table } from "./table";
 import { personIn } from "./person";
-import { weekdayIn } from "../../time/day";
 import { OTHER_UNIT, spanFrom, unitIn } from "./span";
-import {
-  isCommonDate,
-  otherReadingFinder,
-  qualifiersIn,
-  rowsWithValue,
-  suspectsIn,
-  type OtherReading,
-  type Suspicion,
-} from "./unread-columns";
+import { isCommonDate, rowsWithValue, suspectsIn, type Suspicion } from "./unread-columns";
+import { OtherReadings, type OtherReading, type TimeCell } from "./other-readings";
 
 /** Matches the ways in which users and platforms write "no value". */
 const NOTHING = /^([-–—]*|n\/?a|none|null|nan|no|false|keine|nein|not submitted|no submission|missing)$/i;
@@ -72,7 +64,7 @@ export class RosterTimes {
   private readonly status: StatusColumn | undefined;
   private readonly odd: OddDates;
   private readonly submittedColumns: readonly Column[];
-  private readonly unreadIn: ReturnType<typeof otherReadingFinder>;
+  private readonly others: OtherReadings;
   /** The rows to report, such as those whose cell has no effect, by heading. */
   private readonly noted = new Map<string, Set<string>>();
   private hasReadLocalTime = false;
@@ -86,7 +78,7 @@ export class RosterTimes {
     this.labNames = new LabNames(options.labs ?? { graded: [""], all: [] });
     this.odd = new OddDates(table);
     this.submittedColumns = this.labNames.gradedColumnsOf(table, "submitted");
-    this.unreadIn = otherReadingFinder(table, this.labNames);
+    this.others = new OtherReadings(table, this.labNames, options);
     const general = table.columnsOf("extension").filter((column) => !this.labNames.isSpecial(column));
     this.extensions = isDue ? this.columnsOf("extension") : this.openColumns([{ lab: "", columns: general }]);
     this.deadlines = isDue ? this.deadlineColumns() : [];
@@ -137,9 +129,9 @@ export class RosterTimes {
   end(): string[] {
     this.odd.refuseWrong();
     const noted = [...this.noted].map(([heading, rows]) => `${heading}: ${few([...rows], ROWS_SHOWN).join(", ")}.`);
-    const qualifiers = this.columns.length > 0 ? qualifiersIn(this.table) : [];
+    const qualifiers = this.columns.length > 0 ? this.others.qualifiers : [];
     const unread = qualifiers.map(
-      ([{ name }]) => `${inQuotes(name)} isn't read: each time and extension counts as its own cell says.`,
+      ({ name }) => `${inQuotes(name)} isn't read: each time and extension counts as its own cell says.`,
     );
     return [...this.odd.notes, ...noted, ...unread];
   }
@@ -156,49 +148,65 @@ export class RosterTimes {
     );
     const granted = written ?? this.extensionInStatus(row);
     if (written !== undefined && this.status?.hasExtension(row)) this.noteUnused(row, this.status.times, OVERRIDDEN);
-    const extension = this.withOwnDeadline(row, granted);
+    const deadline = this.ownDeadlineIn(row, granted);
+    const extension = this.laterOf(row, granted, deadline);
     const submittedAtMs = this.readCommonValue(row, this.submissions, (column) =>
       this.submittedIn(row, column, extension),
     );
     const platformLateMs = latenessIn(this.table, row);
     if (submittedAtMs !== undefined && platformLateMs !== undefined)
       this.compareLateness(row, submittedAtMs, submittedAtMs - platformLateMs, extension);
-    const submittedText = this.textIn(row, this.submittedColumns);
+    const column = this.filledColumn(row, this.submittedColumns) ?? this.submittedColumns.at(0);
+    const submittedText = column && this.table.peek(row, column);
     const times = { extension, submittedAtMs, submittedText, platformLateMs, status: statusIn(this.table, row) };
-    const otherReadings = this.otherReadingsOf(row, times);
+    const otherReadings = this.otherReadingsOf(row, extension, granted, deadline);
     return otherReadings.length === 0 ? times : { ...times, otherReadings };
   }
 
-  /** Returns the cell that counts among these columns, unparsed, or undefined if there is no column. */
-  private textIn(row: Row, columns: readonly Column[]): string | undefined {
-    const ranked = [...columns.filter((column) => this.labNames.isSpecial(column)), ...columns];
-    const texts = ranked.map((column) => this.table.peek(row, column).replace(NOTHING, ""));
-    return texts.find(Boolean) ?? texts.at(0);
+  /** Returns the column whose cell counts in a row. A lab part's own comes first. */
+  private filledColumn(row: Row, columns: readonly Column[]): Column | undefined {
+    const filled = columns.filter((column) => this.isFilled(row, column));
+    return filled.find((column) => this.labNames.isSpecial(column)) ?? filled.at(0);
   }
 
-  private otherReadingsOf(row: Row, { extension, submittedAtMs, submittedText = "" }: Times): OtherReading[] {
-    const { dueMs, zone } = this.options;
+  private isFilled(row: Row, column: Column): boolean {
+    return !NOTHING.test(this.table.peek(row, column)) || this.isDenied(row, column);
+  }
+
+  private cellIn(row: Row, [{ columns }]: readonly ForLab[]): TimeCell | undefined {
+    const column = this.filledColumn(
+      row,
+      columns.map((each) => each.column),
+    );
+    const time = columns.find((each) => each.column === column)?.read(row);
+    return column && { column, text: this.table.peek(row, column), time };
+  }
+
+  private otherReadingsOf(row: Row, extension: string, granted = "", deadline = ""): OtherReading[] {
+    const { dueMs, zone, isBesideRoster } = this.options;
     if (dueMs === undefined) return [];
-    const extensionText =
-      this.textIn(
-        row,
-        this.extensions[0].columns.map(({ column }) => column),
-      ) ?? "";
-    const unread = this.unreadIn(row, { dueMs, zone, extension, extensionText, submittedAtMs, submittedText });
-    const meant = byWeekday(extensionText, zone);
-    if (meant === undefined) return unread;
-    return [...unread, { cell: `the weekday in ${inQuotes(extensionText)}`, extension: deadlineOf(meant).toISO()! }];
+    const cells = { granted: this.cellIn(row, this.extensions), submitted: this.cellIn(row, this.submissions) };
+    const readings = this.others.of(row, { dueMs, zone, extension, deadline, ...cells });
+    const isUsual = deadline !== "" && this.deadlines[0].columns.some((column) => column.isUsual(row));
+    if (!isBesideRoster || !isUsual) return readings;
+    return [
+      ...readings,
+      { source: "your deadline, if the due date that most students have is no extension", extension: granted },
+    ];
   }
 
-  /** Returns the later of an extension and the student's own deadline, because neither may take time away. */
-  private withOwnDeadline(row: Row, granted: string | undefined): string {
+  private ownDeadlineIn(row: Row, granted: string | undefined): string | undefined {
     // Beside an extension, the cell may be a remark such as "extended".
     const isRemark = ({ column }: TimeColumn): boolean =>
       granted !== undefined && !/\d/.test(this.table.peek(row, column));
     const isCommon = (column: TimeColumn): boolean => !!this.options.isBesideRoster && !column.extendedRows.has(row);
-    const own = this.readCommonValue(row, this.deadlines, (column) =>
+    return this.readCommonValue(row, this.deadlines, (column) =>
       isRemark(column) || isCommon(column) ? undefined : this.extensionIn(row, column, { isGranted: false }),
     );
+  }
+
+  /** Returns the later of an extension and the student's own deadline, because neither may take time away. */
+  private laterOf(row: Row, granted: string | undefined, own: string | undefined): string {
     if (granted === undefined || this.deadlines.length === 0) return granted ?? own ?? "";
     const [grantedMs, ownMs] = [granted, own ?? granted].map((each) =>
       extendedTo(each, this.options.dueMs!, this.options.zone),
@@ -320,9 +328,9 @@ export class RosterTimes {
   private timeIn(row: Row, times: TimeColumn, otherwise: string): TimeReading {
     const reading = times.read(row);
     if (reading === undefined) throw this.table.errorAt(row, times.column, otherwise);
-    if ((weekdayIn(this.table.peek(row, times.column)) ?? reading.moment.weekday) !== reading.moment.weekday)
+    if (byWeekday(this.table.peek(row, times.column), reading) !== undefined)
       this.odd.note(row, times.column, "has another weekday than its date, which counts");
-    this.hasReadLocalTime ||= !reading.hasZone && times.zone === undefined;
+    this.hasReadLocalTime ||= !reading.hasZone;
     return reading;
   }
 

@@ -1,0 +1,137 @@
+/** Works out what a row would say if a cell that doesn't count were believed. Such a reading may withhold a grade. */
+import type { Zone } from "luxon";
+import { extendedTo } from "../../time/deadline";
+import { byWeekday, deadlineOf, type TimeReading } from "../../time/readings";
+import { zoneFrom } from "../../time/zone";
+import { keyOf } from "./columns";
+import type { LabNames } from "./lab-columns";
+import { inQuotes, TableError, type Row } from "./sheet";
+import { spanFrom } from "./span";
+import type { Column, Table } from "./table";
+import { TimeColumn, type TimeOptions } from "./time-column";
+import { suspectsIn } from "./unread-columns";
+
+export interface OtherReading {
+  /** The cell that doesn't count, in words. */
+  source: string;
+  extension?: string | undefined;
+  submittedAtMs?: number | undefined;
+}
+
+/** What counts in a row. */
+interface Counted {
+  dueMs: number;
+  zone: Zone | undefined;
+  extension: string;
+  /** Her own due date, or "". */
+  deadline: string;
+  granted: TimeCell | undefined;
+  submitted: TimeCell | undefined;
+}
+
+export interface TimeCell {
+  column: Column;
+  text: string;
+  time?: TimeReading | undefined;
+}
+
+type Reader = (cell: TimeCell, counted: Counted) => Omit<OtherReading, "source">;
+
+function extensionUntil(time: TimeReading | undefined): string | undefined {
+  return time && deadlineOf(time).toISO()!;
+}
+
+/** A shorter one takes nothing away. */
+const asExtension: Reader = ({ column, text, time }, { extension: own, dueMs, zone }) => {
+  const extension = spanFrom(text, column) ?? extensionUntil(time) ?? own;
+  return extendedTo(extension, dueMs, zone) > extendedTo(own, dueMs, zone) ? { extension } : {};
+};
+
+/** An earlier time may be that of a first attempt. */
+const asAttempt: Reader = ({ time }, { submitted }) => {
+  const submittedAtMs = time?.moment.toMillis() ?? 0;
+  return submittedAtMs > (submitted?.time?.moment.toMillis() ?? 0) ? { submittedAtMs } : {};
+};
+
+const REFUSAL = /^(n|no|not\b.*|false|0|denied|declined|rejected|refused|revoked|pending|nein|non)$/i;
+
+const asApproval: Reader = ({ text }, { granted, deadline }) =>
+  granted && REFUSAL.test(text) ? { extension: deadline } : {};
+
+const asUnit: Reader = ({ column, text }, { granted }) => ({
+  extension: granted && spanFrom(`${granted.text} ${text}`, column),
+});
+
+const asZone: Reader = ({ column, text }, { granted, submitted, zone }) => {
+  const other = zoneFrom(text, zone);
+  const moved = ({ time }: Partial<TimeCell> = {}): TimeReading | undefined =>
+    time && other && !time.hasZone
+      ? { ...time, moment: time.moment.setZone(other, { keepLocalTime: true }) }
+      : undefined;
+  const extension = extensionUntil(moved(granted));
+  return /extension/i.test(column.name)
+    ? { extension }
+    : { extension, submittedAtMs: moved(submitted)?.moment.toMillis() };
+};
+
+/** The columns that qualify an extension or a time. */
+const QUALIFIERS: readonly [RegExp, Reader][] = [
+  [/^(extension)?(approved|approval|granted)$|^extensionstatus$/, asApproval],
+  [/^(extension)?unit$/, asUnit],
+  [/^(extension)?((time)?zone|tz)$/, asZone],
+];
+
+/** Matches the columns that only keep count of days. */
+const TALLY = /remain|left|balance|available|total|^latedays?$/;
+
+export class OtherReadings {
+  readonly qualifiers: Column[] = [];
+  private readonly readers = new Map<Column, Reader>();
+  private readonly times = new Map<Column, TimeColumn | undefined>();
+
+  constructor(
+    private readonly table: Table,
+    names: LabNames,
+    options: TimeOptions,
+  ) {
+    const extensions = suspectsIn(table, names, "extension");
+    // A column such as "Date graded", or a form's "Timestamp", is about something else.
+    const attempts = suspectsIn(table, names, "submitted").filter(({ name }) => /subm|upload/i.test(name));
+    for (const column of table.columns.filter((each) => !names.isSpecial(each) || names.isForGraded(each))) {
+      const key = keyOf(names.withoutLabs(column.name));
+      const qualifier = QUALIFIERS.find(([pattern]) => pattern.test(key))?.[1];
+      const read = qualifier ?? (extensions.includes(column) ? asExtension : attempts.includes(column) && asAttempt);
+      if (!read || TALLY.test(key)) continue;
+      this.readers.set(column, read);
+      if (qualifier) this.qualifiers.push(column);
+      else
+        this.times.set(
+          column,
+          ifReadable(() => new TimeColumn(table, column, options)),
+        );
+    }
+  }
+
+  of(row: Row, counted: Counted): OtherReading[] {
+    const all = [...this.readers].map(([column, read]): OtherReading => {
+      const times = this.times.get(column);
+      // A date that most students have is the class's, such as a last day for late work.
+      const time = read === asExtension && times?.isUsual(row) ? undefined : ifReadable(() => times?.read(row));
+      const cell = { column, text: this.table.peek(row, column), time };
+      return { source: `the ignored column ${inQuotes(column.name)}`, ...(cell.text !== "" && read(cell, counted)) };
+    });
+    const { text = "", time } = counted.granted ?? {};
+    all.push({ source: "its extension's weekday", extension: extensionUntil(time && byWeekday(text, time)) });
+    return all.filter(({ extension, submittedAtMs }) => (extension ?? submittedAtMs) !== undefined);
+  }
+}
+
+/** A column that doesn't count may hold anything. */
+function ifReadable<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (error) {
+    if (error instanceof TableError) return undefined;
+    throw error;
+  }
+}
