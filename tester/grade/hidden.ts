@@ -86,7 +86,7 @@ export function familyOfFailure({ token, family }: GradedFailure): Family | unde
 
 /** The counterexample stays, because it is another run, with a public seed. */
 function withheld(failure: GradedFailure): GradedFailure {
-  const { violation, outline, cause, counterexample } = failure;
+  const { violation, outline, cause, counterexample, isRepeated } = failure;
   const left = redactViolation(violation);
   const text = outline ?? left.title;
   // If the cause is the law's title, use the kit's own copy. The stored one came from the untrusted child process.
@@ -98,6 +98,7 @@ function withheld(failure: GradedFailure): GradedFailure {
     message: `${text}\n\n  ${WHY}`,
     cause: cause === violation.title ? left.title : cause,
     ...(counterexample && { counterexample }),
+    ...(isRepeated && { isRepeated }),
   };
 }
 

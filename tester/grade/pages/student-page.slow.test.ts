@@ -196,3 +196,13 @@ test("a page and a platform use the student's own paths", () => {
   const feedback = formatGrade("autolab", grade, contextFor({ hasHidden: false, hasHiddenTests: false }, {}, {}));
   for (const text of [page, feedback]) expect(text).toMatch(/\(src\/raft.ts:3[^]*2a\/x\/1 --impl src/);
 });
+
+test("a hidden run that did no harm says why it costs points", () => {
+  const hidden = failedTests(GRADE).find(failedOnHiddenSeed)!;
+  const pageWith = (isRepeated?: true) => {
+    const labs = [labWith([{ ...hidden, failure: { ...hidden.failure!, isRepeated } }])];
+    return studentPage(gradeWith(labs), { ...OPTIONS, showHidden: false });
+  };
+  expect(pageWith(true)).toContain("3 extra runs of one seed broke the same law");
+  expect(pageWith()).not.toContain("extra runs of one seed");
+});

@@ -12,6 +12,7 @@ import { keepsPoints } from "../../sheet";
 import { commandMarkup, replayMarkup } from "../markup";
 import type { FailedTests } from "./losses";
 import { labsInWords, markFor, testAnchor } from "./words";
+import { harmNote } from "../../../report/harm-note";
 
 export interface FailedTestOptions {
   /** The submission's folder in commands, and in the paths of its files. */
@@ -124,11 +125,12 @@ function explanationParts(code: string, report: string): string[] {
 }
 
 function failureParts({ lab }: LabGrade, test: TestGrade, options: FailedTestOptions): string[] {
-  const { token, message, outline = "", counterexample } = test.failure!;
+  const { token, message, outline = "", counterexample, isRepeated } = test.failure!;
   if (failedOnHiddenSeed(test) && !options.showHidden) {
     const more = `npx raftlab test ${lab}/${test.scenario} --seeds 1000${implOption(options.impl)}`;
     return [
       `<pre class="message">${escapeLines(outline)}</pre>`,
+      ...(isRepeated ? [`<p>${harmNote({ harm: "repeated" })}</p>`] : []),
       `<p>This run’s seed is hidden, and so is everything that the program printed or threw.</p>`,
       ...(counterexample ? [] : [`<p>To look for the same failure, run more seeds: ${commandMarkup(more)}</p>`]),
     ];
