@@ -29,11 +29,12 @@ import { walkedTest, whyUnwalkable } from "../course/walks";
 import { whyUnrepeatable } from "../stories/versions";
 import { InspectionLog } from "./inspection-log";
 import { play } from "./play";
-import { EXTENSION_EVENTS, BYTES_AN_EVENT, EXTENSIONS_MAX } from "./limits";
+import { EXTENSION_EVENTS, BYTES_AN_EVENT, EXTENSIONS_MAX, OVERTIME_EVENTS_MAX } from "./limits";
 import { storyNamed } from "../stories/library";
 import { listedTest, whyUnplayable } from "../course/listed";
 import { Playback, type Candidate } from "../stories/steps/playback";
 import { DIMENSIONS } from "../engine/trace/dimensions";
+import { isAboutTimers } from "../engine/trace/timers";
 
 /** Returns the maximum time before an RPC to a crashed or disconnected server fails (docs/students/interface.md). */
 export function unreachableMaxMs(role: Role): number {
@@ -181,6 +182,8 @@ export class Execution {
   private isBroken = false;
   /** The work since the last call of `advances`, in events. */
   private work = 0;
+  /** The weighted number of events since the violation that the run goes on from. */
+  private overtime = 0;
   /** Set when the run has ended. A waiting scenario may continue briefly, but its events must not be recorded. */
   private isOver = false;
   /** Actions to perform as soon as event number `n` is recorded. */
@@ -308,12 +311,13 @@ export class Execution {
   private readonly record = (data: EventData): void => {
     if (this.isOver) return;
     const { kind } = data;
-    if ((kind === "overrun" || (kind === "throw" && isEndless(data.error))) && this.isExcused(data)) {
+    if (this.mustCutAt(data)) {
       this.isCutShort = true;
       return this.endEarly();
     }
     if (kind === "ok" && this.isFairToGiveUp(data)) return this.endEarly();
     const event = this.trace.record(this.cluster.sim.nowUs, data);
+    if (this.goesOn) this.countOvertime(event);
     this.violation = this.check(event);
     this.isOver = this.violation !== undefined || kind === "end";
     this.isBroken ||= this.violation !== undefined || kind === "unmet";
@@ -321,6 +325,17 @@ export class Execution {
     this.countWork(kind === "save" ? data.sizeBytes : kind === "send" ? data.args.length : 0);
     if (this.triggers.length > 0) this.fireTriggers(event.n);
   };
+
+  private mustCutAt(data: EventData): boolean {
+    const { kind } = data;
+    if (this.overtime >= OVERTIME_EVENTS_MAX) return kind !== "end";
+    return (kind === "overrun" || (kind === "throw" && isEndless(data.error))) && this.isExcused(data);
+  }
+
+  /** A timer's events take little memory, and a correct program that polls has many. */
+  private countOvertime(event: TraceEvent): void {
+    if (event.atUs >= this.options.goesOnAtUs!) this.overtime += isAboutTimers(event) ? 0.25 : 1;
+  }
 
   private endEarly(): void {
     this.playback?.cutShort();

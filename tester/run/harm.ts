@@ -13,6 +13,10 @@ import { lawsOf, protocolOf } from "../protocols/protocols";
 import type { Execution, RunOptions } from "./execution";
 import type { Harm } from "./outcome";
 import { playRun, type Run } from "./run";
+import { withoutTimers } from "../engine/trace/timers";
+
+/** Two longer traces wouldn't fit in memory, so such a run counts as cut short at its violation. */
+const REPEATED_EVENTS_MAX = 350_000;
 
 /** Adds `harm` to the outcome of a run whose violation is no wrong result itself. */
 export async function withHarm(loaded: Bootable, scenario: Scenario, run: Run, options: RunOptions): Promise<Run> {
@@ -20,6 +24,10 @@ export async function withHarm(loaded: Bootable, scenario: Scenario, run: Run, o
   const { verdict, violation, seed, edits } = outcome;
   const laws = lawsOf(protocolOf(loaded.program.protocol), scenario.laws);
   if (verdict !== "fail" || classOfCheck(violation!.law, laws).kind === "wrong result") return run;
+  if (withoutTimers(run.trace.events).length > REPEATED_EVENTS_MAX) {
+    const harm = harmIn({ failure: undefined, isCutShort: true, trace: run.trace }, violation!, laws);
+    return { ...run, outcome: { ...outcome, harm } };
+  }
   const before = cpuMs();
   // The second run needs CPU time of its own.
   options.advances?.();
@@ -34,7 +42,11 @@ export async function withHarm(loaded: Bootable, scenario: Scenario, run: Run, o
 }
 
 /** @param first the violation that the run went on from */
-function harmIn({ failure, isCutShort, trace }: Execution, first: Violation, laws: readonly Law[]): Harm {
+function harmIn(
+  { failure, isCutShort, trace }: Pick<Execution, "failure" | "isCutShort" | "trace">,
+  first: Violation,
+  laws: readonly Law[],
+): Harm {
   const isDeadline = ({ law }: Violation): boolean => classOfCheck(law, laws).kind === "deadline";
   if (failure !== undefined && failure.unknown === undefined) return isDeadline(failure) ? "stuck" : "wrong result";
   // A cluster that retries in vain may exceed a budget before its extended deadline.

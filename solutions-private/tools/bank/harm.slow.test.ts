@@ -16,6 +16,8 @@ import { failureOf } from "../../../tester/grade/execute/failure";
 import { gradeOf, labWith, LOST_TEST } from "../../../tester/grade/grade.fixture";
 import { recordsOf } from "../../../tester/cli/instructor/graded-run/verdicts";
 import type { ScenarioResult } from "../../../tester/run/result";
+import { withHarm } from "../../../tester/run/harm";
+import { type Trace } from "../../../tester/engine/trace/trace";
 
 const load = async (changes: Change[], role = "raft") =>
   new LoadedProgram(await buildProgram({ ...REFERENCE, changes }, role));
@@ -76,6 +78,29 @@ test.each<[string, Change[], string, string, string]>([
 ])("a walk's token shows %s", async (_, changes, token, law, harm) => {
   const program = await load(changes, token === OPERATIONS ? "kv" : "raft");
   expect(await play(program, token)).toMatchObject({ verdict: "fail", violation: { law }, harm });
+});
+
+/** Returns a run's harm, and by how many events each further trace is longer than its own. */
+async function goOn(program: LoadedProgram, token: string) {
+  const { lab, scenario, seed, edits } = parseToken(token)!;
+  const played = findScenario(lab, scenario)!;
+  const run = await runOnce(program, played, seed, edits);
+  const traces = new Set<Trace>();
+  const { outcome } = await withHarm(program, played, run, { around: (realm, each) => (traces.add(each), realm) });
+  return { harm: outcome.harm, added: [...traces].map(({ events }) => events.length - run.trace.events.length) };
+}
+
+test("a leader that retries a rejected request at once doesn't fill the memory", async () => {
+  const source = bankOf("raft").mutants.find(({ name }) => name === "backup-stops-at-the-term")!;
+  const program = new LoadedProgram(await buildProgram(source, "raft"));
+  const { added } = await goOn(program, "2b/follower-failure/1+q63.543.half-caught-up.silence");
+  expect(added[0]).toBeLessThan(500_000);
+});
+
+test("a very long run isn't played again", async () => {
+  const call = 'void this.peers[(this.me + 1) % 3].call("Raft.requestVote", { term: -1 })';
+  const flood = after("    this.readPersist();", `setInterval(() => { for (let i = 0; i < 6; i++) ${call}; }, 1);`);
+  expect(await goOn(await load([flood, electsAfter(Infinity)]), ELECTIONS)).toEqual({ harm: "stuck", added: [] });
 });
 
 test("a test's own run fails on a late leader", async () => {
