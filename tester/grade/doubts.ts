@@ -3,10 +3,9 @@
  * roster ends it. An adjustment can also settle a doubt about the late days or the attempt.
  */
 import { decisionOf, type Adjustment } from "../score/corrections";
-import { pairGrades } from "./comparison";
 import type { Doubt, Grade, GradesFile } from "./result";
 import { fullLabelsOf } from "./roster/match/match";
-import { sightingFinder, sightingsBefore } from "./folder/sightings";
+import { predecessorFinder, sightingFinder, sightingsBefore } from "./folder/sightings";
 import { conflictOf } from "./folder/stale-files";
 import { sheetOf } from "./sheet";
 import { lostWorkFinder, missingNamesIn } from "./folder/absentees";
@@ -41,7 +40,7 @@ export function withDoubtsWeighed(
   earlier: readonly (Pick<GradesFile, "grades" | "students" | "provenance"> | undefined)[],
   last = earlier.find(Boolean),
 ): GradesFile {
-  const pairs = earlier.map((each) => pairGrades(each?.grades ?? [], file.grades));
+  const predecessors = earlier.map((each) => predecessorFinder(each?.grades ?? [], file.grades));
   const [sightingOf, ...finders] = [file, ...earlier].map(sightingFinder);
   const teamChangesOf = changedTeamFinder(last?.grades, last?.provenance?.late?.dueMs !== file.provenance?.late?.dueMs);
   const lostWorkOf = lostWorkFinder(file);
@@ -49,8 +48,8 @@ export function withDoubtsWeighed(
   const missing = missingNamesIn(file);
   // An older version didn't record whose work was missing, so its totals may have been made for that.
   const missingWork = earlier[0] && isConverted(earlier[0]) ? { ...MISSING_WORK, olderRows: [] } : MISSING_WORK;
-  const grades = file.grades.map(({ doubts: known = [], sightings: _, ...grade }, i): Grade => {
-    const history = pairs.flatMap((each, j) => (each[i].was ? finders[j](each[i].was, grade) : []));
+  const grades = file.grades.map(({ doubts: known = [], sightings: _, ...grade }): Grade => {
+    const history = predecessors.flatMap((find, i) => find(grade).map((was) => finders[i](was, grade)));
     const before = history.map((each) => each.grade);
     const all = known.filter((each) => !isAboutAdjustment(each));
     const now = sightingOf(grade);

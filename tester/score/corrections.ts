@@ -60,7 +60,7 @@ export function applyCorrections(
 
 export function latenessInWords({ days, percent }: Lateness): string {
   if (days === undefined) return "The submission was late.";
-  const cost = percent === 0 ? "" : `, which costs ${percent}% of its points`;
+  const cost = percent === 0 ? "" : `, which costs ${Number(percent.toPrecision(12))}% of its points`;
   return `The submission was ${days === 1 ? "1 day" : `${days} days`} late${cost}.`;
 }
 

@@ -126,7 +126,10 @@ export class Publication {
   }
 
   get exitCode(): number {
-    return this.gradebook?.hasOpenCells || missingIn(this.graded).length > 0 ? EXIT.unknown : EXIT.pass;
+    const { absent = [], provenance } = this.graded;
+    // The submission that a student waits for may be in another shard.
+    const isWaiting = provenance?.shard === undefined && absent.some(({ open }) => open !== undefined);
+    return isWaiting || this.gradebook?.hasOpenCells || missingIn(this.graded).length > 0 ? EXIT.unknown : EXIT.pass;
   }
 
   /** Reports the changed totals, backs up the old grades, replaces every output, and removes outdated timelines. */

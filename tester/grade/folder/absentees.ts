@@ -37,7 +37,9 @@ export function missingNamesIn({ students = [] }: GradesFile): Set<string> {
 
 /** Returns a function that doubts the points that were added to no submission, if her work may exist. */
 export function lostWorkFinder({ grades, students = [] }: GradesFile): (grade: Grade) => Doubt[] {
-  const stray = grades.find((each) => each.students === undefined && !each.isForNobody);
+  const stray = grades.find(
+    (each) => (each.students?.length ?? 0) < (each.submitters?.length || 1) && !each.isForNobody,
+  );
   const timed = new Set(
     students
       .filter(({ submittedText = "" }) => clockReadingsOf(submittedText).length > 0)
@@ -47,7 +49,7 @@ export function lostWorkFinder({ grades, students = [] }: GradesFile): (grade: G
     if (!isAbsent || adjustments.some(({ kind }) => kind === "total")) return [];
     const clue = timed.has(submission)
       ? 'the student has a "submitted" time'
-      : stray && `${quotedList([stray.submission])} matches nobody`;
+      : stray && `an author of ${quotedList([stray.submission])} matches nobody`;
     if (clue === undefined) return [];
     const text = `Its points were added to no submission, but ${clue}. Add or match the student's work, or give a total in adjustments.csv instead.`;
     return [{ about: "owners", text }];

@@ -13,6 +13,7 @@ import { classListOf, type ClassList, type NameKind, type NameLookup } from "./c
 import { adjustmentInWords, type Adjustment } from "../../score/corrections";
 import type { KnownStudent } from "../roster/match/directory";
 import { aboveHeader } from "../roster/table/layout";
+import { APPROVAL, REFUSAL } from "../roster/table/other-readings";
 
 export const ADJUSTMENTS_FILES = ["adjustments.csv", "adjustments.xlsx"];
 
@@ -112,6 +113,7 @@ export class AdjustmentsTable {
   private enter(row: Row): void {
     const submission = this.submissionIn(row);
     this.checkDetails(row, submission);
+    this.checkApproved(row);
     const [column, other] = this.amountsIn(row);
     if (other !== undefined)
       throw this.table.errorAt(
@@ -136,6 +138,13 @@ export class AdjustmentsTable {
     if (otherLab !== undefined) throw this.table.conflictAt(row, filled.at(-1)!, filled[0]);
     earlier.push({ kind, points, reason, ...(lab !== "" && { lab }) });
     this.adjustments.set(submission, earlier);
+  }
+
+  private checkApproved(row: Row): void {
+    const { table } = this;
+    const column = table.columns.find((each) => APPROVAL.test(keyOf(each.name)) && REFUSAL.test(table.peek(row, each)));
+    if (column !== undefined)
+      throw table.errorAt(row, column, "would have no effect, since every row counts: remove the row");
   }
 
   /** @throws RowError if the row means to subtract points in a column that isn't read */

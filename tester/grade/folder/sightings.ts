@@ -1,12 +1,13 @@
 /** Keeps the pairs of files and time that a grade has had. A download and an export may be from different days. */
 import { FixedOffsetZone } from "luxon";
-import { indexBy } from "../../base/group-by";
-import { hasTotal, whyOpen, type Grade, type GradesFile, type Sighting } from "../result";
+import { groupBy, indexBy } from "../../base/group-by";
+import { hasTotal, isOneOfSeveral, whyOpen, type Grade, type GradesFile, type Sighting } from "../result";
 import { sheetOf } from "../sheet";
 import { studentKey } from "../student";
 import type { StudentRow } from "../students/row";
 import { clockReadingsOf } from "../time/readings";
 import { hasEarlierTime, isAgreed, isConfirmed, isOlderUpload } from "./stale-files";
+import { pairGrades } from "../comparison";
 
 /** Returns her time on the platform's clock. A time on the instructor's roster may be a correction. */
 function platformTextOf({ gradedWith, roster, submittedText, submissions }: StudentRow): string | undefined {
@@ -78,12 +79,35 @@ function haveOtherOwners({ students: one }: Grade, { students: other }: Grade): 
   return !!one && !!other && !one.map(studentKey).some((key) => other.map(studentKey).includes(key));
 }
 
+/** The instructor may settle such an attempt by removing it. */
+function isUndecided(grade: Grade): boolean {
+  return whyOpen(grade) !== undefined || isOneOfSeveral(grade);
+}
+
+/**
+ * Returns a function that finds the earlier grades that a grade continues. A new submission continues those of its
+ * students, unless their submissions have turned out to be someone else's.
+ */
+export function predecessorFinder(before: readonly Grade[], after: readonly Grade[]): (grade: Grade) => Grade[] {
+  const pairs = indexBy(pairGrades(before, after), "submission");
+  const kept = before.filter((was) => !was.isAbsent && !haveOtherOwners(was, pairs.get(was.submission)?.is ?? was));
+  const byStudent = groupBy(
+    kept.flatMap((was) => (was.students ?? []).map((each) => ({ ...each, was }))),
+    studentKey,
+  );
+  return ({ submission, students = [] }) => {
+    const { was } = pairs.get(submission)!;
+    if (was !== undefined) return [was];
+    return [...new Set(students.flatMap((each) => byStudent.get(studentKey(each)) ?? []).map((each) => each.was))];
+  };
+}
+
 function sightingsSince(now: Sighted, { grade: was, sighting: last }: Sighted): Sighting[] {
   const earlier = was.sightings ?? [];
-  if (inputsOf(last) === inputsOf(now.sighting)) return earlier;
+  // An open grade is no sighting, so it must keep the last one, even if that has the same inputs.
+  if (inputsOf(last) === inputsOf(now.sighting) && !isUndecided(now.grade)) return earlier;
   if (was.isAbsent || now.grade.isAbsent || haveOtherOwners(was, now.grade)) return [];
-  // The instructor may settle an open attempt by removing it.
-  if (whyOpen(was) !== undefined) return earlier;
+  if (isUndecided(was)) return earlier;
   if (!isConfirmed(was) || !hasTotal(was))
     return [...earlier, { ...last, hadTotal: hasTotal(was), isAgreed: isAgreed(was, last) }];
   const older = earlier.filter((each) => !hasEarlierTime(last, each) && !isOlderUpload(last, each));

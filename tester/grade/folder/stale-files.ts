@@ -76,11 +76,10 @@ type Check = (now: Sighting, earlier: readonly Sighting[]) => Doubt[] | undefine
 const olderFiles: Check = (now, earlier) => {
   const counted = earlier.filter(({ hadTotal }) => hadTotal);
   const last = counted.at(-1);
-  // Without a platform, the instructor may have put them back, for example to reject a late upload.
-  const isSuspect =
-    isUnordered(now) ||
-    (now.uploadOrder === undefined && now.submitted === last?.submitted && (now.share ?? 0) < (last?.share ?? 0));
-  const wasReplaced = isSuspect && counted.some(({ hash }) => hash === now.hash) && last!.hash !== now.hash;
+  const isBack = counted.some((each) => each.hash === now.hash && each.uploadOrder === now.uploadOrder);
+  // The instructor may have put them back, with their time, or to undo a resubmission that earns less.
+  const isSuspect = isUnordered(now) || (now.submitted === last?.submitted && (now.share ?? 0) < (last?.share ?? 0));
+  const wasReplaced = isBack && isSuspect && last!.hash !== now.hash;
   const isOlder = earlier.some((each) => isOlderUpload(now, each) && each.hash !== now.hash);
   return isOlder || wasReplaced ? [OLDER_ATTEMPT] : undefined;
 };
@@ -120,10 +119,10 @@ function attemptAt(now: Timed, earlier: readonly Sighting[]): Sighting | undefin
   return earlier.findLast((each) => each.isAgreed && sharesTime(each));
 }
 
-/** The files have changed without the time. If no test ran before, the instructor was asked to repair them. */
+/** The files have changed without the time. If no test ran before, the instructor may have repaired them. */
 const otherFiles: Check = (now, earlier) => {
   const own = attemptAt(now, earlier);
-  if (own?.share === undefined) return undefined;
+  if (own === undefined || (own.share === undefined && !isOlderUpload(own, now))) return undefined;
   if (own.hash === now.hash) return isOlderUpload(own, now) ? [] : undefined;
   const last = earlier.findLast((each) => each.hadTotal && each.hash !== now.hash && hasSameTime(each, now));
   const isWorse = isUnordered(now) && (now.share ?? 0) < (last?.share ?? 0);

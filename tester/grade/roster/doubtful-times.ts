@@ -117,10 +117,15 @@ function disputedCells({ owners, authors, timing }: Owned, late: LateRule): Disp
 function overtakenTimes(all: readonly Owned[], late: LateRule): Check {
   const flagged = all.filter(({ isLate, uploadOrder, timing }) => isLate && uploadOrder && timing.submittedAtMs);
   flagged.sort((a, b) => a.uploadOrder! - b.uploadOrder!);
-  const previous = new Map(flagged.slice(1).map((each, i) => [each, flagged[i]]));
+  const overtakers = new Map<Owned, Owned>();
+  let [latest] = flagged;
+  for (const each of flagged) {
+    if (latest.timing.submittedAtMs! > each.timing.submittedAtMs!) overtakers.set(each, latest);
+    else latest = each;
+  }
   return (each) => {
-    const last = each.isResubmitted && previous.get(each);
-    if (!last || last.timing.submittedAtMs! <= each.timing.submittedAtMs!) return [];
+    const last = each.isResubmitted && overtakers.get(each);
+    if (!last) return [];
     const otherDays = daysLate({ ...each.timing, submittedAtMs: last.timing.submittedAtMs }, late);
     if (otherDays === each.timing.lateness?.days) return [];
     const text = `it was uploaded after ${inQuotes(last.name)}, whose time would make it ${daysInWords(otherDays)}`;

@@ -19,6 +19,7 @@ import { checkSuccessors } from "../students/successors";
 import { withoutPassedLogins } from "../students/table";
 import type { Ledger } from "./ledger";
 import { withAwaitedWork } from "../class/awaited-work";
+import { accountIn } from "../intake/platform-name";
 
 type StudentsOptions = Pick<Grading, "late" | "typedMatches" | "students"> &
   Partial<Pick<Grading, "book" | "reading" | "options">> & {
@@ -67,6 +68,10 @@ export function studentsOf(
   return withLossesSettled(withoutPassedLogins(rows), {
     names: new Set(byName.keys()),
     isDecided: (name) => typed.of(name) !== undefined,
+    isOtherAccount(name, old) {
+      const [is, was] = [name, old].map((each) => accountIn(each, byName.get(name)!.platform));
+      return is !== undefined && was !== undefined && is !== was;
+    },
     wordFor(name) {
       const { owners } = matchOf(table.directory, name, byName.get(name));
       return owners.map((owner) => table.directory.uniqueNameOf(owner) ?? "LOGIN").join("+");

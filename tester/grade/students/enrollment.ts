@@ -9,6 +9,7 @@ import { pastOfRow, personFinder } from "./table";
 import type { ExportedFacts, StudentRow } from "./row";
 import { isNoTeam } from "../roster/table/person";
 import type { Times } from "../roster/table/times";
+import { type OtherReading } from "../roster/table/other-readings";
 
 export interface Member extends Enrolled {
   key: string;
@@ -53,10 +54,7 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
       extension: granted,
       submittedAtMs,
       submittedText,
-      otherReadings: [
-        ...(otherReadings ?? []),
-        ...((extension === "" && exportedTimesOf(row, listing)?.otherReadings) || []),
-      ],
+      otherReadings: [...(otherReadings ?? []), ...(extension === "" ? otherExportedExtensionsOf(row, listing) : [])],
       platformLateMs,
       status: exportedTimesOf(row, listing)?.status ?? status,
       dialect,
@@ -75,6 +73,10 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
 
 function exportedExtensionOf(row: StudentRow, listing: Listing): string | undefined {
   return exportedTimesOf(row, listing)?.extension || (listing.factsOf?.(row)?.extension === "" ? "" : undefined);
+}
+
+function otherExportedExtensionsOf(row: StudentRow, listing: Listing): OtherReading[] {
+  return exportedTimesOf(row, listing)?.otherReadings?.map(({ source, extension }) => ({ source, extension })) ?? [];
 }
 
 export function exportedTimesOf({ listedBy, gradebook }: StudentRow, { exportedTimes }: Listing): Times | undefined {

@@ -9,7 +9,7 @@ import { shellWord } from "../roster/match/match";
 import { inQuotes } from "../roster/table/sheet";
 import { NO_SUBMISSION } from "../student";
 import { labelOfRow, personOf, rowsBySubmission } from "./table";
-import type { Published, StudentRow } from "./row";
+import type { Attempt, Published, StudentRow } from "./row";
 
 export const UNPUBLISHED: Published = { cells: {}, points: [] };
 
@@ -33,16 +33,20 @@ export interface Decisions {
   isDecided: (submission: string) => boolean;
   /** Returns the student or the team that a match would name to confirm this submission's owners. */
   wordFor: (submission: string) => string;
+  /** Whether a submission comes from another account of the platform than an earlier one. */
+  isOtherAccount?: (submission: string, earlier: string) => boolean;
   /** A last sentence for the error. */
   advice?: string;
 }
 
 /** A new attempt may have a new name, so a student who has one loses nothing if the old name is gone. */
-function hasLost({ published, submissions, listedBy }: StudentRow, names: ReadonlySet<string>): boolean {
-  const { submission, isWithdrawn } = published ?? UNPUBLISHED;
+function hasLost({ published, submissions, listedBy }: StudentRow, { names, isOtherAccount }: Decisions): boolean {
+  const { submission, isWithdrawn, team } = published ?? UNPUBLISHED;
   if (submission === undefined || isWithdrawn) return false;
   if (submissions.some(({ name, copies }) => name === submission || copies?.includes(submission))) return false;
-  return names.has(submission) || (submissions.length === 0 && listedBy.length > 0);
+  const mayBeNamesakes = ({ name, matchedBy }: Attempt): boolean =>
+    matchedBy === "guess" && team === undefined && isOtherAccount?.(name, submission) === true;
+  return names.has(submission) || (submissions.every(mayBeNamesakes) && listedBy.length > 0);
 }
 
 /**
@@ -77,7 +81,7 @@ const LOSSES_SHOWN = 10;
 export function withLossesSettled(rows: readonly StudentRow[], decisions: Decisions): StudentRow[] {
   const owners = rowsBySubmission(rows);
   const heirsOf = heirFinder(rows);
-  const lost = new Set(rows.filter((row) => hasLost(row, decisions.names) || heirsOf(row).length > 0));
+  const lost = new Set(rows.filter((row) => hasLost(row, decisions) || heirsOf(row).length > 0));
   const isDecided = ({ published }: StudentRow): boolean => decisions.isDecided(published!.submission!);
   const unsettled = [...lost].filter((row) => !isDecided(row));
   const lines = unsettled

@@ -53,6 +53,7 @@ test("an export's only assignment gets a warning if it may be another", async ()
 test.each([
   ["student,add,deduct,reason\nann,0,10%,Style", "put a negative number"],
   ["student,add,deduction,reason\nann,1,1,Style", "put a negative number"],
+  ["student,add,approved,reason\nann,1,no,Appeal", "remove the row"],
   [`ann,1,Style\n${ADJUSTMENTS}`, "above the header"],
   [`${ADJUSTMENTS}ann,1,"\nbob,2,"`, "lone quotation mark"],
   [`${ADJUSTMENTS}owls,1,Style`, 'is a team: name its submission, "ann"'],

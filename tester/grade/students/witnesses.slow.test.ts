@@ -16,6 +16,7 @@ test.each([
   ["Unit", "2,hours", "2,days"],
   ["Time zone", "2,America/Los_Angeles", "2,Europe/Berlin"],
   ["Resubmitted at", "2,2026-12-10 10:00", "2,2026-12-01 10:00"],
+  ["Resubmitted at", "2,12/10/2026 10:00", "2,12/8/2026 10:00"],
   ["Slip days", ",2", "2,1"],
   ["Notes", "Tue 9 Dec 2026,", "Thu 9 Dec 2026,"],
 ])("a roster with a column %s withholds for %j, but not for %j", async (column, other, same) => {

@@ -56,7 +56,9 @@ export class Confirmed {
     const inherited = ({ name, platform }: T): string | undefined => {
       const account = accountIn(name, platform);
       const earlier = account && replaced.find((each) => accountIn(each, platform) === account);
-      return earlier ? this.of(earlier) : undefined;
+      const who = earlier ? this.of(earlier) : undefined;
+      // Canvas names a team's upload after the team, so another name may mean other teammates.
+      return platform === "Canvas" && who?.includes("+") ? undefined : who;
     };
     return submissions.map((each) => ({ ...each, confirmed: this.of(each.name) ?? inherited(each) }));
   }

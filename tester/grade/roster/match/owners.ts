@@ -40,10 +40,14 @@ export function matchOf<T extends KnownStudent>(
 ): Match<T> {
   if (authorInfo.confirmed !== undefined) return exact(confirmedOwners(directory, authorInfo.confirmed)) ?? NOBODY;
   const match = matchByNames(directory, submission, authorInfo);
-  if (match.owners.length > 0) return doubtAboutRows(directory, match) ?? doubtAboutCopy(submission, match) ?? match;
   const search = new OwnerFinder(directory, submission, authorInfo);
-  const earlier = authorInfo.earlierNames?.map((name) => search.one(name));
-  return earlier?.find(({ owners }) => owners.length > 0) ?? match;
+  const all = [match, ...(authorInfo.earlierNames ?? []).map((name) => search.one(name))];
+  // If Canvas's number is known, a doubt comes from a team's name, and her other uploads don't answer it.
+  const isNumbered = authorInfo.platform === "Canvas" && directory.hasCanvasIds;
+  const objection = all.find(({ candidates }) => isNumbered && candidates.length > 0);
+  if (objection !== undefined) return objection;
+  if (match.owners.length > 0) return doubtAboutRows(directory, match) ?? doubtAboutCopy(submission, match) ?? match;
+  return all.find(({ owners }) => owners.length > 0) ?? match;
 }
 
 /** Returns a doubt if an owner may have another row. Her published grade stands if that row has another name. */
@@ -72,8 +76,14 @@ function matchByNames<T extends KnownStudent>(
   const { submitters = [], author } = authorInfo;
   if (author !== undefined) return search.one(author);
   const parts = submission.split(TOGETHER);
-  if (submitters.length > 0) return together(submitters.map((each, i) => search.submitter(each, parts[i] ?? "")));
-  return search.whole(submission) ?? together(parts.map((part) => search.one(part)));
+  if (submitters.length === 0) return search.whole(submission) ?? together(parts.map((part) => search.one(part)));
+  const matches = submitters.map((each, i) => search.submitter(each, parts[i] ?? ""));
+  const unknown = submitters.filter((_, i) => matches[i] === NOBODY);
+  const reasons =
+    unknown.length === submitters.length
+      ? []
+      : unknown.map((each) => `its author ${fullLabelOf(each)} matches no student`);
+  return together([...matches, { ...NOBODY, reasons }]);
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Works out what a row would say if a cell that doesn't count were believed. Such a reading may withhold a grade. */
 import type { Zone } from "luxon";
 import { extendedTo } from "../../time/deadline";
-import { byWeekday, deadlineOf, type TimeReading } from "../../time/readings";
+import { byWeekday, clockReadingsOf, deadlineOf, type TimeReading } from "../../time/readings";
 import { zoneFrom } from "../../time/zone";
 import { keyOf } from "./columns";
 import type { LabNames } from "./lab-columns";
@@ -53,7 +53,8 @@ const asAttempt: Reader = ({ time }, { submitted }) => {
   return submittedAtMs > (submitted?.time?.moment.toMillis() ?? 0) ? { submittedAtMs } : {};
 };
 
-const REFUSAL = /^(n|no|not\b.*|false|0|denied|declined|rejected|refused|revoked|pending|nein|non)$/i;
+export const APPROVAL = /^(extension)?(approved|approval|granted)$|^extensionstatus$/;
+export const REFUSAL = /^(n|no|not\b.*|false|0|denied|declined|rejected|refused|revoked|pending|nein|non)$/i;
 
 const asApproval: Reader = ({ text }, { granted, deadline }) =>
   granted && REFUSAL.test(text) ? { extension: deadline } : {};
@@ -76,13 +77,13 @@ const asZone: Reader = ({ column, text }, { granted, submitted, zone }) => {
 
 /** The columns that qualify an extension or a time. */
 const QUALIFIERS: readonly [RegExp, Reader][] = [
-  [/^(extension)?(approved|approval|granted)$|^extensionstatus$/, asApproval],
+  [APPROVAL, asApproval],
   [/^(extension)?unit$/, asUnit],
   [/^(extension)?((time)?zone|tz)$/, asZone],
 ];
 
 /** Matches the columns that only keep count of days. */
-const TALLY = /remain|left|balance|available|total|^latedays?$/;
+const TALLY = /remain|left|balance|available|^latedays?$/;
 
 export class OtherReadings {
   readonly qualifiers: Column[] = [];
@@ -116,14 +117,21 @@ export class OtherReadings {
     const all = [...this.readers].map(([column, read]): OtherReading => {
       const times = this.times.get(column);
       // A date that most students have is the class's, such as a last day for late work.
-      const time = read === asExtension && times?.isUsual(row) ? undefined : ifReadable(() => times?.read(row));
-      const cell = { column, text: this.table.peek(row, column), time };
+      const text = /deadline|due/i.test(column.name) && times?.isUsual(row) ? "" : this.table.peek(row, column);
+      const cell = { column, text, time: ifReadable(() => times?.read(row)) ?? nearestReading(text, counted) };
       return { source: `the ignored column ${inQuotes(column.name)}`, ...(cell.text !== "" && read(cell, counted)) };
     });
     const { text = "", time } = counted.granted ?? {};
     all.push({ source: "its extension's weekday", extension: extensionUntil(time && byWeekday(text, time)) });
     return all.filter(({ extension, submittedAtMs }) => (extension ?? submittedAtMs) !== undefined);
   }
+}
+
+function nearestReading(text: string, { dueMs, zone }: Counted): TimeReading | undefined {
+  const distance = ({ moment }: TimeReading): number => Math.abs(moment.toMillis() - dueMs);
+  return clockReadingsOf(text, zone)
+    .sort((a, b) => distance(a) - distance(b))
+    .at(0);
 }
 
 /** A column that doesn't count may hold anything. */

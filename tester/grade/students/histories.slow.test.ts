@@ -1,0 +1,92 @@
+/** What a folder knows about a student's attempts outlasts the names and the authors of her submissions. */
+import { rmSync } from "node:fs";
+import { ADJUSTMENTS, BOOK, courseWith, gradescopeExport, LATE, PAIR, RAFT, TIMES } from "./course.fixture";
+
+type Files = Record<string, string>;
+
+const WORSE = `${RAFT} // earns 0.2`;
+const BETTER = `${RAFT} // earns 0.8`;
+
+/** Grades each download in turn. The matches are for the first one. */
+async function exitCodesOf(tables: Files, downloads: Files[], match?: string[]) {
+  const { at, write, grade } = courseWith(tables);
+  const codes: (number | string)[] = [];
+  for (const files of downloads) {
+    rmSync(at("class"), { recursive: true, force: true });
+    write(files);
+    const graded = grade({ ...LATE, seeds: 5, ...(codes.length === 0 && match && { match }) });
+    codes.push(await graded.then(({ exitCode }) => exitCode, String));
+  }
+  return codes;
+}
+
+const LOSS = expect.stringContaining("would lose that submission");
+
+test.each([
+  ["class/ann/raft (1).ts", "class/ann/raft.ts"],
+  ["class/Ann A/raft.ts", "class/Ann A/raft.ts"],
+])("new files that were open as %s still need a new time, and the old ones don't", async (beside, kept) => {
+  const first = { "class/ann/raft.ts": WORSE };
+  const both = { ...first, [beside]: BETTER };
+  expect(await exitCodesOf({ "roster.csv": TIMES }, [first, both, { [kept]: BETTER }])).toEqual([0, 2, 2]);
+  expect(await exitCodesOf({ "roster.csv": TIMES }, [first, both, first])).toEqual([0, 2, 0]);
+});
+
+test.each([
+  ["05", 2],
+  ["10", 0],
+])("attempts of the %sth that replace a pair's of the 9th exit with %d", async (day, code) => {
+  const entries = ["ann", "bob"].map((login, i) => {
+    const entry = gradescopeExport(["", "", login])["class/submission_metadata.yml"];
+    return entry.replace("901", `80${i}`).replace("12-09", `12-${day}`);
+  });
+  const alone = {
+    "class/submission_metadata.yml": entries.join(""),
+    "class/submission_800/raft.ts": WORSE,
+    "class/submission_801/raft.ts": WORSE,
+  };
+  expect(await exitCodesOf({}, [{ ...PAIR, "class/submission_901/raft.ts": BETTER }, alone])).toEqual([0, code]);
+});
+
+test("a new download doesn't undo a fix that came by email", async () => {
+  const upload = { "class/aann_1_90001_raft.ts": WORSE };
+  expect(await exitCodesOf({}, [upload, { "class/ann/raft.ts": BETTER }, upload])).toEqual([0, 0, 2]);
+});
+
+test.each(["owls", "larks"])("a member of the %s who uploads for two teams needs a match", async (team) => {
+  const roster = `login,team\nann,${team}\nbob,owls\ncy,larks`;
+  const uploads = { "class/owls_1_90001_raft.ts": WORSE, "class/larks_1_90002_raft.ts": BETTER };
+  expect(await exitCodesOf({ "roster.csv": roster, "book.csv": `${BOOK}Cy C,3,cy,` }, [uploads])).toEqual([2]);
+});
+
+test("a team's match doesn't follow its uploader to another team", async () => {
+  const downloads: Files[] = [{ "class/owls_1_90001_raft.ts": WORSE }, { "class/larks_1_90002_raft.ts": BETTER }];
+  expect(await exitCodesOf({}, downloads, ["owls_1=ann+bob"])).toEqual([0, LOSS]);
+});
+
+test.each([
+  [777, 0],
+  [888, LOSS],
+])("after account 777, only the same account has a student's next attempt: %d", async (account, code) => {
+  const upload = (user: number, day: number) => ({
+    [`class/${user}-9001 - Ann A - Dec ${day}, 2026 912 PM/raft.ts`]: BETTER,
+  });
+  expect(await exitCodesOf({}, [upload(777, 5), upload(account, 6)])).toEqual([0, code]);
+});
+
+describe("a co-author", () => {
+  const courseOf = (name: string) =>
+    courseWith({ ...PAIR, ...gradescopeExport(["Ann A", "", "ann"], [name, "", "x@example.org"]) });
+
+  test("who may be a classmate leaves a grade open", async () => {
+    expect((await courseOf("Bob Other").grade()).exitCode).toBe(2);
+  });
+
+  test("who matches nobody is named, and may be the student with only a bonus", async () => {
+    const { grade, warnings, write, adjust } = courseOf("Zed Zo");
+    expect((await grade()).exitCode).toBe(0);
+    expect(warnings()).toMatch(/Zed Zo .* matches no student/);
+    write({ "out/adjustments.csv": `${ADJUSTMENTS}bob,1,Bonus` });
+    expect(adjust()).toBe(2);
+  });
+});
