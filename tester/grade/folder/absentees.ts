@@ -6,6 +6,7 @@ import { labelOfRow } from "../students/table";
 import { quotedList } from "../roster/table/table";
 import { UsageError } from "../../base/usage-error";
 import { clockReadingsOf } from "../time/readings";
+import { groupBy } from "../../base/group-by";
 
 const NOTHING = "Nothing was submitted.";
 
@@ -37,9 +38,15 @@ export function missingNamesIn({ students = [] }: GradesFile): Set<string> {
 
 /** Returns a function that doubts the points that were added to no submission, if her work may exist. */
 export function lostWorkFinder({ grades, students = [] }: GradesFile): (grade: Grade) => Doubt[] {
-  const stray = grades.find(
-    (each) => (each.students?.length ?? 0) < (each.submitters?.length || 1) && !each.isForNobody,
+  const attempts = groupBy(
+    students.flatMap(({ submissions }) => submissions),
+    ({ name }) => name,
   );
+  const stray = grades.find(({ submission, submitters = [], isForNobody, isAbsent }) => {
+    const authors = attempts.get(submission)?.filter(({ matchedBy }) => matchedBy !== "teammate") ?? [];
+    const isDecided = isForNobody || isAbsent || authors.some(({ matchedBy }) => matchedBy === "match");
+    return !isDecided && authors.length < Math.max(1, submitters.length);
+  });
   const timed = new Set(
     students
       .filter(({ submittedText = "" }) => clockReadingsOf(submittedText).length > 0)

@@ -95,10 +95,13 @@ export function predecessorFinder(before: readonly Grade[], after: readonly Grad
     kept.flatMap((was) => (was.students ?? []).map((each) => ({ ...each, was }))),
     studentKey,
   );
-  return ({ submission, students = [] }) => {
+  return ({ submission, submissionHash, uploadOrder, students = [] }) => {
     const { was } = pairs.get(submission)!;
-    if (was !== undefined) return [was];
-    return [...new Set(students.flatMap((each) => byStudent.get(studentKey(each)) ?? []).map((each) => each.was))];
+    if (was?.students !== undefined) return [was];
+    const theirs = students.flatMap((each) => byStudent.get(studentKey(each)) ?? []).map((each) => each.was);
+    // An upload that has only gained an author is still the same attempt.
+    const same = theirs.find((each) => each.submissionHash === submissionHash && each.uploadOrder === uploadOrder);
+    return same ? [same] : theirs.length > 0 ? [...new Set(theirs)] : [was ?? []].flat();
   };
 }
 

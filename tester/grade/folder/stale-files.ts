@@ -2,6 +2,7 @@
 import { tellSummary, type Listener } from "../listener";
 import { fullLabelsOf } from "../roster/match/match";
 import type { Doubt, Grade, GradesFile, Sighting } from "../result";
+import { hashOf } from "../candidate/submission";
 
 const OLDER_ATTEMPT: Doubt = {
   about: "older attempt",
@@ -26,6 +27,10 @@ const SAME_FILES: Doubt = {
 const WORSE_FILES: Doubt = {
   about: "older attempt",
   text: "It has other files that earn less, but the platform's time is the same. Get a new download and a new export, or confirm these files with a new row in adjustments.csv that adds 0 points.",
+};
+const LOST_FILES: Doubt = {
+  about: "older attempt",
+  text: "It has no source file, but had one that earned points. Download or clone it again, or confirm it with a new row in adjustments.csv that adds 0 points.",
 };
 const STALE_TIME: Doubt = { about: "stale time", text: 'It has new files, but its old "submitted" time.' };
 
@@ -84,6 +89,12 @@ const olderFiles: Check = (now, earlier) => {
   return isOlder || wasReplaced ? [OLDER_ATTEMPT] : undefined;
 };
 
+/** The files are gone without a new upload, as after a failed clone. */
+const lostFiles: Check = (now, earlier) => {
+  const last = earlier.findLast(({ hadTotal }) => hadTotal);
+  return now.hash === hashOf([]) && last?.share && !isOlderUpload(last, now) ? [LOST_FILES] : undefined;
+};
+
 /** The platform's time has gone back. If these files have counted at the latest time, only a penalty is at stake. */
 const olderTime: Check = (now, earlier) => {
   const later = earlier.filter((each) => hasEarlierTime(now, each));
@@ -132,6 +143,7 @@ const otherFiles: Check = (now, earlier) => {
 /** Compares a grade's present inputs with its earlier ones. The first conflict counts. */
 export const conflictOf: Check = (now, earlier) =>
   olderFiles(now, earlier) ??
+  lostFiles(now, earlier) ??
   olderTime(now, earlier) ??
   lostTime(now, earlier) ??
   newerTime(now, earlier) ??

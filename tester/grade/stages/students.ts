@@ -44,6 +44,7 @@ export function studentsOf(
     (name) => before !== undefined && before.get(name)?.hash !== hashes.get(name),
   );
   const saved = submissions.filter(({ name, confirmed }) => confirmed !== undefined && typed.of(name) === undefined);
+  checkRenamedTeams(saved, table, new Confirmed(options?.match));
   checkMatchedTeams(saved, table, stored);
   const { attempts } = attribute([], submissions, { late, roster: table, hashes });
   const parts = reading?.labs?.graded ?? [];
@@ -69,7 +70,8 @@ export function studentsOf(
     names: new Set(byName.keys()),
     isDecided: (name) => typed.of(name) !== undefined,
     isOtherAccount(name, old) {
-      const [is, was] = [name, old].map((each) => accountIn(each, byName.get(name)!.platform));
+      // Brightspace appends the assignment's number.
+      const [is, was] = [name, old].map((each) => accountIn(each, byName.get(name)!.platform)?.split("-")[0]);
       return is !== undefined && was !== undefined && is !== was;
     },
     wordFor(name) {
@@ -77,6 +79,19 @@ export function studentsOf(
       return owners.map((owner) => table.directory.uniqueNameOf(owner) ?? "LOGIN").join("+");
     },
   });
+}
+
+/** Canvas names a team's upload after the team, so a match for another name may list other teammates. */
+function checkRenamedTeams(saved: Ledger["submissions"], { directory }: ClassTable, matches: Confirmed): void {
+  for (const each of saved.filter(({ name, platform }) => platform === "Canvas" && matches.of(name) === undefined)) {
+    const { owners } = matchOf(directory, each.name, each);
+    if (owners.length > 1)
+      throw new UsageError(
+        shownLine(
+          `${inQuotes(each.name)} had another name when you gave it to ${fullLabelsOf(owners)}. If they are still its team, add --match ${shellWord(`${each.name}=${each.confirmed}`)}, and otherwise name its members there.`,
+        ),
+      );
+  }
 }
 
 /**

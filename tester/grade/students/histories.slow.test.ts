@@ -20,7 +20,26 @@ async function exitCodesOf(tables: Files, downloads: Files[], match?: string[]) 
   return codes;
 }
 
-const LOSS = expect.stringContaining("would lose that submission");
+test("a failed clone doesn't turn points into 0", async () => {
+  const cloned = { "class/ann/raft.ts": RAFT, "class/ann/README.md": "" };
+  const { at, write, grade } = courseWith(cloned);
+  await grade();
+  rmSync(at("class/ann/raft.ts"));
+  expect((await grade()).exitCode).toBe(2);
+  write(cloned);
+  expect((await grade()).exitCode).toBe(0);
+});
+
+test("new files that needed a match need a new time too", async () => {
+  const { at, grade } = courseWith({
+    "roster.csv": TIMES,
+    "class/ann/raft.ts": RAFT,
+    "class/xyzzy/raft.ts": `${RAFT};`,
+  });
+  await grade(LATE);
+  rmSync(at("class/ann"), { recursive: true });
+  expect((await grade({ match: ["xyzzy=ann"] })).exitCode).toBe(2);
+});
 
 test.each([
   ["class/ann/raft (1).ts", "class/ann/raft.ts"],
@@ -61,12 +80,15 @@ test.each(["owls", "larks"])("a member of the %s who uploads for two teams needs
 
 test("a team's match doesn't follow its uploader to another team", async () => {
   const downloads: Files[] = [{ "class/owls_1_90001_raft.ts": WORSE }, { "class/larks_1_90002_raft.ts": BETTER }];
-  expect(await exitCodesOf({}, downloads, ["owls_1=ann+bob"])).toEqual([0, LOSS]);
+  expect(await exitCodesOf({}, downloads, ["owls_1=ann+bob"])).toEqual([
+    0,
+    expect.stringContaining("--match larks_1=ann+bob"),
+  ]);
 });
 
 test.each([
   [777, 0],
-  [888, LOSS],
+  [888, expect.stringMatching(/another account.*--match "888-/)],
 ])("after account 777, only the same account has a student's next attempt: %d", async (account, code) => {
   const upload = (user: number, day: number) => ({
     [`class/${user}-9001 - Ann A - Dec ${day}, 2026 912 PM/raft.ts`]: BETTER,
@@ -88,5 +110,6 @@ describe("a co-author", () => {
     expect(warnings()).toMatch(/Zed Zo .* matches no student/);
     write({ "out/adjustments.csv": `${ADJUSTMENTS}bob,1,Bonus` });
     expect(adjust()).toBe(2);
+    expect((await grade({ match: ["Ann A_901 + Zed Zo_901=ann"] })).exitCode).toBe(0);
   });
 });

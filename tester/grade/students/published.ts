@@ -105,6 +105,9 @@ function lossOf(
   { names, wordFor }: Decisions,
 ): string {
   const submission = row.published!.submission!;
+  const next = row.submissions.at(0)?.name;
+  if (next !== undefined && !names.has(submission))
+    return `${labelOfRow(row)}: ${inQuotes(submission)} is gone, and ${inQuotes(next)} is from another account. If both are this student's, add --match ${shellWord(`${next}=${wordFor(next)}`)}`;
   const others = owners.get(submission)?.map(labelOfRow).join(" and ") ?? "nobody";
   const gone =
     heirs.length === 0 ? "is gone" : `is gone, and its files now count for ${heirs.map(labelOfRow).join(" and ")}`;

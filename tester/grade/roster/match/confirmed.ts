@@ -56,9 +56,7 @@ export class Confirmed {
     const inherited = ({ name, platform }: T): string | undefined => {
       const account = accountIn(name, platform);
       const earlier = account && replaced.find((each) => accountIn(each, platform) === account);
-      const who = earlier ? this.of(earlier) : undefined;
-      // Canvas names a team's upload after the team, so another name may mean other teammates.
-      return platform === "Canvas" && who?.includes("+") ? undefined : who;
+      return earlier ? this.of(earlier) : undefined;
     };
     return submissions.map((each) => ({ ...each, confirmed: this.of(each.name) ?? inherited(each) }));
   }

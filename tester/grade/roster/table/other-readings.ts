@@ -83,7 +83,7 @@ const QUALIFIERS: readonly [RegExp, Reader][] = [
 ];
 
 /** Matches the columns that only keep count of days. */
-const TALLY = /remain|left|balance|available|^latedays?$/;
+const TALLY = /remain|left|balance|available|total(?!exten)|^latedays?$/;
 
 export class OtherReadings {
   readonly qualifiers: Column[] = [];
@@ -117,7 +117,8 @@ export class OtherReadings {
     const all = [...this.readers].map(([column, read]): OtherReading => {
       const times = this.times.get(column);
       // A date that most students have is the class's, such as a last day for late work.
-      const text = /deadline|due/i.test(column.name) && times?.isUsual(row) ? "" : this.table.peek(row, column);
+      const text =
+        /deadline|due|end(s|$)|until/i.test(column.name) && times?.isUsual(row) ? "" : this.table.peek(row, column);
       const cell = { column, text, time: ifReadable(() => times?.read(row)) ?? nearestReading(text, counted) };
       return { source: `the ignored column ${inQuotes(column.name)}`, ...(cell.text !== "" && read(cell, counted)) };
     });
