@@ -13,7 +13,7 @@ import { classListOf, type ClassList, type NameKind, type NameLookup } from "./c
 import { adjustmentInWords, type Adjustment } from "../../score/corrections";
 import type { KnownStudent } from "../roster/match/directory";
 import { aboveHeader } from "../roster/table/layout";
-import { APPROVAL, REFUSAL } from "../roster/table/other-readings";
+import { isRefusal } from "../roster/table/other-readings";
 
 export const ADJUSTMENTS_FILES = ["adjustments.csv", "adjustments.xlsx"];
 
@@ -61,7 +61,10 @@ export class AdjustmentsTable {
     this.labs = [...this.findColumns("lab"), ...labs].filter((column) => !used.includes(column));
     this.checkSkipped();
     if (before !== undefined) this.checkAgainst(before);
-    for (const row of this.table.rows) this.enter(row);
+    if (parts?.length)
+      for (const column of this.amounts)
+        new LabNames({ graded: parts, all: labNames() }).checkHeading(this.table, column);
+    this.table.rows.forEach((row, i, rows) => this.enter(row, rows[i - 1]));
     const names = new Set(this.table.rows.flatMap((row) => this.who.map((column) => this.table.text(row, column))));
     this.cautions = [...names].flatMap((name) => list.cautionFor(name));
     const read = new Set(this.table.rows.flatMap((row) => this.amountsIn(row)));
@@ -110,10 +113,10 @@ export class AdjustmentsTable {
     );
   }
 
-  private enter(row: Row): void {
+  private enter(row: Row, above: Row | undefined): void {
     const submission = this.submissionIn(row);
     this.checkDetails(row, submission);
-    this.checkApproved(row);
+    this.checkIgnored(row);
     const [column, other] = this.amountsIn(row);
     if (other !== undefined)
       throw this.table.errorAt(
@@ -126,6 +129,8 @@ export class AdjustmentsTable {
     if (kind === "add") this.checkNoDeduction(row, points);
     this.findFilled(row, [this.reason], "enter the reason for the adjustment");
     const earlier = this.adjustments.get(submission) ?? [];
+    if (earlier.length > 0 && row.cells[column.index].isRepeat && this.submissionIn(above!) === submission)
+      throw this.table.errorAt(row, column, "is merged with the cell above, and would count twice: use one row");
     if (earlier.length > 0 && (kind === "total" || earlier[0].kind === "total"))
       throw this.table.errorAt(
         row,
@@ -140,11 +145,21 @@ export class AdjustmentsTable {
     this.adjustments.set(submission, earlier);
   }
 
-  private checkApproved(row: Row): void {
+  /** @throws RowError if the row seems to be canceled, or has points that no header explains */
+  private checkIgnored(row: Row): void {
     const { table } = this;
-    const column = table.columns.find((each) => APPROVAL.test(keyOf(each.name)) && REFUSAL.test(table.peek(row, each)));
-    if (column !== undefined)
-      throw table.errorAt(row, column, "would have no effect, since every row counts: remove the row");
+    for (const column of table.columns.filter((each) => table.peek(row, each) !== "")) {
+      const text = table.peek(row, column);
+      const isStruck = row.cells[column.index].isStruck && [...this.who, ...this.amountsIn(row)].includes(column);
+      if (isStruck || (column !== this.reason && isRefusal(column, text)))
+        throw table.errorAt(
+          row,
+          column,
+          `${isStruck ? "is struck through" : "seems to cancel the row"}, but every row counts: remove the row`,
+        );
+      if (column.name === "" && column.index > this.reason.index && POINTS.test(text))
+        throw table.errorAt(row, column, "has no header, and so no effect: name its column, or move it");
+    }
   }
 
   /** @throws RowError if the row means to subtract points in a column that isn't read */

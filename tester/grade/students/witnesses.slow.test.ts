@@ -13,6 +13,8 @@ test.each([
   ["Approved (2A)", "2,no", ",no"],
   ["Extension time zone", "2026-12-09 18:00,America/Denver", "2,America/Denver"],
   ["Uploaded (-08:00)", "2,2026-12-09 20:00", "2,2026-12-09 12:00"],
+  ["Decision", "2,rejected", "2,no"],
+  ["In", "2,hours", "2,days"],
   ["Unit", "2,hours", "2,days"],
   ["Time zone", "2,America/Los_Angeles", "2,Europe/Berlin"],
   ["Resubmitted at", "2,2026-12-10 10:00", "2,2026-12-01 10:00"],

@@ -91,8 +91,12 @@ export function remarkIn(name: string): string {
 /** No real column name is longer than this, and a long cell would be slow to compare. */
 const NAME_CHARS_MAX = 200;
 
+/** Matches a remark which says that a column is about someone else, as in `Email (partner)`. */
+const OTHER_PERSON = /\b(partner|teammate|reviewer|reviewee|peer|tutor|ta|grader|mentor|advis[eo]r|parent)s?\b/i;
+
 /** Looks up a column name, ignoring case, accents, punctuation and any remark in parentheses. */
 export function knownAs(name: string): KnownColumn | undefined {
   if (name.length > NAME_CHARS_MAX || assignmentIn(name) !== undefined) return undefined;
-  return KNOWN.get(keyOf(name)) ?? KNOWN.get(keyOf(name.replace(/[([].*/s, "")));
+  const known = KNOWN.get(keyOf(name)) ?? KNOWN.get(keyOf(name.replace(/[([].*/s, "")));
+  return known && IDENTITY.includes(known.meaning) && OTHER_PERSON.test(remarkIn(name)) ? undefined : known;
 }

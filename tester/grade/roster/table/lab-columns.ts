@@ -81,6 +81,43 @@ export class LabNames {
     });
   }
 
+  /**
+   * Checks that a column which names no lab part isn't under another part's heading, or on its sheet.
+   *
+   * @throws TableError
+   */
+  checkHeading(table: Table, column: Column): void {
+    if (this.isSpecial(column) || !table.hasCell(column, /[1-9]/)) return;
+    const above = table.skipped.filter(({ number }) => number === table.header.number - 1);
+    const headings = [...above.map((row) => table.peek(row, column)), table.sheet.name ?? ""];
+    const name = headings.find((each) => /^lab/i.test(each) && this.partsNamedBy({ name: each }).length > 0);
+    if (name !== undefined && !this.isForGraded({ ...column, name }))
+      throw new TableError(
+        `its column ${inQuotes(column.name)} is under ${inQuotes(name)}, which isn't being graded: correct that name, or remove the column`,
+      );
+  }
+
+  /**
+   * A column such as `team (2A peer review)` may be about other work, so it can't override another one.
+   *
+   * @param saysMore whether a column's remark has words that the grader doesn't understand
+   * @throws TableError
+   */
+  checkOverrides(columns: readonly Column[], saysMore: (column: Column) => boolean): void {
+    const isUnclear = ({ name }: Column): boolean => columns.length > 1 || /\b(not|but|except)\b/i.test(name);
+    const odd = columns.find((column) => this.isSpecial(column) && saysMore(column) && isUnclear(column));
+    if (odd !== undefined)
+      throw new TableError(
+        `its column ${inQuotes(odd.name)} may be about other work: name only the lab part in its parentheses, or remove it`,
+      );
+  }
+
+  /** Returns the words of a column's remark, apart from those that name lab parts. */
+  otherWordsIn({ name }: Column): string[] {
+    const words = this.withoutLabs(remarkIn(name)).match(/\p{L}+/gu) ?? [];
+    return words.filter((word) => !/^(labs?|parts?|raft|and|to|for|in|only)$/i.test(word));
+  }
+
   /** A whole table may be named after one of the graded parts, but a single row must be for all. @throws RowError */
   private checkRows(table: Table, column: Column): void {
     const { graded } = this.labs;
@@ -119,6 +156,7 @@ export class LabNames {
       checkSame(table, [labelled], [other], `name the lab part in each, as in "${meaning} (2A)"`);
     const filled = table.columnsOf(meaning).find((column) => table.hasCell(column, /./));
     if (own.length + general.length === 0 && filled !== undefined) throw missingColumn(filled, meaning, lab);
+    this.checkOverrides([...own, ...general], (column) => this.otherWordsIn(column).length > 0);
     return [...new Set([...exact, ...own, ...general])];
   }
 

@@ -3,9 +3,9 @@ import type { Zone } from "luxon";
 import { extendedTo } from "../../time/deadline";
 import { byWeekday, clockReadingsOf, deadlineOf, type TimeReading } from "../../time/readings";
 import { zoneFrom } from "../../time/zone";
-import { keyOf } from "./columns";
+import { assignmentIn, keyOf } from "./columns";
 import type { LabNames } from "./lab-columns";
-import { inQuotes, TableError, type Row } from "./sheet";
+import { inQuotes, lettersOf, TableError, type Row } from "./sheet";
 import { spanFrom } from "./span";
 import type { Column, Table } from "./table";
 import { TimeColumn, type TimeOptions } from "./time-column";
@@ -53,8 +53,15 @@ const asAttempt: Reader = ({ time }, { submitted }) => {
   return submittedAtMs > (submitted?.time?.moment.toMillis() ?? 0) ? { submittedAtMs } : {};
 };
 
-export const APPROVAL = /^(extension)?(approved|approval|granted)$|^extensionstatus$/;
-export const REFUSAL = /^(n|no|not\b.*|false|0|denied|declined|rejected|refused|revoked|pending|nein|non)$/i;
+const APPROVAL = /^(extension)?(approved|approval|granted)$|^extensionstatus$/;
+const REFUSAL = /^(n|no|not\b.*|false|0|denied|declined|rejected|refused|revoked|pending|nein|non)$/i;
+
+/** Whether an ignored cell says that its row shouldn't count. Some words do so under any header. */
+export function isRefusal({ name }: Pick<Column, "name">, text: string): boolean {
+  return APPROVAL.test(keyOf(name))
+    ? REFUSAL.test(text)
+    : /^(extension )?(denied|declined|rejected|refused|revoked)$/i.test(text);
+}
 
 const asApproval: Reader = ({ text }, { granted, deadline }) =>
   granted && REFUSAL.test(text) ? { extension: deadline } : {};
@@ -73,6 +80,18 @@ const asZone: Reader = ({ column, text }, { granted, submitted, zone }) => {
   return /extension/i.test(column.name)
     ? { extension }
     : { extension, submittedAtMs: moved(submitted)?.moment.toMillis() };
+};
+
+/** Whatever its header, a cell may refuse an extension, or complete its neighbor with a unit or a time of day. */
+const asRemark: Reader = (cell, counted) => {
+  const { column, text } = cell;
+  const { granted, submitted, deadline } = counted;
+  if (granted && isRefusal(column, text)) return { extension: deadline };
+  if (granted?.column.index === column.index - 1) return text.length > 1 ? asUnit(cell, counted) : {};
+  if (submitted?.column.index !== column.index - 1 || submitted.time?.moment.toFormat("HH:mm") !== "00:00") return {};
+  const { moment } = submitted.time;
+  const whole = clockReadingsOf(`${moment.toISODate()} ${text}`, moment.zone).find(({ hasTime }) => hasTime);
+  return { submittedAtMs: whole?.moment.toMillis() };
 };
 
 /** The columns that qualify an extension or a time. */
@@ -102,6 +121,8 @@ export class OtherReadings {
       const key = keyOf(names.withoutLabs(column.name));
       const qualifier = QUALIFIERS.find(([pattern]) => pattern.test(key))?.[1];
       const read = qualifier ?? (extensions.includes(column) ? asExtension : attempts.includes(column) && asAttempt);
+      if (!read && names.meaningOf(column) === undefined && !assignmentIn(column.name))
+        this.readers.set(column, asRemark);
       if (!read || TALLY.test(key)) continue;
       this.readers.set(column, read);
       if (qualifier) this.qualifiers.push(column);
@@ -119,10 +140,18 @@ export class OtherReadings {
       // A date that most students have is the class's, such as a last day for late work.
       const text =
         /deadline|due|end(s|$)|until/i.test(column.name) && times?.isUsual(row) ? "" : this.table.peek(row, column);
-      const cell = { column, text, time: ifReadable(() => times?.read(row)) ?? nearestReading(text, counted) };
-      return { source: `the ignored column ${inQuotes(column.name)}`, ...(cell.text !== "" && read(cell, counted)) };
+      const time = this.times.has(column)
+        ? (ifReadable(() => times?.read(row)) ?? nearestReading(text, counted))
+        : undefined;
+      const cell = { column, text, time };
+      return {
+        source: `the ignored column ${column.name ? inQuotes(column.name) : lettersOf(column.index)}`,
+        ...(cell.text !== "" && read(cell, counted)),
+      };
     });
-    const { text = "", time } = counted.granted ?? {};
+    const { column, text = "", time } = counted.granted ?? {};
+    if (column && row.cells[column.index].isStruck)
+      all.push({ source: "the line through its extension", extension: counted.deadline });
     all.push({ source: "its extension's weekday", extension: extensionUntil(time && byWeekday(text, time)) });
     return all.filter(({ extension, submittedAtMs }) => (extension ?? submittedAtMs) !== undefined);
   }

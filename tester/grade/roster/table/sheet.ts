@@ -4,6 +4,11 @@ export interface Cell {
   readonly text: string;
   /** Whether the cell was quoted, so that a gradebook can be written back unchanged. */
   readonly quoted: boolean;
+  readonly isStruck?: true;
+  /** Set if it is merged with the cell above, whose text it repeats. */
+  readonly isRepeat?: true;
+  /** The text of the cell to its left, if the two are merged. */
+  readonly mergedText?: string;
 }
 
 export interface Row {

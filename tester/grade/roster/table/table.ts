@@ -60,6 +60,14 @@ function headerOf({ rows }: TableSheet, named: readonly string[]): Row | undefin
   return best === 0 ? undefined : top[scores.indexOf(best)];
 }
 
+/** A workbook may have cells to the right of its header. In CSV, those are shifted. */
+function columnNamesOf({ name, rows }: TableSheet, header: Row): string[] {
+  const names = textsOf(header);
+  const below = name === undefined ? [] : rows.filter(({ number }) => number > header.number);
+  const length = below.reduce((most, row) => Math.max(most, textsOf(row).findLastIndex(Boolean) + 1), names.length);
+  return Array.from({ length }, (_, i) => names.at(i) ?? "");
+}
+
 /** Returns the first few names, each in quotes. */
 export function quotedList(names: readonly string[]): string {
   return few(names.map(inQuotes), COLUMNS_SHOWN).join(", ");
@@ -98,7 +106,11 @@ export class Table {
     this.sheet = tables[0];
     this.otherSheets = sheets.filter((sheet) => sheet !== this.sheet && !sheet.rows.every(isEmpty));
     this.header = headerOf(this.sheet, keys)!;
-    this.columns = textsOf(this.header).map((name, index) => ({ index, name, meaning: knownAs(name)?.meaning }));
+    this.columns = columnNamesOf(this.sheet, this.header).map((name, index) => ({
+      index,
+      name,
+      meaning: knownAs(name)?.meaning,
+    }));
     const filled = this.sheet.rows.filter((row) => row !== this.header && !isEmpty(row));
     if (filled.length > ROWS_MAX) throw overLimit(ROWS_MAX, "rows");
     // Short rows count as if they were as wide as the header, because each column is looked up in each row.
@@ -137,7 +149,7 @@ export class Table {
 
   /** Returns a cell's text without validating it. */
   peek({ cells }: Row, { index }: Column): string {
-    return cleanCell(cells.at(index)?.text ?? "");
+    return cleanCell(cells.at(index)?.mergedText ?? cells.at(index)?.text ?? "");
   }
 
   /** Whether any cell of a column matches. */

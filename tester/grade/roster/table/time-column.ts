@@ -47,7 +47,8 @@ function zoneIn({ name }: Column, own: Zone | undefined): Zone | undefined {
   const zone = words.map((word) => zoneFrom(word, own)).find((found) => found !== undefined);
   if (
     zone === undefined &&
-    (words.some(isAmbiguousZone) || /\btime$/i.test(remarkIn(name).replace(/^local time$/i, "")))
+    (words.some(isAmbiguousZone) ||
+      /\btime$|^(us.)?(pacific|mountain|central|eastern)$/i.test(remarkIn(name).replace(/^local time$/i, "")))
   )
     throw new TableError(
       `the time zone of its column ${inQuotes(name)} is ambiguous: write it as (America/Chicago) or (-06:00)`,

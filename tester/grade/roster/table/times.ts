@@ -361,11 +361,16 @@ export class RosterTimes {
    * TableError
    */
   private checkRemarks(): void {
-    const isLabelled = ({ column, hasFormat }: TimeColumn): boolean =>
-      !hasFormat &&
-      !this.labNames.isSpecial(column) &&
-      !/^(date|until|time|local time|)$/i.test(remarkIn(column.name)) &&
-      unitIn(remarkIn(column.name).split(/\P{L}+/u)) === undefined;
+    const { labNames, table } = this;
+    const isUnknown = (word: string): boolean => !/^(date|until|time|local)$/i.test(word) && !unitIn([word]);
+    const saysMore = ({ column, hasFormat }: TimeColumn): boolean =>
+      !hasFormat && labNames.otherWordsIn(column).some(isUnknown);
+    for (const { columns } of [...this.extensions, ...this.submissions]) {
+      const all = columns.map(({ column }) => column);
+      labNames.checkOverrides(all, (column) => saysMore(columns[all.indexOf(column)]));
+      if (this.options.labs !== undefined) for (const column of all) labNames.checkHeading(table, column);
+    }
+    const isLabelled = (times: TimeColumn): boolean => saysMore(times) && !labNames.isSpecial(times.column);
     const names = this.extensions[0].columns.filter(isLabelled).map(({ column }) => column.name);
     for (const { column } of this.extensions[0].columns.filter(isLabelled))
       for (const row of this.table.rows.filter((each) => /[1-9]/.test(this.table.peek(each, column))))

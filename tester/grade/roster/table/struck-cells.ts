@@ -1,0 +1,20 @@
+/** Finds the cells of a workbook that are struck through. The library doesn't read fonts. */
+
+/** Returns the children of one list in the styles, each without its tag's name. */
+function entriesOf(styles: string, list: string, tag: string): string[] {
+  const body = styles.split(new RegExp(`</?(?:\\w+:)?${list}\\b`)).at(1) ?? "";
+  return body.split(new RegExp(`<(?:\\w+:)?${tag}\\b`)).slice(1);
+}
+
+const STRIKE = /<(\w+:)?strike\b(?!\s+val=["'](0|false))/;
+
+/** Returns a function that lists the struck cells in a sheet's XML, such as `B2`. */
+export function struckCellFinder(styles = ""): (sheet?: string) => Set<string> {
+  const fonts = entriesOf(styles, "fonts", "font").map((font) => STRIKE.test(font));
+  const formats = entriesOf(styles, "cellXfs", "xf").map((xf) => fonts[Number(/\sfontId=["'](\d+)/.exec(xf)?.[1])]);
+  return (sheet = "") => {
+    const cells = formats.includes(true) ? (sheet.match(/<(?:\w+:)?c\s[^<>]*>/g) ?? []) : [];
+    const struck = cells.filter((tag) => formats[Number(/\ss=["'](\d+)/.exec(tag)?.[1])]);
+    return new Set(struck.flatMap((tag) => /\sr=["'](\w+)/.exec(tag)?.[1] ?? []));
+  };
+}

@@ -1,0 +1,96 @@
+/** What a header's remark or a workbook's layout says is followed, or else the grade waits. */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
+import { build } from "node-xlsx";
+import { ANN, BOTH, courseWith, LATE } from "./course.fixture";
+
+interface Sheet {
+  data: unknown[][];
+  name?: string;
+  /** The first row and column of a merged cell, and its last ones. */
+  merged?: number[];
+  edit?: (xml: string) => string;
+}
+
+/** Returns Ann's points, or why she has none. */
+async function resultOf(file: string, { data, name = "Sheet", merged, edit = (xml) => xml }: Sheet) {
+  const merges = merged ? [{ s: { r: merged[0], c: merged[1] }, e: { r: merged[2], c: merged[3] } }] : [];
+  const parts = Object.entries(unzipSync(new Uint8Array(build([{ name, data, options: { "!merges": merges } }]))));
+  const { at, grade, imported } = courseWith(ANN);
+  mkdirSync(at("out"));
+  const edited = parts.map(([path, xml]) => [path, strToU8(edit(strFromU8(xml)))]);
+  writeFileSync(at(file), zipSync(Object.fromEntries(edited)));
+  const graded = grade({ ...LATE, ...(file === "roster.xlsx" && { roster: at(file) }) });
+  return graded.then(({ exitCode }) => (exitCode === 0 ? /ann,(.*)/.exec(imported())![1] : "withheld"), String);
+}
+
+const HEADER = ["login", "submitted", "extension"];
+const ROW = ["ann", "2026-12-09 10:00"];
+const number = (v: number, z: string) => ({ t: "n", v, z });
+const striking = (cell: string) => (xml: string) =>
+  xml
+    .replace("</fonts>", "<font><strike/></font></fonts>")
+    .replace("</cellXfs>", '<xf numFmtId="0" fontId="1"/></cellXfs>')
+    .replace(`<c r="${cell}"`, '$& s="1"');
+const uncomputed = (xml: string) => xml.replace("</workbook>", '<calcPr fullCalcOnLoad="1"/>$&');
+
+test.each<[string, Sheet, string]>([
+  ["nothing special", { data: [HEADER, [...ROW, 2]], name: "Lab 2" }, "1.5"],
+  ["a unit in the format", { data: [HEADER, [...ROW, number(12, 'General" hours"')]] }, "1.35"],
+  ["a unit without a header", { data: [HEADER, [...ROW, 12, "hours"]] }, "withheld"],
+  ["a struck extension", { data: [HEADER, [...ROW, 2]], edit: striking("C2") }, "withheld"],
+  ["a zone in the format", { data: [HEADER, ["ann", number(46_363.9, 'yyyy-mm-dd hh:mm "PST"')]] }, "1.35"],
+  ["a fraction of the last second", { data: [HEADER, ["ann", number(46_363.999997, "yyyy-mm-dd hh:mm")]] }, "1.5"],
+  ["an uncomputed formula", { data: [HEADER, [...ROW, { t: "n", v: 0, f: "1+1" }]], edit: uncomputed }, "=1+1"],
+  ["another lab's name", { data: [HEADER, [...ROW, 2]], name: "Lab 2B" }, "isn't being graded"],
+  ["another lab's heading", { data: [["", "Lab 2A", "Lab 2B"], HEADER, [...ROW, 2]] }, "isn't being graded"],
+  [
+    "one extension for two labs",
+    {
+      data: [
+        ["login", "submitted", "extension (1A)", "extension (2A)"],
+        [...ROW, 2],
+      ],
+      merged: [1, 2, 1, 3],
+    },
+    "1.5",
+  ],
+])("a roster with %s", async (_, sheet, result) => {
+  expect(await resultOf("roster.xlsx", sheet)).toContain(result);
+});
+
+const ADDED = [
+  ["student", "add", "reason"],
+  ["ann", -1, "Style"],
+];
+
+test.each<[string, Sheet]>([
+  ["is struck through", { data: ADDED, edit: striking("B2") }],
+  ["would count twice", { data: [...ADDED, ["ann", null, "Comments"]], merged: [1, 1, 2, 1] }],
+  ["has no header", { data: [ADDED[0], [...ADDED[1], "bob", -2]] }],
+  ["isn't being graded", { data: ADDED, name: "Lab 3A" }],
+])("an adjustment stops the command if it %s", async (words, sheet) => {
+  expect(await resultOf("out/adjustments.xlsx", sheet)).toContain(words);
+});
+
+test.each([
+  ["submitted,submitted (2A report)", "other work"],
+  ["team,team (2A peer review)", "other work"],
+  ["extension (not 2A)", "other work"],
+  ["extension (days requested),extension (days granted)", "remove one"],
+  ["submitted (Pacific)", "ambiguous"],
+])("the columns %s stop the command", async (header, words) => {
+  await expect(courseWith({ ...ANN, "roster.csv": `login,${header}\nann` }).grade(LATE)).rejects.toThrow(words);
+});
+
+test("a partner's login isn't the student's own", async () => {
+  const roster = "name,login (partner),submitted\nAnn A,bob,2026-12-09 10:00\nBob B,ann,";
+  const { grade, imported } = courseWith({ ...BOTH, "roster.csv": roster });
+  await grade(LATE);
+  expect(imported()).toMatch(/ann,1\.2\n.*bob,1\.5/);
+});
+
+test("a time of day in the next column checks the date", async () => {
+  const { grade } = courseWith({ ...ANN, "roster.csv": "login,submitted,time\nann,2026-12-07 00:00,21:00" });
+  expect((await grade({ ...LATE, due: "2026-12-07 17:00" })).exitCode).toBe(2);
+});
