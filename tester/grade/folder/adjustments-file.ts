@@ -22,7 +22,7 @@ export type Adjustments = ReadonlyMap<string, readonly Adjustment[]>;
 const SUBMISSION = "submission";
 
 /** Allows at most two decimals, so that `1,000` is rejected instead of being read as 1. */
-const POINTS = /^'?([+\-−–]?) ?(\d{1,6}(?:[.,]\d\d?)?)$/;
+const POINTS = /^'?([+\-−–]?) ?(\d{1,6}(?:[.,]\d\d?)?)(?: ?(?:pts?\.?|points?))?$/;
 
 const DEDUCTION = /^(points)?(deduct(ed|ions?)?|subtract(ed)?|minus)(points|pts)?$/;
 
@@ -155,7 +155,7 @@ export class AdjustmentsTable {
         throw table.errorAt(
           row,
           column,
-          `${isStruck ? "is struck through" : "seems to cancel the row"}, but every row counts: remove the row`,
+          `${isStruck ? "is struck through" : "seems to cancel the row"}, but every row counts: remove the row if it shouldn't, or else that mark`,
         );
       if (column.name === "" && column.index > this.reason.index && POINTS.test(text))
         throw table.errorAt(row, column, "has no header, and so no effect: name its column, or move it");

@@ -37,6 +37,18 @@ const uncomputed = (xml: string) => xml.replace("</workbook>", '<calcPr fullCalc
 test.each<[string, Sheet, string]>([
   ["nothing special", { data: [HEADER, [...ROW, 2]], name: "Lab 2" }, "1.5"],
   ["a unit in the format", { data: [HEADER, [...ROW, number(12, 'General" hours"')]] }, "1.35"],
+  ["a time merged over the extension", { data: [HEADER, ROW], merged: [1, 1, 1, 2] }, "1.2"],
+  ["a whole day in a zone", { data: [HEADER, [...ROW, number(46_365, 'yyyy-mm-dd "EST"')]] }, "1.5"],
+  [
+    "another request that was denied",
+    {
+      data: [
+        [...HEADER, "Regrade"],
+        [...ROW, 2, "denied"],
+      ],
+    },
+    "1.5",
+  ],
   ["a unit without a header", { data: [HEADER, [...ROW, 12, "hours"]] }, "withheld"],
   ["a struck extension", { data: [HEADER, [...ROW, 2]], edit: striking("C2") }, "withheld"],
   ["a zone in the format", { data: [HEADER, ["ann", number(46_363.9, 'yyyy-mm-dd hh:mm "PST"')]] }, "1.35"],
@@ -80,7 +92,9 @@ test.each([
   ["extension (days requested),extension (days granted)", "remove one"],
   ["submitted (Pacific)", "ambiguous"],
 ])("the columns %s stop the command", async (header, words) => {
-  await expect(courseWith({ ...ANN, "roster.csv": `login,${header}\nann` }).grade(LATE)).rejects.toThrow(words);
+  await expect(
+    courseWith({ ...ANN, "roster.csv": `login,${header}\nann,${header.includes(",") ? "1,2" : "1"}` }).grade(LATE),
+  ).rejects.toThrow(words);
 });
 
 test("a partner's login isn't the student's own", async () => {

@@ -1,7 +1,7 @@
 /** Chooses among columns such as `Team (2A)` and `Team (2B)`: only those of the graded lab parts count. */
 import { assignmentIn, keyOf, knownAs, remarkIn, TIMES, type Meaning } from "./columns";
 import { teamKey } from "./person";
-import { inQuotes, RowError, TableError } from "./sheet";
+import { inQuotes, RowError, TableError, type Row } from "./sheet";
 import type { Column, Table } from "./table";
 import { withSeriesInFull } from "./lab-series";
 
@@ -90,7 +90,7 @@ export class LabNames {
     if (this.isSpecial(column) || !table.hasCell(column, /[1-9]/)) return;
     const above = table.skipped.filter(({ number }) => number === table.header.number - 1);
     const headings = [...above.map((row) => table.peek(row, column)), table.sheet.name ?? ""];
-    const name = headings.find((each) => /^lab/i.test(each) && this.partsNamedBy({ name: each }).length > 0);
+    const name = headings.find((each) => /\blab/i.test(each) && this.partsNamedBy({ name: each }).length > 0);
     if (name !== undefined && !this.isForGraded({ ...column, name }))
       throw new TableError(
         `its column ${inQuotes(column.name)} is under ${inQuotes(name)}, which isn't being graded: correct that name, or remove the column`,
@@ -103,12 +103,14 @@ export class LabNames {
    * @param saysMore whether a column's remark has words that the grader doesn't understand
    * @throws TableError
    */
-  checkOverrides(columns: readonly Column[], saysMore: (column: Column) => boolean): void {
-    const isUnclear = ({ name }: Column): boolean => columns.length > 1 || /\b(not|but|except)\b/i.test(name);
+  checkOverrides(table: Table, columns: readonly Column[], saysMore: (column: Column) => boolean): void {
+    const differs = (row: Row): boolean =>
+      new Set(columns.map((each) => table.peek(row, each)).filter(Boolean)).size > 1;
+    const isUnclear = ({ name }: Column): boolean => table.rows.some(differs) || /\b(not|but|except)\b/i.test(name);
     const odd = columns.find((column) => this.isSpecial(column) && saysMore(column) && isUnclear(column));
     if (odd !== undefined)
       throw new TableError(
-        `its column ${inQuotes(odd.name)} may be about other work: name only the lab part in its parentheses, or remove it`,
+        `its column ${inQuotes(odd.name)} may be about other work: keep only the lab part and any unit in its parentheses, or remove it`,
       );
   }
 
@@ -156,7 +158,7 @@ export class LabNames {
       checkSame(table, [labelled], [other], `name the lab part in each, as in "${meaning} (2A)"`);
     const filled = table.columnsOf(meaning).find((column) => table.hasCell(column, /./));
     if (own.length + general.length === 0 && filled !== undefined) throw missingColumn(filled, meaning, lab);
-    this.checkOverrides([...own, ...general], (column) => this.otherWordsIn(column).length > 0);
+    this.checkOverrides(table, [...own, ...general], (column) => this.otherWordsIn(column).length > 0);
     return [...new Set([...exact, ...own, ...general])];
   }
 

@@ -56,11 +56,12 @@ const asAttempt: Reader = ({ time }, { submitted }) => {
 const APPROVAL = /^(extension)?(approved|approval|granted)$|^extensionstatus$/;
 const REFUSAL = /^(n|no|not\b.*|false|0|denied|declined|rejected|refused|revoked|pending|nein|non)$/i;
 
-/** Whether an ignored cell says that its row shouldn't count. Some words do so under any header. */
+const DECISION = /^(extension|request)?(status|state|decision|outcome|result|notes?|comments?|)$/;
+
+/** Whether an ignored cell says that its row shouldn't count. */
 export function isRefusal({ name }: Pick<Column, "name">, text: string): boolean {
-  return APPROVAL.test(keyOf(name))
-    ? REFUSAL.test(text)
-    : /^(extension )?(denied|declined|rejected|refused|revoked)$/i.test(text);
+  if (APPROVAL.test(keyOf(name))) return REFUSAL.test(text);
+  return DECISION.test(keyOf(name)) && /^(extension )?(denied|declined|rejected|refused|revoked)$/i.test(text);
 }
 
 const asApproval: Reader = ({ text }, { granted, deadline }) =>
@@ -82,7 +83,7 @@ const asZone: Reader = ({ column, text }, { granted, submitted, zone }) => {
     : { extension, submittedAtMs: moved(submitted)?.moment.toMillis() };
 };
 
-/** Whatever its header, a cell may refuse an extension, or complete its neighbor with a unit or a time of day. */
+/** Any other cell may refuse an extension, or complete its neighbor with a unit or a time of day. */
 const asRemark: Reader = (cell, counted) => {
   const { column, text } = cell;
   const { granted, submitted, deadline } = counted;

@@ -7,8 +7,8 @@ export interface Cell {
   readonly isStruck?: true;
   /** Set if it is merged with the cell above, whose text it repeats. */
   readonly isRepeat?: true;
-  /** The text of the cell to its left, if the two are merged. */
-  readonly mergedText?: string;
+  /** If it is merged with a cell to its left, the index of that cell, which has the text. */
+  readonly mergedWith?: number;
 }
 
 export interface Row {

@@ -147,9 +147,11 @@ export class Table {
     this.byMeaning.set(meaning, columns);
   }
 
-  /** Returns a cell's text without validating it. */
-  peek({ cells }: Row, { index }: Column): string {
-    return cleanCell(cells.at(index)?.mergedText ?? cells.at(index)?.text ?? "");
+  /** Returns a cell's text without validating it. A merged cell counts in each column of the same meaning. */
+  peek({ cells, number }: Row, { index, name, meaning }: Column): string {
+    const first = cells.at(index)?.mergedWith ?? index;
+    const isShared = number < this.header.number || (name !== "" && this.columns[first].meaning === meaning);
+    return cleanCell(cells.at(isShared ? first : index)?.text ?? "");
   }
 
   /** Whether any cell of a column matches. */

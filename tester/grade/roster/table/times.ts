@@ -187,6 +187,8 @@ export class RosterTimes {
     if (dueMs === undefined) return [];
     const cells = { granted: this.cellIn(row, this.extensions), submitted: this.cellIn(row, this.submissions) };
     const readings = this.others.of(row, { dueMs, zone, extension, deadline, ...cells });
+    if (deadline !== "" && this.deadlines[0].columns.some(({ column }) => row.cells.at(column.index)?.isStruck))
+      readings.push({ source: "the line through its due date", extension: granted });
     const isUsual = deadline !== "" && this.deadlines[0].columns.some((column) => column.isUsual(row));
     if (!isBesideRoster || !isUsual) return readings;
     return [
@@ -362,12 +364,13 @@ export class RosterTimes {
    */
   private checkRemarks(): void {
     const { labNames, table } = this;
-    const isUnknown = (word: string): boolean => !/^(date|until|time|local)$/i.test(word) && !unitIn([word]);
+    const isUnknown = (word: string): boolean =>
+      !/^(date|until|time|local|number|of|or|new|due|calendar)$/i.test(word) && !unitIn([word]);
     const saysMore = ({ column, hasFormat }: TimeColumn): boolean =>
       !hasFormat && labNames.otherWordsIn(column).some(isUnknown);
-    for (const { columns } of [...this.extensions, ...this.submissions]) {
+    for (const { columns } of [...this.extensions, ...this.deadlines, ...this.submissions]) {
       const all = columns.map(({ column }) => column);
-      labNames.checkOverrides(all, (column) => saysMore(columns[all.indexOf(column)]));
+      labNames.checkOverrides(table, all, (column) => saysMore(columns[all.indexOf(column)]));
       if (this.options.labs !== undefined) for (const column of all) labNames.checkHeading(table, column);
     }
     const isLabelled = (times: TimeColumn): boolean => saysMore(times) && !labNames.isSpecial(times.column);

@@ -12,6 +12,7 @@ import {
   type TableSheet,
 } from "./sheet";
 import { tooLargeUnpacked, UNPACKED_BYTES_MAX, workbookParts } from "./workbook-parts";
+import { isAmbiguousZone, zoneFrom } from "../../time/zone";
 
 /** The CSV layout for writing a gradebook that was read from a workbook. */
 const LAYOUT: CsvLayout = { mark: "", separator: ",", lineEnd: "\n", closing: "\n" };
@@ -71,10 +72,11 @@ class WorkbookSize {
 function rowsOf(sheet: SheetJSWorkSheet, size: WorkbookSize, isUncomputed: boolean, struck?: Set<string>): Row[] {
   // Both the rows and their cells are arrays with holes.
   const values = (sheet["!data"] ?? []) as CellValue[][];
+  const lacksResults = isUncomputed && !values.some((row) => row.some(({ f, v }) => f !== undefined && v));
   const rows = values.map((row, r) => {
     size.add(row.length);
     return Array.from(row, (value: CellValue = { t: "z" }, c): Cell => {
-      const text = formatCell(isUncomputed && value.f !== undefined && value.v === 0 ? { ...value, t: "z" } : value);
+      const text = formatCell(lacksResults && value.f !== undefined && value.v === 0 ? { ...value, t: "z" } : value);
       size.add(0, text.length);
       return { text, quoted: false, ...(struck?.has(`${lettersOf(c)}${r + 1}`) && { isStruck: true }) };
     });
@@ -98,7 +100,7 @@ function fillMerged(rows: Cell[][], { s: start, e: end }: Range, size: WorkbookS
   covered.forEach((row, i) => {
     size.add(Math.max(last + 1 - row.length, last - start.c), cell.text.length * (last - start.c + 1));
     if (i > 0) row[start.c] = { ...cell, isRepeat: true };
-    for (let c = start.c + 1; c <= last; c++) row[c] = { ...row[start.c], text: "", mergedText: cell.text };
+    for (let c = start.c + 1; c <= last; c++) row[c] = { ...row[start.c], text: "", mergedWith: start.c };
   });
 }
 
@@ -137,7 +139,7 @@ function timeOf(value: Date, shown: string): string {
   // A duration is stored as a date soon after 1900 or 1904.
   if (value.getUTCFullYear() <= 1904 && shown !== "") return shown;
   const text = new Date(value.getTime() + ROUNDING_MS).toISOString().slice(0, 19).replace("T", " ");
-  const zone = /(?<=[\d ])(UTC|GMT|Z|[A-Z]{2,3}T)\)?$/.exec(shown)?.[1];
-  if (zone !== undefined) return `${text} ${zone}`;
-  return shown.includes(":") ? text : text.replace(" 00:00:00", "");
+  const [, word = ""] = /[\d ]\(?([A-Z][A-Za-z]*(?:[+-][\d:]+)?)\)?$/.exec(shown) ?? [];
+  const zone = word !== "" && (isAmbiguousZone(word) || zoneFrom(word) !== undefined) ? ` ${word}` : "";
+  return (shown.includes(":") ? text : text.replace(" 00:00:00", "")) + zone;
 }
