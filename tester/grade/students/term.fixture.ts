@@ -96,10 +96,6 @@ export function earnedIn(lab: string, earned: number): number {
 const NAMES = ["Noor Haddad", "Kim Lee", "Kim Lee", "Ivo Petrov", "Pia Lind", "Tom Ekwe"];
 const LOGINS = ["noor", "klee", "kiml", "ivo", "pia", "tom"];
 
-function withTime(pupil: Pupil): Pupil & { submitted: string } {
-  return { ...pupil, submitted: `2026-12-0${3 + pupil.late} 10:00` };
-}
-
 export class Model {
   /** The students who are enrolled. */
   pupils: Pupil[];
@@ -164,6 +160,10 @@ export class Model {
   }
 
   /** A team has its latest time and its longest extension, but a copy has its author's time. */
+  private withTime(pupil: Pupil): Pupil & { submitted: string } {
+    return { ...pupil, submitted: this.uploadsOf(pupil).length === 0 ? "" : `2026-12-0${3 + pupil.late} 10:00` };
+  }
+
   private daysLate({ author }: Upload): number {
     const team = this.teamOf(author);
     const timed = this.uploadsOf(author).length > 1 ? [author] : team;
@@ -266,7 +266,10 @@ export class Model {
     for (const { name, earned } of this.uploadsIn(section).filter((each) => each !== this.lost))
       if (this.confirmed.has(earned)) rows.push(["", name, 0, this.confirmed.get(earned)!]);
     put(this.at(section), {
-      "roster.csv": stringify(own.map(withTime).reverse(), { header: true, columns: [...columns, ...times] }),
+      "roster.csv": stringify(own.map((each) => this.withTime(each)).reverse(), {
+        header: true,
+        columns: [...columns, ...times],
+      }),
       "out/adjustments.csv": stringify([["student", "submission", "add", "reason"], ...rows]),
     });
     return (cells) =>
@@ -275,7 +278,7 @@ export class Model {
         ["    Points Possible", "", "", "", "", "", ...exported.map(() => ""), ...this.columns.map(() => "3")],
         ...(this.term.isSplit ? own : inOrder).map((each) => [
           ...(["name", "number", "id", "login", "section", "team", ...exported] as const).map(
-            (field) => withTime(each)[field],
+            (field) => this.withTime(each)[field],
           ),
           ...this.columns.map((_, i) => cells.get(each)?.at(i)),
         ]),
