@@ -114,7 +114,7 @@ class Course {
         pupil.adjustedAs = model.teamOf(pupil).length > 1 ? undefined : word;
     }
     for (const { name, earned } of model.uploadsIn(section))
-      if (complaint.includes(`submission ${name}: It`)) model.confirmed.set(earned, `Checked ${counts.stops}`);
+      if (complaint.includes(`submission ${name}: `)) model.confirmed.set(earned, `Checked ${counts.stops}`);
     const named = [...complaint.matchAll(/--match ([a-z]\w*)=/g)].map(([, name]) => name);
     const rivals = /submissions(?:: name one of|, so there is no grade:) (.*)/.exec(complaint)?.[1].match(/\w+/g) ?? [];
     const enrolled = model.uploadsIn(section).filter(({ author }) => model.pupils.includes(author));
