@@ -6,9 +6,9 @@ export const REPEATS_RULE = line`A broken law does cost points if ${REPEATS_MIN}
 
 const NOTES: Readonly<Record<Harm, Shown>> = {
   "wrong result": line`The tester let this run go on, and it ended in a wrong result.`,
-  stuck: line`The tester let this run go on, and the cluster stayed stuck.`,
+  stuck: line`The cluster was still stuck when the tester had to end this run.`,
   repeated: line`This costs points because ${REPEATS_MIN} extra runs of one seed broke the same law.`,
-  none: line`The tester let this run go on and saw no harm, so by itself it is only a warning. ${REPEATS_RULE}`,
+  none: line`The tester saw no harm in this run, so by itself it is only a warning. ${REPEATS_RULE}`,
 };
 
 /** Returns undefined for a test's own run, and for a violation that is a wrong result itself. */

@@ -6,7 +6,7 @@ import type { Grade } from "../../result";
 import { nameLink, section } from "../markup";
 import { cell, headCells, scrollable, tableRow } from "./section";
 
-const EXPLANATION = `<p>These extra runs broke a law or missed a time limit, but the tester saw no harm when it let them go on. The program may have a rare bug, or the law may be too strict for it. That costs no points, unless ${REPEATS_MIN} extra runs of one seed break the same law.</p>`;
+const EXPLANATION = `<p>These extra runs broke a law or missed a time limit, but the tester saw no harm in them. The program may have a rare bug, or the law may be too strict for it. That costs no points, unless ${REPEATS_MIN} extra runs of one seed break the same law.</p>`;
 
 function rowsOf({ submission, labs }: Grade): string[] {
   const warnings = labs.flatMap(({ tests }) => tests).flatMap((test) => test.warnings ?? []);
