@@ -43,7 +43,7 @@ export function withDoubtsWeighed(
   const predecessors = earlier.map((each) => predecessorFinder(each?.grades ?? [], file.grades));
   const [sightingOf, ...finders] = [file, ...earlier].map(sightingFinder);
   const teamChangesOf = changedTeamFinder(last?.grades, last?.provenance?.late?.dueMs !== file.provenance?.late?.dueMs);
-  const lostWorkOf = lostWorkFinder(file);
+  const lostWorkOf = lostWorkFinder(file, last);
   const hasPenalty = (file.provenance?.late?.percentADay ?? 0) > 0;
   const missing = missingNamesIn(file);
   // An older version didn't record whose work was missing, so its totals may have been made for that.

@@ -1,12 +1,12 @@
 /** A student who submitted nothing has a grade for as long as an adjustment names her. */
-import type { Absent, Doubt, Grade, GradesFile, LabGrade } from "../result";
+import { hasTotal, type Absent, type Doubt, type Grade, type GradesFile, type LabGrade } from "../result";
 import { absenteeName, NO_SUBMISSION } from "../student";
 import { applyAdjustments, areSame, type Adjustments } from "./adjustments-file";
 import { labelOfRow } from "../students/table";
 import { quotedList } from "../roster/table/table";
 import { UsageError } from "../../base/usage-error";
 import { clockReadingsOf } from "../time/readings";
-import { groupBy } from "../../base/group-by";
+import { groupBy, indexBy } from "../../base/group-by";
 
 const NOTHING = "Nothing was submitted.";
 
@@ -36,8 +36,26 @@ export function missingNamesIn({ students = [] }: GradesFile): Set<string> {
   return new Set(students.filter(({ isMissing }) => isMissing).map(({ key }) => NO_SUBMISSION + key));
 }
 
-/** Returns a function that doubts the points that were added to no submission, if her work may exist. */
-export function lostWorkFinder({ grades, students = [] }: GradesFile): (grade: Grade) => Doubt[] {
+type Grading = Pick<GradesFile, "grades" | "students">;
+
+/**
+ * Returns a function that doubts the points that were added to no submission, if her work may exist. Points that an
+ * older release gave despite the same clue stay.
+ */
+export function lostWorkFinder(file: Grading, last: Grading = { grades: [] }): (grade: Grade) => Doubt[] {
+  const [clueOf, lastClueOf] = [file, last].map(clueFinder);
+  const given = indexBy(last.grades.filter(hasTotal), "submission");
+  return (grade) => {
+    const clue = clueOf(grade);
+    const was = given.get(grade.submission);
+    if (clue === undefined || (was && lastClueOf(was) === clue && areSame(was.adjustments, grade.adjustments)))
+      return [];
+    const text = `Its points were added to no submission, but ${clue}. Add or match the student's work, or give a total in adjustments.csv instead.`;
+    return [{ about: "owners", text }];
+  };
+}
+
+function clueFinder({ grades, students = [] }: Grading): (grade: Grade) => string | undefined {
   const attempts = groupBy(
     students.flatMap(({ submissions }) => submissions),
     ({ name }) => name,
@@ -47,19 +65,11 @@ export function lostWorkFinder({ grades, students = [] }: GradesFile): (grade: G
     const isDecided = isForNobody || isAbsent || authors.some(({ matchedBy }) => matchedBy === "match");
     return !isDecided && authors.length < Math.max(1, submitters.length);
   });
-  const timed = new Set(
-    students
-      .filter(({ submittedText = "" }) => clockReadingsOf(submittedText).length > 0)
-      .map(({ key }) => NO_SUBMISSION + key),
-  );
+  const times = new Map(students.map(({ key, submittedText }) => [NO_SUBMISSION + key, submittedText]));
   return ({ isAbsent, submission, adjustments = [] }) => {
-    if (!isAbsent || adjustments.some(({ kind }) => kind === "total")) return [];
-    const clue = timed.has(submission)
-      ? 'the student has a "submitted" time'
-      : stray && `an author of ${quotedList([stray.submission])} matches nobody`;
-    if (clue === undefined) return [];
-    const text = `Its points were added to no submission, but ${clue}. Add or match the student's work, or give a total in adjustments.csv instead.`;
-    return [{ about: "owners", text }];
+    if (!isAbsent || adjustments.some(({ kind }) => kind === "total")) return undefined;
+    if (clockReadingsOf(times.get(submission) ?? "").length > 0) return 'the student has a "submitted" time';
+    return stray && `an author of ${quotedList([stray.submission])} matches nobody`;
   };
 }
 

@@ -8,7 +8,7 @@ import { studentKey } from "../student";
 import { gradeFinder } from "../students/published";
 import { keyOf } from "../roster/table/columns";
 import { inQuotes, lettersOf, RowError, TableError, type Row } from "../roster/table/sheet";
-import { quotedList, Table, type Column, type TableSource } from "../roster/table/table";
+import { quotedList, Table, TOTALS, type Column, type TableSource } from "../roster/table/table";
 import { classListOf, type ClassList, type NameKind, type NameLookup } from "./class-list";
 import { adjustmentInWords, type Adjustment } from "../../score/corrections";
 import type { KnownStudent } from "../roster/match/directory";
@@ -129,20 +129,31 @@ export class AdjustmentsTable {
     if (kind === "add") this.checkNoDeduction(row, points);
     this.findFilled(row, [this.reason], "enter the reason for the adjustment");
     const earlier = this.adjustments.get(submission) ?? [];
+    const reason = this.table.text(row, this.reason).replace(/\s+/g, " ");
     if (earlier.length > 0 && row.cells[column.index].isRepeat && this.submissionIn(above!) === submission)
       throw this.table.errorAt(row, column, "is merged with the cell above, and would count twice: use one row");
-    if (earlier.length > 0 && (kind === "total" || earlier[0].kind === "total"))
-      throw this.table.errorAt(
-        row,
-        column,
-        `is a second adjustment for ${inQuotes(submission)}, but a "total" can't be combined with other adjustments`,
-      );
-    const reason = this.table.text(row, this.reason).replace(/\s+/g, " ");
+    if (earlier.length > 0) this.checkCombined(row, column, submission, [earlier[0], { kind, points, reason }]);
     const filled = this.labs.filter((each) => this.table.text(row, each) !== "");
     const [lab = "", otherLab] = new Set(filled.map((each) => this.labIn(row, each, kind)).filter(Boolean));
     if (otherLab !== undefined) throw this.table.conflictAt(row, filled.at(-1)!, filled[0]);
     earlier.push({ kind, points, reason, ...(lab !== "" && { lab }) });
     this.adjustments.set(submission, earlier);
+  }
+
+  /** @throws RowError if one of a submission's adjustments stands for all of them */
+  private checkCombined(row: Row, column: Column, submission: string, both: readonly Adjustment[]): void {
+    if (both.some(({ kind }) => kind === "total"))
+      throw this.table.errorAt(
+        row,
+        column,
+        `is a second adjustment for ${inQuotes(submission)}, but a "total" can't be combined with other adjustments`,
+      );
+    if (both.some(({ reason }) => TOTALS.test(reason)))
+      throw this.table.errorAt(
+        row,
+        column,
+        "would count twice, because one row seems to sum up the others: remove that row",
+      );
   }
 
   /** @throws RowError if the row seems to be canceled, or has points that no header explains */

@@ -47,7 +47,9 @@ export function adjustmentsFileIn(folder: string, choices: Choices, listener: Li
   const names = tablesIn(folder, choices);
   const [name, twin] = names.filter((each) => ADJUSTMENTS_FILES.includes(each.toLowerCase()));
   if (twin !== undefined)
-    throw new UsageError(`Both ${join(folder, name)} and ${join(folder, twin)} exist. Remove one of them.`);
+    throw new UsageError(
+      `Both ${join(folder, name)} and ${join(folder, twin)} exist. Put all rows into one, and remove the other.`,
+    );
   const others = names.filter((each) => each !== name);
   const suspect = others.find((each) => /adjustment/i.test(each) || hasAdjustments(join(folder, each)));
   if (suspect !== undefined) {

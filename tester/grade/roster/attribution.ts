@@ -5,7 +5,7 @@ import type { LateRule } from "../time/deadline";
 import type { Doubt, Grade } from "../result";
 import { disputedStatus, timeChecker } from "./doubtful-times";
 import type { Directory } from "./match/directory";
-import { fullLabelsOf, isExact, matchInWords, shellWord } from "./match/match";
+import { fullLabelsOf, isExact, matchInWords } from "./match/match";
 import { matchOf } from "./match/owners";
 import type { Enrolled, Enrollment } from "./roster";
 import { type Student, studentKey, severalSubmissionsInWords } from "../student";
@@ -13,7 +13,7 @@ import { NEAR_MS } from "./table/time-column";
 import { teamGradesIn, type TeamGrades } from "./team-grades";
 import { Teams, type Ownership } from "./teams";
 import { longestExtension, timesOf, timingOf, type Timing } from "./timing";
-import { unusedCells } from "./unused-cells";
+import { unreadRemarks, unusedCells } from "./unused-cells";
 import { withCircumstances } from "../sheet";
 import { indexBy } from "../../base/group-by";
 import { studentOf as listed } from "../students/table";
@@ -21,6 +21,7 @@ import type { Attempt } from "../students/row";
 import { inQuotes } from "./table/sheet";
 import { pageFolder } from "../pages/markup";
 import { attemptChecker, unlistedUploads } from "./other-attempts";
+import { laterWorkFinder, otherAuthorIn } from "./doubtful-authors";
 
 interface Double {
   student: Student;
@@ -55,6 +56,8 @@ export interface Attributed extends TeamGrades {
   disputes: string[];
   /** A sentence for each submission whose status or flag on the platform contradicts its grade. */
   statuses: string[];
+  /** A sentence for each student with a late penalty whose row has a remark. */
+  remarks: string[];
   /** Sentences about the roster's cells that reach no grade. */
   unused: string[];
 }
@@ -110,11 +113,12 @@ export function attribute(
     all.filter(isWanted).map(({ name }) => name);
   const teamGrades = teamGradesIn(all, teams, roster);
   const checkTime = timeChecker(all, teams, roster, late);
+  const laterWorkOf = laterWorkFinder(owned);
   const checkAttempt = attemptChecker(all);
   return {
     grades: grades.map((grade) => {
       const each = byName.get(grade.submission)!;
-      const owners = teamGrades.withheldTeams.get(each.name) ?? (roster && otherAuthorIn(each, roster));
+      const owners = teamGrades.withheldTeams.get(each.name) ?? otherAuthorIn(each, roster) ?? laterWorkOf(each);
       const doubted = withDoubts(grade, owners, [...checkTime(each), ...checkAttempt(each)]);
       return withStudents(withRecords(doubted, each, late, worth), each.students.map(studentOf));
     }),
@@ -135,13 +139,14 @@ export function attribute(
 function timeWarningsIn(
   all: readonly (Owned & { timing: Timing })[],
   late: LateRule,
-): Pick<Attributed, "untimed" | "remote" | "disputes" | "statuses"> {
+): Pick<Attributed, "untimed" | "remote" | "disputes" | "statuses" | "remarks"> {
   const untimed = all.filter(({ timing }) => timing.submittedAtMs === undefined && !timing.dispute);
   return {
     untimed: late.dueMs === undefined ? [] : untimed.map(({ name }) => name),
     remote: all.filter((each) => isRemote(each, late)).map(({ name }) => name),
     disputes: all.flatMap(({ name, timing }) => (timing.dispute ? `${showName(name)}: ${timing.dispute.text}.` : [])),
     statuses: [...all.flatMap((each) => disputedStatus(each, late)), ...unlistedUploads(all)],
+    remarks: all.flatMap(unreadRemarks),
   };
 }
 
@@ -152,23 +157,6 @@ function undecidedIn(all: readonly Owned[], studentOf: (each: Enrolled) => Stude
 
 function copiesIn(attempts: readonly Attempt[]): string[] {
   return [...new Set(attempts.flatMap(({ name, copies }) => (copies ? [name, ...copies] : [])))].sort();
-}
-
-/** Matches the folders that anyone may have, even if a login, an id or a team has that name. */
-const USUAL_FOLDER = /^(starter|src|raft|labs?)?[ _-]?(\d{1,2}[a-z]?)?$/i;
-
-/** Returns a doubt if the files are in a folder or an archive that is named after someone else. */
-function otherAuthorIn(
-  { name, innerNames = [], owners, confirmed, start }: Owned,
-  { directory }: Enrollment,
-): string | undefined {
-  if (confirmed !== undefined || owners.length === 0) return undefined;
-  for (const inner of innerNames.filter((each) => !USUAL_FOLDER.test(each))) {
-    const named = matchOf(directory, inner, { start }).owners;
-    if (named.length === 0 || named.some((each) => owners.includes(each))) continue;
-    return `Its files are in ${inQuotes(inner)}, which is named after ${fullLabelsOf(named)}. To say whose they are, add --match ${shellWord(`${name}=LOGIN`)}`;
-  }
-  return undefined;
 }
 
 function withDoubts(grade: Grade, owners: string | undefined, times: Doubt[]): Grade {

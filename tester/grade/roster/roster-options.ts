@@ -133,8 +133,13 @@ function tellDoubles({ doubles }: Attributed, listener: Listener): void {
     listener.result("A team shares one submission. If its members worked alone, clear their team on the roster.");
 }
 
-function tellTimes({ disputes, statuses, remote, untimed }: Attributed, listener: Listener): void {
+function tellTimes({ disputes, statuses, remarks, remote, untimed }: Attributed, listener: Listener): void {
   tellSummary("The platform's records differ from these grades:", statuses, listener.result);
+  tellSummary(
+    'These students have a late penalty, and a remark that has no effect. If it grants more time, enter that under "extension":',
+    remarks,
+    listener.result,
+  );
   tellSummary(
     "These times differ, and the first one named counts. It may be missing or belong to another attempt, or the platform may have another deadline:",
     disputes,

@@ -161,6 +161,8 @@ function withoutRepeats(listed: readonly RosterRow[]): RosterRow[] {
       if (first === next) continue;
       checkRepeat(first, next, `${column}, ${inQuotes(next.student[column])}`);
       const known = sections.get(first.student) ?? new Set(first.student.section.split(", "));
+      const { remarks } = next.student;
+      if (remarks) first.student.remarks = [...new Set([...(first.student.remarks ?? []), ...remarks])];
       sections.set(first.student, known.add(next.student.section));
       return false;
     }

@@ -85,3 +85,9 @@ function sentencesFor(
     return reason === undefined ? [] : `${inQuotes(column)}, because ${reason}: ${names}.`;
   });
 }
+
+/** A remark may be the reason to waive a late penalty, which only the instructor can tell. */
+export function unreadRemarks({ owners, timing }: TimedSubmission): string[] {
+  const remarked = timing.lateness?.percent ? owners.filter(({ remarks }) => remarks) : [];
+  return remarked.map((each) => `${fullLabelOf(each)}: ${few(each.remarks!, NAMES_SHOWN).join(", ")}.`);
+}

@@ -44,7 +44,7 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
   const students = rows.map((row): Member => {
     const place = placeOf(row);
     const listed = place === undefined ? undefined : listing.students[place];
-    const { extension, submittedAtMs, submittedText, otherReadings, platformLateMs, dialect, status, team } =
+    const { extension, submittedAtMs, submittedText, otherReadings, remarks, platformLateMs, dialect, status, team } =
       listed ?? NO_FACTS;
     const exportedTeam = row.listedBy.includes("gradebook") ? row.gradebook!.team : undefined;
     const exported = hasTeams ? "" : (exportedTeam ?? "");
@@ -55,6 +55,7 @@ export function classTableOf(rows: readonly StudentRow[], listing: Listing): Cla
       submittedAtMs,
       submittedText,
       otherReadings: [...(otherReadings ?? []), ...(extension === "" ? otherExportedExtensionsOf(row, listing) : [])],
+      remarks,
       platformLateMs,
       status: exportedTimesOf(row, listing)?.status ?? status,
       dialect,

@@ -1,5 +1,5 @@
 /** What a folder knows about a student's attempts outlasts the names and the authors of her submissions. */
-import { rmSync } from "node:fs";
+import { appendFileSync, readFileSync, rmSync } from "node:fs";
 import { ADJUSTMENTS, BOOK, courseWith, gradescopeExport, LATE, PAIR, RAFT, TIMES } from "./course.fixture";
 
 type Files = Record<string, string>;
@@ -102,6 +102,31 @@ describe("a co-author", () => {
 
   test("who may be a classmate leaves a grade open", async () => {
     expect((await courseOf("Bob Other").grade()).exitCode).toBe(2);
+  });
+
+  test.each([
+    ["05", 2],
+    ["10", 0],
+  ])("who may be a classmate with an attempt of the %sth exits with %d", async (day, code) => {
+    const { at, write, grade } = courseOf("Bob Other");
+    const alone = gradescopeExport(["Bob B", "", "bob"])["class/submission_metadata.yml"];
+    appendFileSync(at("class/submission_metadata.yml"), alone.replace("901", "800").replace("12-09", `12-${day}`));
+    write({ "class/submission_800/raft.ts": `${RAFT};` });
+    expect((await grade()).exitCode).toBe(code);
+    expect((await grade({ match: ["Ann A_901 + Bob Other_901=ann"] })).exitCode).toBe(0);
+  });
+
+  test("who matches nobody doesn't take away a bonus that 0.8 stored", async () => {
+    const { at, grade, write, adjust, makeOlder, imported } = courseOf("Zed Zo");
+    write({ "out/adjustments.csv": `${ADJUSTMENTS}bob,1,Bonus` });
+    await grade();
+    const stored = JSON.parse(readFileSync(at("out/grades.json"), "utf8"), (key, value) =>
+      key === "doubts" ? undefined : value,
+    );
+    write({ "out/grades.json": JSON.stringify(stored) });
+    makeOlder();
+    expect([adjust(), adjust(), (await grade()).exitCode]).toEqual([0, 0, 0]);
+    expect(imported()).toContain("bob,1");
   });
 
   test("who matches nobody is named, and may be the student with only a bonus", async () => {

@@ -32,13 +32,29 @@ const striking = (cell: string) => (xml: string) =>
     .replace("</fonts>", "<font><strike/></font></fonts>")
     .replace("</cellXfs>", '<xf numFmtId="0" fontId="1"/></cellXfs>')
     .replace(`<c r="${cell}"`, '$& s="1"');
+const markingDigit = (mark: string) => (xml: string) =>
+  xml.replace(
+    /<c r="C2".*?<\/c>/,
+    `<c r="C2" t="inlineStr"><is><r><t>2</t></r><r><rPr>${mark}</rPr><t>1</t></r></is></c>`,
+  );
 const uncomputed = (xml: string) => xml.replace("</workbook>", '<calcPr fullCalcOnLoad="1"/>$&');
 
 test.each<[string, Sheet, string]>([
   ["nothing special", { data: [HEADER, [...ROW, 2]], name: "Lab 2" }, "1.5"],
   ["a unit in the format", { data: [HEADER, [...ROW, number(12, 'General" hours"')]] }, "1.35"],
   ["a time merged over the extension", { data: [HEADER, ROW], merged: [1, 1, 1, 2] }, "1.2"],
-  ["a whole day in a zone", { data: [HEADER, [...ROW, number(46_365, 'yyyy-mm-dd "EST"')]] }, "1.5"],
+  [
+    "the same for one lab part",
+    { data: [["login", "Lab 2A submitted", "Lab 2A extension"], ROW], merged: [1, 1, 1, 2] },
+    "1.2",
+  ],
+  ["a struck digit", { data: [HEADER, [...ROW, 2]], edit: markingDigit("<strike/>") }, "2|1"],
+  ["a footnote", { data: [HEADER, [...ROW, 2]], edit: markingDigit('<vertAlign val="superscript"/>') }, "2|1"],
+  ["a bold digit", { data: [HEADER, [...ROW, 2]], edit: markingDigit("<b/>") }, "1.5"],
+  ["a unit in the title", { data: [["CS 425 extensions, in hours"], HEADER, [...ROW, 12]] }, "withheld"],
+  ["a zone in the title", { data: [["All times in JST"], HEADER, ["ann", "2026-12-08 03:00"]] }, "withheld"],
+  ["its own time in the title", { data: [["Exported at 10:00 JST"], HEADER, ["ann", "2026-12-08 03:00"]] }, "1.35"],
+  ["a whole day in a zone", { data: [HEADER, ["ann", "2026-12-10 02:00", number(46_365, 'yyyy-mm-dd "EST"')]] }, "1.5"],
   [
     "another request that was denied",
     {
@@ -79,6 +95,17 @@ const ADDED = [
 test.each<[string, Sheet]>([
   ["is struck through", { data: ADDED, edit: striking("B2") }],
   ["would count twice", { data: [...ADDED, ["ann", null, "Comments"]], merged: [1, 1, 2, 1] }],
+  ["seems to sum up", { data: [...ADDED, ["ann", -1, "Total"]] }],
+  ["seems to sum up", { data: [ADDED[0], ["ann", -1, "Total"], ADDED[1]] }],
+  [
+    "seems to cancel",
+    {
+      data: [
+        [...ADDED[0], "Regrade status"],
+        [...ADDED[1], "denied"],
+      ],
+    },
+  ],
   ["has no header", { data: [ADDED[0], [...ADDED[1], "bob", -2]] }],
   ["isn't being graded", { data: ADDED, name: "Lab 3A" }],
 ])("an adjustment stops the command if it %s", async (words, sheet) => {
@@ -107,4 +134,17 @@ test("a partner's login isn't the student's own", async () => {
 test("a time of day in the next column checks the date", async () => {
   const { grade } = courseWith({ ...ANN, "roster.csv": "login,submitted,time\nann,2026-12-07 00:00,21:00" });
   expect((await grade({ ...LATE, due: "2026-12-07 17:00" })).exitCode).toBe(2);
+});
+
+test("the report quotes a late student's remarks, whatever their headers", async () => {
+  const { at, grade, warnings } = courseWith(BOTH);
+  const data = [
+    ["login", "submitted", "Major", "Nachteilsausgleich", "Waived", "Hobby"],
+    [{ t: "s", v: "ann", c: [{ a: "TA", t: "was ill" }] }, "2026-12-09 10:00", "Physics", "48 Stunden", "yes"],
+    ["bob", "2026-12-06 10:00", "Law", "", "no", "chess"],
+  ];
+  writeFileSync(at("roster.xlsx"), new Uint8Array(build([{ name: "Sheet", data, options: {} }])));
+  expect((await grade({ ...LATE, roster: at("roster.xlsx") })).exitCode).toBe(0);
+  expect(warnings()).toMatch(/48 Stunden.*yes.*Waived.*was ill/);
+  expect(warnings()).not.toMatch(/Physics|chess/);
 });

@@ -5,7 +5,7 @@ import { byWeekday, clockReadingsOf, deadlineOf, type TimeReading } from "../../
 import { zoneFrom } from "../../time/zone";
 import { assignmentIn, keyOf } from "./columns";
 import type { LabNames } from "./lab-columns";
-import { inQuotes, lettersOf, TableError, type Row } from "./sheet";
+import { inQuotes, lettersOf, TableError, textsOf, type Row } from "./sheet";
 import { spanFrom } from "./span";
 import type { Column, Table } from "./table";
 import { TimeColumn, type TimeOptions } from "./time-column";
@@ -56,7 +56,7 @@ const asAttempt: Reader = ({ time }, { submitted }) => {
 const APPROVAL = /^(extension)?(approved|approval|granted)$|^extensionstatus$/;
 const REFUSAL = /^(n|no|not\b.*|false|0|denied|declined|rejected|refused|revoked|pending|nein|non)$/i;
 
-const DECISION = /^(extension|request)?(status|state|decision|outcome|result|notes?|comments?|)$/;
+const DECISION = /(status|state|decision|outcome|result|notes?|comments?|remarks?|^extension|^request|^)$/;
 
 /** Whether an ignored cell says that its row shouldn't count. */
 export function isRefusal({ name }: Pick<Column, "name">, text: string): boolean {
@@ -87,7 +87,7 @@ const asZone: Reader = ({ column, text }, { granted, submitted, zone }) => {
 const asRemark: Reader = (cell, counted) => {
   const { column, text } = cell;
   const { granted, submitted, deadline } = counted;
-  if (granted && isRefusal(column, text)) return { extension: deadline };
+  if (granted && isRefusal(column, text) && !/regrade|appeal/i.test(column.name)) return { extension: deadline };
   if (granted?.column.index === column.index - 1) return text.length > 1 ? asUnit(cell, counted) : {};
   if (submitted?.column.index !== column.index - 1 || submitted.time?.moment.toFormat("HH:mm") !== "00:00") return {};
   const { moment } = submitted.time;
@@ -105,8 +105,35 @@ const QUALIFIERS: readonly [RegExp, Reader][] = [
 /** Matches the columns that only keep count of days. */
 const TALLY = /remain|left|balance|available|total(?!exten)|^latedays?$/;
 
+const TITLES_MAX = 50;
+const CLOCK = /\d:\d\d|\d ?[ap]m\b|midnight|noon/i;
+const ZONE = /\b([A-Z]\w{1,20}\/\w+|[A-Z]\w{0,2}[A-Z]([+-]\d+)?)\b/g;
+
+interface Title {
+  cell: TimeCell;
+  read: Reader;
+}
+
+/** A title's zone or unit may qualify every row, unless it belongs to a time in that title. */
+function titlesIn({ skipped }: Table): Title[] {
+  const lines = [...new Set(skipped.map((row) => textsOf(row).filter(Boolean).join(" ")))].slice(0, TITLES_MAX);
+  return lines.flatMap((name) => {
+    const column = { index: -1, name, meaning: undefined };
+    const zone =
+      CLOCK.test(name) || !/time|zone|date|zeit/i.test(name)
+        ? undefined
+        : name.match(ZONE)?.find((word) => zoneFrom(word));
+    const unit = /extension/i.test(name) && /\bin (hours|days|weeks)\b/i.exec(name)?.[1];
+    return [
+      ...(zone ? [{ cell: { column, text: zone }, read: asZone }] : []),
+      ...(unit ? [{ cell: { column, text: unit }, read: asUnit }] : []),
+    ];
+  });
+}
+
 export class OtherReadings {
   readonly qualifiers: Column[] = [];
+  private readonly titles: readonly Title[];
   private readonly readers = new Map<Column, Reader>();
   private readonly times = new Map<Column, TimeColumn | undefined>();
 
@@ -115,6 +142,7 @@ export class OtherReadings {
     names: LabNames,
     options: TimeOptions,
   ) {
+    this.titles = titlesIn(table);
     const extensions = suspectsIn(table, names, "extension");
     // A column such as "Date graded", or a form's "Timestamp", is about something else.
     const attempts = suspectsIn(table, names, "submitted").filter(({ name }) => /subm|upload/i.test(name));
@@ -135,6 +163,11 @@ export class OtherReadings {
     }
   }
 
+  /** The columns that may hold free text. */
+  get unknown(): Column[] {
+    return [...this.readers].flatMap(([column, read]) => (read === asRemark || read === asExtension ? column : []));
+  }
+
   of(row: Row, counted: Counted): OtherReading[] {
     const all = [...this.readers].map(([column, read]): OtherReading => {
       const times = this.times.get(column);
@@ -150,6 +183,8 @@ export class OtherReadings {
         ...(cell.text !== "" && read(cell, counted)),
       };
     });
+    for (const { cell, read } of this.titles)
+      all.push({ source: `the line ${inQuotes(cell.column.name)}`, ...read(cell, counted) });
     const { column, text = "", time } = counted.granted ?? {};
     if (column && row.cells[column.index].isStruck)
       all.push({ source: "the line through its extension", extension: counted.deadline });

@@ -5,6 +5,7 @@ export interface Cell {
   /** Whether the cell was quoted, so that a gradebook can be written back unchanged. */
   readonly quoted: boolean;
   readonly isStruck?: true;
+  readonly comment?: string;
   /** Set if it is merged with the cell above, whose text it repeats. */
   readonly isRepeat?: true;
   /** If it is merged with a cell to its left, the index of that cell, which has the text. */
@@ -52,6 +53,9 @@ export class RowError extends TableError {}
 export function overLimit(limit: number, what: string): TableError {
   return new TableError(`it exceeds the limit of ${limit.toLocaleString("en-US")} ${what}`);
 }
+
+/** Matches the ways in which users and platforms write "no value". */
+export const NOTHING = /^([-–—]*|n\/?a|none|null|nan|no|false|keine|nein|not submitted|no submission|missing)$/i;
 
 /** Removes invisible characters, surrounding whitespace, and the `="…"` that keeps Excel from dropping zeros. */
 export function cleanCell(text: string): string {

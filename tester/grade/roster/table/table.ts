@@ -1,6 +1,6 @@
 /** A table of students. It finds the header below any title rows, and rejects rows whose cells may have shifted. */
 import { few } from "../../../base/text/few";
-import { IDENTITY, keyOf, knownAs, type Meaning } from "./columns";
+import { assignmentIn, IDENTITY, keyOf, knownAs, type Meaning } from "./columns";
 import { csvSheet } from "./csv";
 import {
   CELLS_MAX,
@@ -40,6 +40,9 @@ const FAILED_FORMULA = /^#(N\/A|NV|#+|[A-Z/0]+[!?])$/;
 /** A line below the students, such as `Total: 31` or `31 students`. */
 const FOOTER = /^(#|(total|sum|summe|gesamt|count|generated|exported|printed|end of)\b|\d+ (students|rows|records)\b)/i;
 
+/** Matches the label of a row that sums up others. */
+export const TOTALS = /^((sub)?totals?|summe|average):?$/i;
+
 function isEmpty(row: Row): boolean {
   return textsOf(row).every((text) => text === "");
 }
@@ -66,6 +69,15 @@ function columnNamesOf({ name, rows }: TableSheet, header: Row): string[] {
   const below = name === undefined ? [] : rows.filter(({ number }) => number > header.number);
   const length = below.reduce((most, row) => Math.max(most, textsOf(row).findLastIndex(Boolean) + 1), names.length);
   return Array.from({ length }, (_, i) => names.at(i) ?? "");
+}
+
+/** Whether two columns hold the same kind of value, even if for different lab parts. */
+function areAlike(one: Column, other: Column): boolean {
+  const kindOf = ({ name, meaning }: Column): string => {
+    const bare = name.replace(/(lab[ _-]?)?\d+([a-z](?![a-z]))?/gi, " ");
+    return meaning ?? (assignmentIn(name) ? "grade" : (knownAs(bare)?.meaning ?? keyOf(bare)));
+  };
+  return other.name !== "" && kindOf(one) === kindOf(other);
 }
 
 /** Returns the first few names, each in quotes. */
@@ -148,10 +160,10 @@ export class Table {
   }
 
   /** Returns a cell's text without validating it. A merged cell counts in each column of the same meaning. */
-  peek({ cells, number }: Row, { index, name, meaning }: Column): string {
-    const first = cells.at(index)?.mergedWith ?? index;
-    const isShared = number < this.header.number || (name !== "" && this.columns[first].meaning === meaning);
-    return cleanCell(cells.at(isShared ? first : index)?.text ?? "");
+  peek({ cells, number }: Row, column: Column): string {
+    const first = cells.at(column.index)?.mergedWith;
+    const isShared = first !== undefined && (number < this.header.number || areAlike(this.columns[first], column));
+    return cleanCell(cells.at(isShared ? first : column.index)?.text ?? "");
   }
 
   /** Whether any cell of a column matches. */
@@ -230,7 +242,7 @@ export class Table {
     const texts = textsOf(row);
     if (this.columns.every(({ name, index }) => name.toLowerCase() === (texts[index] ?? "").toLowerCase())) return true;
     // Skip a line of dashes and a row of totals.
-    if (/^[-=_*`~ ]+$/.test(texts.join("")) || /^(totals?|summe|average):?$/i.test(texts[0])) return true;
+    if (/^[-=_*`~ ]+$/.test(texts.join("")) || TOTALS.test(texts[0])) return true;
     const isAlone = this.columns.length > 1 && texts.filter(Boolean).length === 1;
     return isAlone && FOOTER.test(texts[0]) && !FAILED_FORMULA.test(texts[0]);
   }

@@ -6,18 +6,15 @@ import { byWeekday, deadlineOf, type TimeReading } from "../../time/readings";
 import { isForTimes, keyOf, remarkIn, type Meaning } from "./columns";
 import { LabNames, type LabColumns } from "./lab-columns";
 import { OddDates, TimeColumn, type TimeOptions } from "./time-column";
-import { inQuotes, RowError, TableError, type Row } from "./sheet";
+import { inQuotes, NOTHING, RowError, TableError, type Row } from "./sheet";
 import { StatusColumn, statusExtensions, statusIn, type SubmissionStatus } from "./status-column";
 import type { Column, Table } from "./table";
 import { personIn } from "./person";
 import { OTHER_UNIT, spanFrom, unitIn } from "./span";
-import { isCommonDate, rowsWithValue, suspectsIn, type Suspicion } from "./unread-columns";
+import { isCommonDate, remarkFinder, rowsWithValue, suspectsIn, type Suspicion } from "./unread-columns";
 import { OtherReadings, type OtherReading, type TimeCell } from "./other-readings";
 
-/** Matches the ways in which users and platforms write "no value". */
-const NOTHING = /^([-–—]*|n\/?a|none|null|nan|no|false|keine|nein|not submitted|no submission|missing)$/i;
-
-/** Matches those that answer a question, and so aren't like an empty cell. */
+/** Matches the words for no value that answer a question, and so aren't like an empty cell. */
 const DENIAL = /^(none|no|false|keine|nein)$/i;
 
 const OVERRIDDEN = "an extension overrides it";
@@ -41,6 +38,8 @@ export interface Times {
   /** The cell with that time, even if there is no deadline. Undefined if the table has no such column. */
   submittedText?: string | undefined;
   otherReadings?: readonly OtherReading[] | undefined;
+  /** What else the row says about her, in cells that no rule reads. */
+  remarks?: readonly string[] | undefined;
   /** How late the submission is by the platform's deadline for this student. */
   platformLateMs?: number | undefined;
   status?: SubmissionStatus | undefined;
@@ -65,6 +64,7 @@ export class RosterTimes {
   private readonly odd: OddDates;
   private readonly submittedColumns: readonly Column[];
   private readonly others: OtherReadings;
+  private readonly remarksIn: ((row: Row) => string[]) | undefined;
   /** The rows to report, such as those whose cell has no effect, by heading. */
   private readonly noted = new Map<string, Set<string>>();
   private hasReadLocalTime = false;
@@ -85,6 +85,7 @@ export class RosterTimes {
     this.submissions = isDue ? this.columnsOf("submitted") : [];
     if (!isDue) return;
     this.status = StatusColumn.of(table, options);
+    this.remarksIn = remarkFinder(table, this.others.unknown);
     this.checkSuspects("extension", this.extensions);
     this.checkSuspects("submitted", this.submissions);
     this.checkRemarks();
@@ -156,30 +157,33 @@ export class RosterTimes {
     const platformLateMs = latenessIn(this.table, row);
     if (submittedAtMs !== undefined && platformLateMs !== undefined)
       this.compareLateness(row, submittedAtMs, submittedAtMs - platformLateMs, extension);
-    const column = this.filledColumn(row, this.submittedColumns) ?? this.submittedColumns.at(0);
+    const column = this.countingColumns(row, this.submittedColumns).at(0) ?? this.submittedColumns.at(0);
     const submittedText = column && this.table.peek(row, column);
     const times = { extension, submittedAtMs, submittedText, platformLateMs, status: statusIn(this.table, row) };
     const otherReadings = this.otherReadingsOf(row, extension, granted, deadline);
-    return otherReadings.length === 0 ? times : { ...times, otherReadings };
+    const remarks = this.remarksIn?.(row) ?? [];
+    return { ...times, ...(otherReadings.length > 0 && { otherReadings }), ...(remarks.length > 0 && { remarks }) };
   }
 
-  /** Returns the column whose cell counts in a row. A lab part's own comes first. */
-  private filledColumn(row: Row, columns: readonly Column[]): Column | undefined {
-    const filled = columns.filter((column) => this.isFilled(row, column));
-    return filled.find((column) => this.labNames.isSpecial(column)) ?? filled.at(0);
+  /** Returns the columns whose cells count in a row. A lab part's own override the others. */
+  private countingColumns(row: Row, columns: readonly Column[]): Column[] {
+    const filled = columns.filter(
+      (column) => !NOTHING.test(this.table.peek(row, column)) || this.isDenied(row, column),
+    );
+    const own = filled.filter((column) => this.labNames.isSpecial(column));
+    return own.length > 0 ? own : filled;
   }
 
-  private isFilled(row: Row, column: Column): boolean {
-    return !NOTHING.test(this.table.peek(row, column)) || this.isDenied(row, column);
+  /** @throws RowError if any of the cells is a spreadsheet error */
+  private countingTimes(row: Row, all: readonly TimeColumn[]): TimeColumn[] {
+    const filled = all.map(({ column }) => column).filter((column) => this.table.text(row, column) !== "");
+    const counting = this.countingColumns(row, filled);
+    return all.filter(({ column }) => counting.includes(column));
   }
 
   private cellIn(row: Row, [{ columns }]: readonly ForLab[]): TimeCell | undefined {
-    const column = this.filledColumn(
-      row,
-      columns.map((each) => each.column),
-    );
-    const time = columns.find((each) => each.column === column)?.read(row);
-    return column && { column, text: this.table.peek(row, column), time };
+    const times = this.countingTimes(row, columns).at(0);
+    return times && { column: times.column, text: this.table.peek(row, times.column), time: times.read(row) };
   }
 
   private otherReadingsOf(row: Row, extension: string, granted = "", deadline = ""): OtherReading[] {
@@ -284,11 +288,7 @@ export class RosterTimes {
 
   /** Returns the row's value in these columns, of which a lab's own come first. @throws RowError if they differ */
   private valueIn<T>(row: Row, columns: readonly TimeColumn[], read: (column: TimeColumn) => T): T | undefined {
-    const filled = columns.filter(
-      ({ column }) => !NOTHING.test(this.table.text(row, column)) || this.isDenied(row, column),
-    );
-    const own = filled.filter(({ column }) => this.labNames.isSpecial(column));
-    const counting = own.length > 0 ? own : filled;
+    const counting = this.countingTimes(row, columns);
     const values = counting.map(read);
     const other = values.findIndex((value) => value !== values[0]);
     if (other > 0) throw this.table.conflictAt(row, counting[other].column, counting[0].column);
@@ -375,9 +375,11 @@ export class RosterTimes {
     }
     const isLabelled = (times: TimeColumn): boolean => saysMore(times) && !labNames.isSpecial(times.column);
     const names = this.extensions[0].columns.filter(isLabelled).map(({ column }) => column.name);
-    for (const { column } of this.extensions[0].columns.filter(isLabelled))
+    for (const { column } of this.extensions[0].columns.filter(saysMore)) {
+      const reason = labNames.isSpecial(column) ? "names a graded lab part" : "names no lab part";
       for (const row of this.table.rows.filter((each) => /[1-9]/.test(this.table.peek(each, column))))
-        this.noteRow(row, `${inQuotes(column.name)} names no lab part, so it counts for this assignment`);
+        this.noteRow(row, `${inQuotes(column.name)} ${reason}, so it counts for this assignment`);
+    }
     const other = names.find((name) => keyOf(remarkIn(name)) !== keyOf(remarkIn(names[0])));
     if (other !== undefined)
       throw new TableError(

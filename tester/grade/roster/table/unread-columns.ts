@@ -1,7 +1,7 @@
 /** Finds the unrecognized columns that seem to be about extensions or times. */
 import { assignmentIn, keyOf } from "./columns";
 import type { LabNames } from "./lab-columns";
-import { type Row } from "./sheet";
+import { inQuotes, lettersOf, NOTHING, type Row } from "./sheet";
 import { spanFrom } from "./span";
 import type { Column, Table } from "./table";
 
@@ -36,4 +36,21 @@ export function rowsWithValue(table: Table, column: Column, meaning: Suspicion):
 export function isCommonDate(table: Table, column: Column): boolean {
   const texts = new Set(table.rows.map((row) => table.peek(row, column)));
   return /deadline|duedate/.test(keyOf(column.name)) && texts.size === 1;
+}
+
+/**
+ * Returns a function that quotes what sets a row apart: its comments, and its cells in those of these columns that at
+ * least half of the class leaves blank. No list of headers could cover all the ways to note an exception.
+ */
+export function remarkFinder(table: Table, columns: readonly Column[]): (row: Row) => string[] {
+  const isFilled = (row: Row, column: Column): boolean => !NOTHING.test(table.peek(row, column).replace(/^[0n]$/i, ""));
+  const sparse = columns.filter(
+    (column) => table.rows.filter((row) => isFilled(row, column)).length <= Math.ceil(table.rows.length / 2),
+  );
+  const quote = (row: Row, column: Column): string =>
+    `${inQuotes(table.peek(row, column))} in column ${column.name ? inQuotes(column.name) : lettersOf(column.index)}`;
+  return (row) => [
+    ...sparse.filter((column) => isFilled(row, column)).map((column) => quote(row, column)),
+    ...row.cells.flatMap(({ comment }) => (comment ? `the comment ${inQuotes(comment)}` : [])),
+  ];
 }

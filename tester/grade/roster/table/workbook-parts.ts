@@ -2,7 +2,7 @@
 import { Unzip, UnzipInflate } from "fflate";
 import { sumBy } from "../../../base/sum";
 import { CELLS_MAX, overLimit, TableError } from "./sheet";
-import { struckCellFinder } from "./struck-cells";
+import { struckCellFinder, withMarkedDigitsApart } from "./struck-cells";
 
 export const UNPACKED_BYTES_MAX = 32 * 2 ** 20;
 const SHEETS_MAX = 200;
@@ -35,7 +35,8 @@ export function workbookParts(bytes: Uint8Array): WorkbookParts {
     throw new TableError("it is neither CSV nor an Excel workbook: save it as .xlsx or as “CSV UTF-8”");
   const sheets = sheetPathsIn(parts.get("xl/workbook.xml")!, parts.get("xl/_rels/workbook.xml.rels") ?? "");
   if (sumBy([...parts.values()], cellsIn) > CELLS_MAX) throw overLimit(CELLS_MAX, "cells");
-  const bytesOf = (xml: string): Uint8Array => new Uint8Array(Buffer.from(withoutRanges(xml), "latin1"));
+  const bytesOf = (xml: string): Uint8Array =>
+    new Uint8Array(Buffer.from(withMarkedDigitsApart(withoutRanges(xml)), "latin1"));
   const struckIn = struckCellFinder(parts.get("xl/styles.xml"));
   return {
     files: Object.fromEntries([...parts].map(([name, xml]) => [name, bytesOf(xml)])),

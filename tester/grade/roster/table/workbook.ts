@@ -28,6 +28,8 @@ interface CellValue {
   z?: string;
   /** The formula. */
   f?: string;
+  /** The comments. */
+  c?: { t?: string }[];
 }
 
 export function workbookSheets(bytes: Uint8Array): TableSheet[] {
@@ -78,7 +80,9 @@ function rowsOf(sheet: SheetJSWorkSheet, size: WorkbookSize, isUncomputed: boole
     return Array.from(row, (value: CellValue = { t: "z" }, c): Cell => {
       const text = formatCell(lacksResults && value.f !== undefined && value.v === 0 ? { ...value, t: "z" } : value);
       size.add(0, text.length);
-      return { text, quoted: false, ...(struck?.has(`${lettersOf(c)}${r + 1}`) && { isStruck: true }) };
+      const comment = value.c?.map(({ t }) => t).join(" ");
+      const isStruck = struck?.has(`${lettersOf(c)}${r + 1}`);
+      return { text, quoted: false, ...(isStruck && { isStruck }), ...(comment && { comment }) };
     });
   });
   for (const range of sheet["!merges"] ?? []) fillMerged(rows, range, size);
@@ -100,7 +104,7 @@ function fillMerged(rows: Cell[][], { s: start, e: end }: Range, size: WorkbookS
   covered.forEach((row, i) => {
     size.add(Math.max(last + 1 - row.length, last - start.c), cell.text.length * (last - start.c + 1));
     if (i > 0) row[start.c] = { ...cell, isRepeat: true };
-    for (let c = start.c + 1; c <= last; c++) row[c] = { ...row[start.c], text: "", mergedWith: start.c };
+    for (let c = start.c + 1; c <= last; c++) row[c] = { ...row[start.c], text: "", comment: "", mergedWith: start.c };
   });
 }
 
