@@ -11,6 +11,8 @@ import { sheetOf } from "./sheet";
 import { lostWorkFinder, missingNamesIn } from "./folder/absentees";
 import { isConverted } from "./students/shard-tables";
 import { changedTeamFinder } from "./folder/changed-teams";
+import { studentKey } from "./student";
+import { inQuotes } from "./roster/table/sheet";
 
 export const LATE_DAYS_ADVICE =
   "If the late days are wrong, correct the roster or the deadline, and grade the class again. If they are right, confirm them with a new row in adjustments.csv that adds 0 points.";
@@ -45,6 +47,7 @@ export function withDoubtsWeighed(
   const teamChangesOf = changedTeamFinder(last?.grades, last?.provenance?.late?.dueMs !== file.provenance?.late?.dueMs);
   const lostWorkOf = lostWorkFinder(file, last);
   const hasPenalty = (file.provenance?.late?.percentADay ?? 0) > 0;
+  const ownerless = file.grades.filter(({ students, adjustments }) => students === undefined && adjustments);
   const missing = missingNamesIn(file);
   // An older version didn't record whose work was missing, so its totals may have been made for that.
   const missingWork = earlier[0] && isConverted(earlier[0]) ? { ...MISSING_WORK, olderRows: [] } : MISSING_WORK;
@@ -59,6 +62,7 @@ export function withDoubtsWeighed(
     all.push(
       ...stale.filter((each) => !all.some(({ about }) => about === each.about)),
       ...adjustmentDoubts(grade, before),
+      ...leftBehind(grade, ownerless),
     );
     const canCost = hasPenalty && sheetOf({ labs: grade.labs }).earned > 0;
     const doubts = all
@@ -84,6 +88,18 @@ function adjustmentDoubts(grade: Grade, history: readonly Grade[]): Doubt[] {
     kind === "total" ? madeFor !== undefined : madeFor === "" && points > 0;
   const counted = history.filter((was) => was.submissionHash === grade.submissionHash).flatMap(undoubtedRowsOf);
   return adjustments.some((each) => isStale(each) && !counted.includes(decisionOf(each))) ? [STALE_TOTAL] : [];
+}
+
+/** An adjustment that names a submission stays with it, even if its student now has another one. */
+function leftBehind({ students = [], adjustments: own = [] }: Grade, ownerless: readonly Grade[]): Doubt[] {
+  const isLost = (each: Adjustment): boolean =>
+    (each.kind === "total" || each.points !== 0) &&
+    students.some((student) => each.madeForStudents?.includes(studentKey(student))) &&
+    !own.some((other) => other.kind === "total" || decisionOf(other) === decisionOf(each));
+  const old = ownerless.find(({ adjustments }) => adjustments!.some(isLost));
+  if (old === undefined) return [];
+  const text = `An adjustment was made for its student, but names ${inQuotes(old.submission)}, which now counts for nobody. In adjustments.csv, name the new submission in that row, or remove the row.`;
+  return [{ about: "moved adjustment", text }];
 }
 
 /** Returns the adjustments for other files that have counted anyway, as in the folders of older releases. */

@@ -178,7 +178,9 @@ export class Publication {
     for (const name of formats) this.tellFormat(name);
     const changed = this.past.before ? changedGrades(this.past.before.grades, this.graded.grades) : [];
     const owners = rowsBySubmission(this.graded.students ?? []);
-    const pages = changed.filter(hasTotal).map((grade) => join(out, pageOf(grade)) + recipientsOf(grade, owners));
+    const pages = changed
+      .filter((grade) => hasTotal(grade) && !grade.isForNobody)
+      .map((grade) => join(out, pageOf(grade)) + recipientsOf(grade, owners));
     tellSummary("Send these pages again:", pages, this.listener.result);
     if (this.gradebook === undefined) return;
     const { notes, isForMoodle, columns, filled, listed } = this.gradebook;

@@ -1,17 +1,21 @@
-/** Finds the late days that have changed because a team has lost a member, or a member's copy. */
-import { openDoubtsOf, type Doubt, type Grade } from "../result";
+/** Finds the late days that have changed because a team has lost a member, or a member's submission. */
+import { groupBy } from "../../base/group-by";
+import { isOneOfSeveral, openDoubtsOf, type Doubt, type Grade } from "../result";
 import { fullLabelsOf } from "../roster/match/match";
 import { daysInWords } from "../roster/timing";
-import { studentKey } from "../student";
+import { studentKey, type Student } from "../student";
 
 /** Returns a function that compares a grade with its students' earlier ones for the same files. */
 export function changedTeamFinder(
   before: readonly Grade[] | undefined,
   hasNewDeadline: boolean,
 ): (grade: Grade) => Doubt[] {
-  const byStudent = new Map(before?.flatMap((was) => (was.students ?? []).map((each) => [studentKey(each), was])));
+  const owners = (before ?? []).flatMap((was) => (was.students ?? []).map((each) => ({ ...each, was })));
+  const byStudent = groupBy(owners, studentKey);
   return (grade) => {
-    const earlier = (grade.students ?? []).flatMap((each) => byStudent.get(studentKey(each)) ?? []);
+    const earlier = (grade.students ?? [])
+      .flatMap((each) => byStudent.get(studentKey(each)) ?? [])
+      .map(({ was }) => was);
     const same = earlier.filter((was) => was.submissionHash === grade.submissionHash);
     return same.flatMap((was) => doubtsSince(was, grade, same, hasNewDeadline)).slice(0, 1);
   };
@@ -32,12 +36,20 @@ function doubtsSince(
   const open = openDoubtsOf(was).find(isAboutTeam);
   if (open !== undefined)
     return times?.submitted === was.times?.submitted ? withNewDays(open, days, hasNewDeadline) : [];
-  const keys = students.map(studentKey);
-  const gone = was.students!.filter((each) => !keys.includes(studentKey(each)));
-  if (gone.length === 0 && copies.every((each) => each === was)) return [];
-  const when = gone.length > 0 ? `with ${fullLabelsOf(gone)} on the team` : "while the team had several copies";
+  const when = formerTeamOf(was, students, copies);
+  if (when === undefined) return [];
   const text = `It counts as ${daysInWords(days)}, but the same files were ${daysInWords(otherDays)} ${when}.`;
   return [{ about: "changed team", days, otherDays, text }];
+}
+
+/** Says what the team had then and lacks now, if anything. */
+function formerTeamOf(was: Grade, students: Student[], copies: readonly Grade[]): string | undefined {
+  const keys = students.map(studentKey);
+  const gone = was.students!.filter((each) => !keys.includes(studentKey(each)));
+  if (gone.length > 0) return `with ${fullLabelsOf(gone)} on the team`;
+  const hadSeveral = isOneOfSeveral(was) || copies.some((each) => each !== was);
+  const isTeamWithOne = students.length > 1 && !isOneOfSeveral({ students });
+  return hadSeveral && isTeamWithOne ? "while the team had several submissions" : undefined;
 }
 
 /**

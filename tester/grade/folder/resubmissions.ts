@@ -92,6 +92,13 @@ function isUnsettled(grade: Grade): boolean {
   return whyOpen(grade) !== undefined && totals.some(({ madeFor }) => madeFor !== undefined);
 }
 
+/** An adjustment may have been meant to waive or replace the old penalty. */
+function outlivesPenalty(was: Grade, is: Grade): boolean {
+  const old = (was.adjustments ?? []).filter(({ points }) => points !== 0).map(decisionOf);
+  const isKept = (is.adjustments ?? []).some((each) => old.includes(decisionOf(each)));
+  return isKept && (was.lateness?.percent ?? 0) !== (is.lateness?.percent ?? 0);
+}
+
 export const OUTDATED_ADVICE = "Remove each one, or confirm it with a new reason in adjustments.csv.";
 
 /**
@@ -99,8 +106,16 @@ export const OUTDATED_ADVICE = "Remove each one, or confirm it with a new reason
  * hasn't.
  */
 export function tellOutdated(grades: readonly Grade[], before: Graded | undefined, listener: Listener): void {
-  const untimely = pairGrades(before?.grades ?? [], grades).filter(
-    ({ was, is }) => was && is && was.submissionHash !== is.submissionHash && hasOldTime(is),
+  const pairs = pairGrades(before?.grades ?? [], grades);
+  tellList(
+    listener.result,
+    "The late penalty of these submissions has changed, so check if their adjustments still fit",
+    quotedList(
+      pairs.filter(({ was, is }) => was && is && outlivesPenalty(was, is)).map(({ submission }) => submission),
+    ),
+  );
+  const untimely = pairs.filter(
+    ({ was, is }) => was && is && was.submissionHash !== is.submissionHash && hasTotal(is) && hasOldTime(is),
   );
   const names = quotedList(untimely.map(({ submission }) => submission));
   tellList(

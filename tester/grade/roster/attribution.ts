@@ -86,11 +86,10 @@ export function attribute(
     timingOf(each, each.authors, longestExtension(each.owners, late), late).lateness?.days ?? 0;
   const shares = sharesOf(owned);
   const byStudent = new Map([...shares].map(([student, own]) => [student, counting(student, own, hashes, daysLateOf)]));
-  const hasCopies = (student: Enrolled): boolean => shares.get(student)!.length > byStudent.get(student)!.length;
   const all = owned.map((each) => {
     const students = each.owners.filter((owner) => byStudent.get(owner)!.includes(each));
-    // The time of a teammate who could get any of several copies must not make one of their authors late.
-    const timed = students.filter((student) => each.authors.includes(student) || !hasCopies(student));
+    // The time of a teammate who could get any of several submissions must not make one of their authors late.
+    const timed = students.filter((student) => each.authors.includes(student) || shares.get(student)!.length === 1);
     return { ...each, students, timing: timingOf(each, timed, longestExtension(each.owners, late), late) };
   });
   const byName = indexBy(all, "name");

@@ -44,6 +44,7 @@ export function timeChecker(
       ...(hasTimes ? missingTime(each, late) : []),
       ...disputedExtension(each, late),
       ...disputedCells(each, late),
+      ...timeWithoutWork(each, late),
       ...checks.flatMap((check) => check(each)),
     ];
     const days = each.timing.lateness?.days;
@@ -80,6 +81,17 @@ function missingTime({ isLate, platform, owners, timing }: Owned, late: LateRule
   if (platform === "Canvas" || timed.length === 0) return [];
   if (timed.some(({ submittedAtMs }) => !daysLate({ ...timing, submittedAtMs }, late))) return [];
   return [{ source: "teammate", text: `it has no "submitted" time, and that of ${fullLabelsOf(timed)} is late` }];
+}
+
+/** A teammate's time counts, but may not be that of any upload. */
+function timeWithoutWork({ owners, authors, timing }: Owned, late: LateRule): Dispute[] {
+  const idle = owners.filter((each) => each.status?.hasNothing && !authors.includes(each));
+  const times = owners.filter((each) => !idle.includes(each)).flatMap(({ submittedAtMs }) => submittedAtMs ?? []);
+  if (!idle.some(hasTime) || times.length === 0) return [];
+  const otherDays = daysLate({ ...timing, submittedAtMs: Math.max(...times) }, late);
+  if ((otherDays ?? 0) >= (timing.lateness?.days ?? 0)) return [];
+  const text = `it is ${daysInWords(otherDays)} without the time of ${fullLabelsOf(idle)}, whose status shows no submission`;
+  return [{ source: "teammate", otherDays, text }];
 }
 
 /** Moodle counts from the start of the deadline's minute. */

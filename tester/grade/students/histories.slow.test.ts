@@ -1,6 +1,6 @@
 /** What a folder knows about a student's attempts outlasts the names and the authors of her submissions. */
 import { appendFileSync, readFileSync, rmSync } from "node:fs";
-import { ADJUSTMENTS, BOOK, courseWith, gradescopeExport, LATE, PAIR, RAFT, TIMES } from "./course.fixture";
+import { ADJUSTMENTS, BOOK, courseWith, gradescopeExport, LATE, PAIR, RAFT, TIMES, ANN, BOTH } from "./course.fixture";
 
 type Files = Record<string, string>;
 
@@ -136,5 +136,46 @@ describe("a co-author", () => {
     write({ "out/adjustments.csv": `${ADJUSTMENTS}bob,1,Bonus` });
     expect(adjust()).toBe(2);
     expect((await grade({ match: ["Ann A_901 + Zed Zo_901=ann"] })).exitCode).toBe(0);
+  });
+});
+
+test("an adjustment isn't left behind on a submission that no longer counts", async () => {
+  const { grade, write, adjust, imported } = courseWith({ "class/aann_1_90001_raft.ts": `${RAFT};` });
+  write({ "out/adjustments.csv": `${ADJUSTMENTS}aann_1,-1,Copied` });
+  await grade();
+  write(ANN);
+  expect([(await grade({ match: ["aann_1="] })).exitCode, adjust()]).toEqual([2, 2]);
+  write({ "out/adjustments.csv": `${ADJUSTMENTS}ann,-1,Copied` });
+  expect(adjust()).toBe(0);
+  expect(imported()).toContain("ann,0.5");
+});
+
+test("a new extension names the adjustment that may have stood for it", async () => {
+  const { grade, write, warnings } = courseWith({
+    ...ANN,
+    "roster.csv": TIMES,
+    "out/adjustments.csv": `${ADJUSTMENTS}ann,0.3,Waived`,
+  });
+  await grade(LATE);
+  write({ "roster.csv": "login,submitted,extension\nann,2026-12-09 10:00,3" });
+  await grade();
+  expect(warnings()).toMatch(/adjustments still fit.*ann/s);
+});
+
+describe("a teammate's later time", () => {
+  const roster = "login,team,submitted,status\nann,owls,2026-12-06 10:00,Submitted\nbob,owls,2026-12-09 10:00";
+
+  test.each([
+    ["bob", 2],
+    ["ann", 0],
+  ])("after the work of %s is removed, exits with %d", async (login, code) => {
+    const { at, grade } = courseWith({ ...BOTH, "roster.csv": roster.replace("Submitted", "") });
+    await grade(LATE);
+    rmSync(at(`class/${login}`), { recursive: true });
+    expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([code, code]);
+  });
+
+  test("is in doubt if her status shows no submission", async () => {
+    expect((await courseWith({ ...ANN, "roster.csv": `${roster},No submission` }).grade(LATE)).exitCode).toBe(2);
   });
 });

@@ -54,9 +54,6 @@ export function overLimit(limit: number, what: string): TableError {
   return new TableError(`it exceeds the limit of ${limit.toLocaleString("en-US")} ${what}`);
 }
 
-/** Matches the ways in which users and platforms write "no value". */
-export const NOTHING = /^([-–—]*|n\/?a|none|null|nan|no|false|keine|nein|not submitted|no submission|missing)$/i;
-
 /** Removes invisible characters, surrounding whitespace, and the `="…"` that keeps Excel from dropping zeros. */
 export function cleanCell(text: string): string {
   return text

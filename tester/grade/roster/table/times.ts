@@ -6,7 +6,7 @@ import { byWeekday, deadlineOf, type TimeReading } from "../../time/readings";
 import { isForTimes, keyOf, remarkIn, type Meaning } from "./columns";
 import { LabNames, type LabColumns } from "./lab-columns";
 import { OddDates, TimeColumn, type TimeOptions } from "./time-column";
-import { inQuotes, NOTHING, RowError, TableError, type Row } from "./sheet";
+import { inQuotes, RowError, TableError, type Row } from "./sheet";
 import { StatusColumn, statusExtensions, statusIn, type SubmissionStatus } from "./status-column";
 import type { Column, Table } from "./table";
 import { personIn } from "./person";
@@ -14,7 +14,10 @@ import { OTHER_UNIT, spanFrom, unitIn } from "./span";
 import { isCommonDate, remarkFinder, rowsWithValue, suspectsIn, type Suspicion } from "./unread-columns";
 import { OtherReadings, type OtherReading, type TimeCell } from "./other-readings";
 
-/** Matches the words for no value that answer a question, and so aren't like an empty cell. */
+/** Matches the ways in which users and platforms write "no value". */
+const NOTHING = /^([-–—]*|n\/?a|none|null|nan|no|false|keine|nein|not submitted|no submission|missing)$/i;
+
+/** Matches those that answer a question, and so aren't like an empty cell. */
 const DENIAL = /^(none|no|false|keine|nein)$/i;
 
 const OVERRIDDEN = "an extension overrides it";

@@ -1,7 +1,7 @@
 /** Finds the unrecognized columns that seem to be about extensions or times. */
 import { assignmentIn, keyOf } from "./columns";
 import type { LabNames } from "./lab-columns";
-import { inQuotes, lettersOf, NOTHING, type Row } from "./sheet";
+import { inQuotes, lettersOf, type Row } from "./sheet";
 import { spanFrom } from "./span";
 import type { Column, Table } from "./table";
 
@@ -12,6 +12,8 @@ const SUSPECT = {
 };
 
 const VALUE = { extension: /[1-9]/, submitted: /\d{4}|\d:\d\d|\d\/\d+\/\d/ };
+
+const BLANK = /^([-–—]*|0|n|no|none|nein|false|n\/a)$/i;
 
 export type Suspicion = keyof typeof SUSPECT;
 
@@ -43,7 +45,7 @@ export function isCommonDate(table: Table, column: Column): boolean {
  * least half of the class leaves blank. No list of headers could cover all the ways to note an exception.
  */
 export function remarkFinder(table: Table, columns: readonly Column[]): (row: Row) => string[] {
-  const isFilled = (row: Row, column: Column): boolean => !NOTHING.test(table.peek(row, column).replace(/^[0n]$/i, ""));
+  const isFilled = (row: Row, column: Column): boolean => !BLANK.test(table.peek(row, column));
   const sparse = columns.filter(
     (column) => table.rows.filter((row) => isFilled(row, column)).length <= Math.ceil(table.rows.length / 2),
   );
