@@ -98,7 +98,7 @@ function leftBehind({ students = [], adjustments: own = [] }: Grade, ownerless: 
     !own.some((other) => other.kind === "total" || decisionOf(other) === decisionOf(each));
   const old = ownerless.find(({ adjustments }) => adjustments!.some(isLost));
   if (old === undefined) return [];
-  const text = `An adjustment was made for its student, but names ${inQuotes(old.submission)}, which now counts for nobody. In adjustments.csv, name the new submission in that row, or remove the row.`;
+  const text = `An adjustment was made for its student, but names ${inQuotes(old.submission)}, which now counts for nobody. Remove that row from adjustments.csv. If it still applies, give the new submission one row like it.`;
   return [{ about: "moved adjustment", text }];
 }
 

@@ -88,8 +88,11 @@ function mismatchBetween(first: Share, share: Share): string | undefined {
     return `${older.folder} was graded with an older version of raftlab than ${newer.folder}: grade both with one version`;
   }
   const difference = differenceBetween(first.provenance, share.provenance);
+  const names = new Set(share.provenance.submissions.map(({ name }) => name));
+  const isSameClass = first.provenance.submissions.every(({ name }) => names.has(name));
+  const advice = isSameClass || share.provenance.shard ? REGRADE : `${REGRADE}, or give each section its own --roster`;
   return (
-    difference && `${share.folder} can't be merged with ${first.folder}: it was graded with ${difference}. ${REGRADE}`
+    difference && `${share.folder} can't be merged with ${first.folder}: it was graded with ${difference}. ${advice}`
   );
 }
 

@@ -116,7 +116,6 @@ export class AdjustmentsTable {
   private enter(row: Row, above: Row | undefined): void {
     const submission = this.submissionIn(row);
     this.checkDetails(row, submission);
-    this.checkIgnored(row);
     const [column, other] = this.amountsIn(row);
     if (other !== undefined)
       throw this.table.errorAt(
@@ -126,6 +125,7 @@ export class AdjustmentsTable {
       );
     const kind = keyOf(column.name).startsWith("add") ? "add" : "total";
     const points = this.pointsIn(row, column, kind);
+    this.checkIgnored(row, { givesPoints: kind === "add" && points > 0 });
     if (kind === "add") this.checkNoDeduction(row, points);
     this.findFilled(row, [this.reason], "enter the reason for the adjustment");
     const earlier = this.adjustments.get(submission) ?? [];
@@ -157,12 +157,12 @@ export class AdjustmentsTable {
   }
 
   /** @throws RowError if the row seems to be canceled, or has points that no header explains */
-  private checkIgnored(row: Row): void {
+  private checkIgnored(row: Row, effect: { givesPoints: boolean }): void {
     const { table } = this;
     for (const column of table.columns.filter((each) => table.peek(row, each) !== "")) {
       const text = table.peek(row, column);
       const isStruck = row.cells[column.index].isStruck && [...this.who, ...this.amountsIn(row)].includes(column);
-      if (isStruck || (column !== this.reason && isRefusal(column, text)))
+      if (isStruck || (column !== this.reason && isRefusal(column, text, effect)))
         throw table.errorAt(
           row,
           column,

@@ -3,7 +3,7 @@ import { groupBy } from "../../base/group-by";
 import { isOneOfSeveral, openDoubtsOf, type Doubt, type Grade } from "../result";
 import { fullLabelsOf } from "../roster/match/match";
 import { daysInWords } from "../roster/timing";
-import { studentKey, type Student } from "../student";
+import { studentKey } from "../student";
 
 /** Returns a function that compares a grade with its students' earlier ones for the same files. */
 export function changedTeamFinder(
@@ -16,7 +16,10 @@ export function changedTeamFinder(
     const earlier = (grade.students ?? [])
       .flatMap((each) => byStudent.get(studentKey(each)) ?? [])
       .map(({ was }) => was);
-    const same = earlier.filter((was) => was.submissionHash === grade.submissionHash);
+    const same = earlier.filter(
+      (was) =>
+        was.submissionHash === grade.submissionHash && (!isOneOfSeveral(was) || was.submission === grade.submission),
+    );
     return same.flatMap((was) => doubtsSince(was, grade, same, hasNewDeadline)).slice(0, 1);
   };
 }
@@ -24,30 +27,27 @@ export function changedTeamFinder(
 const isAboutTeam = ({ about }: Doubt): boolean => about === "changed team";
 
 /** @param copies all earlier grades that its students had for these files */
-function doubtsSince(
-  was: Grade,
-  { students = [], lateness, times }: Grade,
-  copies: readonly Grade[],
-  hasNewDeadline: boolean,
-): Doubt[] {
+function doubtsSince(was: Grade, grade: Grade, copies: readonly Grade[], hasNewDeadline: boolean): Doubt[] {
+  const { lateness, times } = grade;
   const days = lateness?.days;
   const otherDays = was.lateness?.days;
   if (days === otherDays) return was.doubts?.filter(isAboutTeam) ?? [];
   const open = openDoubtsOf(was).find(isAboutTeam);
   if (open !== undefined)
     return times?.submitted === was.times?.submitted ? withNewDays(open, days, hasNewDeadline) : [];
-  const when = formerTeamOf(was, students, copies);
+  const when = formerTeamOf(was, grade, copies);
   if (when === undefined) return [];
   const text = `It counts as ${daysInWords(days)}, but the same files were ${daysInWords(otherDays)} ${when}.`;
   return [{ about: "changed team", days, otherDays, text }];
 }
 
 /** Says what the team had then and lacks now, if anything. */
-function formerTeamOf(was: Grade, students: Student[], copies: readonly Grade[]): string | undefined {
+function formerTeamOf(was: Grade, { students = [], times }: Grade, copies: readonly Grade[]): string | undefined {
   const keys = students.map(studentKey);
   const gone = was.students!.filter((each) => !keys.includes(studentKey(each)));
   if (gone.length > 0) return `with ${fullLabelsOf(gone)} on the team`;
-  const hadSeveral = isOneOfSeveral(was) || copies.some((each) => each !== was);
+  const isLater = !!times && (!was.times || Date.parse(times.submitted) > Date.parse(was.times.submitted));
+  const hadSeveral = isOneOfSeveral(was) ? isLater : copies.some((each) => each !== was);
   const isTeamWithOne = students.length > 1 && !isOneOfSeveral({ students });
   return hadSeveral && isTeamWithOne ? "while the team had several submissions" : undefined;
 }

@@ -212,6 +212,7 @@ const SLIPS: Record<string, (grade: Grade) => boolean> = {
 function whyUnused(name: string, grade: Grade | undefined): string | undefined {
   if (grade === undefined && name.startsWith(NO_SUBMISSION)) return "a submission may be this student's";
   if (grade === undefined) return "the submission is in another shard, or no longer in the class";
+  if (grade.isForNobody) return "the submission counts for nobody";
   return hasTotal(grade) ? undefined : "the submission has no grade yet";
 }
 

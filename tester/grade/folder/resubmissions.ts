@@ -115,7 +115,7 @@ export function tellOutdated(grades: readonly Grade[], before: Graded | undefine
     ),
   );
   const untimely = pairs.filter(
-    ({ was, is }) => was && is && was.submissionHash !== is.submissionHash && hasTotal(is) && hasOldTime(is),
+    ({ was, is }) => was && is && was.submissionHash !== is.submissionHash && hasOldTime(is),
   );
   const names = quotedList(untimely.map(({ submission }) => submission));
   tellList(

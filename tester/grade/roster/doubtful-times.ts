@@ -84,11 +84,11 @@ function missingTime({ isLate, platform, owners, timing }: Owned, late: LateRule
 }
 
 /** A teammate's time counts, but may not be that of any upload. */
-function timeWithoutWork({ owners, authors, timing }: Owned, late: LateRule): Dispute[] {
+function timeWithoutWork({ owners, authors, timing, submittedAtMs: uploadMs }: Owned, late: LateRule): Dispute[] {
   const idle = owners.filter((each) => each.status?.hasNothing && !authors.includes(each));
   const times = owners.filter((each) => !idle.includes(each)).flatMap(({ submittedAtMs }) => submittedAtMs ?? []);
-  if (!idle.some(hasTime) || times.length === 0) return [];
-  const otherDays = daysLate({ ...timing, submittedAtMs: Math.max(...times) }, late);
+  if (!idle.some(hasTime)) return [];
+  const otherDays = daysLate({ ...timing, submittedAtMs: times.length === 0 ? uploadMs : Math.max(...times) }, late);
   if ((otherDays ?? 0) >= (timing.lateness?.days ?? 0)) return [];
   const text = `it is ${daysInWords(otherDays)} without the time of ${fullLabelsOf(idle)}, whose status shows no submission`;
   return [{ source: "teammate", otherDays, text }];

@@ -175,6 +175,14 @@ describe("a teammate's later time", () => {
     expect([(await grade()).exitCode, (await grade()).exitCode]).toEqual([code, code]);
   });
 
+  test("counts for her own files, also with a new extension", async () => {
+    const { at, grade, write } = courseWith({ ...BOTH, "roster.csv": roster.replace("Submitted", "") });
+    await grade(LATE);
+    rmSync(at("class/ann"), { recursive: true });
+    write({ "roster.csv": roster.replace("status", "extension").replace("Submitted", "3") });
+    expect((await grade()).exitCode).toBe(0);
+  });
+
   test("is in doubt if her status shows no submission", async () => {
     expect((await courseWith({ ...ANN, "roster.csv": `${roster},No submission` }).grade(LATE)).exitCode).toBe(2);
   });

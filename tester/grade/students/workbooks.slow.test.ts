@@ -102,7 +102,7 @@ test.each<[string, Sheet]>([
     {
       data: [
         [...ADDED[0], "Regrade status"],
-        [...ADDED[1], "denied"],
+        ["ann", 1, "Regrade", "denied"],
       ],
     },
   ],
@@ -147,4 +147,12 @@ test("the report quotes a late student's remarks, whatever their headers", async
   expect((await grade({ ...LATE, roster: at("roster.xlsx") })).exitCode).toBe(0);
   expect(warnings()).toMatch(/48 Stunden.*yes.*Waived.*was ill/);
   expect(warnings()).not.toMatch(/Physics|chess/);
+});
+
+test("a denied appeal leaves a deduction in place", async () => {
+  const data = [
+    [...ADDED[0], "Appeal status"],
+    [...ADDED[1], "denied"],
+  ];
+  expect(await resultOf("out/adjustments.xlsx", { data })).toBe("0.5");
 });

@@ -58,8 +58,9 @@ const REFUSAL = /^(n|no|not\b.*|false|0|denied|declined|rejected|refused|revoked
 
 const DECISION = /(status|state|decision|outcome|result|notes?|comments?|remarks?|^extension|^request|^)$/;
 
-/** Whether an ignored cell says that its row shouldn't count. */
-export function isRefusal({ name }: Pick<Column, "name">, text: string): boolean {
+/** Whether an ignored cell says that its row shouldn't count. A denied appeal cancels only the points it asked for. */
+export function isRefusal({ name }: Pick<Column, "name">, text: string, { givesPoints = false } = {}): boolean {
+  if (!givesPoints && /regrade|appeal/i.test(name)) return false;
   if (APPROVAL.test(keyOf(name))) return REFUSAL.test(text);
   return DECISION.test(keyOf(name)) && /^(extension )?(denied|declined|rejected|refused|revoked)$/i.test(text);
 }
@@ -87,7 +88,7 @@ const asZone: Reader = ({ column, text }, { granted, submitted, zone }) => {
 const asRemark: Reader = (cell, counted) => {
   const { column, text } = cell;
   const { granted, submitted, deadline } = counted;
-  if (granted && isRefusal(column, text) && !/regrade|appeal/i.test(column.name)) return { extension: deadline };
+  if (granted && isRefusal(column, text)) return { extension: deadline };
   if (granted?.column.index === column.index - 1) return text.length > 1 ? asUnit(cell, counted) : {};
   if (submitted?.column.index !== column.index - 1 || submitted.time?.moment.toFormat("HH:mm") !== "00:00") return {};
   const { moment } = submitted.time;

@@ -13,7 +13,7 @@ const SUSPECT = {
 
 const VALUE = { extension: /[1-9]/, submitted: /\d{4}|\d:\d\d|\d\/\d+\/\d/ };
 
-const BLANK = /^([-–—]*|0|n|no|none|nein|false|n\/a)$/i;
+const BLANK = /^([-–—]*|0|n|no|none|nein|keine|null|nan|false|n\/?a)$/i;
 
 export type Suspicion = keyof typeof SUSPECT;
 
