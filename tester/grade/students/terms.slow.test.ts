@@ -119,7 +119,8 @@ class Course {
     const rivals = /submissions(?:: name one of|, so there is no grade:) (.*)/.exec(complaint)?.[1].match(/\w+/g) ?? [];
     const enrolled = model.uploadsIn(section).filter(({ author }) => model.pupils.includes(author));
     const authors = new Map(enrolled.map(({ name, author }) => [name, author.id]));
-    this.typed = new Set([...this.typed, ...named, ...rivals.filter((name) => authors.has(name))]);
+    const present = model.uploadsIn(section).map(({ name }) => name);
+    this.typed = new Set([...this.typed, ...named, ...rivals.filter((name) => present.includes(name))]);
     this.typed.delete(/there is no submission "(\w+)"/.exec(complaint)?.[1] ?? "");
     return [...this.typed].map((name) => `${name}=${authors.get(name) ?? ""}`);
   }
