@@ -187,3 +187,15 @@ describe("a teammate's later time", () => {
     expect((await courseWith({ ...ANN, "roster.csv": `${roster},No submission` }).grade(LATE)).exitCode).toBe(2);
   });
 });
+
+test("an author's copy doesn't pass to a teammate with her login", async () => {
+  const { grade, write } = courseWith({
+    ...ANN,
+    "class/bob/raft.ts": RAFT,
+    "roster.csv": "login,team\nann,owls\nbob,owls",
+  });
+  await grade();
+  write({ "book.csv": BOOK.replace("1,ann", "1,bob").replace("2,bob", "2,ann") });
+  await expect(grade()).rejects.toThrow(/Ann A.*"ann" now belongs to Bob B/);
+  expect((await grade({ match: ["ann=bob", "bob=ann"] })).exitCode).toBe(0);
+});

@@ -35,15 +35,26 @@ export interface Decisions {
   wordFor: (submission: string) => string;
   /** Whether a submission comes from another account of the platform than an earlier one. */
   isOtherAccount?: (submission: string, earlier: string) => boolean;
+  /** The last table's rows, by key. */
+  before?: ReadonlyMap<string, StudentRow>;
   /** A last sentence for the error. */
   advice?: string;
 }
 
+function isAuthor(row: StudentRow | undefined, submission: string): boolean {
+  const attempt = row?.submissions.find(({ name }) => name === submission);
+  return attempt !== undefined && !["teammate", "earlier"].includes(attempt.matchedBy);
+}
+
 /** A new attempt may have a new name, so a student who has one loses nothing if the old name is gone. */
-function hasLost({ published, submissions, listedBy }: StudentRow, { names, isOtherAccount }: Decisions): boolean {
+function hasLost(row: StudentRow, { names, isOtherAccount, before }: Decisions): boolean {
+  const { published, submissions, listedBy } = row;
   const { submission, isWithdrawn, team } = published ?? UNPUBLISHED;
   if (submission === undefined || isWithdrawn) return false;
-  if (submissions.some(({ name, copies }) => name === submission || copies?.includes(submission))) return false;
+  const same = submissions.find(({ name, copies }) => name === submission || copies?.includes(submission));
+  // Each copy has its author's time, so it matters whose it is.
+  if (same !== undefined)
+    return !!same.copies && isAuthor(before?.get(row.key), submission) && !isAuthor(row, submission);
   const mayBeNamesakes = ({ name, matchedBy }: Attempt): boolean =>
     matchedBy === "guess" && team === undefined && isOtherAccount?.(name, submission) === true;
   return names.has(submission) || (submissions.every(mayBeNamesakes) && listedBy.length > 0);
@@ -108,7 +119,12 @@ function lossOf(
   const next = row.submissions.at(0)?.name;
   if (next !== undefined && !names.has(submission))
     return `${labelOfRow(row)}: ${inQuotes(submission)} is gone, and ${inQuotes(next)} is from another account. If both are this student's, add --match ${shellWord(`${next}=${wordFor(next)}`)}`;
-  const others = owners.get(submission)?.map(labelOfRow).join(" and ") ?? "nobody";
+  const others =
+    owners
+      .get(submission)
+      ?.filter((each) => each !== row)
+      .map(labelOfRow)
+      .join(" and ") ?? "nobody";
   const gone =
     heirs.length === 0 ? "is gone" : `is gone, and its files now count for ${heirs.map(labelOfRow).join(" and ")}`;
   const fate = names.has(submission) ? `now belongs to ${others}` : gone;
