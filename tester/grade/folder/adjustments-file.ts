@@ -125,7 +125,7 @@ export class AdjustmentsTable {
       );
     const kind = keyOf(column.name).startsWith("add") ? "add" : "total";
     const points = this.pointsIn(row, column, kind);
-    this.checkIgnored(row, { givesPoints: kind === "add" && points > 0 });
+    this.checkIgnored(row, { givesPoints: points > 0 });
     if (kind === "add") this.checkNoDeduction(row, points);
     this.findFilled(row, [this.reason], "enter the reason for the adjustment");
     const earlier = this.adjustments.get(submission) ?? [];

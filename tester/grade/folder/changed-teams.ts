@@ -16,9 +16,11 @@ export function changedTeamFinder(
     const earlier = (grade.students ?? [])
       .flatMap((each) => byStudent.get(studentKey(each)) ?? [])
       .map(({ was }) => was);
+    const isRenamed = !earlier.some((was) => was.submission === grade.submission);
     const same = earlier.filter(
       (was) =>
-        was.submissionHash === grade.submissionHash && (!isOneOfSeveral(was) || was.submission === grade.submission),
+        was.submissionHash === grade.submissionHash &&
+        (!isOneOfSeveral(was) || isRenamed || was.submission === grade.submission),
     );
     return same.flatMap((was) => doubtsSince(was, grade, same, hasNewDeadline)).slice(0, 1);
   };

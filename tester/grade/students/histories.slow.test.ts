@@ -183,6 +183,16 @@ describe("a teammate's later time", () => {
     expect((await grade()).exitCode).toBe(0);
   });
 
+  test("stays in doubt if the remaining work is renamed", async () => {
+    const tables = { "roster.csv": roster.replace("Submitted", "") };
+    expect(
+      await exitCodesOf(tables, [
+        { "class/ann/raft.ts": BETTER, "class/bob/raft.ts": WORSE },
+        { "class/owls/raft.ts": BETTER },
+      ]),
+    ).toEqual([2, 2]);
+  });
+
   test("is in doubt if her status shows no submission", async () => {
     expect((await courseWith({ ...ANN, "roster.csv": `${roster},No submission` }).grade(LATE)).exitCode).toBe(2);
   });

@@ -106,6 +106,15 @@ test.each<[string, Sheet]>([
       ],
     },
   ],
+  [
+    "seems to cancel",
+    {
+      data: [
+        ["student", "total", "reason", "Regrade status"],
+        ["ann", 3, "Asked", "denied"],
+      ],
+    },
+  ],
   ["has no header", { data: [ADDED[0], [...ADDED[1], "bob", -2]] }],
   ["isn't being graded", { data: ADDED, name: "Lab 3A" }],
 ])("an adjustment stops the command if it %s", async (words, sheet) => {
