@@ -68,7 +68,6 @@ export function studentsOf(
   const byName = indexBy(submissions, "name");
   return withLossesSettled(withoutPassedLogins(rows), {
     names: new Set(byName.keys()),
-    before: indexBy(stored, "key"),
     isDecided: (name) => typed.of(name) !== undefined,
     isOtherAccount(name, old) {
       // Brightspace appends the assignment's number.

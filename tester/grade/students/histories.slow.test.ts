@@ -1,6 +1,21 @@
 /** What a folder knows about a student's attempts outlasts the names and the authors of her submissions. */
 import { appendFileSync, readFileSync, rmSync } from "node:fs";
-import { ADJUSTMENTS, BOOK, courseWith, gradescopeExport, LATE, PAIR, RAFT, TIMES, ANN, BOTH } from "./course.fixture";
+import {
+  ADJUSTMENTS,
+  BOOK,
+  courseWith,
+  gradescopeExport,
+  LATE,
+  PAIR,
+  RAFT,
+  TIMES,
+  ANN,
+  BOTH,
+  SWAP,
+  TEAM,
+} from "./course.fixture";
+import { mergeFolders } from "../class/merge-folders";
+import { noListener } from "../listener";
 
 type Files = Record<string, string>;
 
@@ -198,14 +213,29 @@ describe("a teammate's later time", () => {
   });
 });
 
-test("an author's copy doesn't pass to a teammate with her login", async () => {
-  const { grade, write } = courseWith({
-    ...ANN,
-    "class/bob/raft.ts": RAFT,
-    "roster.csv": "login,team\nann,owls\nbob,owls",
+describe("an author's copy doesn't pass to a teammate with her login", () => {
+  const COPIES = { ...ANN, ...TEAM, "class/bob/raft.ts": RAFT };
+  const TRADED = { "book.csv": BOOK.replace("1,ann", "1,bob").replace("2,bob", "2,ann") };
+  const LOSS = /Ann A.*"ann" now belongs to Bob B/;
+
+  test.each(["this version", "0.8"])("in a folder of %s", async (version) => {
+    const { grade, write, makeOlder } = courseWith(COPIES);
+    await grade();
+    if (version === "0.8") makeOlder();
+    write(TRADED);
+    await expect(grade()).rejects.toThrow(LOSS);
+    expect((await grade({ match: SWAP })).exitCode).toBe(0);
   });
-  await grade();
-  write({ "book.csv": BOOK.replace("1,ann", "1,bob").replace("2,bob", "2,ann") });
-  await expect(grade()).rejects.toThrow(/Ann A.*"ann" now belongs to Bob B/);
-  expect((await grade({ match: ["ann=bob", "bob=ann"] })).exitCode).toBe(0);
+
+  test("in a merge of new shards", async () => {
+    const { at, grade, write } = courseWith(COPIES);
+    async function merge(shard: string, match?: string[]) {
+      await grade({ out: at(shard), match });
+      return mergeFolders([at(shard)], { out: at("out") }, noListener);
+    }
+    await merge("first");
+    write(TRADED);
+    await expect(merge("second")).rejects.toThrow(LOSS);
+    expect(await merge("third", SWAP)).toBe(0);
+  });
 });

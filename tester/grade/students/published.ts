@@ -35,26 +35,18 @@ export interface Decisions {
   wordFor: (submission: string) => string;
   /** Whether a submission comes from another account of the platform than an earlier one. */
   isOtherAccount?: (submission: string, earlier: string) => boolean;
-  /** The last table's rows, by key. */
-  before?: ReadonlyMap<string, StudentRow>;
   /** A last sentence for the error. */
   advice?: string;
 }
 
-function isAuthor(row: StudentRow | undefined, submission: string): boolean {
-  const attempt = row?.submissions.find(({ name }) => name === submission);
-  return attempt !== undefined && !["teammate", "earlier"].includes(attempt.matchedBy);
-}
-
 /** A new attempt may have a new name, so a student who has one loses nothing if the old name is gone. */
-function hasLost(row: StudentRow, { names, isOtherAccount, before }: Decisions): boolean {
-  const { published, submissions, listedBy } = row;
-  const { submission, isWithdrawn, team } = published ?? UNPUBLISHED;
+function hasLost({ published, submissions, listedBy }: StudentRow, { names, isOtherAccount }: Decisions): boolean {
+  const { submission, isWithdrawn, team, isAuthor = false } = published ?? UNPUBLISHED;
   if (submission === undefined || isWithdrawn) return false;
-  const same = submissions.find(({ name, copies }) => name === submission || copies?.includes(submission));
-  // Each copy has its author's time, so it matters whose it is.
-  if (same !== undefined)
-    return !!same.copies && isAuthor(before?.get(row.key), submission) && !isAuthor(row, submission);
+  const own = submissions.find(({ name }) => name === submission);
+  if (own !== undefined && (own.matchedBy !== "teammate" || own.copies === undefined)) return false;
+  // Each of a team's copies has its author's time, so it matters whose it is.
+  if (own !== undefined || submissions.some(({ copies }) => copies?.includes(submission))) return isAuthor;
   const mayBeNamesakes = ({ name, matchedBy }: Attempt): boolean =>
     matchedBy === "guess" && team === undefined && isOtherAccount?.(name, submission) === true;
   return names.has(submission) || (submissions.every(mayBeNamesakes) && listedBy.length > 0);
@@ -158,7 +150,11 @@ export function withGradesPublished(file: GradesFile, before: readonly Grade[] =
     if (grade !== undefined && hasTotal(grade)) {
       const { submission, submissionHash: hash } = grade;
       const team = personOf(row).team || undefined;
-      return grade.isAbsent ? row : { ...row, published: { submission, hash, team, cells, points } };
+      if (grade.isAbsent) return row;
+      return {
+        ...row,
+        published: { submission, hash, team, isAuthor: isAuthorOf(row.submissions[0], grade), cells, points },
+      };
     }
     if (isInOtherShard(row, grade)) return followingAttempt(row);
     // Another shard may have her adjustment.
@@ -176,7 +172,16 @@ export function isInOtherShard({ submissions, isWaiting }: StudentRow, grade: Gr
 function followingAttempt(row: StudentRow): StudentRow {
   const { published, submissions } = row;
   if (published?.submission === undefined || published.isWithdrawn) return row;
-  return { ...row, published: { ...published, submission: submissions[0].name, hash: submissions[0].hash } };
+  const [attempt] = submissions;
+  return {
+    ...row,
+    published: { ...published, submission: attempt.name, hash: attempt.hash, isAuthor: isAuthorOf(attempt) },
+  };
+}
+
+/** Older versions didn't record authors, but a grade's only student must be one. */
+function isAuthorOf({ matchedBy }: Attempt, grade?: Grade): boolean {
+  return matchedBy === "earlier" ? grade?.students?.length === 1 : matchedBy !== "teammate";
 }
 
 function withoutHandGrade(row: StudentRow): StudentRow {
