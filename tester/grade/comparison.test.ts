@@ -33,6 +33,13 @@ test("distinguishes changed files, changed tests and changed statuses", () => {
   ]);
 });
 
+test("says that a test earns the same points if only its verdict has changed", () => {
+  const before = gradeOf("ada", [labWith([testWith({ verdict: "fail" })], { earned: 19 })]);
+  expect(compare([before], [gradeOf("ada")])[0].because).toContain(
+    "2a/initial-election changed from fail to pass, but earns the same points.",
+  );
+});
+
 test("reports changed points and removed tests in a new kit", () => {
   const before = gradeOf("ada", [labWith([testWith(), testWith({ scenario: "heartbeats", points: 5, earned: 5 })])]);
   const after = gradeOf("ada", [labWith([testWith({ points: 24, earned: 24 })])]);

@@ -87,6 +87,14 @@ export function reassignments(before: GradesFile, after: GradesFile): string[] {
   });
 }
 
+/** Returns a function that finds the grades of each of a grade's students. A team's grade appears once per member. */
+export function sharedGradesFinder(grades: readonly Grade[]): (grade: Grade) => Grade[] {
+  const owners = grades.flatMap((grade) => (grade.students ?? []).map((each) => ({ ...each, grade })));
+  const byStudent = groupBy(owners, studentKey);
+  return ({ students = [] }) =>
+    students.flatMap((each) => byStudent.get(studentKey(each)) ?? []).map(({ grade }) => grade);
+}
+
 /** Leaves out the students who have several submissions, because none of those counts. */
 function gradesByStudent(grades: readonly Grade[]): Map<string, Grade> {
   const byStudent = new Map<string, Grade>();
@@ -241,5 +249,7 @@ function testChange(lab: string, before: TestGrade | undefined, after: TestGrade
   const shown = token === undefined ? "" : ` (${token.token})`;
   const worth =
     before.points === after.points ? "" : ` It was worth ${before.points} points and is now worth ${after.points}.`;
+  if (before.earned === after.earned && before.verdict !== after.verdict)
+    return `${name} changed from ${before.verdict} to ${after.verdict}${shown}, but earns the same points.${worth}`;
   return `${name} changed from ${before.verdict} with ${before.earned} points to ${after.verdict} with ${after.earned}${shown}.${worth}`;
 }

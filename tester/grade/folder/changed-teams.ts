@@ -1,21 +1,18 @@
 /** Finds the late days that have changed because a team has lost a member, or a member's submission. */
-import { groupBy } from "../../base/group-by";
 import { isOneOfSeveral, openDoubtsOf, type Doubt, type Grade } from "../result";
 import { fullLabelsOf } from "../roster/match/match";
 import { daysInWords } from "../roster/timing";
 import { studentKey } from "../student";
+import { sharedGradesFinder } from "../comparison";
 
 /** Returns a function that compares a grade with its students' earlier ones for the same files. */
 export function changedTeamFinder(
   before: readonly Grade[] | undefined,
   hasNewDeadline: boolean,
 ): (grade: Grade) => Doubt[] {
-  const owners = (before ?? []).flatMap((was) => (was.students ?? []).map((each) => ({ ...each, was })));
-  const byStudent = groupBy(owners, studentKey);
+  const earlierOf = sharedGradesFinder(before ?? []);
   return (grade) => {
-    const earlier = (grade.students ?? [])
-      .flatMap((each) => byStudent.get(studentKey(each)) ?? [])
-      .map(({ was }) => was);
+    const earlier = earlierOf(grade);
     const isRenamed = !earlier.some((was) => was.submission === grade.submission);
     const same = earlier.filter(
       (was) =>

@@ -1,13 +1,13 @@
 /** Keeps the pairs of files and time that a grade has had. A download and an export may be from different days. */
 import { FixedOffsetZone } from "luxon";
-import { groupBy, indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/group-by";
 import { hasTotal, isOneOfSeveral, whyOpen, type Grade, type GradesFile, type Sighting } from "../result";
 import { sheetOf } from "../sheet";
 import { studentKey } from "../student";
 import type { StudentRow } from "../students/row";
 import { clockReadingsOf } from "../time/readings";
 import { hasEarlierTime, isAgreed, isConfirmed, isOlderUpload } from "./stale-files";
-import { pairGrades } from "../comparison";
+import { pairGrades, sharedGradesFinder } from "../comparison";
 
 /** Returns her time on the platform's clock. A time on the instructor's roster may be a correction. */
 function platformTextOf({ gradedWith, roster, submittedText, submissions }: StudentRow): string | undefined {
@@ -91,14 +91,12 @@ function isUndecided(grade: Grade): boolean {
 export function predecessorFinder(before: readonly Grade[], after: readonly Grade[]): (grade: Grade) => Grade[] {
   const pairs = indexBy(pairGrades(before, after), "submission");
   const kept = before.filter((was) => !was.isAbsent && !haveOtherOwners(was, pairs.get(was.submission)?.is ?? was));
-  const byStudent = groupBy(
-    kept.flatMap((was) => (was.students ?? []).map((each) => ({ ...each, was }))),
-    studentKey,
-  );
-  return ({ submission, submissionHash, uploadOrder, students = [] }) => {
+  const earlierOf = sharedGradesFinder(kept);
+  return (grade) => {
+    const { submission, submissionHash, uploadOrder } = grade;
     const { was } = pairs.get(submission)!;
     if (was?.students !== undefined) return [was];
-    const theirs = students.flatMap((each) => byStudent.get(studentKey(each)) ?? []).map((each) => each.was);
+    const theirs = earlierOf(grade);
     // An upload that has only gained an author is still the same attempt.
     const same = theirs.find((each) => each.submissionHash === submissionHash && each.uploadOrder === uploadOrder);
     return same ? [same] : theirs.length > 0 ? [...new Set(theirs)] : [was ?? []].flat();
