@@ -14,9 +14,9 @@ function fieldsOf({ shown, trace, states = [] }: ExplainedResult): TrueFields {
   return new TrueFields(traceOf(shown!, trace!).events, states);
 }
 
-async function failureOf(name: string): Promise<ExplainedResult> {
+async function failureOf(name: string, catchers?: string[]): Promise<ExplainedResult> {
   const mutant = raftMutants.find((each) => each.name === name)!;
-  return (await inspectedFailure(mutant, trialOf(mutant)))!;
+  return (await inspectedFailure(mutant, trialOf(mutant), catchers))!;
 }
 
 function markedLine(failure: ExplainedResult): string | undefined {
@@ -59,7 +59,8 @@ test("a save that drops the vote is blamed, and the check sees through the claim
 });
 
 test("a log that is cut without a conflict gets the line that cut it", async () => {
-  const failure = await failureOf("refusal-cuts-back-to-the-commit-index");
+  // In its usual test, this bug floods the network, which takes a hundred times as long to replay.
+  const failure = await failureOf("refusal-cuts-back-to-the-commit-index", ["2b/late-append-entries"]);
   expect(failure.runReport!.diagnosis!.broken[0].rule).toBe("refusal-changes-nothing");
   expect(markedLine(failure)).toContain("this.log = this.log.slice(0, this.commitIndex");
 });
