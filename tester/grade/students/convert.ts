@@ -96,7 +96,7 @@ function publishedIn(
   return {
     submission: row.published?.submission ?? standing?.submission,
     team: row.published?.team,
-    isAuthor: row.published?.isAuthor,
+    mayBeTeammates: row.published?.submission === undefined || row.published.mayBeTeammates,
     cells: cell ? { [cell.column]: cell.text } : {},
     points: pointsOfBoth(last, pointsIn(own)),
   };

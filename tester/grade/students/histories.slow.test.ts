@@ -1,21 +1,9 @@
 /** What a folder knows about a student's attempts outlasts the names and the authors of her submissions. */
 import { appendFileSync, readFileSync, rmSync } from "node:fs";
-import {
-  ADJUSTMENTS,
-  BOOK,
-  courseWith,
-  gradescopeExport,
-  LATE,
-  PAIR,
-  RAFT,
-  TIMES,
-  ANN,
-  BOTH,
-  SWAP,
-  TEAM,
-} from "./course.fixture";
+import { ADJUSTMENTS, BOOK, courseWith, gradescopeExport, LATE, PAIR, RAFT, TIMES, ANN, BOTH } from "./course.fixture";
 import { mergeFolders } from "../class/merge-folders";
 import { noListener } from "../listener";
+import { gradesFileIn } from "../folder/grades-file";
 
 type Files = Record<string, string>;
 
@@ -213,29 +201,55 @@ describe("a teammate's later time", () => {
   });
 });
 
-describe("an author's copy doesn't pass to a teammate with her login", () => {
-  const COPIES = { ...ANN, ...TEAM, "class/bob/raft.ts": RAFT };
+describe("a team's copies of the same files", () => {
+  const rosterWith = (annsDay: string) =>
+    `login,team,submitted\nann,owls,2026-12-${annsDay} 10:00\nbob,owls,2026-12-09 10:00\n`;
+  const COPIES = { ...ANN, "class/bob/raft.ts": RAFT, "roster.csv": rosterWith("06") };
   const TRADED = { "book.csv": BOOK.replace("1,ann", "1,bob").replace("2,bob", "2,ann") };
-  const LOSS = /Ann A.*"ann" now belongs to Bob B/;
+  const LOSS = /Ann A.*"ann" now belongs to Bob B.*--match ann=/;
+  const CONFIRMED = { ...LATE, match: ["ann=ann", "bob=bob"] };
+  const TRADED_POINTS = /Ann A,1,bob,1\.2\s+Bob B,2,ann,1\.5/;
 
-  test.each(["this version", "0.8"])("in a folder of %s", async (version) => {
-    const { grade, write, makeOlder } = courseWith(COPIES);
-    await grade();
-    if (version === "0.8") makeOlder();
-    write(TRADED);
-    await expect(grade()).rejects.toThrow(LOSS);
-    expect((await grade({ match: SWAP })).exitCode).toBe(0);
+  describe.each(["this version", "0.8"])("in a folder of %s", (version) => {
+    async function graded(files: Files) {
+      const course = courseWith(files);
+      await course.grade(LATE);
+      if (version === "0.8") course.makeOlder();
+      return course;
+    }
+
+    test("change their authors only after a match", async () => {
+      const { grade, write, imported } = await graded(COPIES);
+      write(TRADED);
+      await expect(grade(LATE)).rejects.toThrow(LOSS);
+      await grade(CONFIRMED);
+      expect(imported()).toMatch(TRADED_POINTS);
+    });
+
+    test("may change for a member who has none of her own", async () => {
+      const roster = (annsDay: string) => ({ "roster.csv": `${rosterWith(annsDay)}cy,owls,\n` });
+      const { at, grade, write } = await graded({
+        ...COPIES,
+        ...roster("06"),
+        "book.csv": `${BOOK}Cy C,3,cy,\n`,
+      });
+      write(roster("11"));
+      await grade(LATE);
+      expect(gradesFileIn(at("out")).grades[1].students).toMatchObject([{ login: "bob" }, { login: "cy" }]);
+    });
   });
 
-  test("in a merge of new shards", async () => {
-    const { at, grade, write } = courseWith(COPIES);
-    async function merge(shard: string, match?: string[]) {
-      await grade({ out: at(shard), match });
-      return mergeFolders([at(shard)], { out: at("out") }, noListener);
+  test("change their authors only after a match in a merge of new shards", async () => {
+    const { at, grade, write, imported } = courseWith(COPIES);
+    async function merge(name: string, options = LATE) {
+      const shards = [1, 2].map((i) => at(`${name}-${i}`));
+      for (const [i, out] of shards.entries()) await grade({ ...options, out, shard: { number: i + 1, of: 2 } });
+      mergeFolders(shards, { out: at("out") }, noListener);
     }
     await merge("first");
     write(TRADED);
     await expect(merge("second")).rejects.toThrow(LOSS);
-    expect(await merge("third", SWAP)).toBe(0);
+    await merge("third", CONFIRMED);
+    expect(imported()).toMatch(TRADED_POINTS);
   });
 });

@@ -63,7 +63,8 @@ function withShard(row: StudentRow, other: StudentRow): StudentRow {
 function publishedOf(first: Published | undefined, second: Published | undefined): Published | undefined {
   if (first === undefined || second === undefined) return first ?? second;
   const points = pointsOfBoth(first.points, second.points);
+  const { submission, mayBeTeammates } = first.submission === undefined ? second : first;
   if (!second.isWithdrawn || second.submission !== first.submission)
-    return { ...first, submission: first.submission ?? second.submission, points };
+    return { ...first, submission, mayBeTeammates, points };
   return { ...first, isWithdrawn: true, points: points.map(({ value }) => ({ value, state: "withdrawn" })) };
 }

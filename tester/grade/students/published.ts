@@ -41,12 +41,12 @@ export interface Decisions {
 
 /** A new attempt may have a new name, so a student who has one loses nothing if the old name is gone. */
 function hasLost({ published, submissions, listedBy }: StudentRow, { names, isOtherAccount }: Decisions): boolean {
-  const { submission, isWithdrawn, team, isAuthor = false } = published ?? UNPUBLISHED;
+  const { submission, isWithdrawn, team, mayBeTeammates } = published ?? UNPUBLISHED;
   if (submission === undefined || isWithdrawn) return false;
   const own = submissions.find(({ name }) => name === submission);
   if (own !== undefined && (own.matchedBy !== "teammate" || own.copies === undefined)) return false;
   // Each of a team's copies has its author's time, so it matters whose it is.
-  if (own !== undefined || submissions.some(({ copies }) => copies?.includes(submission))) return isAuthor;
+  if (own !== undefined || submissions.some(({ copies }) => copies?.includes(submission))) return !mayBeTeammates;
   const mayBeNamesakes = ({ name, matchedBy }: Attempt): boolean =>
     matchedBy === "guess" && team === undefined && isOtherAccount?.(name, submission) === true;
   return names.has(submission) || (submissions.every(mayBeNamesakes) && listedBy.length > 0);
@@ -153,7 +153,14 @@ export function withGradesPublished(file: GradesFile, before: readonly Grade[] =
       if (grade.isAbsent) return row;
       return {
         ...row,
-        published: { submission, hash, team, isAuthor: isAuthorOf(row.submissions[0], grade), cells, points },
+        published: {
+          submission,
+          hash,
+          team,
+          mayBeTeammates: mayBeByTeammate(row.submissions[0], grade),
+          cells,
+          points,
+        },
       };
     }
     if (isInOtherShard(row, grade)) return followingAttempt(row);
@@ -175,13 +182,13 @@ function followingAttempt(row: StudentRow): StudentRow {
   const [attempt] = submissions;
   return {
     ...row,
-    published: { ...published, submission: attempt.name, hash: attempt.hash, isAuthor: isAuthorOf(attempt) },
+    published: { ...published, submission: attempt.name, hash: attempt.hash, mayBeTeammates: mayBeByTeammate(attempt) },
   };
 }
 
 /** Older versions didn't record authors, but a grade's only student must be one. */
-function isAuthorOf({ matchedBy }: Attempt, grade?: Grade): boolean {
-  return matchedBy === "earlier" ? grade?.students?.length === 1 : matchedBy !== "teammate";
+function mayBeByTeammate({ matchedBy }: Attempt, grade?: Grade): true | undefined {
+  return (matchedBy === "earlier" ? grade?.students?.length !== 1 : matchedBy === "teammate") || undefined;
 }
 
 function withoutHandGrade(row: StudentRow): StudentRow {

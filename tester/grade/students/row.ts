@@ -37,8 +37,8 @@ const publishedSchema = z.object({
   hash: z.string().optional(),
   /** Her team at that time, if she had one. */
   team: z.string().optional(),
-  /** Whether she is known to have handed it in herself. */
-  isAuthor: z.boolean().optional(),
+  /** Set unless she is known to have handed it in herself. */
+  mayBeTeammates: z.literal(true).optional(),
   /** Set once the instructor has taken that submission from her. */
   isWithdrawn: z.literal(true).optional(),
   /** The last text written into each of her cells, by column. */

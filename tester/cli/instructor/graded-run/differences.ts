@@ -37,7 +37,7 @@ function versionDifferences(then: GraderKit, now: GraderKit): string[] {
     .filter(([, was, is]) => was !== undefined && is !== undefined && was !== is)
     .map(
       ([name, was, is]) =>
-        `This folder was graded with a different version of ${name}: ${was}, not ${is}. If the result differs from the graded one, use version ${was}.`,
+        `This folder was graded with a different version of ${name}: ${was}, not ${is}. To get the graded run, you may need version ${was}.`,
     );
 }
 
