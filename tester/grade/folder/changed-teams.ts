@@ -4,13 +4,17 @@ import { fullLabelsOf } from "../roster/match/match";
 import { daysInWords } from "../roster/timing";
 import { studentKey } from "../student";
 import { sharedGradesFinder } from "../comparison";
+import { indexBy } from "../../base/group-by";
+import type { StudentRow } from "../students/row";
 
 /** Returns a function that compares a grade with its students' earlier ones for the same files. */
 export function changedTeamFinder(
   before: readonly Grade[] | undefined,
+  table: readonly StudentRow[] | undefined,
   hasNewDeadline: boolean,
 ): (grade: Grade) => Doubt[] {
   const earlierOf = sharedGradesFinder(before ?? []);
+  const rows = indexBy(table ?? [], "key");
   return (grade) => {
     const earlier = earlierOf(grade);
     const isRenamed = !earlier.some((was) => was.submission === grade.submission);
@@ -19,14 +23,27 @@ export function changedTeamFinder(
         was.submissionHash === grade.submissionHash &&
         (!isOneOfSeveral(was) || isRenamed || was.submission === grade.submission),
     );
-    return same.flatMap((was) => doubtsSince(was, grade, same, hasNewDeadline)).slice(0, 1);
+    const isIntact = !isRenamed && same.every((was) => isStillShared(was, grade, rows));
+    return same
+      .flatMap((was) => doubtsSince(was, grade, isIntact ? undefined : formerTeamOf(was, grade, same), hasNewDeadline))
+      .slice(0, 1);
   };
+}
+
+/** Whether an earlier grade's students still have both submissions. Moving between a team's copies isn't leaving it. */
+function isStillShared(was: Grade, grade: Grade, rows: ReadonlyMap<string, StudentRow>): boolean {
+  if (isOneOfSeveral(was)) return false;
+  return was.students!.every((student) => {
+    const attempts = rows.get(studentKey(student))?.submissions ?? [];
+    const names = attempts.flatMap(({ name, copies = [] }) => [name, ...copies]);
+    return names.includes(was.submission) && names.includes(grade.submission);
+  });
 }
 
 const isAboutTeam = ({ about }: Doubt): boolean => about === "changed team";
 
-/** @param copies all earlier grades that its students had for these files */
-function doubtsSince(was: Grade, grade: Grade, copies: readonly Grade[], hasNewDeadline: boolean): Doubt[] {
+/** @param when what the team had then and lacks now, if anything */
+function doubtsSince(was: Grade, grade: Grade, when: string | undefined, hasNewDeadline: boolean): Doubt[] {
   const { lateness, times } = grade;
   const days = lateness?.days;
   const otherDays = was.lateness?.days;
@@ -34,13 +51,12 @@ function doubtsSince(was: Grade, grade: Grade, copies: readonly Grade[], hasNewD
   const open = openDoubtsOf(was).find(isAboutTeam);
   if (open !== undefined)
     return times?.submitted === was.times?.submitted ? withNewDays(open, days, hasNewDeadline) : [];
-  const when = formerTeamOf(was, grade, copies);
   if (when === undefined) return [];
   const text = `It counts as ${daysInWords(days)}, but the same files were ${daysInWords(otherDays)} ${when}.`;
   return [{ about: "changed team", days, otherDays, text }];
 }
 
-/** Says what the team had then and lacks now, if anything. */
+/** @param copies all earlier grades that its students had for these files */
 function formerTeamOf(was: Grade, { students = [], times }: Grade, copies: readonly Grade[]): string | undefined {
   const keys = students.map(studentKey);
   const gone = was.students!.filter((each) => !keys.includes(studentKey(each)));

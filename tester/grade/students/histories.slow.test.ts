@@ -3,7 +3,6 @@ import { appendFileSync, readFileSync, rmSync } from "node:fs";
 import { ADJUSTMENTS, BOOK, courseWith, gradescopeExport, LATE, PAIR, RAFT, TIMES, ANN, BOTH } from "./course.fixture";
 import { mergeFolders } from "../class/merge-folders";
 import { noListener } from "../listener";
-import { gradesFileIn } from "../folder/grades-file";
 
 type Files = Record<string, string>;
 
@@ -228,14 +227,14 @@ describe("a team's copies of the same files", () => {
 
     test("may change for a member who has none of her own", async () => {
       const roster = (annsDay: string) => ({ "roster.csv": `${rosterWith(annsDay)}cy,owls,\n` });
-      const { at, grade, write } = await graded({
+      const { grade, write, imported } = await graded({
         ...COPIES,
         ...roster("06"),
         "book.csv": `${BOOK}Cy C,3,cy,\n`,
       });
       write(roster("11"));
       await grade(LATE);
-      expect(gradesFileIn(at("out")).grades[1].students).toMatchObject([{ login: "bob" }, { login: "cy" }]);
+      expect(imported()).toMatch(/ann,0\.9\s.*bob,1\.2\s.*cy,1\.2\s/s);
     });
   });
 
