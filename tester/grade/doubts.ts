@@ -44,11 +44,7 @@ export function withDoubtsWeighed(
 ): GradesFile {
   const predecessors = earlier.map((each) => predecessorFinder(each?.grades ?? [], file.grades));
   const [sightingOf, ...finders] = [file, ...earlier].map(sightingFinder);
-  const teamChangesOf = changedTeamFinder(
-    last?.grades,
-    file.students,
-    last?.provenance?.late?.dueMs !== file.provenance?.late?.dueMs,
-  );
+  const teamChangesOf = changedTeamFinder(last, file, last?.provenance?.late?.dueMs !== file.provenance?.late?.dueMs);
   const lostWorkOf = lostWorkFinder(file, last);
   const hasPenalty = (file.provenance?.late?.percentADay ?? 0) > 0;
   const ownerless = file.grades.filter(({ students, adjustments }) => students === undefined && adjustments);

@@ -1,20 +1,31 @@
-/** Finds the late days that have changed because a team has lost a member, or a member's submission. */
-import { isOneOfSeveral, openDoubtsOf, type Doubt, type Grade } from "../result";
+/** Finds the late days that have changed because a team has lost a member, or has other submissions. */
+import { isOneOfSeveral, openDoubtsOf, type Doubt, type Grade, type GradesFile } from "../result";
 import { fullLabelsOf } from "../roster/match/match";
 import { daysInWords } from "../roster/timing";
 import { studentKey } from "../student";
 import { sharedGradesFinder } from "../comparison";
-import { indexBy } from "../../base/group-by";
-import type { StudentRow } from "../students/row";
+import { groupBy } from "../../base/group-by";
+import type { Attempt, StudentRow } from "../students/row";
+import { labelOfRow, rowsBySubmission } from "../students/table";
+
+type Graded = Pick<GradesFile, "grades" | "students">;
+
+/** Everyone who has a submission or a copy of it, and the names of those copies. */
+interface Team {
+  members: StudentRow[];
+  submissions: Set<string>;
+}
 
 /** Returns a function that compares a grade with its students' earlier ones for the same files. */
 export function changedTeamFinder(
-  before: readonly Grade[] | undefined,
-  table: readonly StudentRow[] | undefined,
+  before: Graded | undefined,
+  now: Graded,
   hasNewDeadline: boolean,
 ): (grade: Grade) => Doubt[] {
-  const earlierOf = sharedGradesFinder(before ?? []);
-  const rows = indexBy(table ?? [], "key");
+  if (before === undefined) return () => [];
+  const earlierOf = sharedGradesFinder(before.grades);
+  const [oldTeamOf, teamOf] = [before, now].map(teamFinder);
+  const known = rowsBySubmission(before.students ?? []);
   return (grade) => {
     const earlier = earlierOf(grade);
     const isRenamed = !earlier.some((was) => was.submission === grade.submission);
@@ -23,21 +34,39 @@ export function changedTeamFinder(
         was.submissionHash === grade.submissionHash &&
         (!isOneOfSeveral(was) || isRenamed || was.submission === grade.submission),
     );
-    const isIntact = !isRenamed && same.every((was) => isStillShared(was, grade, rows));
-    return same
-      .flatMap((was) => doubtsSince(was, grade, isIntact ? undefined : formerTeamOf(was, grade, same), hasNewDeadline))
-      .slice(0, 1);
+    const changeSince = (was: Grade): string | undefined => {
+      const [old, team] = [oldTeamOf(was), teamOf(grade)];
+      const haveCopies = Math.max(old.submissions.size, team.submissions.size) > 1;
+      return haveCopies && !isOneOfSeveral(was) ? changeBetween(old, team, known) : formerTeamOf(was, grade, same);
+    };
+    return same.flatMap((was) => doubtsSince(was, grade, changeSince(was), hasNewDeadline)).slice(0, 1);
   };
 }
 
-/** Whether an earlier grade's students still have both submissions. Moving between a team's copies isn't leaving it. */
-function isStillShared(was: Grade, grade: Grade, rows: ReadonlyMap<string, StudentRow>): boolean {
-  if (isOneOfSeveral(was)) return false;
-  return was.students!.every((student) => {
-    const attempts = rows.get(studentKey(student))?.submissions ?? [];
-    const names = attempts.flatMap(({ name, copies = [] }) => [name, ...copies]);
-    return names.includes(was.submission) && names.includes(grade.submission);
-  });
+const namesOf = ({ name, copies = [] }: Attempt): string[] => [name, ...copies];
+
+/** The table has the whole team, even if another shard grades some of its copies. */
+function teamFinder({ students = [] }: Graded): (grade: Grade) => Team {
+  const shares = students.flatMap((row) =>
+    row.submissions.map(namesOf).flatMap((names) => names.map((name) => ({ name, names, row }))),
+  );
+  const byName = groupBy(shares, ({ name }) => name);
+  return ({ submission }) => {
+    const own = byName.get(submission) ?? [];
+    return { members: own.map(({ row }) => row), submissions: new Set(own.flatMap(({ names }) => names)) };
+  };
+}
+
+/**
+ * Moving between a team's copies isn't leaving the team.
+ *
+ * @param known all earlier submissions, because older versions didn't record which ones were copies
+ */
+function changeBetween(old: Team, team: Team, known: ReadonlyMap<string, unknown>): string | undefined {
+  const gone = old.members.filter(({ key }) => !team.members.some((each) => each.key === key));
+  if (gone.length > 0) return `with ${gone.map(labelOfRow).join(" and ")} on the team`;
+  if ([...old.submissions].some((name) => !team.submissions.has(name))) return "while the team had a copy that is gone";
+  return [...team.submissions].every((name) => known.has(name)) ? undefined : "before the team's newest copy";
 }
 
 const isAboutTeam = ({ about }: Doubt): boolean => about === "changed team";

@@ -238,6 +238,26 @@ describe("a team's copies of the same files", () => {
     });
   });
 
+  test("are withheld if the author with the team's extension leaves", async () => {
+    const roster = (team: string) => ({
+      "roster.csv": `login,team,submitted,extension\nann,owls,2026-12-09 10:00,\nbob,${team},2026-12-09 10:00,5\n`,
+    });
+    const { grade, write, imported, warnings } = courseWith({ ...COPIES, ...roster("owls") });
+    await grade(LATE);
+    write(roster(""));
+    await grade(LATE);
+    expect(imported()).not.toContain("Ann A");
+    expect(warnings()).toContain("on time with Bob B (bob) on the team");
+  });
+
+  test("are withheld if a new one ends a penalty", async () => {
+    const { grade, write, imported } = courseWith({ ...ANN, "roster.csv": rosterWith("06") });
+    await grade(LATE);
+    write(COPIES);
+    await grade(LATE);
+    expect(imported()).not.toContain("Ann A");
+  });
+
   test("change their authors only after a match in a merge of new shards", async () => {
     const { at, grade, write, imported } = courseWith(COPIES);
     async function merge(name: string, options = LATE) {
