@@ -1,18 +1,20 @@
-/** Finds the late days that have changed because a team has lost a member, or has other submissions. */
+/** Finds the late days that have changed because a team has lost a member, or a member's submission. */
+import { isDeepStrictEqual } from "node:util";
 import { isOneOfSeveral, openDoubtsOf, type Doubt, type Grade, type GradesFile } from "../result";
 import { fullLabelsOf } from "../roster/match/match";
 import { daysInWords } from "../roster/timing";
 import { studentKey } from "../student";
 import { sharedGradesFinder } from "../comparison";
 import { groupBy } from "../../base/group-by";
-import type { Attempt, StudentRow } from "../students/row";
-import { labelOfRow, rowsBySubmission } from "../students/table";
+import type { Attempt } from "../students/row";
+import { labelOfRow } from "../students/table";
 
 type Graded = Pick<GradesFile, "grades" | "students">;
 
 /** Everyone who has a submission or a copy of it, and the names of those copies. */
 interface Team {
-  members: StudentRow[];
+  /** Each member's label, by her key. */
+  members: Map<string, string>;
   submissions: Set<string>;
 }
 
@@ -25,7 +27,6 @@ export function changedTeamFinder(
   if (before === undefined) return () => [];
   const earlierOf = sharedGradesFinder(before.grades);
   const [oldTeamOf, teamOf] = [before, now].map(teamFinder);
-  const known = rowsBySubmission(before.students ?? []);
   return (grade) => {
     const earlier = earlierOf(grade);
     const isRenamed = !earlier.some((was) => was.submission === grade.submission);
@@ -34,10 +35,13 @@ export function changedTeamFinder(
         was.submissionHash === grade.submissionHash &&
         (!isOneOfSeveral(was) || isRenamed || was.submission === grade.submission),
     );
+    const team = teamOf(grade);
     const changeSince = (was: Grade): string | undefined => {
-      const [old, team] = [oldTeamOf(was), teamOf(grade)];
-      const haveCopies = Math.max(old.submissions.size, team.submissions.size) > 1;
-      return haveCopies && !isOneOfSeveral(was) ? changeBetween(old, team, known) : formerTeamOf(was, grade, same);
+      const old = oldTeamOf(was);
+      // Older versions didn't record copies, so their grades are all that can be compared.
+      if (old.submissions.size < 2) return formerTeamOf(was, grade, same);
+      // Moving between a team's copies isn't leaving the team.
+      return isSameTeam(old, team) ? undefined : (lostMembers(old, team) ?? formerTeamOf(was, grade, same));
     };
     return same.flatMap((was) => doubtsSince(was, grade, changeSince(was), hasNewDeadline)).slice(0, 1);
   };
@@ -53,20 +57,21 @@ function teamFinder({ students = [] }: Graded): (grade: Grade) => Team {
   const byName = groupBy(shares, ({ name }) => name);
   return ({ submission }) => {
     const own = byName.get(submission) ?? [];
-    return { members: own.map(({ row }) => row), submissions: new Set(own.flatMap(({ names }) => names)) };
+    return {
+      members: new Map(own.map(({ row }) => [row.key, labelOfRow(row)])),
+      submissions: new Set(own.flatMap(({ names }) => names)),
+    };
   };
 }
 
-/**
- * Moving between a team's copies isn't leaving the team.
- *
- * @param known all earlier submissions, because older versions didn't record which ones were copies
- */
-function changeBetween(old: Team, team: Team, known: ReadonlyMap<string, unknown>): string | undefined {
-  const gone = old.members.filter(({ key }) => !team.members.some((each) => each.key === key));
-  if (gone.length > 0) return `with ${gone.map(labelOfRow).join(" and ")} on the team`;
-  if ([...old.submissions].some((name) => !team.submissions.has(name))) return "while the team had a copy that is gone";
-  return [...team.submissions].every((name) => known.has(name)) ? undefined : "before the team's newest copy";
+function isSameTeam(old: Team, team: Team): boolean {
+  const keysOf = ({ members }: Team): Set<string> => new Set(members.keys());
+  return isDeepStrictEqual(old.submissions, team.submissions) && isDeepStrictEqual(keysOf(old), keysOf(team));
+}
+
+function lostMembers(old: Team, team: Team): string | undefined {
+  const gone = [...old.members].filter(([key]) => !team.members.has(key));
+  return gone.length === 0 ? undefined : `with ${gone.map(([, label]) => label).join(" and ")} on the team`;
 }
 
 const isAboutTeam = ({ about }: Doubt): boolean => about === "changed team";

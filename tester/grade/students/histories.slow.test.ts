@@ -234,7 +234,8 @@ describe("a team's copies of the same files", () => {
       });
       write(roster("11"));
       await grade(LATE);
-      expect(imported()).toMatch(/ann,0\.9\s.*bob,1\.2\s.*cy,1\.2\s/s);
+      // An older folder can't show that the team is the same, so its grades wait for a confirmation.
+      expect(imported().match(/\d\.\d/g)).toEqual(version === "0.8" ? null : ["0.9", "1.2", "1.2"]);
     });
   });
 
