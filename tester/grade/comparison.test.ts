@@ -1,5 +1,5 @@
 import { compare } from "./comparison";
-import { FAULT_LAB, gradeOf, labWith, LOST_TEST, testWith } from "./grade.fixture";
+import { FAILED_TEST, FAULT_LAB, gradeOf, labWith, LOST_TEST, testWith } from "./grade.fixture";
 
 test("says whose grade changed, and why", () => {
   const before = [gradeOf("ada"), gradeOf("bob"), gradeOf("gone")];
@@ -38,6 +38,13 @@ test("says that a test earns the same points if only its verdict has changed", (
   expect(compare([before], [gradeOf("ada")])[0].because).toContain(
     "2a/initial-election changed from fail to pass, but earns the same points.",
   );
+});
+
+test("says that a failure has become a warning", () => {
+  const { token, violation } = FAILED_TEST.failure!;
+  const warned = testWith({ scenario: FAILED_TEST.scenario, warnings: [{ law: violation.law, token, text: "" }] });
+  const [before, after] = [FAILED_TEST, warned].map((test) => [gradeOf("ada", [labWith([test])])]);
+  expect(compare(before, after)[0].because.join()).toContain(" to only a warning ");
 });
 
 test("reports changed points and removed tests in a new kit", () => {

@@ -249,7 +249,9 @@ function testChange(lab: string, before: TestGrade | undefined, after: TestGrade
   const shown = token === undefined ? "" : ` (${token.token})`;
   const worth =
     before.points === after.points ? "" : ` It was worth ${before.points} points and is now worth ${after.points}.`;
+  const isWarned = after.warnings?.some(({ law }) => law !== undefined && law === before.failure?.violation.law);
+  const verdict = after.verdict === "pass" && isWarned ? "only a warning" : after.verdict;
   if (before.earned === after.earned && before.verdict !== after.verdict)
-    return `${name} changed from ${before.verdict} to ${after.verdict}${shown}, but earns the same points.${worth}`;
-  return `${name} changed from ${before.verdict} with ${before.earned} points to ${after.verdict} with ${after.earned}${shown}.${worth}`;
+    return `${name} changed from ${before.verdict} to ${verdict}${shown}, but earns the same points.${worth}`;
+  return `${name} changed from ${before.verdict} with ${before.earned} points to ${verdict} with ${after.earned}${shown}.${worth}`;
 }
