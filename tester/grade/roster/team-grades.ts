@@ -7,6 +7,7 @@ import type { Enrolled, Enrollment } from "./roster";
 import { inQuotes } from "./table/sheet";
 import { type Ownership, type Teams } from "./teams";
 import { isNoTeam, teamKey } from "./table/person";
+import { groupBy } from "../../base/group-by";
 
 /** `students` are the owners for whom the submission counts. */
 type Counted = HandedIn & Ownership & { students: readonly Enrolled[] };
@@ -24,6 +25,10 @@ export function teamGradesIn(all: readonly Counted[], teams: Teams, roster: Enro
   const found: TeamGrades = { shared: [], doubtfulTeams: [], withheldTeams: new Map() };
   if (roster === undefined) return found;
   const contradictionOf = contradictionFinder(roster);
+  const counts = groupBy(
+    all.flatMap(({ students }) => students),
+    (student) => student,
+  );
   for (const each of all) {
     const [team, other] = teams.teamsOf(each.authors);
     const named = namedAuthorsOf(each, team);
@@ -33,8 +38,11 @@ export function teamGradesIn(all: readonly Counted[], teams: Teams, roster: Enro
     const contradiction = teams.hasRemark(team) ? "that cell is a remark, not a team's name" : contradictionOf(team);
     const isWithheld = contradiction !== undefined;
     const doubt = contradiction ?? teams.doubtAbout(team);
-    const sentence = `The team ${inQuotes(team[0].team)} ${isWithheld ? "would give" : "gives"} the grade of ${source} to ${fullLabelsOf(others)}.`;
-    if (!isWithheld) found.shared.push(sentence);
+    // A student with several submissions gets no grade.
+    const graded = isWithheld ? [] : others.filter((student) => counts.get(student)!.length === 1);
+    const [verb, receivers] = graded.length > 0 ? ["gives", graded] : ["would give", others];
+    const sentence = `The team ${inQuotes(team[0].team)} ${verb} the grade of ${source} to ${fullLabelsOf(receivers)}.`;
+    if (graded.length > 0) found.shared.push(sentence);
     if (doubt === undefined) continue;
     const members = each.students.map((student) => roster.directory.uniqueNameOf(student) ?? "LOGIN").join("+");
     const objection = `${sentence} But ${doubt}. If they worked together, add --match ${shellWord(`${each.name}=${members}`)}. Otherwise, clear or correct their team cells.`;

@@ -40,6 +40,12 @@ test("a team shares a member's submission and another member's extension, in the
   expect(fillGradebook("login,grade\na,\nb,\n", found.grades).csv).toBe("login,grade\na,20\nb,20\n");
 });
 
+test("a team with two different submissions isn't said to give a grade, or to have no effect", () => {
+  const found = gradeTeams("login,team\na,owls\nb,owls", ["a", "b"]);
+  expect(found.doubles).toHaveLength(2);
+  expect(found).toMatchObject({ shared: [], unused: [] });
+});
+
 test.each([
   ["a team may be typed in several ways", "login,team\na,Team C\nb,teamＣ.\nc,Team C#", ["a"], ["ab"]],
   ["a lab part has its own teams", "login,Team (2B),Team (2A)\na,x,p\nb,x,q\nc,y,p", ["a"], ["ac"]],

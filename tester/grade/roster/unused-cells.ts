@@ -72,7 +72,9 @@ export function unusedCells({ students, unreadTimes }: RosterFacts, books: Books
 function reasonFor(student: Enrolled, field: RosterField, books: Books): string | undefined {
   const [submission, other] = books.submissionsOf(student);
   if (submission === undefined) return "no submission is matched to the student";
-  return other === undefined ? field.whyUnused(student, submission, books) : "the student has several submissions";
+  if (other === undefined) return field.whyUnused(student, submission, books);
+  // Her team may be why she has several.
+  return field === FIELDS.team ? undefined : "the student has several submissions";
 }
 
 function sentencesFor(
