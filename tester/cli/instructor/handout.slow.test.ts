@@ -75,7 +75,7 @@ longTest("--force keeps a starter that somebody filled in, and says so", async (
   const after = readFileSync(file, "utf8");
   writeFileSync(file, starter);
   expect(after).toBe("// a week of work\n");
-  expect(forced.stdout).toContain("so they were not replaced:\n  starter/raft.ts\nCheck starter/ before you hand");
+  expect(forced.stdout).toContain("were not replaced:\n  starter/raft.ts\nStarter files are always kept.");
   expect(forced.code).toBe(0);
 });
 

@@ -22,9 +22,9 @@ function keptLines(out: string, kept: readonly KeptFile[]): Shown[] {
       ? line`  ${shownLine(path)}`
       : line`  ${shownLine(path)} (the kit's new version is ${shownLine(beside)})`,
   );
-  const lines = [line`These files may have been edited, so they were not replaced:`, ...files];
+  const lines = [line`These files differ from the kit's, and were not replaced:`, ...files];
   if (kept.some(({ path }) => isStudents(path)))
-    lines.push(line`Check starter/ before you hand this out: it may contain a solution.`);
+    lines.push(line`Starter files are always kept. If you edited one, it may contain a solution.`);
   if (kept.some(({ path }) => /^package(-lock)?\.json$/.test(path) && existsSync(join(out, `${path}.new`))))
     lines.push(line`The handout may not install until you use the .new versions of its package files.`);
   return lines;
