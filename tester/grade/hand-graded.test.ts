@@ -1,5 +1,5 @@
 import { compare } from "./comparison";
-import { applyAdjustments } from "./folder/adjustments-file";
+import { applyAdjustments } from "./students/adjustments/adjustments-file";
 import { gradesCsv } from "./formats/grades-csv";
 import { gradeOf, labWith, testWith } from "./grade.fixture";
 import { isHandGraded, withHandGrades } from "./hand-graded";

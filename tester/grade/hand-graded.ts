@@ -2,7 +2,7 @@
  * An adjusted total settles a submission that is open, or that the kit can't test, because the missing results no
  * longer matter.
  */
-import { type LedgerRow, whyOpen, type Grade, type GradesFile, type LabGrade } from "./result";
+import { awaitedIn, type LedgerRow, whyOpen, type Grade, type GradesFile, type LabGrade } from "./result";
 
 const BY_HAND = "The instructor graded this submission by hand.";
 const WITHDRAWN = "Its total was removed. To settle this, enter a total in this folder's adjustments.";
@@ -25,21 +25,16 @@ export function hasSetTotal({ adjustments = [] }: Grade): boolean {
   return adjustments.some(({ kind }) => kind === "total");
 }
 
-/**
- * Settles each open submission that has a total for its files, and reopens one whose total was
- * withdrawn.
- */
+/** Settles each open submission that has a total, and reopens one whose total was withdrawn. */
 export function withHandGrades(file: GradesFile): GradesFile {
   // A total doesn't say whose the submission is.
-  const unclaimed = new Set(file.absent?.flatMap(({ open }) => open ?? []));
+  const unclaimed = awaitedIn(file);
   const changes = new Map<string, Pick<LedgerRow, "state" | "reason">>();
   const grades = file.grades.map((grade): Grade => {
-    const { submission, labs, adjustments = [], students } = grade;
+    const { submission, labs, students } = grade;
     const hasTotal = hasSetTotal(grade);
     const open = whyOpen(grade);
-    // Nobody has looked at an upload that came after the total.
-    if (open !== undefined && adjustments.some(({ madeFor }) => madeFor !== undefined)) return grade;
-    if (hasTotal && open !== undefined && (students !== undefined || !unclaimed.has(open))) {
+    if (hasTotal && open !== undefined && (students !== undefined || !unclaimed.has(submission))) {
       changes.set(submission, { state: "graded", reason: BY_HAND });
       return { ...grade, labs: labs.map(byHand) };
     }

@@ -11,8 +11,8 @@ export interface Listener {
   result: (sentence: string) => void;
   /** Reports a minor detail, such as what was read, ignored or replaced. */
   note: (sentence: string) => void;
-  /** Keeps a sentence for the class report. Use it through {@link warning}. */
-  keep?: (sentence: string) => void;
+  /** Keeps a warning for the class report. Use it through {@link warning} or {@link warnOf}. */
+  keep?: (caution: Caution) => void;
   /** Called when a long step starts. The step reports its progress to the returned object. */
   progress(what: "lab parts" | "previews" | "timelines"): Progress;
   /** Called when a lab part has been graded. `done` includes the parts that were already in the journal. */
@@ -26,24 +26,33 @@ export const noListener: Listener = {
   graded: () => undefined,
 };
 
-/** Returns a listener for warnings: whatever it is told also appears in the first section of the class report. */
+/** Returns a listener for warnings: whatever it is told also appears in the class report. */
 export function warning(listener: Listener): Listener {
   const { keep, ...plain } = listener;
   const kept = (tell: Listener["note"]) => (sentence: string) => {
-    keep?.(sentence);
+    keep?.([sentence]);
     tell(sentence);
   };
   return { ...plain, result: kept(listener.result), note: kept(listener.note) };
 }
 
-/** A warning, followed by the indented lines that belong to it. */
+/** A warning, followed by its details. */
 export type Caution = readonly string[];
 
 /** Returns a listener that adds each warning to `cautions`. */
 export function keeping(cautions: Caution[], listener: Listener): Listener {
-  const keep = (sentence: string): void =>
-    void cautions.push(sentence.startsWith(" ") ? [...(cautions.pop() ?? []), sentence.trim()] : [sentence]);
-  return { ...listener, keep };
+  return { ...listener, keep: (caution) => void cautions.push(caution) };
+}
+
+/** Warns of something, with its details indented below it. */
+export function warnOf(caution: Caution, listener: Listener, kind: "note" | "result" = "result"): void {
+  listener.keep?.(caution);
+  for (const [i, sentence] of caution.entries()) listener[kind](i === 0 ? sentence : `  ${sentence}`);
+}
+
+/** Warns of the sentences under a heading, unless there are none. */
+export function warnOfAll(heading: string, sentences: readonly string[], listener: Listener): void {
+  if (sentences.length > 0) warnOf([heading, ...sentences], listener, "note");
 }
 
 /** Reports indented sentences under a heading, unless there are none. */

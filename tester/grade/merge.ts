@@ -5,7 +5,7 @@ import { byEntry } from "./intake/ledger";
 import { differenceBetween } from "./provenance";
 import type { GradesFile, Grade } from "./result";
 import { studentKey, type Student } from "./student";
-import { disagreementBetween } from "./students/shard-tables";
+import { disagreementBetween } from "./students/shards/shard-tables";
 
 /** The grades of one shard. Its `absent` list covers the whole class, not just the shard. */
 export type Share = Omit<GradesFile, "format"> & { folder: string };

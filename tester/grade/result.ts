@@ -19,11 +19,12 @@ export const adjustmentSchema = z.object({
   kind: z.enum(["add", "total"]),
   points: z.number(),
   reason: z.string(),
+  /** The lab part whose column in a gradebook gets the points. */
+  lab: z.string().optional(),
+  /** Only versions up to 0.9 wrote these three, and nothing reads them. */
   madeFor: z.string().optional(),
   madeForStudents: z.array(z.string()).optional(),
   madeForParts: z.array(z.string()).optional(),
-  /** The lab part whose column in a gradebook gets the points. */
-  lab: z.string().optional(),
 }) satisfies z.ZodType<Adjustment>;
 
 const count = z.number().int().nonnegative();
@@ -251,66 +252,21 @@ export type TestGrade = z.infer<typeof testSchema>;
 export type LabGrade = z.infer<typeof labSchema>;
 export type Unit = z.infer<typeof unitSchema>;
 
-/** A contradiction among the inputs that may change whose a grade is, or its points. */
-const doubtSchema = z.object({
-  about: z.enum([
-    "owners",
-    "late days",
-    "stale time",
-    "changed team",
-    "stale total",
-    "older attempt",
-    "other attempt",
-    "older time",
-    "newer time",
-    "same files",
-    "missing work",
-    "moved adjustment",
-  ]),
-  /** In a doubt about late days, the input that contradicts them. */
-  source: z.enum(["download", "flag", "gradebook", "extension", "match", "teammate", "cell"]).optional(),
-  /** The late days that count. Absent if there are none. */
-  days: z.number().optional(),
-  /** The late days by `source`. Absent if it gives none. */
-  otherDays: z.number().optional(),
-  /** The latest submission time that is known. */
-  timeMs: z.number().optional(),
-  /** The numbers of the submissions that the export has instead. */
-  numbers: z.array(z.number()).optional(),
-  /** The keys of the students whose time or extension is in question. */
-  students: z.array(z.string()).optional(),
-  /** Sentences for the instructor. They may name other students. */
+/**
+ * A reason to withhold a total. The only one is that the platform flags the work as late, and nothing gives its time.
+ * Version 0.9 had other kinds, with further fields.
+ */
+const doubtSchema = z.looseObject({
+  about: z.string(),
+  /** The input that has the flag. */
+  source: z.string().optional(),
+  /** Sentences for the instructor. */
   text: z.string(),
-  /** The adjustments that the grade had before this doubt, in words. They can't be an answer to it. */
-  olderRows: z.array(z.string()).optional(),
-  /** Set if an adjustment has settled it. */
+  /** Set if it withholds nothing, because the penalty is waived or would cost nothing. */
   isSettled: z.literal(true).optional(),
 });
 
 export type Doubt = z.infer<typeof doubtSchema>;
-
-/** What one command's inputs showed of a submission. */
-const sightingSchema = z.object({
-  hash: z.string(),
-  uploadOrder: z.number().optional(),
-  /** Each reading of the time in the platform's export, to the minute. The default zone is UTC. */
-  platformMs: z.array(z.number()),
-  /** The same for the time in the table that listed the class. */
-  listedMs: z.array(z.number()).optional(),
-  /** Set if the export has a column of times, but none for her. */
-  isUnlisted: z.literal(true).optional(),
-  /** The time that counted, if there was a deadline. */
-  submitted: z.string().optional(),
-  /** Her deadline, if there was a penalty. */
-  due: z.string().optional(),
-  /** The share of the points that the tests gave. Absent if none ran. */
-  share: z.number().optional(),
-  hadTotal: z.boolean().optional(),
-  /** Whether the files and the time were taken to be of one attempt. */
-  isAgreed: z.boolean().optional(),
-});
-
-export type Sighting = z.infer<typeof sightingSchema>;
 
 const gradeSchema = z.strictObject({
   submission: z.string(),
@@ -340,8 +296,8 @@ const gradeSchema = z.strictObject({
   doubts: z.array(doubtSchema).optional(),
   /** The attempt's place in the platform's order. It is greater for a newer attempt. */
   uploadOrder: z.number().optional(),
-  /** Its earlier files and times in this folder, oldest first. */
-  sightings: z.array(sightingSchema).optional(),
+  /** Only version 0.9 wrote these, and nothing reads them. */
+  sightings: z.array(z.unknown()).optional(),
   adjustments: z.array(adjustmentSchema).optional(),
   /** The weight of each lab part in the total, where it differs from 100. */
   worth: z.record(z.string(), z.number().positive()).optional(),
@@ -352,8 +308,8 @@ export type Grade = z.infer<typeof gradeSchema>;
 const absentSchema = studentSchema.extend({
   /** Set if a submission may be this student's. It says which, and how to settle that. */
   open: z.string().optional(),
-  /** Her earlier adjustments, which wait with her and keep what they were made for. */
-  adjustments: z.array(adjustmentSchema).optional(),
+  /** With `open`, the names of those submissions. Absent in older grades. */
+  mayOwn: z.array(z.string()).optional(),
 });
 
 export type Absent = z.infer<typeof absentSchema>;
@@ -412,13 +368,9 @@ export function isOneOfSeveral({ students = [] }: Pick<Grade, "students">): bool
   return students.some(({ submissions }) => submissions !== undefined);
 }
 
-export function openDoubtsOf({ doubts = [] }: Pick<Grade, "doubts">): Doubt[] {
-  // Students often upload the same files again, so that is only a warning if it can't cost them points.
-  return doubts.filter(({ about, isSettled }) => !isSettled && about !== "same files");
-}
-
-export function isWithheld(grade: Pick<Grade, "doubts">): boolean {
-  return openDoubtsOf(grade).length > 0;
+export function isWithheld({ doubts = [] }: Pick<Grade, "doubts">): boolean {
+  // In version 0.9, that kind was only a warning.
+  return doubts.some(({ about, isSettled }) => !isSettled && about !== "same files");
 }
 
 /** Whether the total waits for the instructor's decision, whatever the tests say. */
@@ -435,6 +387,13 @@ export function hasTotal(grade: Pick<Grade, "labs" | "students" | "doubts">): bo
 export function whyOpen({ labs }: Pick<Grade, "labs">): string | undefined {
   const open = labs.find(({ isOpen }) => isOpen);
   return open && (open.because ?? "");
+}
+
+/** Returns the submissions that may belong to a student who has none. Older grades only gave them her reason. */
+export function awaitedIn({ grades, absent = [] }: Pick<GradesFile, "grades" | "absent">): Set<string> {
+  const sharing = (reason: string): string[] =>
+    grades.filter((grade) => whyOpen(grade) === reason).map(({ submission }) => submission);
+  return new Set(absent.flatMap(({ open, mayOwn }) => (open === undefined ? [] : (mayOwn ?? sharing(open)))));
 }
 
 /** Returns the lab parts that the kit can't test in this submission, such as `2D`. */

@@ -3,7 +3,7 @@ import type { Zone } from "luxon";
 import { type Choices, OptionError, choicesIn, type Rules } from "./options";
 import { lateInWords, type LateRule } from "./time/deadline";
 import { zoneNamed } from "./time/zone";
-import { deadlineFrom, hasWrongWeekday, instantOf, momentFrom } from "./time/parse-date";
+import { deadlineFrom, instantOf, momentFrom } from "./time/parse-date";
 import { courseSettings } from "./settings";
 import { chooseScenarios } from "../course/choose-tests";
 import { courseRules } from "../course/registry";
@@ -44,14 +44,6 @@ export function lateRuleFrom({ due, latePenalty = 0, graceMinutes, dateOrder }: 
       (nameOf) => `${nameOf("latePenalty")} needs ${nameOf("due")}, the deadline from which late days are counted.`,
     );
   return { dueMs, percentADay: latePenalty, graceMinutes, dateOrder, zone };
-}
-
-/** @throws UsageError if a deadline's weekday contradicts its date, because either may be the slip */
-export function checkWeekday({ due = "" }: Choices, late: LateRule): void {
-  if (hasWrongWeekday(due, late))
-    throw new OptionError(
-      (nameOf) => `${nameOf("due")} "${due}" has another weekday than its date. Correct one of them.`,
-    );
 }
 
 /** Returns the rules in a form that means the same on every machine. Without a deadline, they have no penalty. */

@@ -16,12 +16,6 @@ export interface Adjustment {
   reason: string;
   /** The lab part that gets the added points, if its row names one. */
   lab?: string | undefined;
-  /** A hash of the files that it was made for. A grade has it only if those aren't the graded files. */
-  madeFor?: string | undefined;
-  /** The keys of the students whom it was made for. A grade has them only if those aren't its students. */
-  madeForStudents?: string[] | undefined;
-  /** The lab parts that it was made for. A grade has them only if those aren't its parts. */
-  madeForParts?: string[] | undefined;
 }
 
 export interface Correction {
@@ -70,9 +64,4 @@ export function adjustmentInWords({ kind, points, reason, lab }: Adjustment): st
   const what =
     kind === "total" ? `set the total to ${amount}` : `${points < 0 ? "took off" : "added"} ${amount}${place}`;
   return reason === "" ? `The instructor ${what}.` : `The instructor ${what}: ${reason.replace(/[^.!?]$/, "$&.")}`;
-}
-
-/** An adjustment is the same decision for as long as its points and its reason are, whichever lab part it names. */
-export function decisionOf(adjustment: Adjustment): string {
-  return adjustmentInWords({ ...adjustment, lab: undefined });
 }

@@ -10,15 +10,7 @@ import { checksumOf } from "../../run/gate/checksum";
 import { interfaceOf } from "../../run/gate/compile";
 import { defaultProtocol } from "../../course/registry";
 import { serviceFiles } from "../../course/roles";
-import {
-  archiveEnding,
-  foldName,
-  isDocument,
-  isDraft,
-  isTestFile,
-  showName,
-  withoutArchiveEnding,
-} from "../../submission/file-name";
+import { archiveEnding, foldName, isDocument, isDraft, isTestFile, showName } from "../../submission/file-name";
 import { FolderTree, isMachineError, openBytes } from "../../submission/folder-tree";
 import { isMainFile, takeFiles } from "../../submission/take";
 import { openArchive, openInnerArchive } from "../../submission/archive";
@@ -63,8 +55,6 @@ export interface Submission extends FileSelection {
   routineNote?: string | undefined;
   /** The folder that holds the files. Absent for an archive, and if a name on disk differs. */
   folder?: string | undefined;
-  /** The names of the folders and archives around the files, within the submission. */
-  innerNames?: readonly string[];
   /** See `Grade.folder`. */
   ownFolder?: string | undefined;
   /** Set if the machine caused the problem, not the student. The sentence says what to do. */
@@ -180,7 +170,6 @@ class Collector {
       ...taken,
       ignored: [...few(tree.strays, STRAYS_MAX, "more such names"), ...taken.ignored],
       notes: [...place.notes, ...restored.notes, ...taken.notes],
-      innerNames: place.folder,
       routineNote: place.routineNote,
       ownFolder: folderInRepository(tree, place.folder, taken.files),
       folder: folder !== undefined && restored.notes.size === 0 && pathOnDisk(folder) === folder ? folder : undefined,
@@ -222,7 +211,6 @@ class Collector {
     const { archive, ...inner } = packed.find((each) => each.instead === undefined) ?? packed[0];
     return {
       ...inner,
-      innerNames: [...withoutArchiveEnding(archive).split("/"), ...(inner.innerNames ?? [])],
       notes: inner.problem === undefined ? [`The files were read from ${archive}.`, ...inner.notes] : inner.notes,
       problem: inner.problem && `${archive}: ${inner.problem}`,
       instead: instead && inner.instead,

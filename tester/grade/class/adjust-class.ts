@@ -1,29 +1,29 @@
 /** Applies a graded folder's adjustments to its stored results, owners and times. Nothing is run or matched again. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import * as z from "zod";
 import { isFile } from "../../base/disk";
+import { indexBy } from "../../base/group-by";
 import { UsageError } from "../../base/usage-error";
 import { withDefaults } from "../../course/course";
 import { RELEASES } from "../../course/defaults";
-import { changedGrades } from "../comparison";
-import { withAdjustments } from "../folder/absentees";
-import { classListOf } from "../folder/class-list";
-import { adjustmentsIn, tellOddAdjustments } from "../folder/folder-adjustments";
+import { withAdjustments } from "../students/adjustments/apply";
+import { classListOf } from "../students/adjustments/class-list";
+import { adjustmentsIn, tellUnusedAdjustments } from "../students/adjustments/folder-adjustments";
 import { HeldFolder, pastOf, type EarlierGrading } from "../folder/graded-folder";
 import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
 import type { RememberedOptions } from "../folder/memory-file";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
 import { ownGradebook } from "../folder/older-students";
-import { markOutdated, tellOutdated } from "../folder/resubmissions";
 import { reusedChoices } from "../folder/saved-options";
-import { withDoubtsWeighed } from "../doubts";
 import { worstExitCode } from "../../run/outcome";
-import { withHandGrades } from "../hand-graded";
 import { keeping, warning, type Caution, type Listener } from "../listener";
 import { CHOICES, choicesIn, optionOf } from "../options";
 import { defaultsOf } from "../provenance";
 import { hasTotal, ungradedIn, type Grade, type GradesFile } from "../result";
+import { areSame } from "../students/adjustments/adjustments-file";
+import { studentKey } from "../student";
 import { pageOf, Publication } from "./publication";
 import type { GradeOptions } from "./resolve-options";
 import { wantedBy, withGradebook, type ExportSource } from "./stored-class";
@@ -78,27 +78,19 @@ function adjust(typed: AdjustOptions, plain: Listener): number {
   const { choices } = folder.memory;
   const { graded: joined, book } = withGradebook(stored, exportFor(typed, past), choices, listener);
   const { adjustments, memory } = adjustmentsIn(folder, classListOf(joined, ungradedIn(joined)), check, listener);
-  const graded = withDoubtsWeighed(withHandGrades(markOutdated(withAdjustments(joined, adjustments), [stored])), [
-    stored,
-  ]);
+  const graded = withAdjustments(joined, adjustments);
   const { grades } = graded;
-  const changed = new Set(changedGrades(stored.grades, grades));
-  const sent = pagesIn(
-    out,
-    grades.filter((grade) => !changed.has(grade)),
-  );
+  const sent = pagesIn(out, unchangedAmong(grades, stored.grades));
   const showHiddenRuns = choices.showHiddenRuns ?? showedHiddenRuns(stored);
   const wanted = { ...wantedBy(memory, grades, { out, env, showHiddenRuns }), book };
   const publication = new Publication({ graded, sent, cautions }, wanted, past, listener);
   publication.write();
   const code = tellGrades(grades, out, listener);
   if (!grades.every(hasTotal)) listener.result("To grade a submission again, add the class folder to the command.");
-  tellOddAdjustments(adjustments, grades, warning(listener));
-  tellOutdated(grades, stored, warning(listener));
+  tellUnusedAdjustments(adjustments, grades, warning(listener));
   if (typed.gradebook === undefined && (book ?? choices.gradebook) !== undefined)
     warning(listener).result(`gradebook: ${book === undefined ? NO_GRADEBOOK : MAY_UNDO}`);
   publication.finish();
-  if (changed.size === 0 && grades.length === stored.grades.length) listener.result("No adjustment has changed.");
   return worstExitCode([code, publication.exitCode]);
 }
 
@@ -108,7 +100,7 @@ function memoryAfter(typed: AdjustOptions, memory: RememberedOptions): Remembere
   return {
     ...memory,
     choices: { ...reused, ...choicesIn(typed) },
-    ...(forget.includes("adjustments") && { carried: undefined, carriedFrom: undefined, shards: undefined }),
+    ...(forget.includes("adjustments") && { carried: undefined, carriedFrom: undefined }),
   };
 }
 
@@ -122,6 +114,20 @@ function exportFor({ out, gradebook, forget }: AdjustOptions, { written, memory 
 function showedHiddenRuns({ provenance }: GradesFile): boolean {
   const pages = z.object({ showHiddenRuns: z.literal(true) });
   return z.object({ grading: z.object({ pages }) }).safeParse(provenance?.settings).success;
+}
+
+/** Returns the grades whose pages can stay as they were sent. */
+function unchangedAmong(grades: readonly Grade[], before: readonly Grade[]): Grade[] {
+  const earlier = indexBy(before, "submission");
+  const factsOf = (grade: Grade): unknown => [hasTotal(grade), grade.students?.map(studentKey)];
+  return grades.filter((grade) => {
+    const was = earlier.get(grade.submission);
+    return (
+      was !== undefined &&
+      areSame(was.adjustments, grade.adjustments) &&
+      isDeepStrictEqual(factsOf(was), factsOf(grade))
+    );
+  });
 }
 
 function pagesIn(out: string, grades: readonly Grade[]): Map<string, string> {

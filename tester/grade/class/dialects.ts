@@ -3,7 +3,7 @@ import { defaultProtocol } from "../../course/registry";
 import type { Candidate } from "../candidate/candidate";
 import type { HandedIn } from "../intake/handed-in";
 import type { Enrollment } from "../roster/roster";
-import { Teams } from "../roster/teams";
+import { Teams } from "../students/teams";
 import { dialects as all } from "../../protocols/protocols";
 import type { Dialect } from "../../protocols/raft/dialects/dialect";
 import { indexBy } from "../../base/group-by";

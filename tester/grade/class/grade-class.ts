@@ -2,7 +2,7 @@
 import { isWithin } from "../../base/real-path";
 import { EXIT, worstExitCode } from "../../run/outcome";
 import { verifySample } from "./class-tests";
-import { adjustmentsIn } from "../folder/folder-adjustments";
+import { adjustmentsIn } from "../students/adjustments/folder-adjustments";
 import { HeldFolder, makeOut } from "../folder/graded-folder";
 import { keeping, noListener, type Caution, type Listener, tellLines, warning } from "../listener";
 import { OptionError } from "../options";
@@ -13,7 +13,6 @@ import { ledgerOf } from "../stages/ledger";
 import { writeOutputs } from "../stages/outputs";
 import { planOf } from "../stages/plan";
 import { resultsOf } from "../stages/results";
-import { tellComparison } from "./publication";
 import { resolveOptions, type GradeOptions } from "./resolve-options";
 import { withCurrentMatches } from "../folder/saved-options";
 import { checkAssignment } from "./other-assignment";
@@ -45,11 +44,11 @@ export async function gradeClass(
   const cautions = { lasting: [] as Caution[], passing: [] as Caution[] };
   const [aboutClass, aboutCommand] = [cautions.lasting, cautions.passing].map((kept) => keeping(kept, listener));
   const grading = resolveOptions(typed, aboutClass);
-  const { options, past, compared, tests, students } = grading;
+  const { options, past, tests, students } = grading;
   const { out, confined, verify: sample } = options;
   const ledger = ledgerOf(download, grading, aboutClass);
   checkAssignment(ledger.submissions, { ...options, book: grading.book, parts: labsIn(tests.labs) }, aboutClass);
-  const plan = planOf(ledger, grading, aboutCommand);
+  const plan = planOf(ledger, grading);
   const current = withCurrentMatches(grading.memory, grading.typedMatches, ledger.submissions);
   const own = { out, memory: current, students, before: past.before };
   const { adjustments, memory } = adjustmentsIn(own, plan.list, grading.check, aboutCommand);
@@ -63,9 +62,8 @@ export async function gradeClass(
   try {
     const results = await resultsOf(plan, grading, held.copies.path, { ...context, listener: aboutClass });
     if (results === undefined) return { graded: undefined, exitCode: EXIT.unknown };
-    const grades = gradesOf(results, grading, adjustments, [past.before, compared]);
+    const grades = gradesOf(results, grading, adjustments);
     const codes = await writeOutputs(grades, { grading, adjustments, cautions }, held.copies, context);
-    if (compared !== undefined) tellComparison(compared, grades.graded, listener);
     const isVerified = sample === undefined || (await verifySample(results, tests, sample, context));
     return { graded: grades.graded, exitCode: worstExitCode([...codes, isVerified ? EXIT.pass : EXIT.unknown]) };
   } finally {

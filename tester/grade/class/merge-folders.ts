@@ -4,24 +4,20 @@ import { namesIn } from "../../base/disk";
 import { realPath } from "../../base/real-path";
 import { UsageError } from "../../base/usage-error";
 import { writeWholeFile } from "../../base/whole-file";
-import { withAdjustments } from "../folder/absentees";
+import { withAdjustments } from "../students/adjustments/apply";
 import { argumentsOf, type Choices, choicesIn } from "../options";
 import type { RememberedOptions } from "../folder/memory-file";
 import { graderKit } from "../execute/grader-kit";
 import { mergeGrades, namesOf, type Merged, type Share } from "../merge";
-import { withDoubtsWeighed } from "../doubts";
 import { worstExitCode } from "../../run/outcome";
-import { withHandGrades } from "../hand-graded";
 import { possibleTimelines, TIMELINES, removeOtherTimelines, type WantedTimeline } from "../pages/timelines";
 import { wantedBy, withGradebook } from "./stored-class";
 import {
   adjustmentsIn,
-  tellOddAdjustments,
+  tellUnusedAdjustments,
   adjustmentsOfShards,
-  recordsOfShards,
   type Shard,
-} from "../folder/folder-adjustments";
-import { markOutdated, tellOutdated } from "../folder/resubmissions";
+} from "../students/adjustments/folder-adjustments";
 import { AssignmentCheck, partsIn } from "../folder/one-assignment";
 import { HeldFolder, makeOut, pastOf } from "../folder/graded-folder";
 import { gradesFileIn, hasGrades, tellGrades } from "../folder/grades-file";
@@ -31,13 +27,13 @@ import { keeping, noListener, type Caution, type Listener, tellList, warning } f
 import { GradeJournal } from "../execute/journal";
 import type { Grade, GradesFile } from "../result";
 import { joinMatches } from "../folder/saved-options";
-import { classListOf } from "../folder/class-list";
+import { classListOf } from "../students/adjustments/class-list";
 import { existsSync, lstatSync, mkdirSync, readdirSync, readFileSync } from "node:fs";
 import { folderName, folderWithin, olderFolderName } from "../candidate/folder-name";
 import { PAGE_FOLDERS, timelineFor } from "../pages/markup";
-import { Confirmed, matchesFor } from "../roster/match/confirmed";
-import { mergeTables } from "../students/merge-tables";
-import { areSections, asShards } from "../students/sections";
+import { Confirmed, matchesFor } from "../students/match/confirmed";
+import { mergeTables } from "../students/shards/merge-tables";
+import { areSections, asShards } from "../students/shards/sections";
 import { withLossesSettled } from "../students/published";
 
 export interface MergeOptions {
@@ -67,17 +63,9 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   const list = classListOf(joined, found.missing);
   const fromShards = adjustmentsOfShards(shards, list, listener);
   const check = new AssignmentCheck(out, past, partsIn(found));
-  const own = {
-    out,
-    memory: { ...saved, shards: past.memory?.shards },
-    fromShards,
-    records: recordsOfShards(out, shards, list),
-    before: past.before,
-  };
+  const own = { out, memory: { ...saved, fitted: past.memory?.fitted }, fromShards, before: past.before };
   const { adjustments, memory } = adjustmentsIn(own, list, check, listener);
-  const file = withAdjustments(joined, adjustments);
-  const gradings = [{ ...file, grades: found.grades }, past.before];
-  const graded = withDoubtsWeighed(withHandGrades(markOutdated(file, [past.before, found])), gradings, past.before);
+  const graded = withAdjustments(joined, adjustments);
   const { grades } = graded;
   // Identify the timelines by the kit that graded the shards, because `merge` may be running a different version.
   const timelines = possibleTimelines(grades, found.provenance?.kit ?? graderKit(), showHidden);
@@ -87,18 +75,14 @@ export function mergeFolders(folders: readonly string[], options: MergeOptions, 
   try {
     const now = pastOf(out, listener);
     const contents = { graded, timelines, cautions, isMerge: true };
-    // A table of adjustments may have changed since the shards were graded.
-    const before = now.before ?? { ...graded, grades: joined.grades };
-    const earlier = { ...now, before, memory: now.memory ?? memory };
-    const publication = new Publication(contents, wanted, earlier, listener);
+    const publication = new Publication(contents, wanted, now, listener);
     tellReplacedOptions(now.memory?.choices ?? {}, memory.choices, warning(listener));
     gatherSubmissions(folders, held.copies.path, grades);
     const journal = new GradeJournal(join(out, JOURNAL_FILE));
     for (const folder of folders) journal.takeOver(join(folder, JOURNAL_FILE));
     publication.write(held.copies);
     const code = tellGrades(grades, out, listener);
-    tellOddAdjustments(adjustments, grades, warning(listener));
-    tellOutdated(grades, past.before, warning(listener));
+    tellUnusedAdjustments(adjustments, grades, warning(listener));
     gatherTimelines(folders, found, timelines, out);
     publication.finish();
     return worstExitCode([code, publication.exitCode]);
@@ -133,7 +117,6 @@ function memoryOf(shards: readonly Shard[]): RememberedOptions {
   const cautions = shards.flatMap(({ memory }) => memory!.cautions ?? []);
   return {
     ...first,
-    merged: undefined,
     carriedFrom: undefined,
     choices: choicesIn({ ...first.choices, ...matches, shard: undefined, showHiddenRuns: undefined }),
     cautions: [...new Map(cautions.map((lines) => [lines.join("\n"), lines])).values()],

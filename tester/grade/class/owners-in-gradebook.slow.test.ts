@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { LocalExecutor } from "../execute/local";
-import { ClassList } from "../folder/class-list";
+import { ClassList } from "../students/adjustments/class-list";
 import { filesIn, folderWith } from "../folder/files.fixture";
 import { labWith, testWith } from "../grade.fixture";
 import { noListener } from "../listener";

@@ -5,12 +5,12 @@ import { isFile, namesIn } from "../../base/disk";
 import { counted } from "../../base/text/counted";
 import { few } from "../../base/text/few";
 import { jsonFile } from "../../base/text/json";
-import { changedGrades, compare, pairGrades, reassignments, type ChangedTotal } from "../comparison";
+import { changeList, type ChangeList } from "../changes/change-list";
+import { changeLines } from "../changes/change-text";
+import { deadlineInWords } from "../rules";
 import { type RememberedOptions, MEMORY_FILE, memoryText } from "../folder/memory-file";
 import type { Copies, EarlierGrading } from "../folder/graded-folder";
-import { checkNothingUndone, factHashesOf } from "../folder/merged-facts";
 import { Backup, CANVAS_FILE, GRADEBOOK_FILE, GRADES_FILE, Outputs } from "../folder/outputs";
-import { tellNewerTimes } from "../folder/stale-files";
 import {
   classFiles,
   type FormatContext,
@@ -25,19 +25,15 @@ import { LEDGER_FILE, ledgerCsv } from "../intake/ledger";
 import { waysToDiffer } from "../provenance";
 import { pageFolder } from "../pages/markup";
 import { withoutNames, reportFiles } from "../pages/reports";
-import { type GradesFile, hasTotal, testsOf, type Grade } from "../result";
+import { type GradesFile, testsOf, type Grade } from "../result";
 import { otherTimelines, removeOtherTimelines, TIMELINES, type WantedTimeline } from "../pages/timelines";
-import { type Caution, type Listener, tellList, tellSummary, noteOlderDefaults, warning } from "../listener";
+import { type Caution, type Listener, tellList, noteOlderDefaults, warning } from "../listener";
 import { type Choices, namesWith } from "../options";
-import { tellDeadline } from "../roster/roster-options";
 import { someNames } from "../intake/handed-in";
 import { visibilityOf, type GradescopeOptions } from "../formats/gradescope";
 import type { Gradebook } from "../roster/gradebook-rows";
-import { fullLabelsOf } from "../roster/match/match";
 import { quotedList } from "../roster/table/table";
-import { missingIn, withGradesPublished } from "../students/published";
-import type { StudentRow } from "../students/row";
-import { labelOfRow, personOf, rowsBySubmission } from "../students/table";
+import { withGradesPublished } from "../students/published";
 import { gradedPartsOf, partsIn, partsInWords } from "../folder/one-assignment";
 import { EXIT } from "../../run/outcome";
 import { todayIn } from "../time/zone";
@@ -48,6 +44,8 @@ interface PublishedContents {
   cautions: readonly Caution[];
   /** Set if the grades come from shards, so that the folder's last grades may have had others. */
   isMerge?: boolean;
+  /** The grades that --compare names. */
+  compared?: GradesFile | undefined;
   /** If absent, the folder's timelines stay as they are. */
   timelines?: readonly WantedTimeline[];
   /** The pages that stay as they were sent, by path. */
@@ -67,14 +65,8 @@ const ANONYMOUS = "anonymous";
 
 const SHOWN_MAX = 10;
 
-/** How many tests of a lab part explain a changed total. `--compare` lists them all. */
-const TESTS_SHOWN = 3;
-
 const MOODLE_SKIPS =
   "Moodle skips every student who was graded after you downloaded the worksheet, even by your own upload. In that case, download it again, and add --gradebook FILE.";
-const MISSING =
-  "The platform says that these students have submitted, but the download lacks their work. Download it again, give them a total in adjustments.csv, or use a roster without them:";
-const REASSIGNED = "These students' totals have changed with the roster, the teams or the matches:";
 
 export class Publication {
   private readonly graded: GradesFile;
@@ -84,7 +76,9 @@ export class Publication {
   private readonly backup: Backup;
   private readonly outputs: Outputs;
   private readonly gradebook: FilledGradebook | undefined;
-  private readonly changedCells: readonly string[];
+  private readonly changes: ChangeList;
+  /** What `--compare` adds to the list of changes. */
+  private readonly comparison: readonly string[];
   private readonly cautions: readonly (readonly Caution[])[];
   /**
    * All outputs except the new pages. Those are built later, because they link only to timelines that exist by then.
@@ -93,7 +87,7 @@ export class Publication {
 
   /** Prepares the outputs without writing them. */
   constructor(
-    { graded: unpublished, timelines, sent = new Map(), cautions, isMerge }: PublishedContents,
+    { graded: unpublished, timelines, sent = new Map(), cautions, isMerge, compared }: PublishedContents,
     { options, memory, context, book }: WantedOutputs,
     private readonly past: EarlierGrading,
     private readonly listener: Listener,
@@ -107,14 +101,14 @@ export class Publication {
     this.outputs = new Outputs(out, past.written, this.backup, inputs);
     this.cautions = [memory.cautions ?? [], cautions];
     const { graded, gradebook } = published(unpublished, book, options, isMerge ? undefined : past.before);
-    if (isMerge) checkNothingUndone(out, past, graded);
-    const merged = isMerge ? factHashesOf(graded) : past.memory?.merged;
     this.graded = graded;
     this.gradebook = gradebook;
-    this.changedCells =
-      this.gradebook && past.written.has(GRADEBOOK_FILE) ? changesIn(this.gradebook, past.before) : [];
+    const remarks = gradebook?.remarks;
+    const against = compared && changeList(compared, graded, { remarks, testsMax: Infinity });
+    this.changes = past.before === undefined && against ? against : changeList(past.before, graded, { remarks });
+    this.comparison = compared ? comparisonLines(compared, graded, against === this.changes ? undefined : against) : [];
     this.files = new Map([
-      [MEMORY_FILE, memoryText({ ...memory, merged, exported: this.gradebook?.whole }, out)],
+      [MEMORY_FILE, memoryText({ ...memory, exported: this.gradebook?.whole }, out)],
       [GRADES_FILE, jsonFile(graded)],
       ["grades.csv", gradesCsv(graded.grades, graded.absent)],
       ...(graded.ledger === undefined ? [] : [[LEDGER_FILE, ledgerCsv(graded.ledger)] as const]),
@@ -129,10 +123,10 @@ export class Publication {
     const { absent = [], provenance } = this.graded;
     // The submission that a student waits for may be in another shard.
     const isWaiting = provenance?.shard === undefined && absent.some(({ open }) => open !== undefined);
-    return isWaiting || this.gradebook?.hasOpenCells || missingIn(this.graded).length > 0 ? EXIT.unknown : EXIT.pass;
+    return isWaiting ? EXIT.unknown : EXIT.pass;
   }
 
-  /** Reports the changed totals, backs up the old grades, replaces every output, and removes outdated timelines. */
+  /** Reports the changes, backs up the old grades, replaces every output, and removes outdated timelines. */
   write(copies?: Copies): void {
     const { timelines, options } = this;
     const files = this.allFiles(new Set(timelines && otherTimelines(timelines, options.out)));
@@ -140,8 +134,7 @@ export class Publication {
       for (const path of outdated) if (path.startsWith("students/")) this.keepPage(path);
       copies?.settle(this.backup, this.past.isOfSubmission);
       if (timelines !== undefined) removeOtherTimelines(timelines, options.out);
-      this.tellNewTotals();
-      tellSummary(`Changes since the last ${GRADEBOOK_FILE}:`, this.changedCells, warning(this.listener).note);
+      for (const line of [...changeLines(this.changes), ...this.comparison]) this.listener.result(line);
     });
     if (this.backup.path !== undefined) this.listener.note(`The previous files are saved in ${this.backup.path}.`);
     tellList(
@@ -166,9 +159,7 @@ export class Publication {
   /** Reports the late rule, missed goals, the changed pages, and where the optional outputs are. */
   private tell(): void {
     const { out, anonymous, format: formats = [] } = this.options;
-    tellDeadline(this.options, this.graded.grades, this.listener);
-    tellSummary(MISSING, missingIn(this.graded).map(labelOfRow), warning(this.listener).result);
-    tellNewerTimes(this.graded, warning(this.listener));
+    this.tellDeadline();
     const missed = this.graded.grades.filter((grade) => testsOf(grade).some((each) => each.notExercised));
     if (missed.length > 0)
       this.listener.note(
@@ -176,20 +167,28 @@ export class Publication {
       );
     if (anonymous) this.listener.result(`The report without names: ${join(out, ANONYMOUS, "report.html")}`);
     for (const name of formats) this.tellFormat(name);
-    const changed = this.past.before ? changedGrades(this.past.before.grades, this.graded.grades) : [];
-    const owners = rowsBySubmission(this.graded.students ?? []);
-    const pages = changed
-      .filter((grade) => hasTotal(grade) && !grade.isForNobody)
-      .map((grade) => join(out, pageOf(grade)) + recipientsOf(grade, owners));
-    tellSummary("Send these pages again:", pages, this.listener.result);
+    const hasChanged =
+      !this.changes.isFirst &&
+      this.changes.changes.some(({ after, inputs }) => after !== undefined && inputs.length > 0);
+    if (hasChanged) this.listener.result(`Send the listed students their pages again: ${join(out, "students")}`);
     if (this.gradebook === undefined) return;
     const { notes, isForMoodle, columns, filled, listed } = this.gradebook;
-    const skips = isForMoodle && this.changedCells.length > 0 ? [MOODLE_SKIPS] : [];
-    for (const note of [...notes, ...skips]) warning(this.listener).result(`gradebook: ${note}`);
+    const skips = isForMoodle && hasChanged && this.past.written.has(GRADEBOOK_FILE) ? [MOODLE_SKIPS] : [];
+    for (const note of [...otherColumnIn(this.past.before, columns), ...notes, ...skips])
+      warning(this.listener).result(`gradebook: ${note}`);
     if (columns.length > 1)
       this.listener.result(`gradebook: Each of ${quotedList(columns)} gets the lab part that it names.`);
     const file = join(out, GRADEBOOK_FILE);
     this.listener.result(`gradebook: ${filled} of ${counted(listed, "row")} filled in: ${file}`);
+  }
+
+  private tellDeadline(): void {
+    const { grades } = this.graded;
+    if (this.options.due === undefined) return;
+    const late = grades.filter(({ lateness }) => lateness?.days !== undefined);
+    this.listener.result(
+      `${deadlineInWords(this.options)} Late: ${late.length} of ${counted(grades.length, "submission")}.`,
+    );
   }
 
   /** Backs up a student's page with its timelines, because she may have been sent them. */
@@ -207,6 +206,7 @@ export class Publication {
       gradebook: this.gradebook && GRADEBOOK_FILE,
       shard: provenance?.shard,
       heading: `${partsInWords(partsIn(this.graded))}, as of ${todayIn(this.options.timeZone)}`,
+      changes: this.changes,
       cautions: this.cautions.flat(),
       knowsStudents: this.graded.students?.some(({ listedBy }) => listedBy.length > 0),
     };
@@ -265,16 +265,6 @@ export class Publication {
     const pages = reportFiles(withoutNames(grades), join(this.options.out, ANONYMOUS), options);
     return [...pages].map(([path, text]) => [`${ANONYMOUS}/${path}`, text]);
   }
-
-  private tellNewTotals(): void {
-    const { before } = this.past;
-    if (before === undefined) return;
-    const lines = compare(before.grades, this.graded.grades, TESTS_SHOWN).map(
-      (change) => `${totalsOf(change)}. ${change.because.join(" ")}`,
-    );
-    tellSummary(`The total has changed for ${counted(lines.length, "submission")}:`, lines, this.listener.note);
-    tellSummary(REASSIGNED, reassignments(before, this.graded), warning(this.listener).note);
-  }
 }
 
 /** Fills in the gradebook, and records in the table what each student gets. @param before the folder's last grades */
@@ -291,43 +281,21 @@ function published(
   return { graded: { ...file, students: gradebook?.students ?? students }, gradebook };
 }
 
-/** Returns how a gradebook differs from the last one. */
-function changesIn({ columns, changes }: FilledGradebook, before: GradesFile | undefined): string[] {
+function otherColumnIn(before: GradesFile | undefined, columns: readonly string[]): string[] {
   const old = new Set(before?.students?.flatMap(({ published }) => Object.keys(published?.cells ?? {})));
-  if (old.size === 0 || columns.some((name) => old.has(name))) return changes;
-  return [
-    `The column was ${quotedList([...old])}, and is now ${quotedList(columns)}. Check that it is the right one.`,
-    ...changes,
-  ];
+  if (old.size === 0 || columns.some((name) => old.has(name))) return [];
+  return [`The column was ${quotedList([...old])}, and is now ${quotedList(columns)}. Check that it is the right one.`];
 }
 
-/** A page's path has the submission's name, which need not be its student's. The table has her present login. */
-function recipientsOf(grade: Grade, owners: ReadonlyMap<string, StudentRow[]>): string {
-  const students = owners.get(grade.submission)?.map(personOf) ?? grade.students;
-  return students === undefined ? "" : `, to ${fullLabelsOf(students)}`;
+/** @param list the comparison, unless it is the folder's list of changes */
+function comparisonLines(before: GradesFile, after: GradesFile, list: ChangeList | undefined): string[] {
+  const ways = before.provenance && after.provenance ? waysToDiffer(before.provenance, after.provenance) : [];
+  const lines = list === undefined ? [] : changeLines({ ...list, heading: `${list.heading} against --compare` });
+  return [...lines, ...ways.map((way) => `Graded with ${way}.`)];
 }
 
 export function pageOf({ submission }: Grade): string {
   return `${pageFolder("students", submission)}/index.html`;
-}
-
-function totalsOf({ submission, students = submission, before, after }: ChangedTotal): string {
-  const who = students === submission ? submission : `${students}, submission ${submission}`;
-  return `${who}: ${before ?? "no grade"} → ${after ?? "no grade"}`;
-}
-
-/** For `--compare`: reports how two gradings differ, which totals changed, and why. */
-export function tellComparison(before: GradesFile, after: GradesFile, listener: Listener): void {
-  const ways = before.provenance && after.provenance ? waysToDiffer(before.provenance, after.provenance) : [];
-  for (const way of ways) listener.result(`Graded with ${way}.`);
-  const changes = compare(before.grades, after.grades);
-  for (const change of changes) {
-    listener.result(totalsOf(change));
-    for (const sentence of change.because) listener.result(`    ${sentence}`);
-  }
-  const all = pairGrades(before.grades, after.grades);
-  listener.result(`${changes.length} of ${counted(all.length, "grade")} changed.`);
-  tellSummary(REASSIGNED, reassignments(before, after), listener.result);
 }
 
 /** With defaults before 0.6 there is no preview, so students see nothing of a lab part that wasn't run. */

@@ -1,10 +1,10 @@
 /** Tests which options and adjustments reach a grading, without running any submission. */
 import { join } from "node:path";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
-import { applyAdjustments } from "../folder/adjustments-file";
-import { ClassList } from "../folder/class-list";
+import { applyAdjustments } from "../students/adjustments/adjustments-file";
+import { ClassList } from "../students/adjustments/class-list";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
-import { adjustmentsIn, tellOddAdjustments, adjustmentsOfShards } from "../folder/folder-adjustments";
+import { adjustmentsIn, tellOddAdjustments, adjustmentsOfShards } from "../students/adjustments/folder-adjustments";
 import { pastOf } from "../folder/graded-folder";
 import { memoryText } from "../folder/memory-file";
 import { AssignmentCheck, partsOf } from "../folder/one-assignment";

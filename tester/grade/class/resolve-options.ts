@@ -12,7 +12,7 @@ import { warning, type Listener } from "../listener";
 import type { GradingPlan } from "../plan";
 import type { LateRule } from "../time/deadline";
 import type { Roster, RosterOptions } from "../roster/roster";
-import { checkWeekday, lateRuleFrom, type Defaults } from "../rules";
+import { lateRuleFrom, type Defaults } from "../rules";
 import { rosterFrom } from "../roster/roster-options";
 import { courseSettings } from "../settings";
 import { contextFrom } from "../formats/formats";
@@ -39,11 +39,11 @@ export interface GradeOptions extends ExecutorOptions, MemoryAsked {
 export interface Grading extends WantedOutputs {
   /** The command's options, completed from the folder and the settings. */
   options: GradeOptions & Defaults;
-  /** The matches of this command alone. Only they are checked, because a saved one may name a lost submission. */
+  /** The matches of this command alone. */
   typedMatches: readonly string[] | undefined;
+  /** Those that the folder hasn't saved yet. A saved one may name a student or a submission that is gone. */
+  newMatches: readonly string[] | undefined;
   past: EarlierGrading;
-  /** The same, or for a new folder, the grading whose options it takes over. */
-  earlier: EarlierGrading;
   /** The grades that --compare names. */
   compared: GradesFile | undefined;
   check: AssignmentCheck;
@@ -73,7 +73,6 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
   const { options } = savedOptions;
   tellOfUnusedCredit(typed.credit, options, warning(listener));
   const late = lateRuleFrom(options, savedOptions.zone);
-  checkWeekday(typed, late);
   const labs = { graded: labsIn(tests.labs), all: labNames() };
 
   const reading = { ...late, labs, isIndividual: hunt !== undefined };
@@ -94,8 +93,8 @@ export function resolveOptions(typed: GradeOptions, listener: Listener): Grading
   return {
     options,
     typedMatches: typed.match,
+    newMatches: typed.match?.filter((each) => !earlier.memory?.choices.match?.includes(each)),
     past,
-    earlier,
     compared,
     check,
     hunt,

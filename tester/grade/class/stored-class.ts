@@ -1,25 +1,19 @@
 /** Gives a command that has only stored grades what a grading takes from its download and its plan. */
 import { isFile } from "../../base/disk";
-import { labNames } from "../../course/registry";
 import type { RememberedOptions } from "../folder/memory-file";
 import { contextFor } from "../formats/formats";
-import { noListener, warning, type Listener } from "../listener";
+import { warning, warnOf, type Listener } from "../listener";
 import type { Choices } from "../options";
 import { testsOf, type Grade, type GradesFile } from "../result";
 import { openGradebook, type Gradebook } from "../roster/gradebook-rows";
-import { Confirmed } from "../roster/match/confirmed";
+import { Confirmed } from "../students/match/confirmed";
 import { explainingErrors } from "../roster/roster-options";
 import { summaryOf } from "../formats/gradebook";
-import { withFirstMatch } from "../students/first-match";
-import { lateRuleFrom } from "../rules";
-import { zoneNamed } from "../time/zone";
-import { factsFinder, withOutdated } from "../students/outdated";
-import { checkAliases } from "../students/aliases";
-import { sourcesOf, withExport } from "../students/stored";
-import { gradebookFrom, timesIn } from "./gradebook-file";
+import { withFirstMatch } from "../students/join/first-match";
+import { withExport } from "../students/join/stored";
+import { gradebookFrom } from "./gradebook-file";
 import type { WantedOutputs } from "./publication";
 import { gradedPartsOf } from "../folder/one-assignment";
-import { withAwaitedWork } from "./awaited-work";
 
 /** Returns the outputs that the folder remembers, unless the command asks for others. */
 export function wantedBy(
@@ -45,24 +39,13 @@ export function withGradebook(
 ): { graded: GradesFile; book: Gradebook | undefined } {
   const book = bookIn(source, { ...choices, parts: gradedPartsOf(stored) }, listener);
   if (book === undefined) return { graded: stored, book };
-  const { graded, guesses } =
+  const { graded, cautions } =
     stored.students === undefined
       ? withFirstMatch(stored, book.entries, new Confirmed(choices.match))
       : withExport(stored, book.entries);
   // The folder's own copy of the export says nothing new.
-  if ("text" in source) return { graded, book };
-  checkAliases(sourcesOf(stored, book.entries).roster, book.entries);
-  for (const guess of guesses) warning(listener).result(guess);
-  return { graded: checkedAgainst(book, graded, choices), book };
-}
-
-function checkedAgainst(book: Gradebook, file: GradesFile, choices: Choices): GradesFile {
-  const graded = gradedPartsOf(file);
-  const late = lateRuleFrom(choices, zoneNamed(choices.timeZone));
-  const times = timesIn(book, { ...late, labs: { graded, all: labNames() } }, noListener);
-  const exported = { factsOf: factsFinder(book, graded), times, late };
-  const rows = file.students && withOutdated(file.students, file.grades, exported);
-  return { ...file, students: rows && withAwaitedWork(rows, rows, book, { ...choices, parts: graded }) };
+  if ("file" in source) for (const caution of cautions) warnOf(caution, listener);
+  return { graded, book };
 }
 
 function bookIn(

@@ -4,8 +4,6 @@ import { join } from "node:path";
 import { type RememberedOptions, MEMORY_FILE, memoryIn, memoryText } from "./memory-file";
 import { inferredMemory } from "./inferred-memory";
 import {
-  EARLIER,
-  GRADEBOOK_FILE,
   listedOutputs,
   type WrittenHashes,
   submissionsEverIn,
@@ -15,14 +13,14 @@ import {
 } from "./outputs";
 import { FolderLock } from "./folder-lock";
 import type { GradesFile } from "../result";
-import { isFile, isFolder, namesIn } from "../../base/disk";
+import { isFolder } from "../../base/disk";
 import { MachineFault } from "../../base/fault";
 import { makeFolder } from "../../base/make-folder";
 import { withFile } from "../../base/machine-error";
 import { writeTyped } from "../../base/typed-path";
 import { writeWholeFile } from "../../base/whole-file";
 import { gradesFileIn, hasGrades } from "./grades-file";
-import { type Listener, noListener, tellLines, warning } from "../listener";
+import { type Listener, tellLines, warning } from "../listener";
 import { OptionError } from "../options";
 import { ownGradebook, withOlderStudents } from "./older-students";
 
@@ -52,15 +50,6 @@ export function pastOf(out: string, listener: Listener, dropped: readonly string
     written,
     isOfSubmission,
   };
-}
-
-/** Yields the grades that the folder has replaced, each with a table of students. */
-export function* backedUpGradesIn(out: string, memory: RememberedOptions): Generator<GradesFile> {
-  for (const name of namesIn(join(out, EARLIER))) {
-    const backup = join(out, EARLIER, name);
-    const file = oldGradesIn(backup, true, noListener);
-    if (file !== undefined) yield withOlderStudents(file, memory, [join(backup, GRADEBOOK_FILE)].find(isFile));
-  }
 }
 
 /** Reads the previous grades. A damaged grades.json isn't fatal, because grading again is the way to repair it. */

@@ -8,7 +8,6 @@ import {
   isGraded,
   isWithheld,
   objectionIn,
-  openDoubtsOf,
   unsupportedLabs,
   whyOpen,
   type Grade,
@@ -22,9 +21,9 @@ import { parsedJson } from "../../base/text/json";
 import { parseStored } from "../../base/text/stored";
 import { UsageError } from "../../base/usage-error";
 import { UNSUPPORTED_ADVICE } from "../hand-graded";
-import { isAboutLateDays, LATE_DAYS_ADVICE } from "../doubts";
-import { tellSummary, warning, type Listener } from "../listener";
-import { fullLabelsOf } from "../roster/match/match";
+import { MISSING_TIME_ADVICE } from "../students/missing-time";
+import { warning, warnOf, type Listener } from "../listener";
+import { fullLabelsOf } from "../students/match/match";
 import { hasAllPoints } from "../sheet";
 
 /** Returns whether a grading has finished in the folder. */
@@ -52,17 +51,20 @@ export function tellGrades(grades: readonly Grade[], out: string, listener: List
     `${counted(grades.filter(hasTotal).length, "submission")} graded, ${full.length} with full points: ${file}`,
   );
   for (const grade of ungraded) listener.result(whyUngraded(grade));
-  tellWithheld(grades.filter(isWithheld), warning(listener));
+  tellWithheld(grades.filter(isWithheld), listener);
   return exitCodeOf(grades);
 }
 
 function tellWithheld(grades: readonly Grade[], listener: Listener): void {
-  const lines = grades.map((grade) => {
-    const who = grade.students ? `${fullLabelsOf(grade.students)}, submission ${grade.submission}` : grade.submission;
-    return [`${who}:`, ...openDoubtsOf(grade).map(({ text }) => text)].join(" ");
-  });
-  tellSummary("These students have no grade yet, because the inputs contradict each other:", lines, listener.result);
-  if (grades.flatMap(openDoubtsOf).some(isAboutLateDays)) listener.result(LATE_DAYS_ADVICE);
+  if (grades.length === 0) return;
+  const names = grades.map(({ students, submission }) =>
+    students ? `${fullLabelsOf(students)}, submission ${submission}` : submission,
+  );
+  warnOf(
+    ["These students have no grade yet, because their work is flagged as late, and has no time:", ...names],
+    listener,
+  );
+  warning(listener).result(MISSING_TIME_ADVICE);
 }
 
 function whyUngraded(grade: Grade): string {

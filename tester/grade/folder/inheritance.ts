@@ -3,16 +3,14 @@ import { relative } from "node:path";
 import { chooseScenarios } from "../../course/choose-tests";
 import { noListener, warning, type Listener } from "../listener";
 import { ungradedIn } from "../result";
-import { adjustmentsOf } from "./adjustments-file";
+import { adjustmentsOf } from "../students/adjustments/adjustments-file";
 import { pastOf, type EarlierGrading } from "./graded-folder";
 import { partsIn, partsInWords, partsOf } from "./one-assignment";
-import { markOutdated, withOrigins } from "./resubmissions";
 import type { MemoryAsked, FolderOptions } from "./saved-options";
-import { currentIn, followingStudents } from "./folder-adjustments";
+import { currentIn, followingStudents } from "../students/adjustments/folder-adjustments";
 import { choicesIn, namesWith } from "../options";
-import { classListOf } from "./class-list";
+import { classListOf } from "../students/adjustments/class-list";
 import { huntFrom } from "../hunt/hunt-grade";
-import { withAdjustments } from "./absentees";
 
 /** Returns undefined if the command grades another assignment than `folder` has. */
 export function inheritedFrom(
@@ -30,7 +28,6 @@ export function inheritedFrom(
   const current = typed.forget?.includes("adjustments")
     ? adjustmentsOf(before.grades)
     : currentIn({ folder, before, memory }, classListOf(before, ungradedIn(before)), listener);
-  const adjusted = markOutdated(withAdjustments(before, current), [before]);
   // The old export may be gone, or be the next lab's by now, so it isn't taken over.
   const matching = typed.gradebook === undefined ? [] : (["gradebookStudent"] as const);
   const { roster, gradebook } = memory.choices;
@@ -49,9 +46,8 @@ export function inheritedFrom(
       writtenDue: memory.writtenDue,
       salt: memory.salt,
       unnamed,
-      carried: new Map([...current, ...adjustmentsOf(withOrigins(adjusted))]),
+      carried: current,
       carriedFrom: relative(typed.out, folder),
-      shards: undefined,
     },
   };
 }
@@ -64,12 +60,7 @@ export function inheritedAgain({ before, memory }: EarlierGrading, typed: Memory
   const other = pastOf(compare, noListener);
   const current = inheritedFrom(compare, other, typed, noListener)?.memory?.carried;
   if (current === undefined || before === undefined) return undefined;
-  const carried = followingStudents(
-    current,
-    adjustmentsOf(before.grades),
-    other.before!.students ?? [],
-    classListOf(before, ungradedIn(before)),
-  );
+  const carried = followingStudents(current, other.before!.students ?? [], classListOf(before, ungradedIn(before)));
   return { folder: out, memory: { ...memory, carried: new Map(carried) } };
 }
 

@@ -9,8 +9,8 @@ import { withFile } from "../../base/machine-error";
 import { adjustmentSchema, objectionIn } from "../result";
 import { CHOICES, textsOf, withValues, optionOf, type Choices, type ChoiceName, namesWith } from "../options";
 import type { Adjustment } from "../../score/corrections";
-import { placementSchema, type Placement } from "../students/convert";
-import { latestOf } from "../roster/match/confirmed";
+import { placementSchema, type Placement } from "../students/join/convert";
+import { latestOf } from "../students/match/confirmed";
 import type { Caution } from "../listener";
 
 export const MEMORY_FILE = "grading.json";
@@ -18,15 +18,6 @@ const FORMAT = "raftlab/grading/1";
 
 /** The placeholder fingerprint for grades that have hidden seeds but don't record their salt. */
 export const SOME_SALT = "unknown";
-
-/** A shard's path from the merged folder, its table's hash, and each adjustment's submission and words. */
-const shardSchema = z.object({
-  folder: z.string(),
-  hash: z.string(),
-  rows: z.array(z.tuple([z.string(), z.string()])),
-});
-
-export type ShardRecord = z.infer<typeof shardSchema>;
 
 /** The options that a folder was last graded with. */
 export interface RememberedOptions {
@@ -45,10 +36,8 @@ export interface RememberedOptions {
   carried?: ReadonlyMap<string, readonly Adjustment[]> | undefined;
   /** The path from this folder to the one whose adjustments `--compare` took. */
   carriedFrom?: string | undefined;
-  /** In a merged folder, what the shards' tables of adjustments said at the last command. */
-  shards?: readonly ShardRecord[] | undefined;
-  /** In a merged folder, the hashes of the facts that the last merge wrote. */
-  merged?: readonly string[] | undefined;
+  /** Each word that an adjustment has named someone by, with the keys of the students whom it fitted last. */
+  fitted?: ReadonlyMap<string, readonly string[]> | undefined;
   /** The last export with its cells filled in, as CSV. A complaint fills it in again. */
   exported?: string | undefined;
   /** The last grading's warnings about the class, for the report. */
@@ -74,8 +63,7 @@ const fileSchema = z.object({
   firstParts: z.array(z.string()).optional(),
   carried: z.array(z.tuple([z.string(), z.array(adjustmentSchema)])).optional(),
   carriedFrom: z.string().optional(),
-  shards: z.array(shardSchema).optional(),
-  merged: z.array(z.string()).optional(),
+  fitted: z.array(z.tuple([z.string(), z.array(z.string())])).optional(),
   exported: z.string().optional(),
   cautions: z.array(z.array(z.string())).optional(),
   placements: z.array(placementSchema).optional(),
@@ -106,8 +94,7 @@ export function memoryText(memory: RememberedOptions, folder: string): string {
     firstParts,
     carried: carried?.size ? [...carried] : undefined,
     carriedFrom: memory.carriedFrom,
-    shards: memory.shards,
-    merged: memory.merged,
+    fitted: memory.fitted?.size ? [...memory.fitted] : undefined,
     exported,
     cautions: cautions?.length ? cautions : undefined,
   });
@@ -175,8 +162,7 @@ export function memoryIn(folder: string, dropped: readonly string[] = []): Remem
     firstParts,
     carried: carried && new Map(carried),
     carriedFrom: read.data.carriedFrom,
-    shards: read.data.shards,
-    merged: read.data.merged,
+    fitted: read.data.fitted && new Map(read.data.fitted),
     exported,
     cautions,
     placements,

@@ -6,9 +6,9 @@ import { lastCellsIn } from "../formats/gradebook";
 import { noListener } from "../listener";
 import type { GradesFile } from "../result";
 import { openGradebook } from "../roster/gradebook-rows";
-import { Confirmed } from "../roster/match/confirmed";
+import { Confirmed } from "../students/match/confirmed";
 import { readTable, rosterFrom } from "../roster/roster-options";
-import { converted } from "../students/convert";
+import { converted } from "../students/join/convert";
 import type { RememberedOptions } from "./memory-file";
 import { CANVAS_FILE, GRADEBOOK_FILE, type WrittenHashes } from "./outputs";
 

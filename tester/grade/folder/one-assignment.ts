@@ -1,7 +1,7 @@
 /** A graded folder is one assignment. These checks keep its options and adjustments from passing to another one. */
 import { UsageError } from "../../base/usage-error";
 import type { GradesFile } from "../result";
-import { areSame, type Adjustments } from "./adjustments-file";
+import { areSame, type Adjustments } from "../students/adjustments/adjustments-file";
 import { optionOf, type ChoiceName, type Choices, OPTIONS, CHOICES } from "../options";
 import type { EarlierGrading } from "./graded-folder";
 

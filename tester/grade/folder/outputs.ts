@@ -27,7 +27,7 @@ import { FORMAT_NAMES, formatOf } from "../formats/formats";
 import { PAGE_FOLDERS } from "../pages/markup";
 import type { GradesFile } from "../result";
 
-export const EARLIER = "earlier";
+const EARLIER = "earlier";
 
 /** One command's backup folder. It is created with the next free number when the first file is backed up. */
 export class Backup {

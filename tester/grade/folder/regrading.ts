@@ -46,14 +46,11 @@ function changesOfClass({ grades, provenance }: GradesFile, now: Provenance, { o
   const old =
     provenance?.submissions ??
     grades.map(({ submission, submissionHash }) => ({ name: submission, hash: submissionHash }));
-  const { added, changed, moved, gone } = compareClasses(old, now.submissions);
+  const { changed, moved } = compareClasses(old, now.submissions);
   const unasked = changed.filter((name) => only?.includes(name) === false);
   return [
-    ...listNames("Changed files", changed),
     ...listNames("Also regraded despite --only, because the old results are for other files", unasked),
     ...listNames("Changed dialect", moved),
-    ...listNames("New in the class", added),
-    ...listNames("Removed from the class", gone),
   ];
 }
 

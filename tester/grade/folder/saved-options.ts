@@ -15,7 +15,7 @@ import {
 } from "../options";
 import { SOME_SALT, type RememberedOptions } from "./memory-file";
 import { hasOtherHiddenSeeds, areHiddenSeedsUnknown } from "./inferred-memory";
-import { Confirmed, latestOf, matchesFor } from "../roster/match/confirmed";
+import { Confirmed, latestOf, matchesFor } from "../students/match/confirmed";
 import { deadlineFrom, momentFrom, instantOf } from "../time/parse-date";
 import { machineZoneName, zoneNamed } from "../time/zone";
 import type { GradingPlan } from "../plan";
@@ -144,7 +144,7 @@ export class SavedOptions<T extends MemoryAsked> {
       salt,
       carried: kept?.carried,
       carriedFrom: kept?.carriedFrom,
-      shards: kept?.shards,
+      fitted: this.past.memory?.fitted,
     };
   }
 
@@ -246,8 +246,12 @@ export function withCurrentMatches(
   typed: readonly string[] | undefined,
   submissions: readonly { name: string }[],
 ): RememberedOptions {
-  const gone = new Confirmed(typed).unknownAmong(submissions.map(({ name }) => name));
-  const kept = matchesFor(memory.choices.match ?? [], (submission) => !gone.has(submission));
+  const matches = new Confirmed(typed);
+  const gone = matches.unknownAmong(submissions.map(({ name }) => name));
+  const kept = matchesFor(
+    memory.choices.match ?? [],
+    (submission) => !gone.has(submission) || matches.of(submission) !== "",
+  );
   return { ...memory, choices: choicesIn({ ...memory.choices, match: kept.length === 0 ? undefined : kept }) };
 }
 

@@ -2,7 +2,7 @@
 import { counted } from "../../base/text/counted";
 import type { Grade } from "../result";
 import type { Gradebook } from "../roster/gradebook-rows";
-import { inQuotes, type Row } from "../roster/table/sheet";
+import { type Row } from "../roster/table/sheet";
 import type { Table } from "../roster/table/table";
 import { sheetLines, type GradeSheet } from "../sheet";
 import type { StudentRow } from "../students/row";
@@ -15,14 +15,15 @@ export interface CellChange {
   texts: ReadonlyMap<number, string>;
   /** The points in the cell. */
   value?: number;
-  notes: string[];
-  /** These replace the notes if another of her cells puts her row into the file to import. */
-  notesInFile?: string[];
-  /** Set if the platform may have wrong points that only the instructor can remove. */
-  isOpen?: true;
+  /** A clause for the student's line in the list of changes. */
+  note?: string;
+  /** Set if the platform has other points than this folder knows of, so the note is due even if nothing has changed. */
+  isUrgent?: boolean;
 }
 
-export const NO_CHANGE: CellChange = { texts: new Map(), notes: [] };
+export const NO_CHANGE: CellChange = { texts: new Map() };
+
+const BY_HAND = "remove it by hand if the platform has it";
 
 export class Cells {
   readonly worksheet: Worksheet | undefined;
@@ -31,12 +32,12 @@ export class Cells {
 
   /** @throws TableError if grades can't be scaled to the column's maximum */
   constructor(
-    { table, student }: Gradebook,
+    { table }: Gradebook,
     readonly target: Target,
     isScaled: boolean,
   ) {
     this.table = table;
-    this.worksheet = Worksheet.in(table, target.column, student);
+    this.worksheet = Worksheet.in(table, target.column);
     const maxima = this.worksheet?.maximum ?? table.columnsOf("most").at(0);
     this.points = new ColumnPoints(table, target.column, maxima, isScaled);
   }
@@ -52,51 +53,41 @@ export class Cells {
     return lost.some(({ value }) => value === this.points.earlierAt(row));
   }
 
-  emptied(label: string, row: Row): CellChange {
+  /** Canvas imports an empty cell as a change, but Moodle skips it, and imports only the feedback. */
+  emptied(row: Row): CellChange {
     const texts = new Map([[this.target.column.index, ""]]);
     const feedback = this.worksheet?.feedback?.index;
     if (feedback !== undefined) texts.set(feedback, withSheet(row.cells.at(feedback)?.text ?? "", []));
-    const note = `${label} no longer has a grade, so the cell is now empty. An import erases whatever the platform has there, so check that nobody has entered a new grade. To give this student points, use adjustments.csv.`;
-    return { texts, notes: [note] };
-  }
-
-  /** Another TA grades a student who isn't on the roster, so no import from this folder may erase her cell. */
-  contested(label: string, row: Row): CellChange {
-    if (this.isEmpty(row)) {
-      const note = `${label} isn't on the roster, and is left out of the file to import. If you have imported the grade that you withdrew, remove it on the platform.`;
-      return { ...NO_CHANGE, notes: [note] };
-    }
-    const note = `${label} isn't on the roster, and the cell has ${this.textAt(row)}, which may be the grade that you withdrew or a colleague's. If it is yours, empty it on the platform and export again. Otherwise, delete that row from the export.`;
-    return { ...NO_CHANGE, notes: [note], isOpen: true };
-  }
-
-  /** An empty cell may be older than the import of her points, or a colleague may have filled it since. */
-  emptiedBefore(label: string): CellChange {
-    const note = `An earlier command withdrew the grade of ${label}. If you haven't imported that command's file, check that the cell is empty on the platform.`;
-    return { ...NO_CHANGE, notes: [note] };
-  }
-
-  /** @param why a clause that follows the name */
-  left(label: string, row: Row, why: string): CellChange {
-    const kept = this.points.earlierAt(row);
-    const note = `${label} ${why}, and is left out of the file to import.`;
-    return {
-      ...NO_CHANGE,
-      notes: [kept > 0 ? `${note} The cell still has ${counted(kept, "point")}.` : note],
-      notesInFile: [`${label} ${why}, so the cell in ${inQuotes(this.target.column.name)} stays as it was exported.`],
+    const notes = {
+      Canvas: "the cell is empty, and an import erases what Canvas has there",
+      Moodle: "Moodle skips an empty grade, so remove the old one by hand",
+      plain: `an import may not erase the old grade, so ${BY_HAND}`,
     };
+    return { texts, note: notes[this.table.platform.name], isUrgent: true };
+  }
+
+  /** For a withdrawn grade that no import from this folder may erase, because the cell may now be a colleague's. */
+  withdrawn(row: Row): CellChange {
+    return { ...NO_CHANGE, note: `the grade was withdrawn, so ${BY_HAND}`, isUrgent: !this.isEmpty(row) };
+  }
+
+  /** For a student without a grade, whose cell stays as it was exported. */
+  left(row: Row): CellChange {
+    const kept = this.points.earlierAt(row);
+    const note = this.whyExcused(row) ?? (kept > 0 ? `the cell keeps its ${counted(kept, "point")}` : undefined);
+    return { ...NO_CHANGE, ...(note && { note }) };
   }
 
   isEmpty(row: Row): boolean {
     return ["", "-"].includes(this.points.awaitedAt(row) ?? this.textAt(row));
   }
 
-  /** Returns why a student needn't do this work, as a clause that follows the name. */
+  /** Returns why a student needn't do this work, as a clause. */
   whyExcused(row: Row): string | undefined {
     const text = this.textAt(row).toUpperCase();
-    if (["EX", "EXCUSED", "EXEMPT"].includes(text)) return "is excused";
+    if (["EX", "EXCUSED", "EXEMPT"].includes(text)) return "excused";
     const isUnassigned = text === "N/A" && this.worksheet === undefined;
-    return isUnassigned ? "isn't assigned this work or is still anonymous (N/A)" : undefined;
+    return isUnassigned ? "not assigned, or still anonymous (N/A)" : undefined;
   }
 
   /** Whether the platform takes no grade in this cell, whatever its value. */
@@ -104,55 +95,55 @@ export class Cells {
     return this.whyExcused(row) !== undefined || this.worksheet?.isLocked(row) === true;
   }
 
-  filled(label: string, row: Row, whole: Grade): CellChange {
+  filled(row: Row, whole: Grade, student: StudentRow): CellChange {
     const { points, worksheet, target } = this;
     const { grade, sheet } = sheetFor(whole, target.parts);
     const refused = this.whyExcused(row) ?? this.whyRefused(row, sheet);
-    if (refused !== undefined) return this.left(label, row, refused);
+    if (refused !== undefined) return { ...NO_CHANGE, note: `left out: ${refused}` };
     const value = points.valueAt(row, sheet);
     const maximum = points.maximumAt(row) ?? sheet.points;
     const texts = new Map([[target.column.index, points.formatPoints(value)]]);
     // Moodle would still import the feedback, which would then contradict the grade.
     if (worksheet?.maximum !== undefined && value > maximum) {
-      const note = `Moodle will skip ${label}, because ${value} is above the maximum of ${maximum}. Lower the total in adjustments.csv, or enter the grade by hand.`;
-      return { texts, value, notes: [note] };
+      const note = `Moodle skips ${value}, which is above the maximum of ${maximum}: lower the total, or enter it by hand`;
+      return { texts, value, note };
     }
     if (worksheet?.feedback !== undefined) {
       const { index } = worksheet.feedback;
       const scaled = value === sheet.earned ? [] : [`In this gradebook: ${value} of ${maximum} points`];
       texts.set(index, withSheet(row.cells.at(index)?.text ?? "", [...sheetLines(grade, sheet), ...scaled]));
     }
-    const cap = `Brightspace will lower the ${value} points of ${label} to ${maximum}, unless the grade item has "Can Exceed" set.`;
-    const place = grade.labs.length < whole.labs.length ? ` in ${inQuotes(target.column.name)}` : "";
     const isCapped = value > maximum && isBrightspace(this.table, target.column);
-    return { texts, value, notes: [...this.changeNotes(label, row, value, place), ...(isCapped ? [cap] : [])] };
+    const cap = `Brightspace lowers ${value} to ${maximum}, unless the grade item has "Can Exceed" set`;
+    return { texts, value, ...(isCapped ? { note: cap } : this.replacementAt(row, value, student)) };
   }
 
   private textAt(row: Row): string {
     return this.table.peek(row, this.target.column);
   }
 
-  /** Returns a sentence if a new value replaces an earlier grade, or if it may fail to. */
-  private changeNotes(label: string, row: Row, value: number, place: string): string[] {
+  /** Returns a note if a new value replaces a grade that didn't come from this folder, or if it may fail to. */
+  private replacementAt(row: Row, value: number, { published }: StudentRow): Pick<CellChange, "note" | "isUrgent"> {
     const earlier = this.points.earlierAt(row);
     const text = this.textAt(row);
     const isEmpty = this.isEmpty(row);
-    if (earlier === value) return [];
+    if (earlier === value) return {};
     // Newer versions of mod/assign/feedback/offline take a 0 for an empty cell.
     if (this.worksheet !== undefined && value === 0)
-      return [
-        `Moodle may skip ${label}, because the grade is 0. Enter it by hand${isEmpty ? "" : `, or the grade stays ${text}`}.`,
-      ];
-    const change = value < earlier ? "lowered to" : "replaced by";
-    return isEmpty ? [] : [`${label} had ${text}${place}, which is ${change} ${this.points.formatPoints(value)}.`];
+      return {
+        note: `Moodle may skip a 0, so enter it by hand${isEmpty ? "" : `, or the grade stays ${text}`}`,
+        isUrgent: !isEmpty,
+      };
+    if (isEmpty || published?.points.some((each) => each.value === earlier)) return {};
+    return { note: `${this.points.formatPoints(value)} replaces the platform's ${text}`, isUrgent: true };
   }
 
-  /** Returns why the platform takes no grade for a student, as a clause that follows the name. */
+  /** Returns why the platform takes no grade for a student, as a clause. */
   private whyRefused(row: Row, { earned, points }: GradeSheet): string | undefined {
     const { worksheet } = this;
-    if (worksheet?.isLocked(row)) return "has a grade that is locked or overridden in Moodle";
+    if (worksheet?.isLocked(row)) return "the grade is locked or overridden in Moodle";
     if (worksheet?.isOnScale(row, String(earned), points) === false)
-      return `has ${earned} of ${points} points, which isn't on the assignment's scale in Moodle`;
+      return `${earned} of ${points} points isn't on the assignment's scale in Moodle`;
     return undefined;
   }
 }

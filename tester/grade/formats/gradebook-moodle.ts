@@ -8,7 +8,6 @@ import { keyOf } from "../roster/table/columns";
 import type { Row } from "../roster/table/sheet";
 import type { Column, Table } from "../roster/table/table";
 import { escape } from "../../report/markup";
-import { PARTICIPANT } from "../roster/table/person";
 
 const ENGLISH = { changeable: "gradecanbechanged", modified: "lastmodifiedgrade", feedback: "feedbackcomments" };
 
@@ -52,15 +51,11 @@ export class Worksheet {
     this.scale = this.maximum === undefined ? (named("scale") ?? guess(/\S(\s*\n\s*| {3})\S/)) : undefined;
   }
 
-  /** Returns undefined if the table isn't from Moodle. @param student the column that --gradebook-student names */
-  static in(table: Table, grade: Column, student: Column | undefined): Worksheet | undefined {
+  /** Returns undefined unless the column is the grade in a table from Moodle. */
+  static in(table: Table, grade: Column): Worksheet | undefined {
     // A worksheet's column is just "Grade". A number or a remark marks one assignment among several.
     if (/[\d)>]/.test(grade.name)) return undefined;
-    const ids = [...table.columnsOf("id"), ...(student === undefined ? [] : [student])];
-    const isMoodle =
-      table.columns.some(({ name }) => Object.values(ENGLISH).includes(keyOf(name))) ||
-      ids.some((id) => table.hasCell(id, PARTICIPANT));
-    return isMoodle ? new Worksheet(table, grade) : undefined;
+    return table.platform.name === "Moodle" ? new Worksheet(table, grade) : undefined;
   }
 
   get columns(): Column[] {

@@ -1,4 +1,5 @@
 /** Chooses the columns of a gradebook to fill in. Each gets the graded lab parts that its header names. */
+import { sumBy } from "../../base/sum";
 import { electiveLabs, labNames } from "../../course/registry";
 import { assignmentIn, keyOf } from "../roster/table/columns";
 import { LabNames } from "../roster/table/lab-columns";
@@ -24,12 +25,6 @@ function labNamesFor(graded: readonly string[]): LabNames {
 /** Returns the lab parts that a header names. `Lab 2` names all parts of that lab. */
 export function partsNamedBy(column: Pick<Column, "name">, graded: readonly string[]): string[] {
   return labNamesFor(graded).partsNamedBy({ name: titleOf(column, graded) });
-}
-
-/** Whether a column's header names some of these lab parts, but not all. */
-export function splits({ column, parts: own }: Target, parts: readonly string[]): boolean {
-  const named = partsNamedBy(column, own);
-  return parts.some((part) => named.includes(part)) && parts.some((part) => !named.includes(part));
 }
 
 /** A course may use the number of an elective for something else, unless it grades a part of that lab. */
@@ -162,7 +157,7 @@ function restNotes({ name }: Column, parts: readonly string[], graded: readonly 
 type Adjustment = NonNullable<Grade["adjustments"]>[number] & { excused?: readonly string[] };
 
 /** Returns the lab parts that share an adjustment: the one that it names, or else all that aren't excused. */
-export function partsSharing({ kind, lab: named, excused = [] }: Adjustment, { labs }: Grade): string[] {
+function partsSharing({ kind, lab: named, excused = [] }: Adjustment, { labs }: Grade): string[] {
   const all = labs.map(({ lab }) => lab);
   const choices = [all.filter((lab) => lab === named), all.filter((lab) => kind === "add" && !excused.includes(lab))];
   return choices.find(({ length }) => length > 0) ?? all;
@@ -179,10 +174,8 @@ export function withoutExcusedShare(grade: Grade, excused: readonly string[]): G
   return { ...grade, adjustments: grade.adjustments?.map((each): Adjustment => ({ ...each, excused })) };
 }
 
-/** Returns the score sheet of some lab parts. They share an adjustment with the others by their points. */
-export function sheetFor(grade: Grade, parts: readonly string[]): { grade: Grade; sheet: GradeSheet } {
-  const labs = grade.labs.filter(({ lab }) => parts.includes(lab));
-  if (labs.length === grade.labs.length || labs.length === 0) return { grade, sheet: sheetOf(grade) };
+/** Returns the grade of some lab parts. They share an adjustment with the others by their points. */
+function shareOf(grade: Grade, parts: readonly string[]): Grade {
   const adjustments = grade.adjustments?.flatMap((each) => {
     const sharing = partsSharing(each, grade);
     const mine = sharing.filter((lab) => parts.includes(lab));
@@ -190,6 +183,29 @@ export function sheetFor(grade: Grade, parts: readonly string[]): { grade: Grade
     if (mine.length === 0) return [];
     return { ...each, points: each.points * (pointsOf(grade, mine) / (pointsOf(grade, sharing) || 1)) };
   });
-  const own = { ...grade, labs, adjustments };
-  return { grade: own, sheet: sheetOf(own) };
+  return { ...grade, labs: grade.labs.filter(({ lab }) => parts.includes(lab)), adjustments };
+}
+
+/** Returns the points of some lab parts after their share of the adjustments. They may be negative. */
+function balanceOf(grade: Grade, parts: readonly string[]): number {
+  const { adjustments = [], ...own } = shareOf(grade, parts);
+  const { share, points } = sheetOf(own);
+  const earned = adjustments.some(({ kind }) => kind === "total") ? 0 : share * points;
+  return earned + sumBy(adjustments, (each) => each.points);
+}
+
+const PASSED_ON = "A lab part can't go below 0, so the others bear the rest of its deduction.";
+
+/** Returns the score sheet of some lab parts. If a deduction exceeds a part's points, the others bear the rest. */
+export function sheetFor(grade: Grade, parts: readonly string[]): { grade: Grade; sheet: GradeSheet } {
+  const own = shareOf(grade, parts);
+  if (own.labs.length === grade.labs.length || own.labs.length === 0) return { grade, sheet: sheetOf(grade) };
+  const balances = grade.labs.map(({ lab }) => ({ lab, points: balanceOf(grade, [lab]) }));
+  if (balances.every(({ points }) => points >= 0)) return { grade: own, sheet: sheetOf(own) };
+  const credits = balances.filter(({ points }) => points > 0);
+  const creditOf = (all: typeof credits): number => sumBy(all, ({ points }) => points);
+  const left = Math.max(0, creditOf(balances)) / (creditOf(credits) || 1);
+  const points = left * creditOf(credits.filter(({ lab }) => parts.includes(lab))) - balanceOf(grade, parts);
+  const settled = { ...own, adjustments: [...own.adjustments!, { kind: "add" as const, points, reason: PASSED_ON }] };
+  return { grade: settled, sheet: sheetOf(settled) };
 }

@@ -2,10 +2,10 @@
 import { labsIn } from "../../course/choose-tests";
 import type { Grade } from "../result";
 import { openGradebook, type GradebookRowOptions } from "../roster/gradebook-rows";
-import { Confirmed } from "../roster/match/confirmed";
+import { Confirmed } from "../students/match/confirmed";
 import type { TableSource } from "../roster/table/table";
-import { withTable } from "../students/convert";
-import { withFirstMatch } from "../students/first-match";
+import { withTable } from "../students/join/convert";
+import { withFirstMatch } from "../students/join/first-match";
 import {
   fillGradebook as fill,
   summaryOf,
@@ -24,6 +24,10 @@ export function fillGradebook(
   const book = openGradebook(exported, options);
   const summary = summaryOf(book, options);
   const file = withTable({ format: "raftlab/grades/1", grades: [...grades] });
-  const { graded, guesses } = withFirstMatch(file, book.entries, new Confirmed(options.match));
-  return { ...fill(book, { grades: graded.grades, students: graded.students! }, options), summary, guesses };
+  const { graded, cautions } = withFirstMatch(file, book.entries, new Confirmed(options.match));
+  return {
+    ...fill(book, { grades: graded.grades, students: graded.students! }, options),
+    summary,
+    guesses: cautions.flat(),
+  };
 }

@@ -1,7 +1,7 @@
 import { parse } from "csv-parse/sync";
 import { stringify } from "csv-stringify/sync";
 import fc from "fast-check";
-import { handleOf } from "../roster/match/spellings";
+import { handleOf } from "../roster/spellings";
 import { gradeWith, labWith, testWith, UNJUDGED_GRADE } from "../grade.fixture";
 import type { Grade } from "../result";
 import type { Student } from "../student";

@@ -21,7 +21,7 @@ import type { PartRules } from "../../score/rules";
 import type { Candidate } from "../candidate/candidate";
 import type { HandedIn } from "../intake/handed-in";
 import type { Enrollment, Roster } from "../roster/roster";
-import { matchOf } from "../roster/match/owners";
+import { matchOf } from "../students/match/owners";
 
 export const HUNT_POINTS = { fix: 70, rule: 30 } as const;
 

@@ -12,8 +12,8 @@ import { Roster } from "../roster/roster";
 import { STUDENT_COLUMNS, studentSchema } from "../student";
 import { objectionIn } from "../result";
 import type { Person } from "../roster/table/person";
-import { Pairs, RULES } from "../students/pair-up";
-import { personFrom } from "../students/table";
+import { Pairs, RULES } from "../students/join/pair-up";
+import { personFrom } from "../students/join/convert";
 
 const exerciseSchema = z.strictObject({
   student: studentSchema,

@@ -4,8 +4,8 @@ import { archiveEnding, isDocument, isSystemFile, withoutArchiveEnding } from ".
 import { byName, type TreeItem } from "../../submission/tree";
 import { FolderTree } from "../../submission/folder-tree";
 import { surveyOf } from "../../submission/survey";
-import type { Directory, KnownStudent } from "../roster/match/directory";
-import { matchOf } from "../roster/match/owners";
+import type { Directory, KnownStudent } from "../students/match/directory";
+import { matchOf } from "../students/match/owners";
 import { isCollection } from "./folder-words";
 import { gradescopeExport, isMetadataFile, type ExportedSubmission } from "./gradescope-export";
 import { readNames } from "./platform";

@@ -20,10 +20,6 @@ export function isExportedName(name: string): boolean {
   return /^submission_\d+$/.test(name);
 }
 
-export function numberIn(name: string): number | undefined {
-  return isExportedName(name) ? Number(name.split("_")[1]) : undefined;
-}
-
 /** The limit is high because the file has the results of every attempt of every student. */
 export const METADATA_BYTES_MAX = 256 * 2 ** 20;
 /** The maximum number of lines, not counting results and history. A student needs about ten. */

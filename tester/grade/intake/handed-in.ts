@@ -9,32 +9,26 @@ import { realPath } from "../../base/real-path";
 import { UsageError } from "../../base/usage-error";
 import { archiveEnding, showName, withoutArchiveEnding } from "../../submission/file-name";
 import { byName } from "../../submission/tree";
-import type { Directory, KnownStudent } from "../roster/match/directory";
-import { possibleTeamsAmong } from "../roster/match/owners";
+import type { Directory, KnownStudent } from "../students/match/directory";
+import { possibleTeamsAmong } from "../students/match/owners";
 import { isLooseDocument, type Attempt } from "./attempts";
 import { sharedStart, type AuthorInfo } from "./author-info";
 import { entriesOf, type Download, type DownloadEntry, isHousekeeping, listDownload } from "./download";
-import { isExportedName, METADATA_FILE, numberIn } from "./gradescope-export";
+import { isExportedName, METADATA_FILE } from "./gradescope-export";
 import { byEntry } from "./ledger";
 import type { LedgerRow } from "../result";
 import type { OpenKind } from "../candidate/candidate";
 import { chooseAttempt, type ChosenAttempt } from "./newest-attempt";
 import { accountIn } from "./platform-name";
-import { type Listener, tellList, tellSummary, warning } from "../listener";
-import { missingAttempt } from "./receipts";
+import { type Listener, tellList, warnOfAll, warning } from "../listener";
 
 export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs"> {
   /** The submission's name, without an archive's extension. */
   name: string;
   path: Attempt["path"];
-  innerNames?: Attempt["contents"]["innerNames"] | undefined;
   spareNote?: string | undefined;
   /** See `Grade.uploadOrder`. */
   uploadOrder?: number | undefined;
-  /** Set if the download also has an earlier upload. */
-  isResubmitted?: true;
-  /** Gradescope's number for it. */
-  number?: number | undefined;
   /** Set if the submission gets no grade until the instructor acts. It says why, and what to do. */
   open?: string | undefined;
   openKind?: OpenKind | undefined;
@@ -42,8 +36,6 @@ export interface HandedIn extends AuthorInfo, Pick<DownloadEntry, "datesMs"> {
   isLate: boolean;
   /** The submission time in milliseconds since 1970, if the platform provides it. */
   submittedAtMs?: number | undefined;
-  /** The same in the gradebook. It never counts, and only checks the time that does. */
-  gradebookMs?: number | undefined;
 }
 
 export interface Inventory {
@@ -68,17 +60,12 @@ export function handedIn(download: Download, { roster, protocol }: IntakeOptions
     entries.filter(({ dismissal }) => dismissal === undefined),
     accountOf,
   );
-  const texts = groupBy(
-    entries.filter(({ isText }) => isText),
-    accountOf,
-  );
   const start = sharedStart([...owners.values()].map(([{ owner }]) => owner));
   const submissions: HandedIn[] = [];
   for (const own of owners.values()) {
-    const choice = chooseAttempt(own, protocol, missingAttempt(own, texts.get(accountOf(own[0]))));
+    const choice = chooseAttempt(own, protocol);
     const submission = submissionOf(choice, start);
-    const isResubmitted = choice.rows.some(({ state }) => state === "replaced");
-    submissions.push({ ...submission, ...earlierNamesIn(own, submission), ...(isResubmitted && { isResubmitted }) });
+    submissions.push({ ...submission, ...earlierNamesIn(own, submission) });
     rows.push(
       ...choice.rows.map(({ entry, state, reason }) => ({ entry, state, submission: submission.name, reason })),
     );
@@ -117,7 +104,7 @@ function submissionOf(
       entries,
       path,
       order,
-      contents: { innerNames, spareNote },
+      contents: { spareNote },
     },
     open,
     openKind,
@@ -133,10 +120,8 @@ function submissionOf(
   return {
     name,
     path,
-    innerNames,
     spareNote,
     uploadOrder,
-    number: submitters && numberIn(withoutArchiveEnding(entry)),
     open,
     openKind,
     isLate,
@@ -175,7 +160,7 @@ export function tellLeftOut({ rows, submissions }: Inventory, listener: Listener
   );
   tellList(listener.note, "These entries were replaced by a newer or identical attempt", entries("replaced"));
   const spares = submissions.flatMap(({ name, spareNote }) => (spareNote ? `${showName(name)}: ${spareNote}` : []));
-  tellSummary("These submissions have more than one Raft:", spares, warning(listener).note);
+  warnOfAll("These submissions have more than one Raft:", spares, listener);
   const unlisted = someNames(submissions.filter(isUnlisted).map(({ name }) => name));
   tellList(
     warning(listener).note,

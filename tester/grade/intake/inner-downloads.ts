@@ -2,16 +2,15 @@
 import { basename } from "node:path";
 import { showName } from "../../submission/file-name";
 import type { Listener } from "../listener";
-import { isAssignmentName, matchOf } from "../roster/match/owners";
+import { isAssignmentName, matchOf } from "../students/match/owners";
 import type { Enrolled, Enrollment } from "../roster/roster";
-import { studentKey } from "../student";
-import { Teams } from "../roster/teams";
+import { Teams } from "../students/teams";
 import type { Submitter } from "./author-info";
 import { COMMON_NAME, isCollection, mayNameStudent } from "./folder-words";
 import { METADATA_FILE } from "./gradescope-export";
 import { type HandedIn, someNames } from "./handed-in";
 import { uploadsIn, type Upload } from "./inner-uploads";
-import type { Unclaimed } from "./unclaimed";
+import { addClaim, type Unclaimed } from "../students/match/unclaimed";
 
 /**
  * Returns a folder's name without the assignment, as `ada` for `raft-labs-ada` or for GitHub's `raft-labs-ada-main`.
@@ -129,7 +128,7 @@ export function innerDownloadsIn(
     const download = downloads.at(each);
     if (download === undefined) continue;
     for (const { name } of [each, ...download.rivals]) found.submissions.set(name, download.reason);
-    for (const student of download.students) found.students.set(studentKey(student), download.reason);
+    for (const student of download.students) addClaim(found, student, each.name, download.reason);
   }
   const graded = all.filter(({ name }) => !found.submissions.has(name));
   const strangers = graded.flatMap((each) => downloads.strangersIn(each));

@@ -10,7 +10,7 @@ import { FolderTree, openBytes } from "../../submission/folder-tree";
 import { openArchive } from "../../submission/archive";
 import { pathOnDisk } from "../../submission/disk-name";
 import { Refusal, Unreadable, type Path, type Tree, type TreeItem } from "../../submission/tree";
-import type { Directory, KnownStudent } from "../roster/match/directory";
+import type { Directory, KnownStudent } from "../students/match/directory";
 import type { AuthorInfo } from "./author-info";
 import { isHousekeeping } from "./download";
 import { exportedIn, isExportedName, isMetadataFile, METADATA_BYTES_MAX } from "./gradescope-export";

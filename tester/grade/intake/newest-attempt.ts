@@ -90,12 +90,7 @@ function tiesWith(newest: Attempt, others: readonly Attempt[]): Attempt[] {
   return others.filter((other) => !(other.order < newest.order) && differs(other));
 }
 
-/** @param missing a question about an attempt that the download lacks */
-export function chooseAttempt(
-  entries: readonly DownloadEntry[],
-  protocol: string | undefined,
-  missing?: string,
-): ChosenAttempt {
+export function chooseAttempt(entries: readonly DownloadEntry[], protocol: string | undefined): ChosenAttempt {
   const all = attemptsOf(entries, protocol);
   const [attempt = all[0], ...older] = all.filter(({ contents }) => contents.instead !== "documents");
   const ties = tiesWith(attempt, older);
@@ -103,7 +98,7 @@ export function chooseAttempt(
   const open =
     ties.length > 0
       ? `${namesOf([attempt, ...ties])}: Nothing says which is newer. To settle this, keep only the attempt that counts.`
-      : (missing ?? (objection && question(attempt, objection)));
+      : objection && question(attempt, objection);
   const rowOf = (entry: DownloadEntry): Omit<LedgerRow, "entry" | "submission"> => {
     const own = all.find((each) => each.entries.some(({ name }) => name === entry.name));
     const isAllThereIs =
@@ -115,8 +110,7 @@ export function chooseAttempt(
       ? { state: "graded", reason: "" }
       : { state: "replaced", reason: `The grade is for ${namesOf([attempt])}.` };
   };
-  const kind =
-    ties.length > 0 || missing ? "attempts" : attempt.contents.problem === undefined ? "files" : "unreadable";
+  const kind = ties.length > 0 ? "attempts" : attempt.contents.problem === undefined ? "files" : "unreadable";
   return {
     attempt,
     open,

@@ -4,8 +4,8 @@
  */
 import { groupBy } from "../../base/group-by";
 import { archiveEnding, withoutArchiveEnding } from "../../submission/file-name";
-import type { Directory, KnownStudent } from "../roster/match/directory";
-import { isAssignmentName, matchOf } from "../roster/match/owners";
+import type { Directory, KnownStudent } from "../students/match/directory";
+import { isAssignmentName, matchOf } from "../students/match/owners";
 import { blackboardNames } from "./blackboard-names";
 import { brightspaceNames } from "./brightspace-names";
 import { platformNames, type PlatformName } from "./platform-name";

@@ -7,6 +7,7 @@ import type { Student } from "../student";
 import { absentSection, goalsSection, leftOutSection } from "./sections/left-out-section";
 import { adjustmentsSection, submissionsSection } from "./sections/submissions-section";
 import { attentionSection } from "./sections/attention-section";
+import { changesSection } from "./sections/changes-section";
 import { causesSection } from "./sections/causes-section";
 import { clustersOf } from "./failure-clusters";
 import { heatSection, lawsSection, testsSection } from "./sections/tests-section";
@@ -34,9 +35,9 @@ interface ClassPageOptions extends PageParts {
 type Listed = [id: string, label: string, markup: string];
 
 /**
- * Returns report.html, the instructor's overview. It shows who needs attention, how the points are distributed, what
- * the class got wrong, and what to do next, in that order. The page is self-contained, and links to the submissions'
- * pages.
+ * Returns report.html, the instructor's overview. It shows what has changed, who needs attention, how the points are
+ * distributed, what the class got wrong, and what to do next, in that order. The page is self-contained, and links to
+ * the submissions' pages.
  */
 export function classPage(
   grades: readonly Grade[],
@@ -51,6 +52,7 @@ export function classPage(
   // A small class gets no histograms, so the table of submissions moves up to take their place.
   const [distribution, reference] = points[2] === "" ? [submissions, points] : [points, submissions];
   const all: Listed[] = [
+    ["changes", "Changes", facts.changes === undefined ? "" : changesSection(facts.changes)],
     ["attention", "Attention", grades.length === 0 ? "" : attentionSection(grades, named, facts)],
     distribution,
     ["causes", "Mistakes", causesSection(clusters, { grades, implOf })],

@@ -12,7 +12,7 @@ import { labSection } from "./student/lab-section";
 import { lossesSection, warningsSection } from "./student/losses-section";
 import { noGradeSection } from "./student/no-grade-section";
 import { shownCorrections, totalTable } from "./student/total-table";
-import { fullLabelOf } from "../roster/match/match";
+import { fullLabelOf } from "../students/match/match";
 
 interface StudentPageOptions extends Omit<FailedTestOptions, "impl" | "folder"> {
   /** The grader's copy of the files. Only the instructor's page has it. */

@@ -1,7 +1,8 @@
 /** Reads the students of a gradebook that a platform exported. */
 import { groupBy } from "../../base/group-by";
 import { labNames } from "../../course/registry";
-import { handleOf } from "./match/spellings";
+import { participantNumberOf } from "./table/platforms";
+import { handleOf } from "./spellings";
 import { groupingOf, type Enrolled, type RosterFacts, type RosterOptions } from "./roster";
 import { IDENTITY } from "./table/columns";
 import { LabNames } from "./table/lab-columns";
@@ -58,11 +59,12 @@ function entryIn(table: Table, row: Row, student: Column | undefined): Gradebook
   const person = personIn(table, row);
   if (person === undefined && IDENTITY.some((meaning) => table.columnsOf(meaning).length > 0)) return [];
   const text = student === undefined ? "" : table.text(row, student);
-  if (person !== undefined && (student === undefined || text === person.participant))
+  if (person !== undefined && (student === undefined || (student.meaning === "id" && text === person.participant)))
     return [{ person, compared: person, rows: [row] }];
   if (person === undefined && text === "") return [];
-  // This may be Moodle's "Participant 40213" column in a language that we don't know.
-  const handles = [text, /^\D+ (\d+)$/.exec(text)?.[1] ?? ""].filter(Boolean);
+  // In a language that we don't know, only the instructor can name the column with Moodle's identifiers.
+  const account = table.platform.accountIn(table, row, "");
+  const handles = [text, text === account?.participant ? participantNumberOf(account) : ""].filter(Boolean);
   const compared = { ...NO_PERSON, name: student?.meaning === "name" ? text : "", handles };
   const known = person ?? { ...NO_PERSON, login: text };
   return [{ person: { ...known, handles: [...new Set([...known.handles, ...handles])] }, compared, rows: [row] }];
@@ -94,8 +96,7 @@ export function asRoster(
   return {
     students,
     grouping: options.isIndividual ? "none" : groupingOf(table),
-    unreadTimes: times.unread(entries.map(({ rows }) => rows[0])),
-    notes: times.end(),
+    notes: times.cautions,
     zoneNotes: times.zoneNotes,
   };
 }

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { attribute, type Attributed } from "./attribution";
+import { attribute, type Attributed } from "../students/attribution";
 import { latenessOf } from "../time/deadline";
 import { lateRuleFrom } from "../rules";
 import { readTable, rosterFrom, tellDeadline, tellRoster } from "./roster-options";

@@ -1,9 +1,9 @@
 /** Reads the roster of a class. */
 import { labNames } from "../../course/registry";
 import type { AuthorInfo } from "../intake/author-info";
-import { Directory } from "./match/directory";
-import { matchOf } from "./match/owners";
-import { handleOf } from "./match/spellings";
+import { Directory } from "../students/match/directory";
+import { matchOf } from "../students/match/owners";
+import { handleOf } from "./spellings";
 import { LabNames } from "./table/lab-columns";
 import { PERSONAL, personIn, teamColumns, type Person } from "./table/person";
 import { inQuotes, RowError, TableError, type Row } from "./table/sheet";
@@ -22,12 +22,14 @@ export interface Enrolled extends Person, Times {
   isOffRoster?: boolean;
   /** Her team in the gradebook, even if the roster's teams count. Undefined if it doesn't list her. */
   exportedTeam?: string | undefined;
-  /** Her extension in the gradebook beside a roster. Undefined if the gradebook has no place for one. */
-  exportedExtension?: string | undefined;
+  /** If she has left the class, the team that she had a grade with. It still shares the work that she handed in. */
+  formerTeam?: string | undefined;
+  /** Her submission time in the gradebook beside a roster. */
+  exportedAtMs?: number | undefined;
 }
 
 /** What a table says about a class. */
-export type RosterFacts = Pick<Roster, "students" | "grouping" | "unreadTimes">;
+export type RosterFacts = Pick<Roster, "students" | "grouping">;
 
 /** The students whom submissions are matched to. */
 export type Enrollment = RosterFacts & { directory: Directory<Enrolled> };
@@ -89,7 +91,7 @@ export class Roster {
     this.cautions = [
       ...listUnder("Left out as comments", quotedList(comments.map(markedHandleOf))),
       ...ownerlessCells(table),
-      ...times.end(),
+      ...times.cautions,
     ];
   }
 
@@ -161,8 +163,6 @@ function withoutRepeats(listed: readonly RosterRow[]): RosterRow[] {
       if (first === next) continue;
       checkRepeat(first, next, `${column}, ${inQuotes(next.student[column])}`);
       const known = sections.get(first.student) ?? new Set(first.student.section.split(", "));
-      const { remarks } = next.student;
-      if (remarks) first.student.remarks = [...new Set([...(first.student.remarks ?? []), ...remarks])];
       sections.set(first.student, known.add(next.student.section));
       return false;
     }

@@ -1,5 +1,5 @@
 /** Tests that each input of the stage reaches the grades. */
-import type { Adjustments } from "../folder/adjustments-file";
+import type { Adjustments } from "../students/adjustments/adjustments-file";
 import { gradeOf, labWith, provenanceWith, testWith } from "../grade.fixture";
 import type { GradesFile } from "../result";
 import { Roster } from "../roster/roster";

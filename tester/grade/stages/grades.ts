@@ -1,11 +1,8 @@
 /** The fifth stage of grading a class: gives the results their students, weights, late penalties and adjustments. */
-import { withDoubtsWeighed } from "../doubts";
-import { withAdjustments } from "../folder/absentees";
-import type { Adjustments } from "../folder/adjustments-file";
-import { markOutdated } from "../folder/resubmissions";
-import { withHandGrades } from "../hand-graded";
+import { withAdjustments } from "../students/adjustments/apply";
+import type { Adjustments } from "../students/adjustments/adjustments-file";
 import type { GradesFile } from "../result";
-import { attribute, type Attributed } from "../roster/attribution";
+import { attribute, type Attributed } from "../students/attribution";
 import { recordOf, type Ledger } from "./ledger";
 import type { ClassResults } from "./results";
 import type { Grading } from "../class/resolve-options";
@@ -22,12 +19,10 @@ interface GradesOptions extends Pick<Grading, "worth" | "late"> {
   hunt?: Pick<Hunt, "judged"> | undefined;
 }
 
-/** @param earlier the gradings that show which files the adjustments were made for */
 export function gradesOf(
   { ledger, candidates, tested, provenance, students }: ClassResults,
   { hunt, worth, late }: GradesOptions,
   adjustments: Adjustments,
-  earlier: readonly (GradesFile | undefined)[] = [],
 ): ClassGrades {
   const { submissions, table: roster } = ledger;
   const hashes = new Map(provenance.submissions.map(({ name, hash }) => [name, hash]));
@@ -37,9 +32,9 @@ export function gradesOf(
     worth,
     hashes,
   });
-  const file = withAdjustments(
+  const graded = withAdjustments(
     { format: "raftlab/grades/1", provenance, grades: attributed.grades, ...recordOf(ledger, attributed), students },
     adjustments,
   );
-  return { ledger, attributed, graded: withDoubtsWeighed(withHandGrades(markOutdated(file, earlier)), earlier) };
+  return { ledger, attributed, graded };
 }

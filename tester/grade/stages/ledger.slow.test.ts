@@ -11,10 +11,10 @@ import { collectSubmission } from "../candidate/submission";
 import { mainFileOf } from "../candidate/rivals";
 import { noListener } from "../listener";
 import { Roster } from "../roster/roster";
-import { Teams } from "../roster/teams";
+import { Teams } from "../students/teams";
 import { ledgerOf, type Ledger } from "./ledger";
 import { choicesIn } from "../options";
-import { matchOf } from "../roster/match/owners";
+import { matchOf } from "../students/match/owners";
 
 const scratch = join(folderWith(), "class");
 

@@ -6,30 +6,18 @@ import type { Download } from "../intake/download";
 import { handedIn, type HandedIn, tellLeftOut } from "../intake/handed-in";
 import { innerDownloadsIn } from "../intake/inner-downloads";
 import { reopenRows } from "../intake/ledger";
-import { unclaimedIn, type Unclaimed } from "../intake/unclaimed";
+import { unclaimedIn, type Unclaimed } from "../students/match/unclaimed";
 import { warning, type Listener } from "../listener";
 import type { Choices } from "../options";
 import type { LedgerRow, GradesFile } from "../result";
-import type { Attributed } from "../roster/attribution";
-import { Confirmed } from "../roster/match/confirmed";
-import { labelOf } from "../roster/match/match";
-import { matchOf } from "../roster/match/owners";
+import type { Attributed } from "../students/attribution";
+import { Confirmed } from "../students/match/confirmed";
+import { labelOf } from "../students/match/match";
 import type { RosterOptions } from "../roster/roster";
 import { studentKey } from "../student";
-import { checkAliases } from "../students/aliases";
-import {
-  changesIn,
-  classTableOf,
-  exportedTimesOf,
-  NO_LISTING,
-  overriddenExtensionsIn,
-  unconfirmedExtensionsIn,
-  type ClassTable,
-  type Listing,
-} from "../students/enrollment";
-import { joinStudents, withoutSubmissions } from "../students/join";
-import { linkInWords, linksBy } from "../students/links";
-import { factsFinder } from "../students/outdated";
+import { classTableOf, NO_LISTING, type ClassTable, type Listing } from "../students/enrollment";
+import { joinStudents, stillKnown } from "../students/join/join";
+import { linksBy } from "../students/join/links";
 import type { StudentRow } from "../students/row";
 
 export interface Ledger {
@@ -41,7 +29,7 @@ export interface Ledger {
   table: ClassTable | undefined;
 }
 
-interface LedgerOptions extends Pick<Grading, "roster" | "protocol">, Partial<Pick<Grading, "book" | "typedMatches">> {
+interface LedgerOptions extends Pick<Grading, "roster" | "protocol">, Partial<Pick<Grading, "book" | "newMatches">> {
   options: Choices;
   /** How to read the gradebook's times. */
   reading?: RosterOptions;
@@ -52,9 +40,8 @@ interface LedgerOptions extends Pick<Grading, "roster" | "protocol">, Partial<Pi
 /** @throws UsageError if a match or the gradebook doesn't fit the class */
 export function ledgerOf(download: Download, asked: LedgerOptions, listener: Listener): Ledger {
   const warner = warning(listener);
-  const listing = listingIn(asked, listener);
-  const { held, table } = joinClass(download, listing, asked, listener);
-  const submissions = withGradebookTimes(held.submissions, table, listing);
+  const { held, table } = joinClass(download, listingIn(asked, listener), asked, listener);
+  const { submissions } = held;
   const unclaimed = unclaimedIn(submissions, table);
   const inner = innerDownloadsIn(submissions, table, warner);
   // Unpacking a download may settle the other doubts, so its reason comes first.
@@ -77,14 +64,7 @@ export function ledgerOf(download: Download, asked: LedgerOptions, listener: Lis
 
 function listingIn({ roster, book, options, reading = {} }: LedgerOptions, listener: Listener): Listing {
   if (roster !== undefined)
-    return {
-      ...roster,
-      table: "roster",
-      ...(book && {
-        exportedTimes: timesIn(book, reading, listener),
-        factsOf: factsFinder(book, reading.labs?.graded ?? []),
-      }),
-    };
+    return { ...roster, table: "roster", exportedTimes: book && timesIn(book, roster, reading, listener) };
   return book === undefined ? NO_LISTING : listingOf(options.gradebook!, book, reading, listener);
 }
 
@@ -95,42 +75,27 @@ function joinClass(
   asked: LedgerOptions,
   listener: Listener,
 ): { held: ReturnType<typeof handedIn>; table: ClassTable | undefined } {
-  const { roster, book, options, protocol, typedMatches = [], students: stored = [] } = asked;
+  const { roster, book, options, protocol, newMatches = [], students: stored = [] } = asked;
   const sources = { roster: roster?.students, entries: book?.entries, stored };
-  checkAliases(sources.roster, sources.entries);
   const first = joinStudents(sources);
-  const unlinked = listing === NO_LISTING ? undefined : classTableOf(withoutSubmissions(first.rows), listing);
+  const unlinked = listing === NO_LISTING ? undefined : classTableOf(stillKnown(first.rows), listing);
   const inventory = handedIn(download, { roster: unlinked?.directory, protocol });
   tellLeftOut(inventory, listener);
   const names = inventory.submissions.map(({ name }) => name);
-  const typed = new Confirmed(typedMatches);
+  const typed = new Confirmed(newMatches);
   typed.checkSubmissions(names, new Set(stored.flatMap(({ published }) => published?.submission ?? [])));
   if (unlinked === undefined) {
-    if (typedMatches.length > 0) throw new UsageError("--match needs --roster or --gradebook.");
+    if (newMatches.length > 0) throw new UsageError("--match needs --roster or --gradebook.");
     return { held: inventory, table: undefined };
   }
   const matches = new Confirmed(options.match);
   const submissions = matches.addedTo(inventory.submissions);
   const links = linksBy(submissions, unlinked);
   const joined = links.length === 0 ? first : joinStudents(sources, links);
-  const table = joined === first ? unlinked : classTableOf(withoutSubmissions(joined.rows), listing);
-  matches.checkStudents(names, table.directory);
-  const changes = [...changesIn(table), ...overriddenExtensionsIn(table), ...unconfirmedExtensionsIn(table)];
-  for (const each of [...joined.guesses, ...links.map(linkInWords), ...changes]) warning(listener).result(each);
+  const table = joined === first ? unlinked : classTableOf(stillKnown(joined.rows), listing);
+  matches.checkStudents(names, table.directory, (name) => typed.of(name) !== undefined);
+  for (const each of joined.refusals) warning(listener).result(each);
   return { held: { ...inventory, submissions }, table };
-}
-
-function withGradebookTimes(
-  submissions: readonly HandedIn[],
-  table: ClassTable | undefined,
-  listing: Listing,
-): readonly HandedIn[] {
-  if (table === undefined || !listing.exportedTimes?.size) return submissions;
-  return submissions.map((each) => {
-    const { owners } = matchOf(table.directory, each.name, each);
-    const own = owners.flatMap(({ row }) => exportedTimesOf(row, listing)?.submittedAtMs ?? []);
-    return own.length === 0 ? each : { ...each, gradebookMs: Math.max(...own) };
-  });
 }
 
 /** Returns the ledger as grades.json stores it. The entries of a student with several submissions are open too. */
@@ -143,7 +108,7 @@ export function recordOf(
     return submissions.map((name): [string, string] => [name, reason]);
   });
   return {
-    absent: absent?.map((student) => ({ ...student, open: waiting.get(studentKey(student)) })),
+    absent: absent?.map((student) => ({ ...student, ...waiting.get(studentKey(student)) })),
     ledger: reopenRows(rows, new Map(reasons)),
   };
 }

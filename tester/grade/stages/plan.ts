@@ -1,13 +1,12 @@
 /** The third stage of grading a class: decides which submissions take which tests. */
 import { nearest, UsageError } from "../../base/usage-error";
 import type { Choices } from "../options";
-import { ClassList } from "../folder/class-list";
+import { ClassList } from "../students/adjustments/class-list";
 import type { RegradeOptions } from "../folder/regrading";
 import type { HandedIn } from "../intake/handed-in";
-import { warning, type Listener } from "../listener";
 import { shardOf } from "../merge";
 import type { GradingPlan } from "../plan";
-import { Teams } from "../roster/teams";
+import { Teams } from "../students/teams";
 import type { Ledger } from "./ledger";
 
 interface PlanStageOptions {
@@ -25,11 +24,10 @@ export interface ClassPlan {
 }
 
 /** @throws UsageError if --only names no submission of the shard */
-export function planOf(ledger: Ledger, { tests, options }: PlanStageOptions, listener: Listener): ClassPlan {
+export function planOf(ledger: Ledger, { tests, options }: PlanStageOptions): ClassPlan {
   const { shard, force, failed, compare } = options;
   const list = classListOf(ledger);
   const only = options.only?.flatMap((name) => submissionsNamed(name, list, shardOf(ledger.submissions, shard)));
-  for (const caution of options.only?.flatMap((name) => list.cautionFor(name)) ?? []) warning(listener).note(caution);
   return { ledger, list, tests, shard, again: { force, failed, compare, only } };
 }
 

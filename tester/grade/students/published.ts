@@ -1,15 +1,15 @@
 /** Keeps track of what each student was given, and stops a command that would take it away by accident. */
-import { groupBy, indexBy } from "../../base/group-by";
+import { indexBy } from "../../base/group-by";
 import { few } from "../../base/text/few";
 import { shownLine } from "../../base/text/shown";
 import { UsageError } from "../../base/usage-error";
 import { hasSetTotal, isHandGraded } from "../hand-graded";
 import { hasTotal, ungradedIn, type Grade, type GradesFile } from "../result";
-import { shellWord } from "../roster/match/match";
+import { shellWord } from "./match/match";
 import { inQuotes } from "../roster/table/sheet";
 import { NO_SUBMISSION } from "../student";
-import { labelOfRow, personOf, rowsBySubmission } from "./table";
-import type { Attempt, Published, StudentRow } from "./row";
+import { enrollmentIn, labelOfRow, personOf, rowsBySubmission } from "./table";
+import type { Published, StudentRow } from "./row";
 
 export const UNPUBLISHED: Published = { cells: {}, points: [] };
 
@@ -20,12 +20,6 @@ export function gradeFinder(grades: readonly Grade[]): (row: StudentRow) => Grad
     submissions.length > 1 || isWaiting ? undefined : byName.get(submissions.at(0)?.name ?? NO_SUBMISSION + key);
 }
 
-/** Returns the students whose work the download lacks, and about whom the instructor has decided nothing. */
-export function missingIn({ grades, students = [] }: GradesFile): StudentRow[] {
-  const gradeOf = gradeFinder(grades);
-  return students.filter((row) => row.isMissing && !gradeOf(row) && !row.published?.isWithdrawn);
-}
-
 export interface Decisions {
   /** All submissions of the class. */
   names: ReadonlySet<string>;
@@ -33,45 +27,12 @@ export interface Decisions {
   isDecided: (submission: string) => boolean;
   /** Returns the student or the team that a match would name to confirm this submission's owners. */
   wordFor: (submission: string) => string;
-  /** Whether a submission comes from another account of the platform than an earlier one. */
-  isOtherAccount?: (submission: string, earlier: string) => boolean;
   /** A last sentence for the error. */
   advice?: string;
 }
 
-/** A new attempt may have a new name, so a student who has one loses nothing if the old name is gone. */
-function hasLost({ published, submissions, listedBy }: StudentRow, { names, isOtherAccount }: Decisions): boolean {
-  const { submission, isWithdrawn, team, mayBeTeammates } = published ?? UNPUBLISHED;
-  if (submission === undefined || isWithdrawn) return false;
-  const own = submissions.find(({ name }) => name === submission);
-  if (own !== undefined && (own.matchedBy !== "teammate" || own.copies === undefined)) return false;
-  // Each of a team's copies has its author's time, so it matters whose it is.
-  if (own !== undefined || submissions.some(({ copies }) => copies?.includes(submission))) return !mayBeTeammates;
-  const mayBeNamesakes = ({ name, matchedBy }: Attempt): boolean =>
-    matchedBy === "guess" && team === undefined && isOtherAccount?.(name, submission) === true;
-  return names.has(submission) || (submissions.every(mayBeNamesakes) && listedBy.length > 0);
-}
-
-/**
- * Returns a function that finds who has taken over the published submission of a student whom no table lists now. It
- * goes by the name, or by the files if they put points into her cell.
- */
-function heirFinder(rows: readonly StudentRow[]): (row: StudentRow) => readonly StudentRow[] {
-  const byName = rowsBySubmission(rows);
-  const byHash = groupBy(rows, ({ submissions }) => submissions.at(0)?.hash);
-  return ({ listedBy, submissions, published = UNPUBLISHED }) => {
-    const { submission, hash, isWithdrawn, points } = published;
-    if (listedBy.length > 0 || submissions.length > 0 || submission === undefined || isWithdrawn) return [];
-    const hasPoints = hash && points.some(({ value, state }) => value > 0 && state !== "withdrawn");
-    const heirs = byName.get(submission) ?? (hasPoints ? byHash.get(hash) : undefined) ?? [];
-    // Her teammates had it already.
-    const isShared = heirs.some(
-      (heir) =>
-        heir.published?.submission === heir.submissions[0].name &&
-        (heir.published.submission === submission || heir.published.hash === hash),
-    );
-    return isShared ? [] : heirs;
-  };
+function hasLost({ published, submissions }: StudentRow): boolean {
+  return published?.submission !== undefined && !published.isWithdrawn && submissions.length === 0;
 }
 
 const LOSSES_SHOWN = 10;
@@ -79,18 +40,16 @@ const LOSSES_SHOWN = 10;
 /**
  * Withdraws the points of each student whose submission the instructor has given to someone else, or to nobody.
  *
- * @throws UsageError if a student has lost the submission of her published grade in any other way
+ * @throws UsageError if a student who is still in the class has lost her submission in any other way
  */
 export function withLossesSettled(rows: readonly StudentRow[], decisions: Decisions): StudentRow[] {
   const owners = rowsBySubmission(rows);
-  const heirsOf = heirFinder(rows);
-  const lost = new Set(rows.filter((row) => hasLost(row, decisions) || heirsOf(row).length > 0));
-  const isDecided = ({ published }: StudentRow): boolean => decisions.isDecided(published!.submission!);
-  const unsettled = [...lost].filter((row) => !isDecided(row));
-  const lines = unsettled
-    .filter((row) => row.listedBy.length > 0 || heirsOf(row).length > 0)
-    .map((row) => lossOf(row, owners, heirsOf(row), decisions));
-  if (lines.length === 0) return rows.map((row) => (lost.has(row) && isDecided(row) ? withdrawn(row) : row));
+  const isEnrolled = enrollmentIn(rows);
+  const isDecided = (row: StudentRow): boolean => hasLost(row) && decisions.isDecided(row.published!.submission!);
+  const lines = rows
+    .filter((row) => hasLost(row) && !isDecided(row) && isEnrolled(row))
+    .map((row) => lossOf(row, owners, decisions));
+  if (lines.length === 0) return rows.map((row) => (isDecided(row) ? withdrawn(row) : row));
   throw new UsageError(
     [
       "No grade was changed, because a student with a published grade would lose that submission:",
@@ -101,25 +60,10 @@ export function withLossesSettled(rows: readonly StudentRow[], decisions: Decisi
   );
 }
 
-function lossOf(
-  row: StudentRow,
-  owners: ReadonlyMap<string, StudentRow[]>,
-  heirs: readonly StudentRow[],
-  { names, wordFor }: Decisions,
-): string {
+function lossOf(row: StudentRow, owners: ReadonlyMap<string, StudentRow[]>, { names, wordFor }: Decisions): string {
   const submission = row.published!.submission!;
-  const next = row.submissions.at(0)?.name;
-  if (next !== undefined && !names.has(submission))
-    return `${labelOfRow(row)}: ${inQuotes(submission)} is gone, and ${inQuotes(next)} is from another account. If both are this student's, add --match ${shellWord(`${next}=${wordFor(next)}`)}`;
-  const others =
-    owners
-      .get(submission)
-      ?.filter((each) => each !== row)
-      .map(labelOfRow)
-      .join(" and ") ?? "nobody";
-  const gone =
-    heirs.length === 0 ? "is gone" : `is gone, and its files now count for ${heirs.map(labelOfRow).join(" and ")}`;
-  const fate = names.has(submission) ? `now belongs to ${others}` : gone;
+  const others = owners.get(submission)?.map(labelOfRow).join(" and ") ?? "nobody";
+  const fate = names.has(submission) ? `now belongs to ${others}` : "is gone";
   const match = shellWord(`${submission}=${owners.has(submission) ? wordFor(submission) : ""}`);
   return `${labelOfRow(row)}: ${inQuotes(submission)} ${fate}. To withdraw that grade, add --match ${match}`;
 }
@@ -143,25 +87,14 @@ export function isByHand({ isAbsent, labs }: Grade): boolean {
 export function withGradesPublished(file: GradesFile, before: readonly Grade[] = []): StudentRow[] {
   const gradeOf = gradeFinder(file.grades);
   const earlierOf = gradeFinder(before);
+  const isEnrolled = enrollmentIn(file.students ?? []);
   const isWholeClass = ungradedIn(file).length === 0;
   return (file.students ?? []).map((row) => {
     const grade = gradeOf(row);
     const { cells, points } = row.published ?? UNPUBLISHED;
     if (grade !== undefined && hasTotal(grade)) {
-      const { submission, submissionHash: hash } = grade;
-      const team = personOf(row).team || undefined;
-      if (grade.isAbsent) return row;
-      return {
-        ...row,
-        published: {
-          submission,
-          hash,
-          team,
-          mayBeTeammates: mayBeByTeammate(row.submissions[0], grade),
-          cells,
-          points,
-        },
-      };
+      const team = isEnrolled(row) ? personOf(row).team || undefined : row.published?.team;
+      return grade.isAbsent ? row : { ...row, published: { submission: grade.submission, team, cells, points } };
     }
     if (isInOtherShard(row, grade)) return followingAttempt(row);
     // Another shard may have her adjustment.
@@ -179,16 +112,7 @@ export function isInOtherShard({ submissions, isWaiting }: StudentRow, grade: Gr
 function followingAttempt(row: StudentRow): StudentRow {
   const { published, submissions } = row;
   if (published?.submission === undefined || published.isWithdrawn) return row;
-  const [attempt] = submissions;
-  return {
-    ...row,
-    published: { ...published, submission: attempt.name, hash: attempt.hash, mayBeTeammates: mayBeByTeammate(attempt) },
-  };
-}
-
-/** Older versions didn't record authors, but a grade's only student must be one. */
-function mayBeByTeammate({ matchedBy }: Attempt, grade?: Grade): true | undefined {
-  return (matchedBy === "earlier" ? grade?.students?.length !== 1 : matchedBy === "teammate") || undefined;
+  return { ...row, published: { ...published, submission: submissions[0].name } };
 }
 
 function withoutHandGrade(row: StudentRow): StudentRow {

@@ -26,6 +26,8 @@ const attemptSchema = z.object({
   time: z.string().optional(),
   /** `id` also covers a login and a team's name. `earlier` means that an older version made the match. */
   matchedBy: z.enum(["id", "guess", "match", "teammate", "earlier"]),
+  /** Why the submission's match is only a guess, as a clause that follows "because". */
+  guessedBecause: z.string().optional(),
   /** Her team's other submissions, which have the same files. */
   copies: texts.optional(),
 });
@@ -33,12 +35,8 @@ const attemptSchema = z.object({
 const publishedSchema = z.object({
   /** The last submission that gave her a grade. */
   submission: z.string().optional(),
-  /** That submission's hash. */
-  hash: z.string().optional(),
   /** Her team at that time, if she had one. */
   team: z.string().optional(),
-  /** Set unless she is known to have handed it in herself. */
-  mayBeTeammates: z.literal(true).optional(),
   /** Set once the instructor has taken that submission from her. */
   isWithdrawn: z.literal(true).optional(),
   /** The last text written into each of her cells, by column. */
@@ -46,11 +44,6 @@ const publishedSchema = z.object({
   /** All points ever written into her cells. Any file may have been imported, so any export may have them. */
   points: z.array(z.object({ value: z.number(), state: z.enum(["tested", "by hand", "withdrawn"]) })),
 });
-
-/** The texts of her cells in an export. A field is absent if the export has no such column. */
-const exportedFactsSchema = z
-  .object({ submitted: z.string(), extension: z.string(), deadline: z.string(), team: z.string() })
-  .partial();
 
 export const studentRowSchema = z.object({
   /** Assigned once, and unique in the table. It stays if her name or her login changes. */
@@ -62,6 +55,8 @@ export const studentRowSchema = z.object({
   gradebook: personSchema.optional(),
   /** Set if only a guess says that these two rows are one student's. */
   isGuess: z.literal(true).optional(),
+  /** Why, as a clause that follows "because". Absent in older grades. */
+  guessedBecause: z.string().optional(),
   formerLogins: texts,
   /** She has a grade only if there is exactly one. */
   submissions: z.array(attemptSchema),
@@ -71,20 +66,11 @@ export const studentRowSchema = z.object({
   isMissing: z.literal(true).optional(),
   /** Her own extension when the class was last graded. */
   extension: z.string().optional(),
-  /** Her cell "submitted" at that time, in the table that listed the class. */
-  submittedText: z.string().optional(),
   /** The columns in which the last export takes no grade for her, because she is excused or the grade is locked. */
   closedColumns: texts.optional(),
-  /** What the export said when the class was last graded. */
-  gradedWith: exportedFactsSchema.optional(),
-  /** The earlier points beside "Needs Grading" in her cells, when her attempt was graded. */
-  awaited: z.string().optional(),
-  /** How a later export contradicts her grade, as a clause that follows her name. */
-  outdated: z.string().optional(),
   published: publishedSchema.optional(),
 });
 
 export type StudentRow = z.infer<typeof studentRowSchema>;
-export type ExportedFacts = z.infer<typeof exportedFactsSchema>;
 export type Attempt = z.infer<typeof attemptSchema>;
 export type Published = z.infer<typeof publishedSchema>;

@@ -1,8 +1,7 @@
 /** Reads and extends the table of students, which alone says whose a submission, a page or a cell is. */
-import { aliasesOf, Directory, type Past } from "../roster/match/directory";
-import { fullLabelOf } from "../roster/match/match";
-import { handleOf } from "../roster/match/spellings";
-import { isParticipant, NO_PERSON, type Person } from "../roster/table/person";
+import { aliasesOf, Directory, type Past } from "./match/directory";
+import { fullLabelOf } from "./match/match";
+import { NO_PERSON, type Person } from "../roster/table/person";
 import { studentKey, type Student } from "../student";
 import type { StudentRow } from "./row";
 
@@ -34,19 +33,6 @@ export function pastOfRow({ formerLogins, listedBy, published }: StudentRow): Pa
   return { formerLogins, listedBy, lastSubmission, lastTeam: published?.team };
 }
 
-/** Drops a former login once a match has given the submission of that name to the login's present holder. */
-export function withoutPassedLogins(rows: readonly StudentRow[]): StudentRow[] {
-  const passed = new Set(
-    rows.flatMap((row) => {
-      const matched = row.submissions
-        .filter(({ matchedBy }) => matchedBy === "match")
-        .map(({ name }) => handleOf(name));
-      return matched.filter((name) => personOf(row).logins.map(handleOf).includes(name));
-    }),
-  );
-  return rows.map((row) => ({ ...row, formerLogins: row.formerLogins.filter((each) => !passed.has(handleOf(each))) }));
-}
-
 /** Returns a function that finds who a row's student is, and whether a classmate has her name. */
 export function personFinder(rows: readonly StudentRow[]): (row: StudentRow) => Person & Pick<Student, "hasNamesake"> {
   const directory = new Directory(rows.map(personOf));
@@ -54,6 +40,12 @@ export function personFinder(rows: readonly StudentRow[]): (row: StudentRow) => 
     const person = personOf(row);
     return directory.byName(person.name).length > 1 ? { ...person, hasNamesake: true } : person;
   };
+}
+
+/** Returns a function that says whether a student is in the class: on the roster, or without one, in the gradebook. */
+export function enrollmentIn(rows: readonly StudentRow[]): (row: StudentRow) => boolean {
+  const listing = rows.some(({ listedBy }) => listedBy.includes("roster")) ? "roster" : "gradebook";
+  return ({ listedBy }) => listedBy.includes(listing);
 }
 
 export function labelOfRow(row: StudentRow): string {
@@ -73,22 +65,6 @@ export function studentOf(person: Person & Pick<Student, "key" | "hasNamesake">,
     ...(hasNamesake && { hasNamesake }),
     ...(submissions > 1 && { submissions }),
     ...(key !== undefined && key !== studentKey({ name, id, login }) && { key }),
-  };
-}
-
-/** The inverse of {@link studentOf}, as far as a stored student allows. */
-export function personFrom({ name, id, login, section, aliases = [] }: Student): Person {
-  const participant = [id, ...aliases].find((each) => isParticipant(each) && /\W/.test(each)) ?? "";
-  return {
-    ...NO_PERSON,
-    name,
-    id,
-    login,
-    section,
-    handles: [id, login, ...aliases].filter(Boolean),
-    ids: id === "" || id === participant ? [] : [id],
-    logins: login === "" ? [] : [login],
-    participant,
   };
 }
 

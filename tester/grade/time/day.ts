@@ -112,12 +112,3 @@ export function daysFrom(text: string): Day[] {
   const [one, other] = numbers as [string, string];
   return one.length === 4 ? dayOf(one, month, other) : dayOf(other, month, one);
 }
-
-/** Returns the weekday whose English name a text starts with. Monday is 1. */
-export function weekdayIn(text: string): number | undefined {
-  const word = /^[a-z]{3,}/i.exec(text)?.[0].toLowerCase();
-  if (word === undefined) return undefined;
-  return (
-    Info.weekdays("long", { locale: "en" }).findIndex((name) => name.toLowerCase().startsWith(word)) + 1 || undefined
-  );
-}

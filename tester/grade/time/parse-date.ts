@@ -1,7 +1,7 @@
 /** Parses deadlines such as `2026-12-07 23:59`, `2026-12-07T23:59+01:00` and `7 December 2026, 11:59 PM PST`. */
 import { DateTime, type Zone } from "luxon";
 import type { DateOrder } from "./day";
-import { byWeekday, deadlineOf, readingsOf, TimeError, type TimeReading } from "./readings";
+import { deadlineOf, readingsOf, TimeError, type TimeReading } from "./readings";
 
 /** A class's conventions for dates and times. */
 export interface DateLocale {
@@ -33,11 +33,6 @@ export function momentFrom(text: string, locale: DateLocale = {}): number | unde
 export function deadlineFrom(text: string, locale: DateLocale = {}): number | undefined {
   const reading = readingOf(text, locale);
   return reading && deadlineOf(reading).toMillis();
-}
-
-export function hasWrongWeekday(text: string, locale: DateLocale): boolean {
-  const reading = readingOf(text, locale);
-  return reading !== undefined && byWeekday(text, reading) !== undefined;
 }
 
 /** Returns the moment at which a zone's clocks show what those in UTC show at `ms`. */

@@ -1,6 +1,6 @@
 /** Splits a string into date, time and zone, and returns every point in time that it could mean. */
 import { DateTime, type Zone } from "luxon";
-import { daysFrom, weekdayIn, type Day } from "./day";
+import { daysFrom, type Day } from "./day";
 import { isAmbiguousZone, zoneFrom } from "./zone";
 
 export interface TimeReading extends Pick<Day, "order" | "isShort"> {
@@ -93,21 +93,6 @@ export function readingsOf(text: string, own?: Zone, otherwise = own): TimeReadi
     const hasSeconds = parts.clock?.second !== undefined;
     return moment.isValid ? [{ ...how, moment, hasTime: parts.clock !== undefined, hasSeconds, hasZone }] : [];
   });
-}
-
-/** Like {@link readingsOf}, for a time that is only compared with others. It ignores an ambiguous zone. */
-export function clockReadingsOf(text: string, zone?: Zone): TimeReading[] {
-  return readingsOf(
-    text.replace(/\(?([a-z]+)\)?/gi, (all, word: string) => (isAmbiguousZone(word) ? "" : all)),
-    zone,
-  );
-}
-
-/** If a text's weekday contradicts its date, returns the nearest day that has that weekday. */
-export function byWeekday(text: string, reading: TimeReading): TimeReading | undefined {
-  const { moment } = reading;
-  const ahead = ((weekdayIn(text) ?? moment.weekday) - moment.weekday + 7) % 7;
-  return ahead === 0 ? undefined : { ...reading, moment: moment.plus({ days: ahead > 3 ? ahead - 7 : ahead }) };
 }
 
 /** Returns the last second of a deadline: `23:59` includes that whole minute, and a date includes the whole day. */

@@ -3,12 +3,12 @@ import { createRequire } from "node:module";
 import type { Command } from "commander";
 import { few } from "../../../base/text/few";
 import { isUsageError, UsageError } from "../../../base/usage-error";
-import { line, shown, shownLine } from "../../../base/text/shown";
+import { line, shown } from "../../../base/text/shown";
 import { MachineFault } from "../../../base/fault";
 import { chooseScenarios, labsIn } from "../../../course/choose-tests";
 import { defaultProtocol, isLab, protocolOfLab } from "../../../course/registry";
 import { parseToken } from "../../../course/token";
-import { classListOf, type ClassList } from "../../../grade/folder/class-list";
+import { classListOf, type ClassList } from "../../../grade/students/adjustments/class-list";
 import { folderName } from "../../../grade/candidate/folder-name";
 import { graderKit } from "../../../grade/execute/grader-kit";
 import { gradesFileIn, hasGrades } from "../../../grade/folder/grades-file";
@@ -126,7 +126,6 @@ function comparerFor(command: Command, grade: Grade): SubmissionAsked["compareWi
  * UsageError
  */
 function submissionCalled(name: string, list: ClassList): string {
-  for (const caution of list.cautionFor(name)) sayAside(shownLine(caution));
   const meant = list.meantBy(name);
   if ("objection" in meant && meant.isUnknown) return name;
   if ("objection" in meant) throw new UsageError(`"${name}" ${meant.objection}.`);

@@ -1,10 +1,9 @@
-/** The first section of the class report: the students who need the instructor's attention, and why. */
+/** The class report's section on the students who need the instructor's attention, and why. */
 import { shownStatusOf } from "../../hand-graded";
 import { groupBy } from "../../../base/group-by";
 import { escape, isolate, table } from "../../../report/markup";
 import { isRounding } from "../../../score/scale";
 import { dependsOnMachine } from "../../execute/repetition";
-import { hasOutdatedAdjustment } from "../../folder/resubmissions";
 import {
   hasTotal,
   isGraded,
@@ -19,7 +18,7 @@ import type { Student } from "../../student";
 import { faint, nameLink, section } from "../markup";
 import { sheetOf, deductionsOf } from "../../sheet";
 import { cell, headCells, tableRow } from "./section";
-import { labelOf } from "../../roster/match/match";
+import { labelOf } from "../../students/match/match";
 import { shownLine } from "../../../base/text/shown";
 import type { Caution } from "../../listener";
 import { isStray, type FolderFacts } from "./next-section";
@@ -61,19 +60,9 @@ const CONCERNS: readonly Concern[] = [
     applies: isOneOfSeveral,
   },
   {
-    title: "Withheld",
-    advice: "The inputs contradict each other. The warnings below say how to settle that.",
+    title: "Late, without a time",
+    advice: "The penalty is unknown until the roster has the time.",
     applies: isWithheld,
-  },
-  {
-    title: "Adjusted for earlier files",
-    advice: 'The adjustment still counts. <a href="#adjustments">Details</a>',
-    applies: hasOutdatedAdjustment,
-  },
-  {
-    title: "Disputed time",
-    advice: "The download or the gradebook gives other late days than the time that counts. Each name links to both.",
-    applies: ({ timeDispute }) => timeDispute !== undefined,
   },
   {
     title: "Rejected",

@@ -2,11 +2,12 @@
 import { counted } from "../../../base/text/counted";
 import { listed } from "../../../base/text/shown";
 import { escape } from "../../../report/markup";
-import { hasOutdatedAdjustment, OUTDATED_ADVICE } from "../../folder/resubmissions";
 import { UNSUPPORTED_ADVICE } from "../../hand-graded";
 import { LEDGER_FILE } from "../../intake/ledger";
 import { isGraded, unsupportedLabs, whyOpen, type Grade, isOneOfSeveral, isWithheld } from "../../result";
+import { MISSING_TIME_ADVICE } from "../../students/missing-time";
 import { section } from "../markup";
+import type { ChangeList } from "../../changes/change-list";
 import type { Caution } from "../../listener";
 
 /** The facts about a graded folder that its grades don't show. */
@@ -19,6 +20,7 @@ export interface FolderFacts {
   waiting?: number | undefined;
   /** The assignment and the date. */
   heading?: string | undefined;
+  changes?: ChangeList | undefined;
   /** What the command warned about. */
   cautions?: readonly Caution[] | undefined;
   /** Whether there is a roster or a gradebook, so that each submission should have a student. */
@@ -47,10 +49,7 @@ function stepsToFinish(grades: readonly Grade[], { shard, waiting = 0, knowsStud
     decisions.push(
       `<b>Match ${counted(strays, "submission")} to a student,</b> with <code>--match SUBMISSION=LOGIN</code>. If one isn’t from your class, remove it, or leave out the login.`,
     );
-  if (grades.some(isWithheld))
-    decisions.push("<b>Settle the withheld grades.</b> The warnings in the first section say how.");
-  if (grades.some(hasOutdatedAdjustment))
-    decisions.push(`<b>Review the adjustments that were made for earlier files.</b> ${OUTDATED_ADVICE}`);
+  if (grades.some(isWithheld)) decisions.push(`<b>Give the late work its time.</b> ${escape(MISSING_TIME_ADVICE)}`);
   const retried = grades.filter(needsRetry).length;
   if (decisions.length === 0 && retried === 0) return [];
   const why =

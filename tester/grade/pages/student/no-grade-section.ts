@@ -50,8 +50,8 @@ const SEVERAL: Cause = {
 };
 
 const WITHHELD: Cause = {
-  why: "The course’s records disagree about this submission’s team, its late days or an adjustment.",
-  next: "The instructor will check them. You don’t need to do anything.",
+  why: "The platform flags this submission as late, but the grader doesn’t know when it was made.",
+  next: "The instructor will enter the time. You don’t need to do anything.",
 };
 
 const TESTS_SHOWN = 5;

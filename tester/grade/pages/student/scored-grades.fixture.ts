@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { latenessInWords } from "../../../score/corrections";
 import { roundPoints } from "../../../score/round-points";
 import { scoredLab } from "../../execute/unit";
-import { applyAdjustments } from "../../folder/adjustments-file";
+import { applyAdjustments } from "../../students/adjustments/adjustments-file";
 import { FAILED_TEST, gradeWith, labWith, REJECTED_LAB, testWith } from "../../grade.fixture";
 import type { Grade, LabGrade, TestGrade } from "../../result";
 

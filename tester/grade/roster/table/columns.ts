@@ -28,6 +28,7 @@ const NAMES = {
   submission: `submission id, student repository name`,
   role: `role, roles, rolle, rôle, rol`,
   dialect: `dialect`,
+  status: `status, statut, estado, estatus, stato`,
   extension: `extension, extensions, extension days, extension in days, days extension, days of extension, extra days,
     extension hours, extension in hours, extra hours, extension date, extension due date, extension until, extended to,
     extended until, extended deadline, extended due date, deadline extension, verlängerung, fristverlängerung,

@@ -1,7 +1,7 @@
 /** Rejects a table in which a row or a cell isn't where the header says, because its values would be lost. */
 import { counted } from "../../../base/text/counted";
-import { IDENTITY, isForTimes, type Meaning } from "./columns";
-import { inQuotes, RowError, textsOf, type Row, type TableSheet } from "./sheet";
+import { IDENTITY, type Meaning } from "./columns";
+import { RowError, textsOf, type Row, type TableSheet } from "./sheet";
 
 interface Layout {
   sheet: TableSheet;
@@ -17,10 +17,7 @@ export function checkLayout(table: Layout): void {
   // Only CSV has separators and quotation marks to get wrong.
   if (table.sheet.name !== undefined) return;
   checkShifts(table);
-  for (const row of table.rows) {
-    checkQuotes(table, row);
-    checkShortRow(table, row);
-  }
+  for (const row of table.rows) checkQuotes(table, row);
 }
 
 export function aboveHeader({ number }: Row): RowError {
@@ -85,17 +82,5 @@ function checkQuotes({ sheet, columns }: Layout, row: Row): void {
   if (row.cells.some(({ text }) => isBetweenCells(text) && holdsRow(text)))
     throw new RowError(
       `row ${row.number} has a lone quotation mark, which hides the next row: write the value instead`,
-    );
-}
-
-const TIME = /^\d+ (days?|hours?|weeks?)$|^\d+[-./]\d+[-./]\d+\b/i;
-
-/** A row may omit its last cells. But if it ends with a time just before a column of times, it lacks a separator. */
-function checkShortRow({ sheet, columns }: Layout, row: Row): void {
-  const [own, next] = columns.slice(row.cells.length - 1, row.cells.length + 1);
-  if (!isForTimes(next?.meaning) || own.meaning === undefined || isForTimes(own.meaning)) return;
-  if (TIME.test(textsOf(row)[own.index]))
-    throw new RowError(
-      `row ${row.number} is short, and has a time in ${inQuotes(own.name)}: add the missing ${JSON.stringify(sheet.layout.separator)}`,
     );
 }

@@ -1,11 +1,12 @@
 /** Reads the person in a row of a roster or a gradebook. */
-import { handleOf } from "../match/spellings";
+import { handleOf } from "../spellings";
 import { keyOf, type Meaning } from "./columns";
+import type { Account } from "./platforms";
 import type { Row } from "./sheet";
 import type { Column, Table } from "./table";
 
 /** A field is empty if the table doesn't have it. */
-export interface Person {
+export interface Person extends Account {
   name: string;
   id: string;
   login: string;
@@ -18,10 +19,6 @@ export interface Person {
   logins: readonly string[];
   /** The one of `logins` that is a GitHub username. */
   github?: string | undefined;
-  /** The number that Canvas puts in file names. */
-  canvasId: string;
-  /** Moodle's identifier, such as `Participant 40213`, in any language. */
-  participant: string;
   /** The platform's names for this person's submission. */
   submissionNames: readonly string[];
 }
@@ -49,24 +46,14 @@ export function asPerson(person: Person): Person {
 
 export const PERSONAL: readonly Meaning[] = ["name", "first", "last", "id", "login", "section", "team", "submission"];
 
-/**
- * Matches a word and a number, such as `Participant 40213`. The word has a minimum length, so that student ids don't
- * match.
- */
-export const PARTICIPANT = /^(?:\p{L}[\p{L}\p{M}/*:.() ]{5,40}|\p{Lo}{2,6}) ?\d+$/u;
-
-export function isParticipant(id: string): boolean {
-  return PARTICIPANT.test(id);
-}
-
-/** Matches Canvas's special rows: the maximum points, and the test student. */
-const NOBODY = /^(points possible|student, test)$/i;
-/** Canvas's test student, in a gradebook with separate columns for first and last names. */
-const TEST_STUDENT = "Test Student";
-
-/** Matches the ways in which people and Moodle write that a student has no team. */
-const NO_TEAM =
-  /^([-–—?]*|n\/?a|none|null|nan|false|no|tb[ad]|solo|alone|individual|unassigned|(no|default) (team|group)s?|(not a )?member of .*|keine( gruppe)?|standardgruppe|groupe par défaut|grupo por defecto)$/i;
+/** The cells that say that a student has no team, as people and Moodle write them. Any other cell names a team. */
+const NO_TEAM = new Set(
+  `n/a, none, no, tba, tbd, solo, alone, individual, unassigned, no team, no group, no groups, no partner, default team,
+  default group, not a member of any group, member of more than one group, keine, keine gruppe, standardgruppe,
+  groupe par défaut, grupo por defecto`
+    .split(",")
+    .map(keyOf),
+);
 
 /**
  * Ignores the slips of typing one name in several rows. Other punctuation counts, because `C++` and `C#` may be two
@@ -77,7 +64,8 @@ export function teamKey(team: string): string {
 }
 
 export function isNoTeam(team: string): boolean {
-  return NO_TEAM.test(team.replace(/\.$/, ""));
+  // Moodle appends ", so unable to make submissions".
+  return /^[-–—?.]*$/.test(team) || NO_TEAM.has(keyOf(team.replace(/, so unable .*/, "")));
 }
 
 /** Returns the columns that surely list teams. A column such as "Group" may list tutorials instead. */
@@ -105,14 +93,6 @@ function handleIn(table: Table, row: Row, column: Column): string {
   return text;
 }
 
-function canvasIdIn(table: Table, row: Row): string {
-  const named = (key: string): Column | undefined => table.columnsOf("id").find(({ name }) => keyOf(name) === key);
-  // A TA's export may lack the SIS columns.
-  const isGradebook = table.columnsOf("login").some(({ name }) => keyOf(name) === "sisloginid") || table.hasPointsRow;
-  const column = isGradebook ? named("id") : named("canvasuserid");
-  return column === undefined ? "" : table.text(row, column);
-}
-
 /** Returns undefined if the row isn't a person. @throws RowError */
 export function personIn(table: Table, row: Row): Person | undefined {
   const all = (meaning: Meaning): string[] =>
@@ -124,9 +104,9 @@ export function personIn(table: Table, row: Row): Person | undefined {
   const ids = all("id");
   const logins = all("login");
   const handles = [...ids, ...logins];
-  if (name === "" ? handles.length === 0 : NOBODY.test(name)) return undefined;
-  const canvasId = canvasIdIn(table, row);
-  if (name === TEST_STUDENT && canvasId !== "") return undefined;
+  const account = table.platform.accountIn(table, row, name);
+  if (account === undefined || (name === "" && handles.length === 0)) return undefined;
+  const { canvasId, participant } = account;
   const group = table.value(row, "team");
   const sure = teamColumns(table);
   const team = sure.length === 0 ? group : table.valueIn(row, sure);
@@ -141,10 +121,10 @@ export function personIn(table: Table, row: Row): Person | undefined {
     section: table.value(row, "section") || group,
     team,
     handles,
-    ids: ids.filter((id) => id !== canvasId && !isParticipant(id)),
+    ids: ids.filter((id) => id !== canvasId && id !== participant),
     logins,
     canvasId,
-    participant: ids.find(isParticipant) ?? "",
+    participant,
     submissionNames: all("submission"),
     ...(github !== "" && { github }),
   };

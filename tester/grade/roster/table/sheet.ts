@@ -4,8 +4,6 @@ export interface Cell {
   readonly text: string;
   /** Whether the cell was quoted, so that a gradebook can be written back unchanged. */
   readonly quoted: boolean;
-  readonly isStruck?: true;
-  readonly comment?: string;
   /** Set if it is merged with the cell above, whose text it repeats. */
   readonly isRepeat?: true;
   /** If it is merged with a cell to its left, the index of that cell, which has the text. */

@@ -12,7 +12,7 @@ const UNITS: readonly [unit: "days" | "hours", times: number, words: RegExp][] =
 export const OTHER_UNIT =
   /%|\b(percent|points|min|mins|minutes?|minuten|seconds?|months?|business|working|school|werktage)\b/i;
 
-export function unitIn(words: readonly string[]): (typeof UNITS)[number] | undefined {
+function unitIn(words: readonly string[]): (typeof UNITS)[number] | undefined {
   return UNITS.find(([, , pattern]) => words.some((word) => pattern.test(keyOf(word))));
 }
 

@@ -2,13 +2,9 @@
  * Reads the Status column of Moodle's worksheet: `Submitted for grading - Extension granted until: …`.
  */
 import { readingsOf } from "../../time/readings";
-import { keyOf } from "./columns";
 import type { Row } from "./sheet";
 import type { Column, Table } from "./table";
 import { TimeColumn, type TimeOptions } from "./time-column";
-import { PARTICIPANT } from "./person";
-
-const NAMES = ["status", "statut", "estado", "estatus", "stato"];
 
 /**
  * Detects an extension in Moodle's status, in any language. No other part of the status has a date: lateness is a
@@ -28,11 +24,7 @@ function timeAtEnd(text: string, { zone }: TimeOptions): string {
 }
 
 function statusColumnOf(table: Table): Column | undefined {
-  return table.columns.find(({ name }) => NAMES.includes(keyOf(name)));
-}
-
-function isWorksheet(table: Table): boolean {
-  return table.columnsOf("id").some((id) => table.hasCell(id, PARTICIPANT));
+  return table.columnsOf("status").at(0);
 }
 
 /** Moodle separates the parts of a status with dashes. Older versions use newlines. */
@@ -48,38 +40,22 @@ function extensionsIn(status: string, isMoodle: boolean): string[] {
 export function statusExtensions(table: Table, rows: readonly Row[]): string[] {
   const column = statusColumnOf(table);
   if (column === undefined) return [];
-  const isMoodle = isWorksheet(table);
+  const isMoodle = table.platform.name === "Moodle";
   const labelled = (part: string): string => (EXTENSION.test(part) ? part : `Extension: ${part}`);
   return rows.map((row) => extensionsIn(table.peek(row, column), isMoodle).map(labelled).join(" - "));
 }
 
-/** What a status says about a student's submission. */
+/** What a status says about a student's submission. Both are false for a status that can't be read. */
 export interface SubmissionStatus {
   hasSubmitted: boolean;
-  /** Both are false for a draft, or for a status that can't be read. */
-  hasNothing: boolean;
-  /** It is 0 unless the status has a part such as `7 hours 1 min late`. */
-  lateMs: number;
+  isLate: boolean;
 }
-
-const UNITS_MS = { day: 86_400_000, hour: 3_600_000, min: 60_000 };
 
 export function statusIn(table: Table, row: Row): SubmissionStatus | undefined {
   const column = statusColumnOf(table);
   if (column === undefined) return undefined;
-  const text = table.text(row, column);
-  // A translated status can't be read, but a worksheet has a time only for a student who has uploaded something.
-  const hasUpload =
-    !/^(no|draft|reopened)\b/i.test(text) &&
-    PARTICIPANT.test(table.value(row, "id")) &&
-    /\d/.test(table.value(row, "submitted"));
-  const span = /(\d{1,3} [a-z]+ ){1,3}late\b/.exec(text)?.[0] ?? "";
-  const parts = Object.entries(UNITS_MS).map(([unit, ms]) => ms * Number(span.match(`(\\d+) ${unit}`)?.[1] ?? 0));
-  return {
-    hasSubmitted: /^(submitted|(un)?graded)\b/i.test(text) || hasUpload,
-    hasNothing: /^(no submission|missing)\b/i.test(text),
-    lateMs: parts.reduce((a, b) => a + b),
-  };
+  const text = table.peek(row, column);
+  return { hasSubmitted: /^(submitted|(un)?graded)\b/i.test(text), isLate: /\d [a-z]+ late\b/.test(text) };
 }
 
 export class StatusColumn {
@@ -89,7 +65,7 @@ export class StatusColumn {
   static of(table: Table, options: TimeOptions): StatusColumn | undefined {
     const column = statusColumnOf(table);
     if (column === undefined) return undefined;
-    const status = new StatusColumn(table, column, isWorksheet(table), options);
+    const status = new StatusColumn(table, column, table.platform.name === "Moodle", options);
     return table.rows.some((row) => status.hasExtension(row)) ? status : undefined;
   }
 

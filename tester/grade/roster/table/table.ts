@@ -17,6 +17,7 @@ import {
 } from "./sheet";
 import { listUnder } from "../../listener";
 import { checkLayout } from "./layout";
+import { readerOf, type PlatformReader } from "./platforms";
 
 /** The text of a CSV file, or the sheets of a workbook. */
 export type TableSource = string | readonly TableSheet[];
@@ -41,7 +42,7 @@ const FAILED_FORMULA = /^#(N\/A|NV|#+|[A-Z/0]+[!?])$/;
 const FOOTER = /^(#|(total|sum|summe|gesamt|count|generated|exported|printed|end of)\b|\d+ (students|rows|records)\b)/i;
 
 /** Matches the label of a row that sums up others. */
-export const TOTALS = /^((sub)?totals?|summe|average):?$/i;
+const TOTALS = /^((sub)?totals?|summe|average):?$/i;
 
 function isEmpty(row: Row): boolean {
   return textsOf(row).every((text) => text === "");
@@ -100,8 +101,8 @@ export class Table {
   readonly rows: readonly Row[];
   /** The titles, footers and repeated headers. */
   readonly skipped: readonly Row[];
-  /** Whether it has Canvas's row with the maximum of each assignment. */
-  readonly hasPointsRow: boolean;
+  /** The platform whose table this is. */
+  readonly platform: PlatformReader;
   private readonly otherSheets: readonly TableSheet[];
   private readonly byMeaning = new Map<Meaning, Column[]>();
 
@@ -130,7 +131,7 @@ export class Table {
     const skipped = new Set(filled.filter((row) => this.isSkipped(row)));
     this.skipped = [...skipped];
     this.rows = filled.filter((row) => !skipped.has(row));
-    this.hasPointsRow = this.rows.some(({ cells }) => /^\s*points possible\s*$/i.test(cells.at(0)?.text ?? ""));
+    this.platform = readerOf(this);
     checkLayout(this);
   }
 

@@ -5,25 +5,17 @@ import { deadlineOf, readingsOf, TimeError, type TimeReading } from "../../time/
 import { isAmbiguousZone, zoneFrom } from "../../time/zone";
 import { remarkIn } from "./columns";
 import type { Labs } from "./lab-columns";
-import { inQuotes, TableError, type Row, RowError } from "./sheet";
+import { inQuotes, TableError, type Row } from "./sheet";
 import type { Column, Table } from "./table";
-import type { LateRule } from "../../time/deadline";
-import { few } from "../../../base/text/few";
-import { isSameDeadline } from "../../time/deadline";
-import { groupBy } from "../../../base/group-by";
+import { isSameDeadline, type LateRule } from "../../time/deadline";
 
-/**
- * The furthest that a plausible date is from the deadline. A date further away has the wrong year, or year and day
- * swapped.
- */
-export const NEAR_MS = 300 * 86_400_000;
+/** If a date with a two-digit year is further than this from the deadline, its year and its day may be swapped. */
+const NEAR_MS = 300 * 86_400_000;
 
 export interface TimeOptions extends Partial<LateRule> {
   /** Set for a gradebook beside a roster. Its due dates may only say how long the platform accepts late work. */
   isBesideRoster?: boolean;
   labs?: Labs;
-  /** The current time. A submission time in the future gets a warning. */
-  nowMs?: number;
 }
 
 interface Order {
@@ -59,7 +51,6 @@ function zoneIn({ name }: Column, own: Zone | undefined): Zone | undefined {
 export class TimeColumn {
   readonly zone: Zone | undefined;
   private readonly order: Order | undefined;
-  private rowsByText: ReadonlyMap<string, readonly Row[]> | undefined;
   private extended: ReadonlySet<Row> | undefined;
 
   /**
@@ -75,11 +66,6 @@ export class TimeColumn {
     this.zone = zoneIn(column, options.zone);
     const { dateOrder } = options;
     this.order = orderIn(column) ?? this.orderOfCells() ?? (dateOrder && { is: dateOrder, source: "--date-order" });
-  }
-
-  /** Whether the remark in the column's name is a zone or an order of day and month. */
-  get hasFormat(): boolean {
-    return this.zone !== undefined || orderIn(this.column) !== undefined;
   }
 
   /** Returns the cell's time, or undefined if it has none. @throws RowError if the time is ambiguous */
@@ -100,12 +86,6 @@ export class TimeColumn {
     if (reading?.isShort && dueMs !== undefined && Math.abs(reading.moment.toMillis() - dueMs) > NEAR_MS)
       throw this.table.errorAt(row, this.column, "is far from the deadline: write the year with four digits");
     return reading && this.zone ? { ...reading, hasZone: true } : reading;
-  }
-
-  /** Whether most rows have the same text as this one. */
-  isUsual(row: Row): boolean {
-    this.rowsByText ??= groupBy(this.table.rows, this.timeIn);
-    return 2 * this.rowsByText.get(this.timeIn(row))!.length > this.table.rows.length;
   }
 
   /** In a column of due dates, the rows whose date is later than both the class's deadline and a classmate's date. */
@@ -142,44 +122,5 @@ export class TimeColumn {
       if (order !== undefined) return { is: order, source: `row ${row.number}` };
     }
     return undefined;
-  }
-}
-
-const DAY_MS = 86_400_000;
-/** A time further than this from the deadline gets a warning. A date further away than {@link NEAR_MS} is an error. */
-const USUAL_MS = 60 * DAY_MS;
-const ROWS_SHOWN = 20;
-
-/** Collects the roster's cells whose times are suspiciously far from the deadline. */
-export class OddDates {
-  private readonly wrong = new Set<string>();
-  private readonly odd = new Set<string>();
-
-  constructor(private readonly table: Table) {}
-
-  /** Warnings about cells that were used even though they look odd. */
-  get notes(): string[] {
-    return few([...this.odd], ROWS_SHOWN);
-  }
-
-  /** @param afterMs the cell's time minus the deadline @returns whether the distance is normal */
-  checkDistance(row: Row, column: Column, afterMs: number, { isDate = true } = {}): boolean {
-    if (Math.abs(afterMs) <= USUAL_MS) return true;
-    const clause = `is ${Math.round(Math.abs(afterMs) / DAY_MS)} days ${afterMs < 0 ? "before" : "after"} the deadline`;
-    if (isDate && Math.abs(afterMs) > NEAR_MS) this.wrong.add(this.table.sentenceAt(row, column, clause));
-    else this.note(row, column, clause);
-    return false;
-  }
-
-  note(row: Row, column: Column, clause: string): void {
-    this.odd.add(`Check ${this.table.sentenceAt(row, column, clause)}.`);
-  }
-
-  /** @throws RowError if any dates are clearly wrong; the message lists their cells */
-  refuseWrong(): void {
-    if (this.wrong.size > 0)
-      throw new RowError(
-        `${few([...this.wrong], ROWS_SHOWN).join(",\n")}: check the year in the roster and in the deadline`,
-      );
   }
 }

@@ -2,7 +2,6 @@
 import { Unzip, UnzipInflate } from "fflate";
 import { sumBy } from "../../../base/sum";
 import { CELLS_MAX, overLimit, TableError } from "./sheet";
-import { struckCellFinder, withMarkedDigitsApart } from "./struck-cells";
 
 export const UNPACKED_BYTES_MAX = 32 * 2 ** 20;
 const SHEETS_MAX = 200;
@@ -22,8 +21,6 @@ export function tooLargeUnpacked(): TableError {
 interface WorkbookParts {
   /** The files in the workbook's zip that are needed to read its cells, by path. */
   files: Record<string, Uint8Array>;
-  /** The struck cells of each sheet. */
-  struck: Set<string>[];
   /** A library that can't compute formulas stores 0, and asks Excel to compute them when it opens the file. */
   isUncomputed: boolean;
 }
@@ -33,14 +30,12 @@ export function workbookParts(bytes: Uint8Array): WorkbookParts {
   const parts = unpackParts(bytes);
   if (!parts.has("xl/workbook.xml"))
     throw new TableError("it is neither CSV nor an Excel workbook: save it as .xlsx or as “CSV UTF-8”");
-  const sheets = sheetPathsIn(parts.get("xl/workbook.xml")!, parts.get("xl/_rels/workbook.xml.rels") ?? "");
+  checkSheets(parts.get("xl/workbook.xml")!, parts.get("xl/_rels/workbook.xml.rels") ?? "");
   if (sumBy([...parts.values()], cellsIn) > CELLS_MAX) throw overLimit(CELLS_MAX, "cells");
   const bytesOf = (xml: string): Uint8Array =>
     new Uint8Array(Buffer.from(withMarkedDigitsApart(withoutRanges(xml)), "latin1"));
-  const struckIn = struckCellFinder(parts.get("xl/styles.xml"));
   return {
     files: Object.fromEntries([...parts].map(([name, xml]) => [name, bytesOf(xml)])),
-    struck: sheets.map((path) => struckIn(parts.get(path))),
     isUncomputed: parts.get("xl/workbook.xml")!.includes('fullCalcOnLoad="1"'),
   };
 }
@@ -73,7 +68,7 @@ function unpackParts(bytes: Uint8Array): Map<string, string> {
 }
 
 /** Limits the number of sheets. The library parses a part again for each sheet that refers to it. @throws TableError */
-function sheetPathsIn(workbook: string, relations: string): string[] {
+function checkSheets(workbook: string, relations: string): void {
   const ids = (workbook.match(/<(?:\w+:)?sheet\s[^<>]*>/g) ?? []).map((tag) => /\s\w+:id=["']([^"']*)/.exec(tag)?.[1]);
   if (ids.length > SHEETS_MAX) throw overLimit(SHEETS_MAX, "sheets");
   const targets = new Map(
@@ -85,7 +80,6 @@ function sheetPathsIn(workbook: string, relations: string): string[] {
   const files = ids.flatMap((id) => targets.get(id) ?? []);
   if (new Set(files).size < files.length)
     throw new TableError("it is a damaged workbook (two sheets share the same internal file): save it again");
-  return files.map((file) => `xl/${file}`);
 }
 
 /** Counts a sheet's cells as if it were a CSV file: the empty cells before each row's last cell count too. */
@@ -111,4 +105,16 @@ function withoutRanges(xml: string): string {
   return xml
     .replace(/<(?:\w+:)?hyperlink\s[^<>]*>/g, "")
     .replace(/<((?:\w+:)?f)\s[^<>]*>/g, (tag, name) => (tag.endsWith("/>") ? `<${name}>?</${name}>` : `<${name}>`));
+}
+
+/** Matches the font of text that is struck through, raised or lowered. */
+const MARKED = /<(\w+:)?(strike\b(?!\s+val=["'](0|false))|vertAlign\s+val=["']su)/;
+
+/** Puts a `|` between a marked digit and a plain one. Otherwise, a struck 3 before a 5 would read as 35. */
+function withMarkedDigitsApart(xml: string): string {
+  // Each fourth piece is a run of text, and nothing lies between two runs of one cell.
+  const pieces = xml.split(/(<\/?(?:\w+:)?r>)/);
+  const isAtBorder = (run: string, i: number): boolean =>
+    i % 4 === 2 && pieces[i - 2] === "" && /\d</.test(pieces[i - 4]) && MARKED.test(run) !== MARKED.test(pieces[i - 4]);
+  return pieces.map((piece, i) => (isAtBorder(piece, i) ? piece.replace(/>(?=\d)/, ">|") : piece)).join("");
 }

@@ -1,16 +1,7 @@
 /** Reads the sheets of an Excel workbook, `.xlsx`. */
 import { zipSync } from "fflate";
 import type { Range, SheetJSWorkSheet } from "node-xlsx";
-import {
-  CELLS_MAX,
-  lettersOf,
-  overLimit,
-  TableError,
-  type Cell,
-  type CsvLayout,
-  type Row,
-  type TableSheet,
-} from "./sheet";
+import { CELLS_MAX, overLimit, TableError, type Cell, type CsvLayout, type Row, type TableSheet } from "./sheet";
 import { tooLargeUnpacked, UNPACKED_BYTES_MAX, workbookParts } from "./workbook-parts";
 import { isAmbiguousZone, zoneFrom } from "../../time/zone";
 
@@ -28,8 +19,6 @@ interface CellValue {
   z?: string;
   /** The formula. */
   f?: string;
-  /** The comments. */
-  c?: { t?: string }[];
 }
 
 export function workbookSheets(bytes: Uint8Array): TableSheet[] {
@@ -44,12 +33,12 @@ export function workbookSheets(bytes: Uint8Array): TableSheet[] {
   };
   try {
     const options = { range, dense: true, cellDates: true, cellNF: true, UTC: true, sheetStubs: true, nodim: true };
-    const { files, struck, isUncomputed } = workbookParts(bytes);
+    const { files, isUncomputed } = workbookParts(bytes);
     const names = parse(Buffer.from(zipSync(files, { level: 0 })), options).map(({ name }) => name);
     const size = new WorkbookSize();
     return sheets.map((sheet, i) => ({
       name: names[i],
-      rows: rowsOf(sheet, size, isUncomputed, struck.at(i)),
+      rows: rowsOf(sheet, size, isUncomputed),
       layout: LAYOUT,
     }));
   } catch (error) {
@@ -71,18 +60,16 @@ class WorkbookSize {
   }
 }
 
-function rowsOf(sheet: SheetJSWorkSheet, size: WorkbookSize, isUncomputed: boolean, struck?: Set<string>): Row[] {
+function rowsOf(sheet: SheetJSWorkSheet, size: WorkbookSize, isUncomputed: boolean): Row[] {
   // Both the rows and their cells are arrays with holes.
   const values = (sheet["!data"] ?? []) as CellValue[][];
   const lacksResults = isUncomputed && !values.some((row) => row.some(({ f, v }) => f !== undefined && v));
-  const rows = values.map((row, r) => {
+  const rows = values.map((row) => {
     size.add(row.length);
-    return Array.from(row, (value: CellValue = { t: "z" }, c): Cell => {
+    return Array.from(row, (value: CellValue = { t: "z" }): Cell => {
       const text = formatCell(lacksResults && value.f !== undefined && value.v === 0 ? { ...value, t: "z" } : value);
       size.add(0, text.length);
-      const comment = value.c?.map(({ t }) => t).join(" ");
-      const isStruck = struck?.has(`${lettersOf(c)}${r + 1}`);
-      return { text, quoted: false, ...(isStruck && { isStruck }), ...(comment && { comment }) };
+      return { text, quoted: false };
     });
   });
   for (const range of sheet["!merges"] ?? []) fillMerged(rows, range, size);
@@ -104,7 +91,7 @@ function fillMerged(rows: Cell[][], { s: start, e: end }: Range, size: WorkbookS
   covered.forEach((row, i) => {
     size.add(Math.max(last + 1 - row.length, last - start.c), cell.text.length * (last - start.c + 1));
     if (i > 0) row[start.c] = { ...cell, isRepeat: true };
-    for (let c = start.c + 1; c <= last; c++) row[c] = { ...row[start.c], text: "", comment: "", mergedWith: start.c };
+    for (let c = start.c + 1; c <= last; c++) row[c] = { ...row[start.c], text: "", mergedWith: start.c };
   });
 }
 
@@ -116,7 +103,9 @@ function formatCell({ t: type, v: value, w: shown = "", f: formula, z: format = 
   if (typeof value !== "number") return String(value);
   // The library drops the text in a format such as `General" hours"`.
   const unit = /^General(["\\ ][^;]*)$/i.exec(format)?.[1].replace(/["\\]/g, "");
-  return unit === undefined ? numberText(value, shown.trim()) : numberText(value, "") + unit;
+  if (unit !== undefined) return numberText(value, "") + unit;
+  // A percent sign in quotes is only text, and doesn't scale the value.
+  return /"%"|\\%/.test(format) ? `${numberText(value, "")}%` : numberText(value, shown.trim());
 }
 
 /** Any further digits are a formula's rounding error, as in 100 - 99.9. */

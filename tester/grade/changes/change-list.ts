@@ -1,0 +1,166 @@
+/**
+ * Compares two gradings, and lists each student whose grade or files differ, once. It guesses at no intent, so the
+ * instructor can tell a slip from a decision.
+ */
+import { isDeepStrictEqual } from "node:util";
+import { counted } from "../../base/text/counted";
+import { areSame } from "../students/adjustments/adjustments-file";
+import { numberIn } from "../formats/gradebook-column";
+import type { Remark } from "../formats/gradebook";
+import type { GradesFile } from "../result";
+import { sheetOf } from "../sheet";
+import { commonGuessesIn, guessesOf, SHARED_MIN } from "./guesses";
+import { changedInputs, factsOf, hasNewFiles, whyNoTotal } from "./inputs";
+import { slipsBetween } from "./slips";
+import { pairsOf, type Pair, type Standing } from "./standing";
+
+export interface Change {
+  /** The student, or the submission if it belongs to nobody. */
+  who: string;
+  /** The submission whose page has her grade. */
+  submission: string | undefined;
+  /** Undefined stands for no grade. */
+  before: number | undefined;
+  after: number | undefined;
+  /** Clauses that name the inputs that have changed. */
+  inputs: string[];
+  /** Clauses about likely slips, guesses, and her cell in the gradebook. */
+  notes: string[];
+}
+
+export interface ChangeList {
+  /** True if there is no earlier grading. */
+  isFirst: boolean;
+  heading: string;
+  /** Sentences about the whole class. */
+  shared: string[];
+  changes: Change[];
+}
+
+interface ListOptions {
+  /** The notes on each student's cells in the gradebook, by her key. */
+  remarks?: ReadonlyMap<string, readonly Remark[]> | undefined;
+  /** How many tests of a lab part may explain a change. */
+  testsMax?: number;
+}
+
+export function changeList(before: GradesFile | undefined, after: GradesFile, options: ListOptions = {}): ChangeList {
+  const pairs = pairsOf(before, after).filter(({ was, is }) => [was, is].some(isOfInterest));
+  const guesses = commonGuessesIn(pairs);
+  const all = pairs.flatMap((pair) => {
+    const own = guessesOf(pair).filter(({ kind }) => !guesses.has(kind));
+    const change = before === undefined ? firstChange(pair.is!, options) : laterChange(pair, options);
+    const notes = [...own.map(({ text }) => text), ...change.notes];
+    return change.isNews || own.length > 0 ? { ...identityOf(pair), inputs: change.inputs, notes } : [];
+  });
+  const graded = pairs.filter(({ is }) => is?.grade).length;
+  const { common, changes } = withoutCommon(all, graded);
+  const isFirst = before === undefined;
+  return {
+    isFirst,
+    heading: isFirst ? "First grading" : headingOf(pairs),
+    shared: [...guesses.values(), ...common.map((clause) => `For everyone with a grade: ${clause}.`)],
+    changes: isFirst ? changes.filter(({ inputs, notes }) => inputs.length + notes.length > 0) : changes,
+  };
+}
+
+/** Leaves out the students of other sections. */
+function isOfInterest(standing: Standing | undefined): boolean {
+  return standing !== undefined && (standing.isEnrolled || !!standing.grade || !!standing.row?.published);
+}
+
+function headingOf(pairs: readonly Pair[]): string {
+  const count = pairs.filter(hasNewTotal).length;
+  const all = pairs.filter(({ was, is }) => (was?.points ?? is?.points) !== undefined).length;
+  return count === 0
+    ? "No grade changes"
+    : `${count} of ${counted(all, "grade")} ${count === 1 ? "changes" : "change"}`;
+}
+
+/** The maximum counts too, because a gradebook gets the share of it. */
+function hasNewTotal({ was, is }: Pair): boolean {
+  return was?.points !== is?.points || (!!is?.points && sheetOf(was!.grade!).points !== sheetOf(is.grade!).points);
+}
+
+function identityOf({ was, is }: Pair): Omit<Change, "inputs" | "notes"> {
+  return { who: (is ?? was)!.label, submission: is?.grade?.submission, before: was?.points, after: is?.points };
+}
+
+type Clauses = Pick<Change, "inputs" | "notes"> & { isNews: boolean };
+
+function remarksOf({ row }: Standing, { remarks }: ListOptions): readonly Remark[] {
+  return (row && remarks?.get(row.key)) ?? [];
+}
+
+/** Returns the notes that follow from one grading alone. */
+function notesOf(standing: Standing, options: ListOptions): string[] {
+  const { timeDispute } = standing.grade ?? {};
+  return [...(timeDispute === undefined ? [] : [timeDispute]), ...remarksOf(standing, options).map(({ text }) => text)];
+}
+
+function firstChange(is: Standing, options: ListOptions): Clauses {
+  const lack = is.points === undefined ? [whyNoTotal(is)] : is.grade?.isAbsent ? ["no submission"] : [];
+  return { inputs: [...lack, ...factsOf(is)], notes: notesOf(is, options), isNews: true };
+}
+
+/** How many tests of a lab part explain a changed total by default. */
+const TESTS_SHOWN = 3;
+
+function laterChange(pair: Pair, options: ListOptions): Clauses {
+  const { was, is } = pair;
+  if (is === undefined) return { inputs: ["no longer in the class"], notes: [], isNews: hasNewTotal(pair) };
+  const [old, now] = [was?.grade, is.grade];
+  const cells = hasNewTotal(pair) ? [] : cellChanges(was, is);
+  const remarks = remarksOf(is, options);
+  const hasNewCells = !isDeepStrictEqual(cellFactsOf(was), cellFactsOf(is));
+  const isNews = [
+    hasNewTotal(pair),
+    hasNewFiles(old, now),
+    !areSame(old?.adjustments, now?.adjustments),
+    is.isEnrolled && now === undefined && (!was?.isEnrolled || whyNoTotal(was) !== whyNoTotal(is)),
+    now?.timeDispute !== undefined && old?.timeDispute === undefined,
+    cells.length > 0,
+    remarks.some(({ isUrgent }) => isUrgent || hasNewCells),
+  ].includes(true);
+  if (!isNews) return { inputs: [], notes: [], isNews };
+  const inputs = [...changedInputs(was, is, options.testsMax ?? TESTS_SHOWN), ...cells];
+  return { inputs, notes: [...slipsBetween(old, now), ...notesOf(is, options)], isNews };
+}
+
+function cellFactsOf(standing: Standing | undefined): unknown {
+  const { published, closedColumns, listedBy = [] } = standing?.row ?? {};
+  return [Object.entries(published?.cells ?? {}), closedColumns, listedBy.includes("gradebook")];
+}
+
+/** A cell can change without the total, as when its column gets another maximum, or an excusal ends. */
+function cellChanges(was: Standing | undefined, { row }: Standing): string[] {
+  const old = new Map(Object.entries(was?.row?.published?.cells ?? {}));
+  const isReopened = (column: string): boolean =>
+    !!was?.row?.closedColumns?.includes(column) &&
+    !!row?.listedBy.includes("gradebook") &&
+    !row.closedColumns?.includes(column);
+  return Object.entries(row?.published?.cells ?? {}).flatMap(([column, text]) => {
+    if (isReopened(column)) return `"${column}": now ${text}, and no longer excused or locked`;
+    const before = old.get(column) ?? text;
+    // A platform exports 30 as 30.00.
+    return before === text || numberIn(before) === numberIn(text)
+      ? []
+      : `"${column}": ${before || "empty"} → ${text || "empty"}`;
+  });
+}
+
+/** Takes the clauses that everyone with a grade has out of their lines. */
+function withoutCommon(all: readonly Change[], graded: number): { common: string[]; changes: Change[] } {
+  const lines = all
+    .filter(({ submission }) => submission !== undefined)
+    .map(({ inputs, notes }) => [...inputs, ...notes]);
+  const isWholeClass = lines.length === graded && graded >= SHARED_MIN;
+  const common = isWholeClass
+    ? [...new Set(lines[0])].filter((clause) => lines.every((line) => line.includes(clause)))
+    : [];
+  const own = (clauses: readonly string[]): string[] => clauses.filter((each) => !common.includes(each));
+  const changes = all.map((each) =>
+    each.submission === undefined ? each : { ...each, inputs: own(each.inputs), notes: own(each.notes) },
+  );
+  return { common, changes };
+}

@@ -1,0 +1,105 @@
+/** Names the inputs of a student's grade that are out of the ordinary, or that have changed. Each gets a clause. */
+import type { Adjustment } from "../../score/corrections";
+import { isSameAdjustment } from "../students/adjustments/adjustments-file";
+import { isOneOfSeveral, isWithheld, noGradeWords, whyOpen, type Grade } from "../result";
+import { inQuotes } from "../roster/table/sheet";
+import { daysInWords } from "../students/timing";
+import { extendedTo, isSameDeadline } from "../time/deadline";
+import type { Standing } from "./standing";
+import { labChanges } from "./test-changes";
+
+/** Returns what sets a new grade apart: its lateness, its extension and its adjustments. */
+export function factsOf(standing: Standing): string[] {
+  const { lateness, adjustments = [] } = standing.grade ?? {};
+  const extension = extensionOf(standing);
+  return [
+    ...(lateness?.days === undefined ? [] : [daysInWords(lateness.days)]),
+    ...(extension === undefined ? [] : [`extension: ${extension}`]),
+    ...adjustments.map((each) => `adjustment: ${amountOf(each)}`),
+  ];
+}
+
+/** A platform may give everyone the class's deadline as her own, which is no extension. */
+function extensionOf({ row, late }: Standing): string | undefined {
+  const extension = row?.extension ?? "";
+  if (late?.dueMs === undefined) return undefined;
+  const endMs = extendedTo(extension, late.dueMs);
+  if (endMs < late.dueMs || isSameDeadline(endMs, late.dueMs)) return undefined;
+  return extension.replace(/^1 (day|hour)s$/, "1 $1").replace(/^(.{10})T(.{5}).*/, "until $1 $2");
+}
+
+function amountOf({ kind, points, lab, reason }: Adjustment): string {
+  const amount = kind === "total" ? `total ${points}` : `${points < 0 ? "" : "+"}${points}`;
+  return `${amount}${lab === undefined ? "" : ` in ${lab.toUpperCase()}`}, ${inQuotes(reason)}`;
+}
+
+/** Returns why a student has no total. */
+export function whyNoTotal({ row, grade, isEnrolled }: Standing): string {
+  if (row !== undefined && row.submissions.length > 1) return `${row.submissions.length} submissions`;
+  if (row?.isWaiting) return "a submission that may be this student's is open";
+  if (grade === undefined && !isEnrolled) return "no longer in the class";
+  if (grade === undefined) return row?.isMissing ? "no submission, although the platform has one" : "no submission";
+  if (whyOpen(grade) !== undefined) return "the submission is open";
+  if (isOneOfSeveral(grade)) return "a teammate has several submissions";
+  return isWithheld(grade) ? "flagged as late, without a time" : `the tests give ${noGradeWords(grade)}`;
+}
+
+export function hasNewFiles(was: Grade | undefined, is: Grade | undefined): boolean {
+  return is !== undefined && !is.isAbsent && was?.submissionHash !== is.submissionHash;
+}
+
+/** @param testsMax how many tests to name in each lab part, if the files are the same */
+export function changedInputs(was: Standing | undefined, is: Standing, testsMax: number): string[] {
+  const [old, now] = [was?.grade, is.grade];
+  if (now === undefined) return [whyNoTotal(is), ...(old?.isAbsent ? adjustmentChanges(old.adjustments, []) : [])];
+  const status = is.points === undefined ? [whyNoTotal(is)] : [];
+  if (old === undefined)
+    return [...(now.isAbsent ? [] : [`submission: ${inQuotes(now.submission)}`]), ...factsOf(is), ...status];
+  const tests = hasNewFiles(old, now) || now.isAbsent || status.length > 0 ? [] : labChanges(old, now, testsMax);
+  return [
+    ...fileChanges(old, now),
+    ...lateChanges(was!, is),
+    ...adjustmentChanges(old.adjustments, now.adjustments),
+    ...(status.length > 0 ? status : releaseOf(old)),
+    ...(tests.length > 0 ? [`tests: ${tests.join(" ").replace(/\.$/, "")}`] : []),
+  ];
+}
+
+function releaseOf(old: Grade): string[] {
+  if (isWithheld(old)) return ["no longer withheld"];
+  return whyOpen(old) !== undefined || isOneOfSeveral(old) ? ["no longer open"] : [];
+}
+
+function fileChanges(old: Grade, now: Grade): string[] {
+  const name = inQuotes(now.submission);
+  if (now.isAbsent) return old.isAbsent ? [] : ["no submission"];
+  if (old.submission === now.submission) return hasNewFiles(old, now) ? ["new files"] : [];
+  return [hasNewFiles(old, now) ? `new files in ${name}` : `submission: now ${name}`];
+}
+
+function lateChanges(was: Standing, is: Standing): string[] {
+  const [old, now] = [was.grade!, is.grade!];
+  const [oldDays, days] = [old, now].map(({ lateness }) => lateness?.days);
+  if (oldDays === days)
+    return (old.lateness?.percent ?? 0) === (now.lateness?.percent ?? 0)
+      ? []
+      : [`penalty: now ${now.lateness?.percent}%`];
+  const [oldMs, ms] = [old, now].map(({ times }) => times && Date.parse(times.submitted));
+  const isSameRule = was.late?.dueMs === is.late?.dueMs && was.late?.graceMinutes === is.late?.graceMinutes;
+  const input = !isSameRule ? "deadline" : oldMs === ms ? "extension" : "time";
+  return [`${input}: now ${ms === undefined && input === "time" ? "unknown" : daysInWords(days)}`];
+}
+
+function adjustmentChanges(old: readonly Adjustment[] = [], now: readonly Adjustment[] = []): string[] {
+  return [
+    ...surplusOf(now, old).map((each) => `adjustment: ${amountOf(each)}`),
+    ...surplusOf(old, now).map((each) => `adjustment removed: ${amountOf(each)}`),
+  ];
+}
+
+/** Returns the adjustments that occur more often in `one` than in `other`. */
+function surplusOf(one: readonly Adjustment[], other: readonly Adjustment[]): Adjustment[] {
+  const countIn = (all: readonly Adjustment[], wanted: Adjustment): number =>
+    all.filter((each) => isSameAdjustment(each, wanted)).length;
+  return one.filter((each, i) => countIn(one.slice(0, i + 1), each) > countIn(other, each));
+}

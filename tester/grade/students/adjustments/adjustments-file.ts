@@ -1,0 +1,240 @@
+/** Reads the instructor's table of adjustments. raftlab never writes this file. */
+import { type Grade } from "../../result";
+import { labNames } from "../../../course/registry";
+import { LabNames } from "../../roster/table/lab-columns";
+import { keyOf } from "../../roster/table/columns";
+import { inQuotes, lettersOf, RowError, TableError, type Row } from "../../roster/table/sheet";
+import { quotedList, Table, type Column, type TableSource } from "../../roster/table/table";
+import { type ClassList, type NameKind, type NameLookup } from "./class-list";
+import { adjustmentInWords, type Adjustment } from "../../../score/corrections";
+import { aboveHeader } from "../../roster/table/layout";
+
+export const ADJUSTMENTS_FILES = ["adjustments.csv", "adjustments.xlsx"];
+
+export type Adjustments = ReadonlyMap<string, readonly Adjustment[]>;
+
+const SUBMISSION = "submission";
+
+/** Allows at most two decimals, so that `1,000` is rejected instead of being read as 1. */
+const POINTS = /^'?([+\-−–]?) ?(\d{1,6}(?:[.,]\d\d?)?)(?: ?(?:pts?\.?|points?))?$/;
+
+export class AdjustmentsTable {
+  readonly adjustments = new Map<string, Adjustment[]>();
+  /** Messages that report which parts of the file were used and which were ignored. */
+  readonly summary: readonly string[];
+  /** The words that name students or submissions, each with the keys of its students. */
+  readonly words: ReadonlyMap<string, readonly string[]>;
+  /** The words of the rows that were skipped, because their students aren't in the class. */
+  readonly skipped = new Set<string>();
+  private readonly table: Table;
+  private readonly who: readonly Column[];
+  private readonly amounts: readonly Column[];
+  private readonly reason: Column;
+  private readonly labs: readonly Column[];
+
+  /**
+   * @param parts the graded lab parts, if the column "lab" should be checked
+   * @throws TableError
+   */
+  constructor(
+    source: TableSource,
+    private readonly list: ClassList,
+    private readonly parts?: readonly string[],
+  ) {
+    this.table = new Table(source, [SUBMISSION]);
+    const people = (["name", "id", "login"] as const).flatMap((meaning) => this.table.columnsOf(meaning));
+    this.who = this.requireColumns([...this.findColumns(SUBMISSION), ...people], '"student"');
+    this.amounts = this.requireColumns([...this.findAmounts("add"), ...this.findAmounts("total")], '"add" or "total"');
+    [this.reason] = this.requireColumns(this.findColumns("reason"), '"reason"');
+    const used = [...this.who, this.reason];
+    const labs = new LabNames({ graded: [], all: labNames() }).labColumnsIn(this.table);
+    this.labs = [...this.findColumns("lab"), ...labs].filter((column) => !used.includes(column));
+    this.checkSkipped();
+    this.table.rows.forEach((row, i, rows) => this.enter(row, rows[i - 1]));
+    const texts = this.table.rows.flatMap((row) => this.who.map((column) => this.table.text(row, column)));
+    this.words = new Map(texts.filter(Boolean).map((text) => [text, list.keysOf(text) ?? []]));
+    const read = new Set(this.table.rows.flatMap((row) => this.amountsIn(row)));
+    const amounts = this.amounts.filter((column) => isPlainAmount(column) || read.has(column));
+    this.summary = this.table.summary([...this.who, ...amounts, this.reason, ...this.labs]);
+  }
+
+  /** @throws RowError if a row above the header is a whole adjustment */
+  private checkSkipped(): void {
+    const { table } = this;
+    const isWhole = (row: Row): boolean =>
+      this.who.some((column) => !("isUnknown" in this.list.meantBy(table.peek(row, column)))) &&
+      this.amounts.some((column) => POINTS.test(table.peek(row, column)));
+    const stray = table.skipped.find((row) => row.number < table.header.number && isWhole(row));
+    if (stray !== undefined) throw aboveHeader(stray);
+  }
+
+  private findColumns(key: string): Column[] {
+    return this.table.columns.filter(({ name }) => keyOf(name) === key);
+  }
+
+  private findAmounts(kind: Adjustment["kind"]): Column[] {
+    return this.table.columns.filter(({ name }) => [name, name.replace(/[([].*/s, "")].map(keyOf).includes(kind));
+  }
+
+  /**
+   * Returns the row's filled amounts with the plainest headers, so that "Total (before)" is ignored beside "add".
+   *
+   * @throws TableError if such a header has another unit than points, or any other remark
+   */
+  private amountsIn(row: Row): Column[] {
+    const filled = this.findFilled(row, this.amounts, "enter the points to add, or the total");
+    const columns =
+      [filled.filter(isPlainAmount), filled.filter(holdsPoints)].find(({ length }) => length > 0) ?? filled;
+    const odd = columns.find((column) => !holdsPoints(column));
+    if (odd === undefined) return columns;
+    throw new TableError(
+      `its column ${inQuotes(odd.name)} may not hold the grade's points: enter points, and name it "add" or "total"`,
+    );
+  }
+
+  private requireColumns(columns: Column[], name: string): Column[] {
+    if (columns.length > 0) return columns;
+    throw new TableError(
+      `it has no column ${name}; its columns are ${quotedList(this.table.columns.map((column) => column.name))}`,
+    );
+  }
+
+  private enter(row: Row, above: Row | undefined): void {
+    const submission = this.submissionIn(row);
+    if (submission === undefined) return;
+    const [column, other] = this.amountsIn(row);
+    if (other !== undefined)
+      throw this.table.errorAt(
+        row,
+        other,
+        `conflicts with the value in ${inQuotes(column.name)}: fill in only one of the two`,
+      );
+    const kind = keyOf(column.name).startsWith("add") ? "add" : "total";
+    const points = this.pointsIn(row, column, kind);
+    this.findFilled(row, [this.reason], "enter the reason for the adjustment");
+    const earlier = this.adjustments.get(submission) ?? [];
+    const reason = this.table.text(row, this.reason).replace(/\s+/g, " ");
+    if (earlier.length > 0 && row.cells[column.index].isRepeat && this.submissionIn(above!) === submission)
+      throw this.table.errorAt(row, column, "is merged with the cell above, and would count twice: use one row");
+    if (earlier.length > 0 && [kind, earlier[0].kind].includes("total"))
+      throw this.table.errorAt(
+        row,
+        column,
+        `is a second adjustment for ${inQuotes(submission)}, but a "total" can't be combined with other adjustments`,
+      );
+    const filled = this.labs.filter((each) => this.table.text(row, each) !== "");
+    const [lab = "", otherLab] = new Set(filled.map((each) => this.labIn(row, each, kind)).filter(Boolean));
+    if (otherLab !== undefined) throw this.table.conflictAt(row, filled.at(-1)!, filled[0]);
+    earlier.push({ kind, points, reason, ...(lab !== "" && { lab }) });
+    this.adjustments.set(submission, earlier);
+  }
+
+  /** Returns the lab part that a row names, or "". @throws RowError */
+  private labIn(row: Row, column: Column, kind: Adjustment["kind"]): string {
+    const { table, parts } = this;
+    const lab = table
+      .text(row, column)
+      .toLowerCase()
+      .replace(/^lab[ _-]?/, "");
+    if (lab === "" || parts === undefined) return lab;
+    if (!parts.some((part) => part === lab || part.replace(/(?<=\d)[a-z]$/, "") === lab))
+      throw table.errorAt(
+        row,
+        column,
+        `is not a graded lab part: write one of ${quotedList(parts)}, or remove the row`,
+      );
+    // A name that covers all graded parts means the whole grade.
+    if (parts.every((part) => part.startsWith(lab))) return kind === "add" && parts.includes(lab) ? lab : "";
+    if (kind === "total")
+      throw table.errorAt(row, column, `names a lab part, but a "total" sets the whole grade: use the "add" column`);
+    if (!parts.includes(lab))
+      throw table.errorAt(row, column, `is not one lab part: write one of ${quotedList(parts)}`);
+    return lab;
+  }
+
+  /** Returns the columns in which the row isn't empty. @throws RowError if it is empty in all of them */
+  private findFilled(row: Row, columns: readonly Column[], advice: string): Column[] {
+    const found = columns.filter((column) => this.table.text(row, column) !== "");
+    if (found.length > 0) return found;
+    const [{ index, name }] = columns;
+    throw new RowError(`cell ${lettersOf(index)}${row.number} (${inQuotes(name)}) is empty: ${advice}`);
+  }
+
+  /** Returns undefined if the row's student isn't in the class. */
+  private submissionIn(row: Row): string | undefined {
+    const filled = this.findFilled(row, this.who, "enter the student or the submission");
+    const lookUp = (column: Column): NameLookup => this.list.meantBy(this.table.text(row, column), kindOf(column));
+    const columns = filled.filter((column) => !("isOutside" in lookUp(column)));
+    if (columns.length === 0) this.skipped.add(this.table.text(row, filled[0]));
+    const meant = columns.map(lookUp);
+    // If a name has several meanings, another column may tell them apart.
+    const [sure] = meant.flatMap((each) => ("entries" in each ? each.entries : []));
+    const names = meant.map((each, i) =>
+      "among" in each && each.among?.includes(sure) ? sure.submission : this.submissionAt(row, columns[i], each),
+    );
+    const other = names.findIndex((name) => name !== names[0]);
+    if (other >= 0) throw this.table.conflictAt(row, columns[other], columns[0]);
+    return names.at(0);
+  }
+
+  private submissionAt(row: Row, column: Column, meant: NameLookup): string {
+    const refused = (clause: string): RowError => this.table.errorAt(row, column, clause);
+    // Matching ignores Brightspace's leading `#`, but here that would apply a row that was commented out.
+    if (this.table.text(row, column).startsWith("#") && !this.list.names.some((name) => name.startsWith("#")))
+      throw refused("starts with #, but this table can't have comments: remove the row, or the #");
+    if ("objection" in meant) throw refused(meant.objection);
+    const names = meant.entries.map(({ submission }) => submission);
+    if (names.length > 1) throw refused(`has several submissions: name one of ${quotedList(names)}`);
+    if (meant.isByStudent && meant.entries[0].students.length > 1)
+      throw refused(`is on a team, which shares one grade: name the team's submission, ${quotedList(names)}`);
+    return names[0];
+  }
+
+  private pointsIn(row: Row, column: Column, kind: Adjustment["kind"]): number {
+    const [, sign, digits] = POINTS.exec(this.table.text(row, column)) ?? [];
+    if (digits === undefined)
+      throw this.table.errorAt(row, column, "is not a number of points with at most two decimals, such as 5 or 2.5");
+    if (kind === "total" && sign !== "")
+      throw this.table.errorAt(
+        row,
+        column,
+        `has a sign, but a total can't have one: to add or subtract points, use the "add" column`,
+      );
+    return Number(digits.replace(",", ".")) * (sign === "" || sign === "+" ? 1 : -1);
+  }
+}
+
+function isPlainAmount({ name }: Column): boolean {
+  return /^(add|total)$/.test(keyOf(name));
+}
+
+function holdsPoints({ name }: Column): boolean {
+  return !/[%‰×]/.test(name.normalize("NFKC")) && /^(add|total)(points|pts)?$/.test(keyOf(name));
+}
+
+function kindOf({ name, meaning }: Column): NameKind {
+  return keyOf(name) === SUBMISSION ? "submission" : meaning === "name" ? "either" : "student";
+}
+
+export function isSameAdjustment(one: Adjustment, other: Adjustment): boolean {
+  return (["kind", "points", "reason", "lab"] as const).every((field) => one[field] === other[field]);
+}
+
+export function areSame(one: readonly Adjustment[] = [], other: readonly Adjustment[] = []): boolean {
+  return one.length === other.length && one.every((each, i) => isSameAdjustment(each, other[i]));
+}
+
+/** Returns the adjustments that these grades have. */
+export function adjustmentsOf(grades: readonly Grade[]): Adjustments {
+  return new Map(grades.flatMap(({ submission, adjustments }) => (adjustments ? [[submission, adjustments]] : [])));
+}
+
+/** Returns the grades with these adjustments instead of their old ones. The last notes repeat the adjustments. */
+export function applyAdjustments(grades: readonly Grade[], all: Adjustments): Grade[] {
+  return grades.map(({ adjustments: before = [], ...grade }) => {
+    const adjustments = all.get(grade.submission);
+    const notes = grade.notes.slice(0, grade.notes.length - before.length);
+    if (adjustments === undefined) return { ...grade, notes };
+    return { ...grade, notes: [...notes, ...adjustments.map(adjustmentInWords)], adjustments: [...adjustments] };
+  });
+}

@@ -1,0 +1,41 @@
+/** Applies the adjustments to a class. A student who submitted nothing has a grade for as long as one names her. */
+import { type Absent, type Grade, type GradesFile, type LabGrade } from "../../result";
+import { withHandGrades } from "../../hand-graded";
+import { withWaiver } from "../missing-time";
+import { absenteeName } from "../../student";
+import { applyAdjustments, type Adjustments } from "./adjustments-file";
+
+const NOTHING = "Nothing was submitted.";
+
+/** Returns the class with these adjustments instead of its old ones. */
+export function withAdjustments(file: GradesFile, adjustments: Adjustments): GradesFile {
+  const submitted = file.grades.filter(({ isAbsent }) => !isAbsent);
+  const earlier = file.grades.flatMap(({ isAbsent, students = [] }) => (isAbsent ? students : []));
+  const absent: Absent[] = [...earlier, ...(file.absent ?? [])];
+  const named = absent.filter(
+    (student) => submitted.length > 0 && student.open === undefined && adjustments.has(absenteeName(student)),
+  );
+  const grades = [...submitted, ...named.map((student) => emptyGrade(student, submitted[0]))];
+  return withHandGrades({
+    ...file,
+    grades: applyAdjustments(grades, adjustments).map(withWaiver),
+    absent: file.absent && absent.filter((student) => !named.includes(student)),
+  });
+}
+
+/** Returns 0 points for the lab parts that a classmate was graded on. */
+function emptyGrade(student: Absent, classmate: Grade): Grade {
+  return {
+    submission: absenteeName(student),
+    submissionHash: "",
+    notes: [NOTHING],
+    labs: classmate.labs.map(emptyLab),
+    students: [student],
+    isAbsent: true,
+    worth: classmate.worth,
+  };
+}
+
+function emptyLab({ lab, points }: LabGrade): LabGrade {
+  return { lab, status: "rejected", points, earned: 0, because: NOTHING, isByHand: true, problems: [], tests: [] };
+}

@@ -1,0 +1,183 @@
+/** Finds the submission that an instructor means: by its name, or by a student's name, id or login. */
+import { groupBy } from "../../../base/group-by";
+import type { GradesFile, LedgerRow } from "../../result";
+import { Directory, type KnownStudent } from "../match/directory";
+import { fullLabelsOf, headcountOf } from "../match/match";
+import { handleOf } from "../../roster/spellings";
+import { isNoTeam } from "../../roster/table/person";
+import { absenteeName, studentKey } from "../../student";
+import { withTable } from "../join/convert";
+import { pastOfRow, personOf } from "../table";
+
+interface ClassEntry {
+  submission: string;
+  students: readonly KnownStudent[];
+}
+
+/** The result of looking up a name. `objection` is a clause that follows the name in an error message. */
+export type NameLookup =
+  | { entries: readonly ClassEntry[]; isByStudent: boolean }
+  | {
+      objection: string;
+      isUnknown?: true;
+      /** Set if the name is known, but isn't that of anyone in the class. */
+      isOutside?: true;
+      /** If the name has several meanings, their submissions. */ among?: readonly ClassEntry[];
+    };
+
+/** What a table's column says about a name in it. */
+export type NameKind = "submission" | "student" | "either";
+
+/** Returns the keys of the students whom a word used to fit, or undefined if it has never fitted anything. */
+export type Recall = (word: string) => readonly string[] | undefined;
+
+/** Marks a name as that of a submission. The graded folder has its copy under the same path. */
+const PREFIX = "submissions/";
+
+export class ClassList {
+  private readonly directory: Directory<KnownStudent>;
+  private readonly bySubmission: ReadonlyMap<string, ClassEntry[]>;
+  private readonly byStudent = new Map<KnownStudent, ClassEntry[]>();
+
+  /**
+   * @param absent the students who submitted nothing, and may get points by an adjustment
+   * @param others further students, whose names could be confused with those
+   * @param ledger the download's entries, whose names count if a text means nothing else
+   */
+  constructor(
+    private readonly entries: readonly ClassEntry[],
+    private readonly absent: readonly KnownStudent[] = [],
+    private readonly others: readonly KnownStudent[] = [],
+    private readonly ledger: readonly LedgerRow[] = [],
+    private readonly recall: Recall = () => undefined,
+  ) {
+    for (const student of [...absent, ...others]) this.byStudent.set(student, []);
+    for (const entry of entries)
+      for (const student of entry.students) this.byStudent.set(student, [...this.entriesOf(student), entry]);
+    this.bySubmission = groupBy(entries, ({ submission }) => handleOf(submission));
+    this.directory = new Directory([...this.byStudent.keys()]);
+  }
+
+  /** Returns the list with an entry for each student who submitted nothing, and a memory of earlier words. */
+  forAdjustments(recall?: Recall): ClassList {
+    const added = this.absent.map((student) => ({ submission: absenteeName(student), students: [student] }));
+    return new ClassList([...this.entries, ...added], [], this.others, this.ledger, recall);
+  }
+
+  /** Returns the keys of the students whom a text fits, or undefined if it has never fitted anything. */
+  keysOf(text: string): readonly string[] | undefined {
+    const meant = this.meantBy(text);
+    if ("entries" in meant) return meant.entries.flatMap(({ students }) => students.map(studentKey));
+    return meant.isUnknown ? undefined : (this.recall(text) ?? this.directory.lookUp(text).map(studentKey));
+  }
+
+  /** All known names, for "did you mean" suggestions. */
+  get names(): string[] {
+    const students = this.entries.flatMap((entry) => entry.students);
+    const own = students.flatMap(({ name, id, login }) => [name, id, login]);
+    return [...this.entries.map(({ submission }) => submission), ...own].filter(Boolean);
+  }
+
+  has(submission: string): boolean {
+    return this.submissionsNamed(submission).some((entry) => entry.submission === submission);
+  }
+
+  /** Returns the submissions of the students with these keys. */
+  submissionsOf(keys: readonly string[]): string[] {
+    return this.entriesWith(keys).map(({ submission }) => submission);
+  }
+
+  /** It never guesses: a text that could mean two students gets an objection. */
+  meantBy(text: string, kind: NameKind = "either"): NameLookup {
+    if (text.startsWith(PREFIX)) return this.meantBy(text.slice(PREFIX.length), "submission");
+    const named = this.submissionsNamed(text);
+    const called = this.directory.lookUp(text);
+    const own = called.flatMap((student) => this.entriesOf(student));
+    if (named.length === 1 && (kind === "submission" || called.length === 0))
+      return { entries: named, isByStudent: false };
+    if (called.length > 1)
+      return {
+        objection: `matches ${headcountOf(called)}: ${this.adviceFor(called, named)}`,
+        among: [...own, ...named],
+      };
+    if (called.length === 0) return this.meantByEntry(text);
+    if (named.length === 1 && own.includes(named[0])) return { entries: named, isByStudent: false };
+    const isOutside = own.length === 0 && this.others.includes(called[0]);
+    if (named.length === 1 && isOutside) return { entries: named, isByStudent: false };
+    if (named.length === 1 && kind === "either") {
+      const owners = fullLabelsOf(named[0].students) || "nobody";
+      const objection = `is ${fullLabelsOf(called)}, but the submission of that name belongs to ${owners}`;
+      return { objection: `${objection}: ${this.adviceFor(called, named)}`, among: [...own, ...named] };
+    }
+    if (own.length > 0) return { entries: own, isByStudent: true };
+    return isOutside
+      ? { objection: "submitted nothing, and isn't on the roster", isOutside }
+      : { objection: "submitted nothing" };
+  }
+
+  /** Looks for a file of the download, then for a team, and then for the students whom the text used to fit. */
+  private meantByEntry(text: string): NameLookup {
+    const submission = this.ledger.find(({ entry }) => entry === text)?.submission;
+    const members = isNoTeam(text) ? [] : this.directory.team(text);
+    const keys = members.length > 0 ? members.map(studentKey) : this.recall(text);
+    const named = this.entries.filter((each) => each.submission === submission);
+    const entries = named.length > 0 ? named : this.entriesWith(keys ?? []);
+    if (entries.length > 0) return { entries, isByStudent: false };
+    if (keys !== undefined) return { objection: "is no longer in the class", isOutside: true };
+    return { objection: "matches no submission and no student on the roster", isUnknown: true };
+  }
+
+  private entriesWith(keys: readonly string[]): ClassEntry[] {
+    return this.entries.filter(({ students }) => students.some((student) => keys.includes(studentKey(student))));
+  }
+
+  private entriesOf(student: KnownStudent): ClassEntry[] {
+    return this.byStudent.get(student) ?? [];
+  }
+
+  /** Case counts only if it tells two submissions apart. */
+  private submissionsNamed(text: string): ClassEntry[] {
+    const alike = this.bySubmission.get(handleOf(text)) ?? [];
+    const exact = alike.filter(({ submission }) => submission === text);
+    return exact.length > 0 ? exact : alike;
+  }
+
+  /** Returns a clause with a text for each meaning that has no other. */
+  private adviceFor(students: readonly KnownStudent[], named: readonly ClassEntry[]): string {
+    const isClear = (text: string): boolean =>
+      text !== "" && this.directory.lookUp(text).length === 1 && this.submissionsNamed(text).length === 0;
+    const choices = students.slice(0, CHOICES_SHOWN).map((student) => {
+      const { login, name, id, handles = [] } = student;
+      const own = this.entriesOf(student).at(0)?.submission ?? absenteeName(student);
+      return `"${[login, name, id, ...handles].find(isClear) ?? PREFIX + own}" for ${fullLabelsOf([student])}`;
+    });
+    const files = named.map(({ submission }) => `"${PREFIX}${submission}" for that submission`);
+    return `write ${[...choices, ...files].join(", or ")}`;
+  }
+}
+
+const CHOICES_SHOWN = 3;
+
+/** @param ungraded further submissions, such as those of other shards */
+export function classListOf(file: GradesFile, ungraded: readonly string[] = []): ClassList {
+  const { grades, absent = [], students = [] } = withTable(file);
+  const submitted = grades.filter(({ isAbsent }) => !isAbsent).map(({ submission }) => submission);
+  const entries = new Map([...submitted, ...ungraded].map((submission) => [submission, [] as KnownStudent[]]));
+  const people = students.map((row) => ({
+    ...personOf(row),
+    ...pastOfRow(row),
+    key: row.key,
+    submissions: row.submissions,
+  }));
+  for (const person of people) for (const { name } of person.submissions) entries.get(name)?.push(person);
+  const absentees = new Set(
+    [...absent, ...grades.flatMap((grade) => (grade.isAbsent && grade.students) || [])].map(studentKey),
+  );
+  const without = people.filter(({ submissions }) => !submissions.some(({ name }) => entries.has(name)));
+  return new ClassList(
+    [...entries].map(([submission, own]) => ({ submission, students: own })),
+    without.filter(({ key }) => absentees.has(key)),
+    without.filter(({ key }) => !absentees.has(key)),
+    file.ledger,
+  );
+}

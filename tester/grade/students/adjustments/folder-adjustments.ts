@@ -1,0 +1,240 @@
+/**
+ * Finds a folder's table of adjustments, combines it with those carried over from other folders or from shards, and
+ * reports any that don't count. Every other table in the folder is an output, an input, or reported.
+ */
+import { counted } from "../../../base/text/counted";
+import { groupBy, indexBy } from "../../../base/group-by";
+import { isFile, namesIn } from "../../../base/disk";
+import { realPath } from "../../../base/real-path";
+import { UsageError } from "../../../base/usage-error";
+import { type Listener, noListener, tellList, tellSummary, warning, warnOfAll } from "../../listener";
+import { hasTotal, ungradedIn, type Grade, type GradesFile } from "../../result";
+import { NO_SUBMISSION } from "../../student";
+import { quotedList, Table } from "../../roster/table/table";
+import { areSame, type Adjustments, adjustmentsOf, ADJUSTMENTS_FILES, AdjustmentsTable } from "./adjustments-file";
+import { isConverted } from "../shards/shard-tables";
+import type { RememberedOptions } from "../../folder/memory-file";
+import { classListOf, type ClassList, type Recall } from "./class-list";
+import { gradedPartsOf, type AssignmentCheck } from "../../folder/one-assignment";
+import type { EarlierGrading } from "../../folder/graded-folder";
+import { statSync } from "node:fs";
+import { join } from "node:path";
+import { LEDGER_FILE } from "../../intake/ledger";
+import { readTable } from "../../roster/roster-options";
+import { spreadsheetIn } from "../../roster/spreadsheet";
+import { keyOf } from "../../roster/table/columns";
+import { type Choices, namesWith } from "../../options";
+import { CANVAS_FILE, GRADEBOOK_FILE, listedOutputs } from "../../folder/outputs";
+import { rowsBySubmission } from "../table";
+import type { StudentRow } from "../row";
+import { type Adjustment } from "../../../score/corrections";
+
+const TABLE = /\.(csv|tsv|xls[xmb]?|f?ods|numbers|gsheet)(\.txt)?$|^adjustments?(\.txt)?$/i;
+/** Matches hidden files, and the lock file of an open workbook. */
+const HIDDEN = /^(\.|~\$)/;
+const OUTPUTS = ["grades.csv", LEDGER_FILE, GRADEBOOK_FILE, CANVAS_FILE];
+
+/**
+ * Returns the path of the folder's table of adjustments, if it has one, and reports the tables that nothing reads.
+ *
+ * @param choices the options, which may name tables in the folder
+ * @throws UsageError if another table seems to hold adjustments
+ */
+export function adjustmentsFileIn(folder: string, choices: Choices, listener: Listener): string | undefined {
+  const names = tablesIn(folder, choices);
+  const [name, twin] = names.filter((each) => ADJUSTMENTS_FILES.includes(each.toLowerCase()));
+  if (twin !== undefined)
+    throw new UsageError(
+      `Both ${join(folder, name)} and ${join(folder, twin)} exist. Put all rows into one, and remove the other.`,
+    );
+  const others = names.filter((each) => each !== name);
+  const suspect = others.find((each) => /adjustment/i.test(each) || hasAdjustments(join(folder, each)));
+  if (suspect !== undefined) {
+    const advice = name === undefined ? `save it as ${ADJUSTMENTS_FILES.join(" or ")}` : `copy its rows into ${name}`;
+    throw new UsageError(
+      `${join(folder, suspect)} seems to hold adjustments: ${advice} if they count, and move the original out of the folder.`,
+    );
+  }
+  tellList(
+    warning(listener).note,
+    `These tables in ${folder} change no grade, because they are not adjustments.csv, the --roster or the --gradebook`,
+    quotedList(others),
+  );
+  return name && join(folder, name);
+}
+
+type Memory = Pick<RememberedOptions, "fitted">;
+
+/** Looks for a word in a folder's last grades, and then among the words that it has saved. */
+function recallIn(memory: Memory | undefined, before: GradesFile | undefined): Recall {
+  const earlier = before && classListOf(before, ungradedIn(before)).forAdjustments();
+  return (word) => earlier?.keysOf(word) ?? memory?.fitted?.get(word);
+}
+
+/**
+ * Reads a table of adjustments, if there is one.
+ *
+ * @param folder the graded lab parts, and the state of the table's folder
+ * @throws UsageError
+ */
+export function adjustmentsFrom(
+  file: string | undefined,
+  list: ClassList,
+  listener: Listener,
+  folder: { parts?: readonly string[] | undefined; memory?: Memory | undefined; before?: GradesFile | undefined } = {},
+): Pick<AdjustmentsTable, "adjustments" | "words"> {
+  if (file === undefined || (isFile(file) && statSync(file).size === 0))
+    return { adjustments: new Map(), words: new Map() };
+  const known = list.forAdjustments(recallIn(folder.memory, folder.before));
+  const { table, summary, cautions } = readTable(
+    file,
+    "table of adjustments",
+    (source) => new AdjustmentsTable(source, known, folder.parts),
+  );
+  tellSummary(`Adjustments ${file}: ${counted(table.adjustments.size, "grade")}.`, summary, listener.note);
+  warnOfAll("In the adjustments:", cautions, listener);
+  tellList(
+    warning(listener).note,
+    "These adjustments are skipped, because their students aren't in the class",
+    quotedList([...table.skipped]),
+  );
+  return table;
+}
+
+function tablesIn(folder: string, choices: Choices): string[] {
+  const inputs = namesWith("file")
+    .flatMap((name) => choices[name] ?? [])
+    .filter(isFile)
+    .map((file) => realPath(file));
+  const outputs = new Set([...OUTPUTS, ...(listedOutputs(folder)?.keys() ?? [])]);
+  const isAccounted = (name: string): boolean =>
+    outputs.has(name) ||
+    (!ADJUSTMENTS_FILES.includes(name.toLowerCase()) && inputs.includes(realPath(join(folder, name))));
+  return namesIn(folder)
+    .filter((name) => TABLE.test(name) && !HIDDEN.test(name) && !isAccounted(name))
+    .sort();
+}
+
+function hasAdjustments(file: string): boolean {
+  if (!isFile(file)) return false;
+  try {
+    const keys = new Table(spreadsheetIn(file).source, ["submission"]).columns.map(({ name }) => keyOf(name));
+    return keys.includes("reason") && (keys.includes("add") || keys.includes("total"));
+  } catch {
+    // An instructor may keep any file here. An unreadable one is reported as unused.
+    return false;
+  }
+}
+
+interface Folder {
+  out: string;
+  memory: RememberedOptions;
+  /** In a merge, the shards' adjustments, which belong to the grades that they come with. */
+  fromShards?: Adjustments;
+  /** The table of students from before this command, if it may have changed whose the submissions are. */
+  students?: readonly StudentRow[];
+  /** The folder's last grades. */
+  before?: GradesFile | undefined;
+}
+
+/**
+ * A submission's rows in the table replace its carried adjustments, until they are taken anew.
+ *
+ * @returns the adjustments that apply, and the folder's memory with those that are still carried
+ * @throws UsageError
+ */
+export function adjustmentsIn(
+  { out, memory, fromShards, students = [], before }: Folder,
+  list: ClassList,
+  check: AssignmentCheck,
+  listener: Listener,
+): { adjustments: Adjustments; memory: RememberedOptions } {
+  const file = adjustmentsFileIn(out, memory.choices, listener);
+  const { adjustments: own, words } = adjustmentsFrom(file, list, listener, { parts: check.parts, memory, before });
+  check.checkAdjustments(own, `move ${file} out of this one`);
+  const old = followingStudents(fromShards ?? memory.carried ?? new Map(), students, list);
+  const carried = new Map(old.filter(([name]) => !own.has(name)));
+  if (fromShards === undefined) check.checkAdjustments(carried, "add --forget adjustments");
+  const replaced = old.filter(([name, each]) => own.has(name) && !areSame(own.get(name), each)).map(([name]) => name);
+  if (carried.size > 0)
+    listener.note(`Adjustments are carried over from another folder for ${quotedList([...carried.keys()])}.`);
+  if (replaced.length > 0)
+    warning(listener).note(`The table replaces another folder's adjustments for ${quotedList(replaced)}.`);
+  const fitted = new Map([...(memory.fitted ?? []), ...words]);
+  return { adjustments: new Map([...carried, ...own]), memory: { ...memory, carried, fitted } };
+}
+
+/** Returns carried adjustments under the names that their submissions have now, because a new attempt may rename one. */
+export function followingStudents(
+  carried: Adjustments,
+  students: readonly StudentRow[],
+  list: ClassList,
+): [string, readonly Adjustment[]][] {
+  const earlier = rowsBySubmission(students);
+  return [...carried].map(([name, adjustments]) => {
+    const [now, other] = list.has(name) ? [] : list.submissionsOf((earlier.get(name) ?? []).map(({ key }) => key));
+    return [now !== undefined && other === undefined && !carried.has(now) ? now : name, adjustments];
+  });
+}
+
+/** Reports the adjustments that reach no total. */
+export function tellUnusedAdjustments(adjustments: Adjustments, grades: readonly Grade[], listener: Listener): void {
+  const byName = indexBy(grades, "submission");
+  for (const [reason, names] of groupBy([...adjustments.keys()], (name) => whyUnused(name, byName.get(name))))
+    if (reason !== undefined)
+      listener.result(`These adjustments have no effect, because ${reason}: ${quotedList(names)}.`);
+}
+
+function whyUnused(name: string, grade: Grade | undefined): string | undefined {
+  if (grade === undefined && name.startsWith(NO_SUBMISSION)) return "a submission may be this student's";
+  if (grade === undefined) return "the submission is in another shard, or no longer in the class";
+  if (grade.isForNobody) return "the submission counts for nobody";
+  return hasTotal(grade) ? undefined : "the submission has no grade yet";
+}
+
+export interface Shard extends EarlierGrading {
+  folder: string;
+}
+
+/** If the shards disagree, the one that graded the submission wins, or else the last one. @throws UsageError */
+export function adjustmentsOfShards(shards: readonly Shard[], list: ClassList, listener: Listener): Adjustments {
+  const tables = shards.map((shard) => ({ shard, rows: [...currentIn(shard, list, listener)] }));
+  const own = tables.flatMap(({ shard, rows }) => {
+    const graded = new Set(shard.before?.grades.map(({ submission }) => submission));
+    return rows.filter(([name]) => graded.has(name));
+  });
+  const all = new Map([...tables.flatMap(({ rows }) => rows), ...own]);
+  for (const { shard, rows } of tables) {
+    const lost = rows.filter(([name, each]) => !areSame(all.get(name), each)).map(([name]) => name);
+    tellList(
+      warning(listener).note,
+      `These adjustments in ${shard.folder} have no effect, because another shard's replace them`,
+      quotedList(lost),
+    );
+  }
+  return all;
+}
+
+/** Older grades don't know all of a student's ids and logins, so a table that they reject may be valid. */
+function knowsAllAliases(grades: Shard["before"]): boolean {
+  return grades?.ledger !== undefined && !isConverted(grades);
+}
+
+/** Returns the adjustments that another folder has now. @throws UsageError */
+export function currentIn(
+  { folder, before, memory }: Pick<Shard, "folder" | "before" | "memory">,
+  list: ClassList,
+  listener: Listener,
+): Adjustments {
+  const file = adjustmentsFileIn(folder, memory?.choices ?? {}, listener);
+  const stored = adjustmentsOf(before?.grades ?? []);
+  if (file === undefined) return stored;
+  try {
+    const own = adjustmentsFrom(file, list, noListener, { parts: before && gradedPartsOf(before), memory, before });
+    return new Map([...(memory?.carried ?? []), ...own.adjustments]);
+  } catch (error) {
+    if (!(error instanceof UsageError) || knowsAllAliases(before)) throw error;
+    warning(listener).note(`${error.message} That folder keeps the adjustments that it was graded with.`);
+    return stored;
+  }
+}

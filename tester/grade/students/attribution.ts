@@ -1,0 +1,187 @@
+/** Adds each grade's students and lateness, from the roster and the platform. */
+import type { HandedIn } from "../intake/handed-in";
+import type { LateRule } from "../time/deadline";
+import type { Grade } from "../result";
+import type { Caution } from "../listener";
+import { lacksTime, MISSING_TIME } from "./missing-time";
+import type { Directory } from "./match/directory";
+import { matchInWords } from "./match/match";
+import { matchOf } from "./match/owners";
+import type { Enrolled, Enrollment } from "../roster/roster";
+import { type Student, studentKey, severalSubmissionsInWords } from "../student";
+import { Teams, type Ownership } from "./teams";
+import { timesOf, timingOf, type Timing } from "./timing";
+import { withCircumstances } from "../sheet";
+import { indexBy } from "../../base/group-by";
+import { studentOf as listed } from "./table";
+import type { Attempt } from "./row";
+
+interface Double {
+  student: Student;
+  submissions: string[];
+  /** Some of them are a teammate's. */
+  isByTeam: boolean;
+}
+
+/** A class's grades with their students, and the problems found in matching them. */
+export interface Attributed {
+  grades: Grade[];
+  /** The students who submitted nothing, or undefined without a roster. */
+  absent: Student[] | undefined;
+  /** Submissions that match no student on the roster. */
+  strangers: string[];
+  /** Students with a submission whom only the gradebook or an earlier grading knows. */
+  offRoster: Student[];
+  /** Each student's submissions, by her key. */
+  attempts: Map<string, Attempt[]>;
+  /** The teams in which a member has a submission that doesn't name her. */
+  sharingTeams: string[];
+  /** A warning for each submission that may belong to further students, if the instructor confirms it. */
+  undecided: Map<string, Caution>;
+  doubles: Double[];
+  /** The submissions that count as on time only because nothing says when they were made. */
+  untimed: string[];
+}
+
+/** The inputs to a grade that don't come from the tests. */
+interface CourseRecords {
+  late: LateRule;
+  roster?: Enrollment | undefined;
+  /** The weight of each lab part in the total. A part that isn't listed is worth its own points. */
+  worth?: Readonly<Record<string, number>>;
+  /** The hash of each submission's files. */
+  hashes?: ReadonlyMap<string, string>;
+}
+
+type Owned = HandedIn & Ownership;
+
+/** @param held the whole class, even if only one shard was graded */
+export function attribute(
+  grades: readonly Grade[],
+  held: readonly HandedIn[],
+  { late, roster, worth = {}, hashes = new Map() }: CourseRecords,
+): Attributed {
+  const teams = new Teams(roster, held);
+  const owned = held.map((each) => ({ ...each, ...teams.ownershipOf(each) }));
+  const daysLateOf = (each: Owned): number => timingOf(each, each.authors, late).lateness?.days ?? 0;
+  const shares = sharesOf(owned);
+  const byStudent = new Map([...shares].map(([student, own]) => [student, counting(student, own, hashes, daysLateOf)]));
+  const all = owned.map((each) => {
+    const students = each.owners.filter((owner) => byStudent.get(owner)!.includes(each));
+    // The time of a teammate who could get any of several submissions must not make one of their authors late.
+    const timed = students.filter((student) => each.authors.includes(student) || shares.get(student)!.length === 1);
+    return { ...each, students, timing: timingOf(each, timed, late) };
+  });
+  const byName = indexBy(all, "name");
+  const submissionsOf = (student: Enrolled): typeof all =>
+    byStudent.get(student)?.map(({ name }) => byName.get(name)!) ?? [];
+  const studentOf = (enrolled: Enrolled): Student => listed(enrolled, submissionsOf(enrolled).length);
+  const attemptsOf = (student: Enrolled): Attempt[] =>
+    submissionsOf(student).map((each) => {
+      const others = shares.get(student)!.filter((other) => !byStudent.get(student)!.includes(other));
+      return {
+        name: each.name,
+        hash: hashes.get(each.name) ?? "",
+        time: timesOf(each.timing, late).times?.submitted,
+        ...matchedBy(student, each, roster!.directory),
+        ...(others.length > 0 && { copies: others.map(({ name }) => name) }),
+      };
+    });
+  const attempts = new Map([...byStudent.keys()].map((student) => [studentKey(student), attemptsOf(student)]));
+  const namesOf = (isWanted: (each: (typeof all)[number]) => boolean): string[] =>
+    all.filter(isWanted).map(({ name }) => name);
+  const teammates = all.flatMap(({ owners, authors }) => owners.filter((owner) => !authors.includes(owner)));
+  return {
+    grades: grades.map((grade) => {
+      const each = byName.get(grade.submission)!;
+      const isWanted = roster === undefined || each.owners.some(({ isOffRoster }) => !isOffRoster);
+      const doubts = isWanted && lacksTime(each.timing, late) && { doubts: [MISSING_TIME] };
+      return withStudents({ ...withRecords(grade, each, late, worth), ...doubts }, each.students.map(studentOf));
+    }),
+    absent: roster?.students.filter((student) => !byStudent.has(student) && !student.isOffRoster).map(studentOf),
+    offRoster: [...byStudent.keys()].filter(({ isOffRoster }) => isOffRoster).map(studentOf),
+    attempts,
+    sharingTeams: [...new Set(teammates.map(({ team }) => team))].sort(),
+    strangers: roster === undefined ? [] : namesOf(({ owners, confirmed }) => owners.length === 0 && confirmed !== ""),
+    undecided: roster === undefined ? new Map() : undecidedIn(all, roster),
+    doubles: doublesIn(byStudent, studentOf),
+    untimed: late.dueMs === undefined ? [] : namesOf(isUntimed),
+  };
+}
+
+/** Canvas flags each late upload, so the others need no time. */
+function isUntimed({ platform, timing }: Owned & { timing: Timing }): boolean {
+  return timing.submittedAtMs === undefined && platform !== "Canvas" && !timing.isFlagged && !timing.dispute;
+}
+
+function undecidedIn(all: readonly Owned[], { directory }: Enrollment): Map<string, Caution> {
+  const matches = all.map((each) => ({ name: each.name, match: matchOf(directory, each.name, each) }));
+  const open = matches.filter(({ match }) => match.candidates.length > 0);
+  return new Map(open.map(({ name, match }) => [name, matchInWords(name, match, directory)]));
+}
+
+function withRecords(
+  grade: Grade,
+  { timing, submitters, confirmed, uploadOrder }: HandedIn & { timing: Timing },
+  late: LateRule,
+  worth: Readonly<Record<string, number>>,
+): Grade {
+  return {
+    ...withCircumstances(grade, timing.lateness, worth),
+    ...timesOf(timing, late),
+    ...(submitters && { submitters: [...submitters] }),
+    ...(uploadOrder && { uploadOrder }),
+    ...(confirmed === "" && { isForNobody: true }),
+    ...(timing.dispute && { timeDispute: timing.dispute }),
+  };
+}
+
+function sharesOf(all: readonly Owned[]): Map<Enrolled, Owned[]> {
+  const shares = new Map<Enrolled, Owned[]>();
+  for (const each of all) for (const owner of each.owners) shares.set(owner, [...(shares.get(owner) ?? []), each]);
+  return shares;
+}
+
+/**
+ * If teammates hand in the same files, there is nothing to choose: authors keep their own copies, and the others get
+ * the one with the fewest late days.
+ */
+function counting(
+  student: Enrolled,
+  submissions: Owned[],
+  hashes: ReadonlyMap<string, string>,
+  daysLateOf: (submission: Owned) => number,
+): Owned[] {
+  // An open submission may hold newer work than its hash shows.
+  if (submissions.length === 1 || submissions.some(({ open }) => open !== undefined)) return submissions;
+  if (new Set(submissions.map(({ name }) => hashes.get(name) ?? name)).size > 1) return submissions;
+  const own = submissions.filter(({ authors }) => authors.includes(student));
+  return own.length > 0 ? own : [...submissions].sort((a, b) => daysLateOf(a) - daysLateOf(b)).slice(0, 1);
+}
+
+function matchedBy(
+  student: Enrolled,
+  submission: Owned,
+  directory: Directory<Enrolled>,
+): Pick<Attempt, "matchedBy" | "guessedBecause"> {
+  const { reasons } = matchOf(directory, submission.name, submission);
+  const guess = reasons.length > 0 && { guessedBecause: reasons.join(", and ") };
+  if (!submission.authors.includes(student)) return { matchedBy: "teammate", ...guess };
+  return { matchedBy: submission.confirmed !== undefined ? "match" : guess ? "guess" : "id", ...guess };
+}
+
+function doublesIn(byStudent: ReadonlyMap<Enrolled, Owned[]>, studentOf: (each: Enrolled) => Student): Double[] {
+  return [...byStudent]
+    .filter(([, submissions]) => submissions.length > 1)
+    .map(([student, submissions]) => ({
+      student: studentOf(student),
+      submissions: submissions.map(({ name }) => name),
+      isByTeam: submissions.some(({ authors }) => !authors.includes(student)),
+    }));
+}
+
+function withStudents(grade: Grade, students: Student[]): Grade {
+  const doubles = students.filter(({ submissions }) => submissions !== undefined);
+  const notes = doubles.map(severalSubmissionsInWords);
+  return students.length === 0 ? grade : { ...grade, students, notes: [...notes, ...grade.notes] };
+}

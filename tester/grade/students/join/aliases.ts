@@ -1,0 +1,27 @@
+/** Says which aliases of a roster's row can be compared with the gradebook's. */
+import { handleOf, mailboxOf } from "../../roster/spellings";
+import type { Person } from "../../roster/table/person";
+
+export const idsOf = ({ ids }: Person): string[] => ids.map(handleOf);
+
+export const loginsOf = ({ logins }: Person): string[] => logins.map((login) => mailboxOf(login) || handleOf(login));
+
+const FULL_NAME = /^[^\d@]+[\s,][^\d@]+$/;
+
+/**
+ * Returns a person as her school knows her, or undefined if her row doesn't say. She chose her GitHub username herself,
+ * so it may be a classmate's login. The identifier beside it may be a number, a login or her name.
+ */
+export function atSchool(person: Person): Person | undefined {
+  const { id, github } = person;
+  const logins = person.logins.filter((each, i, all) => each !== github || all.indexOf(each) !== i);
+  const login = logins.at(0) ?? "";
+  const ids = person.ids.filter((each) => each !== id);
+  if (FULL_NAME.test(id) && (github !== undefined || person.name === ""))
+    return { ...person, name: id, id: "", ids, login, logins, handles: [...ids, ...logins] };
+  if (github === undefined) return person;
+  const handles = person.handles.filter((each) => each !== github || each === id || logins.includes(each));
+  if (handles.length === 0 && person.name === "") return undefined;
+  const isLogin = login === "" && /\p{L}/u.test(id);
+  return { ...person, handles, ...(isLogin ? { id: "", login: id, logins: [id] } : { login, logins }) };
+}

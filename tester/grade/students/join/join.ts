@@ -1,0 +1,213 @@
+/** Joins a roster, a gradebook and a folder's earlier table into the table of students. */
+import { groupBy, indexBy } from "../../../base/group-by";
+import type { GradebookEntry } from "../../roster/gradebook-rows";
+import { fullLabelOf } from "../match/match";
+import { handleOf } from "../../roster/spellings";
+import { asPerson, type Person } from "../../roster/table/person";
+import { atSchool } from "./aliases";
+import { Pairs, RULES } from "./pair-up";
+import { NEW_ROW, personOf, withKeys } from "../table";
+import type { StudentRow } from "../row";
+
+export interface Sources {
+  /** Undefined if the command reads no such table. */
+  roster: readonly Person[] | undefined;
+  entries: readonly GradebookEntry[] | undefined;
+  stored: readonly StudentRow[];
+  /** Set for the grades of version 0.8 or earlier, which took every GitHub username for a login. */
+  trustsUsernames?: boolean;
+}
+
+/** A row of the roster and one of the gradebook that the instructor has said are one student's. */
+export type Link = readonly [roster: Person, gradebook: Person];
+
+export interface Joined {
+  rows: StudentRow[];
+  /** A sentence for each likely row of the gradebook that a student doesn't get. */
+  refusals: string[];
+}
+
+/** Returns a text that is the same for two readings of one row. */
+export function signatureOf(person: Person): string {
+  return JSON.stringify(asPerson(person));
+}
+
+const itself = (person: Person): Person => person;
+
+/** A student keeps her stored submissions, and keeps her row even if no table lists her any more. */
+export function joinStudents(sources: Sources, links: readonly Link[] = []): Joined {
+  const { roster = [], entries = [] } = sources;
+  const pairs = pairTables(sources, links);
+  const current = [
+    ...roster.map((person) => rowOf(person, pairs.rightOf.get(person), pairs.reasons.get(person))),
+    ...entries.filter((entry) => !pairs.leftOf.has(entry)).map((entry) => rowOf(undefined, entry)),
+  ];
+  return { rows: withHistory(current, sources), refusals: refusalsIn(pairs).sort() };
+}
+
+function rowOf(
+  student: Person | undefined,
+  entry: GradebookEntry | undefined,
+  reasons?: readonly string[],
+): StudentRow {
+  return {
+    ...NEW_ROW,
+    listedBy: [...(student ? ["roster" as const] : []), ...(entry ? ["gradebook" as const] : [])],
+    roster: student && asPerson(student),
+    gradebook: entry?.person,
+    ...(reasons && { isGuess: true, guessedBecause: reasons.join(", and ") }),
+  };
+}
+
+function refusalsIn({ doubts, rightOf }: Pairs<Person, GradebookEntry>): string[] {
+  return [...doubts]
+    .filter(([student]) => !rightOf.has(student))
+    .map(
+      ([student, reasons]) =>
+        `${fullLabelOf(student)} gets no row of the gradebook, because ${reasons.join(", and ")}.`,
+    );
+}
+
+/** An id or a login comes first, then what the instructor says or the folder knew for certain, and a guess last. */
+function pairTables(sources: Sources, links: readonly Link[]): Pairs<Person, GradebookEntry> {
+  const { roster = [], entries = [], stored } = sources;
+  const sides = [
+    [roster, itself],
+    [entries, ({ compared }: GradebookEntry) => compared],
+  ] as const;
+  const school = [
+    [roster, atSchool],
+    [entries, ({ compared }: GradebookEntry) => atSchool(compared)],
+  ] as const;
+  const pairs = new Pairs<Person, GradebookEntry>().add(RULES.certain, ...school);
+  pairs.add(RULES.github, ...sides);
+  const known = stored.filter((row) => row.roster && row.gradebook && !row.isGuess);
+  for (const linked of [links, known.map((row): Link => [row.roster!, row.gradebook!])]) {
+    const students = new Pairs<Person, Link>().add(RULES.overTime, [roster, itself], [linked, ([first]) => first]);
+    const rows = new Pairs<GradebookEntry, Link>().add(
+      RULES.overTime,
+      [entries, ({ person }) => person],
+      [linked, ([, second]) => second],
+    );
+    for (const [student, link] of students.rightOf) {
+      const entry = rows.leftOf.get(link);
+      if (entry && !pairs.rightOf.has(student) && !pairs.leftOf.has(entry)) pairs.set(student, entry);
+    }
+  }
+  pairs.add(RULES.guessed, ...school);
+  if (![...roster, ...entries.map(({ compared }) => compared)].some((each) => atSchool(each) !== each)) return pairs;
+  const isTrusted = usernameChecker(sources);
+  const lastResortOf = (person: Person): Person | undefined => (isTrusted(person) ? person : undefined);
+  const singles = roster.filter((student) => !pairs.rightOf.has(student));
+  pairs.add(
+    [...RULES.certain, ...RULES.guessed],
+    [roster, lastResortOf],
+    [entries, ({ compared }) => lastResortOf(compared)],
+  );
+  // If nothing else joins the tables, the course uses GitHub usernames as its logins.
+  if (singles.length < roster.length) markUsernames(pairs, singles);
+  return pairs;
+}
+
+/**
+ * Returns a function that says whether a GitHub username may stand for a login. If the school's identifiers join most
+ * of the class, an unknown one may mean someone outside the other table, so only a published pairing stays.
+ */
+function usernameChecker({ roster = [], entries = [], stored, trustsUsernames }: Sources): (person: Person) => boolean {
+  const identify = (person: Person): Person | undefined => atSchool(person.github ? { ...person, name: "" } : person);
+  const { rightOf } = new Pairs<Person, GradebookEntry>().add(
+    [...RULES.certain, ...RULES.guessed],
+    [roster, identify],
+    [entries, ({ compared }) => identify(compared)],
+  );
+  if (trustsUsernames || rightOf.size < Math.min(roster.length, entries.length) / 2) return () => true;
+  const paired = stored.filter((row) => row.roster && row.gradebook && row.published && !row.published.isWithdrawn);
+  const published = new Set(paired.map((row) => personOf(row).github));
+  return (person) => !person.github || identify(person) === undefined || published.has(person.github);
+}
+
+function markUsernames({ rightOf, reasons }: Pairs<Person, GradebookEntry>, students: readonly Person[]): void {
+  for (const student of students) {
+    const entry = rightOf.get(student);
+    if (entry && (student.github ?? entry.person.github))
+      reasons.set(student, ["a GitHub username in one table is a login in the other"]);
+  }
+}
+
+/** Pairs the rows of two tables of students. The gradebook comes first, because it holds the published points. */
+export function pairRows(now: readonly StudentRow[], before: readonly StudentRow[]): Pairs<StudentRow, StudentRow> {
+  const pairs = new Pairs<StudentRow, StudentRow>();
+  const accountOf = (row: StudentRow): Pick<Person, "canvasId"> => ({ canvasId: personOf(row).canvasId });
+  const views = [
+    (row: StudentRow) => row.gradebook,
+    (row: StudentRow) => row.roster && { ...row.roster, ...accountOf(row) },
+    personOf,
+  ];
+  for (const view of views) pairs.add(RULES.overTime, [now, view], [before, view]);
+  // The rules can't tell apart namesakes without an id or a login, but such a row may simply be unchanged.
+  const textOf = (row: StudentRow): string => signatureOf(personOf(row));
+  const unpaired = groupBy(
+    before.filter((row) => !pairs.leftOf.has(row)),
+    textOf,
+  );
+  for (const row of now.filter((each) => !pairs.rightOf.has(each))) {
+    const same = unpaired.get(textOf(row))?.shift();
+    if (same !== undefined) pairs.set(row, same);
+  }
+  return pairs;
+}
+
+/** Gives each student her key, her former logins, her submissions and what was published. */
+function withHistory(current: readonly StudentRow[], { roster, stored }: Sources): StudentRow[] {
+  const pairs = pairRows(current, stored);
+  // Her rows in the roster and the gradebook may have passed for two students until now.
+  const halves = new Pairs<StudentRow, StudentRow>().add(
+    RULES.overTime,
+    [current, (row) => (pairs.rightOf.has(row) && !pairs.rightOf.get(row)!.roster ? row.roster : undefined)],
+    [stored, (row) => (pairs.leftOf.has(row) || row.gradebook ? undefined : row.roster)],
+  );
+  const rows = current.map((row): StudentRow => {
+    const was = pairs.rightOf.get(row);
+    if (was === undefined) return row;
+    const half = halves.rightOf.get(row);
+    const { key } = was.published ? was : (half ?? was);
+    const published = was.published ?? half?.published;
+    // An export may cover only one section, so her row there is kept.
+    const kept = row.gradebook === undefined && { gradebook: was.gradebook, isGuess: was.isGuess };
+    const formerLogins = formerLoginsOf(was, row, roster === undefined ? was.roster?.logins : []);
+    const submissions = [...indexBy([...was.submissions, ...(half?.submissions ?? [])], "name").values()];
+    const isWaiting = was.isWaiting ?? half?.isWaiting;
+    const { extension, isMissing, closedColumns } = was;
+    return {
+      ...row,
+      ...kept,
+      key,
+      formerLogins,
+      submissions,
+      isWaiting,
+      isMissing,
+      extension,
+      closedColumns,
+      published,
+    };
+  });
+  const unlisted = stored.filter((row) => !pairs.leftOf.has(row) && !halves.leftOf.has(row));
+  return withKeys([...rows, ...unlisted.map((row) => ({ ...row, listedBy: [] }))]);
+}
+
+/** Returns the rows that a new grading keeps. A student who has left stays if she had a grade, or may have submitted. */
+export function stillKnown(rows: readonly StudentRow[]): StudentRow[] {
+  return rows.filter(({ listedBy, published, isWaiting }) => listedBy.length > 0 || published || isWaiting);
+}
+
+/** Returns what remains of the rows of students who have left. */
+export function leftOver(rows: readonly StudentRow[]): StudentRow[] {
+  const unlisted = stillKnown(rows.map((row) => ({ ...row, listedBy: [] })));
+  return unlisted.map(({ isWaiting, isMissing, extension, ...row }) => ({ ...row, submissions: [] }));
+}
+
+function formerLoginsOf(was: StudentRow, row: StudentRow, more: readonly string[] = []): string[] {
+  const replaced = (["roster", "gradebook"] as const).flatMap((table) => (row[table] && was[table]?.logins) ?? []);
+  const own = new Set(personOf(row).handles.map(handleOf));
+  return [...new Set([...was.formerLogins, ...replaced, ...more])].filter((login) => !own.has(handleOf(login))).sort();
+}

@@ -1,0 +1,44 @@
+/** A match that names a student of the gradebook may also say who she is on the roster. */
+import type { AuthorInfo } from "../../intake/author-info";
+import { confirmedOwners, matchOf } from "../match/owners";
+import { isSameName, mayBeOne } from "../../roster/spellings";
+import { groupBy } from "../../../base/group-by";
+import type { ClassTable, Member } from "../enrollment";
+import type { Link } from "./join";
+
+function isOnlyIn(table: "roster" | "gradebook"): (student: Member) => boolean {
+  return ({ row: { listedBy } }) => listedBy.length === 1 && listedBy[0] === table;
+}
+
+/**
+ * Links a student whom only the gradebook lists to one whom only the roster lists, if a match gives the first a
+ * submission of the second, and their names allow it.
+ *
+ * @param namesFit decides that if there is only one student on each side
+ */
+export function linksBy(
+  submissions: readonly (AuthorInfo & { name: string })[],
+  { directory, students }: ClassTable,
+  namesFit: (one: string, other: string) => boolean = mayBeOne,
+): Link[] {
+  const earlier = groupBy(students, ({ row }) => row.published?.submission ?? row.submissions.at(0)?.name);
+  return submissions.flatMap((each) => {
+    const named = each.confirmed ? confirmedOwners(directory, each.confirmed) : [];
+    const rows = [...new Set(named.filter(isOnlyIn("gradebook")))];
+    if (rows.length === 0) return [];
+    const { owners, candidates } = matchOf(directory, each.name, { ...each, confirmed: undefined });
+    const meant = new Set([...owners, ...(earlier.get(each.name) ?? [])]);
+    const enrolled = [...meant].filter(isOnlyIn("roster")).filter((student) => !named.includes(student));
+    const fits = rows.length === 1 && enrolled.length === 1 ? namesFit : mayBeOne;
+    return rows.flatMap((member): Link[] => {
+      const { name, row } = member;
+      const found = new Set([
+        ...enrolled.filter((student) => fits(name, student.name)),
+        ...candidates
+          .filter(isOnlyIn("roster"))
+          .filter((student) => isSameName(name, student.name) || directory.twinsOf(student).includes(member)),
+      ]);
+      return found.size === 1 ? [[[...found][0].row.roster!, row.gradebook!]] : [];
+    });
+  });
+}

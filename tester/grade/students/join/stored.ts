@@ -1,0 +1,52 @@
+/** Joins an export into stored grades, for a command that has no download. */
+import type { Caution } from "../../listener";
+import type { GradesFile } from "../../result";
+import type { GradebookEntry } from "../../roster/gradebook-rows";
+import { NO_SUBMISSION, studentKey } from "../../student";
+import { joinStudents, type Sources } from "./join";
+import { personFinder, rowsBySubmission, studentOf } from "../table";
+import type { StudentRow } from "../row";
+
+export interface WithExport {
+  graded: GradesFile;
+  cautions: Caution[];
+}
+
+const NEW_STUDENTS = "This export has new students. To match submissions to them, add the class folder to the command.";
+
+/** Matches no submission, because only a grading applies a student's times and her team. */
+export function withExport(file: GradesFile, entries: readonly GradebookEntry[]): WithExport {
+  const { rows, refusals } = joinStudents(sourcesOf(file, entries));
+  const known = new Set(file.students?.map(({ key }) => key));
+  const owners = rowsBySubmission(rows);
+  const hasStray = file.grades.some((grade) => !grade.isAbsent && !grade.isForNobody && !owners.has(grade.submission));
+  const advice = hasStray && rows.some(({ key }) => !known.has(key)) ? [NEW_STUDENTS] : [];
+  return { graded: withStudents(file, rows), cautions: [...refusals, ...advice].map((each) => [each]) };
+}
+
+/** The roster is the one that the table was made with. */
+export function sourcesOf({ students: stored = [] }: GradesFile, entries: readonly GradebookEntry[]): Sources {
+  const roster = stored.filter(({ listedBy }) => listedBy.includes("roster")).map((row) => row.roster!);
+  return { roster: roster.length === 0 ? undefined : roster, entries, stored };
+}
+
+/** Lists the students in each grade that has none yet. Without a roster, the gradebook also says who is absent. */
+export function withStudents(file: GradesFile, students: StudentRow[]): GradesFile {
+  const owners = rowsBySubmission(students);
+  const personOf = personFinder(students);
+  const listed = (row: StudentRow) => studentOf({ ...personOf(row), key: row.key }, row.submissions.length);
+  const grades = file.grades.map((grade) => {
+    const rows = grade.students === undefined ? owners.get(grade.submission) : undefined;
+    return rows === undefined ? grade : { ...grade, students: rows.map(listed) };
+  });
+  const submitters = new Set(students.filter(({ submissions }) => submissions.length > 0).map(({ key }) => key));
+  const absent = file.absent?.filter((student) => !submitters.has(studentKey(student)));
+  if (students.some(({ listedBy }) => listedBy.includes("roster"))) return { ...file, grades, absent, students };
+  const names = new Set(grades.map(({ submission }) => submission));
+  const known = new Set([...submitters, ...(absent ?? []).map(studentKey)]);
+  const added = students.filter(
+    ({ key, listedBy, isWaiting }) =>
+      listedBy.length > 0 && !isWaiting && !known.has(key) && !names.has(NO_SUBMISSION + key),
+  );
+  return { ...file, grades, absent: [...(absent ?? []), ...added.map(listed)], students };
+}

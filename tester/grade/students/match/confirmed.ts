@@ -1,0 +1,119 @@
+/** The matches that an instructor has confirmed with `--match`, such as `mary-ann=mstone`. */
+import { nearest, UsageError } from "../../../base/usage-error";
+import { shownLine } from "../../../base/text/shown";
+import type { AuthorInfo } from "../../intake/author-info";
+import { accountIn } from "../../intake/platform-name";
+import type { Directory, KnownStudent } from "./directory";
+import { confirmedOwners } from "./owners";
+import { fullLabelsOf, headcountOf } from "./match";
+
+/**
+ * Normalizes a submission's name to its printed form, so that a suggested `--match` option still matches when pasted.
+ */
+function keyOf(submission: string): string {
+  return shownLine(submission.normalize("NFC"));
+}
+
+function partsOf(text: string): [submission: string, who: string] {
+  const at = text.lastIndexOf("=");
+  return [keyOf(text.slice(0, Math.max(0, at))), text.slice(at + 1).trim()];
+}
+
+/** Keeps the last value for each submission. */
+export function latestOf(texts: readonly string[]): string[] {
+  return [...bySubmission(texts).values()];
+}
+
+/** Returns the values for the submissions that `isKept` accepts. */
+export function matchesFor(texts: readonly string[], isKept: (submission: string) => boolean): string[] {
+  return texts.filter((text) => isKept(partsOf(text)[0]));
+}
+
+function bySubmission(texts: readonly string[]): Map<string, string> {
+  return new Map(texts.map((text) => [partsOf(text)[0], text]));
+}
+
+export class Confirmed {
+  private readonly texts: ReadonlyMap<string, string>;
+
+  /** @param matches the values as typed */
+  constructor(matches: readonly string[] = []) {
+    this.texts = bySubmission(matches);
+  }
+
+  /** Returns a submission's student as typed, "" for no one, or undefined if the instructor gave no match. */
+  of(submission: string): string | undefined {
+    const text = this.texts.get(keyOf(submission));
+    return text === undefined ? undefined : partsOf(text)[1];
+  }
+
+  /**
+   * Returns the submissions, each with the instructor's match added to its author information. A match for a replaced
+   * attempt passes to the next one from the same account.
+   */
+  addedTo<T extends AuthorInfo & { name: string }>(submissions: readonly T[]): (T & AuthorInfo)[] {
+    const replaced = [...this.unknownAmong(submissions.map(({ name }) => name))].reverse();
+    const inherited = ({ name, platform }: T): string | undefined => {
+      const account = accountIn(name, platform);
+      const earlier = account && replaced.find((each) => accountIn(each, platform) === account);
+      return earlier ? this.of(earlier) : undefined;
+    };
+    return submissions.map((each) => ({ ...each, confirmed: this.of(each.name) ?? inherited(each) }));
+  }
+
+  /** Returns the submissions that a match names, but the class lacks. */
+  unknownAmong(names: readonly string[]): Set<string> {
+    const known = new Set(names.map(keyOf));
+    return new Set([...this.texts.keys()].filter((submission) => !known.has(submission)));
+  }
+
+  /**
+   * @param published submissions that may be gone, but can still be given to nobody
+   * @throws UsageError if a match names an unknown submission
+   */
+  checkSubmissions(names: readonly string[], published: ReadonlySet<string> = new Set()): void {
+    const [known, gone] = [names, [...published]].map((all) => new Set(all.map(keyOf)));
+    for (const [submission, text] of this.texts) {
+      if (submission === "")
+        throw new UsageError(`--match takes a submission and a student, such as ada-2=ada, not "${text}".`);
+      if (!known.has(submission) && !(gone.has(submission) && partsOf(text)[1] === ""))
+        throw new UsageError(
+          `--match ${text}: there is no submission "${submission}". Did you mean ${nearest(submission, names)}?`,
+        );
+    }
+  }
+
+  /**
+   * @param isNew whether a submission's match is new. An older one may name a student who has left.
+   * @throws UsageError if a match for one of these submissions fits several students, or a new one fits nobody
+   */
+  checkStudents<T extends KnownStudent>(
+    names: readonly string[],
+    directory: Directory<T>,
+    isNew: (name: string) => boolean,
+  ): void {
+    for (const name of names) {
+      const who = this.of(name);
+      if (who && (isNew(name) || directory.lookUp(who).length > 0)) checkOwners(name, who, directory);
+    }
+  }
+}
+
+/** @throws UsageError */
+function checkOwners<T extends KnownStudent>(submission: string, who: string, directory: Directory<T>): void {
+  if (confirmedOwners(directory, who).length > 0) return;
+  const found = directory.lookUp(who);
+  if (found.length === 1)
+    throw new UsageError(
+      `--match ${submission}=${who}: "${who}" is both a team and ${fullLabelsOf(found)}. Use this student's name or id, or the login of a member of the team.`,
+    );
+  const problem =
+    found.length > 1
+      ? `${headcountOf(found)} match "${who}": ${fullLabelsOf(found.slice(0, NAMES_SHOWN))}`
+      : `no student matches "${who}"`;
+  throw new UsageError(
+    `--match ${submission}=${who}: ${problem}. Use an id or a login, or end it with "=" for nobody.`,
+  );
+}
+
+const NAMES_SHOWN = 3;

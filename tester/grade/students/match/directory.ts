@@ -1,0 +1,155 @@
+/** Indexes the people of one table, for matching against rosters, gradebooks, adjustments and typed names. */
+import type { Student } from "../../student";
+import type { Person } from "../../roster/table/person";
+import { participantNumberOf } from "../../roster/table/platforms";
+import {
+  handleOf,
+  mailboxOf,
+  plainSpellingsOf,
+  keepAlphanumerics,
+  teamOf,
+  rotationsOf,
+  wordsOf,
+} from "../../roster/spellings";
+
+/** What a graded folder remembers about a student. */
+export interface Past {
+  formerLogins: readonly string[];
+  /** The tables that list her. If none does, her id and her login may be someone else's by now. */
+  listedBy: readonly ("roster" | "gradebook")[];
+  /** The submission of her published grade. */
+  lastSubmission: string | undefined;
+  /** Her team when that grade was published. */
+  lastTeam: string | undefined;
+}
+
+/** A student from a roster has all of these fields. One from a grade has only name, id, login and aliases. */
+export type KnownStudent = Pick<Student, "name" | "id" | "login" | "aliases" | "key" | "hasNamesake"> &
+  Partial<Person & Past & Record<"exportedTeam" | "formerTeam", string | undefined>>;
+
+/** The limit on people with the same name. Each submission is compared with all of them, so this bounds the work. */
+const NAMESAKES_MAX = 50;
+
+/**
+ * Returns a function that finds people by a key. Each index is built on first use, as most classes need only one index.
+ */
+function indexOf<T>(
+  people: readonly T[],
+  keysOf: (person: T) => readonly string[],
+  keyFor: (text: string) => string,
+  most = Infinity,
+): (text: string) => readonly T[] {
+  let lists: Map<string, T[]> | undefined;
+  const built = (): Map<string, T[]> => {
+    const all = new Map<string, T[]>();
+    for (const person of people)
+      for (const key of keysOf(person)) {
+        const list = all.get(key);
+        if (list === undefined) all.set(key, [person]);
+        else if (list.at(-1) !== person && list.length < most) list.push(person);
+      }
+    all.delete("");
+    return all;
+  };
+  return (text) => (text === "" ? [] : ((lists ??= built()).get(keyFor(text)) ?? []));
+}
+
+function hasLeft({ listedBy }: KnownStudent): boolean {
+  return listedBy?.length === 0;
+}
+
+function handlesOf({ id, login, aliases = [], handles = [id, login, ...aliases] }: KnownStudent): readonly string[] {
+  return handles;
+}
+
+/** Returns what identifies a person besides the name, the id and the login. */
+export function aliasesOf(person: KnownStudent): string[] {
+  const all = person.aliases ?? handlesOf(person);
+  return all.filter((each) => !["", person.id, person.login].includes(each));
+}
+
+export class Directory<T extends KnownStudent> {
+  /**
+   * Finds people by any id, login or email address. Several may match, as one student's id can be another's Canvas
+   * number. A former holder is found only if there is no present one.
+   */
+  readonly byHandle;
+  readonly byMailbox;
+  readonly byCanvasId;
+  readonly byParticipant;
+  /** Finds people by the platform's name for their submission. */
+  readonly bySubmission;
+  readonly byWord;
+  readonly hasCanvasIds: boolean;
+  private readonly bySpelling;
+  private readonly byPlainSpelling;
+  private readonly byTeam;
+
+  constructor(people: readonly T[]) {
+    const handles = (person: T): string[] => [...handlesOf(person), participantNumberOf(person)].filter(Boolean);
+    const former = (person: T): string[] => [
+      ...(person.formerLogins ?? []),
+      ...(hasLeft(person) ? handles(person) : []),
+    ];
+    const byPresent = indexOf(people, (person) => (hasLeft(person) ? [] : handles(person).map(handleOf)), handleOf);
+    const byFormer = indexOf(people, (person) => former(person).map(handleOf), handleOf);
+    this.byHandle = (text: string): readonly T[] => (byPresent(text).length > 0 ? byPresent(text) : byFormer(text));
+    const mailboxes = (person: T): string[] => [...handlesOf(person), ...former(person)].map(mailboxOf);
+    this.byMailbox = indexOf(people, mailboxes, handleOf, NAMESAKES_MAX);
+    this.byCanvasId = indexOf(people, ({ canvasId = "" }) => [handleOf(canvasId)], handleOf);
+    this.byParticipant = indexOf(
+      people,
+      ({ participant }) => (participant ? [keepAlphanumerics(participant)] : []),
+      keepAlphanumerics,
+    );
+    this.bySubmission = indexOf(people, ({ submissionNames = [] }) => submissionNames.map(handleOf), handleOf);
+    this.bySpelling = indexOf(people, ({ name }) => rotationsOf(name), keepAlphanumerics, NAMESAKES_MAX);
+    this.byPlainSpelling = indexOf(
+      people,
+      ({ name }) => plainSpellingsOf(name).flatMap(rotationsOf),
+      keepAlphanumerics,
+      NAMESAKES_MAX,
+    );
+    this.byWord = indexOf(people, ({ name }) => wordsOf(name), String);
+    this.byTeam = indexOf(people, ({ team }) => (team ? [teamOf(team)] : []), teamOf);
+    this.hasCanvasIds = people.some(({ canvasId }) => canvasId);
+  }
+
+  /** Finds people by name. Accents that match exactly tell students apart, but missing ones never do. */
+  byName(name: string): readonly T[] {
+    const found = [...this.bySpelling(name), ...this.byPlainSpelling(name)];
+    return [...new Set(found.length > 0 ? found : plainSpellingsOf(name).flatMap(this.byPlainSpelling))];
+  }
+
+  /** Returns everyone whom a typed text could mean: as an id, a login, a full name or the start of an email address. */
+  lookUp(text: string): readonly T[] {
+    return [...new Set([...this.byHandle(text), ...this.byName(text), ...this.byMailbox(text)])];
+  }
+
+  /** Returns a string for which {@link lookUp} finds only this person, if the table has one. */
+  uniqueNameOf(person: T): string | undefined {
+    const isHers = (text: string): boolean =>
+      this.lookUp(text).length === 1 && this.lookUp(text)[0] === person && !this.isOtherTeam(text, person);
+    return [person.login, ...handlesOf(person), person.name].find(isHers);
+  }
+
+  /** If only one table lists a person, returns those whom only the other lists, with her GitHub username as a login. */
+  twinsOf({ github = "", listedBy: own = [] }: T): readonly T[] {
+    const holders = own.length === 1 ? new Set([...this.byHandle(github), ...this.byMailbox(github)]) : [];
+    return [...holders].filter(({ listedBy = [] }) => listedBy.length === 1 && listedBy[0] !== own[0]);
+  }
+
+  /** Whether the text names a team that this person isn't on. */
+  isOtherTeam(text: string, person: T): boolean {
+    const team = this.team(text);
+    return team.length > 0 && !team.includes(person);
+  }
+
+  /** Returns a team's members. If several teams have similar names, only an exact match counts. */
+  team(name: string): readonly T[] {
+    const members = this.byTeam(name);
+    const spelling = ({ team = "" }: T): string => handleOf(team);
+    if (new Set(members.map(spelling)).size === 1) return members;
+    return members.filter((member) => spelling(member) === handleOf(name));
+  }
+}

@@ -1,0 +1,370 @@
+/**
+ * Matches a submission's name to students. Only an id or a login is certain. Anything else is a guess or a suggestion.
+ */
+import { groupBy } from "../../../base/group-by";
+import { TOGETHER } from "../../intake/gradescope-export";
+import type { AuthorInfo } from "../../intake/author-info";
+import { accountIn } from "../../intake/platform-name";
+import { participantNumberOf } from "../../roster/table/platforms";
+import type { Directory, KnownStudent } from "./directory";
+import {
+  doubt,
+  exact,
+  fullLabelOf,
+  fullLabelsOf,
+  guess,
+  guessByName,
+  isExact,
+  labelOf,
+  NOBODY,
+  together,
+  type Match,
+} from "./match";
+import { sameStudent, splitIdentity } from "./same-student";
+import { handleOf, isSameName, mayBeOne, teamOf, wordsOf } from "../../roster/spellings";
+
+/** Matches the end of an assignment's name, such as `raft-labs`, `lab2` or `lab-2b`. */
+const ASSIGNMENT = /(^|[-_ ])(raft|paxos|(labs?|assignment|homework|hw|project|pset)([-_ ]?\d+[a-z]?)?|\d[a-z])$/i;
+
+export function isAssignmentName(text: string): boolean {
+  return ASSIGNMENT.test(text);
+}
+
+/** Matches what GitHub Classroom, a browser or a person appends to the name of a second copy. */
+const COPY = /( ?\(\d+\)|[-_ ]+(v?\d\d?|copy|new|final|late|main|master))$/i;
+
+/** @param authorInfo additional information from the download and from the instructor */
+export function matchOf<T extends KnownStudent>(
+  directory: Directory<T>,
+  submission: string,
+  authorInfo: AuthorInfo = {},
+): Match<T> {
+  if (authorInfo.confirmed !== undefined) return exact(confirmedOwners(directory, authorInfo.confirmed)) ?? NOBODY;
+  const match = matchByNames(directory, submission, authorInfo);
+  const search = new OwnerFinder(directory, submission, authorInfo);
+  const all = [match, ...(authorInfo.earlierNames ?? []).map((name) => search.one(name))];
+  // If Canvas's number is known, a doubt comes from a team's name, and her other uploads don't answer it.
+  const isNumbered = authorInfo.platform === "Canvas" && directory.hasCanvasIds;
+  const objection = all.find(({ candidates }) => isNumbered && candidates.length > 0);
+  if (objection !== undefined) return objection;
+  if (match.owners.length > 0) return doubtAboutRows(directory, match) ?? match;
+  return all.find(({ owners }) => owners.length > 0) ?? match;
+}
+
+/** Returns a doubt if an owner may have another row. Her published grade stands if that row has another name. */
+function doubtAboutRows<T extends KnownStudent>(directory: Directory<T>, { owners }: Match<T>): Match<T> | undefined {
+  const candidates = owners.flatMap((owner) => {
+    const twins = directory.twinsOf(owner).filter(({ name }) => !owner.lastSubmission || mayBeOne(name, owner.name));
+    return twins.length === 0 ? [] : [...twins, owner];
+  });
+  return doubt(candidates, "a GitHub username in one table is a login in the other, but nothing else joins those rows");
+}
+
+function matchByNames<T extends KnownStudent>(
+  directory: Directory<T>,
+  submission: string,
+  authorInfo: AuthorInfo,
+): Match<T> {
+  const search = new OwnerFinder(directory, submission, authorInfo);
+  const { submitters = [], author } = authorInfo;
+  if (author !== undefined) return search.one(author);
+  const parts = submission.split(TOGETHER);
+  if (submitters.length === 0) return search.whole(submission) ?? together(parts.map((part) => search.one(part)));
+  const matches = submitters.map((each, i) => search.submitter(each, parts[i] ?? ""));
+  const unknown = submitters.filter((_, i) => matches[i] === NOBODY);
+  const reasons =
+    unknown.length === submitters.length
+      ? []
+      : unknown.map((each) => `its author ${fullLabelOf(each)} matches no student`);
+  return together([...matches, { ...NOBODY, reasons }]);
+}
+
+/**
+ * Returns the people in a `--match` value: a student, a team, or students joined by `+`. Empty if any name is
+ * ambiguous.
+ */
+export function confirmedOwners<T extends KnownStudent>(directory: Directory<T>, who: string): readonly T[] {
+  const found = directory.lookUp(who);
+  if (found.length > 0) return found.length === 1 && !directory.isOtherTeam(who, found[0]) ? found : [];
+  const each = who.split("+").map((part) => directory.lookUp(part));
+  return each.every(({ length }) => length === 1) ? [...new Set(each.flat())] : directory.team(who);
+}
+
+/**
+ * Returns the names in a download that may be teams'. None is if those of its form, numbers or words, name some
+ * students unmistakably, but no team.
+ */
+export function possibleTeamsAmong(directory: Directory<KnownStudent>, names: readonly string[]): Set<string> {
+  const readings = names.map((name) => {
+    const ends = [name, ...cutsOf(name).map(([, after]) => after)];
+    const word = ends.find((end) => directory.byHandle(end).length + directory.team(end).length > 0) ?? "";
+    return { name, word, isTeam: directory.team(word).length > 0, isStudent: directory.byHandle(word).length > 0 };
+  });
+  const forms = [...groupBy(readings, ({ word }) => /\D/.test(word)).values()];
+  const unclear = forms.filter(
+    (all) =>
+      all.every(({ isTeam, isStudent }) => isTeam || !isStudent) ||
+      all.some(({ isTeam, isStudent }) => isTeam && !isStudent),
+  );
+  return new Set(unclear.flat().flatMap(({ name, isTeam }) => (isTeam ? name : [])));
+}
+
+class OwnerFinder<T extends KnownStudent> {
+  constructor(
+    private readonly directory: Directory<T>,
+    private readonly submission: string,
+    private readonly authorInfo: AuthorInfo,
+  ) {}
+
+  /** Tries a name that contains `+` without splitting it, because it may be the name of one student or one team. */
+  whole(submission: string): Match<T> | undefined {
+    if (!submission.includes(TOGETHER)) return undefined;
+    return this.matchById(submission) ?? exact(this.directory.team(submission.replace(/_\d+$/, "")));
+  }
+
+  /**
+   * Matches a Gradescope submitter. If the student has no id, looks up the submission's number in Gradescope's table.
+   */
+  submitter(student: KnownStudent, part: string): Match<T> {
+    const match = splitIdentity(this.directory, student) ?? sameStudent(this.directory, student);
+    const listed = student.id === "" ? this.directory.bySubmission(part.slice(part.lastIndexOf("_") + 1)) : [];
+    if (isExact(match)) return exact([...new Set([...listed, ...match.owners])])!;
+    return exact(listed) ?? (match === NOBODY ? (this.partial(student.name) ?? NOBODY) : match);
+  }
+
+  one(name: string): Match<T> {
+    return (
+      this.matchById(name) ??
+      this.matchByName(name) ??
+      exact(this.directory.team(name)) ??
+      this.matchNumbered(name) ??
+      this.byParticipant(name) ??
+      this.afterAssignment(name) ??
+      this.byIdAndLogin(name) ??
+      this.matchCopy(name) ??
+      this.partial(name) ??
+      NOBODY
+    );
+  }
+
+  private matchById(name: string): Match<T> | undefined {
+    const { directory } = this;
+    // Moodle's blind marking names a folder `Participant_40213`.
+    const found = [...new Set([...directory.byHandle(name), ...directory.byParticipant(name)])];
+    return (
+      exact(directory.bySubmission(name)) ?? (found.length === 1 ? this.byHandleOf(found[0], name) : guess(found, ""))
+    );
+  }
+
+  /** Matches by id or login. The match is reported as a guess if the same text could also mean someone else. */
+  private byHandleOf(owner: T, name: string): Match<T> | undefined {
+    const { directory } = this;
+    const disputed = this.byTeamOrHandle([owner], name);
+    if (disputed !== undefined) return disputed;
+    const others = {
+      name: directory.byName(name),
+      "email address": directory.byMailbox(name),
+      team: directory.team(name),
+    };
+    for (const [what, people] of Object.entries(others)) {
+      const other = people.find((person) => person !== owner);
+      if (other !== undefined)
+        return guess([owner], `it matches this student's login or id, but also the ${what} of ${fullLabelOf(other)}`);
+    }
+    return exact([owner]);
+  }
+
+  /** Returns a doubt if a word is both a student's and another team's, unless the download or her last grade tells. */
+  private byTeamOrHandle(holders: readonly T[], word: string): Match<T> | undefined {
+    const { directory, authorInfo, submission } = this;
+    const isUnchanged = ({ lastSubmission, lastTeam = "", team = "" }: T): boolean =>
+      lastSubmission === submission && lastTeam === team;
+    if (holders.some(isUnchanged)) return undefined;
+    if (!authorInfo.mayNameTeam || !holders.some((each) => directory.isOtherTeam(word, each))) return undefined;
+    return doubt([...directory.team(word), ...holders], `"${word}" means both a team and ${fullLabelsOf(holders)}`);
+  }
+
+  private byRepository(word: string): Match<T> | undefined {
+    const holders = this.directory.byHandle(word);
+    // If the roster also has the school's logins, the folders may be named after those.
+    const users = holders.filter(({ github, login }) => github === login && handleOf(login) === handleOf(word));
+    return this.byTeamOrHandle(holders, word) ?? guess(users.length > 0 ? users : holders, AFTER_ASSIGNMENT);
+  }
+
+  private matchByName(name: string): Match<T> | undefined {
+    const mailed = this.directory.byMailbox(name);
+    const called = this.directory.lookUp(name);
+    return mailed.length > 0 ? guess(called, "it is the start of this student's email address") : guessByName(called);
+  }
+
+  /** Matches a name in the platforms' format, a student or a team followed by a number: `Ada Lovelace_40213`. */
+  private matchNumbered(submission: string): Match<T> | undefined {
+    const { directory } = this;
+    const [, name, number] = /^(.+)_([^_\s]+)$/.exec(submission) ?? [];
+    // With anonymous grading, Canvas uses `anon` and a random code, which may look like a number.
+    if (name === undefined || name === "anon") return undefined;
+    const looksLikeCanvas = this.looksLikeCanvas(submission);
+    const isCanvasId = looksLikeCanvas && directory.hasCanvasIds;
+    const numbered = isCanvasId ? directory.byCanvasId(number) : directory.byHandle(number);
+    if (isCanvasId && numbered.length === 1) return this.byCanvasUser(numbered[0], name);
+    const both = numbered.filter((person) => isSameName(name, person.name));
+    const certain = (both.length === 1 ? exact(both) : undefined) ?? exact(directory.team(name));
+    if (certain !== undefined || !/\d/.test(number)) return certain;
+    const namesakes = directory.byName(name);
+    const isOther = (person: T): boolean =>
+      (isCanvasId && Boolean(person.canvasId)) || this.hasOtherNumber(person, number, looksLikeCanvas);
+    const fitting = namesakes.filter((person) => !isOther(person));
+    if (namesakes.length > 0 && fitting.length === 0)
+      return doubt(namesakes, `${labelOf(namesakes[0])} has the same name but a different id`);
+    return guessByName(fitting) ?? this.byNumberAlone(name, numbered);
+  }
+
+  /** Moodle may write a student's group before her name: `Team 4-Ada Lovelace_40213`. */
+  private byGroupAndName(name: string, numbered: readonly T[]): Match<T> | undefined {
+    if (this.authorInfo.platform !== "Moodle" || numbered.length !== 1) return undefined;
+    const [user] = numbered;
+    const cut = cutsOf(name).find(([, after]) => isSameName(after, user.name));
+    if (cut === undefined) return undefined;
+    if (teamOf(cut[0]) === teamOf(user.exportedTeam ?? "")) return exact([user]);
+    const team = this.directory.team(cut[0]);
+    if (team.length === 0) return undefined;
+    return team.includes(user) ? exact([user]) : doubt([user], `${labelOf(user)} isn't in the group that it names`);
+  }
+
+  /** Moodle's number outlasts a name. But it proves nothing, because a team's folder has the team's number. */
+  private byParticipant(name: string): Match<T> | undefined {
+    const number = this.authorInfo.platform === "Moodle" ? accountIn(name, "Moodle") : undefined;
+    if (number === undefined) return undefined;
+    const users = this.directory.byHandle(number).filter((each) => participantNumberOf(each) === number && !each.team);
+    return doubt(users, "it has this student's number, but another name");
+  }
+
+  /** Canvas's number outranks the name before it, which is the user's or her team's. */
+  private byCanvasUser(user: T, name: string): Match<T> | undefined {
+    const team = isSameName(name, user.name) ? [] : this.directory.team(name);
+    if (team.length === 0) return this.doubtAboutTypedNumber(user, name) ?? exact([user]);
+    if (user.formerTeam && teamOf(user.formerTeam) === teamOf(name)) return exact([user]);
+    return team.includes(user)
+      ? exact(team)
+      : doubt([user, ...team], `${labelOf(user)} uploaded it, but isn't on that team`);
+  }
+
+  /** A number that no platform wrote may be mistyped, so it doesn't outrank a classmate's name or login. */
+  private doubtAboutTypedNumber(user: T, name: string): Match<T> | undefined {
+    const { directory } = this;
+    if (this.authorInfo.platform !== undefined) return undefined;
+    const found = directory.lookUp(name);
+    const called = found.length > 0 ? found : wordsOf(name).flatMap(directory.byWord);
+    if (called.length === 0 || called.includes(user)) return undefined;
+    return doubt([...new Set([user, ...called])], "its number and its name belong to different students");
+  }
+
+  /**
+   * Whether the submission comes from Canvas. If the platform is unknown, as for merged grades, guesses from the name.
+   */
+  private looksLikeCanvas(submission: string): boolean {
+    const { platform } = this.authorInfo;
+    return platform === undefined ? /^[^\s\p{Lu}]+_\d+$/u.test(submission) : platform === "Canvas";
+  }
+
+  /**
+   * Whether the number in the submission's name rules this person out, as it looks like someone else's id or Moodle
+   * number.
+   */
+  private hasOtherNumber(person: T, number: string, looksLikeCanvas: boolean): boolean {
+    const { platform } = this.authorInfo;
+    if (participantNumberOf(person) !== "")
+      return platform === "Moodle" || (platform === undefined && !looksLikeCanvas);
+    const numbers = [person.canvasId ?? "", ...(person.ids ?? [])];
+    return platform === undefined && numbers.some((id) => handleOf(id).length === handleOf(number).length);
+  }
+
+  /**
+   * Guesses by id if the name doesn't contradict it. A platform's or a team's number may equal a student's id by
+   * chance.
+   */
+  private byNumberAlone(name: string, numbered: readonly T[]): Match<T> | undefined {
+    const isTeam = /^(team|group|gruppe)$/i.test(name) || this.authorInfo.platform === "Moodle";
+    const fits = (person: T): boolean =>
+      person.name === "" ? !isTeam && participantNumberOf(person) === "" : mayBeOne(name, person.name);
+    return this.byGroupAndName(name, numbered) ?? guess(numbered.filter(fits), "it ends with this student's id");
+  }
+
+  /**
+   * Matches a GitHub Classroom repository, which is named after the assignment and the login, as in `raft-labs-ada-l`.
+   * The prefix must look like an assignment's name, so that `mary-ann` doesn't match the login `ann`.
+   */
+  private afterAssignment(name: string): Match<T> | undefined {
+    const { start = "" } = this.authorInfo;
+    // A prefix that the submissions share is the assignment's name, unless it is a student's name.
+    const isShared = (text: string): boolean =>
+      text !== "" &&
+      `${start}-`.startsWith(`${text}-`) &&
+      wordsOf(text).every((word) => this.directory.byWord(word).length === 0);
+    const ends = cutsOf(name)
+      .filter(([before]) => isAssignmentName(before) || isShared(before))
+      .map(([, after]) => after);
+    const end = ends.find((after) => this.directory.byHandle(after).length > 0);
+    if (end !== undefined) return this.byRepository(end);
+    const team = ends
+      .filter((after) => /\D/.test(after))
+      .map((after) => this.directory.team(after))
+      .find(({ length }) => length > 0);
+    return team && { ...NOBODY, owners: team, reasons: [AFTER_ASSIGNMENT] };
+  }
+
+  /**
+   * Matches a course's own pattern, such as `lab_2_7001_ada`, if two of its words identify one student and none
+   * another.
+   */
+  private byIdAndLogin(name: string): Match<T> | undefined {
+    const ends = cutsOf(name).map(([, after]) => after);
+    const found = [...new Set([...longWordsOf(name), ...ends])].flatMap(this.directory.byHandle);
+    return found.length > 1 && new Set(found).size === 1
+      ? guess([found[0]], "it has this student's id and login")
+      : undefined;
+  }
+
+  /**
+   * Suggests the owners of `raft-labs-ada` for `raft-labs-ada-1`. That is no proof, because `ada-1` may be another
+   * login.
+   */
+  private matchCopy(name: string): Match<T> | undefined {
+    if (!COPY.test(name) || this.authorInfo.platform !== undefined) return undefined;
+    return doubt(this.one(name.replace(COPY, "")).owners, ONLY_PART);
+  }
+
+  /** Suggests students whose name or id matches only a part of the submission's name. None of them gets the grade. */
+  private partial(name: string): Match<T> | undefined {
+    const lists = wordsOf(name).map(this.directory.byWord);
+    const [rarest = []] = lists.filter(({ length }) => length > 0).sort((a, b) => a.length - b.length);
+    const pieces = [...cutsOf(name).flatMap(([before, after]) => [after, before]), ...longWordsOf(name)];
+    // A number from Canvas or Moodle may equal a student's id by chance, so it doesn't count.
+    const isClue = (piece: string, person: T): boolean =>
+      /\D/.test(piece) || (this.authorInfo.platform === undefined && participantNumberOf(person) === "");
+    const withHandle = pieces.flatMap((piece) =>
+      this.directory
+        .byHandle(piece)
+        .slice(0, 1)
+        .filter((person) => isClue(piece, person)),
+    );
+    const candidates = new Set([...(rarest.length <= FEW ? rarest : []), ...withHandle]);
+    return doubt([...candidates], ONLY_PART);
+  }
+}
+
+const AFTER_ASSIGNMENT = "a login, an id or a team follows the assignment's name";
+const ONLY_PART = "only part of it matches a name, id or login";
+
+/** Returns the words of a submission's name that are too long to equal an id or a login by chance. */
+function longWordsOf(name: string): string[] {
+  return name.split(/[-_. ]/).filter(({ length }) => length > 2);
+}
+
+/** A word that appears in more than this many students' names is too common to suggest a match. */
+const FEW = 3;
+
+/** Returns each way to split a name at a hyphen, an underscore or a space, shortest prefix first. */
+function cutsOf(name: string): [before: string, after: string][] {
+  return [...name.matchAll(/[-_ ]/g)].map(({ index }) => [name.slice(0, index), name.slice(index + 1)]);
+}

@@ -1,0 +1,99 @@
+/**
+ * Finds a student from one table in another: for the table of students, and for the authors that Gradescope lists.
+ */
+import type { Directory, KnownStudent } from "./directory";
+import { doubt, exact, guess, guessByName, labelOf, NOBODY, type Match } from "./match";
+import { handleOf, isSameName, mailboxOf, mayBeOne, wordsOf } from "../../roster/spellings";
+
+/** Schools number the accounts of namesakes: `wli1` and `wli2@example.edu`. */
+function differInDigits(...logins: [string, string]): boolean {
+  const [one, other] = logins.map((login) => mailboxOf(login) || handleOf(login));
+  return one !== other && one.replace(/\d/g, "") === other.replace(/\d/g, "");
+}
+
+/** Returns the fields in which two records conflict: `id`, `login`, both or neither. */
+function differences(
+  { id, login, participant }: KnownStudent,
+  { ids = [], logins = [], github }: KnownStudent,
+): string[] {
+  const differs = (own: string, others: readonly string[]): boolean =>
+    own !== "" && others.length > 0 && !others.some((other) => handleOf(other) === handleOf(own));
+  // Compare like with like: not an email address with a plain login, and not a platform's user number with an id.
+  const isAlike = (other: string): boolean =>
+    other.includes("@") === login.includes("@") || (other !== github && differInDigits(login, other));
+  const alike = logins.filter(isAlike);
+  return [...(id !== participant && differs(id, ids) ? ["id"] : []), ...(differs(login, alike) ? ["login"] : [])];
+}
+
+/** Matches by id or login first. A matching name doesn't count if the id or the login differs. */
+export function sameStudent<T extends KnownStudent>(directory: Directory<T>, student: KnownStudent): Match<T> {
+  return byIdOrLogin(directory, student) ?? byLikeness(directory, student) ?? NOBODY;
+}
+
+/** Returns a doubt if an author's id is one student's, and her email address another's. Her name doesn't settle it. */
+export function splitIdentity<T extends KnownStudent>(
+  directory: Directory<T>,
+  { id, login }: KnownStudent,
+): Match<T> | undefined {
+  const withId = directory.byHandle(id).filter(({ ids = [] }) => ids.some((each) => handleOf(each) === handleOf(id)));
+  const holders = [directory.byHandle(login), directory.byHandle(mailboxOf(login)), directory.byMailbox(login)];
+  const withLogin = holders.find(({ length }) => length > 0) ?? [];
+  if (withId.length === 0 || withLogin.length === 0 || withId.some((each) => withLogin.includes(each)))
+    return undefined;
+  return doubt([...withLogin, ...withId], "its id and its login belong to different students");
+}
+
+function byIdOrLogin<T extends KnownStudent>(directory: Directory<T>, student: KnownStudent): Match<T> | undefined {
+  const { name, id, login, logins = [], participant } = student;
+  const isNamesake = (person: T): boolean => isSameName(name, person.name);
+  const isOwnId = ({ ids = [] }: T): boolean => ids.some((each) => handleOf(each) === handleOf(id));
+  // The number alone isn't enough, because one student's Canvas or Moodle number may equal another student's id.
+  const numbered = directory
+    .byHandle(id)
+    .filter((person) => isOwnId(person) || id === participant || mayBeOne(name, person.name));
+  const withId = numbered.some(isNamesake) ? numbered.filter(isNamesake) : numbered;
+  const withLogin = [login, ...logins].map(directory.byHandle).find(({ length }) => length > 0) ?? [];
+  if (withLogin.length === 1 && !isNamesake(withLogin[0]) && !withId.includes(withLogin[0]) && withId.some(isOwnId))
+    return doubt([...withLogin, ...withId], "its id and its login belong to different students");
+  const [what, found] = withLogin.length > 0 ? ["login", withLogin] : ["id", withId];
+  return found.length === 1 ? checkedByName(directory, student, found[0], what) : guess(found, "");
+}
+
+/** @param what the field in which the two agree */
+function checkedByName<T extends KnownStudent>(
+  directory: Directory<T>,
+  student: KnownStudent,
+  person: T,
+  what: string,
+): Match<T> | undefined {
+  const { name } = student;
+  if (isSameName(name, person.name) || name === "" || person.name === "") return exact([person]);
+  const namesakes = mayBeOne(name, person.name) ? [] : directory.byName(name);
+  if (namesakes.length > 0)
+    return doubt([person, ...namesakes], `its ${what} and its name belong to different students`);
+  if (!mayBeOne(name, person.name) && differences(student, person).length > 0)
+    return doubt([person], `${labelOf(person)} has the same ${what}, but nothing else matches`);
+  return guess([person], `the ${what} is the same, although the name differs`);
+}
+
+function byLikeness<T extends KnownStudent>(directory: Directory<T>, student: KnownStudent): Match<T> | undefined {
+  const { name, login } = student;
+  const namesakes = directory.byName(name);
+  const mailed = [...directory.byMailbox(login), ...directory.byHandle(mailboxOf(login))];
+  const fitting = (people: readonly T[]): T[] => people.filter((person) => differences(student, person).length === 0);
+  // A name such as Alan is no further evidence for the login `alan`.
+  const rest = wordsOf(name)
+    .filter((word) => word !== handleOf(mailboxOf(login) || login))
+    .join(" ");
+  const refused = (person: T): string =>
+    `${labelOf(person)} has the same name but a different ${differences(student, person).join(" and ")}`;
+  return (
+    guess(
+      fitting(mailed).filter((person) => mayBeOne(rest || name, person.name)),
+      "the login is the start of the email address",
+    ) ??
+    guessByName(fitting(namesakes)) ??
+    (namesakes.length > 0 ? doubt(namesakes, refused(namesakes[0])) : undefined) ??
+    doubt(mailed, "only the start of the email address is the same")
+  );
+}

@@ -1,0 +1,59 @@
+/** Opens each submission whose author is in doubt, and withholds the grade of every student it may belong to. */
+import { few } from "../../../base/text/few";
+import { showName } from "../../../submission/file-name";
+import { labelOf, shellWord } from "./match";
+import { matchOf } from "./owners";
+import type { Enrolled, Enrollment } from "../../roster/roster";
+import { studentKey } from "../../student";
+import { Teams } from "../teams";
+import { isUnlisted, type HandedIn } from "../../intake/handed-in";
+
+const NAMES_SHOWN = 3;
+
+export interface Unclaimed {
+  /** The reason, by the name of each submission that gets no grade. */
+  submissions: Map<string, string>;
+  /** The submission that each student may be the author of, and the reason, by her key. */
+  students: Map<string, { open: string; mayOwn: string[] }>;
+}
+
+export function addClaim({ students }: Unclaimed, student: Enrolled, submission: string, reason: string): void {
+  const key = studentKey(student);
+  students.set(key, { open: reason, mayOwn: [...(students.get(key)?.mayOwn ?? []), submission] });
+}
+
+/** Whether a platform lists the two submissions under different accounts, so that one student can't have made both. */
+function areOfTwoAccounts(one: HandedIn, other: HandedIn): boolean {
+  return [one, other].every(({ platform, submitters }) => (platform ?? submitters) !== undefined);
+}
+
+function question(name: string, students: readonly Enrolled[]): string {
+  const who = few(students.map(labelOf), NAMES_SHOWN).join(students.length > NAMES_SHOWN ? "; " : " or ");
+  return `${showName(name)} may belong to ${who}. To settle this, add --match ${shellWord(`${name}=STUDENT`)} (empty for nobody), and keep one submission per student.`;
+}
+
+export function unclaimedIn(all: readonly HandedIn[], roster: Enrollment | undefined): Unclaimed {
+  const found: Unclaimed = { submissions: new Map(), students: new Map() };
+  if (roster === undefined) return found;
+  const teams = new Teams(roster, all);
+  const owned = new Map<Enrolled, HandedIn[]>(roster.students.map((student) => [student, []]));
+  for (const each of all) for (const owner of teams.ownershipOf(each).owners) owned.get(owner)!.push(each);
+  const absent = roster.students.filter((student) => owned.get(student)!.length === 0 && !student.isOffRoster);
+  for (const each of all.filter(({ confirmed }) => confirmed === undefined)) {
+    const { owners } = teams.ownershipOf(each);
+    const isPossible = (student: Enrolled): boolean =>
+      !owned
+        .get(student)!
+        .some((own) => areOfTwoAccounts(each, own) && teams.ownershipOf(own).authors.includes(student));
+    const authors = matchOf(roster.directory, each.name, each).candidates.filter(isPossible);
+    const sharing = new Set(authors.flatMap((author) => teams.withTeammates([author])));
+    const possible = isUnlisted(each) && owners.length === 0 ? absent : [...sharing];
+    if (possible.length === 0) continue;
+    const reason = question(each.name, possible);
+    for (const student of possible) addClaim(found, student, each.name, reason);
+    if (owners.length > 0) continue;
+    for (const { name } of [each, ...possible.flatMap((student) => owned.get(student)!)])
+      found.submissions.set(name, reason);
+  }
+  return found;
+}

@@ -1,0 +1,69 @@
+/** Combines the shards' tables of students with that of the merged folder. */
+import type { GradesFile } from "../../result";
+import { leftOver, pairRows } from "../join/join";
+import { pointsOfBoth } from "../published";
+import { withKeys } from "../table";
+import type { Published, StudentRow } from "../row";
+
+/** Every shard lists the whole class, but the one that graded a submission says whose it is. */
+export function mergeTables(shards: readonly GradesFile[], own: readonly StudentRow[] = []): StudentRow[] | undefined {
+  const graders = new Map(
+    shards.flatMap((shard) => shard.grades.map(({ submission }) => [submission, shard] as const)),
+  );
+  let merged: StudentRow[] = [];
+  for (const shard of shards) {
+    const rows = (shard.students ?? []).map((row) => ({
+      ...row,
+      submissions: row.submissions.filter(({ name }) => (graders.get(name) ?? shards[0]) === shard),
+      // The merged folder has a file to import of its own.
+      published: row.published && { ...row.published, cells: {} },
+    }));
+    merged = combined(merged, rows, withShard);
+  }
+  // A shard can't tell what became of its points, so the merged folder's own record of them comes first.
+  const withOwn = (row: StudentRow, was: StudentRow): StudentRow => ({
+    ...row,
+    formerLogins: [...new Set([...row.formerLogins, ...was.formerLogins])].sort(),
+    published: publishedOf(was.published, row.published),
+  });
+  const rows = combined(merged, own, withOwn, leftOver);
+  return rows.length === 0 ? undefined : rows;
+}
+
+export function combined(
+  rows: readonly StudentRow[],
+  others: readonly StudentRow[],
+  combine: (row: StudentRow, other: StudentRow) => StudentRow,
+  keep: (unpaired: StudentRow[]) => StudentRow[] = (unpaired) => unpaired,
+): StudentRow[] {
+  const { rightOf, leftOf } = pairRows(rows, others);
+  const keys = new Set(rows.map(({ key }) => key));
+  const added = keep(others.filter((row) => !leftOf.has(row)));
+  return withKeys([
+    ...rows.map((row) => (rightOf.has(row) ? combine(row, rightOf.get(row)!) : row)),
+    ...added.map((row) => (keys.has(row.key) ? { ...row, key: "" } : row)),
+  ]);
+}
+
+function withShard(row: StudentRow, other: StudentRow): StudentRow {
+  const submissions = [...row.submissions, ...other.submissions].sort((a, b) => (a.name < b.name ? -1 : 1));
+  const [first, second] = other.submissions.length > 0 ? [other, row] : [row, other];
+  return {
+    ...row,
+    listedBy: (["roster", "gradebook"] as const).filter((each) => [...row.listedBy, ...other.listedBy].includes(each)),
+    roster: row.roster ?? other.roster,
+    gradebook: row.gradebook ?? other.gradebook,
+    submissions,
+    isWaiting: submissions.length > 0 ? first.isWaiting : (row.isWaiting ?? other.isWaiting),
+    published: publishedOf(first.published, second.published),
+  };
+}
+
+/** The first record counts, unless the second shows that the instructor has withdrawn its submission. */
+function publishedOf(first: Published | undefined, second: Published | undefined): Published | undefined {
+  if (first === undefined || second === undefined) return first ?? second;
+  const points = pointsOfBoth(first.points, second.points);
+  const { submission } = first.submission === undefined ? second : first;
+  if (!second.isWithdrawn || second.submission !== first.submission) return { ...first, submission, points };
+  return { ...first, isWithdrawn: true, points: points.map(({ value }) => ({ value, state: "withdrawn" })) };
+}

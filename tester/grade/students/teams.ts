@@ -1,0 +1,70 @@
+/** Decides who shares a submission. This is the only place where a roster's teams are resolved. */
+import { groupBy } from "../../base/group-by";
+import type { AuthorInfo } from "../intake/author-info";
+import { NOBODY } from "./match/match";
+import { matchOf } from "./match/owners";
+import type { Enrolled, Enrollment } from "../roster/roster";
+import { isNoTeam, teamKey } from "../roster/table/person";
+
+type NamedAuthor = AuthorInfo & { name: string };
+
+/** A "group" with more members is a tutorial, however few of them have submitted. */
+const TEAM_SIZE_MAX = 6;
+
+export interface Ownership {
+  /** The students whom the submission's name, the platform or --match identifies. */
+  authors: readonly Enrolled[];
+  /** The authors, followed by their teammates. */
+  owners: readonly Enrolled[];
+  /** The students who may be owners too, once the instructor confirms a match. */
+  candidates: readonly Enrolled[];
+}
+
+export class Teams {
+  /** False if the students work alone, whatever groups the roster puts them in. */
+  private readonly areShared: boolean;
+  private readonly members: ReadonlyMap<string, readonly Enrolled[]>;
+
+  /** @param held the whole class, even if only one shard is graded */
+  constructor(
+    private readonly roster: Enrollment | undefined,
+    held: readonly NamedAuthor[],
+  ) {
+    const joined = roster?.students.filter(({ team }) => !isNoTeam(team));
+    this.members = joined === undefined ? new Map() : groupBy(joined, ({ team }) => teamKey(team));
+    this.areShared = roster?.grouping === "teams" || (roster?.grouping === "groups" && this.submitTogether(held));
+  }
+
+  ownershipOf(submission: NamedAuthor): Ownership {
+    const { owners: authors, candidates } = this.matchOf(submission);
+    const owners = this.withTeammates(authors);
+    const possible = new Set(candidates.flatMap((student) => this.withTeammates([student])));
+    return { authors, owners, candidates: [...possible].filter((student) => !owners.includes(student)) };
+  }
+
+  /** Authors from several teams contradict the roster, so they share with no one. */
+  withTeammates(authors: readonly Enrolled[]): readonly Enrolled[] {
+    const teams = this.teamsOf(authors);
+    return this.areShared && teams.length === 1 ? [...new Set([...authors, ...teams[0]])] : authors;
+  }
+
+  /** Returns the members of each team that one of these students is on. */
+  teamsOf(students: readonly Enrolled[]): (readonly Enrolled[])[] {
+    const teams = new Set(students.map(({ team, formerTeam = team }) => this.members.get(teamKey(formerTeam))));
+    return [...teams].filter((team) => team !== undefined);
+  }
+
+  private matchOf(submission: NamedAuthor): Pick<Ownership, "owners" | "candidates"> {
+    return this.roster === undefined ? NOBODY : matchOf(this.roster.directory, submission.name, submission);
+  }
+
+  /**
+   * A "group" may be a tutorial. Groups count as teams only if most of those that submitted are small and did so once.
+   */
+  private submitTogether(held: readonly NamedAuthor[]): boolean {
+    const groups = held.flatMap((each) => this.teamsOf(this.matchOf(each).owners)).filter(({ length }) => length > 1);
+    const submissions = [...groupBy(groups, ([{ team }]) => team).values()];
+    const teams = submissions.filter(([members, ...more]) => more.length === 0 && members.length <= TEAM_SIZE_MAX);
+    return teams.length > submissions.length / 2;
+  }
+}

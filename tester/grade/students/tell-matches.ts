@@ -1,0 +1,44 @@
+/** Reports the submissions that reach no student, or that need a decision. The list of changes has all other news. */
+import { few } from "../../base/text/few";
+import { showName } from "../../submission/file-name";
+import { tellList, warning, warnOf, type Listener } from "../listener";
+import type { Attributed } from "./attribution";
+import { labelOf } from "./match/match";
+import { quotedList } from "../roster/table/table";
+
+const NAMES_SHOWN = 10;
+
+function semicolonList(names: readonly string[]): string {
+  return few(names, NAMES_SHOWN).join("; ");
+}
+
+export function tellMatches(attributed: Attributed, listener: Listener): void {
+  const { undecided, strangers, sharingTeams, offRoster, untimed } = attributed;
+  const warn = warning(listener).result;
+  tellList(listener.note, "In these teams, one member's submission counts for all", quotedList(sharingTeams));
+  tellList(listener.result, "These submissions match no student", semicolonList(strangers.map(showName)));
+  if (strangers.some((name) => !undecided.has(name)))
+    listener.result("To give one to a student, add --match SUBMISSION=LOGIN.");
+  tellList(warn, "These students have a submission, but aren't on the roster", semicolonList(offRoster.map(labelOf)));
+  for (const caution of undecided.values()) warnOf(caution, listener);
+  tellDoubles(attributed, warning(listener));
+  tellList(
+    warn,
+    'These submissions have no "submitted" time, so no late days are counted',
+    semicolonList(untimed.map(showName)),
+  );
+}
+
+function tellDoubles({ doubles }: Attributed, listener: Listener): void {
+  for (const { student, submissions, isByTeam } of doubles) {
+    const who = isByTeam ? `The team of ${labelOf(student)}` : labelOf(student);
+    const many = submissions.length === 2 ? "two" : submissions.length;
+    listener.result(
+      `${who} has ${many} submissions, so there is no grade: ${semicolonList(submissions.map(showName))}.`,
+    );
+  }
+  if (doubles.length > 0)
+    listener.result(`Add --match "NAME=" for each submission that doesn't count, and run the command again.`);
+  if (doubles.some(({ isByTeam }) => isByTeam))
+    listener.result("A team shares one submission. If its members worked alone, clear their team on the roster.");
+}

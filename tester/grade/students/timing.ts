@@ -1,0 +1,88 @@
+/** Chooses the submission time and the extension that count, among those of the platform and of a team's members. */
+import { counted } from "../../base/text/counted";
+import type { HandedIn } from "../intake/handed-in";
+import type { Grade } from "../result";
+import { instantOf, inZone } from "../time/parse-date";
+import { deadlineWith, extendedTo, latenessOf, type LateRule } from "../time/deadline";
+import type { Ownership } from "./teams";
+import type { Times } from "../roster/table/times";
+import type { Lateness } from "../../score/corrections";
+
+type Dated = Pick<HandedIn, "platform" | "isLate" | "submittedAtMs" | "datesMs">;
+
+export interface Timing extends Times {
+  lateness: Lateness | undefined;
+  /** Whether the download or an author's status says that the work is late. */
+  isFlagged: boolean;
+  /** A clause, if the download or the gradebook gives other late days than the time that counts. */
+  dispute: string | undefined;
+}
+
+function daysLate({ submittedAtMs, extension }: Times, rule: LateRule): number | undefined {
+  return latenessOf({ submittedAtMs, extension }, rule)?.days;
+}
+
+export function daysInWords(days: number | undefined): string {
+  return days === undefined ? "on time" : `${counted(days, "day")} late`;
+}
+
+/** Returns the two times that the late days were counted from, so that a student can check them. */
+export function timesOf(timing: Timing, { dueMs, zone }: LateRule): Pick<Grade, "times"> {
+  const { submittedAtMs, extension } = timing;
+  if (submittedAtMs === undefined || dueMs === undefined) return {};
+  const due = instantOf(deadlineWith(extension, dueMs, zone), zone);
+  return { times: { submitted: instantOf(submittedAtMs, zone), due } };
+}
+
+function longestExtension(team: readonly Times[], { dueMs = 0, zone }: LateRule): string {
+  const endMs = ({ extension }: Times): number => extendedTo(extension, dueMs, zone);
+  return [...team].sort((a, b) => endMs(b) - endMs(a)).at(0)?.extension ?? "";
+}
+
+/**
+ * The latest time on the roster counts, or else the download's, or else the gradebook's. A roster may be the platform's
+ * own export, so a time that agrees with the download's doesn't undo the correction in a teammate's row.
+ *
+ * @param timed the students whose times on the roster count
+ */
+export function timingOf(submission: Dated & Ownership, timed: readonly Times[], rule: LateRule): Timing {
+  const { isLate, submittedAtMs: platformMs, authors, owners } = submission;
+  const extension = longestExtension(owners, rule);
+  const daysAt = (submittedAtMs: number): number | undefined => daysLate({ submittedAtMs, extension }, rule);
+  const written = timed
+    .flatMap(({ submittedAtMs }) => submittedAtMs ?? [])
+    .filter((ms) => platformMs === undefined || daysAt(ms) !== daysAt(platformMs));
+  const exportedMs = latestOf(authors.flatMap(({ exportedAtMs }) => exportedAtMs ?? []));
+  const times = { submittedAtMs: latestOf(written) ?? platformMs ?? exportedMs, extension };
+  const isFlagged = isLate || authors.some(({ status }) => status?.isLate);
+  const dispute = disputeOf({ ...submission, isFlagged, exportedMs }, times, rule);
+  return { ...times, isFlagged, dispute, lateness: latenessOf({ isLate, ...times }, rule) };
+}
+
+function latestOf(timesMs: readonly number[]): number | undefined {
+  return timesMs.length === 0 ? undefined : Math.max(...timesMs);
+}
+
+/** Returns the times that a download suggests. Canvas gives none, but an upload without its flag met its deadline. */
+function timesIn({ platform, isLate, submittedAtMs, datesMs = [] }: Dated, { dueMs, zone }: LateRule): number[] {
+  if (submittedAtMs !== undefined) return [submittedAtMs];
+  return platform === "Canvas" && !isLate ? [dueMs!] : datesMs.map((ms) => inZone(ms, zone));
+}
+
+/** Compares the time that counts with the platform's flag, the download's time or date, and the gradebook's time. */
+function disputeOf(
+  platform: Dated & { isFlagged: boolean; exportedMs: number | undefined },
+  { submittedAtMs, extension }: Times,
+  rule: LateRule,
+): string | undefined {
+  if (rule.dueMs === undefined) return undefined;
+  const daysAt = (ms: number | undefined): number | undefined => daysLate({ submittedAtMs: ms, extension }, rule);
+  const { isFlagged, exportedMs = submittedAtMs } = platform;
+  const dated = timesIn(platform, rule).map(daysAt);
+  const [own, exported] = [submittedAtMs, exportedMs].map(daysAt);
+  const start = `counts as ${daysInWords(own)}, but`;
+  if (dated.length > 0 && !dated.includes(own)) return `${start} is ${daysInWords(dated[0])} by the download`;
+  if (exported !== own) return `${start} is ${daysInWords(exported)} by the gradebook`;
+  // The platform may not know of an extension or a grace period, so its flag is compared with the class's deadline.
+  return isFlagged && (submittedAtMs ?? Infinity) <= rule.dueMs ? `${start} the platform flags it as late` : undefined;
+}
