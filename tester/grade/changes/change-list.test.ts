@@ -1,141 +1,157 @@
-import { compare } from "../comparison";
-import { FAILED_TEST, FAULT_LAB, gradeOf, labWith, LOST_TEST, testWith } from "../grade.fixture";
+import { FAULT_LAB, gradeOf, labWith, LOST_TEST, provenanceWith, testWith } from "../grade.fixture";
+import type { Grade, GradesFile } from "../result";
+import { NO_PERSON } from "../roster/table/person";
+import { MISSING_TIME } from "../students/missing-time";
+import type { StudentRow } from "../students/row";
+import { NEW_ROW } from "../students/table";
+import { changeList } from "./change-list";
+import { changeLines } from "./change-text";
 
-test("says whose grade changed, and why", () => {
-  const before = [gradeOf("ada"), gradeOf("bob"), gradeOf("gone")];
-  const lost = { ...LOST_TEST, scenario: "initial-election" };
-  const after = [gradeOf("ada"), gradeOf("bob", [labWith([lost])]), gradeOf("new")];
-  expect(compare(before, after)).toEqual([
-    {
-      submission: "bob",
-      before: 20,
-      after: 0,
-      because: ["2a/initial-election changed from pass with 20 points to fail with 0."],
-    },
-    { submission: "new", before: undefined, after: 20, because: ["The submission is new."] },
-    { submission: "gone", before: 20, after: undefined, because: ["The submission was removed."] },
+const DUE = "2026-12-07T23:59:59Z";
+
+/** A student with a submission of her own name and 20 points, unless `grade` is null. */
+type Member = { login: string; grade?: Partial<Grade> | null; row?: Partial<StudentRow>; guess?: string };
+
+function classOf(members: Member[], due = DUE): GradesFile {
+  const grades = members.flatMap(({ login, grade }) => (grade === null ? [] : { ...gradeOf(login), ...grade }));
+  const students = members.map(({ login, grade, row, guess }): StudentRow => {
+    const attempt = { name: grade?.submission ?? login, hash: "", matchedBy: "id" as const, guessedBecause: guess };
+    const roster = { ...NO_PERSON, login, logins: [login], handles: [login] };
+    return {
+      ...NEW_ROW,
+      key: login,
+      listedBy: ["roster"],
+      roster,
+      submissions: grade === null ? [] : [attempt],
+      ...row,
+    };
+  });
+  const names = grades.map(({ submission }) => submission);
+  const provenance = provenanceWith(names, { late: { dueMs: Date.parse(due), percentADay: 10 } });
+  return { format: "raftlab/grades/1", provenance, grades, students };
+}
+
+function linesOf(...[before, after, options]: Parameters<typeof changeList>): string[] {
+  return changeLines(changeList(before, after, options)).map((line) => line.trim().replace(/ {2,}/g, " | "));
+}
+
+const at = (day: number, days?: number): Partial<Grade> => ({
+  times: { submitted: `2026-12-0${day}T10:00:00Z`, due: DUE },
+  ...(days && { lateness: { days, percent: 10 * days } }),
+});
+const NEW_FILES = { submissionHash: "ef56" };
+const STYLE = { kind: "add" as const, points: -3, reason: "Style" };
+const TOTAL = { adjustments: [{ kind: "total" as const, points: 9, reason: "By hand" }] };
+
+test("a first grading lists who is late, extended, adjusted, missing or guessed, and nobody else", () => {
+  const file = classOf([
+    { login: "ada" },
+    { login: "bob", grade: at(9, 2) },
+    { login: "cy", row: { extension: "1 days" } },
+    { login: "dee", row: { extension: DUE } },
+    { login: "eve", grade: { adjustments: [STYLE] } },
+    { login: "fay", grade: null },
+    { login: "gus", grade: { submission: "Gus G" }, guess: "the name is the same" },
+    { login: "hal", grade: null, row: { listedBy: ["gradebook"] } },
   ]);
+  expect(linesOf(undefined, file)).toEqual([
+    "First grading:",
+    "bob | 16 | 2 days late",
+    "cy | 20 | extension: 1 day",
+    'eve | 17 | adjustment: -3, "Style"',
+    "fay | none | no submission",
+    'gus | 20 | note: gets "Gus G" by a guess, because the name is the same',
+  ]);
+  expect(linesOf(file, file)).toEqual(["No grade changes."]);
 });
 
-test("distinguishes changed files, changed tests and changed statuses", () => {
-  const before = gradeOf("ada");
-  const moved = {
-    ...gradeOf("ada", [labWith([testWith(), testWith({ scenario: "re-election" })])]),
-    submissionHash: "ef56",
-  };
-  expect(compare([before], [moved])[0].because).toEqual([
-    "Its files have changed.",
-    "2a/re-election is a new test: pass.",
-  ]);
-  const rejected = gradeOf("ada", [labWith([], { status: "rejected", because: "The code has errors." })]);
-  expect(compare([before], [rejected])[0].because).toEqual([
-    "Lab 2A was graded and is now rejected (The code has errors).",
-  ]);
+test.each<[Partial<Member>, Partial<Member>, string]>([
+  [{}, { grade: { adjustments: [STYLE] } }, '20 → 17 | adjustment: -3, "Style"'],
+  [
+    { grade: { adjustments: [STYLE, STYLE] } },
+    { grade: { adjustments: [STYLE] } },
+    '14 → 17 | adjustment removed: -3, "Style"',
+  ],
+  [{ grade: at(7) }, { grade: at(8, 1) }, "20 → 18 | time: now 1 day late"],
+  [{ grade: at(8, 1) }, {}, "18 → 20 | time: now unknown"],
+  [{ grade: at(8, 1) }, { grade: at(8), row: { extension: "1 days" } }, "18 → 20 | extension: now on time"],
+  [{}, { grade: NEW_FILES }, "20 → 20 | new files"],
+  [{}, { grade: { ...NEW_FILES, submission: "friday" } }, '20 → 20 | new files in "friday"'],
+  [{ grade: at(6) }, { grade: { ...at(6), ...NEW_FILES } }, "20 → 20 | new files; note: the same time as before"],
+  [{ grade: at(6) }, { grade: { ...at(5), ...NEW_FILES } }, "20 → 20 | new files; note: an older attempt than before"],
+  [
+    { grade: { uploadOrder: 2 } },
+    { grade: { uploadOrder: 1, ...NEW_FILES } },
+    "20 → 20 | new files; note: an older attempt than before",
+  ],
+  [
+    { grade: TOTAL },
+    { grade: { ...TOTAL, ...NEW_FILES } },
+    "9 → 9 | new files; note: the adjustment was made for other files",
+  ],
+  [{}, { grade: { timeDispute: "a clause" } }, "20 → 20 | note: a clause"],
+  [{ grade: null }, { grade: at(8, 1) }, 'none → 18 | submission: "ada"; 1 day late'],
+  [{}, { grade: null }, "20 → none | no submission"],
+  [{}, { grade: { doubts: [MISSING_TIME] } }, "20 → none | flagged as late, without a time"],
+  [{ grade: { doubts: [{ about: "stale time", text: "" }] } }, {}, "none → 20 | no longer withheld"],
+  [{}, { grade: { labs: [FAULT_LAB] } }, "20 → none | the tests give no grade yet"],
+  [{}, { grade: { worth: { "2a": 50 } } }, "20 → 10 | tests: Lab 2A was worth 100 points and is now worth 50"],
+  [{}, { grade: { labs: [labWith([testWith(), LOST_TEST])] } }, "20 → 20 | tests: 2a/re-election is a new test: fail"],
+  [
+    { row: { published: { cells: { Raft: "20" }, points: [] } } },
+    { row: { published: { cells: { Raft: "10" }, points: [] } } },
+    '20 → 20 | "Raft": 20 → 10',
+  ],
+])("from %j to %j, a student's line is: %s", (was, is, line) => {
+  const [before, after] = [was, is].map((each) => classOf([{ login: "ada", ...each }, { login: "bob" }]));
+  expect(linesOf(before, after).slice(1)).toEqual([`ada | ${line}`]);
+  expect(linesOf(after, after)).toEqual(["No grade changes."]);
 });
 
-test("says that a test earns the same points if only its verdict has changed", () => {
-  const before = gradeOf("ada", [labWith([testWith({ verdict: "fail" })], { earned: 19 })]);
-  expect(compare([before], [gradeOf("ada")])[0].because).toContain(
-    "2a/initial-election changed from fail to pass, but earns the same points.",
+test("a later deadline is named as the input", () => {
+  const before = classOf([{ login: "ada", grade: at(8, 1) }, { login: "bob" }]);
+  const after = classOf([{ login: "ada", grade: at(8) }, { login: "bob" }], "2026-12-09T23:59:59Z");
+  expect(linesOf(before, after)).toEqual(["1 of 2 grades changes:", "ada | 18 → 20 | deadline: now on time"]);
+});
+
+test("what the whole class shares takes one line", () => {
+  const logins = ["ada", "bob", "cy"];
+  const guessed = classOf([...logins.map((login) => ({ login, guess: "of a prefix" })), { login: "dee" }]);
+  expect(linesOf(undefined, guessed).slice(1)).toEqual([
+    "3 students get their submissions by a guess, because of a prefix.",
+  ]);
+  const [before, after] = [{}, { adjustments: [STYLE] }].map((grade) =>
+    classOf(logins.map((login) => ({ login, grade }))),
   );
-});
-
-test("says that a failure has become a warning", () => {
-  const { token, violation } = FAILED_TEST.failure!;
-  const warned = testWith({ scenario: FAILED_TEST.scenario, warnings: [{ law: violation.law, token, text: "" }] });
-  const [before, after] = [FAILED_TEST, warned].map((test) => [gradeOf("ada", [labWith([test])])]);
-  expect(compare(before, after)[0].because.join()).toContain(" to only a warning ");
-});
-
-test("reports changed points and removed tests in a new kit", () => {
-  const before = gradeOf("ada", [labWith([testWith(), testWith({ scenario: "heartbeats", points: 5, earned: 5 })])]);
-  const after = gradeOf("ada", [labWith([testWith({ points: 24, earned: 24 })])]);
-  expect(compare([before], [after])).toMatchObject([
-    {
-      before: 25,
-      after: 24,
-      because: [
-        "2a/initial-election changed from pass with 20 points to pass with 24. It was worth 20 points and is now worth 24.",
-        "2a/heartbeats was removed. It had earned 5 points.",
-      ],
-    },
+  expect(linesOf(before, after).slice(1)).toEqual([
+    'For everyone with a grade: adjustment: -3, "Style".',
+    ...logins.map((login) => `${login} | 20 → 17`),
   ]);
 });
 
-test("a new loss comes before points that moved between tests", () => {
-  const before = gradeOf("ada", [labWith([testWith({ points: 24, earned: 24 })])]);
-  const [{ because }] = compare([before], [gradeOf("ada", [labWith([testWith(), LOST_TEST])])], 1);
-  expect(because).toEqual([`2a/${LOST_TEST.scenario} is a new test: fail.`, "1 more test changed."]);
-});
-
-test("the same points are a change only if their maximum differs", () => {
-  const lateForFree = { ...gradeOf("ada"), lateness: { days: 1, percent: 0 } };
-  const oneMoreTest = gradeOf("bob", [labWith([testWith(), LOST_TEST])]);
-  expect(compare([gradeOf("ada"), gradeOf("bob")], [lateForFree, oneMoreTest])).toMatchObject([{ submission: "bob" }]);
-});
-
-test("an adjustment, a weight and a lab part that is left out change a total", () => {
-  const ada = gradeOf("ada");
-  const adjusted = { ...ada, adjustments: [{ kind: "add" as const, points: -2.5, reason: "no report" }] };
-  expect(compare([ada], [adjusted])).toMatchObject([
-    { before: 20, after: 17.5, because: ["The instructor took off 2.5 points: no report."] },
+test("a note on a cell is repeated only if the import would overwrite something", () => {
+  const file = classOf([{ login: "ada" }, { login: "bob" }]);
+  const remarks = new Map([
+    ["ada", [{ text: "excused", isUrgent: false }]],
+    ["bob", [{ text: "replaces 5", isUrgent: true }]],
   ]);
-  expect(compare([adjusted], [ada])[0].because).toEqual(["The adjustment was removed."]);
-  const twice = { ...ada, adjustments: [...adjusted.adjustments, ...adjusted.adjustments] };
-  expect(compare([twice], [adjusted])[0].because).toEqual([expect.stringMatching(/^This no longer applies/)]);
-  expect(compare([ada], [{ ...ada, worth: { "2a": 50 } }])).toMatchObject([
-    { after: 10, because: ["Lab 2A was worth 100 points and is now worth 50."] },
+  expect(linesOf(undefined, file, { remarks })).toHaveLength(3);
+  expect(linesOf(file, file, { remarks }).slice(1)).toEqual(["bob | 20 → 20 | note: replaces 5"]);
+});
+
+test("without a roster, a submission stands for its author", () => {
+  const fileOf = (...names: string[]): GradesFile => ({
+    format: "raftlab/grades/1",
+    grades: names.map((name) => gradeOf(name)),
+  });
+  expect(linesOf(fileOf("ada", "gone"), fileOf("ada", "new")).slice(1)).toEqual([
+    'new | none → 20 | submission: "new"',
+    "gone | 20 → none | no longer in the class",
   ]);
-  const both = gradeOf("ada", [...ada.labs, labWith([testWith()], { lab: "2b" })]);
-  expect(compare([both], [ada])).toMatchObject([{ before: 40, because: ["Lab 2B is no longer graded."] }]);
+  expect(linesOf(fileOf("ada"), classOf([{ login: "ada" }]))).toEqual(["No grade changes."]);
 });
 
-test("a submission without a grade has no total", () => {
-  const faulty = gradeOf("ada", [{ ...FAULT_LAB, lab: "2a" }]);
-  expect(compare([gradeOf("ada")], [faulty])).toMatchObject([{ before: 20, after: undefined }]);
-});
-
-test("a changed deadline is reported as a reason", () => {
-  const late = { ...gradeOf("ada"), lateness: { days: 1, percent: 50 } };
-  expect(compare([gradeOf("ada")], [late])).toMatchObject([
-    { before: 20, after: 10, because: ["The submission was 1 day late, which costs 50% of its points."] },
-  ]);
-  expect(compare([late], [gradeOf("ada")])[0].because).toEqual(["It no longer counts as late."]);
-});
-
-const ADA = { name: "Ada", id: "1", login: "ada", section: "" };
-
-test("a second submission takes the total away, and its removal gives it back", () => {
-  const one = [{ ...gradeOf("ada"), students: [ADA] }];
-  const two = ["ada", "1"].map((name) => ({ ...gradeOf(name), students: [{ ...ADA, submissions: 2 }] }));
-  expect(compare(one, two)).toMatchObject([
-    { submission: "ada", before: 20, because: ["The student now has several submissions."] },
-  ]);
-  expect(compare(two, one)).toMatchObject([
-    { submission: "ada", after: 20, because: ["The submission is now settled."] },
-  ]);
-});
-
-test("a settled entry doesn't repeat how to settle it", () => {
-  const open = gradeOf("ada", [{ ...FAULT_LAB, lab: "2a", isOpen: true, because: "To settle this, remove one." }]);
-  expect(compare([open], [gradeOf("ada")])[0].because).toEqual(["The submission is now settled."]);
-});
-
-test("an attempt under a new name is compared with the student's earlier one", () => {
-  const first = { ...gradeOf("monday"), students: [ADA] };
-  const second = { ...gradeOf("friday", [labWith([LOST_TEST])]), students: [ADA] };
-  expect(compare([first], [second])).toMatchObject([
-    { submission: "friday", before: 20, after: 0, because: expect.arrayContaining(["It replaces monday."]) },
-  ]);
-});
-
-test("a new time for the same files is given as a reason", () => {
-  const due = "2026-12-07T23:59:59+01:00";
-  const before = { ...gradeOf("ada"), times: { due, submitted: due } };
-  const after = {
-    ...before,
-    times: { due, submitted: "2026-12-08T10:00:00+01:00" },
-    lateness: { days: 1, percent: 50 },
-  };
-  expect(compare([before], [after])[0].because[0]).toContain('its "submitted" time has changed');
+test("a student whom another shard now grades has lost nothing", () => {
+  const whole = classOf([{ login: "ada" }, { login: "bob" }]);
+  expect(linesOf(whole, { ...whole, grades: whole.grades.slice(1) })).toEqual(["No grade changes."]);
 });

@@ -86,8 +86,11 @@ function lateChanges(was: Standing, is: Standing): string[] {
       : [`penalty: now ${now.lateness?.percent}%`];
   const [oldMs, ms] = [old, now].map(({ times }) => times && Date.parse(times.submitted));
   const isSameRule = was.late?.dueMs === is.late?.dueMs && was.late?.graceMinutes === is.late?.graceMinutes;
-  const input = !isSameRule ? "deadline" : oldMs === ms ? "extension" : "time";
-  return [`${input}: now ${ms === undefined && input === "time" ? "unknown" : daysInWords(days)}`];
+  // A time is stored only if there is a deadline.
+  const hasNewTime = oldMs !== ms && was.late?.dueMs !== undefined && is.late?.dueMs !== undefined;
+  const hasNewExtension = was.row?.extension !== is.row?.extension || (isSameRule && oldMs === ms);
+  const inputs = [hasNewTime && "time", hasNewExtension && "extension", !isSameRule && "deadline"].filter(Boolean);
+  return [`${inputs.join(" and ")}: now ${hasNewTime && ms === undefined ? "unknown" : daysInWords(days)}`];
 }
 
 function adjustmentChanges(old: readonly Adjustment[] = [], now: readonly Adjustment[] = []): string[] {

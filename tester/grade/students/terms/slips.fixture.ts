@@ -1,9 +1,10 @@
-/** For tests: a small model of a term. It knows who wrote what, and writes the files that its TAs would have. */
+/** For tests: a small model of a term with slips. It knows who wrote what, and writes the files that its TAs would have. */
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { stringify } from "csv-stringify/sync";
 import fc from "fast-check";
-import { put } from "../folder/files.fixture";
+import { put } from "../../folder/files.fixture";
+import { PER_SEED, programEarning } from "./commands.fixture";
 
 const CHANGES = [
   "upload",
@@ -68,8 +69,6 @@ export interface Pupil {
   cells: readonly string[];
   /** The text that names her in adjustments.csv. */
   adjustedAs?: string | undefined;
-  /** What the TA has added to the reason, to confirm that row. */
-  remark?: string;
 }
 
 export interface Upload {
@@ -82,16 +81,8 @@ export interface Upload {
 }
 
 const BONUS = 1;
-/** Each lab part has one test, with 3 points and this many seeds. */
-export const SEEDS = 25;
-export const PER_SEED = 300 / SEEDS;
 
 export const LATE_RULE = { due: "2026-12-03 23:59", timeZone: "UTC", latePenalty: 25 };
-
-/** Returns a program's hundredths of a point. The parts differ, so a swap of their columns shows. */
-export function earnedIn(lab: string, earned: number): number {
-  return lab === "2a" ? earned : 300 - earned;
-}
 
 const NAMES = ["Noor Haddad", "Kim Lee", "Kim Lee", "Ivo Petrov", "Pia Lind", "Tom Ekwe"];
 const LOGINS = ["noor", "klee", "kiml", "ivo", "pia", "tom"];
@@ -106,8 +97,6 @@ export class Model {
   readonly labs: readonly string[];
   /** The gradebook's column for each lab part. */
   readonly columns: readonly string[];
-  /** The reason with which the TA has confirmed late days, by the points of the files. */
-  readonly confirmed = new Map<number, string>();
   private counter = 0;
 
   constructor(
@@ -140,43 +129,16 @@ export class Model {
     return this.uploads.filter(({ author }) => this.teamOf(pupil).includes(author));
   }
 
-  /** Returns her points in each lab part: none without a grade, and undefined while her team has rival uploads. */
-  rightPoints(pupil: Pupil): number[] | undefined {
-    const uploads = this.uploadsOf(pupil);
-    if (new Set(uploads.map(({ earned }) => earned)).size > 1) return undefined;
-    if (uploads.length === 0)
-      return pupil.adjustedAs === undefined ? [] : this.labs.map(() => BONUS / this.labs.length);
-    const upload = this.countingFor(pupil);
-    const adjusted = this.teamOf(pupil).filter((each) => each.adjustedAs && this.countingFor(each) === upload);
-    const bonus = (100 * BONUS * adjusted.length) / this.labs.length;
-    const share = 1 - (LATE_RULE.latePenalty * this.daysLate(upload)) / 100;
-    return this.labs.map((lab) => (earnedIn(lab, upload.earned) * share + bonus) / 100);
-  }
-
-  /** Among copies, she gets her own, or else the least late one. */
-  private countingFor(pupil: Pupil): Upload {
-    const copies = this.uploadsOf(pupil).sort((a, b) => this.daysLate(a) - this.daysLate(b));
-    return copies.find(({ author }) => author === pupil) ?? copies[0];
-  }
-
   /** A team has its latest time and its longest extension, but a copy has its author's time. */
   private withTime(pupil: Pupil): Pupil & { submitted: string } {
     return { ...pupil, submitted: this.uploadsOf(pupil).length === 0 ? "" : `2026-12-0${3 + pupil.late} 10:00` };
   }
 
-  private daysLate({ author }: Upload): number {
-    const team = this.teamOf(author);
-    const timed = this.uploadsOf(author).length > 1 ? [author] : team;
-    const days = Math.max(...timed.map(({ late }) => late)) - Math.max(...team.map(({ extension }) => extension));
-    return Math.max(days, 0);
-  }
-
-  /** Applies a change. Returns the students whom it concerns, and the matches that the TA then types. */
-  apply({ change, one, other }: Step): { concerned: Pupil[]; match: string[] } {
+  /** Applies a change. Returns the section that it concerns, and the matches that the TA then types. */
+  apply({ change, one, other }: Step): { section: string; match: string[] } {
     const first = this.pupils[one % this.pupils.length];
     const classmates = this.pupils.filter((each) => each !== first && each.section === first.section);
     const second = classmates[other % classmates.length];
-    const before = [first, second].flatMap((each) => this.teamOf(each));
     const match = this.changeDownload(change, first, second);
     if (change === "login") first.login = `${other % 2 ? "a" : "z"}${first.login}`;
     if (change === "trade logins") [first.login, second.login] = [second.login, first.login];
@@ -185,8 +147,8 @@ export class Model {
     if (change === "adjust" || change === "complaint") first.adjustedAs = other % 3 ? first.login : first.id;
     if (change === "unadjust") first.adjustedAs = undefined;
     if (change === "drop" || change === "replace") this.drop(first, classmates, { keepsUpload: other % 2 === 0 });
-    const added = change === "join" || change === "replace" ? [this.enroll(first, other)] : [];
-    return { concerned: [...before, ...this.teamOf(first), ...added], match };
+    if (change === "join" || change === "replace") this.enroll(first, other);
+    return { section: first.section, match };
   }
 
   /** A section keeps two students and an upload. */
@@ -200,7 +162,7 @@ export class Model {
   }
 
   /** Adds a student to this one's section. She may have the same name, or the id of one who has just left. */
-  private enroll(like: Pupil, choice: number): Pupil {
+  private enroll(like: Pupil, choice: number): void {
     const count = this.pupils.length + this.dropped.length;
     const name = choice % 3 === 0 ? like.name : `Una Novak${"aeiouy"[count % 6]}`;
     const id = choice % 3 === 1 && this.dropped.includes(like) ? like.id : `70${count}0`;
@@ -217,7 +179,6 @@ export class Model {
     };
     this.pupils.push(pupil);
     if (choice > 2) this.upload(pupil);
-    return pupil;
   }
 
   private changeDownload(change: Step["change"], first: Pupil, second: Pupil): string[] {
@@ -260,17 +221,13 @@ export class Model {
     const columns = this.term.roster === "full" ? ["name", "id", "login", "team"] : ["login", "team"];
     const times = this.term.days === null ? [] : (["submitted", "extension"] as const);
     const exported = this.term.roster === "none" ? times : [];
-    const rows = own.flatMap(({ adjustedAs, number, remark = "" }) =>
-      adjustedAs ? [[adjustedAs, "", BONUS, `for-${number}${remark}`]] : [],
-    );
-    for (const { name, earned } of this.uploadsIn(section).filter((each) => each !== this.lost))
-      if (this.confirmed.has(earned)) rows.push(["", name, 0, this.confirmed.get(earned)!]);
+    const rows = own.flatMap(({ adjustedAs, number }) => (adjustedAs ? [[adjustedAs, BONUS, `for-${number}`]] : []));
     put(this.at(section), {
       "roster.csv": stringify(own.map((each) => this.withTime(each)).reverse(), {
         header: true,
         columns: [...columns, ...times],
       }),
-      "out/adjustments.csv": stringify([["student", "submission", "add", "reason"], ...rows]),
+      "out/adjustments.csv": stringify([["student", "add", "reason"], ...rows]),
     });
     return (cells) =>
       stringify([
@@ -300,7 +257,7 @@ export class Model {
       ? name
       : `${slug}${author.late > 0 ? "_LATE" : ""}_${author.number}_${9000 + this.counter}_raft.ts`;
     put(this.at(author.section, "class"), {
-      [isFolder ? `${file}/raft.ts` : file]: `export class Raft { n = ${earned}; } // ${earned}`,
+      [isFolder ? `${file}/raft.ts` : file]: programEarning(earned),
     });
     const files = isFolder ? [file] : [...(old?.files ?? []), file];
     this.uploads = [...this.uploads.filter((each) => each !== old), { author, name, earned, files }];

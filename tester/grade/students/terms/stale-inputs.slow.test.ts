@@ -2,14 +2,16 @@
  * Students submit up to four times, and each command gets any of the downloads and any of the exports so far. Each
  * student of the class has a sequence of her own.
  */
-import { rmSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
 import { parse } from "csv-parse/sync";
 import fc from "fast-check";
-import { shareOf } from "../../dev/sample.fixture";
-import { courseWith, LATE, RAFT, WORKSHEET } from "./course.fixture";
+import { shareOf } from "../../../dev/sample.fixture";
+import { folderWith, put } from "../../folder/files.fixture";
+import { grade, programEarning, TESTS } from "./commands.fixture";
 
 const COMMANDS = 10;
-const STUDENTS = shareOf(1_000, 10);
+const STUDENTS = shareOf(1_000, 25);
 /** The day of each attempt in December. The deadline is on the 7th. */
 const DAYS = ["04", "06", "08", "10"];
 
@@ -38,8 +40,8 @@ const CLASS = fc.sample(anyStudent, { numRuns: STUDENTS, seed: 112 }).map((each,
 
 const PLATFORMS = {
   Moodle: {
-    header: WORKSHEET,
-    row: (id: number, time: string) => `Participant ${id},Kim Lee,Submitted for grading,,,${time}`,
+    header: "Identifier,Full name,Email address,Status,Grade,Last modified (submission)",
+    row: (id: number, time: string) => `Participant ${id},Kim Lee,k${id},Submitted for grading,,${time}`,
     upload: (id: number) => `Kim Lee_${id}_assignsubmission_file/raft.ts`,
   },
   Canvas: {
@@ -60,32 +62,33 @@ function cellsIn(csv: string): Map<number, number> {
   return new Map(rows.map((row) => [Number(row[0].replace(/\D/g, "")), Number(row[column])]));
 }
 
-describe.each(Object.entries(PLATFORMS))("on %s,", (platform, { header, row, upload }) => {
-  test.each([0, 10])("with a penalty of %i, a cell is the newest known attempt's, or left out", async (latePenalty) => {
-    const { at, write, grade, imported } = courseWith({});
-    const known = CLASS.map(() => 0);
-    const wrong: string[] = [];
+describe.each(Object.entries(PLATFORMS))("on %s,", (_, { header, row, upload }) => {
+  test.each([0, 10])("with a penalty of %i, the present inputs count, and all news is listed", async (latePenalty) => {
+    const root = folderWith();
+    const [folder, out, gradebook] = ["class", "out", "book.csv"].map((name) => join(root, name));
+    const late = latePenalty > 0 && { due: "2026-12-07 23:59", timeZone: "UTC", latePenalty };
+    const pointsOf = ({ shares }: (typeof CLASS)[number], { files, time }: Inputs): number =>
+      Math.round(3 * shares[files] * (100 - latePenalty * Math.max(0, Number(DAYS[time]) - 7))) / 100;
     for (let step = 0; step < COMMANDS; step++) {
-      rmSync(at("class"), { recursive: true, force: true });
+      rmSync(folder, { recursive: true, force: true });
       const rows = CLASS.map(({ id, inputs }) => row(id, `2026-12-${DAYS[inputs[step].time]} 10:00`));
-      write({ "book.csv": [header, ...rows].join("\n") });
+      put(root, { "book.csv": [header, ...rows].join("\n") });
       for (const { id, inputs, shares } of CLASS) {
         const { files } = inputs[step];
-        write({ [`class/${upload(id, DAYS[files])}`]: `${RAFT} // earns ${shares[files]}` });
+        put(folder, { [upload(id, DAYS[files])]: programEarning(Math.round(300 * shares[files])) });
       }
-      await grade({ seeds: 5, ...(latePenalty > 0 && { ...LATE, latePenalty }) });
-      const cells = cellsIn(imported());
-      for (const [i, { id, inputs, shares }] of CLASS.entries()) {
-        const { files, time } = inputs[step];
-        // Moodle's download doesn't say whether files that never counted were newer or older.
-        known[i] = Math.max(known[i], time, platform === "Moodle" && !cells.has(id) ? 0 : files);
-        const percent = 100 - latePenalty * Math.max(0, Number(DAYS[known[i]]) - 7);
-        const points = Math.round(3 * shares[known[i]] * percent) / 100;
-        const isRight = cells.has(id) ? cells.get(id) === points : files !== known[i] || time !== known[i];
-        const story = inputs.slice(0, step + 1).map((each) => `${"ABCD"[each.files]}${DAYS[each.time]}`);
-        if (!isRight) wrong.push(`${story.join(" ")} gives ${cells.get(id)}, not ${points}`);
+      const { complaint, listed } = await grade(folder, { out, gradebook, labs: [TESTS[0]], ...late });
+      expect(complaint).toBeUndefined();
+      const cells = cellsIn(readFileSync(join(out, "gradebook.csv"), "utf8"));
+      for (const student of CLASS) {
+        const [was, is] = [student.inputs[Math.max(0, step - 1)], student.inputs[step]];
+        const line = listed.find((each) => each.includes(`k${student.id}`)) ?? "";
+        expect(cells.get(student.id)).toBe(pointsOf(student, is));
+        if (was.files !== is.files) expect(line).toContain("new files");
+        if (pointsOf(student, was) !== pointsOf(student, is)) expect(line).toContain(`→ ${pointsOf(student, is)} `);
+        if (late && was.files !== is.files && was.time === is.time) expect(line).toContain("the same time as before");
+        if (late && was.files !== is.files && was.time > is.time) expect(line).toContain("an older attempt");
       }
     }
-    expect({ count: wrong.length, first: wrong.slice(0, 3) }).toEqual({ count: 0, first: [] });
   });
 });
