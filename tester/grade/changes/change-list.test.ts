@@ -108,9 +108,12 @@ test.each<[Partial<Member>, Partial<Member>, string]>([
   expect(linesOf(after, after)).toEqual(["No grade changes."]);
 });
 
-test("a later deadline is named as the input", () => {
+test("a later deadline is named as the input, and the platform's flag is no slip", () => {
   const before = classOf([{ login: "ada", grade: at(8, 1) }, { login: "bob" }]);
-  const after = classOf([{ login: "ada", grade: at(8) }, { login: "bob" }], "2026-12-09T23:59:59Z");
+  const after = classOf(
+    [{ login: "ada", grade: { ...at(8), timeDispute: "flagged" } }, { login: "bob" }],
+    "2026-12-09T23:59:59Z",
+  );
   expect(linesOf(before, after)).toEqual(["1 of 2 grades changes:", "ada | 18 → 20 | deadline: now on time"]);
 });
 

@@ -11,7 +11,7 @@ import type { GradesFile } from "../result";
 import { sheetOf } from "../sheet";
 import { commonGuessesIn, guessesOf, SHARED_MIN } from "./guesses";
 import { changedInputs, factsOf, hasNewFiles, whyNoTotal } from "./inputs";
-import { slipsBetween } from "./slips";
+import { slipsIn } from "./slips";
 import { pairsOf, type Pair, type Standing } from "./standing";
 
 export interface Change {
@@ -92,15 +92,13 @@ function remarksOf({ row }: Standing, { remarks }: ListOptions): readonly Remark
   return (row && remarks?.get(row.key)) ?? [];
 }
 
-/** Returns the notes that follow from one grading alone. */
-function notesOf(standing: Standing, options: ListOptions): string[] {
-  const { timeDispute } = standing.grade ?? {};
-  return [...(timeDispute === undefined ? [] : [timeDispute]), ...remarksOf(standing, options).map(({ text }) => text)];
+function notesOf(pair: Pair, options: ListOptions): string[] {
+  return [...slipsIn(pair), ...remarksOf(pair.is!, options).map(({ text }) => text)];
 }
 
 function firstChange(is: Standing, options: ListOptions): Clauses {
   const lack = is.points === undefined ? [whyNoTotal(is)] : is.grade?.isAbsent ? ["no submission"] : [];
-  return { inputs: [...lack, ...factsOf(is)], notes: notesOf(is, options), isNews: true };
+  return { inputs: [...lack, ...factsOf(is)], notes: notesOf({ is }, options), isNews: true };
 }
 
 /** How many tests of a lab part explain a changed total by default. */
@@ -118,13 +116,13 @@ function laterChange(pair: Pair, options: ListOptions): Clauses {
     hasNewFiles(old, now),
     !areSame(old?.adjustments, now?.adjustments),
     is.isEnrolled && now === undefined && (!was?.isEnrolled || whyNoTotal(was) !== whyNoTotal(is)),
-    now?.timeDispute !== undefined && old?.timeDispute === undefined,
+    slipsIn(pair).length > 0,
     cells.length > 0,
     remarks.some(({ isUrgent }) => isUrgent || hasNewCells),
   ].includes(true);
   if (!isNews) return { inputs: [], notes: [], isNews };
   const inputs = [...changedInputs(was, is, options.testsMax ?? TESTS_SHOWN), ...cells];
-  return { inputs, notes: [...slipsBetween(old, now), ...notesOf(is, options)], isNews };
+  return { inputs, notes: notesOf(pair, options), isNews };
 }
 
 function cellFactsOf(standing: Standing | undefined): unknown {

@@ -1,16 +1,30 @@
-/** Notes the likely slips in a student's new files. A note compares only two gradings, and never changes a grade. */
+/** Notes the likely slips in a student's inputs. A note compares only two gradings, and never changes a grade. */
 import { areSame } from "../students/adjustments/adjustments-file";
 import { hasSetTotal } from "../hand-graded";
 import type { Grade } from "../result";
 import { hasNewFiles } from "./inputs";
+import type { Pair } from "./standing";
 
 /** A spreadsheet drops the seconds of a time that it saves again. */
 function minuteOf({ times }: Grade): number {
   return times === undefined ? NaN : Math.floor(Date.parse(times.submitted) / 60_000);
 }
 
-export function slipsBetween(was: Grade | undefined, is: Grade | undefined): string[] {
-  if (was === undefined || is === undefined || !hasNewFiles(was, is)) return [];
+export function slipsIn({ was, is }: Pair): string[] {
+  const [old, now] = [was?.grade, is?.grade];
+  if (now === undefined) return [];
+  const isNew = old === undefined || hasNewFiles(old, now);
+  // The platform may not know that the class has got a later deadline.
+  const isDueLater = (is!.late?.dueMs ?? 0) > (was?.late?.dueMs ?? Infinity);
+  const hasNewDispute =
+    isNew || (!isDueLater && (old.timeDispute === undefined || !Object.is(minuteOf(old), minuteOf(now))));
+  return [
+    ...(old !== undefined && isNew ? slipsInFiles(old, now) : []),
+    ...(hasNewDispute && now.timeDispute !== undefined ? [now.timeDispute] : []),
+  ];
+}
+
+function slipsInFiles(was: Grade, is: Grade): string[] {
   const isOlder = (is.uploadOrder ?? Infinity) < (was.uploadOrder ?? 0) || minuteOf(is) < minuteOf(was);
   const hasOldTotal = (hasSetTotal(is) || was.isAbsent) && areSame(was.adjustments, is.adjustments);
   return [
