@@ -7,6 +7,7 @@ import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
 import { gradesFileIn } from "../folder/grades-file";
 import { noListener } from "../listener";
+import { Hearing } from "../students/listed.fixture";
 import { adjustClass } from "./adjust-class";
 import { gradeClass } from "./grade-class";
 import type { GradeOptions } from "./resolve-options";
@@ -20,6 +21,12 @@ const BOOK = "Student,SIS Login ID,Raft (41)\nPoints Possible,,3\nAnn A,ann,\nBo
 const ROSTER = "name,login,team\nAnn A,ann,\nBob B,bob,\nCyd C,cyd,\n";
 const ADJUSTMENTS = "student,add,reason\nwork,2,By hand\n";
 
+const ERASED = "no submission; note: gradebook: the cell is empty, and an import erases what Canvas has there";
+const MOVED = [
+  `Ann A (ann)  2 → none  ${ERASED}`,
+  'Bob B (bob)  none → 2  submission: "work"; adjustment: +2, "By hand"',
+];
+
 /** Returns a course whose only submission, "work", has 2 points. */
 function courseWith(files: Record<string, string> = {}) {
   const root = folderWith({
@@ -31,8 +38,6 @@ function courseWith(files: Record<string, string> = {}) {
   });
   const out = join(root, "out");
   const gradebook = join(root, "book.csv");
-  const hear = jest.fn();
-  const listener = { ...noListener, note: hear, result: hear };
   const usual = { out, gradebook, roster: join(root, "roster.csv"), labs: ["2a/lone-server"], seeds: 1, env: {} };
   const machine = { jobs: 1, timeoutMs: 600_000, confined: { confinement: UNCONFINED } };
   /** Returns what the platform has after an import. A row of the file replaces the last cell of the same student. */
@@ -41,25 +46,26 @@ function courseWith(files: Record<string, string> = {}) {
     const cellOf = (row: string[]) => rows.find(([name]) => name === row[0])?.at(-1) ?? row.at(-1);
     return stringify(parse(filesIn(root)["book.csv"]).map((row) => [...row.slice(0, -1), cellOf(row)]));
   };
-  let confirmations = 0;
-  /** The 2 points are meant for whoever owns "work", so each grading confirms them with a new reason. */
-  const confirm = (): void => {
-    const table = filesIn(out)["adjustments.csv"];
-    if (/^student,add,reason\nwork,2,By hand[ \d]*\n(work,1,Complaint[ \d]*)?$/.test(table))
-      put(out, { "adjustments.csv": table.replace(/(hand|Complaint)[ \d]*/g, `$1 ${++confirmations}`) });
-  };
+  const heard: Hearing[] = [];
+  const hear = (folder = out): Hearing => heard[heard.push(new Hearing(folder)) - 1];
   return {
     root,
     gradebook,
     imported,
-    grade: (options: Partial<GradeOptions> = {}, { isConfirmed = true } = {}) => {
-      if (isConfirmed && options.compare === undefined) confirm();
-      return gradeClass(join(root, "class"), { ...usual, ...machine, ...options }, listener);
+    grade: async (options: Partial<GradeOptions> = {}) => {
+      const hearing = hear(options.out);
+      return hearing.checked(
+        await gradeClass(join(root, "class"), { ...usual, ...machine, ...options }, hearing.listener),
+      );
     },
-    adjust: (options: Partial<GradeOptions> = {}) => adjustClass({ out, env: {}, ...options }, listener),
+    adjust: (options: Partial<GradeOptions> = {}) => {
+      const hearing = hear(options.out);
+      return hearing.checked(adjustClass({ out, env: {}, ...options }, hearing.listener));
+    },
     importAndExport: () => put(root, { "book.csv": imported() }),
     cells: () => imported().match(/\w+,[\d.]+$/gm),
-    said: () => hear.mock.calls.join("\n"),
+    said: () => heard.flatMap(({ said }) => said).join("\n"),
+    listed: () => heard.at(-1)!.listed,
   };
 }
 
@@ -69,7 +75,7 @@ test("points that a match gave to one student leave her cell if another match ta
   course.importAndExport();
   await course.grade({ match: ["work=bob"] });
   expect(course.cells()).toEqual(["bob,2"]);
-  expect(course.said()).toContain("Ann A (ann) no longer has a grade");
+  expect(course.listed()).toEqual(MOVED);
 });
 
 test("a folder that takes over from another one empties the same cells", async () => {
@@ -78,10 +84,9 @@ test("a folder that takes over from another one empties the same cells", async (
   course.importAndExport();
   const out = join(course.root, "new");
   const options = { out, compare: join(course.root, "out"), match: ["work=bob"] };
-  await expect(course.grade(options)).rejects.toThrow("where it belonged to Ann A (ann)");
-  put(out, { "adjustments.csv": ADJUSTMENTS });
   await course.grade(options);
   expect(course.imported(out)).toBe(BOOK.replace("bob,", "bob,2"));
+  expect(course.listed()).toEqual(MOVED);
 });
 
 test("a merged folder empties the same cells as its shards", async () => {
@@ -189,19 +194,17 @@ test("a replaced attempt's total that was set by hand goes with the next attempt
 });
 
 test.each([
-  [{}, 0, ["bob,2"]],
-  [{ gradebookStudent: "Student" }, 2, ["ann,2", "bob,2"]],
-])(
-  "lost points leave a renamed student's cell if the roster still finds her: %j gives exit code %d",
-  async (options, code, cells) => {
-    const course = courseWith();
-    await course.grade({ ...options, match: ["work=ann"] });
-    put(course.root, { "book.csv": BOOK.replace("Ann A,ann,", "Ann Smith,ann,2") });
-    course.adjust({ gradebook: course.gradebook });
-    expect((await course.grade({ match: ["work=bob"] })).exitCode).toBe(code);
-    expect(course.cells()).toEqual(cells);
-  },
-);
+  [{}, ["bob,2"], ERASED],
+  [{ gradebookStudent: "Student" }, ["ann,2", "bob,2"], "remove it by hand"],
+])("lost points leave a renamed student's cell if the roster still finds her: %j", async (options, cells, words) => {
+  const course = courseWith();
+  await course.grade({ ...options, match: ["work=ann"] });
+  put(course.root, { "book.csv": BOOK.replace("Ann A,ann,", "Ann Smith,ann,2") });
+  course.adjust({ gradebook: course.gradebook });
+  expect((await course.grade({ match: ["work=bob"] })).exitCode).toBe(0);
+  expect(course.listed()[0]).toContain(words);
+  expect(course.cells()).toEqual(cells);
+});
 
 test("a student's new name is no change to her cell", async () => {
   const course = courseWith();
@@ -209,7 +212,7 @@ test("a student's new name is no change to her cell", async () => {
   put(course.root, { "book.csv": BOOK.replace("Ann A", "Ann Smith") });
   course.adjust({ gradebook: course.gradebook });
   expect(course.cells()).toEqual(["ann,2"]);
-  expect(course.said()).not.toContain("The cell of");
+  expect(course.listed()).toEqual([]);
 });
 
 test("points move between two students who have the same login", async () => {
@@ -286,7 +289,7 @@ test("a shard leaves a former owner's cell, because another shard may have her g
   course.importAndExport();
   await course.grade({ shard, match: ["work=bob", "other=ann"] });
   expect(course.cells()).toHaveLength(2);
-  expect(course.said()).not.toMatch(/no longer has a grade|has no submission, so/);
+  expect(course.said()).not.toMatch(/withdrawn|erases/);
 });
 
 test("a merge withdraws the grade that a shard has left", async () => {
@@ -294,9 +297,9 @@ test("a merge withdraws the grade that a shard has left", async () => {
   const shards = ["one", "two"].map((name) => join(root, name));
   for (const match of ["work=ann", "work=bob"])
     for (const [i, out] of shards.entries()) await grade({ out, shard: { number: i + 1, of: 2 }, match: [match] });
-  const result = jest.fn();
-  mergeFolders(shards, { out: join(root, "merged") }, { ...noListener, result });
-  expect(result.mock.calls.join().match(/\(\w+\) no longer/g)).toEqual(["(ann) no longer"]);
+  const hearing = new Hearing(join(root, "merged"));
+  mergeFolders(shards, { out: join(root, "merged") }, hearing.listener);
+  expect(hearing.listed).toEqual([`Ann A (ann)  none  ${ERASED}`]);
 });
 
 test("removing the total of an open submission leaves the points that its tests had earned", async () => {
@@ -331,7 +334,7 @@ test("a TA's file has only her roster's students and those of a match, even with
     "Ann",
     "Bob",
   ]);
-  expect(course.said()).toContain("Cyd C isn't on the roster, and is left out");
+  expect(course.said()).toContain("aren't on the roster: Bob B; Cyd C.");
 });
 
 test("a second merge names the options that it replaces", async () => {
@@ -373,9 +376,7 @@ test("a grade that was entered on the platform stays", async () => {
   put(course.root, { "book.csv": BOOK.replace("ann,", "ann,1") });
   await course.grade({ match: ["work=bob"] });
   expect(course.cells()).toEqual(["ann,1", "bob,2"]);
-  expect(course.said()).toContain(
-    "Ann A has no submission, and is left out of the file to import. The cell still has 1",
-  );
+  expect(course.listed()[0]).toBe("Ann A (ann)  2 → none  no submission; note: gradebook: the cell keeps its 1 point");
 });
 
 test("a lost submission changes nothing until its grade is withdrawn, and a new one of that name counts", async () => {
@@ -384,9 +385,7 @@ test("a lost submission changes nothing until its grade is withdrawn, and a new 
   course.importAndExport();
   const published = filesIn(join(course.root, "out"));
   renameSync(join(course.root, "class/cyd"), join(course.root, "aside"));
-  await expect(course.grade({}, { isConfirmed: false })).rejects.toThrow(
-    'Cyd C (cyd): "cyd" is gone. To withdraw that grade, add --match cyd=',
-  );
+  await expect(course.grade()).rejects.toThrow('Cyd C (cyd): "cyd" is gone. To withdraw that grade, add --match cyd=');
   expect(filesIn(join(course.root, "out"))).toEqual(published);
   await course.grade({ match: ["cyd="] });
   expect(course.cells()).toEqual(["ann,2"]);
@@ -395,21 +394,12 @@ test("a lost submission changes nothing until its grade is withdrawn, and a new 
   expect(course.cells()).toEqual(["ann,2", "cyd,0"]);
 });
 
-test("a match that overrules a login must be repeated for new files", async () => {
-  const course = courseWith({ "class/cyd/raft.py": "" });
-  await course.grade({ match: ["cyd=bob"] });
-  put(course.root, { "class/cyd/raft.ts": "export class Raft {" });
-  await expect(course.grade()).rejects.toThrow("If they belong to Cyd C (cyd), add --match cyd=cyd");
-});
-
-test("the report's first section has the lab, the date, a stray submission and the warnings, after a complaint too", async () => {
+test("the report has the lab, the date and a stray submission, after a complaint too", async () => {
   const course = courseWith({ "class/Bob B/raft.py": "other" });
   for (const command of [course.grade, course.adjust]) {
     await command();
     const [section] = /<section id="attention">.*?<\/section>/s.exec(filesIn(join(course.root, "out"))["report.html"])!;
-    expect(section).toMatch(
-      /<h2>.* Lab 2A, as of \d+ \w+ 20\d\d<.*No student: 1.*>work<.*goes to Bob B.*Cyd C has no/s,
-    );
+    expect(section).toMatch(/<h2>.* Lab 2A, as of \d+ \w+ 20\d\d<.*No student: 1.*>work</s);
   }
 });
 
@@ -433,12 +423,6 @@ test("a saved match covers a new teammate", async () => {
   put(course.root, { "roster.csv": ROSTER.replace(/,$/gm, ",work") });
   await course.grade();
   expect(course.cells()).toEqual(["ann,2", "bob,2", "cyd,2"]);
-});
-
-test("teammates' copies need the same adjustments if a third member could get either", async () => {
-  const files = { "class/ann/raft.py": "", "class/bob/raft.py": "", "roster.csv": ROSTER.replace(/,$/gm, ",owls") };
-  const course = courseWith({ ...files, "out/adjustments.csv": "student,add,reason\nbob,1,Report" });
-  await expect(course.grade()).rejects.toThrow("each could count for Cyd C (cyd)");
 });
 
 test("a complaint can't forget a match, and isn't blocked by one whose student has left", async () => {
@@ -481,22 +465,6 @@ function ownersIn({ graded }: Awaited<ReturnType<Course["grade"]>>): string[] {
 }
 
 test.each([
-  ["name,id,login", "Noor Haddad,2,noor", "Pia Lind,2,pia"],
-  ["name,id,login", "Noor Lee,2,noor", "Pia Lee,2,pia"],
-  ["id,login", "2,noor", "2,pia"],
-  ["name,login", "Kim Lee,noor", "Kim Lee,pia"],
-])("with the columns %s, the grade of %j passes to %j only by a match", async (header, before, after) => {
-  for (const who of ["noor", "pia"]) {
-    const course = courseWith({ "class/noor/raft.py": "other", "roster.csv": `${header}\n${before}` });
-    await course.grade(NO_BOOK);
-    put(course.root, { "roster.csv": `${header}\n${after}` });
-    await expect(course.grade(NO_BOOK)).rejects.toThrow("add --match noor=pia. Otherwise, add --match noor=noor");
-    await course.grade({ ...NO_BOOK, match: [`noor=${who}`] });
-    expect(ownersIn(await course.grade(NO_BOOK))).toEqual([`noor=${who}`]);
-  }
-});
-
-test.each([
   ["Ann Smith,7001,smith", "ann=smith"],
   ["Ann Lee,7001,lee", "ann=lee"],
   ["Ann Smith,7001,ann", "ann=ann"],
@@ -508,49 +476,14 @@ test.each([
   expect(ownersIn(await course.grade(NO_BOOK))).toEqual([owner]);
 });
 
-test("a login that a student had by mistake gives her neither a new folder nor an adjustment", async () => {
-  const roster = "name,id,login\nIvo Petrov,1,ivo\nNoor Haddad,2,nh";
-  const course = courseWith({ "roster.csv": roster.replace("ivo", "noor") });
-  await course.grade(NO_BOOK);
-  put(course.root, { "roster.csv": roster, "class/noor/raft.py": "other" });
-  expect(ownersIn(await course.grade(NO_BOOK))).toEqual([]);
-  put(course.root, { "out/adjustments.csv": "student,add,reason\nnoor,2,Bonus" });
-  await expect(course.grade(NO_BOOK)).rejects.toThrow("matches 2 students");
-});
-
-test("an adjustment follows a student to her new login, with a warning", async () => {
+test("an adjustment follows a student to her new login", async () => {
   const course = courseWith({ "out/adjustments.csv": "student,add,reason\nal,2,Bonus" });
   for (const login of ["al", "smith"]) {
     put(course.root, { "roster.csv": `name,id,login\nAnn A,1,${login}` });
     await course.grade({ ...NO_BOOK, match: ["work=1"] });
   }
-  expect(course.said()).toContain('"al" selects Ann A (smith), whom it used to mean.');
-});
-
-test("the advice after two swapped logins are corrected settles them for good", async () => {
-  const rosterWith = (ann: string, bob: string) => ({ "roster.csv": `name,id,login\nAnn A,1,${ann}\nBob B,2,${bob}` });
-  const course = courseWith({ "class/ann/raft.py": "a", "class/bob/raft.py": "b", ...rosterWith("bob", "ann") });
-  await course.grade(NO_BOOK);
-  put(course.root, rosterWith("ann", "bob"));
-  await expect(course.grade(NO_BOOK)).rejects.toThrow(
-    /--match ann=ann.*--match bob=bob|--match bob=bob.*--match ann=ann/s,
-  );
-  await course.grade({ ...NO_BOOK, match: ["ann=ann", "bob=bob"] });
-  put(course.root, { "out/adjustments.csv": "student,add,reason\nann,2,Bonus" });
-  expect(ownersIn(await course.grade(NO_BOOK))).toEqual(["ann=ann", "bob=bob"]);
-});
-
-test("a renamed submission stops the command although its first owner isn't in the new export", async () => {
-  const bookOf = (row: string) => ({ "book.csv": `Student,SIS Login ID,Raft (41)\nPoints Possible,,3\n${row}\n` });
-  const course = courseWith(bookOf("Ann A,work,"));
-  await course.grade({ roster: undefined! });
-  renameSync(join(course.root, "class/work"), join(course.root, "class/bob"));
-  put(course.root, { ...NO_ADJUSTMENTS, ...bookOf("Bob B,bob,") });
-  await expect(course.grade({ roster: undefined! })).rejects.toThrow("its files now count for Bob B (bob)");
-  await course.grade({ roster: undefined!, match: ["work="] });
-  put(course.root, bookOf("Ann A,work,2"));
-  course.adjust({ gradebook: course.gradebook });
-  expect(course.cells()).toBeNull();
+  expect(course.listed()).toEqual([]);
+  expect(filesIn(join(course.root, "out"))["grades.csv"]).toContain("Bonus");
 });
 
 test("a withdrawn cell isn't emptied again while the export shows it empty", async () => {
@@ -563,7 +496,6 @@ test("a withdrawn cell isn't emptied again while the export shows it empty", asy
     await command();
     expect(hasAnn()).toBe(false);
   }
-  expect(course.said()).toContain("check that the cell is empty");
 });
 
 test("a complaint gives no cell to a submission that the grading matched to nobody, and so couldn't time", async () => {
@@ -590,14 +522,6 @@ test("a match stops if its word means both a student and another team", async ()
   await expect(course.grade({ match: ["work=ann"] })).rejects.toThrow("is both a team and Ann A (ann)");
 });
 
-test("a Brightspace user's next attempt doesn't slip past the match for her last one", async () => {
-  const [first, second] = [6, 7].map((day) => `40214-9001 - Ann A - Dec ${day}, 2026 912 PM`);
-  const course = courseWith({ [`class/${first}/raft.ts`]: "export class Raft {" });
-  await course.grade({ match: [`${first}=`] });
-  put(course.root, { [`class/${second}/raft.ts`]: "export class Raft { n" });
-  await expect(course.grade()).rejects.toThrow(`repeat --match "${second}="`);
-});
-
 describe("an extension in Moodle's worksheet", () => {
   const status = '"Submitted for grading - Extension granted until: Thursday, 10 December 2026, 11:59 PM"';
   const book = `Identifier,Full name,Email address,Status,Grade,Maximum Grade,Last modified (submission)
@@ -612,7 +536,6 @@ Participant 7,Ann A,ann,${status},,3,"Wednesday, 9 December 2026, 2:00 AM"\n`;
     const course = courseWith({ "book.csv": book });
     expect(await daysLateWith(course, "")).toBeUndefined();
     expect(await daysLateWith(course, "1 day")).toBe(1);
-    expect(course.said()).toContain("overrides the gradebook's");
   });
 
   test("isn't implied by a later due date, if there is a roster", async () => {
@@ -626,10 +549,4 @@ Participant 7,Ann A,ann,${status},,3,"Wednesday, 9 December 2026, 2:00 AM"\n`;
     expect(course.said()).toContain("Times without a zone are read in UTC.");
     expect(course.said()).not.toMatch(/Columns ignored:.*Status/);
   });
-});
-
-test("the report says that --only selects a whole team", async () => {
-  const course = courseWith({ "class/ann/raft.py": "other", "roster.csv": ROSTER.replace(/,$/gm, ",owls") });
-  await course.grade({ only: ["bob"] });
-  expect(filesIn(join(course.root, "out"))["report.html"]).toContain("selects the submission of a whole team");
 });

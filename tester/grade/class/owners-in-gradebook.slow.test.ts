@@ -54,7 +54,7 @@ async function gradeIntoGradebook(name: string, rows: string, { match = "", late
 test("a user number in the gradebook outranks a name on the roster", async () => {
   const { cells, said } = await gradeIntoGradebook("leekim_54", FIRST, { latePenalty: 0 });
   expect(cells).toEqual(["", ""]);
-  expect(said).toContain("Lee, Kim (kl2) isn't on the roster");
+  expect(said).toContain("aren't on the roster: Lee, Kim (kl2).");
   expect(said).not.toContain("To confirm it");
 });
 
@@ -68,10 +68,10 @@ test("no cell is filled if one student's id on the roster is another's user numb
   expect((await gradeIntoGradebook("leekim_54", "Kim Lee,54,kl1,,\n")).cells).toEqual(["", ""]);
 });
 
-test.each(["", "kl2"])("a student off the roster may have been late, with the match %j", async (match) => {
+test.each(["", "kl2"])("a student off the roster gets no cell without a time, with the match %j", async (match) => {
   expect(await gradeIntoGradebook("leekim_54", "Bo Ek,1,bo,,\n", { match })).toEqual({
     cells: ["", ""],
-    said: expect.stringContaining("may have been late"),
+    said: expect.stringContaining("aren't on the roster: Lee, Kim (kl2)."),
   });
 });
 
@@ -85,10 +85,10 @@ test.each([
   expect((await gradeIntoGradebook(name, rows, { match })).cells).toEqual(cells);
 });
 
-test.each(["leekim_54", "kl2"])("a match that takes %s from its student is reported", async (name) => {
+test.each(["leekim_54", "kl2"])("a match that takes %s from its student lists her as missing", async (name) => {
   const { cells, said } = await gradeIntoGradebook(name, BOTH, { match: "kl1" });
   expect(cells).toEqual(["2.4", ""]);
-  expect(said).toContain("is credited to Kim Lee (kl1), although it is named after Kim Lee (kl2).");
+  expect(said).toMatch(/Kim Lee \(kl2\) +none +no submission/);
 });
 
 test("a suggested student isn't said to have submitted nothing", async () => {

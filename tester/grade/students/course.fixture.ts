@@ -3,11 +3,12 @@ import { join } from "node:path";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { adjustClass } from "../class/adjust-class";
 import { gradeClass } from "../class/grade-class";
+import { mergeFolders } from "../class/merge-folders";
 import type { GradeOptions } from "../class/resolve-options";
 import { filesIn, folderWith, put } from "../folder/files.fixture";
 import { LocalExecutor } from "../execute/local";
 import { labWith, LOST_TEST } from "../grade.fixture";
-import { noListener } from "../listener";
+import { Hearing } from "./listed.fixture";
 
 export const BOOK = "Student,ID,SIS Login ID,Raft (41)\nPoints Possible,,,3\nAnn A,1,ann,\nBob B,2,bob,\n";
 export const LATE = { due: "2026-12-07 23:59", timeZone: "UTC", latePenalty: 10 };
@@ -37,16 +38,32 @@ LocalExecutor.prototype.execute = async ({ impl }, { lab, tests: [{ name: scenar
 export const RAFT = "export class Raft {}";
 export const ADJUSTMENTS = "student,add,reason\n";
 
+/** Each of its commands fails the test unless it lists every student whose total it changes. */
 export function courseWith(files: Record<string, string>) {
   const root = folderWith({ "book.csv": BOOK, ...files });
   const at = (name: string): string => join(root, name);
   const tables = { gradebook: at("book.csv"), ...("roster.csv" in files && { roster: at("roster.csv") }) };
   const usual = { ...USUAL, ...tables, out: at("out"), confined: { confinement: UNCONFINED } };
+  let last: Hearing;
+  const hear = (out = at("out")): Hearing => (last = new Hearing(out));
   return {
     at,
     write: (changed: Record<string, string>) => put(root, changed),
-    grade: (options: Partial<GradeOptions> = {}) => gradeClass(at("class"), { ...usual, ...options }, noListener),
-    adjust: (options: Partial<GradeOptions> = {}) => adjustClass({ out: at("out"), env: {}, ...options }, noListener),
+    grade: async (options: Partial<GradeOptions> = {}) => {
+      const hearing = hear(options.out);
+      return hearing.checked(await gradeClass(at("class"), { ...usual, ...options }, hearing.listener));
+    },
+    adjust: (options: Partial<GradeOptions> = {}) => {
+      const hearing = hear(options.out);
+      return hearing.checked(adjustClass({ out: at("out"), env: {}, ...options }, hearing.listener));
+    },
+    merge: (...shards: string[]) => {
+      const hearing = hear();
+      return hearing.checked(mergeFolders(shards.map(at), { out: at("out") }, hearing.listener));
+    },
+    /** What the last command printed. */
+    said: () => last.said.join("\n"),
+    listed: () => last.listed,
     /** Removes what version 0.8 didn't store. */
     makeOlder(): void {
       for (const [name, field] of [

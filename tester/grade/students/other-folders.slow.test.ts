@@ -1,9 +1,10 @@
-/** A merge or a comparison takes what the other folders say now, or stops. */
+/** A merge or a comparison takes what the other folders say now, and stops if they disagree. */
 import { rmSync } from "node:fs";
 import { mergeFolders } from "../class/merge-folders";
 import type { GradeOptions } from "../class/resolve-options";
 import { noListener } from "../listener";
-import { BOOK, LATE, RAFT, ADJUSTMENTS, courseWith, ANN, BOTH, SWAP, worksheetWith } from "./course.fixture";
+import { BOOK, LATE, RAFT, ADJUSTMENTS, courseWith, ANN, BOTH, SWAP } from "./course.fixture";
+import { cellsIn } from "./stories.fixture";
 
 describe("a merge", () => {
   const roster = "login,team,submitted,extension\nann,,2026-12-09 10:00,\nbob,,2026-12-09 10:00,\n";
@@ -38,60 +39,79 @@ describe("a merge", () => {
   });
 });
 
-test("a merged folder ignores no change to a shard's adjustments", async () => {
-  const { at, grade, adjust, write, imported } = courseWith(BOTH);
+test("a merge applies the adjustments that the shards have at that time", async () => {
+  const { at, grade, adjust, merge, write, imported, listed } = courseWith(BOTH);
   for (const [i, out] of ["one", "two"].entries()) await grade({ out: at(out), shard: { number: i + 1, of: 2 } });
-  const merge = () => mergeFolders([at("one"), at("two")], { out: at("out") }, noListener);
-  const words = "The adjustments of Ann A (ann) in";
-  merge();
+  merge("one", "two");
   write({ "one/adjustments.csv": `${ADJUSTMENTS}ann,1,Bonus` });
-  expect(adjust).toThrow(words);
-  await expect(grade()).rejects.toThrow(words);
-  expect([merge(), adjust()]).toEqual([0, 0]);
-  expect(imported()).toContain("ann,2.5");
+  expect([adjust(), cellsIn(imported())]).toEqual([0, "ann 1.5, bob 1.5"]);
+  expect([merge("one", "two"), listed()]).toEqual([0, ['Ann A (ann)  1.5 → 2.5  adjustment: +1, "Bonus"']]);
   write({ "two/adjustments.csv": `${ADJUSTMENTS}ann,0.5,Style` });
-  expect(merge).toThrow(words);
+  expect([merge("one", "two"), cellsIn(imported())]).toEqual([0, "ann 2.5, bob 1.5"]);
   write({ "two/adjustments.csv": `${ADJUSTMENTS}ann,half,Style` });
-  expect(merge).toThrow('"half"');
-  write({ "one/adjustments.csv": "", "two/adjustments.csv": "" });
-  expect(adjust).toThrow(words);
+  expect(() => merge("one", "two")).toThrow('"half"');
 });
 
 test.each([
-  ["repeated", "ann,1,Bonus\nann,1,Bonus", "ann,3.5"],
-  ["deleted with its table", undefined, "ann,1.5"],
-])("a merge follows a shard's adjustment that is %s", async (_, rows, cell) => {
-  const { at, grade, adjust, write, imported } = courseWith({
+  ["repeated", "ann,1,Bonus\nann,1,Bonus", '3.5  adjustment: +1, "Bonus"'],
+  ["removed", "", '1.5  adjustment removed: +1, "Bonus"'],
+])("a merge follows a shard's adjustment that is %s", async (_, rows, change) => {
+  const { at, grade, merge, write, listed } = courseWith({
     ...ANN,
     "one/adjustments.csv": `${ADJUSTMENTS}ann,1,Bonus`,
   });
-  const merge = () => mergeFolders([at("one")], { out: at("out") }, noListener);
   await grade({ out: at("one") });
-  merge();
-  if (rows === undefined) rmSync(at("one/adjustments.csv"));
-  else write({ "one/adjustments.csv": ADJUSTMENTS + rows });
-  expect(adjust).toThrow("merge the shards again");
-  if (rows === undefined) {
-    expect(merge).toThrow("is gone");
-    write({ "one/adjustments.csv": "" });
-  }
-  merge();
-  expect(imported()).toContain(cell);
+  merge("one");
+  write({ "one/adjustments.csv": ADJUSTMENTS + rows });
+  expect([merge("one"), listed()]).toEqual([0, [`Ann A (ann)  2.5 → ${change}`]]);
 });
 
-test("a second merge releases no grade that a newer export has withheld", async () => {
-  const exported = (day: string) => ({ "book.csv": `Username,Grade,submitted\nann,,2026-12-${day} 10:00\n` });
-  const { at, grade, write } = courseWith({
-    ...ANN,
-    ...exported("06"),
-    "roster.csv": "login,submitted\nann,2026-12-06 10:00",
+test("a shard without its table keeps the adjustments that it was graded with", async () => {
+  const { at, grade, merge, imported } = courseWith({ ...ANN, "one/adjustments.csv": `${ADJUSTMENTS}ann,1,Bonus` });
+  await grade({ out: at("one") });
+  rmSync(at("one/adjustments.csv"));
+  expect([merge("one"), cellsIn(imported())]).toEqual([0, "ann 2.5"]);
+});
+
+describe.each(["this", "an older"])("in a folder that %s version merged and graded again, a merge lists", (version) => {
+  const roster = "login,submitted,extension\nann,2026-12-09 10:00,\nbob,2026-12-06 10:00,";
+
+  test.each<[string, Record<string, string>, string[], string]>([
+    ["a withdrawn grade that comes back", {}, ["bob="], 'Bob B (bob)  none → 1.5  submission: "bob"'],
+    [
+      "a resubmission that it undoes",
+      { "class/bob/raft.ts": `${RAFT};;` },
+      [],
+      "Bob B (bob)  1.5 → 1.5  new files; note: the same time as before",
+    ],
+    [
+      "an extension that it undoes",
+      { "roster.csv": roster.replace("10:00,", "10:00,2") },
+      [],
+      "Ann A (ann)  1.5 → 1.2  extension: now 2 days late",
+    ],
+  ])("%s", async (_, changed, match, line) => {
+    const { at, grade, merge, write, listed, makeOlder } = courseWith({ ...BOTH, "roster.csv": roster });
+    for (const [i, out] of ["one", "two"].entries())
+      await grade({ ...LATE, out: at(out), shard: { number: i + 1, of: 2 } });
+    merge("one", "two");
+    if (version !== "this") makeOlder();
+    write(changed);
+    await grade({ match });
+    expect([merge("one", "two"), listed()]).toEqual([0, [line]]);
   });
-  const merge = () => mergeFolders([at("one")], { out: at("out") }, noListener);
-  await grade({ ...LATE, out: at("one") });
-  merge();
-  write({ "new.csv": exported("09")["book.csv"] });
-  expect((await grade({ gradebook: at("new.csv") })).exitCode).toBe(2);
-  expect(merge).toThrow("would undo");
+});
+
+test("a second merge lists an excusal that it ends", async () => {
+  const { at, grade, adjust, merge, imported, listed } = courseWith({
+    ...BOTH,
+    "new.csv": BOOK.replace("bob,", "bob,EX"),
+  });
+  await grade({ out: at("one") });
+  merge("one");
+  adjust({ gradebook: at("new.csv") });
+  expect([merge("one"), cellsIn(imported())]).toEqual([0, "ann 1.5, bob 1.5"]);
+  expect(listed()).toEqual([expect.stringMatching(/^Bob B .* no longer excused/)]);
 });
 
 describe("a merge of sections", () => {
@@ -219,36 +239,25 @@ test("a repeated comparison follows an adjustment to its student's new attempt",
   expect(imported()).toContain("ann,0.5");
 });
 
-test("a row that a shard has dropped doesn't live on as a copy", async () => {
+test("a row of the merged folder's own table outlasts the shard's", async () => {
   const row = `${ADJUSTMENTS}ann,-1,Copied`;
-  const { at, grade, write } = courseWith({ ...ANN, "one/adjustments.csv": row });
-  const merge = () => mergeFolders([at("one")], { out: at("out") }, noListener);
+  const { at, grade, merge, write, imported } = courseWith({ ...ANN, "one/adjustments.csv": row });
   await grade({ out: at("one") });
-  merge();
+  merge("one");
   write({ "out/adjustments.csv": row, "one/adjustments.csv": ADJUSTMENTS });
-  expect(merge).toThrow("has dropped a row");
-  write({ "out/adjustments.csv": `${row} after all` });
-  expect(merge()).toBe(0);
+  expect([merge("one"), cellsIn(imported())]).toEqual([0, "ann 0.5"]);
 });
 
-test("a merged folder compares new shards with the attempts that it has had", async () => {
-  const { at, grade, write } = courseWith({});
-  const exitCodes = [];
-  for (const [i, day] of [7, 7, 5, 7].entries()) {
-    write({ ...worksheetWith("", day), "class/Ann A/raft.ts": `${RAFT} // ${day}` });
-    await grade({ ...LATE, out: at(`shard-${i}`) });
-    exitCodes.push(mergeFolders([at(`shard-${i}`)], { out: at("out") }, noListener));
-  }
-  expect(exitCodes).toEqual([0, 0, 2, 0]);
-});
-
-test("a merged folder's old confirmation settles no new doubt", async () => {
-  const { at, grade, write } = courseWith({ "out/adjustments.csv": `${ADJUSTMENTS}Ann A,0,Checked` });
-  const exitCodes = [];
-  for (const day of [5, 7]) {
-    write(worksheetWith("", day));
-    await grade({ out: at("one") });
-    exitCodes.push(mergeFolders([at("one")], { out: at("out") }, noListener));
-  }
-  expect(exitCodes).toEqual([0, 2]);
+test("a row of the new folder's table replaces the compared folder's", async () => {
+  const { at, grade, adjust, write, listed } = courseWith({
+    ...ANN,
+    "old/adjustments.csv": `${ADJUSTMENTS}ann,-1,Copied`,
+  });
+  await grade({ out: at("old") });
+  await grade({ compare: at("old") });
+  write({ "out/adjustments.csv": `${ADJUSTMENTS}ann,0,Checked` });
+  expect([adjust(), listed()]).toEqual([
+    0,
+    ['Ann A (ann)  0.5 → 1.5  adjustment: +0, "Checked"; adjustment removed: -1, "Copied"'],
+  ]);
 });

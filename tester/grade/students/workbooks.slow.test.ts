@@ -1,8 +1,9 @@
-/** What a header's remark or a workbook's layout says is followed, or else the grade waits. */
+/** A table's cells count under their headers. Its titles, sheet names and styles change no grade. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 import { build } from "node-xlsx";
 import { ANN, BOTH, courseWith, LATE } from "./course.fixture";
+import { cellsIn, expectStory, type Story } from "./stories.fixture";
 
 interface Sheet {
   data: unknown[][];
@@ -12,16 +13,22 @@ interface Sheet {
   edit?: (xml: string) => string;
 }
 
-/** Returns Ann's points, or why she has none. */
+/** Returns Ann's cell, and what the list of changes says about her. */
 async function resultOf(file: string, { data, name = "Sheet", merged, edit = (xml) => xml }: Sheet) {
   const merges = merged ? [{ s: { r: merged[0], c: merged[1] }, e: { r: merged[2], c: merged[3] } }] : [];
   const parts = Object.entries(unzipSync(new Uint8Array(build([{ name, data, options: { "!merges": merges } }]))));
-  const { at, grade, imported } = courseWith(ANN);
+  const { at, grade, imported, listed } = courseWith(ANN);
   mkdirSync(at("out"));
   const edited = parts.map(([path, xml]) => [path, strToU8(edit(strFromU8(xml)))]);
   writeFileSync(at(file), zipSync(Object.fromEntries(edited)));
-  const graded = grade({ ...LATE, ...(file === "roster.xlsx" && { roster: at(file) }) });
-  return graded.then(({ exitCode }) => (exitCode === 0 ? /ann,(.*)/.exec(imported())![1] : "withheld"), String);
+  const { exitCode } = await grade({ ...LATE, ...(file === "roster.xlsx" && { roster: at(file) }) });
+  expect(exitCode).toBe(0);
+  return [
+    cellsIn(imported()),
+    ...listed()
+      .filter((line) => line.startsWith("Ann"))
+      .map((line) => line.split("  ")[2]),
+  ].join(": ");
 }
 
 const HEADER = ["login", "submitted", "extension"];
@@ -39,129 +46,129 @@ const markingDigit = (mark: string) => (xml: string) =>
   );
 const uncomputed = (xml: string) => xml.replace("</workbook>", '<calcPr fullCalcOnLoad="1"/>$&');
 
+const EXTENDED = { data: [HEADER, [...ROW, 2]] };
+const TWO_DAYS = "ann 1.5: extension: 2 days";
+
 test.each<[string, Sheet, string]>([
-  ["nothing special", { data: [HEADER, [...ROW, 2]], name: "Lab 2" }, "1.5"],
-  ["a unit in the format", { data: [HEADER, [...ROW, number(12, 'General" hours"')]] }, "1.35"],
-  ["a time merged over the extension", { data: [HEADER, ROW], merged: [1, 1, 1, 2] }, "1.2"],
+  ["this lab's name", { ...EXTENDED, name: "Lab 2" }, TWO_DAYS],
+  ["another lab's name", { ...EXTENDED, name: "Lab 2B" }, TWO_DAYS],
+  ["another lab's heading", { data: [["", "Lab 2A", "Lab 2B"], ...EXTENDED.data] }, TWO_DAYS],
+  ["a bold digit", { ...EXTENDED, edit: markingDigit("<b/>") }, "ann 1.5: extension: 21 days"],
+  ["a struck extension", { ...EXTENDED, edit: striking("C2") }, TWO_DAYS],
+  [
+    "a unit in the format",
+    { data: [HEADER, [...ROW, number(12, 'General" hours"')]] },
+    "ann 1.35: 1 day late; extension: 12 hours",
+  ],
+  [
+    "a unit in the title",
+    { data: [["CS 425 extensions, in hours"], HEADER, [...ROW, 12]] },
+    "ann 1.5: extension: 12 days",
+  ],
+  ["a unit without a header", { data: [HEADER, [...ROW, 12, "hours"]] }, "ann 1.5: extension: 12 days"],
+  [
+    "a zone in the title",
+    { data: [["All times in JST"], HEADER, ["ann", "2026-12-08 03:00"]] },
+    "ann 1.35: 1 day late",
+  ],
+  [
+    "a zone in the format",
+    { data: [HEADER, ["ann", number(46_363.9, 'yyyy-mm-dd hh:mm "PST"')]] },
+    "ann 1.35: 1 day late",
+  ],
+  [
+    "a whole day in a zone",
+    { data: [HEADER, ["ann", "2026-12-10 02:00", number(46_365, 'yyyy-mm-dd "EST"')]] },
+    "ann 1.5: extension: until 2026-12-09 23:59",
+  ],
+  ["a fraction of the last second", { data: [HEADER, ["ann", number(46_363.999997, "yyyy-mm-dd hh:mm")]] }, "ann 1.5"],
+  ["a time merged over the extension", { data: [HEADER, ROW], merged: [1, 1, 1, 2] }, "ann 1.2: 2 days late"],
   [
     "the same for one lab part",
     { data: [["login", "Lab 2A submitted", "Lab 2A extension"], ROW], merged: [1, 1, 1, 2] },
-    "1.2",
+    "ann 1.2: 2 days late",
   ],
-  ["a struck digit", { data: [HEADER, [...ROW, 2]], edit: markingDigit("<strike/>") }, "2|1"],
-  ["a footnote", { data: [HEADER, [...ROW, 2]], edit: markingDigit('<vertAlign val="superscript"/>') }, "2|1"],
-  ["a bold digit", { data: [HEADER, [...ROW, 2]], edit: markingDigit("<b/>") }, "1.5"],
-  ["a unit in the title", { data: [["CS 425 extensions, in hours"], HEADER, [...ROW, 12]] }, "withheld"],
-  ["a zone in the title", { data: [["All times in JST"], HEADER, ["ann", "2026-12-08 03:00"]] }, "withheld"],
-  ["its own time in the title", { data: [["Exported at 10:00 JST"], HEADER, ["ann", "2026-12-08 03:00"]] }, "1.35"],
-  ["a whole day in a zone", { data: [HEADER, ["ann", "2026-12-10 02:00", number(46_365, 'yyyy-mm-dd "EST"')]] }, "1.5"],
-  [
-    "another request that was denied",
-    {
-      data: [
-        [...HEADER, "Regrade"],
-        [...ROW, 2, "denied"],
-      ],
-    },
-    "1.5",
-  ],
-  ["a unit without a header", { data: [HEADER, [...ROW, 12, "hours"]] }, "withheld"],
-  ["a struck extension", { data: [HEADER, [...ROW, 2]], edit: striking("C2") }, "withheld"],
-  ["a zone in the format", { data: [HEADER, ["ann", number(46_363.9, 'yyyy-mm-dd hh:mm "PST"')]] }, "1.35"],
-  ["a fraction of the last second", { data: [HEADER, ["ann", number(46_363.999997, "yyyy-mm-dd hh:mm")]] }, "1.5"],
-  ["an uncomputed formula", { data: [HEADER, [...ROW, { t: "n", v: 0, f: "1+1" }]], edit: uncomputed }, "=1+1"],
-  ["another lab's name", { data: [HEADER, [...ROW, 2]], name: "Lab 2B" }, "isn't being graded"],
-  ["another lab's heading", { data: [["", "Lab 2A", "Lab 2B"], HEADER, [...ROW, 2]] }, "isn't being graded"],
   [
     "one extension for two labs",
-    {
-      data: [
-        ["login", "submitted", "extension (1A)", "extension (2A)"],
-        [...ROW, 2],
-      ],
-      merged: [1, 2, 1, 3],
-    },
-    "1.5",
+    { data: [["login", "submitted", "extension (1A)", "extension (2A)"], EXTENDED.data[1]], merged: [1, 2, 1, 3] },
+    TWO_DAYS,
   ],
 ])("a roster with %s", async (_, sheet, result) => {
-  expect(await resultOf("roster.xlsx", sheet)).toContain(result);
+  expect(await resultOf("roster.xlsx", sheet)).toBe(result);
 });
 
-const ADDED = [
-  ["student", "add", "reason"],
-  ["ann", -1, "Style"],
-];
+test.each<[string, Sheet, string]>([
+  ["a struck digit", { ...EXTENDED, edit: markingDigit("<strike/>") }, "2|1"],
+  ["a footnote", { ...EXTENDED, edit: markingDigit('<vertAlign val="superscript"/>') }, "2|1"],
+  ["an uncomputed formula", { data: [HEADER, [...ROW, { t: "n", v: 0, f: "1+1" }]], edit: uncomputed }, "=1+1"],
+])("an extension with %s stops the command", async (_, sheet, words) => {
+  await expect(resultOf("roster.xlsx", sheet)).rejects.toThrow(words);
+});
 
-test.each<[string, Sheet]>([
-  ["is struck through", { data: ADDED, edit: striking("B2") }],
-  ["would count twice", { data: [...ADDED, ["ann", null, "Comments"]], merged: [1, 1, 2, 1] }],
-  ["seems to sum up", { data: [...ADDED, ["ann", -1, "Total"]] }],
-  ["seems to sum up", { data: [ADDED[0], ["ann", -1, "Total"], ADDED[1]] }],
+const COLUMNS = ["student", "add", "reason"];
+const STYLE = ["ann", -1, "Style"];
+const DEDUCTED = 'ann 0.5: adjustment: -1, "Style"';
+
+test.each<[string, Sheet, string]>([
+  ["is struck through", { data: [COLUMNS, STYLE], edit: striking("B2") }, DEDUCTED],
+  ["is on another lab's sheet", { data: [COLUMNS, STYLE], name: "Lab 3A" }, DEDUCTED],
+  ["has cells without a header", { data: [COLUMNS, [...STYLE, "bob", -2]] }, DEDUCTED],
   [
-    "seems to cancel",
+    "is marked as denied",
     {
       data: [
-        [...ADDED[0], "Regrade status"],
-        ["ann", 1, "Regrade", "denied"],
+        [...COLUMNS, "Regrade status"],
+        [...STYLE, "denied"],
       ],
     },
+    DEDUCTED,
   ],
   [
-    "seems to cancel",
-    {
-      data: [
-        ["student", "total", "reason", "Regrade status"],
-        ["ann", 3, "Asked", "denied"],
-      ],
-    },
+    "sums up the others",
+    { data: [COLUMNS, STYLE, ["ann", -1, "Total"]] },
+    'ann 0: adjustment: -1, "Style"; adjustment: -1, "Total"',
   ],
-  ["has no header", { data: [ADDED[0], [...ADDED[1], "bob", -2]] }],
-  ["isn't being graded", { data: ADDED, name: "Lab 3A" }],
-])("an adjustment stops the command if it %s", async (words, sheet) => {
-  expect(await resultOf("out/adjustments.xlsx", sheet)).toContain(words);
+])("an adjustment counts although it %s", async (_, sheet, result) => {
+  expect(await resultOf("out/adjustments.xlsx", sheet)).toBe(result);
+});
+
+test("an amount that is merged over two rows stops the command", async () => {
+  const sheet = { data: [COLUMNS, STYLE, ["ann", null, "Comments"]], merged: [1, 1, 2, 1] };
+  await expect(resultOf("out/adjustments.xlsx", sheet)).rejects.toThrow("would count twice");
 });
 
 test.each([
-  ["submitted,submitted (2A report)", "other work"],
-  ["team,team (2A peer review)", "other work"],
-  ["extension (not 2A)", "other work"],
-  ["extension (days requested),extension (days granted)", "remove one"],
-  ["submitted (Pacific)", "ambiguous"],
-])("the columns %s stop the command", async (header, words) => {
-  await expect(
-    courseWith({ ...ANN, "roster.csv": `login,${header}\nann,${header.includes(",") ? "1,2" : "1"}` }).grade(LATE),
-  ).rejects.toThrow(words);
+  ["extension (days requested),extension (days granted)", "1,2", "keep only one of the two"],
+  ["submitted (Pacific)", "1", "ambiguous"],
+])("the columns %s stop the command", async (header, cells, words) => {
+  await expect(courseWith({ ...ANN, "roster.csv": `login,${header}\nann,${cells}` }).grade(LATE)).rejects.toThrow(
+    words,
+  );
 });
 
-test("a partner's login isn't the student's own", async () => {
-  const roster = "name,login (partner),submitted\nAnn A,bob,2026-12-09 10:00\nBob B,ann,";
-  const { grade, imported } = courseWith({ ...BOTH, "roster.csv": roster });
-  await grade(LATE);
-  expect(imported()).toMatch(/ann,1\.2\n.*bob,1\.5/);
-});
-
-test("a time of day in the next column checks the date", async () => {
-  const { grade } = courseWith({ ...ANN, "roster.csv": "login,submitted,time\nann,2026-12-07 00:00,21:00" });
-  expect((await grade({ ...LATE, due: "2026-12-07 17:00" })).exitCode).toBe(2);
-});
-
-test("the report quotes a late student's remarks, whatever their headers", async () => {
-  const { at, grade, warnings } = courseWith(BOTH);
-  const data = [
-    ["login", "submitted", "Major", "Nachteilsausgleich", "Waived", "Hobby"],
-    [{ t: "s", v: "ann", c: [{ a: "TA", t: "was ill" }] }, "2026-12-09 10:00", "Physics", "48 Stunden", "yes"],
-    ["bob", "2026-12-06 10:00", "Law", "", "no", "chess"],
-  ];
-  writeFileSync(at("roster.xlsx"), new Uint8Array(build([{ name: "Sheet", data, options: {} }])));
-  expect((await grade({ ...LATE, roster: at("roster.xlsx") })).exitCode).toBe(0);
-  expect(warnings()).toMatch(/48 Stunden.*yes.*Waived.*was ill/);
-  expect(warnings()).not.toMatch(/Physics|chess/);
-});
-
-test("a denied appeal leaves a deduction in place", async () => {
-  const data = [
-    [...ADDED[0], "Appeal status"],
-    [...ADDED[1], "denied"],
-  ];
-  expect(await resultOf("out/adjustments.xlsx", { data })).toBe("0.5");
-});
+test.each<Story>([
+  [
+    "a header that names the lab part counts, whatever else it says",
+    [{ ...ANN, "roster.csv": "login,submitted,extension (not 2A)\nann,2026-12-09 10:00,1" }],
+    ["exit 0: ann 1.35", "Ann A (ann)  1.35  1 day late; extension: 1 day"],
+  ],
+  [
+    "a team for other work in this lab part counts",
+    [{ ...ANN, "roster.csv": "login,team,team (2A peer review)\nann,1,3\nbob,2,3" }],
+    ["exit 0: ann 1.5, bob 1.5"],
+  ],
+  [
+    "a time of day in the next column has no effect",
+    [{ ...ANN, "roster.csv": "login,submitted,time\nann,2026-12-07 00:00,21:00", due: "2026-12-07 17:00" }],
+    ["exit 0: ann 1.5"],
+  ],
+  [
+    "a partner's login isn't the student's own",
+    [{ ...BOTH, "roster.csv": "name,login (partner),submitted\nAnn A,bob,2026-12-09 10:00\nBob B,ann," }],
+    [
+      "exit 0: ann 1.2, bob 1.5",
+      "Ann A  1.2  2 days late; note: gets the gradebook's row of Ann A (ann) by a guess, because the name is the same",
+      "Bob B  1.5  note: gets the gradebook's row of Bob B (bob) by a guess, because the name is the same",
+    ],
+  ],
+])("%s", expectStory);

@@ -1,4 +1,4 @@
-/** No cell rests on a guess that the instructor wasn't shown, or contradicts the export that was just read. */
+/** Which cells a command fills in, and what it says about teams, columns and exports. */
 import { join } from "node:path";
 import { UNCONFINED } from "../../run/sandbox/sandbox";
 import { LocalExecutor } from "../execute/local";
@@ -43,22 +43,16 @@ function courseWith(names: readonly string[], files: Record<string, string>) {
   };
 }
 
-test("the report names everyone who gets a teammate's grade, and a doubtful team heads its warnings", async () => {
-  const teams = [..."abcdefghijkl"];
-  const rows = teams.map((team) => `${team}1,Mon,${team},\n${team}2,${team === "l" ? "Tue" : "Mon"},${team},\n`);
-  const authors = teams.map((team) => `${team}1`);
-  const course = courseWith(authors, { "book.csv": `login,section,team,grade\n${rows.join("")}` });
+test("the command names the teams that share a grade, and the report has only an unusual notice of the sandbox", async () => {
+  const course = courseWith(["a1", "b1"], { "book.csv": "login,team,grade\na1,a,\na2,a,\nb1,b,\nb2,b,\n" });
   await course.grade({
     confined: { confinement: UNCONFINED, notice: "All is well.\nNode lacks b.", routineNotice: "All is well." },
   });
   const report = course.output("report.html");
-  for (const team of teams) expect(report).toContain(`gives the grade of ${team}1 to ${team}2.`);
-  expect(report).toMatch(/warned about: \d+<\/b><\/summary>\s*<ul>\s*<li>Check these teams.*--match l1=l1\+l2/);
+  expect(course.said()).toContain('submission counts for all: "a", "b"');
   expect([report.includes("All is well."), report.includes("Node lacks b.")]).toEqual([false, true]);
-  expect(course.said()).toMatch(/and 2 more[^]*24 of 24 rows filled in/);
+  expect(course.rows()).toHaveLength(4);
   expect(course.output("grades.csv")).toContain("a1,,,a1 + a2,");
-  await course.grade({ match: ["l1=l1+l2"] });
-  expect(course.output("report.html")).not.toContain("Check these teams");
 });
 
 describe("a new export without the class folder", () => {
@@ -67,42 +61,26 @@ ann,x,2026-12-09 10:00,,
 bob,x,,,
 cyd,,2026-12-07 10:00,,
 `;
-  const loginsIn = (rows: string[]): string => rows.map((row) => row.split(",")[0]).join();
+  const pointsIn = (rows: string[]): string => rows.map((row) => row.split(",").at(-1)).join();
 
   test.each([
-    ["bob,x,,,", "bob,x,,3,", LATE, "cyd", "ann shares a grade with bob, whose extension has changed"],
-    ["12-07 10", "12-11 10", LATE, "ann,bob", "cyd has another submission time"],
-    ["12-07 10", "12-11 10", {}, "ann,bob", "cyd has another submission time"],
-    ["bob,x", "bob,y", {}, "cyd", "bob has another team"],
-  ])("leaves out whoever the change from %j to %j concerns", async (from, to, rules, kept, words) => {
+    ["bob,x,,,", "bob,x,,3,", "3,3,3"],
+    ["12-07 10", "12-11 10", "2.4,2.4,1.8"],
+  ])("keeps the stored times, until a grading reads the change from %j to %j", async (from, to, points) => {
     const course = courseWith(["ann", "cyd"], { "book.csv": BOOK });
-    await course.grade(rules);
+    await course.grade(LATE);
     course.adjust(BOOK.replace(from, to));
-    expect([loginsIn(course.rows()), course.said()]).toEqual([kept, expect.stringContaining(words)]);
-    course.adjust();
-    expect(loginsIn(course.rows())).toBe(kept);
-    course.adjust(BOOK);
-    expect(loginsIn(course.rows())).toBe("ann,bob,cyd");
+    expect(pointsIn(course.rows())).toBe("2.4,2.4,3");
+    expect(course.said()).toContain("need the class folder");
+    await course.grade(LATE);
+    expect(pointsIn(course.rows())).toBe(points);
   });
 
-  test("leaves out a student with a new extension in Moodle's status, until the class is graded again", async () => {
-    const sheet = (status: string): string =>
-      `Identifier,Username,Status,Grade,Last modified (submission)\nParticipant 7,ann,${status},,2026-12-09 10:00\n`;
-    const course = courseWith(["ann"], { "book.csv": sheet("Submitted") });
-    await course.grade(LATE);
-    course.adjust(sheet("Submitted - Graded"));
-    expect(course.rows()).toHaveLength(1);
-    course.adjust(sheet("Submitted - Extension granted until: 10 December 2026 23:59"));
-    expect(course.rows()).toEqual([]);
-    await course.grade(LATE);
-    expect(course.rows()).toEqual([expect.stringMatching(/,3$/)]);
-  });
-
-  test("is checked against the late days if the grading read no export", async () => {
-    const course = courseWith(["ann", "cyd"], { "roster.csv": BOOK });
-    await course.grade({ ...LATE, gradebook: undefined! });
-    course.adjust(BOOK.replace("12-07 10", "12-11 10"));
-    expect(loginsIn(course.rows())).toBe("ann,bob");
+  test("keeps the stored teams", async () => {
+    const course = courseWith(["ann", "cyd"], { "book.csv": BOOK });
+    await course.grade();
+    course.adjust(BOOK.replace("bob,x", "bob,y"));
+    expect(pointsIn(course.rows())).toBe("3,3,3");
   });
 });
 
@@ -123,8 +101,7 @@ test("an excused lab part keeps its cell, and takes no share of added points", a
   });
   await course.grade({ labs: ["2a/lone-server", "2b/even-cluster"] });
   expect(course.rows()).toEqual(["ann,4,EX"]);
-  expect(course.said()).toContain('ann is excused, so the cell in "Lab 2B (2)" stays');
-  expect(course.said()).not.toContain("left out");
+  expect(course.said()).toContain('"Lab 2B (2)": left out: excused');
 });
 
 test("a pair has no grade and no page to send while one of them has a second submission", async () => {
@@ -133,7 +110,7 @@ test("a pair has no grade and no page to send while one of them has a second sub
   put(course.root, { "class/ann/raft.ts": "export class Raft {}" });
   await course.grade();
   expect(course.rows()).toEqual([]);
-  expect(course.said()).not.toContain("Send these pages");
+  expect(course.said()).not.toContain("Send the listed students");
   await course.grade({ match: ["ann + bob=bob"] });
   expect(course.rows()).toEqual(["ann,3", "bob,3"]);
 });
@@ -170,10 +147,10 @@ test("a withdrawn cell is emptied until an export shows that its points are gone
   }
 });
 
-test("a page is to be sent to its student's new login, because the old one may be someone else's", async () => {
+test("a student is listed with her new login, because the old one may be someone else's", async () => {
   const course = courseWith(["ann"], { "book.csv": "name,id,login,grade\nAnn Lee,701,ann,\n" });
   await course.grade();
   put(course.root, { "out/adjustments.csv": "student,add,reason\n701,1,Bonus\n" });
   course.adjust("name,id,login,grade\nAnn Lee,701,king,\n");
-  expect(course.said()).toContain("index.html, to Ann Lee (king)");
+  expect(course.said()).toContain("Ann Lee (king)  3 → 4");
 });
