@@ -148,8 +148,8 @@ test("without a roster, a submission stands for its author", () => {
     grades: names.map((name) => gradeOf(name)),
   });
   expect(linesOf(fileOf("ada", "gone"), fileOf("ada", "new")).slice(1)).toEqual([
-    'new | none → 20 | submission: "new"',
     "gone | 20 → none | no longer in the class",
+    'new | none → 20 | submission: "new"',
   ]);
   expect(linesOf(fileOf("ada"), classOf([{ login: "ada" }]))).toEqual(["No grade changes."]);
 });

@@ -53,6 +53,7 @@ export function changeList(before: GradesFile | undefined, after: GradesFile, op
     const notes = [...own.map(({ text }) => text), ...change.notes];
     return change.isNews || own.length > 0 ? { ...identityOf(pair), inputs: change.inputs, notes } : [];
   });
+  all.sort((a, b) => (a.who.toLowerCase() < b.who.toLowerCase() ? -1 : 1));
   const graded = pairs.filter(({ is }) => is?.grade).length;
   const { common, changes } = withoutCommon(all, graded);
   const isFirst = before === undefined;

@@ -13,7 +13,9 @@ export function factsOf(standing: Standing): string[] {
   const { lateness, adjustments = [] } = standing.grade ?? {};
   const extension = extensionOf(standing);
   return [
-    ...(lateness?.days === undefined ? [] : [daysInWords(lateness.days)]),
+    ...(lateness === undefined || isWithheld(standing.grade!)
+      ? []
+      : [lateness.days ? daysInWords(lateness.days) : "flagged as late"]),
     ...(extension === undefined ? [] : [`extension: ${extension}`]),
     ...adjustments.map((each) => `adjustment: ${amountOf(each)}`),
   ];

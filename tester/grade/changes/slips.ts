@@ -20,6 +20,9 @@ export function slipsIn({ was, is }: Pair): string[] {
     isNew || (!isDueLater && (old.timeDispute === undefined || !Object.is(minuteOf(old), minuteOf(now))));
   return [
     ...(old !== undefined && isNew ? slipsInFiles(old, now) : []),
+    ...(now.isAbsent && is!.row?.isMissing && (isNew || !was?.row?.isMissing)
+      ? ["the platform has a submission that the download lacks"]
+      : []),
     ...(hasNewDispute && now.timeDispute !== undefined ? [now.timeDispute] : []),
   ];
 }

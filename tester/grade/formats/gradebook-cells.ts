@@ -134,7 +134,7 @@ export class Cells {
         note: `Moodle may skip a 0, so enter it by hand${isEmpty ? "" : `, or the grade stays ${text}`}`,
         isUrgent: !isEmpty,
       };
-    if (isEmpty || published?.points.some((each) => each.value === earlier)) return {};
+    if (isEmpty || earlier === 0 || published?.points.some((each) => each.value === earlier)) return {};
     return { note: `${this.points.formatPoints(value)} replaces the platform's ${text}`, isUrgent: true };
   }
 

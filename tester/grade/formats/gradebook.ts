@@ -83,7 +83,9 @@ function cellsIn(book: Gradebook, options: GradebookOptions): Cells[] {
 /** Checks that a gradebook can be filled in. @returns which columns are used and which ignored @throws TableError */
 export function summaryOf(book: Gradebook, options: GradebookOptions, times: readonly Column[] = []): string[] {
   const { table, student } = book;
-  const identity = [...IDENTITY, "team" as const, "submission" as const].flatMap((each) => table.columnsOf(each));
+  const identity = [...IDENTITY, "team" as const, "submission" as const, "status" as const].flatMap((each) =>
+    table.columnsOf(each),
+  );
   const filled = cellsIn(book, options).flatMap(({ target, worksheet }) => [
     target.column,
     ...(worksheet?.columns ?? []),
@@ -136,7 +138,8 @@ function decisionsFor(
     const changeOf = (cells: Cells, row: Row): CellChange => {
       if (isInOtherShard(student, found)) return NO_CHANGE;
       if (grade !== undefined) return cells.filled(row, grade, student);
-      if (!cells.isWithdrawn(row, student)) return isEnrolled(student) ? cells.left(row) : NO_CHANGE;
+      if (!cells.isWithdrawn(row, student))
+        return isEnrolled(student) ? cells.left(row) : found ? OFF_ROSTER : NO_CHANGE;
       const isErased = wasEmptied(student) && cells.isEmpty(row);
       return isErased || !isEnrolled(student) ? cells.withdrawn(row) : cells.emptied(row);
     };
@@ -146,6 +149,8 @@ function decisionsFor(
     return { student, entry, grade, changes };
   });
 }
+
+const OFF_ROSTER: CellChange = { ...NO_CHANGE, note: "left out: not on the roster" };
 
 /** Whether a student outside the roster gets a cell. Another TA may grade her, so that takes a match and a time. */
 function isGuest({ submissions }: StudentRow, { times, lateness }: Grade, options: GradebookOptions): boolean {

@@ -81,7 +81,9 @@ export class Roster {
     this.hasGeneralTimes = times.hasGeneral;
     this.grouping = options.isIndividual ? "none" : groupingOf(table);
     this.directory = new Directory(this.students);
-    const used = [...PERSONAL, "role" as const, "dialect" as const].flatMap((meaning) => table.columnsOf(meaning));
+    const used = [...PERSONAL, "role" as const, "dialect" as const, "status" as const].flatMap((meaning) =>
+      table.columnsOf(meaning),
+    );
     const staff = table.rows.filter(isStaff).flatMap((row) => personIn(table, row) ?? []);
     this.summary = [
       ...table.summary([...used, ...times.columns]),

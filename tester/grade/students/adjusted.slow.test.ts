@@ -14,8 +14,8 @@ describe("an adjustment", () => {
       [{ ...BOTH, ...added("Ann A,1,Bonus") }, RENAMED],
       [
         "exit 0: ann 1.5, bob 2.5",
-        'Ann Smith (ann)  2.5 → 1.5  adjustment removed: +1, "Bonus"',
         'Ann A (bob)  1.5 → 2.5  adjustment: +1, "Bonus"',
+        'Ann Smith (ann)  2.5 → 1.5  adjustment removed: +1, "Bonus"',
       ],
     ],
     [
@@ -26,8 +26,8 @@ describe("an adjustment", () => {
       ],
       [
         "exit 0: ann 1.5, bob 2.5",
-        'Ann Smith (ann)  2.5 → 1.5  adjustment removed: +1, "Bonus"',
         'Ann A (bob)  1.5 → 2.5  adjustment: +1, "Bonus"',
+        'Ann Smith (ann)  2.5 → 1.5  adjustment removed: +1, "Bonus"',
       ],
     ],
     [

@@ -164,8 +164,9 @@ function matchedBy(
   submission: Owned,
   directory: Directory<Enrolled>,
 ): Pick<Attempt, "matchedBy" | "guessedBecause"> {
-  const { reasons } = matchOf(directory, submission.name, submission);
-  const guess = reasons.length > 0 && { guessedBecause: reasons.join(", and ") };
+  const { reasons, candidates } = matchOf(directory, submission.name, submission);
+  // With candidates, the reasons are about them.
+  const guess = reasons.length > 0 && candidates.length === 0 && { guessedBecause: reasons.join(", and ") };
   if (!submission.authors.includes(student)) return { matchedBy: "teammate", ...guess };
   return { matchedBy: submission.confirmed !== undefined ? "match" : guess ? "guess" : "id", ...guess };
 }

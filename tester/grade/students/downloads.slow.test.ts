@@ -184,12 +184,18 @@ describe("a student whom the download lacks", () => {
     [
       "keeps a total that was made before she submitted",
       [{ ...sheetWith(""), "out/adjustments.csv": "student,total,reason\nBob B,0,Absent" }, submitted],
-      ["exit 0: Ann A 1.5, Bob B 0"],
+      [
+        "exit 0: Ann A 1.5, Bob B 0",
+        "Bob B (Participant 8)  0 → 0  note: the platform has a submission that the download lacks; note: gradebook: Moodle may skip a 0, so enter it by hand",
+      ],
     ],
     [
       "starts from 0 with a bonus",
       [submitted, { "out/adjustments.csv": `${ADJUSTMENTS}Bob B,1,Bonus` }],
-      ["exit 0: Ann A 1.5, Bob B 1", 'Bob B (Participant 8)  none → 1  adjustment: +1, "Bonus"'],
+      [
+        "exit 0: Ann A 1.5, Bob B 1",
+        'Bob B (Participant 8)  none → 1  adjustment: +1, "Bonus"; note: the platform has a submission that the download lacks',
+      ],
     ],
   ])("%s", expectStory);
 

@@ -28,8 +28,8 @@ describe("a submission", () => {
       [
         "exit 2: no cells",
         "Ann A (ann)  none  a submission that may be this student's is open",
-        "Bob B (bob)  none  a submission that may be this student's is open",
         "ann_2  none  the submission is open",
+        "Bob B (bob)  none  a submission that may be this student's is open",
       ],
     ],
     [
@@ -56,7 +56,7 @@ describe("a submission", () => {
       [{ "class/raft-ann/raft.ts": RAFT, "book.csv": `${CLASSROOM}ann,raft-ann-1,0,3` }],
       [
         "exit 0: ann 1.5",
-        "ann  1.5  note: gets \"raft-ann\" by a guess, because a login, an id or a team follows the assignment's name; note: gradebook: 1.5 replaces the platform's 0",
+        'ann  1.5  note: gets "raft-ann" by a guess, because a login, an id or a team follows the assignment\'s name',
       ],
     ],
     [
@@ -69,9 +69,9 @@ describe("a submission", () => {
       [{ ...ANN, ...namesakes }],
       [
         "exit 2: no cells",
+        "ann  none  the submission is open",
         "Ann A (ann)  none  a submission that may be this student's is open",
         "Ann A (bob)  none  a submission that may be this student's is open",
-        "ann  none  the submission is open",
       ],
     ],
     [
@@ -93,8 +93,8 @@ describe("a submission", () => {
       [{ ...unequal, ...classOf("Ann A,1,bob", "Bob B,2,ann") }, classOf("Ann A,1,ann", "Bob B,2,bob")],
       [
         "exit 0: ann 0.6, bob 2.4",
-        'Bob B (bob)  0.6 → 2.4  new files in "bob"',
         'Ann A (ann)  2.4 → 0.6  new files in "ann"',
+        'Bob B (bob)  0.6 → 2.4  new files in "bob"',
       ],
     ],
     [
@@ -105,8 +105,8 @@ describe("a submission", () => {
       ],
       [
         "exit 0: ann 1.5, ivo 1.5",
-        "Noor Haddad (nh)  none  no submission",
         'Ivo Petrov (ivo)  none → 1.5  submission: "noor"',
+        "Noor Haddad (nh)  none  no submission",
       ],
     ],
     [

@@ -132,7 +132,11 @@ describe("a team", () => {
     [
       "has an author who isn't on the roster",
       [{ ...PAIR, "roster.csv": "login\nann\n" }],
-      ["exit 0: ann 1.2", "Ann A (ann)  1.2  2 days late", "Bob B (bob)  1.2  2 days late"],
+      [
+        "exit 0: ann 1.2",
+        "Ann A (ann)  1.2  2 days late",
+        "Bob B (bob)  1.2  2 days late; note: gradebook: left out: not on the roster",
+      ],
     ],
     [
       "has a member with an extension who isn't on the roster",
@@ -238,8 +242,8 @@ describe("copies of the same files", () => {
       ],
       [
         "exit 0: bob 1.2, ann 1.5",
-        'Bob B (ann)  1.2 → 1.5  submission: now "ann"; time: now on time',
         'Ann A (bob)  1.5 → 1.2  submission: now "bob"; time: now 2 days late',
+        'Bob B (ann)  1.2 → 1.5  submission: now "ann"; time: now on time',
       ],
     ],
   ])("%s", expectStory);
@@ -272,7 +276,7 @@ describe("a co-author", () => {
       [pairWith("Bob Other")],
       [
         "exit 2: ann 1.2",
-        'Ann A (ann)  1.2  2 days late; note: gets "Ann A_901 + Bob Other_901" by a guess, because only part of it matches a name, id or login',
+        "Ann A (ann)  1.2  2 days late",
         "Bob B (bob)  none  a submission that may be this student's is open",
       ],
     ],

@@ -15,7 +15,7 @@ function semicolonList(names: readonly string[]): string {
 export function tellMatches(attributed: Attributed, listener: Listener): void {
   const { undecided, strangers, sharingTeams, offRoster, untimed } = attributed;
   const warn = warning(listener).result;
-  tellList(listener.note, "In these teams, one member's submission counts for all", quotedList(sharingTeams));
+  tellList(warn, "In these teams, one member's submission counts for all", quotedList(sharingTeams));
   tellList(listener.result, "These submissions match no student", semicolonList(strangers.map(showName)));
   if (strangers.some((name) => !undecided.has(name)))
     listener.result("To give one to a student, add --match SUBMISSION=LOGIN.");

@@ -39,7 +39,7 @@ describe("work that the platform flags as late", () => {
     [
       "needs no time without a penalty",
       [{ ...LATE_UPLOAD, latePenalty: 0 }],
-      ["exit 0: ann 1.5", "Bob B (bob)  none  no submission"],
+      ["exit 0: ann 1.5", "Ann A (ann)  1.5  flagged as late", "Bob B (bob)  none  no submission"],
     ],
     [
       "gets its grade with its time",
