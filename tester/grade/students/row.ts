@@ -35,6 +35,8 @@ const attemptSchema = z.object({
 const publishedSchema = z.object({
   /** The last submission that gave her a grade. */
   submission: z.string().optional(),
+  /** Only version 0.9 wrote this, and nothing reads it. */
+  hash: z.string().optional(),
   /** Her team at that time, if she had one. */
   team: z.string().optional(),
   /** Set once the instructor has taken that submission from her. */
