@@ -1,5 +1,6 @@
 /** Writes all outputs of a grades folder, and reports what it replaces. */
 import { dirname, join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { fillGradebook, type FilledGradebook } from "../formats/gradebook";
 import { isFile, namesIn } from "../../base/disk";
 import { counted } from "../../base/text/counted";
@@ -105,7 +106,8 @@ export class Publication {
     this.gradebook = gradebook;
     const remarks = gradebook?.remarks;
     const against = compared && changeList(compared, graded, { remarks, testsMax: Infinity });
-    this.changes = past.before === undefined && against ? against : changeList(past.before, graded, { remarks });
+    const own = changeList(past.before, graded, { remarks });
+    this.changes = against && (own.isFirst || isDeepStrictEqual(own, against)) ? against : own;
     this.comparison = compared ? comparisonLines(compared, graded, against === this.changes ? undefined : against) : [];
     this.files = new Map([
       [MEMORY_FILE, memoryText({ ...memory, exported: this.gradebook?.whole }, out)],
