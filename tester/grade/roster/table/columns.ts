@@ -47,6 +47,12 @@ const NAMES = {
 
 export type Meaning = keyof typeof NAMES;
 
+export interface Column {
+  readonly index: number;
+  readonly name: string;
+  readonly meaning: Meaning | undefined;
+}
+
 export const IDENTITY: readonly Meaning[] = ["name", "first", "last", "id", "login"];
 
 export const TIMES: readonly Meaning[] = ["submitted", "extension", "deadline"];

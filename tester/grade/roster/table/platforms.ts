@@ -2,9 +2,16 @@
  * Decides from a table's header whose table it is. That platform's reader then says which cell is the platform's own
  * number for a student. No cell's shape decides that, because one school's id may look like another platform's number.
  */
-import { keyOf, knownAs, remarkIn, type Meaning } from "./columns";
+import { keyOf, knownAs, remarkIn, type Column, type Meaning } from "./columns";
 import type { Row } from "./sheet";
-import type { Column, Table } from "./table";
+
+/** The parts of a table that a platform's reader needs. */
+interface Table {
+  readonly columns: readonly Column[];
+  readonly rows: readonly Row[];
+  columnsOf(meaning: Meaning): readonly Column[];
+  text(row: Row, column: Column): string;
+}
 
 /** A platform's own identifiers for a student. A field is empty if the table doesn't have it. */
 export interface Account {

@@ -1,6 +1,6 @@
 /** A table of students. It finds the header below any title rows, and rejects rows whose cells may have shifted. */
 import { few } from "../../../base/text/few";
-import { assignmentIn, IDENTITY, keyOf, knownAs, type Meaning } from "./columns";
+import { assignmentIn, IDENTITY, keyOf, knownAs, type Column, type Meaning } from "./columns";
 import { csvSheet } from "./csv";
 import {
   CELLS_MAX,
@@ -22,11 +22,7 @@ import { readerOf, type PlatformReader } from "./platforms";
 /** The text of a CSV file, or the sheets of a workbook. */
 export type TableSource = string | readonly TableSheet[];
 
-export interface Column {
-  readonly index: number;
-  readonly name: string;
-  readonly meaning: Meaning | undefined;
-}
+export type { Column };
 
 /** The number of rows at the top that are searched for the header. */
 const TOP_ROWS = 50;
