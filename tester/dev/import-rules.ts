@@ -271,13 +271,13 @@ function waysToTheCourse(imports: ImportGraph): string[] {
   return way === undefined ? [] : [`a run imports the course, but should get that data from its scenario: ${way}`];
 }
 
-/** Grading one submission needs no download, roster, graded folder or queue. */
+/** Grading one submission needs no download, roster, graded folder or queue, and only the schema of the students. */
 function waysToTheClass(imports: ImportGraph): string[] {
   const starts = [...imports.keys()].filter((file) =>
     /^tester\/grade\/(class\/grade-one|execute\/[\w-]+)\.ts$/.test(file),
   );
   const way = findChain(imports, starts, (file) =>
-    /^tester\/grade\/(intake|roster|folder|execute\/queue)\//.test(file),
+    /^tester\/grade\/((intake|roster|changes|folder|execute\/queue)\/|students\/(?!row\.ts))/.test(file),
   );
   return way === undefined ? [] : [`grading one submission imports the code for a class: ${way}`];
 }

@@ -157,7 +157,6 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "execute/local",
     "execute/queue/redis",
     "execute/queue/worker",
-    "folder/class-list",
     "folder/grades-file",
     "folder/saved-options",
     "intake/handed-in",
@@ -165,6 +164,7 @@ const BY_MODULE: Readonly<Record<string, readonly string[]>> = {
     "roster/roster-options",
     "roster/table/person",
     "roster/table/times",
+    "students/adjustments/class-list",
     "time/zone",
   ],
   live: [
